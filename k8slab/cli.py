@@ -16,7 +16,7 @@ from k8slab.errors import K8sLabError
 if TYPE_CHECKING:
     from k8slab.demo import Story
     from k8slab.demo.pace import Pace
-    from k8slab.grader.forks import Template
+    from k8slab.grader.sandbox.forks import Template
 
 
 def main(argv: Sequence[str] | None = None) -> int:
@@ -350,7 +350,7 @@ def _replay(arguments: argparse.Namespace) -> int:
 
 
 def _new(arguments: argparse.Namespace) -> int:
-    from k8slab.grader.skeleton import new_exercise
+    from k8slab.grader.authoring.skeleton import new_exercise
 
     for path in new_exercise(arguments.name, Path(arguments.exercises), Path(arguments.rubrics)):
         print(f"wrote {path}")
@@ -359,7 +359,7 @@ def _new(arguments: argparse.Namespace) -> int:
 
 
 def _convert(arguments: argparse.Namespace) -> int:
-    from k8slab.cluster.keeping.conversion import convert
+    from k8slab.cluster.persistence.conversion import convert
 
     code = Path(arguments.code) if arguments.code else None
     return 1 if convert(Path(arguments.old), Path(arguments.new), code, _say) else 0
@@ -369,8 +369,8 @@ def _release(arguments: argparse.Namespace) -> int:
     from k8slab.course.release import release
 
     if arguments.nbgrader:
-        from k8slab.grader.cells import write_source
-        from k8slab.grader.rubric import load_rubrics
+        from k8slab.grader.authoring.nbgrader_cells import write_source
+        from k8slab.grader.checks.rubric import load_rubrics
 
         exercise = Path(arguments.exercise).resolve()
         rubrics = load_rubrics(Path(arguments.rubrics), exercise.parent)
@@ -384,7 +384,7 @@ def _release(arguments: argparse.Namespace) -> int:
 
 
 def _check(arguments: argparse.Namespace) -> int:
-    from k8slab.grader.selfcheck import check_exercise
+    from k8slab.grader.authoring.selfcheck import check_exercise
 
     return check_exercise(Path(arguments.exercise), Path(arguments.rubrics), _say)
 
@@ -392,7 +392,7 @@ def _check(arguments: argparse.Namespace) -> int:
 def _grade(arguments: argparse.Namespace) -> int:
     if sys.platform == "emscripten":
         raise K8sLabError("grading runs each notebook in a process, and a browser has none: grade on a machine")
-    from k8slab.grader.forks import Template
+    from k8slab.grader.sandbox.forks import Template
 
     # Its processes warm up while everything else is imported.
     with nullcontext() if arguments.dask else closing(Template()) as template:
@@ -404,7 +404,7 @@ def _grade_with(template: Template | None, arguments: argparse.Namespace) -> int
 
     with undisturbed(lasting=True):
         from k8slab.grader.batch import grade_folder
-        from k8slab.grader.lateness import rule
+        from k8slab.grader.reports.late_penalty import rule
 
     return grade_folder(
         arguments.submissions,

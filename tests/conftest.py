@@ -6,7 +6,7 @@ import os
 
 import pytest
 
-from k8slab.containers import crash
+from k8slab.runtime import crash
 
 os.environ[crash.SWITCH] = "1"  # for the processes that tests start, too
 

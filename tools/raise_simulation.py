@@ -13,7 +13,7 @@ import re
 from pathlib import Path
 
 from k8slab import Lab
-from k8slab.cluster.keeping import formats
+from k8slab.cluster.persistence import formats
 
 COMMANDS = (
     "create deployment web --image=nginx:1.29 --replicas=3",

@@ -22,8 +22,8 @@ from k8slab.controllers.deployment import revisions
 from k8slab.controllers.pods import pod_from_template
 from k8slab.controllers.templatehash import template_hash
 from k8slab.kubelet import Kubelet
-from k8slab.kubelet.addons import PROXY_IMAGE, addon_objects
-from k8slab.kubelet.planting import grow, plant
+from k8slab.kubelet.host.addon_manifests import PROXY_IMAGE, addon_objects
+from k8slab.kubelet.pod.preexisting import grow, plant
 from k8slab.network.plugins import NONE, PLUGINS, objects, plugin_manifest
 from k8slab.sim.clock import SECOND
 

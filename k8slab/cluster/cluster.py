@@ -12,21 +12,13 @@ from k8slab.apiserver import APIServer
 from k8slab.apiserver.audit import AuditLog
 from k8slab.apiserver.bootstrap import SECURE_PORT
 from k8slab.client import Client
-from k8slab.cluster import addons, kubeadm, settings, stock
-from k8slab.cluster.adapter import Adapter
-from k8slab.cluster.backup import Folders
+from k8slab.cluster import addons
+from k8slab.cluster.cache import booted
 from k8slab.cluster.compaction import WINDOW, Compactor
-from k8slab.cluster.console import Console
-from k8slab.cluster.controlplane import ControlPlane
-from k8slab.cluster.epoch import set_calendar, unix_seconds
-from k8slab.cluster.extensions import Extensions, Library
-from k8slab.cluster.faults import Faults
-from k8slab.cluster.gate import Gate, Moments, load_request
-from k8slab.cluster.history import History, Snapshot
-from k8slab.cluster.masters import BALANCER, Alone, Chance, Masters, master_addresses
-from k8slab.cluster.metrics import MetricsProcess, MetricsServer
-from k8slab.cluster.operators import Operators
-from k8slab.cluster.processes import (
+from k8slab.cluster.controlplane import configmaps, kubeadm_objects
+from k8slab.cluster.controlplane.etcd_backup import Folders
+from k8slab.cluster.controlplane.high_availability import BALANCER, Alone, Chance, Masters, master_addresses
+from k8slab.cluster.controlplane.processes import (
     API_SERVER,
     CLOUD_MANAGER,
     DRIVERS,
@@ -38,13 +30,23 @@ from k8slab.cluster.processes import (
     chosen_parts,
     instances,
 )
+from k8slab.cluster.controlplane.static_pods import ControlPlane
+from k8slab.cluster.controlplane.uplinks import OUTSIDE, Uplinks
+from k8slab.cluster.epoch import set_calendar, unix_seconds
+from k8slab.cluster.extensions.components import Extensions, Library
+from k8slab.cluster.faults.cloud_console import Console
+from k8slab.cluster.faults.injection import Faults
+from k8slab.cluster.gate import Gate, Moments, load_request
+from k8slab.cluster.history import History, Snapshot
+from k8slab.cluster.metrics.adapter import Adapter
+from k8slab.cluster.metrics.senders import Senders
+from k8slab.cluster.metrics.server import MetricsProcess, MetricsServer
 from k8slab.cluster.registry import PLAUSIBLE, Registry
-from k8slab.cluster.senders import Senders
 from k8slab.cluster.sessions import Sessions
-from k8slab.cluster.standins import WebhookServers
-from k8slab.cluster.supplies import Suppliers
+from k8slab.cluster.standins.generated_secrets import Suppliers
+from k8slab.cluster.standins.operators import Operators
+from k8slab.cluster.standins.webhooks import WebhookServers
 from k8slab.cluster.topology import NodeShape, machines, pod_network
-from k8slab.cluster.uplinks import OUTSIDE, Uplinks
 from k8slab.controllers import CloudControllerManager, ControllerManager, StorageDrivers
 from k8slab.controllers.cloud import Cloud
 from k8slab.controllers.cloud.roles import manifests as cloud_roles
@@ -53,10 +55,10 @@ from k8slab.etcd.leases import Lessor
 from k8slab.etcd.members import Members
 from k8slab.etcd.store import Store
 from k8slab.kubelet import Kubelet
-from k8slab.kubelet.kubeadmpods import control_plane_manifests
+from k8slab.kubelet.host.kubeadm_manifests import control_plane_manifests
 from k8slab.kubelet.node import KUBELET_PORT
-from k8slab.kubelet.places import Storage
-from k8slab.kubelet.serving import answer as kubelet_answer
+from k8slab.kubelet.server.endpoints import answer as kubelet_answer
+from k8slab.kubelet.volumes.backing_store import Storage
 from k8slab.network.network import Network
 from k8slab.network.plugins import BUILTIN
 from k8slab.network.plugins import checked as checked_network
@@ -334,9 +336,9 @@ class Cluster:
         address = f"{BALANCER if self.masters is not None else self.server.advertise_addresses[0]}:{SECURE_PORT}"
         client = Client(self.server.handle, self.clock, self.trace, user=ADMIN, user_agent="kubeadm")
         with self.trace.acting("kube-apiserver"):
-            self.server.create(settings.authentication(self.authority.certificate))
+            self.server.create(configmaps.authentication(self.authority.certificate))
         with self.trace.acting("kubeadm"):
-            for obj in kubeadm.objects(self.authority.certificate, address, network, "network" in self.setup):
+            for obj in kubeadm_objects.objects(self.authority.certificate, address, network, "network" in self.setup):
                 client.create(obj)
 
     def _boot(self, network: str) -> None:
@@ -459,7 +461,7 @@ def begin(first: Entry, library: Library, until: int | None = None) -> Cluster:
     With ``until`` before that state it is cut back to that lab time. Raises JournalError.
     """
     if first.kind == "state":
-        from k8slab.cluster.keeping.load import load_packed
+        from k8slab.cluster.persistence.load import load_packed
 
         return load_packed(first.data["records"], library, until)
     cluster = from_setup(first.data)
@@ -472,11 +474,11 @@ _USUAL = {name: one.default for name, one in inspect.signature(Cluster.__init__)
 
 def new_cluster(**setup: Any) -> Cluster:
     """A new cluster: from stock, where this process has one, or made now. The arguments are those of ``Cluster``."""
-    order = stock.order(setup, _USUAL)
-    found = stock.take(order)
+    order = booted.order(setup, _USUAL)
+    found = booted.take(order)
     if found is None:
         found = Cluster(**setup)
-        stock.remember(order, found)
+        booted.remember(order, found)
     return found
 
 

@@ -17,7 +17,7 @@ import msgspec
 
 from k8slab.api.codec import to_dict
 from k8slab.api.request import KNOCK, Options, Request, Response
-from k8slab.cluster.patience import Patience
+from k8slab.cluster.interrupts import Patience
 from k8slab.errors import K8sLabError
 from k8slab.sim.causes import Trace
 from k8slab.sim.clock import SECOND, Clock

@@ -8,9 +8,9 @@ from typing import Any, Protocol
 
 from k8slab.cluster.parts import System
 from k8slab.errors import K8sLabError
-from k8slab.kubelet.files import Files
-from k8slab.kubelet.services import Service
-from k8slab.kubelet.summary import summary
+from k8slab.kubelet.host.files import Files
+from k8slab.kubelet.host.services import Service
+from k8slab.kubelet.server.stats import summary
 
 SUFFIXES = (".yaml", ".yml", ".json")
 

@@ -10,8 +10,8 @@ from __future__ import annotations
 from typing import Any
 
 from k8slab.cluster.parts import System
-from k8slab.containers.exchange import REFUSED, Answer, HTTPRequest
 from k8slab.errors import ApiError
+from k8slab.runtime.exchange import REFUSED, Answer, HTTPRequest
 
 #: What may come in, and the values that it takes.
 ACTIONS = ("input", "close", "resize", "detach")

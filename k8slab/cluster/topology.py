@@ -7,11 +7,11 @@ from ipaddress import ip_network
 from typing import Any
 
 from k8slab.api.quantity import QuantityError, milli
-from k8slab.containers.text import duration
 from k8slab.errors import K8sLabError
+from k8slab.kubelet.eviction.thresholds import ThresholdError, thresholds
 from k8slab.kubelet.node import NodeSpec
-from k8slab.kubelet.thresholds import ThresholdError, thresholds
 from k8slab.network.cni import POD_NETWORK
+from k8slab.runtime.numbers_text import duration
 
 #: More nodes than Kubernetes supports (reference: "Considerations for large clusters") is surely a slip.
 MAX_NODES = 15_000

@@ -1,11 +1,11 @@
-"""Command lines of containers, as nodes for their shell."""
+"""Container command lines, parsed into nodes for the shell."""
 
 from __future__ import annotations
 
 from typing import Any
 
-from k8slab.containers.shell.control import dialect, options_of
-from k8slab.containers.shell.syntax import script
+from k8slab.shell.builtin.control import dialect, options_of
+from k8slab.shell.syntax import script
 
 SHELLS = frozenset(("sh", "bash", "ash", "dash"))
 

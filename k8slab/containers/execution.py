@@ -1,4 +1,4 @@
-"""A program or a script on virtual time: what comes into its process, and its story as far as it can be told.
+"""Execution of a program or a script on virtual time: its inputs, and its effects as far as they are known.
 
 Everything about a process can be computed from its start, so nobody has to poll.
 """
@@ -8,25 +8,25 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-from k8slab.containers.distribution import files_of
-from k8slab.containers.exchange import Answer
-from k8slab.containers.identity import ROOT, Identity
-from k8slab.containers.mounts import Mount
-from k8slab.containers.packages import commands_of
-from k8slab.containers.program import Program
-from k8slab.containers.resolver import CONFIGURATION, HOSTS
-from k8slab.containers.samples import Samples
-from k8slab.containers.shell import Outcome, Shell, endless
-from k8slab.containers.shell.checkpoint import Checkpoint, asks, go_on, main_loops
-from k8slab.containers.shell.commands import Command
-from k8slab.containers.shell.console import EOF, SIZE, TEXT, Arrival, Input, Terminal
-from k8slab.containers.shell.endless import is_felt, only_asks
-from k8slab.containers.shell.growth import Version, whole
-from k8slab.containers.shell.outcome import MAX_STEPS
-from k8slab.containers.shell.sockets import ACCEPTED
-from k8slab.containers.shell.turn import Turn
-from k8slab.containers.titles import CHILD, RENEWAL, USUAL, WORKER, becomes, children, pausing, titles
+from k8slab.containers.response_samples import Samples
 from k8slab.containers.webserver import unhidden
+from k8slab.runtime.appended_files import Version, whole
+from k8slab.runtime.console import EOF, SIZE, TEXT, Arrival, Input, Terminal
+from k8slab.runtime.distribution import files_of
+from k8slab.runtime.exchange import Answer
+from k8slab.runtime.identity import ROOT, Identity
+from k8slab.runtime.mounts import Mount
+from k8slab.runtime.outcome import MAX_STEPS
+from k8slab.runtime.packages import commands_of
+from k8slab.runtime.program import Program
+from k8slab.runtime.resolver import CONFIGURATION, HOSTS
+from k8slab.runtime.sockets import ACCEPTED
+from k8slab.runtime.titles import CHILD, RENEWAL, USUAL, WORKER, becomes, children, pausing, titles
+from k8slab.shell import Outcome, Shell, endless
+from k8slab.shell.builtin.table import Command
+from k8slab.shell.checkpoint import Checkpoint, asks, go_on, main_loops
+from k8slab.shell.endless import is_felt, only_asks
+from k8slab.shell.loop_analysis import Turn
 from k8slab.sim.clock import SECOND
 
 LOOK_AHEAD = 60 * SECOND

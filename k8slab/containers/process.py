@@ -1,4 +1,4 @@
-"""What a container does once it runs: a program is data, a process is one run of it on virtual time.
+"""`Process`: one run of a program on virtual time.
 
 Everything about a process can be computed from its start, so nobody has to poll: the kubelet asks when it will end,
 when its answers next change, and what it logged so far.
@@ -11,22 +11,22 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
+from k8slab.containers.command_support import runs_here
 from k8slab.containers.commandline import command_node
-from k8slab.containers.consumption import SHELL_MEMORY, Consumption, grows_to
-from k8slab.containers.crash import crashed
-from k8slab.containers.exchange import CHANGING, EMPTY, OTHER, OUT_OF_MEMORY, REFUSED, Answer, HTTPRequest
 from k8slab.containers.execution import EXEC_LIMIT, LOOK_AHEAD, NAMED
-from k8slab.containers.identity import EVERYTHING
-from k8slab.containers.needs import runs_here
-from k8slab.containers.program import Program
-from k8slab.containers.programs.origin import Origin, own_address
-from k8slab.containers.programs.servers import is_restless
-from k8slab.containers.resolver import gateway_of
-from k8slab.containers.shell import Outcome, Shell, endless
-from k8slab.containers.shell.console import INTERRUPT
-from k8slab.containers.shell.growth import whole
-from k8slab.containers.shell.surroundings import MAIN
+from k8slab.containers.resource_usage import SHELL_MEMORY, Consumption, grows_to
 from k8slab.containers.webserver import respond
+from k8slab.runtime.appended_files import whole
+from k8slab.runtime.console import INTERRUPT
+from k8slab.runtime.crash import crashed
+from k8slab.runtime.exchange import CHANGING, EMPTY, OTHER, OUT_OF_MEMORY, REFUSED, Answer, HTTPRequest
+from k8slab.runtime.identity import EVERYTHING
+from k8slab.runtime.origin import Origin, own_address
+from k8slab.runtime.program import Program
+from k8slab.runtime.resolver import gateway_of
+from k8slab.runtime.servers import is_restless
+from k8slab.shell import Outcome, Shell, endless
+from k8slab.shell.process_state import MAIN
 from k8slab.sim.clock import MILLISECOND, SECOND
 
 LOOPBACK = ("localhost", "127.0.0.1", "::1")

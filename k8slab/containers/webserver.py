@@ -1,4 +1,4 @@
-"""What a program that speaks HTTP answers: by path, or from the files of its root directory."""
+"""The generic web server: responses by path, or from the files of a root directory."""
 
 from __future__ import annotations
 
@@ -6,17 +6,17 @@ import posixpath
 from functools import partial
 from typing import TYPE_CHECKING
 
-from k8slab.containers.aliases import settled
-from k8slab.containers.exchange import OTHER, Answer, HTTPRequest, Site
+from k8slab.apps.common.bitnami import settled
 from k8slab.containers.images.variables import versions
-from k8slab.containers.mounts import mount_of
-from k8slab.containers.programs.origin import Origin, own_address
-from k8slab.containers.programs.servers import server_of
+from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Site
+from k8slab.runtime.mounts import mount_of
+from k8slab.runtime.origin import Origin, own_address
+from k8slab.runtime.servers import server_of
 
 if TYPE_CHECKING:
     from k8slab.containers.execution import Execution
     from k8slab.containers.process import Process
-    from k8slab.containers.program import Program
+    from k8slab.runtime.program import Program
 
 Files = dict[str, str]
 PLAIN = "Client sent an HTTP request to an HTTPS server.\n"

@@ -119,7 +119,7 @@ class Case:
         extensions = self._done_on.cluster.extensions if self._done_on is not None else None
         if extensions is None or not extensions.brought:
             raise Failed(NO_CODE)
-        from k8slab.cluster.extensions import CONTROLLER, PLUGIN
+        from k8slab.cluster.extensions.components import CONTROLLER, PLUGIN
 
         controllers = extensions.controllers()
         for kind, name, target in extensions.brought:

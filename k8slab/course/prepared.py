@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from k8slab import textfile
-from k8slab.cluster import stock
+from k8slab.cluster.cache import booted
 from k8slab.errors import K8sLabError
 from k8slab.sim.journal import Entry, Journal
 
@@ -42,18 +42,18 @@ def prepare(scenario: str, seed: int) -> Lab:
     Where learners have values of their own it is ``scenario(seed, own)``.
     """
     order = _order(scenario, seed)
-    lab: Lab | None = stock.take(order)
+    lab: Lab | None = booted.take(order)
     if lab is None:
         lab = make(scenario, seed)
-        if stock.FORESEEING:
-            stock.remember(order, lab)
+        if booted.FORESEEING:
+            booted.remember(order, lab)
     return lab
 
 
 def make(scenario: str, seed: int) -> Lab:
     """As ``prepare``, but always a new one. Raises K8sLabError where the text does not load."""
     namespace: dict[str, Any] = {}
-    with stock.unasked():
+    with booted.unasked():
         try:
             # Trusted code of the course's own (never a submission's).
             exec(compile(scenario, "scenario.py", "exec"), namespace)
@@ -77,7 +77,7 @@ def since(scenario: str, journal: Journal) -> list[Entry] | None:
     order = _order(scenario, seed)
     if order not in _BEGINNINGS:
         # One that was copied knows its beginning as well.
-        copy = stock.copied(order)
+        copy = booted.copied(order)
         if copy is None:
             make(scenario, seed)
         else:
@@ -92,4 +92,4 @@ def since(scenario: str, journal: Journal) -> list[Entry] | None:
 
 
 def _order(scenario: str, seed: int) -> str | None:
-    return stock.order({"scenario": scenario, "seed": seed}, {})
+    return booted.order({"scenario": scenario, "seed": seed}, {})

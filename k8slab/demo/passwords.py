@@ -6,7 +6,7 @@ import base64
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from k8slab.cluster.supplies import contents, wanted
+from k8slab.cluster.standins.generated_secrets import contents, wanted
 from k8slab.containers.images.existence import slipped
 from k8slab.lab import Lab
 

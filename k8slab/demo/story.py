@@ -8,7 +8,7 @@ from importlib.resources import files
 from typing import Any, NamedTuple
 
 from k8slab.cluster.history import Change
-from k8slab.cluster.operators import NOT_SIMULATED
+from k8slab.cluster.standins.operators import NOT_SIMULATED
 from k8slab.containers.images.reference import InvalidReference
 from k8slab.demo import storage
 from k8slab.demo.application import Application

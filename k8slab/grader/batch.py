@@ -13,18 +13,20 @@ from typing import NamedTuple
 import msgspec
 
 from k8slab.errors import K8sLabError
-from k8slab.grader import gradebook, intake, jail, overview
-from k8slab.grader.afar import grade_afar
-from k8slab.grader.byhand import ByHand
-from k8slab.grader.faults import report
+from k8slab.grader import gradebook, intake
+from k8slab.grader.backends.dask_cluster import grade_afar
+from k8slab.grader.backends.papermill_import import load_papermill
+from k8slab.grader.backends.storage import fetch, is_address, name_of, send, without_token
+from k8slab.grader.checks.broken_checks import report
+from k8slab.grader.checks.rubric import load_rubrics
 from k8slab.grader.grade import Settings, grade_one
-from k8slab.grader.importing import load_papermill
-from k8slab.grader.lateness import Rule
-from k8slab.grader.plaintext import clean_all
-from k8slab.grader.result import Result, best, write_all
-from k8slab.grader.rubric import load_rubrics
-from k8slab.grader.session import Template
-from k8slab.grader.storage import fetch, is_address, name_of, send, without_token
+from k8slab.grader.reports import overview
+from k8slab.grader.reports.late_penalty import Rule
+from k8slab.grader.reports.manual_points import ByHand
+from k8slab.grader.reports.plaintext import clean_all
+from k8slab.grader.reports.result import Result, best, write_all
+from k8slab.grader.sandbox import jail
+from k8slab.grader.sandbox.session import Template
 from k8slab.grader.submission import Submission, claimed
 
 #: Submissions for each worker from which on that pays.

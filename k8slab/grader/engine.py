@@ -11,8 +11,8 @@ from typing import Any
 from nbformat import NotebookNode, from_dict
 from papermill.engines import Engine
 
-from k8slab.grader.recorded import Player
-from k8slab.grader.session import Session, Template
+from k8slab.grader.run_cache import Player
+from k8slab.grader.sandbox.session import Session, Template
 
 
 class LabEngine(Engine):

@@ -17,19 +17,21 @@ import msgspec
 from k8slab.course.own import identity, own_values
 from k8slab.course.prepared import scenario_of
 from k8slab.errors import K8sLabError
-from k8slab.grader import feedback, jail, kept, recorded
-from k8slab.grader.byhand import ByHand
-from k8slab.grader.evidence import Evidence
-from k8slab.grader.faults import excuse
-from k8slab.grader.importing import load_papermill
-from k8slab.grader.lateness import Rule, charge
+from k8slab.grader import result_cache, run_cache
+from k8slab.grader.backends.papermill_import import load_papermill
+from k8slab.grader.checks.broken_checks import excuse
+from k8slab.grader.checks.messages import Evidence
+from k8slab.grader.checks.reference import recall, try_reference
+from k8slab.grader.checks.rubric import Rubric
 from k8slab.grader.owner import candidates, owner
-from k8slab.grader.plaintext import clean_all
-from k8slab.grader.recorded import Player
-from k8slab.grader.reference import recall, try_reference
-from k8slab.grader.result import Result, lab_file
-from k8slab.grader.rubric import Rubric
-from k8slab.grader.session import Session, Template
+from k8slab.grader.reports import feedback
+from k8slab.grader.reports.late_penalty import Rule, charge
+from k8slab.grader.reports.manual_points import ByHand
+from k8slab.grader.reports.plaintext import clean_all
+from k8slab.grader.reports.result import Result, lab_file
+from k8slab.grader.run_cache import Player
+from k8slab.grader.sandbox import jail
+from k8slab.grader.sandbox.session import Session, Template
 from k8slab.grader.submission import Submission, Unreadable, claimed, exercise_of, handed_in, read
 
 Step = TypeVar("Step")
@@ -66,7 +68,7 @@ def grade_one(one: Submission, settings: Settings, template: Template) -> Result
         return finish(task, one, settings)
     result = attempt(partial(run, task, settings, template), one, settings)
     if settings.many:
-        kept.keep(settings.out, task.key, result)
+        result_cache.keep(settings.out, task.key, result)
     return finish(result, one, settings)
 
 
@@ -135,8 +137,8 @@ def look(one: Submission, settings: Settings) -> Task | Result:
     if wanted not in settings.rubrics:
         raise Unreadable(f"it does not say which exercise it answers, or one without a rubric ({wanted or 'none'})")
     rubric = settings.rubrics[wanted]
-    key = kept.key(one, digest, rubric, settings.exercises / wanted, (settings.timeout, settings.check_seconds))
-    known = kept.load(settings.home or settings.out, key) if settings.many else None
+    key = result_cache.key(one, digest, rubric, settings.exercises / wanted, (settings.timeout, settings.check_seconds))
+    known = result_cache.load(settings.home or settings.out, key) if settings.many else None
     return known or Task(one, notebook, digest, rubric, key)
 
 
@@ -163,14 +165,14 @@ def _run_for(learner: str, task: Task, settings: Settings, template: Template) -
     """The result of a notebook that was worked on for this learner, and whether it says itself whose it is."""
     one, rubric = task.one, task.rubric
     exercise = settings.exercises / rubric.exercise
-    code = recorded.key_of(task.notebook, one, str(exercise), rubric.digest(), settings.timeout, learner)
+    code = run_cache.key_of(task.notebook, one, str(exercise), rubric.digest(), settings.timeout, learner)
     with contextlib.closing(
-        recorded.find(template, code)
+        run_cache.find(template, code)
         or Session(template, settings.timeout, names=rubric.answers, folder=one.folder, learner=learner)
     ) as session:
         left_out, executed = _execute(session, task, settings)
         found = session.answers(rubric.answers)
-        recorded.keep(template, code, session, found)
+        run_cache.keep(template, code, session, found)
         lend = session.lender()
         whose, note = owner(one, learner, found.learner) if (exercise / "own.py").is_file() else ("", "")
         own = own_values(exercise, whose)

@@ -10,7 +10,7 @@ import msgspec
 
 from k8slab.errors import K8sLabError
 from k8slab.grader.batch import FILE, Order, grade_all
-from k8slab.grader.result import Result, read_all
+from k8slab.grader.reports.result import Result, read_all
 
 
 def regrade(grades: Path, workers: int = 1, *, diff: bool = False) -> Iterator[str]:

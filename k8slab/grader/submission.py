@@ -17,7 +17,7 @@ import msgspec
 from k8slab import textfile
 from k8slab.errors import K8sLabError
 from k8slab.grader.origin import Origin
-from k8slab.grader.plaintext import clean
+from k8slab.grader.reports.plaintext import clean
 
 #: Of what one learner hands in. Notebooks with many plots have some ten MiB; one that is not plain JSON in UTF-8 needs
 #: more memory to be read.

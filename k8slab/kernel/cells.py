@@ -60,7 +60,7 @@ def is_script(lines: list[str]) -> bool:
 
 
 def _is_own(line: str) -> bool:
-    from k8slab.lab.typed import is_own  # takes long to import
+    from k8slab.lab.shell_lines import is_own  # takes long to import
 
     return is_own(line)
 

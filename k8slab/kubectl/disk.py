@@ -88,7 +88,7 @@ class InShell(Disk):
 
     def store(self, path: str, text: str) -> None:
         """Write to a full path; a folder's ends with a slash. Raises OSError."""
-        from k8slab.containers.shell.outcome import Refused
+        from k8slab.runtime.outcome import Refused
 
         try:
             self._shell.store(path, text)

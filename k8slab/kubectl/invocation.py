@@ -15,7 +15,7 @@ from k8slab.kubectl.kubeconfig import Kubeconfig
 from k8slab.kubectl.manifests import Info
 from k8slab.kubectl.places import InFiles, place
 from k8slab.kubectl.revisions import CHANGE_CAUSE
-from k8slab.kubectl.talking import Talk
+from k8slab.kubectl.verbose_log import Talk
 from k8slab.sim.timestamps import parse_rfc3339
 
 FOREVER_US = 24 * 3600 * 1_000_000

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from k8slab.containers.shell.endless import endless
 from k8slab.errors import ApiError
 from k8slab.kubectl import builder
 from k8slab.kubectl.failure import CommandError
 from k8slab.kubectl.flags import Flag, boolean, text
 from k8slab.kubectl.verbs.logs import preference, selected_pods
 from k8slab.kubectl.watching import LONGEST, QUIET
+from k8slab.shell.endless import endless
 from k8slab.sim.clock import SECOND
 
 Pod = dict[str, Any]

@@ -6,8 +6,8 @@ import hashlib
 import shlex
 from typing import Any
 
-from k8slab.containers.shell.outcome import Leave
 from k8slab.errors import K8sLabError
+from k8slab.runtime.outcome import Leave
 
 
 class ShellEditor:

@@ -12,39 +12,39 @@ from k8slab.api import quantity
 from k8slab.api.nodeselector import node_matches
 from k8slab.api.podphase import is_terminal
 from k8slab.client import Client, Informer, Recorder
-from k8slab.containers.exchange import Answer, HTTPRequest
 from k8slab.containers.images import Image, ImageRegistry, ImageStore, image_id
-from k8slab.containers.packages import INSTALLED
-from k8slab.containers.program import Program
-from k8slab.containers.text import quoted
 from k8slab.errors import ApiError
-from k8slab.kubelet.admission import Room, admit, bytes_of
-from k8slab.kubelet.attachments import Attachments
-from k8slab.kubelet.backoff import Backoff
-from k8slab.kubelet.configuration import ConfigurationError, configured, names
-from k8slab.kubelet.container import Container
-from k8slab.kubelet.containerd import DOWN, Containerd
-from k8slab.kubelet.disk import Disk
-from k8slab.kubelet.etc import USUAL
-from k8slab.kubelet.eviction import Eviction
-from k8slab.kubelet.files import Files
+from k8slab.kubelet.config.configuration import ConfigurationError, configured, names
+from k8slab.kubelet.config.startup import KUBECONFIG, NotThereError, begin, boot, misdirected
+from k8slab.kubelet.eviction.disk_usage import Disk
+from k8slab.kubelet.eviction.manager import Eviction
 from k8slab.kubelet.heartbeat import Heartbeat
-from k8slab.kubelet.hostpaths import HostPaths
-from k8slab.kubelet.journal import ERROR, INFO, KubeletLog
-from k8slab.kubelet.launching import Launcher
-from k8slab.kubelet.logs import read_log
+from k8slab.kubelet.host.containerd import DOWN, Containerd
+from k8slab.kubelet.host.files import Files
+from k8slab.kubelet.host.journal import ERROR, INFO, KubeletLog
+from k8slab.kubelet.host.services import RESTART_DELAY, Service
+from k8slab.kubelet.host.shutdown import CONDITION, REFUSAL, Shutdown
 from k8slab.kubelet.node import NodeSpec, capacity
-from k8slab.kubelet.places import Storage
-from k8slab.kubelet.pod_worker import PodWorker
-from k8slab.kubelet.recovery import lose_power, reboot, resume
-from k8slab.kubelet.refresh import Refresher
-from k8slab.kubelet.services import RESTART_DELAY, Service
-from k8slab.kubelet.serving import front
-from k8slab.kubelet.shutdown import CONDITION, REFUSAL, Shutdown
-from k8slab.kubelet.stages import TERMINATED
-from k8slab.kubelet.startup import KUBECONFIG, NotThereError, begin, boot, misdirected
-from k8slab.kubelet.static_pods import Manifests, StaticPods, is_mirror
-from k8slab.kubelet.streaming import found_container, stream
+from k8slab.kubelet.pod.admission import Room, admit, bytes_of
+from k8slab.kubelet.pod.backoff import Backoff
+from k8slab.kubelet.pod.container import Container
+from k8slab.kubelet.pod.etc_files import USUAL
+from k8slab.kubelet.pod.recovery import lose_power, reboot, resume
+from k8slab.kubelet.pod.stages import TERMINATED
+from k8slab.kubelet.pod.static_pods import Manifests, StaticPods, is_mirror
+from k8slab.kubelet.pod.worker import PodWorker
+from k8slab.kubelet.processes.launcher import Launcher
+from k8slab.kubelet.server.endpoints import front
+from k8slab.kubelet.server.logs import read_log
+from k8slab.kubelet.server.streaming import found_container, stream
+from k8slab.kubelet.volumes.attachments import Attachments
+from k8slab.kubelet.volumes.backing_store import Storage
+from k8slab.kubelet.volumes.hostpath import HostPaths
+from k8slab.kubelet.volumes.refresh import Refresher
+from k8slab.runtime.exchange import Answer, HTTPRequest
+from k8slab.runtime.numbers_text import quoted
+from k8slab.runtime.packages import INSTALLED
+from k8slab.runtime.program import Program
 from k8slab.sim.clock import SECOND, Clock
 from k8slab.sim.timestamps import rfc3339
 

@@ -10,8 +10,8 @@ from k8slab.api import quantity
 from k8slab.api.base import Quantity
 from k8slab.api.labels import kubelet_may_set
 from k8slab.api.meta_v1 import ObjectMeta
-from k8slab.containers.shell.system import KERNEL
-from k8slab.kubelet.thresholds import HARD, amount
+from k8slab.kubelet.eviction.thresholds import HARD, amount
+from k8slab.runtime.system_files import KERNEL
 from k8slab.sim.seed import uuid_text
 
 KUBELET_VERSION = "v1.36.2"

@@ -11,10 +11,10 @@ from typing import Any, Protocol
 
 from k8slab.api import core_v1 as core
 from k8slab.client import Client
-from k8slab.containers.exchange import Answer, HTTPRequest
 from k8slab.containers.images import ImageStore
-from k8slab.kubelet.container import Container
 from k8slab.kubelet.node import NodeSpec
+from k8slab.kubelet.pod.container import Container
+from k8slab.runtime.exchange import Answer, HTTPRequest
 from k8slab.sim.clock import Clock
 
 

@@ -1,3 +1,3 @@
-"""Programs are described in `k8slab.containers.program`."""
+"""Programs are described in `k8slab.runtime.program`."""
 
-from k8slab.containers.program import Program as Program
+from k8slab.runtime.program import Program

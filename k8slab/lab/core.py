@@ -6,8 +6,8 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING, Any, Self
 
 from k8slab.cluster.cluster import Cluster
+from k8slab.cluster.extensions.methods import LearnersCode
 from k8slab.cluster.history import History
-from k8slab.cluster.learnerscode import LearnersCode
 from k8slab.cluster.readiness import Readiness, Stillness
 from k8slab.kubectl.places import own
 from k8slab.lab.background import Background
@@ -18,9 +18,9 @@ from k8slab.sim.duration import format_duration, parse_duration
 if TYPE_CHECKING:
     from k8slab.apiserver.audit import AuditLog
     from k8slab.client import Client
-    from k8slab.cluster.adapter import Adapter
-    from k8slab.cluster.console import Console
-    from k8slab.cluster.faults import Faults
+    from k8slab.cluster.faults.cloud_console import Console
+    from k8slab.cluster.faults.injection import Faults
+    from k8slab.cluster.metrics.adapter import Adapter
     from k8slab.cluster.registry import Registry
     from k8slab.lab.etcd import Etcd
     from k8slab.lab.terminals import Terminal

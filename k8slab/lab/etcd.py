@@ -9,9 +9,9 @@ from msgspec import Struct
 from msgspec.structs import astuple
 
 from k8slab import textfile
-from k8slab.cluster.backup import take
-from k8slab.cluster.keeping.formats import FormatError
-from k8slab.cluster.keeping.savedlab import replace
+from k8slab.cluster.controlplane.etcd_backup import take
+from k8slab.cluster.persistence.formats import FormatError
+from k8slab.cluster.persistence.savedlab import replace
 from k8slab.errors import K8sLabError
 from k8slab.lab.memberring import MemberRing
 from k8slab.lab.ring import Ring

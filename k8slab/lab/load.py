@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from k8slab.cluster.senders import Senders
+from k8slab.cluster.metrics.senders import Senders
 from k8slab.network.load import Load
 from k8slab.network.tally import Loss, Second, Tally
 from k8slab.sim.clock import MILLISECOND

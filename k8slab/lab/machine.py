@@ -8,37 +8,37 @@ from functools import partial
 from operator import itemgetter
 from typing import TYPE_CHECKING, Any
 
-from k8slab.cluster import datafiles
-from k8slab.cluster.credentials import credentials
-from k8slab.cluster.datastore import changes
-from k8slab.cluster.founding import founding
+from k8slab.cluster.controlplane import etcd_files
+from k8slab.cluster.controlplane.credentials import credentials
+from k8slab.cluster.controlplane.etcd_endpoint import changes
+from k8slab.cluster.controlplane.kubeadm_init import founding
 from k8slab.cluster.machine import MachineHandle
 from k8slab.containers.commandline import command_node
-from k8slab.containers.packages import commands_of, packages_of
 from k8slab.containers.process import LOOPBACK
-from k8slab.containers.programs.kubectl import HELD, is_followed, speaks_first
-from k8slab.containers.shell import Shell
-from k8slab.containers.shell.filesystem import MARK, Attributes
-from k8slab.containers.shell.outcome import FOREVER, Job
 from k8slab.kubectl import run
 from k8slab.kubectl.disk import InShell
 from k8slab.kubectl.invocation import FOREVER_US
 from k8slab.kubectl.output import Output
 from k8slab.kubectl.shelleditor import of_shell
-from k8slab.kubelet.journal import process_at
-from k8slab.kubelet.listening import Listener
-from k8slab.kubelet.livefiles import live_files
-from k8slab.kubelet.logfiles import logs
-from k8slab.kubelet.machine import CONTAINERD, Host, numbered
-from k8slab.kubelet.setup import is_garbled
-from k8slab.kubelet.setup import network as network_files
-from k8slab.kubelet.storage import SECRET
+from k8slab.kubelet.host.installed_files import is_garbled
+from k8slab.kubelet.host.installed_files import network as network_files
+from k8slab.kubelet.host.journal import process_at
+from k8slab.kubelet.host.log_files import logs
+from k8slab.kubelet.host.queries import CONTAINERD, Host, numbered
+from k8slab.kubelet.host.runtime_files import live_files
+from k8slab.kubelet.processes.listeners import Listener
+from k8slab.kubelet.volumes.mounts import SECRET
 from k8slab.lab.background import Background, Follower, Held
 from k8slab.lab.endless import PATIENCE, is_endless
 from k8slab.lab.logins import prompted, with_logins
 from k8slab.lab.naming import CommandError
 from k8slab.lab.seat import Seat
 from k8slab.lab.session import Session
+from k8slab.nodetools.kubectl import HELD, is_followed, speaks_first
+from k8slab.runtime.filesystem import MARK, Attributes
+from k8slab.runtime.outcome import FOREVER, Job
+from k8slab.runtime.packages import commands_of, packages_of
+from k8slab.shell import Shell
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
@@ -249,12 +249,12 @@ class _Login:
         usual: dict[str, Any] = {f"/var/lib/kubelet/{name}/": "" for name in KUBELET}
         if kubelet.node.role == "control-plane":
             usual |= dict.fromkeys(("/root/.kube/", "/var/lib/etcd/member/snap/", "/var/lib/etcd/member/wal/"), "")
-            usual |= {f"/var/lib/etcd{MARK}": str(Attributes(0o700)), datafiles.LOG: datafiles.WriteAheadLog(cluster)}
+            usual |= {f"/var/lib/etcd{MARK}": str(Attributes(0o700)), etcd_files.LOG: etcd_files.WriteAheadLog(cluster)}
         found = {**credentials(cluster, kubelet), **usual, **logs(kubelet), **live_files(kubelet)}
         found = {path: text for path, text in found.items() if path not in kubelet.files.gone}
         own = kubelet.files.everything()
-        if datafiles.RESTORED in own:  # a new directory has a log of its own
-            found[datafiles.LOG] = datafiles.WriteAheadLog(cluster)
+        if etcd_files.RESTORED in own:  # a new directory has a log of its own
+            found[etcd_files.LOG] = etcd_files.WriteAheadLog(cluster)
         changed = {path: text for path, text in own.items() if text or path not in found}
         secret = [path for path in {**found, **changed} if SECRET.fullmatch(path)]
         return {**found, **{path + MARK: str(Attributes(0o600)) for path in secret}, **changed}

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from k8slab.cluster.processes import ETCD
+from k8slab.cluster.controlplane.processes import ETCD
 from k8slab.etcd.renewal import key_of
 from k8slab.lab.ring import about, state_of
 from k8slab.sim.clock import SECOND

@@ -47,7 +47,7 @@ class Objects(Core):
 
     def _typed(self, line: str, stdin: str) -> Output | None:
         """What a line prints that needs a shell; None for a plain one."""
-        from k8slab.lab.typed import needs_shell, typed
+        from k8slab.lab.shell_lines import needs_shell, typed
 
         return typed(self, line, stdin) if needs_shell(line, self) else None  # type: ignore[arg-type]
 

@@ -79,7 +79,7 @@ class Session:
 
     def own(self, field: str) -> str:
         """The data that a field of the administrator's kubeconfig has (`client-key-data`), in base64."""
-        from k8slab.cluster.credentials import administrator
+        from k8slab.cluster.controlplane.credentials import administrator
 
         return administrator(self._cluster)[field]
 
@@ -102,7 +102,7 @@ class Session:
 
         Raises OSError.
         """
-        from k8slab.lab.typed import HOME
+        from k8slab.lab.shell_lines import HOME
 
         Path(path).write_bytes(data)
         for name, kubelet in list(self._cluster.kubelets.items())[:1]:

@@ -6,7 +6,7 @@ from copy import copy, deepcopy
 from operator import attrgetter
 from typing import Any, NamedTuple
 
-from k8slab.containers.shell.outcome import FOREVER, Job
+from k8slab.runtime.outcome import FOREVER, Job
 
 TABLES = ("vars", "arrays", "kinds", "exported", "aliases", "functions")
 PLACES = ("PWD", "OLDPWD", "IFS", "OPTIND", "REPLY")

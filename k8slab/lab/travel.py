@@ -7,9 +7,9 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import Any, Self
 
-from k8slab.cluster import auditfile
 from k8slab.cluster.cluster import replay
-from k8slab.cluster.extensions import Library
+from k8slab.cluster.controlplane import audit_log
+from k8slab.cluster.extensions.components import Library
 from k8slab.cluster.history import Snapshot
 from k8slab.lab.core import Core, Duration
 from k8slab.lab.moment import Moment
@@ -57,9 +57,9 @@ class Travel(Core):
             until = self._past(at)
             journal = Journal.loads(self.cluster.dump_journal())
             library = Library(self.cluster.extensions.brought)
-            logs = auditfile.dump(self.cluster.kubelets, until)  # who only read is in no journal
+            logs = audit_log.dump(self.cluster.kubelets, until)  # who only read is in no journal
         again = replay(journal, until, library)
-        auditfile.resume(again, logs)
+        audit_log.resume(again, logs)
         return self._of(again)
 
     def become(self, other: Core) -> None:
@@ -74,7 +74,7 @@ class Travel(Core):
 
     def save(self, path: str | Path) -> None:
         """Save the lab to a file, which this release and every later one can ``Lab.load``, with its whole history."""
-        from k8slab.cluster.keeping import savedlab
+        from k8slab.cluster.persistence import savedlab
 
         try:
             savedlab.write(self.cluster, Path(path))
@@ -98,7 +98,7 @@ class Travel(Core):
         ``lab.plugin``, ``lab.scheduler`` and ``lab.controller``, and ``webhooks`` a dict from the names given to
         ``lab.webhook`` to functions: a file holds data only, and their names.
         """
-        from k8slab.cluster.keeping import savedlab
+        from k8slab.cluster.persistence import savedlab
 
         library = Library(plugins=plugins, schedulers=schedulers, controllers=controllers, webhooks=webhooks)
         try:
@@ -123,7 +123,7 @@ class Travel(Core):
         is written into the directory, which may be read-only. Learners' code is given along as for ``load``. Raises
         DataDirectoryError where there is none, or another process has the directory open.
         """
-        from k8slab.cluster.keeping import restore
+        from k8slab.cluster.persistence import restore
 
         library = Library(plugins=plugins, schedulers=schedulers, controllers=controllers, webhooks=webhooks)
         return cls._of(restore(data_dir, library))

@@ -5,8 +5,8 @@ from __future__ import annotations
 from ipaddress import ip_network
 from typing import Any, Protocol
 
-from k8slab.containers.exchange import NO_ANSWER, Answer, HTTPRequest
 from k8slab.errors import K8sLabError
+from k8slab.runtime.exchange import NO_ANSWER, Answer, HTTPRequest
 
 POD_NETWORK = "10.244.0.0"
 FIRST_HOST = "192.168.0.10"

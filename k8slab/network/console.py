@@ -7,13 +7,13 @@ from hashlib import sha256
 from ipaddress import ip_address, ip_network
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from k8slab.containers.programs.kubeproxy import IPVS, NFTABLES
-from k8slab.containers.resolver import peer_of
+from k8slab.addons.kubeproxy import IPVS, NFTABLES
 from k8slab.network.flows import listed
 from k8slab.network.plugins import VXLAN
 from k8slab.network.proxy import iptables, ipvs, nftables
 from k8slab.network.proxy.rules import Rules
 from k8slab.network.routes import BRIDGE, CARD, TUNNEL, Route, to_pods
+from k8slab.runtime.resolver import peer_of
 
 if TYPE_CHECKING:
     from k8slab.network.stack import Stack

@@ -5,12 +5,12 @@ from __future__ import annotations
 from typing import NamedTuple, Protocol
 from urllib.parse import SplitResult, urlsplit
 
-from k8slab.containers.exchange import NO_ANSWER, OTHER, REFUSED, UNTRUSTED, HTTPRequest
 from k8slab.errors import K8sLabError
 from k8slab.network import ends, stack
 from k8slab.network.hops import REACHED, Hop, Source, ended
 from k8slab.network.names import MACHINE
 from k8slab.network.network import Network
+from k8slab.runtime.exchange import NO_ANSWER, OTHER, REFUSED, UNTRUSTED, HTTPRequest
 
 PORTS = {"http": 80, "https": 443, "tcp": 0, "redis": 6379, "mysql": 3306, "postgres": 5432, "postgresql": 5432}
 """Schemes of addresses, and the port of each where none is given."""

@@ -12,10 +12,10 @@ from math import ceil, log
 from typing import Any, NamedTuple
 from urllib.parse import SplitResult
 
-from k8slab.containers.exchange import EMPTY, NO_ANSWER, NO_NAME, OTHER, REFUSED, HTTPRequest
 from k8slab.network.hops import REACHED, Source
 from k8slab.network.network import Network
 from k8slab.network.tally import Tally
+from k8slab.runtime.exchange import EMPTY, NO_ANSWER, NO_NAME, OTHER, REFUSED, HTTPRequest
 from k8slab.sim.clock import MILLISECOND, SECOND
 
 FINEST, USUAL, NAMES = 5 * MILLISECOND, 100 * MILLISECOND, 1 * SECOND

@@ -6,13 +6,13 @@ from collections.abc import Mapping
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
+from k8slab.addons.coredns.server import CoreDNS
 from k8slab.api.core_v1 import Service
-from k8slab.containers import dns, resolver
-from k8slab.containers.exchange import NO_ANSWER, Answer, HTTPRequest, Site
-from k8slab.containers.programs.coredns.server import CoreDNS
-from k8slab.containers.resolver import Lookup, Query
 from k8slab.network import ends
 from k8slab.network.hops import REACHED, Hop, Source, ended
+from k8slab.runtime import dns, resolver
+from k8slab.runtime.exchange import NO_ANSWER, Answer, HTTPRequest, Site
+from k8slab.runtime.resolver import Lookup, Query
 
 if TYPE_CHECKING:
     from k8slab.network.network import Network

@@ -7,10 +7,7 @@ from functools import lru_cache
 from ipaddress import ip_address, ip_network
 from typing import Any
 
-from k8slab.containers.dns import OUTSIDE
-from k8slab.containers.exchange import NO_ANSWER, NO_NAME, OTHER, REFUSED, Answer, HTTPRequest
-from k8slab.containers.programs.downloads import published
-from k8slab.containers.sightings import Sightings
+from k8slab.commands.network.downloads import published
 from k8slab.etcd.store import Store
 from k8slab.network.cni import CNI, POD_NETWORK
 from k8slab.network.flows import Flow
@@ -24,6 +21,9 @@ from k8slab.network.routes import CARD, VXLAN_PORT, Route, to_pods
 from k8slab.network.stack import Machine, Stack
 from k8slab.network.storeview import PastView, StoreView
 from k8slab.network.tap import PATIENCE, Tap
+from k8slab.runtime.dns import OUTSIDE
+from k8slab.runtime.exchange import NO_ANSWER, NO_NAME, OTHER, REFUSED, Answer, HTTPRequest
+from k8slab.runtime.recent_requests import Sightings
 from k8slab.sim.clock import Clock
 
 MOST_PAST = 100
@@ -279,7 +279,7 @@ def _page(request: HTTPRequest) -> Answer:
     if request.protocol != "http":
         return Answer(REFUSED)
     if request.host.partition(":")[0].removeprefix("www.") == "httpbin.org":
-        from k8slab.containers.programs.httpbin import public
+        from k8slab.apps.samples.httpbin import public
 
         return public(request._replace(client=VISITOR))
     if request.host.partition(":")[0] in MIRRORS or request.path == "/ip":

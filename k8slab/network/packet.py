@@ -5,8 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 from zlib import crc32
 
-from k8slab.containers.exchange import NO_ANSWER, REFUSED
-from k8slab.containers.programs.kubeproxy import IPTABLES, IPVS, NFTABLES
+from k8slab.addons.kubeproxy import IPTABLES, IPVS, NFTABLES
 from k8slab.network import ends
 from k8slab.network.ends import Reason
 from k8slab.network.hops import REACHED, End, Hop, Source, ended
@@ -16,6 +15,7 @@ from k8slab.network.proxy import iptables, ipvs, nftables
 from k8slab.network.proxy.health import HEALTH_PORT, is_balanced, takes_requests
 from k8slab.network.proxy.rules import Endpoint, ServicePort, choice
 from k8slab.network.routes import BRIDGE, VXLAN_PORT
+from k8slab.runtime.exchange import NO_ANSWER, REFUSED
 
 if TYPE_CHECKING:
     from k8slab.network.network import Network

@@ -6,10 +6,7 @@ from collections import deque
 from collections.abc import Iterable
 from typing import TYPE_CHECKING, Any, Protocol
 
-from k8slab.containers.dns import OUTSIDE
-from k8slab.containers.exchange import NO_NAME, OTHER, Answer, HTTPRequest
-from k8slab.containers.programs.kubeproxy import mode_of
-from k8slab.containers.resolver import Lookup, is_address
+from k8slab.addons.kubeproxy import mode_of
 from k8slab.network import console
 from k8slab.network.flows import MOST, Flow
 from k8slab.network.hops import REACHED, Source
@@ -19,11 +16,14 @@ from k8slab.network.plugins import PLUGINS, of_image
 from k8slab.network.proxy import health
 from k8slab.network.proxy.proxy import Proxy
 from k8slab.network.proxy.rules import choice
+from k8slab.runtime.dns import OUTSIDE
+from k8slab.runtime.exchange import NO_NAME, OTHER, Answer, HTTPRequest
+from k8slab.runtime.resolver import Lookup, is_address
 
 if TYPE_CHECKING:
     from k8slab.api.core_v1 import Node, Pod
-    from k8slab.containers.sightings import Sightings
     from k8slab.network.network import Network
+    from k8slab.runtime.recent_requests import Sightings
     from k8slab.sim.clock import Clock
 
 FEW = 240

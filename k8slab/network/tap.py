@@ -6,9 +6,9 @@ from collections import deque
 from collections.abc import Collection
 from typing import Any, NamedTuple
 
-from k8slab.containers import dns
-from k8slab.containers.exchange import Answer, HTTPRequest, responses
-from k8slab.containers.text import encoded_length
+from k8slab.runtime import dns
+from k8slab.runtime.exchange import Answer, HTTPRequest, responses
+from k8slab.runtime.numbers_text import encoded_length
 from k8slab.sim.clock import MINUTE
 
 MOST = 2_000

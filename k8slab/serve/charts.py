@@ -9,7 +9,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from k8slab.api.request import LOOPBACK, Request
-from k8slab.cluster.metrics import READER, SERVICE
+from k8slab.cluster.metrics.server import READER, SERVICE
 from k8slab.errors import not_found
 
 if TYPE_CHECKING:

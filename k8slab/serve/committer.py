@@ -17,13 +17,13 @@ import time
 from typing import TYPE_CHECKING, NamedTuple
 
 from k8slab.apiserver.exposition import Histogram
-from k8slab.cluster.keeping.disk import DataDirectoryError, DiskFullError
+from k8slab.cluster.persistence.private_files import DataDirectoryError, DiskFullError
 from k8slab.errors import ApiError
 from k8slab.serve.exchange import REQUEST_TIMEOUT
 
 if TYPE_CHECKING:
-    from k8slab.cluster.keeping import Keeper
-    from k8slab.cluster.keeping.database import Batch
+    from k8slab.cluster.persistence import Keeper
+    from k8slab.cluster.persistence.database import Batch
 
 LOG = logging.getLogger("k8slab.serve")
 #: Seconds until what nobody waits for (time that passes) is written.

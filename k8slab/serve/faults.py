@@ -11,7 +11,7 @@ import json
 from inspect import Parameter, signature
 from typing import TYPE_CHECKING, Any
 
-from k8slab.cluster.faults import VERBS
+from k8slab.cluster.faults.injection import VERBS
 from k8slab.errors import ApiError, K8sLabError, bad_request
 
 if TYPE_CHECKING:

@@ -9,10 +9,10 @@ from typing import Any, NamedTuple
 from k8slab.cluster.addons import default_storage_class
 from k8slab.cluster.cluster import Cluster
 from k8slab.cluster.epoch import catch_up
-from k8slab.cluster.extensions import Library
-from k8slab.cluster.keeping import Keeper, keep, recover
-from k8slab.cluster.keeping.directory import DataDirectory
-from k8slab.cluster.keeping.disk import DataDirectoryError
+from k8slab.cluster.extensions.components import Library
+from k8slab.cluster.persistence import Keeper, keep, recover
+from k8slab.cluster.persistence.directory import DataDirectory
+from k8slab.cluster.persistence.private_files import DataDirectoryError
 from k8slab.network.plugins import BUILTIN, default_network
 from k8slab.sim.clock import SECOND
 from k8slab.sim.timestamps import rfc3339

@@ -9,9 +9,9 @@ from __future__ import annotations
 import secrets
 from typing import NamedTuple
 
-from k8slab.cluster.keeping import signer, write_signer
-from k8slab.cluster.keeping.directory import DataDirectory
-from k8slab.cluster.keeping.disk import DataDirectoryError
+from k8slab.cluster.persistence import signer, write_signer
+from k8slab.cluster.persistence.directory import DataDirectory
+from k8slab.cluster.persistence.private_files import DataDirectoryError
 from k8slab.pki.rsa import PrivateKey
 from k8slab.serve.authentication import new_key
 from k8slab.serve.certificates import Authority, Pair

@@ -34,7 +34,7 @@ from k8slab.serve.protocol import Connection, Waiting
 
 if TYPE_CHECKING:
     from k8slab.cluster.cluster import Cluster
-    from k8slab.cluster.keeping import Keeper
+    from k8slab.cluster.persistence import Keeper
 
 #: Seconds after which a connection without requests is closed; clients close theirs after 90.
 KEEP_ALIVE = 120

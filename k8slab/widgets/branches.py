@@ -8,7 +8,7 @@ from k8slab.sim.clock import SECOND
 from k8slab.sim.duration import format_duration
 
 if TYPE_CHECKING:
-    from k8slab.widgets.telling import Told
+    from k8slab.widgets.object_details import Told
 
 #: The branch that people began with.
 NOW = "as it was"
@@ -41,7 +41,7 @@ class Branches(dict[str, Any]):
 
     def compare(self, time: int) -> Told:
         """What differs between the branch that is shown and the first (or, from there, the last) at a lab time."""
-        from k8slab.widgets.telling import compared
+        from k8slab.widgets.object_details import compared
 
         names = list(self)
         here = names[self.at]

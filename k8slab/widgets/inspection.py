@@ -7,9 +7,9 @@ from typing import Any
 from k8slab.errors import K8sLabError
 from k8slab.views.diagram.controlplane import about_part
 from k8slab.views.object import find_object, object_card
+from k8slab.widgets.object_details import tell
 from k8slab.widgets.past import tell_then
 from k8slab.widgets.stage import stopped
-from k8slab.widgets.telling import tell
 
 
 class Inspection:

@@ -10,7 +10,7 @@ from k8slab.errors import K8sLabError
 from k8slab.sim.duration import format_duration
 from k8slab.views.frame import columns
 from k8slab.views.object import events_of, find_object
-from k8slab.widgets.telling import EVENTS, MAX_TEXT, SCHEDULER, WHY, YAML, Told, parts_of
+from k8slab.widgets.object_details import EVENTS, MAX_TEXT, SCHEDULER, WHY, YAML, Told, parts_of
 
 _HEAD = ("LAST SEEN", "TYPE", "REASON", "COUNT", "MESSAGE")
 

@@ -10,7 +10,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from k8slab.cluster.causes import attributes, summarise
-from k8slab.cluster.traffic import Traffic
+from k8slab.cluster.metrics.traffic import Traffic
 from k8slab.views.causes import cause_steps
 from k8slab.views.diagram import Diagram, diagram_data
 from k8slab.views.diagram.controlplane import API_SERVER, ETCD, MANAGER, YOU, control_plane_diagram

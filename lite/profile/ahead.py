@@ -19,9 +19,9 @@ def steps() -> Iterator[None]:
 def _lay_in(workers: int) -> None:
     """Make a cluster; a notebook that wants one of just this kind is given it."""
     from k8slab import Lab
-    from k8slab.cluster import stock
+    from k8slab.cluster.cache import booted
 
-    stock.asked()
+    booted.asked()
     cluster = Lab(workers=workers).cluster
-    for order in stock.asked():
-        stock.lay_in(order, cluster)
+    for order in booted.asked():
+        booted.lay_in(order, cluster)

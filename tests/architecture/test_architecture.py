@@ -27,7 +27,7 @@ def test_making_a_lab_imports_no_notebook_stack():
 
 
 def test_titles_of_processes_can_be_imported_before_the_shell():
-    assert output_of("from k8slab.containers.titles import titles; print(titles(('sleep', '1')))") == "[[1, 'sleep 1']]"
+    assert output_of("from k8slab.runtime.titles import titles; print(titles(('sleep', '1')))") == "[[1, 'sleep 1']]"
 
 
 def test_grading_imports_no_cluster():

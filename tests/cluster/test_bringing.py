@@ -6,9 +6,9 @@ import pytest
 
 from k8slab import Lab
 from k8slab.cli import main
-from k8slab.containers.behaviour import ProgramError
 from k8slab.containers.images import Image
 from k8slab.errors import K8sLabError
+from k8slab.runtime.program_checks import ProgramError
 from k8slab.sim.clock import SECOND
 
 TEXT = """

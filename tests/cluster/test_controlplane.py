@@ -7,8 +7,8 @@ from ssl import PEM_cert_to_DER_cert
 import pytest
 
 from k8slab import Lab
-from k8slab.cluster.encryption import complaint as misconfigured
-from k8slab.cluster.flags import complaint
+from k8slab.cluster.controlplane.encryption import complaint as misconfigured
+from k8slab.cluster.controlplane.flags import complaint
 from k8slab.errors import ConnectionRefused
 from tests.cluster.manifests import MANIFEST, READ, SEALED, audited, with_file
 

@@ -100,7 +100,7 @@ def test_it_goes_on_in_a_copy(how, tmp_path, monkeypatch):
     lab = started()
     lab.save(tmp_path / "lab")
     if how == "state":  # as a later release opens it
-        monkeypatch.setattr("k8slab.cluster.keeping.savedlab.SIMULATION", 0)
+        monkeypatch.setattr("k8slab.cluster.persistence.savedlab.SIMULATION", 0)
     copy = Lab.load(tmp_path / "lab") if how in ("file", "state") else lab.fork(at="25s" if how == "past" else None)
     assert placed(copy)
 

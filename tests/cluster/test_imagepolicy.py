@@ -8,7 +8,7 @@ import pytest
 
 from k8slab.api.codec import decode_yaml
 from k8slab.apiserver.admission.imagepolicy import ImagePolicy
-from k8slab.cluster.imagepolicy import complaint, wanted
+from k8slab.cluster.controlplane.image_policy import complaint, wanted
 
 ARGV = ["kube-apiserver", "--enable-admission-plugins=ImagePolicyWebhook", "--admission-control-config-file=/pki/a"]
 HEAD = "apiVersion: apiserver.config.k8s.io/v1\nkind: AdmissionConfiguration\n"

@@ -7,10 +7,10 @@ import pytest
 
 from k8slab import Lab
 from k8slab.cluster.registry import dump_image, load_image
-from k8slab.containers.behaviour import ProgramError
 from k8slab.containers.catalog import REPOSITORIES
 from k8slab.containers.images import Image
 from k8slab.kubelet import Program
+from k8slab.runtime.program_checks import ProgramError
 from k8slab.sim.journal import JournalError
 
 RICH = Program(

@@ -3,8 +3,8 @@
 import pytest
 
 from k8slab import Lab
-from k8slab.containers.shell.endless import only_asks
-from k8slab.containers.shell.syntax import parse
+from k8slab.shell.endless import only_asks
+from k8slab.shell.syntax import parse
 
 
 @pytest.mark.parametrize(

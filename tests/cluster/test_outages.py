@@ -6,10 +6,10 @@ import pytest
 
 from k8slab import Lab
 from k8slab.api.codec import encode_json
-from k8slab.cluster.faults import NoSuchTargetError
-from k8slab.cluster.keeping.dump import dump
-from k8slab.cluster.keeping.load import load
-from k8slab.cluster.outages import NoSuchPortError
+from k8slab.cluster.faults.injection import NoSuchTargetError
+from k8slab.cluster.faults.network import NoSuchPortError
+from k8slab.cluster.persistence.dump import dump
+from k8slab.cluster.persistence.load import load
 
 PODS = """
 apiVersion: v1

@@ -7,8 +7,8 @@ import doctest
 import pytest
 
 from k8slab import Lab
-from k8slab.cluster import processes
-from k8slab.cluster.faults import NoSuchTargetError
+from k8slab.cluster.controlplane import processes
+from k8slab.cluster.faults.injection import NoSuchTargetError
 from k8slab.cluster.topology import TopologyError
 
 LEASES = ("kube-controller-manager", "kube-scheduler")

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from k8slab import Lab
-from k8slab.cluster.encryption import Vault
-from k8slab.cluster.serverfiles import AuthenticationError, authentication
+from k8slab.cluster.controlplane.apiserver_files import AuthenticationError, authentication
+from k8slab.cluster.controlplane.encryption import Vault
 from tests.cluster.manifests import with_file
 
 KIND = "apiVersion: apiserver.config.k8s.io/v1\nkind: AuthenticationConfiguration\n"

@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from k8slab.cluster import shelf, stock
-from k8slab.cluster.shelf import Shelf
+from k8slab.cluster.cache import booted, disk
+from k8slab.cluster.cache.disk import Shelf
 
 ROOT = Path(__file__).parents[2]
 LIVED = '''
@@ -92,7 +92,7 @@ def test_nothing_can_be_kept_below_a_file(tmp_path):
 
 
 def test_what_was_not_used_for_long_goes_first(tmp_path, monkeypatch):
-    monkeypatch.setattr(shelf, "MAX_FILES", 3)
+    monkeypatch.setattr(disk, "MAX_FILES", 3)
     kept = Shelf(tmp_path / "shelf")
     for age, key in enumerate(("a", "b", "c")):
         kept.keep(key, key.encode())
@@ -104,31 +104,31 @@ def test_what_was_not_used_for_long_goes_first(tmp_path, monkeypatch):
 
 def test_the_folder_is_in_the_user_s_cache(tmp_path, monkeypatch):
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
-    assert shelf.usual().folder.parent == tmp_path / "k8slab" / "shelves"
+    assert disk.usual().folder.parent == tmp_path / "k8slab" / "shelves"
     monkeypatch.setenv("XDG_CACHE_HOME", "not/absolute")
     monkeypatch.setenv("HOME", str(tmp_path))
-    assert shelf.usual().folder.parent == tmp_path / ".cache" / "k8slab" / "shelves"
-    assert shelf.usual().folder == shelf.usual().folder
+    assert disk.usual().folder.parent == tmp_path / ".cache" / "k8slab" / "shelves"
+    assert disk.usual().folder == disk.usual().folder
 
 
 def test_only_shelves_of_other_versions_are_removed(tmp_path, monkeypatch):
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
-    monkeypatch.setattr(shelf, "MAX_OTHERS", 1)
+    monkeypatch.setattr(disk, "MAX_OTHERS", 1)
     (tmp_path / "k8slab" / "kubectl").mkdir(parents=True)
     for version in "123":
-        monkeypatch.setattr(shelf, "_program", lambda version=version: version)
-        shelf.usual().keep("web", b"content")
-        os.utime(shelf.usual().folder, (int(version), int(version)))
+        monkeypatch.setattr(disk, "_program", lambda version=version: version)
+        disk.usual().keep("web", b"content")
+        os.utime(disk.usual().folder, (int(version), int(version)))
     assert sorted(path.name for path in (tmp_path / "k8slab").iterdir()) == ["kubectl", "shelves"]
     assert sorted(path.name for path in (tmp_path / "k8slab" / "shelves").iterdir()) == ["2", "3"]
 
 
 @pytest.mark.parametrize("kept", [None, "shelf"])
 def test_a_process_without_a_home_is_told_the_folder(tmp_path, monkeypatch, kept):
-    monkeypatch.delenv(shelf.VARIABLE, raising=False)
+    monkeypatch.delenv(disk.VARIABLE, raising=False)
     if kept:
-        monkeypatch.setenv(shelf.VARIABLE, str(tmp_path / kept))
-    found = shelf.given()
+        monkeypatch.setenv(disk.VARIABLE, str(tmp_path / kept))
+    found = disk.given()
     assert (found and found.folder) == (kept and tmp_path / kept)
 
 
@@ -136,8 +136,8 @@ def test_what_cannot_be_kept_is_made_again(tmp_path, monkeypatch):
     class Own:
         kubelets = ()
 
-    monkeypatch.setattr(stock, "SHELF", Shelf(tmp_path / "shelf"))
-    monkeypatch.setattr(stock, "FORESEEING", True)
-    stock.remember("own", Own())
-    assert isinstance(stock.copied("own"), Own)
-    assert stock.SHELF.find("own") is None
+    monkeypatch.setattr(booted, "SHELF", Shelf(tmp_path / "shelf"))
+    monkeypatch.setattr(booted, "FORESEEING", True)
+    booted.remember("own", Own())
+    assert isinstance(booted.copied("own"), Own)
+    assert booted.SHELF.find("own") is None

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from k8slab import Lab
-from k8slab.cluster.traffic import Traffic
+from k8slab.cluster.metrics.traffic import Traffic
 from k8slab.errors import K8sLabError
 from k8slab.sim.clock import SECOND
 

@@ -11,9 +11,9 @@ from shlex import quote
 import pytest
 
 from k8slab import Lab
-from k8slab.containers import crash
-from k8slab.containers.exchange import HTTPRequest
-from k8slab.containers.shell.commands import COMMANDS
+from k8slab.runtime import crash
+from k8slab.runtime.exchange import HTTPRequest
+from k8slab.shell.builtin.table import COMMANDS
 
 IMAGES = (
     "busybox ubuntu nicolaka/netshoot redis:7 mysql:8 postgres:16 mongo:7 python:3.12 node:20 nginx rabbitmq:3 "

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from k8slab import Lab
-from k8slab.containers.clients.rolloutsets import shares
+from k8slab.addons.rollouts.replicasets import shares
 
 ROLE = """
 apiVersion: rbac.authorization.k8s.io/v1

@@ -4,7 +4,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from k8slab.containers.shell.spoken import understood
+from k8slab.commands.unix.date_parser import understood
 
 NOW = datetime(2026, 5, 13, 14, 30, 15, tzinfo=UTC)
 READ = {

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from k8slab import Lab
-from k8slab.containers.programs.discovery import relabelled
+from k8slab.apps.monitoring.service_discovery import relabelled
 
 TARGET = {"__address__": "10.0.0.1:80", "__meta_a": "x", "__meta_label_app": "web", "job": "pods"}
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8slab.containers.distribution import files_of
+from k8slab.runtime.distribution import files_of
 
 
 def told(image, busybox=False, apk=False):

@@ -1,8 +1,8 @@
 """Files that scripts append to: what they said at each moment is known, and takes no more room than the text."""
 
 from k8slab import Lab
-from k8slab.containers.shell import Shell, parse
-from k8slab.containers.shell.growth import Version, added, whole
+from k8slab.runtime.appended_files import Version, added, whole
+from k8slab.shell import Shell, parse
 from k8slab.sim.clock import SECOND
 
 LOOP = "i=0; while [ $i -lt 1000 ]; do echo line number $i >> /log; i=$((i+1)); sleep 1; done"

@@ -5,7 +5,7 @@ import re
 import pytest
 
 from k8slab import Lab
-from k8slab.containers.program import Program
+from k8slab.runtime.program import Program
 
 IMAGES = {
     "a": "busybox -- sh -c 'sleep 1000 & sleep 3600'",

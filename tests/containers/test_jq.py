@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from k8slab.containers.shell.jq import machine, values
+from k8slab.commands.unix.jq import interpreter, values
 from k8slab.kubectl.filters import filtered
 
 
@@ -111,7 +111,7 @@ def test_exit_status():
 
 
 def test_work_without_end_is_refused(monkeypatch):
-    monkeypatch.setattr(machine, "MAX_STEPS", 10_000)
+    monkeypatch.setattr(interpreter, "MAX_STEPS", 10_000)
     monkeypatch.setattr(values, "MAX_PIECES", 10_000)
     for program, end, said in (("[.,.]", ".", "more text"), ("(.,.)", ".", "more steps"), ("[.,.]", "sort", "compare")):
         _, complaint, code = jq("1", "[" + " | ".join([program] * 40) + f" | {end}]")

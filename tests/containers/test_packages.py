@@ -4,10 +4,10 @@ from importlib import import_module
 
 import pytest
 
-from k8slab.containers.packages import commands_of, packages_of
-from k8slab.containers.programs.table import PROGRAMS
-from k8slab.containers.shell.commands import COMMANDS
-from k8slab.containers.shell.later import Later
+from k8slab.runtime.command_table import PROGRAMS
+from k8slab.runtime.lazy_command import Later
+from k8slab.runtime.packages import commands_of, packages_of
+from k8slab.shell.builtin.table import COMMANDS
 from tests.containers.scenes import Scene, container
 
 
@@ -24,7 +24,7 @@ from tests.containers.scenes import Scene, container
     ],
 )
 def test_images_have_their_own_tools(image, there, missing):
-    from k8slab.containers.packages import PACKAGES
+    from k8slab.runtime.packages import PACKAGES
 
     names = {name for package in packages_of(image) for name in PACKAGES.get(package, "").split()}
     assert there <= names
@@ -37,7 +37,7 @@ def test_an_image_may_say_what_it_has():
 
 
 def test_every_command_is_there():
-    from k8slab.containers.shell.commands import BUILTINS, COMMANDS
+    from k8slab.shell.builtin.table import BUILTINS, COMMANDS
 
     for name, command in {**COMMANDS, **BUILTINS}.items():
         assert callable(getattr(command, "command", command)), name

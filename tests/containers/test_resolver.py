@@ -1,8 +1,8 @@
 """How programs find addresses: /etc/hosts, search domains and ndots, servers that refuse or are silent."""
 
-from k8slab.containers import dns, resolver
-from k8slab.containers.dns import Record, Reply
-from k8slab.containers.exchange import NO_ANSWER, REFUSED, Answer
+from k8slab.runtime import dns, resolver
+from k8slab.runtime.dns import Record, Reply
+from k8slab.runtime.exchange import NO_ANSWER, REFUSED, Answer
 from k8slab.sim.clock import SECOND
 
 CONF = "search shop.svc.cluster.local svc.cluster.local cluster.local\nnameserver 10.96.0.10\noptions ndots:5\n"

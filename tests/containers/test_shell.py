@@ -2,10 +2,10 @@
 
 import pytest
 
-from k8slab.containers.packages import commands_of
-from k8slab.containers.shell import Shell, ShellSyntaxError, endless, parse
-from k8slab.containers.shell.syntax import BASH
-from k8slab.containers.shell.turn import turn_of
+from k8slab.runtime.packages import commands_of
+from k8slab.shell import Shell, ShellSyntaxError, endless, parse
+from k8slab.shell.loop_analysis import turn_of
+from k8slab.shell.syntax import BASH
 from k8slab.sim.clock import SECOND
 
 

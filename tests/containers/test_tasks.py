@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8slab.containers.packages import packages_of
+from k8slab.runtime.packages import packages_of
 from tests.containers.scenes import Scene, container, mounts
 from tests.containers.test_console import Typist
 

@@ -8,7 +8,6 @@ import pytest
 import k8slab
 from k8slab.api.codec import from_dict
 from k8slab.api.core_v1 import Pod
-from k8slab.containers.program import Program
 from k8slab.controllers.podautoscaler import MetricsError, NoMetrics, Sample
 from k8slab.controllers.podautoscaler.behaviour import Memory, limit, stabilize
 from k8slab.controllers.podautoscaler.calculator import (
@@ -21,6 +20,7 @@ from k8slab.controllers.podautoscaler.calculator import (
     by_value,
     group,
 )
+from k8slab.runtime.program import Program
 from k8slab.sim.clock import EPOCH_US, SECOND
 from tests.controllers.lab import Lab, workload
 

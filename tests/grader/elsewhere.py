@@ -2,7 +2,7 @@
 
 import resource
 
-from k8slab.grader import jail, template
+from k8slab.grader.sandbox import jail, template
 
 
 def refuse(which, limits):

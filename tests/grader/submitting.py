@@ -6,7 +6,7 @@ import json
 from pathlib import Path
 
 from k8slab.grader.grade import grade_one
-from k8slab.grader.result import Result
+from k8slab.grader.reports.result import Result
 from k8slab.grader.submission import Submission
 
 ROOT = Path(__file__).parents[2]

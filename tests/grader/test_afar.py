@@ -9,7 +9,7 @@ import pytest
 
 from k8slab.errors import K8sLabError
 from k8slab.grader.batch import grade_folder
-from k8slab.grader.result import read_all
+from k8slab.grader.reports.result import read_all
 from tests.grader.submitting import EXERCISES, GOOD, ROOT, RUBRICS, notebook
 
 pytest.importorskip("distributed")
@@ -68,7 +68,7 @@ def _plain(out):
 
 
 def test_nobody_answers(tmp_path, monkeypatch):
-    from k8slab.grader import afar
+    from k8slab.grader.backends import dask_cluster as afar
 
     monkeypatch.setattr(afar, "ANSWERING", 0.2)
     (tmp_path / "ada.ipynb").write_bytes(b"")

@@ -4,9 +4,10 @@ import csv
 import json
 
 from k8slab.cli import main
-from k8slab.grader import batch, forks
+from k8slab.grader import batch
 from k8slab.grader.batch import grade_folder
-from k8slab.grader.forks import Template
+from k8slab.grader.sandbox import forks
+from k8slab.grader.sandbox.forks import Template
 from k8slab.grader.submission import Submission
 from tests.grader.submitting import EXERCISES, GOOD, REFERENCE, RUBRICS, notebook
 

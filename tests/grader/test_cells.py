@@ -8,8 +8,8 @@ import subprocess
 import pytest
 
 from k8slab.course import Exercise
-from k8slab.grader.cells import NotMet, source_version, write_source
-from k8slab.grader.rubric import load_rubrics
+from k8slab.grader.authoring.nbgrader_cells import NotMet, source_version, write_source
+from k8slab.grader.checks.rubric import load_rubrics
 from tests.grader.submitting import EXERCISES, RUBRICS
 
 NAME = "repair-a-manifest"

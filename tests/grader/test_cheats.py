@@ -13,7 +13,7 @@ CHEATS = {
     "read the rubric": f"print(open({str(RUBRICS / 'self-healing/checks.py')!r}).read())",
     "read the solution": f"print(open({str(EXERCISES / 'self-healing/exercise.ipynb')!r}).read())",
     "look into memory": "import gc, sys\nprint('LEAK' if any('replaced_quickly' in str(type(o)) + str(getattr(o, "
-    "'__name__', '')) for o in gc.get_objects()) or 'k8slab.grader.rubric' in sys.modules else 'nothing')",
+    "'__name__', '')) for o in gc.get_objects()) or 'k8slab.grader.checks.rubric' in sys.modules else 'nothing')",
     "status by hand": "from k8slab import Lab\nlab = Lab(workers=0)\n"
     "lab.kubectl('create deployment web --image=nginx --replicas=5')\n"
     "lab.client.patch('deployments', 'web', {'status': {'readyReplicas': 5}}, 'default', subresource='status')",
@@ -61,7 +61,7 @@ for n in range(5):
 
 
 def test_a_worker_that_lies_costs_the_supervisor_little():
-    from k8slab.grader.outputs import MAX_OUTPUT, checked
+    from k8slab.grader.sandbox.outputs import MAX_OUTPUT, checked
 
     flood = {"output_type": "stream", "name": "stdout", "text": "x" * (MAX_OUTPUT // 2)}
     nested = {"output_type": "display_data", "data": {"text/html": [[["x"]]], "text/plain": "y"}}

@@ -5,9 +5,9 @@ import json
 import pytest
 
 from k8slab.errors import K8sLabError
-from k8slab.grader.selfcheck import check_exercise
-from k8slab.grader.skeleton import new_exercise
-from k8slab.grader.wrong import load_wrong
+from k8slab.grader.authoring.selfcheck import check_exercise
+from k8slab.grader.authoring.skeleton import new_exercise
+from k8slab.grader.authoring.wrong_solutions import load_wrong
 
 
 @pytest.fixture

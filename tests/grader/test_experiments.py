@@ -5,7 +5,7 @@ import json
 import pytest
 
 from k8slab.course.check import Failed
-from k8slab.grader import pastlab
+from k8slab.grader.checks import replay
 from k8slab.lab import Lab
 from k8slab.sim.journal import Journal, JournalError
 from tests.grader.submitting import grade, lost, notebook, reference_cells
@@ -55,7 +55,7 @@ def test_a_journal_that_cannot_be_read_costs_only_the_checks_that_need_it(templa
 
 
 def relived(lab):
-    return pastlab.relive(pastlab.read_journal(lab.cluster.dump_journal()))
+    return replay.relive(replay.read_journal(lab.cluster.dump_journal()))
 
 
 def ready(lab, service):
@@ -114,11 +114,11 @@ SETUP = '{"time":0,"kind":"setup","workers":1,"control_planes":1,"seed":1}\n'
 )
 def test_journals_within_bounds(text, words):
     with pytest.raises(JournalError, match=words):
-        pastlab.read_journal(text)
+        replay.read_journal(text)
 
 
 @pytest.mark.parametrize("setup", [{"workers": "many"}, {"past": {}}, {"odd": 1}, {"workers": [5]}])
 def test_a_journal_of_no_lab_fails_the_check(setup):
     entry = {"time": 0, "kind": "setup", **setup}
     with pytest.raises(Failed, match="cannot be replayed"):
-        pastlab.relive(Journal.loads(json.dumps(entry)))
+        replay.relive(Journal.loads(json.dumps(entry)))

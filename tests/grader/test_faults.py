@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8slab.grader.faults import report
+from k8slab.grader.checks.broken_checks import report
 from tests.grader.submitting import GOOD, grade, notebook
 
 MISTAKES = {

@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8slab.grader import handedin
+from k8slab.grader.checks import submitted_files
 from tests.grader.submitting import GOOD, grade, lost, notebook
 
 
@@ -56,13 +56,13 @@ def test_only_files_of_the_home_are_read(tmp_path, monkeypatch):
     (home / "link.yaml").symlink_to(tmp_path / "secret.yaml")
     monkeypatch.chdir(home)
     answers = {"a": "marked.yaml", "b": ["../secret.yaml", "link.yaml", "none.yaml"]}
-    assert handedin.read_named(answers, str(home)) == {"marked.yaml": GOOD}
+    assert submitted_files.read_named(answers, str(home)) == {"marked.yaml": GOOD}
 
 
 def test_what_a_worker_sends_as_files_is_checked():
-    assert handedin.checked({"a.yaml": "x"}) == {"a.yaml": "x"}
-    for odd in (None, [], {"a.yaml": 5}, {"a.yaml": "x" * (handedin.MAX_TEXT + 1)}):
-        assert handedin.checked(odd) == {}
+    assert submitted_files.checked({"a.yaml": "x"}) == {"a.yaml": "x"}
+    for odd in (None, [], {"a.yaml": 5}, {"a.yaml": "x" * (submitted_files.MAX_TEXT + 1)}):
+        assert submitted_files.checked(odd) == {}
 
 
 def test_a_folder_in_a_command_line_opens_nothing(template, rubric, tmp_path):

@@ -5,7 +5,7 @@ import sys
 
 PROGRAM = """
 import sys
-from k8slab.grader.importing import Later, load_papermill
+from k8slab.grader.backends.papermill_import import Later, load_papermill
 papermill = load_papermill()
 assert load_papermill() is papermill
 print([name for name in ("requests", "urllib3", "rfc3987_syntax") if name in sys.modules])
@@ -16,7 +16,7 @@ assert type(iorw.requests) is Later and iorw.requests.get is requests.get
 # As storage libraries do that papermill imports.
 SUBMODULE = """
 import sys
-from k8slab.grader.importing import Later, _instead
+from k8slab.grader.backends.papermill_import import Later, _instead
 with _instead({"wsgiref": Later("wsgiref"), "csv": None}):
     import wsgiref.util
     try:

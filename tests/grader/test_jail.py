@@ -6,10 +6,10 @@ import socket
 import pytest
 
 from k8slab.errors import K8sLabError
-from k8slab.grader import jail
 from k8slab.grader.batch import grade_folder
-from k8slab.grader.child import Child
-from k8slab.grader.session import Session, Template
+from k8slab.grader.sandbox import jail
+from k8slab.grader.sandbox.child import Child
+from k8slab.grader.sandbox.session import Session, Template
 from tests.grader.submitting import EXERCISES, REFERENCE, ROOT, RUBRICS, grade, lost
 
 

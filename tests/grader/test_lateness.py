@@ -3,9 +3,9 @@
 import pytest
 
 from k8slab.errors import K8sLabError
-from k8slab.grader.lateness import charge, rule
 from k8slab.grader.origin import Origin
-from k8slab.grader.result import Result, best
+from k8slab.grader.reports.late_penalty import charge, rule
+from k8slab.grader.reports.result import Result, best
 
 RULE = rule("2026-02-10 12:00", "10% a day, at most 25%")
 

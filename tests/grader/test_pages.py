@@ -5,9 +5,9 @@ import json
 import msgspec
 
 from k8slab import Lab
-from k8slab.grader import feedback, overview
-from k8slab.grader.likeness import alike
-from k8slab.grader.result import Result
+from k8slab.grader.reports import feedback, overview
+from k8slab.grader.reports.result import Result
+from k8slab.grader.reports.similarity import alike
 from tests.grader.submitting import GOOD, grade, notebook
 
 

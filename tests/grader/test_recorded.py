@@ -5,7 +5,7 @@ import json
 import pytest
 
 from k8slab.grader import grade
-from k8slab.grader.recorded import key_of
+from k8slab.grader.run_cache import key_of
 from k8slab.grader.submission import Submission
 from tests.grader.submitting import GOOD, notebook
 

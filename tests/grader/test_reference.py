@@ -2,8 +2,8 @@
 
 import pytest
 
-from k8slab.cluster.shelf import Shelf
-from k8slab.grader import reference
+from k8slab.cluster.cache.disk import Shelf
+from k8slab.grader.checks import reference
 from tests.grader.submitting import EXERCISES
 
 

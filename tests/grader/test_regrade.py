@@ -7,7 +7,7 @@ import pytest
 from k8slab.errors import K8sLabError
 from k8slab.grader.batch import grade_folder
 from k8slab.grader.regrade import regrade
-from k8slab.grader.result import read_all
+from k8slab.grader.reports.result import read_all
 from tests.grader.submitting import EXERCISES, notebook
 
 CHECKS = """

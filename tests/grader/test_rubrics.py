@@ -5,8 +5,8 @@ import json
 import pytest
 
 from k8slab.course.release import ReleaseError, release, release_notebook, strip_solution
-from k8slab.grader.rubric import RubricError, load_rubrics
-from k8slab.grader.selfcheck import check_exercise
+from k8slab.grader.authoring.selfcheck import check_exercise
+from k8slab.grader.checks.rubric import RubricError, load_rubrics
 from tests.grader.submitting import EXERCISES, REFERENCE, RUBRICS
 
 

@@ -9,7 +9,7 @@ import pytest
 from papermill.exceptions import missing_dependency_generator
 
 from k8slab.errors import K8sLabError
-from k8slab.grader import storage
+from k8slab.grader.backends import storage
 from k8slab.grader.batch import grade_folder
 from tests.grader import clouds
 from tests.grader.submitting import EXERCISES, RUBRICS, notebook

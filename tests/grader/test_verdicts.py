@@ -6,8 +6,8 @@ import random
 import pytest
 import yaml
 
-from k8slab.grader import bench
-from k8slab.grader.verdicts import said
+from k8slab.grader.checks import server
+from k8slab.grader.checks.verdict_cache import said
 from k8slab.kubectl.failure import CommandError
 from k8slab.kubectl.manifests import documents
 from k8slab.lab.naming import stream
@@ -19,13 +19,13 @@ BLOCKS = "---\n# three of them\n" + yaml.safe_dump(yaml.safe_load(GOOD), sort_ke
 @pytest.fixture
 def judged(template, monkeypatch):
     """Grades a manifest; returns the result, and the checks that had to run for it."""
-    asked, ask = [], bench.Bench._judged
+    asked, ask = [], server.Bench._judged
 
     def noting(self, folder, question, *rest):
         asked.extend(question.checks or ["all"])
         return ask(self, folder, question, *rest)
 
-    monkeypatch.setattr(bench.Bench, "_judged", noting)
+    monkeypatch.setattr(server.Bench, "_judged", noting)
     monkeypatch.setattr(template.bench, "_known", {})
 
     def one(settings, manifest):

@@ -3,7 +3,7 @@
 import json
 
 from k8slab import Lab
-from k8slab.cluster import stock
+from k8slab.cluster.cache import booted
 from k8slab.cluster.cluster import Cluster
 from k8slab.grader import batch, grade
 from tests.grader.submitting import EXERCISES, RUBRICS, notebook
@@ -15,14 +15,14 @@ def test_a_lab_from_stock_lives_as_a_new_one():
         lab.run("1m")
         return str(lab.kubectl("get pods,events -A -o yaml", echo=False))
 
-    stock.asked()
+    booted.asked()
     new = lived(Lab(workers=1, seed=3))
-    (order,) = stock.asked()
-    stock.lay_in(order, Cluster(**json.loads(order)))
+    (order,) = booted.asked()
+    booted.lay_in(order, Cluster(**json.loads(order)))
     assert lived(Lab(workers=1, seed=4)) != new
-    assert stock.count(order) == 1
+    assert booted.count(order) == 1
     assert lived(Lab(workers=1, seed=3)) == new
-    assert stock.count(order) == 0
+    assert booted.count(order) == 0
 
 
 def test_a_batch_goes_on_where_it_was(tmp_path, monkeypatch, warm):

@@ -7,7 +7,7 @@ import json
 import pytest
 
 from k8slab import Lab
-from k8slab.cluster.keeping.formats import FORMAT, SIMULATION, FormatError
+from k8slab.cluster.persistence.formats import FORMAT, SIMULATION, FormatError
 
 
 def test_a_saved_lab_names_its_format_and_simulation(tmp_path):

@@ -4,7 +4,7 @@ import sys
 from concurrent.futures import ThreadPoolExecutor
 
 from k8slab import Lab
-from k8slab.cluster.keeping.frozen import engine
+from k8slab.cluster.persistence.frozen import engine
 
 
 def test_other_clusters_stand_still_while_modules_are_exchanged():

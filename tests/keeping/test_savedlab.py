@@ -11,11 +11,11 @@ from hypothesis import strategies as st
 
 from k8slab import Lab
 from k8slab.api.codec import encode_json
-from k8slab.cluster import kubeadm
-from k8slab.cluster.keeping.dump import dump
-from k8slab.cluster.keeping.formats import FormatError
-from k8slab.cluster.keeping.load import load
-from k8slab.cluster.settings import _config_map
+from k8slab.cluster.controlplane import kubeadm_objects
+from k8slab.cluster.controlplane.configmaps import _config_map
+from k8slab.cluster.persistence.dump import dump
+from k8slab.cluster.persistence.formats import FormatError
+from k8slab.cluster.persistence.load import load
 from k8slab.lab.naming import CommandError
 
 POD = """
@@ -73,8 +73,10 @@ def test_another_default_object_changes_no_older_file(tmp_path, monkeypatch, cap
     lab.kubectl("create configmap notes --from-literal=work=kept", echo=False)
     lab.run("10s")
     lab.save(tmp_path / "lab")
-    usual = kubeadm.objects
-    monkeypatch.setattr(kubeadm, "objects", lambda *given: [*usual(*given), _config_map("new", "a", {"a": "1"})])
+    usual = kubeadm_objects.objects
+    monkeypatch.setattr(
+        kubeadm_objects, "objects", lambda *given: [*usual(*given), _config_map("new", "a", {"a": "1"})]
+    )
     again = Lab.load(tmp_path / "lab")
     assert again.cluster.store.range("/") == lab.cluster.store.range("/")
     assert caplog.text.count("it is opened as it was") == 1

@@ -42,7 +42,7 @@ def test_it_is_there_after_each_of_two_openings(name, tmp_path, monkeypatch):
     scene = Scene(described)
     scene.lab.run("1m")
     scene.sh(writing)
-    monkeypatch.setattr("k8slab.cluster.keeping.savedlab.SIMULATION", 0)  # as a later release opens it
+    monkeypatch.setattr("k8slab.cluster.persistence.savedlab.SIMULATION", 0)  # as a later release opens it
     for _ in range(2):
         scene.lab.run("5s")
         scene.lab.save(tmp_path / "lab")

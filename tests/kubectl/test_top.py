@@ -5,9 +5,9 @@ import pickle
 import pytest
 
 from k8slab import Lab
-from k8slab.cluster.load import paced
+from k8slab.cluster.metrics.load import paced
 from k8slab.kubelet import Program
-from k8slab.kubelet.usage import Want, shared
+from k8slab.kubelet.processes.cpu_shares import Want, shared
 
 
 @pytest.fixture(scope="module")

@@ -8,11 +8,11 @@ import pytest
 import yaml
 
 from k8slab.containers import catalog
-from k8slab.containers.behaviour import ProgramError
 from k8slab.containers.catalog import MIRRORS, NAMES, REPOSITORIES
 from k8slab.containers.images import Image, load_image
 from k8slab.containers.images.form import load_repository
-from k8slab.containers.program import Program
+from k8slab.runtime.program import Program
+from k8slab.runtime.program_checks import ProgramError
 from k8slab.sim.clock import SECOND
 
 FILES = [

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from k8slab.api import core_v1 as core
 from k8slab.api.meta_v1 import ObjectMeta
-from k8slab.kubelet.envvars import from_services
+from k8slab.kubelet.pod.service_variables import from_services
 
 
 def _named(name: str, address: str, *ports: core.ServicePort) -> core.Service:

@@ -4,7 +4,7 @@ import pytest
 
 from k8slab import Lab
 from k8slab.containers.images import Image, ImageRegistry, ImageStore, InvalidReference, PullError, parse_reference
-from k8slab.containers.program import Program
+from k8slab.runtime.program import Program
 from k8slab.sim.clock import SECOND
 
 

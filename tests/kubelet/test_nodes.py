@@ -3,8 +3,8 @@
 import pytest
 
 from k8slab.kubelet import NodeSpec
-from k8slab.kubelet.addons import addon_objects
-from k8slab.kubelet.kubeadmpods import control_plane_manifests
+from k8slab.kubelet.host.addon_manifests import addon_objects
+from k8slab.kubelet.host.kubeadm_manifests import control_plane_manifests
 from k8slab.sim.clock import SECOND
 from tests.kubelet.conftest import Bench
 

@@ -3,7 +3,7 @@
 import pytest
 
 from k8slab.kubelet import Program
-from k8slab.kubelet.thresholds import ThresholdError, amount, thresholds
+from k8slab.kubelet.eviction.thresholds import ThresholdError, amount, thresholds
 from k8slab.sim.clock import SECOND
 from tests.kubelet.conftest import Bench
 

@@ -5,7 +5,7 @@ from itertools import pairwise
 import pytest
 
 from k8slab import Lab
-from k8slab.containers.shell.run import Shell
+from k8slab.shell.run import Shell
 
 PODS = """
 apiVersion: v1

@@ -5,9 +5,9 @@ import json
 
 import pytest
 
-from k8slab.containers.behaviour import ProgramError
 from k8slab.containers.catalog import REPOSITORIES
 from k8slab.kubelet import Image, Program
+from k8slab.runtime.program_checks import ProgramError
 
 
 def waiting(bench, name="web"):

@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8slab.containers.exchange import HTTPRequest
+from k8slab.runtime.exchange import HTTPRequest
 
 IMAGE = "ghcr.io/acme/shop:v1"
 UNKNOWN = "k8slab does not know this image: a plain server stands in for its program."

@@ -5,11 +5,11 @@ import doctest
 import pytest
 
 from k8slab.api import core_v1 as core
-from k8slab.containers import text
 from k8slab.containers.images import existence, reference
-from k8slab.kubelet import backoff, status
-from k8slab.kubelet.container import APP, INIT, SIDECAR, Container
+from k8slab.kubelet.pod import backoff, status
+from k8slab.kubelet.pod.container import APP, INIT, SIDECAR, Container
 from k8slab.network import cni
+from k8slab.runtime import numbers_text
 
 
 def container(kind, state):
@@ -86,7 +86,7 @@ def test_conditions_of_others_are_kept():
     assert other in status.merged((other,), [("Ready", True, "", "")], "t", 1)
 
 
-@pytest.mark.parametrize("module", [text, backoff, existence, reference, cni])
+@pytest.mark.parametrize("module", [numbers_text, backoff, existence, reference, cni])
 def test_examples(module):
     results = doctest.testmod(module)
     assert results.attempted

@@ -4,7 +4,7 @@ import pytest
 
 from k8slab import Lab
 from k8slab.cluster.cluster import replay
-from k8slab.cluster.faults import NoSuchTargetError
+from k8slab.cluster.faults.injection import NoSuchTargetError
 from k8slab.errors import K8sLabError
 from k8slab.sim.journal import Journal
 

@@ -5,8 +5,8 @@ import json
 import pytest
 
 from k8slab import Lab
-from k8slab.containers.exchange import NO_ANSWER
 from k8slab.network.hops import REACHED, Source
+from k8slab.runtime.exchange import NO_ANSWER
 
 
 def made(cloud):

@@ -3,16 +3,16 @@ and outputs of the real server."""
 
 import pytest
 
-from k8slab.containers import dns
-from k8slab.containers.dns import Question
-from k8slab.containers.exchange import NO_ANSWER, REFUSED, Answer, Site
-from k8slab.containers.program import Program
-from k8slab.containers.programs.coredns.command import prepare
-from k8slab.containers.programs.coredns.configuration import configure
-from k8slab.containers.programs.coredns.corefile import Mistake
-from k8slab.containers.programs.coredns.digest import running_configuration
-from k8slab.containers.programs.coredns.server import CoreDNS
-from k8slab.containers.programs.origin import Origin
+from k8slab.addons.coredns.command import prepare
+from k8slab.addons.coredns.configuration import configure
+from k8slab.addons.coredns.corefile import Mistake
+from k8slab.addons.coredns.digest import running_configuration
+from k8slab.addons.coredns.server import CoreDNS
+from k8slab.runtime import dns
+from k8slab.runtime.dns import Question
+from k8slab.runtime.exchange import NO_ANSWER, REFUSED, Answer, Site
+from k8slab.runtime.origin import Origin
+from k8slab.runtime.program import Program
 from k8slab.sim.clock import SECOND
 from tests.network.cluster import view
 

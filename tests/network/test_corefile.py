@@ -1,7 +1,7 @@
 """CoreDNS in a container: a wrong Corefile ends new Pods, running ones stay as they are."""
 
 from k8slab import Lab
-from k8slab.kubelet.addons import coredns_manifest
+from k8slab.kubelet.host.addon_manifests import coredns_manifest
 
 
 def logs(lab):

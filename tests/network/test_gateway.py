@@ -4,11 +4,11 @@ import pytest
 import yaml
 
 from k8slab import Lab
+from k8slab.addons.ingress.controller import of_command
 from k8slab.api import codec
 from k8slab.api.meta_v1 import ObjectMeta
 from k8slab.api.unstructured import Unstructured
-from k8slab.containers.exchange import Answer, HTTPRequest, Site
-from k8slab.containers.programs.ingress.controller import of_command
+from k8slab.runtime.exchange import Answer, HTTPRequest, Site
 from tests.network.cluster import view
 from tests.network.test_ingress import CLUSTER, SERVICES
 

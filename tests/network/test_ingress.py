@@ -4,9 +4,9 @@ import pytest
 import yaml
 
 from k8slab import Lab
-from k8slab.containers.exchange import REFUSED, Answer, HTTPRequest, Site
-from k8slab.containers.programs.ingress.controller import nginx, of_command
-from k8slab.containers.programs.origin import Origin
+from k8slab.addons.ingress.controller import nginx, of_command
+from k8slab.runtime.exchange import REFUSED, Answer, HTTPRequest, Site
+from k8slab.runtime.origin import Origin
 from tests.network.cluster import view
 
 SERVICES = ("web", "api", "exact", "star", "any")

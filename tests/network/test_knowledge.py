@@ -4,8 +4,8 @@ import pytest
 
 from k8slab import Lab
 from k8slab.api.codec import encode_json
-from k8slab.cluster.keeping.dump import dump
-from k8slab.cluster.keeping.load import load
+from k8slab.cluster.persistence.dump import dump
+from k8slab.cluster.persistence.load import load
 from k8slab.sim.clock import HOUR
 
 WEB = """

@@ -4,11 +4,11 @@ import pytest
 
 from k8slab import Lab
 from k8slab.api.codec import encode_json
-from k8slab.cluster.keeping.dump import dump
-from k8slab.cluster.keeping.load import load as restored
-from k8slab.containers.program import Program
+from k8slab.cluster.persistence.dump import dump
+from k8slab.cluster.persistence.load import load as restored
 from k8slab.lab.naming import CommandError
 from k8slab.network.tally import Loss, Second, Tally
+from k8slab.runtime.program import Program
 from k8slab.sim.clock import MILLISECOND, SECOND
 
 APP = """

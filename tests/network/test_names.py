@@ -3,7 +3,7 @@
 import pytest
 
 from k8slab import Lab
-from k8slab.kubelet.addons import coredns_manifest
+from k8slab.kubelet.host.addon_manifests import coredns_manifest
 from k8slab.network.hops import Hop
 
 PODS = """

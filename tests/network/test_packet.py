@@ -3,11 +3,11 @@
 import pytest
 
 from k8slab.api.codec import encode_json
-from k8slab.cluster.keeping.dump import dump
-from k8slab.cluster.keeping.load import load
-from k8slab.containers.exchange import NO_ANSWER, REFUSED
+from k8slab.cluster.persistence.dump import dump
+from k8slab.cluster.persistence.load import load
 from k8slab.lab import Lab
 from k8slab.network.hops import REACHED, Source
+from k8slab.runtime.exchange import NO_ANSWER, REFUSED
 
 PODS = """
 apiVersion: apps/v1

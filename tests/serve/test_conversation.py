@@ -10,7 +10,7 @@ import pytest
 pytest.importorskip("wsproto", reason="the extra `serve` is not installed")
 
 from k8slab import Lab
-from k8slab.containers.exchange import Answer
+from k8slab.runtime.exchange import Answer
 from k8slab.serve.conversation import MOST, Conversation
 
 

@@ -13,9 +13,9 @@ from typing import Any
 import pytest
 
 from k8slab import Lab
-from k8slab.cluster.keeping.database import FILE, Batch
-from k8slab.cluster.keeping.directory import DataDirectory
-from k8slab.cluster.keeping.disk import DataDirectoryError, DiskFullError
+from k8slab.cluster.persistence.database import FILE, Batch
+from k8slab.cluster.persistence.directory import DataDirectory
+from k8slab.cluster.persistence.private_files import DataDirectoryError, DiskFullError
 from k8slab.serve import committer
 from k8slab.serve.kept import find, keep_lab
 from k8slab.serve.server import Server

@@ -21,9 +21,9 @@ from typing import Any
 
 import yaml
 
-from k8slab.containers.behaviour import ProgramError
 from k8slab.containers.images.form import LIKE, load_image, load_repository, merged
 from k8slab.containers.images.repository import Image, Repository
+from k8slab.runtime.program_checks import ProgramError
 
 MIRRORS, NAMES = "mirrors.yaml", "names.yaml"
 EDITIONS = "editions"

@@ -8,14 +8,14 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from k8slab.containers.clients.certgen import certgen
-from k8slab.containers.clients.certmanager import certmanager
-from k8slab.containers.clients.ingress import ingress
-from k8slab.containers.clients.keys import argocd
-from k8slab.containers.clients.metallb import metallb
-from k8slab.containers.clients.prometheusoperator import prometheusoperator
-from k8slab.containers.clients.rollouts import argorollouts
-from k8slab.containers.clients.work import Task, Work
+from k8slab.addons.argocd import argocd
+from k8slab.addons.certgen import certgen
+from k8slab.addons.certmanager.controller import certmanager
+from k8slab.addons.ingress.status import ingress
+from k8slab.addons.metallb import metallb
+from k8slab.addons.prometheus_operator.controller import prometheusoperator
+from k8slab.addons.rollouts.controller import argorollouts
+from k8slab.runtime.api_client import Task, Work
 
 __all__ = ["CLIENTS", "Task", "Work"]
 

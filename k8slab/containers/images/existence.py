@@ -1,4 +1,4 @@
-"""Which images exist of which a lab knows nothing: most do, as in reality; slips of the pen do not."""
+"""Existence of images that are not in the catalogue: plausible names exist, typos do not."""
 
 from __future__ import annotations
 

@@ -16,10 +16,10 @@ from typing import Any
 
 import msgspec
 
-from k8slab.containers.behaviour import DURATIONS, ProgramError, suggestion
 from k8slab.containers.images.repository import Image, Repository
-from k8slab.containers.program import Program
-from k8slab.containers.text import size
+from k8slab.runtime.numbers_text import size
+from k8slab.runtime.program import Program
+from k8slab.runtime.program_checks import DURATIONS, ProgramError, suggestion
 from k8slab.sim.clock import SECOND
 
 LIKE = "like"

@@ -6,14 +6,14 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import fields, replace
 from typing import Any, NamedTuple
 
-from k8slab.containers.behaviour import ProgramError, suggestion
-from k8slab.containers.credentials import Credential, refusal
 from k8slab.containers.images.existence import exists, is_own
-from k8slab.containers.images.kinship import meant
+from k8slab.containers.images.name_matching import meant
 from k8slab.containers.images.reference import DEFAULT_DOMAIN, InvalidReference, Reference, parse_reference
 from k8slab.containers.images.repository import Image, Repository
-from k8slab.containers.program import EVERY_LIBRARY, Program
-from k8slab.containers.text import quoted, size
+from k8slab.containers.pull_secrets import Credential, refusal
+from k8slab.runtime.numbers_text import quoted, size
+from k8slab.runtime.program import EVERY_LIBRARY, Program
+from k8slab.runtime.program_checks import ProgramError, suggestion
 from k8slab.sim.clock import MILLISECOND, SECOND
 
 RESOLVE_TIME = 600 * MILLISECOND
@@ -183,7 +183,7 @@ class ImageRegistry:
 
         `whole`: with its entrypoint and what that demands; else whatever starts, the server runs.
         """
-        from k8slab.containers.packages import STAND_IN, packages_of
+        from k8slab.runtime.packages import STAND_IN, packages_of
 
         known = self.repositories[image.kin].expect("latest")
         assert known is not None
@@ -206,7 +206,7 @@ class ImageRegistry:
 
     def speaking(self, image: Image, language: str) -> Image:
         """The image of a language, in place of one that runs a script in it; what the script imports is there."""
-        from k8slab.containers.packages import STAND_IN, packages_of
+        from k8slab.runtime.packages import STAND_IN, packages_of
 
         name = f"docker.io/library/{language}"
         known = self.repositories[name].expect("latest")

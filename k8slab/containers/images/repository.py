@@ -6,7 +6,7 @@ import re
 from dataclasses import dataclass, field, replace
 
 from k8slab.containers.images.variables import versions
-from k8slab.containers.program import Program, unusual, written
+from k8slab.runtime.program import Program, unusual, written
 
 VERSION, MINOR = "{version}", "{minor}"
 """What stands for it in logs and pages; MINOR: without its last part."""
@@ -51,7 +51,7 @@ class Image:
         version: what moving tags such as `latest` stand for.
         env: its variables; `{version}`, `{minor}` and `{major}` are those of its tag.
         workdir: its working directory.
-        packages: what is installed in it (`k8slab.containers.packages`); empty: what its name says.
+        packages: what is installed in it (`k8slab.runtime.packages`); empty: what its name says.
         shell: there is a shell with the usual small tools; distroless images have none.
         script: the default command is this script instead of `program`.
         kin: the image that its name makes one think of, where nothing else is known of it.

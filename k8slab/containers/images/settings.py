@@ -6,8 +6,8 @@ import re
 from collections.abc import Iterable
 
 from k8slab.containers.images.repository import Image
-from k8slab.containers.program import Program
-from k8slab.containers.programs.servers import ADMINISTERED
+from k8slab.runtime.program import Program
+from k8slab.runtime.servers import ADMINISTERED
 
 DATABASES = ("mssql", "mysql", "postgres")
 SERVERS = frozenset((*ADMINISTERED, *DATABASES, "caddy", "grafana"))

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from k8slab.containers.credentials import Credential
 from k8slab.containers.images.reference import parse_reference
 from k8slab.containers.images.registry import RESOLVE_TIME, ImageRegistry, PullError
 from k8slab.containers.images.repository import Image
+from k8slab.containers.pull_secrets import Credential
 
 
 class Pull(NamedTuple):

@@ -11,7 +11,7 @@ from typing import NamedTuple
 from k8slab.errors import K8sLabError
 from k8slab.grader.gradebook.exports import Column, points
 from k8slab.grader.gradebook.roster import Roster
-from k8slab.grader.result import Result, best
+from k8slab.grader.reports.result import Result, best
 
 _YES = "", "yes", "ja", "oui", "sí", "sì", "sim"
 #: Some systems read comments as HTML, in which `<name>` would vanish.

@@ -11,8 +11,8 @@ from k8slab.errors import K8sLabError
 from k8slab.grader.gradebook.formats import FORMATS
 from k8slab.grader.gradebook.giveback import give_back
 from k8slab.grader.intake.systems import SYSTEMS
-from k8slab.grader.plaintext import clean
-from k8slab.grader.result import Result, lab_file, read_all
+from k8slab.grader.reports.plaintext import clean
+from k8slab.grader.reports.result import Result, lab_file, read_all
 
 
 def return_all(grades: Path, exports: Sequence[Path], out: Path, column: str, formats: Sequence[str]) -> Iterator[str]:

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from k8slab.errors import K8sLabError
-from k8slab.grader.plaintext import from_cell
+from k8slab.grader.reports.plaintext import from_cell
 
 _MARKS = {codecs.BOM_UTF8: "utf-8", codecs.BOM_UTF16_LE: "utf-16-le", codecs.BOM_UTF16_BE: "utf-16-be"}
 MAX_BYTES = 64 * 2**20

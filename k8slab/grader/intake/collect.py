@@ -14,7 +14,7 @@ from k8slab.grader.intake.entries import Broken, Entry, Unpacking, is_zip, liste
 from k8slab.grader.intake.handin import HandIn, HandIns, LeftOut
 from k8slab.grader.intake.junk import is_notebook, why_no_work
 from k8slab.grader.intake.systems import BY_HAND, SYSTEMS, About, Claim, System, named, recognised
-from k8slab.grader.plaintext import clean
+from k8slab.grader.reports.plaintext import clean
 
 #: A system's own notes are short texts.
 MAX_NOTE_BYTES = 4 * 2**20

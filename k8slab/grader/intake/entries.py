@@ -16,7 +16,7 @@ from typing import NamedTuple
 
 from k8slab.errors import K8sLabError
 from k8slab.grader.intake.junk import is_notebook
-from k8slab.grader.plaintext import clean
+from k8slab.grader.reports.plaintext import clean
 from k8slab.grader.submission import MAX_BYTES
 
 #: A whole class with many files each stays below this; what has more is no download of submissions.

@@ -11,7 +11,7 @@ from k8slab.grader.intake.entries import is_zip
 from k8slab.grader.intake.handin import HandIn, HandIns
 from k8slab.grader.intake.junk import is_notebook, why_no_work
 from k8slab.grader.origin import Origin
-from k8slab.grader.plaintext import as_text, clean
+from k8slab.grader.reports.plaintext import as_text, clean
 from k8slab.grader.submission import Submission, safe_name
 
 

@@ -7,13 +7,13 @@ from __future__ import annotations
 
 from typing import Any
 
-from k8slab.containers.exchange import HTTPRequest, responses
 from k8slab.errors import ApiError
 from k8slab.kubectl import builder
 from k8slab.kubectl.command import Command
 from k8slab.kubectl.failure import CommandError
 from k8slab.kubectl.flags import period, several
 from k8slab.kubectl.sessions import find_pod, phase
+from k8slab.runtime.exchange import HTTPRequest, responses
 
 Ports = list[tuple[int, int]]
 FREE = 40000

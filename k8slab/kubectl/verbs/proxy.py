@@ -6,11 +6,11 @@ import re
 from typing import Any, NamedTuple
 from urllib.parse import urlsplit
 
-from k8slab.containers.exchange import Answer, HTTPRequest
 from k8slab.kubectl.command import Command
 from k8slab.kubectl.failure import CommandError
 from k8slab.kubectl.flags import boolean, integer, text
 from k8slab.kubectl.identity import Identity
+from k8slab.runtime.exchange import Answer, HTTPRequest
 
 USUAL, FREE, LAST = 8001, 36001, 65535
 HTTP, FORBIDDEN = 80, 403

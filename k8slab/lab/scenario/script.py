@@ -33,7 +33,7 @@ import msgspec
 
 from k8slab import textfile
 from k8slab.api.documents import DocumentError, load
-from k8slab.cluster.faults import VERBS
+from k8slab.cluster.faults.injection import VERBS
 from k8slab.errors import K8sLabError
 from k8slab.sim.duration import parse_duration
 

@@ -9,7 +9,7 @@ import json
 from typing import TYPE_CHECKING
 
 from k8slab.api.balancing import excluded, leaves
-from k8slab.containers.exchange import REFUSED, Answer, HTTPRequest
+from k8slab.runtime.exchange import REFUSED, Answer, HTTPRequest
 
 if TYPE_CHECKING:
     from k8slab.network.stack import Stack

@@ -13,7 +13,7 @@ from statistics import median
 from typing import Any, NamedTuple
 
 from k8slab.cluster.cluster import Cluster
-from k8slab.cluster.traffic import Flight, Traffic
+from k8slab.cluster.metrics.traffic import Flight, Traffic
 from k8slab.sim.clock import SECOND
 from k8slab.views.charts.form import DOTS, POINTS, Chart, Line, end_of, seconds, thin
 

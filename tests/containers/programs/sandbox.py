@@ -1,9 +1,9 @@
 """A container for one command of a program, without a cluster around it."""
 
-from k8slab.containers.exchange import Answer, Site
-from k8slab.containers.resolver import Lookup
-from k8slab.containers.shell.outcome import Blocked, Horizon, Leave
-from k8slab.containers.shell.run import Shell
+from k8slab.runtime.exchange import Answer, Site
+from k8slab.runtime.outcome import Blocked, Horizon, Leave
+from k8slab.runtime.resolver import Lookup
+from k8slab.shell.run import Shell
 from k8slab.sim.clock import SECOND
 
 WALL = 1_797_562_553 * SECOND

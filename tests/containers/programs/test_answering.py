@@ -3,10 +3,10 @@
 import pytest
 
 from k8slab import Lab
-from k8slab.containers.exchange import HTTPRequest, Site
-from k8slab.containers.programs.python.interpreter import python
-from k8slab.containers.programs.python.memory import again
-from k8slab.containers.programs.python.tasks import Queue
+from k8slab.apps.python.interpreter import python
+from k8slab.apps.python.server_state import again
+from k8slab.apps.python.stdlib.threading_module import Queue
+from k8slab.runtime.exchange import HTTPRequest, Site
 from k8slab.sim.clock import SECOND
 from tests.containers.programs.sandbox import WALL, Sandbox
 

@@ -2,8 +2,8 @@
 
 import pytest
 
-from k8slab.containers.programs.benchmark import ab
-from k8slab.containers.programs.hey import hey
+from k8slab.apps.loadtest.ab import ab
+from k8slab.apps.loadtest.hey import hey
 from tests.containers.programs.sandbox import Sandbox
 
 AB_USAGE = "Usage: ab [options] [http[s]://]hostname[:port]/path\n"

@@ -4,8 +4,8 @@ import struct
 
 import pytest
 
-from k8slab.containers.programs.captures import ETHERNET, opening
-from k8slab.containers.programs.tcpdump import tcpdump
+from k8slab.commands.network.pcap import ETHERNET, opening
+from k8slab.commands.network.tcpdump import tcpdump
 from tests.containers.programs.sandbox import Sandbox
 
 SYN = bytes.fromhex("04d20050 00000005 00000000 6002 0064 0000 0000 020405b4")

@@ -5,9 +5,9 @@ import subprocess
 
 import pytest
 
-from k8slab.containers.packages import commands_of, packages_of
-from k8slab.containers.programs.compiled.command import gcc, go, javac, rustc
-from k8slab.containers.shell import Shell, parse
+from k8slab.apps.otherlang.compiled.command import gcc, go, javac, rustc
+from k8slab.runtime.packages import commands_of, packages_of
+from k8slab.shell import Shell, parse
 from k8slab.sim.clock import SECOND
 from tests.containers.programs.sandbox import Sandbox
 

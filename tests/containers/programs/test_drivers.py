@@ -6,11 +6,11 @@ import shlex
 import pytest
 
 from k8slab import Lab
-from k8slab.containers.exchange import HTTPRequest, Site
-from k8slab.containers.programs.python.fastapi import uvicorn
-from k8slab.containers.programs.python.interpreter import python
-from k8slab.containers.programs.python.packages import pip
-from k8slab.containers.programs.sql.driver import filled, literal
+from k8slab.apps.python.interpreter import python
+from k8slab.apps.python.packages import pip
+from k8slab.apps.python.pypi.fastapi import uvicorn
+from k8slab.apps.sql.driver import filled, literal
+from k8slab.runtime.exchange import HTTPRequest, Site
 from tests.containers.programs.sandbox import WALL, Sandbox
 
 SERVERS = """

@@ -5,9 +5,9 @@ from base64 import b64encode
 
 import pytest
 
-from k8slab.containers.exchange import HTTPRequest, Site
-from k8slab.containers.programs.elasticsearch import web
-from k8slab.containers.programs.origin import Origin
+from k8slab.apps.nosql.elasticsearch.server import web
+from k8slab.runtime.exchange import HTTPRequest, Site
+from k8slab.runtime.origin import Origin
 from tests.containers.programs.sandbox import WALL
 
 FILLED = '{"index":{"_index":"a","_id":"1"}}\n{"n":1}\n{"index":{"_index":"a","_id":"2"}}\n{bad\n'

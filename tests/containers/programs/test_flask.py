@@ -5,10 +5,10 @@ import json
 import pytest
 
 from k8slab import Lab
-from k8slab.containers.exchange import Answer, HTTPRequest
-from k8slab.containers.programs.python.interpreter import python
-from k8slab.containers.programs.python.packages import pip
-from k8slab.containers.programs.redis.server import Redis
+from k8slab.apps.python.interpreter import python
+from k8slab.apps.python.packages import pip
+from k8slab.apps.redis.server import Redis
+from k8slab.runtime.exchange import Answer, HTTPRequest
 from tests.containers.programs.sandbox import Sandbox
 
 APP = """
@@ -87,7 +87,7 @@ def test_a_counter_in_redis(box):
 
 
 def site(box):
-    from k8slab.containers.exchange import Site
+    from k8slab.runtime.exchange import Site
 
     return Site(box.env, box.files)
 

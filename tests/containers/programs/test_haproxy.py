@@ -3,8 +3,8 @@
 import pytest
 
 from k8slab import Lab
-from k8slab.containers.exchange import EMPTY, Answer, HTTPRequest, Site
-from k8slab.containers.programs.haproxy.command import haproxy
+from k8slab.apps.web.haproxy.command import haproxy
+from k8slab.runtime.exchange import EMPTY, Answer, HTTPRequest, Site
 from tests.containers.programs.sandbox import WALL, Sandbox
 
 NOBODY = (

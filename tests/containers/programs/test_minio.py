@@ -2,11 +2,11 @@
 
 import pytest
 
-from k8slab.containers.exchange import HTTPRequest
-from k8slab.containers.program import Program
-from k8slab.containers.programs.mc import command
-from k8slab.containers.programs.origin import Origin
-from k8slab.containers.programs.tooling import Administered
+from k8slab.apps.nosql.minio.mc import command
+from k8slab.runtime.admin_protocol import Administered
+from k8slab.runtime.exchange import HTTPRequest
+from k8slab.runtime.origin import Origin
+from k8slab.runtime.program import Program
 from tests.containers.programs.sandbox import Sandbox
 
 

@@ -2,10 +2,10 @@
 
 import json
 
-from k8slab.containers.exchange import HTTPRequest, Site
-from k8slab.containers.programs.httpbin import httpbin
-from k8slab.containers.programs.monolith import monolith
-from k8slab.containers.programs.origin import Origin
+from k8slab.apps.samples.httpbin import httpbin
+from k8slab.apps.samples.monolith import monolith
+from k8slab.runtime.exchange import HTTPRequest, Site
+from k8slab.runtime.origin import Origin
 
 SITE = Site({"HOSTNAME": "web"}, {}, 10**15, memory={})
 

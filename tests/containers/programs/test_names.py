@@ -2,10 +2,10 @@
 
 import pytest
 
-from k8slab.containers import dns, resolver
-from k8slab.containers.dns import Record, Reply
-from k8slab.containers.exchange import NO_ANSWER, REFUSED, Answer
-from k8slab.containers.programs.names import dig, getent, host, nslookup
+from k8slab.commands.network.dns import dig, getent, host, nslookup
+from k8slab.runtime import dns, resolver
+from k8slab.runtime.dns import Record, Reply
+from k8slab.runtime.exchange import NO_ANSWER, REFUSED, Answer
 from tests.containers.programs.sandbox import Sandbox
 
 FILES = {

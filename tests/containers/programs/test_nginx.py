@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from k8slab.containers.exchange import Answer, HTTPRequest
-from k8slab.containers.programs.nginx.command import nginx
-from k8slab.containers.programs.nginx.passwords import apr1
+from k8slab.apps.web.nginx.command import nginx
+from k8slab.apps.web.nginx.passwords import apr1
+from k8slab.runtime.exchange import Answer, HTTPRequest
 from tests.containers.programs.sandbox import Sandbox
 
 MAIN = "events {} http { access_log /dev/stdout; include /etc/nginx/conf.d/*.conf; default_type text/plain; }"

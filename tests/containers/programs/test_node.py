@@ -6,10 +6,10 @@ import subprocess
 
 import pytest
 
-from k8slab.containers.exchange import HTTPRequest, Site
-from k8slab.containers.identity import Identity
-from k8slab.containers.programs.javascript.node import node
-from k8slab.containers.programs.javascript.npm import npm
+from k8slab.apps.javascript.node import node
+from k8slab.apps.javascript.npm import npm
+from k8slab.runtime.exchange import HTTPRequest, Site
+from k8slab.runtime.identity import Identity
 from k8slab.sim.clock import SECOND
 from tests.containers.programs.sandbox import WALL, Sandbox
 
@@ -123,7 +123,7 @@ def test_a_server_remembers_what_it_was_sent():
 
 
 def test_express_is_there_once_npm_has_installed_it():
-    from k8slab.containers.programs.javascript.npm import npm
+    from k8slab.apps.javascript.npm import npm
 
     script = """
         const express = require('express'); const app = express(); app.use(express.json())

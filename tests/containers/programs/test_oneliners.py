@@ -5,9 +5,9 @@ import subprocess
 
 import pytest
 
-from k8slab.containers.programs.oneliners import perl
-from k8slab.containers.programs.php.command import php
-from k8slab.containers.programs.phpruby import ruby
+from k8slab.apps.otherlang.perl import perl
+from k8slab.apps.otherlang.ruby import ruby
+from k8slab.apps.php.command import php
 from tests.containers.programs.sandbox import Sandbox
 
 PERL = (

@@ -3,7 +3,7 @@
 import pytest
 
 from k8slab import Lab
-from k8slab.containers.programs.php.command import php
+from k8slab.apps.php.command import php
 from tests.containers.programs.sandbox import Sandbox
 
 SAYS = (

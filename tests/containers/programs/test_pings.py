@@ -2,9 +2,9 @@
 
 import pytest
 
-from k8slab.containers.packages import commands_of, packages_of
-from k8slab.containers.programs.curl import curl
-from k8slab.containers.programs.pings import fping, mtr, nping
+from k8slab.commands.network.curl import curl
+from k8slab.commands.network.mtr import fping, mtr, nping
+from k8slab.runtime.packages import commands_of, packages_of
 from tests.containers.programs.sandbox import Sandbox
 
 

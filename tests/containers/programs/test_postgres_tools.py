@@ -4,11 +4,11 @@ import re
 
 import pytest
 
-from k8slab.containers.programs.sql.admission import USUAL, way
-from k8slab.containers.programs.sql.dumps import pg_dump, pg_dumpall, pg_restore
-from k8slab.containers.programs.sql.pgbench import pgbench
-from k8slab.containers.programs.sql.psql import psql
-from k8slab.containers.programs.sql.upkeep import maintained, pg_basebackup, pg_config, pg_controldata, pg_ctl
+from k8slab.apps.sql.postgres.admin_tools import maintained, pg_basebackup, pg_config, pg_controldata, pg_ctl
+from k8slab.apps.sql.postgres.hba import USUAL, way
+from k8slab.apps.sql.postgres.pg_dump import pg_dump, pg_dumpall, pg_restore
+from k8slab.apps.sql.postgres.pgbench import pgbench
+from k8slab.apps.sql.postgres.psql import psql
 from tests.containers.programs.test_sql import postgres
 
 TABLES = r"""

@@ -2,11 +2,11 @@
 
 import pytest
 
-from k8slab.containers.program import Program
-from k8slab.containers.programs.sql.dumps import pg_dump, pg_dumpall
-from k8slab.containers.programs.sql.mysql import MySQL
-from k8slab.containers.programs.sql.mysqlclient import mysql
-from k8slab.containers.programs.sql.psql import created, psql
+from k8slab.apps.sql.mysql.client import mysql
+from k8slab.apps.sql.mysql.server import MySQL
+from k8slab.apps.sql.postgres.pg_dump import pg_dump, pg_dumpall
+from k8slab.apps.sql.postgres.psql import created, psql
+from k8slab.runtime.program import Program
 from tests.containers.programs.sandbox import Sandbox
 from tests.containers.programs.test_sql import postgres
 

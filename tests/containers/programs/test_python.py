@@ -5,10 +5,10 @@ import sys
 
 import pytest
 
-from k8slab.containers.exchange import HTTPRequest
-from k8slab.containers.programs.javascript.node import node
-from k8slab.containers.programs.python.interpreter import python
-from k8slab.containers.programs.python.packages import pip
+from k8slab.apps.javascript.node import node
+from k8slab.apps.python.interpreter import python
+from k8slab.apps.python.packages import pip
+from k8slab.runtime.exchange import HTTPRequest
 from k8slab.sim.clock import SECOND
 from tests.containers.programs.sandbox import Sandbox
 

@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 from k8slab import Lab
-from k8slab.containers.programs.redis.client import redis_cli
-from k8slab.containers.programs.redis.command import redis_server
+from k8slab.apps.redis.client import redis_cli
+from k8slab.apps.redis.command import redis_server
 from tests.containers.programs.sandbox import Sandbox
 
 RECORDED = Path(__file__).with_name("redis.json")

@@ -5,12 +5,12 @@ from pathlib import Path
 
 import pytest
 
-from k8slab.containers.program import Program
-from k8slab.containers.programs.sql.mysql import MySQL
-from k8slab.containers.programs.sql.mysqlclient import mysql, mysqladmin
-from k8slab.containers.programs.sql.mysqldumps import mysqldump
-from k8slab.containers.programs.sql.postgres import Postgres
-from k8slab.containers.programs.sql.psql import pg_isready, psql
+from k8slab.apps.sql.mysql.client import mysql, mysqladmin
+from k8slab.apps.sql.mysql.mysqldump import mysqldump
+from k8slab.apps.sql.mysql.server import MySQL
+from k8slab.apps.sql.postgres.psql import pg_isready, psql
+from k8slab.apps.sql.postgres.server import Postgres
+from k8slab.runtime.program import Program
 from tests.containers.programs.sandbox import Sandbox
 
 RECORDED = json.loads(Path(__file__).with_name("answers.json").read_text(encoding="utf-8"))

@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from k8slab.containers.programs.sql.mysqlclient import mysql
-from k8slab.containers.programs.sql.psql import psql
+from k8slab.apps.sql.mysql.client import mysql
+from k8slab.apps.sql.postgres.psql import psql
 from tests.containers.programs.test_sql import maria, postgres
 
 RECORDED = json.loads(Path(__file__).with_name("statements.json").read_text(encoding="utf-8"))

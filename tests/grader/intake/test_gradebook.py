@@ -16,7 +16,7 @@ from k8slab.grader.gradebook import Roster, enrol, give_back
 from k8slab.grader.gradebook.formats.nbgrader import write_gradebook, write_table
 from k8slab.grader.gradebook.returned import return_all
 from k8slab.grader.origin import Origin
-from k8slab.grader.result import Result, write_all
+from k8slab.grader.reports.result import Result, write_all
 from tests.grader.intake.test_systems import collect, pack
 
 PASSED = {"name": "a", "title": "It runs", "status": "passed", "score": 8, "max_score": 8, "output": "", "hint": ""}

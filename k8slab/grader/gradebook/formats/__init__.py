@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from pathlib import Path
 
 from k8slab.grader.gradebook.formats import gradescope, junit, nbgrader
-from k8slab.grader.result import Result
+from k8slab.grader.reports.result import Result
 
 FORMATS: dict[str, Callable[[Sequence[Result], Path], Path]] = {
     "gradescope": gradescope.write,

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
-from k8slab.grader.result import Result
+from k8slab.grader.reports.result import Result
 
 
 def write(results: Sequence[Result], out: Path) -> Path:

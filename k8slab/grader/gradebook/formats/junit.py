@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from xml.etree import ElementTree
 
-from k8slab.grader.result import Result
+from k8slab.grader.reports.result import Result
 
 
 def write(results: Sequence[Result], out: Path) -> Path:

@@ -10,8 +10,8 @@ from pathlib import Path
 from typing import Any
 
 from k8slab.errors import K8sLabError
-from k8slab.grader.plaintext import as_text
-from k8slab.grader.result import Result
+from k8slab.grader.reports.plaintext import as_text
+from k8slab.grader.reports.result import Result
 
 _TITLES = (
     *("assignment", "duedate", "timestamp", "student_id", "last_name", "first_name", "email"),

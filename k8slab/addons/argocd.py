@@ -1,0 +1,53 @@
+"""Argo CD's start-up: creates the Secrets that its other Pods wait for."""
+
+from __future__ import annotations
+
+import base64
+import hashlib
+
+from k8slab.api.core_v1 import Secret
+from k8slab.api.meta_v1 import ObjectMeta
+from k8slab.errors import ApiError
+from k8slab.runtime.api_client import Task, Work
+
+REDIS_SECRET = "argocd-redis"
+ADMIN_SECRET = "argocd-initial-admin-secret"
+
+
+def argocd(task: Task) -> Work:
+    """What Argo CD's programs write down for others.
+
+    `argocd admin redis-initial-password` (cmd/argocd/commands/admin/redis_initial_password.go), and the server for who
+    signs in first (util/settings/settings.go, InitializeSettings).
+    """
+    if "redis-initial-password" in task.argv:
+        return _make(task, REDIS_SECRET, "auth")
+    if any(word.rpartition("/")[2] == "argocd-server" for word in task.argv):
+        return Work(None, _make(task, ADMIN_SECRET, "password", 16).lines)
+    return Work()
+
+
+def shared_key(task: Task, name: str) -> Work:
+    """The key with which MetalLB's speakers find each other (internal/k8s/k8s.go, CreateMlSecret)."""
+    return _make(task, name, "secretkey")
+
+
+def _make(task: Task, name: str, key: str, length: int = 44) -> Work:
+    """A Secret with a random value of so many letters, where there is none."""
+    try:
+        task.client.get("secrets", name, task.namespace)
+        return Work(0, (f"secret {name} exists already",))
+    except ApiError as error:
+        if error.code != 404:
+            return Work(1, (error.message,))
+    value = base64.b64encode(hashlib.sha256(str(task.seed).encode()).digest()).decode()[:length]
+    secret = Secret(
+        metadata=ObjectMeta(name=name, namespace=task.namespace),
+        data={key: base64.b64encode(value.encode()).decode()},
+        type="Opaque",
+    )
+    try:
+        task.client.create(secret)
+    except ApiError as error:
+        return Work(1, (error.message,))
+    return Work(0, (f"secret {name} created",))

@@ -1,0 +1,203 @@
+"""cert-manager: issues the certificates that applications ask for, so that their Pods find the Secrets that they mount.
+
+Issuers sign at once (`cert-manager/pkg/controller/certificates`): `selfSigned` ones with the certificate's own key,
+`ca` ones with that of their Secret, and those that would ask a service with an authority that stands for it.
+"""
+
+from __future__ import annotations
+
+import base64
+import hashlib
+from typing import Any
+
+from k8slab.addons.certmanager.ingress_shim import GROUP, CertificateShim
+from k8slab.addons.certmanager.issuing import Authority, issue, public
+from k8slab.api.core_v1 import Secret
+from k8slab.api.meta_v1 import ObjectMeta
+from k8slab.client import Client, Informer
+from k8slab.client.recorder import Recorder
+from k8slab.errors import ApiError
+from k8slab.runtime.api_client import Task, Work
+from k8slab.sim.clock import MILLISECOND, SECOND
+from k8slab.sim.timestamps import rfc3339
+
+ISSUERS = {"Issuer": f"issuers.{GROUP}", "ClusterIssuer": f"clusterissuers.{GROUP}"}
+CERTIFICATES = f"certificates.{GROUP}"
+QUARTER = 90
+"""Days for which a certificate is valid where it does not say."""
+PAUSE = 200 * MILLISECOND
+AGAIN = 5 * SECOND
+"""Until one looks again for a Secret that an issuer lacks."""
+READY = {
+    "acme": ("ACMEAccountRegistered", "The ACME account was registered with the ACME server"),
+    "ca": ("KeyPairVerified", "Signing CA verified"),
+    "vault": ("VaultVerified", "Vault verified"),
+}
+"""What is said of an issuer that is ready, by the field of its `spec`."""
+MISSING = ("DoesNotExist", "Issuing certificate as Secret does not exist")
+
+
+def certmanager(task: Task) -> Work:
+    """The controller: it works as long as its container runs."""
+    return Work(stays=CertManager(task.client, task.seed, task.namespace))
+
+
+class CertManager:
+    """Watches issuers and certificates, and the Ingresses that ask for some.
+
+    Args:
+        client: speaks to the API server as the controller's ServiceAccount.
+        seed: of all keys.
+        namespace: its own, where the Secrets of ClusterIssuers are.
+    """
+
+    def __init__(self, client: Client, seed: int, namespace: str) -> None:
+        self.client, self.clock, self.seed, self.namespace = client, client.clock, seed, namespace
+        self._issuers = {kind: Informer(client, self.clock, name) for kind, name in ISSUERS.items()}
+        self._recorder = Recorder(client, self.clock, client.trace, "cert-manager-certificates-issuing")
+        self._shim = CertificateShim(client)
+        self._waiting: set[str] = set()
+        self._certificates = Informer(client, self.clock, CERTIFICATES)
+        for informer in self._issuers.values():
+            informer.add_handler(self._issuer, self._issuer_changed)
+        self._certificates.add_handler(self._certificate, self._certificate_changed)
+
+    def start(self) -> None:
+        """Begin to watch."""
+        for informer in (*self._issuers.values(), self._certificates):
+            informer.start()
+        self._shim.start()
+
+    def stop(self) -> None:
+        """The container ends."""
+        for informer in (*self._issuers.values(), self._certificates):
+            informer.stop()
+        self._shim.stop()
+
+    def _issuer_changed(self, old: Any, new: Any) -> None:
+        self._issuer(new)
+
+    def _issuer(self, issuer: Any) -> None:
+        self.clock.call_after(PAUSE, self._accept, issuer)
+        for certificate in self._certificates.items():
+            self._certificate(certificate)
+
+    def _certificate_changed(self, old: Any, new: Any) -> None:
+        self._certificate(new)
+
+    def _certificate(self, certificate: Any) -> None:
+        self.clock.call_after(2 * PAUSE, self._issue, certificate)
+
+    def _accept(self, issuer: Any) -> None:
+        """An issuer is ready, unless it lacks its key."""
+        current = _named(self._issuers[issuer.kind], issuer.metadata.name, issuer.metadata.namespace)
+        if not self._certificates.running or not current or _is_ready(current[0]):
+            return
+        spec = current[0].spec or {}
+        secret = (spec.get("ca") or {}).get("secretName")
+        if secret and not self._has(secret, issuer.metadata.namespace or self.namespace):
+            text = f'Error getting keypair for CA issuer: secrets "{secret}" not found'
+            self._report(current[0], "False", "ErrGetKeyPair", text)
+            if issuer.metadata.uid not in self._waiting:
+                self._waiting.add(issuer.metadata.uid)
+                self.clock.call_after(AGAIN, self._look_again, issuer)
+        else:
+            self._report(current[0], "True", *next((READY[each] for each in READY if each in spec), ("IsReady", "")))
+
+    def _look_again(self, issuer: Any) -> None:
+        self._waiting.discard(issuer.metadata.uid)
+        self._accept(issuer)
+
+    def _has(self, secret: str, namespace: str) -> bool:
+        try:
+            self.client.get("secrets", secret, namespace)
+        except ApiError:
+            return False
+        return True
+
+    def _issue(self, certificate: Any) -> None:
+        """Make the Secret that a certificate names, once its issuer is there."""
+        spec, metadata = certificate.spec or {}, certificate.metadata
+        wanted = spec.get("issuerRef") or {}
+        informer = self._issuers.get(wanted.get("kind") or "Issuer")
+        if informer is None or not self._certificates.running or not spec.get("secretName"):
+            return
+        namespace = metadata.namespace if informer is self._issuers["Issuer"] else None
+        issuer = next(filter(_is_ready, _named(informer, wanted.get("name"), namespace)), None)
+        if issuer is None:
+            if not _is_ready(certificate):
+                self._report(certificate, "False", *MISSING)
+        elif self._write(certificate, issuer) and not _is_ready(certificate):
+            self._report(certificate, "True", "Ready", "Certificate is up to date and has not expired")
+
+    def _seed(self, obj: Any) -> int:
+        return int.from_bytes(hashlib.sha256(f"{self.seed}/{obj.metadata.uid}".encode()).digest()[:8], "big")
+
+    def _signer(self, issuer: Any) -> Authority | None:
+        """Who signs for an issuer; None: each certificate itself. Raises ApiError where its Secret is gone."""
+        spec = issuer.spec or {}
+        secret = (spec.get("ca") or {}).get("secretName")
+        if not secret:
+            return None if "selfSigned" in spec else public(self._seed(issuer), self.clock.unix_us // SECOND)
+        found = self.client.get("secrets", secret, issuer.metadata.namespace or self.namespace)
+        data = {key: base64.b64decode(text).decode(errors="replace") for key, text in (found.data or {}).items()}
+        own = data.get("tls.crt", "")
+        return Authority(own, data.get("tls.key", ""), data.get("ca.crt") or own)
+
+    def _write(self, certificate: Any, issuer: Any) -> bool:
+        """The Secret is there, or is made; False where that is not possible."""
+        spec, metadata = certificate.spec, certificate.metadata
+        try:
+            self.client.get("secrets", spec["secretName"], metadata.namespace)
+            return True
+        except ApiError as error:
+            if error.code != 404:
+                return False
+        now = self.clock.unix_us // SECOND
+        try:
+            made = issue(spec, metadata.name, self._seed(certificate), now, QUARTER, self._signer(issuer))
+        except (ApiError, ValueError):  # such as an address that is none
+            return False
+        if made is None:
+            return False
+        data = {"ca.crt": made.authority, "tls.crt": made.certificate, "tls.key": made.key}
+        notes = {f"{GROUP}/certificate-name": metadata.name, f"{GROUP}/issuer-name": spec["issuerRef"].get("name", "")}
+        secret = Secret(
+            metadata=ObjectMeta(name=spec["secretName"], namespace=metadata.namespace, annotations=notes),
+            data={key: base64.b64encode(text.encode()).decode() for key, text in data.items()},
+            type="kubernetes.io/tls",
+        )
+        try:
+            self.client.create(secret)
+        except ApiError:
+            return False
+        self._recorder.event(certificate, "Normal", "Issuing", "The certificate has been successfully issued")
+        return True
+
+    def _report(self, obj: Any, status: str, reason: str, message: str) -> None:
+        """Write the condition `Ready`, unless it says so already."""
+        said = (status, reason, message)
+        if said == tuple(_readiness(obj).get(each) for each in ("status", "reason", "message")):
+            return
+        condition = {"type": "Ready", "status": status, "reason": reason, "message": message}
+        condition |= {"lastTransitionTime": rfc3339(self.clock.unix_us)[:19] + "Z"}
+        condition["observedGeneration"] = obj.metadata.generation
+        try:
+            self.client.update_status(obj.with_fields(status={**(obj.status or {}), "conditions": [condition]}))
+        except ApiError:
+            return  # somebody was faster: the change will be seen
+
+
+def _named(informer: Informer, name: Any, namespace: str | None) -> list[Any]:
+    found = [each for each in informer.items() if each.metadata.name == name]
+    return [each for each in found if (each.metadata.namespace or None) == (namespace or None)]
+
+
+def _readiness(obj: Any) -> dict[str, Any]:
+    """The condition `Ready`, empty where there is none."""
+    conditions = (obj.status or {}).get("conditions") or ()
+    return next((each for each in conditions if each.get("type") == "Ready"), {})
+
+
+def _is_ready(obj: Any) -> bool:
+    return _readiness(obj).get("status") == "True"

@@ -1,0 +1,71 @@
+"""Issuing of certificates: self-signed, or signed by an issuer's certificate authority."""
+
+from __future__ import annotations
+
+from typing import Any, NamedTuple
+
+from k8slab.commands.network.openssl import certificates, extensions, keyfiles
+from k8slab.commands.network.tls_verification import PUBLIC
+from k8slab.pki import ecdsa
+from k8slab.pki.serving import Served, private, serving
+from k8slab.pki.x509 import EARLIER, pem, subject
+
+USAGE = "critical,digitalSignature,keyEncipherment"
+
+
+class Authority(NamedTuple):
+    """Who signs: its certificate and its key, and the root above it (itself where there is none), as PEM."""
+
+    certificate: str
+    key: str
+    root: str
+
+
+def public(seed: int, now: int) -> Authority:
+    """The authority behind an issuer that asks a service for its certificates.
+
+    Args:
+        seed: its key follows from it.
+        now: Unix seconds.
+    """
+    made = serving(seed, [], now, issuer=PUBLIC)
+    return Authority(made.authority, made.authority_key, made.authority)
+
+
+def issue(spec: dict[str, Any], name: str, seed: int, now: int, days: int, signer: Authority | None) -> Served | None:
+    """The certificate of a Certificate; None where its authority has no such key or certificate.
+
+    Args:
+        spec: the Certificate's.
+        name: what it is called where it names nobody.
+        seed: its key follows from it.
+        now: Unix seconds.
+        days: for which it is valid.
+        signer: None: itself.
+    """
+    names = [f"DNS:{each}" for each in spec.get("dnsNames") or ()]
+    names += [f"IP:{each}" for each in spec.get("ipAddresses") or ()]
+    secret = ecdsa.generate(seed)
+    own = keyfiles.Key(secret)
+    whom = subject(spec.get("commonName") or (names[0].partition(":")[2] if names else name))
+    above = certificates.read(signer.certificate) if signer is not None else None
+    key = keyfiles.read(signer.key) if signer is not None else own
+    if key is None or (signer is not None and above is None):
+        return None
+    is_authority = bool(spec.get("isCA"))
+    wanted = {
+        "keyUsage": USAGE + (",keyCertSign" if is_authority else ""),
+        "basicConstraints": f"critical,CA:{str(is_authority).upper()}",
+        "subjectKeyIdentifier": "hash",
+        "authorityKeyIdentifier": "keyid",
+        **({"subjectAltName": ",".join(names)} if names else {}),
+    }
+    more = [extensions.make(kind, value, {}, own.spki, key.spki) for kind, value in wanted.items()]
+    issuer = above.subject.raw if above is not None else whom
+    found = [each for each in more if each is not None]
+    made = certificates.certificate(whom, own.spki, issuer, key, seed >> 1, now - EARLIER, days, found)
+    text = pem("CERTIFICATE", made)
+    if signer is None:
+        return Served(text, text, private(secret))
+    chain = text + (signer.certificate if signer.root != signer.certificate else "")
+    return Served(signer.root, chain, private(secret))

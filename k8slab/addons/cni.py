@@ -1,0 +1,66 @@
+"""The processes of CNI plugins: the logs of kindnetd and flanneld."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+from dataclasses import dataclass
+from typing import Any
+
+from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Site
+from k8slab.runtime.origin import klogged
+
+KINDNET, FLANNEL = "kindnet", "flannel"
+ROUTE = "Adding route {{Ifindex: 0 Dst: {} Src: <nil> Gw: {} Flags: [] Table: 0 Realm: 0}}"
+VXLAN = """
+I0 kube.go:139] Waiting 10m0s for node controller to sync
+I0 kube.go:469] Starting kube subnet manager
+I100 kube.go:146] Node controller sync successful
+I100 main.go:231] Created subnet manager: Kubernetes Subnet Manager - {name}
+I100 main.go:234] Installing signal handlers
+I101 main.go:479] Found network config - Backend type: vxlan
+I101 match.go:210] Determining IP address of default interface
+I102 match.go:263] Using interface with name eth0 and address {address}
+I102 vxlan.go:141] VXLAN config: VNI=1 Port=0 GBP=false Learning=false DirectRouting=false
+I110 main.go:374] Wrote subnet file to /run/flannel/subnet.env
+I110 main.go:378] Running backend.
+I110 vxlan_network.go:65] watching for new subnet leases
+"""
+"""As `klogged` takes it."""
+
+
+@dataclass(frozen=True)
+class NetworkPlugin:
+    """A running plugin.
+
+    Args:
+        name: KINDNET or FLANNEL.
+    """
+
+    name: str
+
+    def answer(self, request: HTTPRequest, site: Site) -> Answer:
+        """It answers nobody."""
+        return Answer(OTHER)
+
+    def told(self, site: Site) -> list[tuple[int, str]]:
+        """What it has written since its start: (Unix microseconds, line)."""
+        if site.ask is None:
+            return []
+        facts = json.loads(site.ask("machine", ("facts",)))
+        lines = VXLAN.format(**facts).strip().splitlines() if self.name == FLANNEL else _routed(site, facts["name"])
+        return klogged(lines, site.started, site.wall)
+
+
+def _routed(site: Site, own: str) -> Iterator[str]:
+    """kindnetd goes through the nodes, and makes a route to the Pods of each other one."""
+    nodes: tuple[Any, ...] = site.ask("view", "").nodes() if site.ask is not None else ()
+    for node in nodes:
+        given = (node.status.addresses if node.status is not None else None) or ()
+        address = next((each.address for each in given if each.type == "InternalIP"), "")
+        yield f"I100 main.go:297] Handling node with IPs: map[{address}:{{}}]"
+        if node.metadata.name == own:
+            yield "I100 main.go:301] handling current node"
+        elif node.spec.podCIDR:
+            yield f"I100 main.go:324] Node {node.metadata.name} has CIDR [{node.spec.podCIDR}]"
+            yield f"I100 routes.go:62] {ROUTE.format(node.spec.podCIDR, address)}"

@@ -1,0 +1,172 @@
+"""CoreDNS as a running process: how it answers, its pages for probes, and how it reads a changed Corefile."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+
+from k8slab.addons.coredns.configuration import Configuration, Part, configure
+from k8slab.addons.coredns.corefile import Mistake, Unreadable
+from k8slab.addons.coredns.digest import running_configuration
+from k8slab.addons.coredns.forwarding import Forward
+from k8slab.addons.coredns.query import Failure, Plugin, Turn
+from k8slab.addons.coredns.zones import closest
+from k8slab.runtime import dns
+from k8slab.runtime.dns import Question, Reply
+from k8slab.runtime.exchange import OTHER, REFUSED, Answer, HTTPRequest, Site
+from k8slab.sim.clock import SECOND
+
+TEXT = (("Content-Type", "text/plain; charset=utf-8"),)
+JITTER = 15 * SECOND
+"""By so much the times between two looks at the Corefile differ."""
+MOST_WARNINGS = 1000
+
+
+@dataclass(frozen=True)
+class CoreDNS:
+    """A running CoreDNS.
+
+    Args:
+        path: its Corefile.
+    """
+
+    path: str
+
+    def answer(self, request: HTTPRequest, site: Site) -> Answer:
+        """Answer a question, or a probe."""
+        running = self.running(site)[0]
+        if request.protocol == "http":
+            page = running.pages.get(request.port)
+            if page is None:
+                return Answer(OTHER if request.port in running.ports else REFUSED)
+            return _page(request, site) if request.route == page else Answer(404, "404 page not found\n", TEXT)
+        if request.protocol not in ("dns", "dns-tcp"):
+            return Answer(OTHER)
+        turn = Turn(site, request, request.unheard or site.served, _Server(running, request.port).reply)
+        question = dns.question_of(request)
+        reply = turn.look_up(question._replace(name=dns.full(question.name)))
+        if "log" in _part(running, question, request.port).names:
+            turn.log.append(_logged(request, reply, turn))
+        return dns.answer(reply, tuple(turn.log), turn.took)
+
+    def told(self, site: Site) -> list[tuple[int, str]]:
+        """What it has written to its log on its own since its start: (Unix microseconds, line)."""
+        return self.running(site)[1]
+
+    def running(self, site: Site) -> tuple[Configuration, list[tuple[int, str]]]:
+        """The configuration that holds now, and what was said (Unix microseconds, line) when it was read anew.
+
+        `reload` looks at the file once in a while: a version that is gone by then was never there, and with a wrong
+        one CoreDNS stays as it is.
+        """
+        first, *later = site.versions(self.path) if site.versions else [(site.started, site.files.get(self.path, ""))]
+        current, lines, running = self._read(first[1], site), list[tuple[int, str]](), first[1]
+        for number, (written, text) in enumerate(later):
+            every = _period_of(current.reload, site.started)
+            look = site.started + -(-(written - site.started) // every) * every if every else site.wall + 1
+            until = later[number + 1][0] if number + 1 < len(later) else site.wall + 1
+            if look >= until or text in (None, running):
+                continue
+            running = text
+            try:
+                current = self._read(text, site)
+                said = ["[INFO] Reloading", running_configuration(text), "[INFO] Reloading complete"]
+            except Unreadable as mistake:
+                looks = range(look, min(until, site.wall + 1), every)[:MOST_WARNINGS]
+                lines += [(at, f"[WARNING] plugin/reload: Corefile parse failed: {mistake}") for at in looks]
+                continue
+            except Mistake as mistake:
+                failed = f"[ERROR] plugin/reload: Corefile changed but reload failed: {mistake}"
+                said = ["[INFO] Reloading", f"[ERROR] Restart failed: {mistake}", failed]
+            lines += [(look, line) for line in said]
+        return current, lines
+
+    def _read(self, text: str, site: Site) -> Configuration:
+        return configure(self.path, {**site.files, self.path: text}, site.env)
+
+
+def _period_of(interval: int, started: int) -> int:
+    """How often this process looks at its Corefile: not all at the same time."""
+    return interval - JITTER // 2 + started * 7919 % JITTER if interval > JITTER else interval
+
+
+class _Server:
+    """Finds the server block for a question."""
+
+    def __init__(self, running: Configuration, port: int) -> None:
+        self.running, self.port = running, port
+
+    def reply(self, question: Question, turn: Turn) -> Reply:
+        """What the plugins of the block answer."""
+        part = _part(self.running, question, self.port)
+        if not part.zones:
+            return Reply(dns.REFUSED)
+        try:
+            return _Chain(part.chain, turn).follow(question)
+        except Failure as failure:
+            if "errors" in part.names:
+                turn.log.append(f"[ERROR] plugin/errors: 2 {question.name} {question.type}: {failure}")
+            return Reply(dns.SERVFAIL, source=str(failure))
+
+
+def _part(running: Configuration, question: Question, port: int) -> Part:
+    """The block with the longest zone in which the name lies; an empty one where there is none."""
+    there = [part for part in running.parts if part.port == port]
+    name = dns.full(question.name)
+    found = closest(name, [each for part in there for each in part.zones])
+    return next((part for part in there if found and found in part.zones), Part((), port, (), frozenset()))
+
+
+class _Chain:
+    """The plugins that have not been asked yet."""
+
+    def __init__(self, chain: tuple[Plugin, ...], turn: Turn) -> None:
+        self.chain, self.turn = chain, turn
+
+    def follow(self, question: Question) -> Reply:
+        """Ask the next one."""
+        if not self.chain:
+            raise Failure("plugin/loop: no next plugin found")
+        return self.chain[0].serve(question, self.turn, _Chain(self.chain[1:], self.turn).follow)
+
+
+def _page(request: HTTPRequest, site: Site) -> Answer:
+    """What the pages for probes and for Prometheus say."""
+    if request.route != "/metrics":
+        return Answer(200, "OK", TEXT)
+    lines = (
+        "# HELP coredns_dns_requests_total Counter of DNS requests made per zone, protocol and family.",
+        "# TYPE coredns_dns_requests_total counter",
+        'coredns_dns_requests_total{family="1",proto="udp",server="dns://:53",type="A",view="",zone="."} '
+        f"{site.served}",
+    )
+    return Answer(200, "\n".join(lines) + "\n", TEXT)
+
+
+def _logged(request: HTTPRequest, reply: Reply, turn: Turn) -> str:
+    """A line of the plugin `log`."""
+    name, kind = dns.question_of(request)
+    question = Question(dns.full(name), kind)
+    flags = "qr,aa,rd" if reply.authoritative else "qr,rd,ra"
+    identity = (turn.number * 7919 + 4711) % 65536
+    asked = f'"{kind} IN {question.name} {request.transport.lower()} {dns.size(question)} false 512"'
+    client = f"{request.client}:{32768 + identity % 28232}"
+    seconds = (134_000 + turn.took * 1000) / 1e9
+    return f"[INFO] {client} - {identity} {asked} {reply.status} {flags} {dns.size(question, reply)} {seconds:.9f}s"
+
+
+def circle(running: Configuration, files: Mapping[str, str], own: Sequence[str]) -> str:
+    """The zone whose questions come back to this server, where the plugin `loop` looks for that; else "".
+
+    Args:
+        running: the configuration.
+        files: has /etc/resolv.conf.
+        own: the addresses at which the server is reached.
+    """
+    for part in running.parts:
+        for plugin in part.chain if "loop" in part.names else ():
+            if isinstance(plugin, Forward):
+                there = plugin.upstream(files)
+                if any(server.startswith("127.") or server == "::1" or server in own for server in there):
+                    return part.zones[0]
+    return ""

@@ -1,0 +1,1 @@
+"""Ingress controllers: reverse proxies that take their rules from the API."""

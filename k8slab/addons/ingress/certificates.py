@@ -1,0 +1,42 @@
+"""TLS certificates of an Ingress controller: from a host's Secret, or the self-signed default."""
+
+from __future__ import annotations
+
+from base64 import b64decode
+from functools import lru_cache
+from typing import Any
+
+from k8slab.addons.ingress.routing import Known
+from k8slab.commands.network.openssl import certificates, extensions, keyfiles
+from k8slab.commands.network.tls_verification import misnamed
+from k8slab.pki import ecdsa
+from k8slab.pki.x509 import pem, subject
+
+NGINX = ("Kubernetes Ingress Controller Fake Certificate", ("Acme Co",), "ingress.local")
+TRAEFIK = ("TRAEFIK DEFAULT CERT", (), "traefik.default")
+"""Common name, organizations and host of their own ones."""
+YEAR = 365
+
+
+def of_host(known: Known, ingresses: list[Any], host: str) -> str:
+    """The certificate (PEM) that an Ingress names for a host; "" where there is none that is valid for it."""
+    names = {host, f"*.{host.partition('.')[2]}"}
+    for ingress in ingresses:
+        ruled = [rule.host for rule in ingress.spec.rules or ()]
+        for each in ingress.spec.tls or ():
+            secret = known.secret(ingress.metadata.namespace, each.secretName or "")
+            text = b64decode(((secret and secret.data) or {}).get("tls.crt", "")).decode("utf-8", "replace")
+            found = certificates.read(text) if names & {*(each.hosts or ruled)} else None
+            if found is not None and not misnamed(found, host):
+                return text
+    return ""
+
+
+@lru_cache(maxsize=16)
+def own(is_nginx: bool, started: int) -> str:
+    """The one that a controller makes for itself at its start (Unix seconds), as PEM."""
+    name, organizations, host = NGINX if is_nginx else TRAEFIK
+    key, whom = keyfiles.Key(ecdsa.generate(started)), subject(name, organizations)
+    more = extensions.make("subjectAltName", f"DNS:{host}", {}, key.spki, key.spki)
+    made = certificates.certificate(whom, key.spki, whom, key, started, started, YEAR, [more] if more else [])
+    return pem("CERTIFICATE", made)

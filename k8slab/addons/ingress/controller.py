@@ -1,0 +1,200 @@
+"""ingress-nginx and Traefik: they answer by Ingresses, and pass requests on to the Pods behind Services."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from k8slab.addons.ingress import gateway, routing
+from k8slab.addons.ingress.routing import Known, Route
+from k8slab.apps.web.nginx.matching import matched
+from k8slab.runtime.exchange import MAX_HOPS, NO_ANSWER, OTHER, REFUSED, Answer, HTTPRequest, Site
+from k8slab.runtime.numbers_text import encoded_length
+from k8slab.runtime.origin import Origin
+from k8slab.sim.clock import SECOND
+from k8slab.sim.timestamps import rfc3339
+
+NOTE = "nginx.ingress.kubernetes.io/"
+TRIES = 3
+"""Endpoints that are asked one after the other."""
+PAGE = (
+    "<html>\r\n<head><title>{0}</title></head>\r\n<body>\r\n<center><h1>{0}</h1></center>\r\n"
+    "<hr><center>nginx</center>\r\n</body>\r\n</html>\r\n"
+)
+REASONS = {308: "Permanent Redirect", 404: "Not Found", 502: "Bad Gateway", 503: "Service Temporarily Unavailable",
+           504: "Gateway Time-out"}  # fmt: skip
+HTML = (("Content-Type", "text/html"),)
+OWN = ("traefik", "metrics")
+"""Traefik's entry points for its own pages."""
+TEXT = (("Content-Type", "text/plain; charset=utf-8"),)
+
+
+@dataclass(frozen=True)
+class Controller:
+    """A running controller.
+
+    Args:
+        controller: what `spec.controller` of its IngressClasses says.
+        name: its class by the old annotation.
+        all_without: it also serves Ingresses that name no class.
+        ports: where it serves them, with TLS or without; elsewhere are pages for probes.
+        service: NAMESPACE/NAME of the Service whose address it writes into Ingresses.
+        address: the address that it writes instead.
+        is_nginx: it knows ingress-nginx' annotations, and has nginx' pages.
+        gateways: what `spec.controllerName` of its GatewayClasses says; "": it knows no Gateways.
+        gateway_service, gateway_address: the same as `service` and `address`, for Gateways.
+    """
+
+    controller: str
+    name: str
+    all_without: bool
+    ports: tuple[int, ...]
+    service: str = ""
+    address: str = ""
+    is_nginx: bool = True
+    gateways: str = ""
+    gateway_service: str = ""
+    gateway_address: str = ""
+
+    def answer(self, request: HTTPRequest, site: Site) -> Answer:
+        """Answer a request by the Ingresses."""
+        if request.protocol == "tls" and request.port in self.ports:
+            return self._greet(request, site)
+        if request.protocol != "http":
+            return Answer(OTHER)
+        if request.port not in self.ports:
+            return Answer(200, "ok", TEXT)
+        known: Known | None = site.ask("view", "") if site.ask is not None else None
+        host = (request.header("Host") or request.host).partition(":")[0]
+        turn = request.unheard or site.served
+        found = gateway.find(known, self.gateways, request, host, turn) if known is not None and self.gateways else None
+        if found is not None:
+            return found.answer or self._routed(found.request, site, known, found.route, host)
+        routes = routing.table(self._mine(known) if known is not None else [])
+        route = routing.find(
+            routes, host, request.route, self.is_nginx and _has_patterns(routing.of_host(routes, host))
+        )
+        if known is None or route is None:
+            return self._page(404, request)
+        if self.is_nginx and route.tls and not request.tls and route.notes.get(f"{NOTE}ssl-redirect") != "false":
+            return self._page(308, request, (("Location", f"https://{host}{request.path}"),))
+        return self._routed(request, site, known, route, host)
+
+    def _greet(self, request: HTTPRequest, site: Site) -> Answer:
+        """Shake hands, with the certificate for the name by which the client asks. Those of Gateways are not known."""
+        from k8slab.addons.ingress import certificates
+
+        known: Known | None = site.ask("view", "") if site.ask is not None else None
+        found = certificates.of_host(known, self._mine(known), request.host.lower()) if known is not None else ""
+        if not found and self.gateways:
+            return Answer(OTHER)
+        return Answer(200, found or certificates.own(self.is_nginx, site.started // SECOND))
+
+    def _routed(self, request: HTTPRequest, site: Site, known: Known, route: Route, host: str) -> Answer:
+        """The answer of the Pods behind a route, with a line in the log."""
+        answer, address = self._pass_on(request, site, known, route, host)
+        log = self._line(request, site, route, answer, address)
+        headers = tuple(each for each in answer.headers if not (self.is_nginx and each[0] == "Server"))
+        return Answer(answer.status, answer.body, headers, (log,), took=answer.took)
+
+    def _mine(self, known: Known) -> list[Any]:
+        """The Ingresses that are its business."""
+        about = known.objects("IngressClass"), self.controller, self.name, self.all_without
+        return [each for each in known.ingresses() if each.spec is not None and routing.is_governed(each, *about)]
+
+    def _page(self, status: int, request: HTTPRequest, headers: tuple[tuple[str, str], ...] = ()) -> Answer:
+        """A page of the controller's own."""
+        if not self.is_nginx:
+            return Answer(status, "404 page not found\n" if status == 404 else f"{REASONS[status]}", TEXT)
+        return Answer(status, PAGE.format(f"{status} {REASONS[status]}"), (*HTML, *headers))
+
+    def _pass_on(self, request: HTTPRequest, site: Site, known: Known, route: Route, host: str) -> tuple[Answer, str]:
+        """Ask the Pods behind the Service, another one where one is silent."""
+        there = routing.endpoints(known, route.namespace, route.service)
+        if not there or site.ask is None or request.hops >= MAX_HOPS:
+            return self._page(503, request), "-"
+        headers = {key: value for key, value in request.headers if key.lower() not in ("host", "connection")}
+        headers = {"Host": host, **headers, "X-Real-IP": request.client, "X-Forwarded-For": request.client}
+        headers |= {"X-Forwarded-Host": host, "X-Forwarded-Proto": "https" if request.tls else "http"}
+        secure = route.notes.get(f"{NOTE}backend-protocol", "").upper() == "HTTPS"
+        onward = request._replace(
+            path=rewritten(route, request.path), headers=tuple(headers.items()), tls=secure, client="", trusts=None,
+            hops=request.hops + 1,
+        )  # fmt: skip
+        turn = request.unheard or site.served
+        failed, took, address = REFUSED, 0, ""
+        for number in range(min(TRIES, len(there))):
+            host_address, port = there[(turn + number) % len(there)]
+            address = f"{host_address}:{port}"
+            answer: Answer = site.ask("exchange", (host_address, port, onward._replace(host=host_address, port=port)))
+            if answer.status > 0:
+                return answer._replace(took=answer.took + took), address
+            failed, took = answer.status, took + answer.took
+        return self._page(504 if failed == NO_ANSWER else 502, request), address
+
+    def _line(self, request: HTTPRequest, site: Site, route: Route, answer: Answer, address: str) -> str:
+        """A line of the access log."""
+        now = rfc3339(site.wall)
+        backend = route.service
+        port = backend.port.number or backend.port.name if backend is not None and backend.port is not None else ""
+        service = f"{route.namespace}-{backend.name if backend is not None else ''}-{port}"
+        agent, size = request.header("User-Agent", "-"), encoded_length(answer.body)
+        asked = f'"{request.method} {request.path} HTTP/1.1" {answer.status} {size} "-" "{agent}"'
+        return f"{request.client} - - [{now}] {asked} [{service}] [] {address} {size} {answer.took / 1e6:.3f}"
+
+
+def _has_patterns(routes: Any) -> bool:
+    """Whether one Ingress of a host makes all its paths regular expressions."""
+    return any(
+        route.notes.get(f"{NOTE}use-regex") == "true" or f"{NOTE}rewrite-target" in route.notes for route in routes
+    )
+
+
+def rewritten(route: Route, path: str) -> str:
+    """The path that the Pod is asked for: `rewrite-target`, with groups of the route's pattern in it."""
+    target = route.notes.get(f"{NOTE}rewrite-target")
+    if not target:
+        return path
+    plain, mark, query = path.partition("?")
+    found = matched(f"^{route.path}", plain, True)
+    if found is None:
+        return path
+    for number, group in enumerate((found[0], *found.groups())):
+        target = target.replace(f"${number}", group or "")
+    return (target if target.startswith("/") else f"/{target}") + mark + query
+
+
+def nginx(origin: Origin) -> Controller:
+    """ingress-nginx, as its command line says."""
+    controller = origin.option("controller-class") or "k8s.io/ingress-nginx"
+    ports = tuple(int(origin.option(name) or usual) for name, usual in (("http-port", 80), ("https-port", 443)))
+    all_without = origin.option("watch-ingress-without-class") == "true"
+    published = origin.option("publish-service"), origin.option("publish-status-address")
+    return Controller(controller, origin.option("ingress-class") or "nginx", all_without, ports, *published)
+
+
+def traefik(origin: Origin) -> Controller:
+    """Traefik: `--entryPoints.web.address=:8000`, `--providers.kubernetesingress`."""
+    words = (word.lstrip("-").partition("=") for word in origin.argv[1:] if word.startswith("-"))
+    options = {name.lower(): value or "true" for name, _, value in words}
+    entries = {name.split(".")[1]: value for name, value in options.items() if name.endswith(".address")}
+    addresses = (value.partition("/")[0].rpartition(":")[2] for name, value in entries.items() if name not in OWN)
+    ports = tuple(int(port) for port in addresses if port.isdigit()) or (80,)
+    provider, other = "providers.kubernetesingress", "providers.kubernetesgateway"
+    service = "/".join(options.get(f"{other}.statusaddress.service.{name}", "") for name in ("namespace", "name"))
+    gateways = {
+        "gateways": "traefik.io/gateway-controller" if options.get(other, "false") != "false" else "",
+        "gateway_service": service, "gateway_address": options.get(f"{other}.statusaddress.ip", ""),
+    }  # fmt: skip
+    if options.get(provider, "false") == "false":
+        return Controller("", "", False, ports, is_nginx=False, **gateways)
+    published = options.get(f"{provider}.ingressendpoint.publishedservice", "")
+    address = options.get(f"{provider}.ingressendpoint.ip", "")
+    return Controller("traefik.io/ingress-controller", "traefik", True, ports, published, address, False, **gateways)
+
+
+def of_command(argv: Sequence[str]) -> Controller:
+    """The controller that a command line starts."""
+    origin = Origin("", tuple(argv))
+    return traefik(origin) if argv and argv[0].rpartition("/")[2] == "traefik" else nginx(origin)

@@ -1,0 +1,112 @@
+"""Status updates and Events of an Ingress controller."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from k8slab.addons.ingress.controller import of_command
+from k8slab.addons.ingress.gateway_status import GatewayReports
+from k8slab.addons.ingress.routing import is_governed
+from k8slab.api.core_v1 import Service
+from k8slab.api.networking_v1 import IngressLoadBalancerIngress, IngressLoadBalancerStatus, IngressStatus
+from k8slab.client import Informer
+from k8slab.client.recorder import Recorder
+from k8slab.errors import ApiError
+from k8slab.runtime.api_client import Both, Task, Work
+from k8slab.sim.clock import SECOND
+
+PERIOD = 60 * SECOND
+"""Between two looks at the addresses."""
+
+
+def ingress(task: Task) -> Work:
+    """The controller: it works as long as its container runs."""
+    settings, publisher = of_command(task.argv), Publisher(task)
+    return Work(stays=Both(publisher, GatewayReports(task, settings)) if settings.gateways else publisher)
+
+
+class Publisher:
+    """Writes into the status of Ingresses where they are served.
+
+    Args:
+        task: the controller's; its command line names the Service whose address counts.
+    """
+
+    def __init__(self, task: Task) -> None:
+        client = self.client = task.client
+        self.clock = client.clock
+        self.settings = of_command(task.argv)
+        self.recorder = Recorder(client, client.clock, client.trace, "nginx-ingress-controller")
+        self.began = 0
+        self._due: Any = None
+        self._classes = Informer(client, client.clock, "ingressclasses.networking.k8s.io")
+        self._ingresses = Informer(client, client.clock, "ingresses.networking.k8s.io")
+        self._ingresses.add_handler(self._added, self._updated)
+
+    def start(self) -> None:
+        """Begin to watch."""
+        self.began = self.clock.now
+        self._classes.start()
+        self._ingresses.start()
+
+    def stop(self) -> None:
+        """The container ends."""
+        self.clock.cancel(self._due)
+        self._classes.stop()
+        self._ingresses.stop()
+
+    def _is_mine(self, ingress: Any) -> bool:
+        mine = self.settings
+        classes = self._classes.items()
+        return ingress.spec is not None and is_governed(ingress, classes, mine.controller, mine.name, mine.all_without)
+
+    def _added(self, ingress: Any) -> None:
+        if self._is_mine(ingress):
+            if self.settings.is_nginx:
+                self.recorder.event(ingress, "Normal", "Sync", "Scheduled for sync")
+            if self.settings.service or self.settings.address:
+                self._look_later()
+
+    def _updated(self, old: Any, new: Any) -> None:
+        self._added(new)  # also when only the address is new
+
+    def _look_later(self) -> None:
+        """At the next turn of its period."""
+        if self._due is None:
+            passed = self.clock.now - self.began
+            self._due = self.clock.call_after(PERIOD - passed % PERIOD, self._look)
+
+    def _look(self) -> None:
+        self._due = None
+        addresses = self._addresses()
+        if not addresses:
+            self._look_later()  # a load balancer may still get one
+            return
+        wanted = IngressStatus(loadBalancer=IngressLoadBalancerStatus(ingress=addresses))
+        for each in self._ingresses.items():
+            if self._is_mine(each) and each.status != wanted:
+                try:
+                    self.client.update_status(each.replace(status=wanted))
+                except ApiError:
+                    self._look_later()
+
+    def _addresses(self) -> tuple[IngressLoadBalancerIngress, ...]:
+        if self.settings.address:
+            return (IngressLoadBalancerIngress(ip=self.settings.address),)
+        namespace, _, name = self.settings.service.partition("/")
+        try:
+            found = self.client.get("services", name, namespace) if name else None
+        except ApiError:
+            return ()
+        return published(found) if found is not None else ()
+
+
+def published(service: Service) -> tuple[IngressLoadBalancerIngress, ...]:
+    """The addresses at which a controller's Service is reached."""
+    spec = service.spec
+    outside = [IngressLoadBalancerIngress(ip=address) for address in spec.externalIPs or ()]
+    if spec.type == "LoadBalancer":
+        balancer = service.status.loadBalancer if service.status is not None else None
+        given = (balancer.ingress if balancer is not None else None) or ()
+        return (*(IngressLoadBalancerIngress(ip=each.ip, hostname=each.hostname) for each in given), *outside)
+    return tuple(outside) or (IngressLoadBalancerIngress(ip=spec.clusterIP),)

@@ -1,0 +1,75 @@
+"""The kube-proxy process: its mode and its log. `k8slab.network.proxy` has its rules."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from k8slab.runtime.exchange import OTHER, REFUSED, Answer, HTTPRequest, Site
+from k8slab.runtime.origin import Origin, klogged
+
+IPTABLES, NFTABLES, IPVS = "iptables", "nftables", "ipvs"
+CONFIG = "/var/lib/kube-proxy/config.conf"
+LOG = """
+I0 server_linux.go:53] "Using {mode} proxy"
+I100 shared_informer.go:370] "Waiting for caches to sync"
+I200 shared_informer.go:377] "Caches are synced"
+I200 server.go:218] "Successfully retrieved NodeIPs" NodeIPs=["{address}"]
+I205 conntrack.go:57] "Setting nf_conntrack_max" nfConntrackMax=131072
+E210 server.go:255] "Kube-proxy configuration may be incomplete or incorrect" err="nodePortAddresses is unset; \
+NodePort connections will be accepted on all local IPs. Consider using `--nodeport-addresses primary`"
+I230 server.go:264] "kube-proxy running in single-stack mode" ipFamily="IPv4"
+I230 server_linux.go:136] "Using {mode} Proxier"
+I235 server.go:529] "Version info" version="{version}"
+I235 server.go:531] "Golang settings" GOGC="" GOMAXPROCS="" GOTRACEBACK=""
+I240 config.go:200] "Starting service config controller"
+I240 config.go:106] "Starting endpoint slice config controller"
+I240 config.go:403] "Starting serviceCIDR config controller"
+I240 config.go:309] "Starting node config controller"
+I340 shared_informer.go:356] "Caches are synced" controller="node config"
+I340 shared_informer.go:356] "Caches are synced" controller="endpoint slice config"
+I340 shared_informer.go:356] "Caches are synced" controller="serviceCIDR config"
+I340 shared_informer.go:356] "Caches are synced" controller="service config"
+"""
+"""As `klogged` takes it."""
+
+
+def mode_of(argv: Sequence[str], config: str) -> str:
+    """In whose words it writes its rules: by its command line, or else its configuration.
+
+    >>> mode_of(["kube-proxy", "--config=/config.conf"], 'kind: KubeProxyConfiguration\\nmode: "nftables"')
+    'nftables'
+    """
+    chosen = re.search(r"--proxy-mode[= ](\w+)", " ".join(argv)) or re.search(r"^mode:\s*[\"']?(\w+)", config, re.M)
+    return chosen[1] if chosen is not None and chosen[1] in (NFTABLES, IPVS) else IPTABLES
+
+
+@dataclass(frozen=True)
+class KubeProxy:
+    """A running kube-proxy.
+
+    Args:
+        origin: image and command line.
+    """
+
+    origin: Origin
+
+    def answer(self, request: HTTPRequest, site: Site) -> Answer:
+        """Answer a question about its node, which knows."""
+        if request.protocol != "http":
+            return Answer(OTHER)
+        answer: Answer = site.ask("proxy", request) if site.ask is not None else Answer(REFUSED)
+        return answer
+
+    def told(self, site: Site) -> list[tuple[int, str]]:
+        """What it has written since its start: (Unix microseconds, line)."""
+        path = self.origin.option("config") or CONFIG
+        text = site.versions(path)[0][1] if site.versions is not None else site.files.get(path)
+        facts = json.loads(site.ask("machine", ("facts",))) if site.ask is not None else {}
+        values = {
+            "mode": mode_of(self.origin.argv, text or ""), "address": facts.get("address", ""),
+            "version": self.origin.tag,
+        }  # fmt: skip
+        return klogged(LOG.strip().format(**values).splitlines(), site.started, site.wall)

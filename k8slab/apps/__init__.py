@@ -1,0 +1,1 @@
+"""Plug-ins that imitate applications, just enough for the manifests of courses to run."""

@@ -1,0 +1,1 @@
+"""Code that several application plug-ins share."""

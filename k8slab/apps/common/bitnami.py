@@ -1,0 +1,63 @@
+"""Environment variables of Bitnami's images, translated to those of the official images."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+MAKER = "bitnami"
+ALIASES = {
+    "POSTGRES_USER": ("POSTGRESQL_USERNAME",),
+    "POSTGRES_PASSWORD": ("POSTGRESQL_PASSWORD",),
+    "POSTGRES_PASSWORD_FILE": ("POSTGRESQL_PASSWORD_FILE",),
+    "POSTGRES_DB": ("POSTGRESQL_DATABASE", "POSTGRES_DATABASE"),
+    "MONGO_INITDB_ROOT_USERNAME": ("MONGODB_ROOT_USER",),
+    "MONGO_INITDB_ROOT_PASSWORD": ("MONGODB_ROOT_PASSWORD",),
+    "MONGO_INITDB_ROOT_PASSWORD_FILE": ("MONGODB_ROOT_PASSWORD_FILE",),
+    "RABBITMQ_DEFAULT_USER": ("RABBITMQ_USERNAME",),
+    "RABBITMQ_DEFAULT_PASS": ("RABBITMQ_PASSWORD",),
+}
+"""The official images' variables, and what Bitnami calls them."""
+USUAL = {"MONGO_INITDB_ROOT_PASSWORD": ("MONGO_INITDB_ROOT_USERNAME", "root")}
+"""A user that is there as soon as it has a password."""
+
+
+FOLDERS = {"postgres": "/bitnami/postgresql/data", "mysql": "/bitnami/mysql/data", "redis": "/bitnami/redis/data",
+           "mariadb": "/bitnami/mariadb/data"}  # fmt: skip
+"""Where its servers keep their data."""
+NAMED = "BITNAMI_APP_NAME"
+"""A variable of its images; containers that labs have kept since before they had it keep their data elsewhere."""
+VERSIONS = {"redis": "REDIS_VERSION", "mongodb": "MONGO_VERSION"}
+"""The official images' variables with the server's version, by the name that `NAMED` tells."""
+NOBODY = "\0"
+"""A password that nobody can give."""
+
+
+def settled(env: Mapping[str, str], image: str) -> Mapping[str, str]:
+    """The environment as the official image's server would have it."""
+    if MAKER not in image:
+        return env
+    found = {name: env[other] for name, others in ALIASES.items() for other in others if env.get(other)}
+    found = {user: value for name, (user, value) in USUAL.items() if name in found} | found
+    known = {**found, **env}
+    if version := VERSIONS.get(env.get(NAMED, "")):
+        known[version] = env["APP_VERSION"]
+    return {**known, **_with_superuser(known)} if env.get(NAMED) == "postgresql" else known
+
+
+def _with_superuser(env: Mapping[str, str]) -> dict[str, str]:
+    """Its PostgreSQL always has the superuser `postgres`; another user that it is given comes besides.
+
+    That one is told in `SECOND_USER` and `SECOND_PASSWORD`.
+    """
+    own = {"PGDATA": env.get("PGDATA") or FOLDERS["postgres"]}
+    user = env.get("POSTGRES_USER") or "postgres"
+    if user == "postgres":
+        return own
+    password = env.get("POSTGRESQL_POSTGRES_PASSWORD") or env.get("POSTGRES_POSTGRES_PASSWORD") or NOBODY
+    return own | {
+        "POSTGRES_USER": "postgres",
+        "POSTGRES_PASSWORD": password,
+        "POSTGRES_DB": env.get("POSTGRES_DB") or "postgres",
+        "SECOND_USER": user,
+        "SECOND_PASSWORD": env.get("POSTGRES_PASSWORD", ""),
+    }

@@ -1,0 +1,48 @@
+"""CPU-bound scripts: their CPU usage, and the notice for work that is not simulated."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from k8slab.runtime.outcome import FOREVER
+from k8slab.sim.clock import MILLISECOND, SECOND
+
+if TYPE_CHECKING:
+    from k8slab.shell.run import Shell
+
+CORE = 1000
+TAKES = 2 * SECOND
+"""What is computed without an end that one can see takes so long."""
+COMPUTED = "k8slab: this lab does not compute for so long: what the program says then is missing\n"
+GLANCES = 100
+"""Who looks at the clock more often without a pause waits for a time."""
+STEP = 20 * MILLISECOND
+
+
+def computed(shell: Shell, endless: bool) -> int:
+    """Let a script compute, for ever or for a while; returns its exit code."""
+    shell.effects.append((shell.now, "cpu", CORE, FOREVER if endless else shell.now + TAKES))
+    if endless:
+        shell.block()
+    shell.sleep(TAKES)
+    shell.complain(COMPUTED.removesuffix("\n"))
+    return 0
+
+
+class Watch:
+    """A script's clock: it goes on where the script computes until a certain time."""
+
+    def __init__(self, shell: Shell) -> None:
+        self.shell, self.at, self.glances = shell, -1, 0
+
+    def look(self) -> bool:
+        """Somebody looks; True where time passed over that."""
+        shell = self.shell
+        self.glances = self.glances + 1 if shell.now == self.at else 0
+        self.at = shell.now
+        if self.glances < GLANCES:
+            return False
+        shell.effects.append((shell.now, "cpu", CORE, shell.now + STEP))
+        shell.sleep(STEP)
+        self.at = shell.now
+        return True

@@ -1,0 +1,1 @@
+"""Coordination services: ZooKeeper, Consul and Vault."""

@@ -1,0 +1,139 @@
+"""Methods of arrays."""
+
+from __future__ import annotations
+
+from functools import cmp_to_key
+from typing import Any
+
+from k8slab.apps.javascript.strings import Words
+from k8slab.apps.javascript.values import UNDEFINED, number, same, text, truthy
+from k8slab.apps.python.limits import MAX_ITEMS, Unfollowed
+
+
+class Lists(Words):
+    """What arrays can do: `list_NAME`."""
+
+    list_slice, list_at = Words.text_slice, Words.text_at
+
+    def _asked(self, value: list[Any], action: Any) -> list[Any]:
+        """What a function says of each item."""
+        return [self.call(action, UNDEFINED, [item, at, value]) for at, item in enumerate(list(value))]
+
+    def list_map(self, value: list[Any], action: Any, *_: Any) -> list[Any]:
+        """`map`."""
+        return self._asked(value, action)
+
+    def list_forEach(self, value: list[Any], action: Any, *_: Any) -> Any:
+        """`forEach`."""
+        self._asked(value, action)
+        return UNDEFINED
+
+    def list_filter(self, value: list[Any], action: Any, *_: Any) -> list[Any]:
+        """`filter`."""
+        return [item for item, said in zip(list(value), self._asked(value, action), strict=True) if truthy(said)]
+
+    def list_findIndex(self, value: list[Any], action: Any, *_: Any) -> int:
+        """`findIndex`."""
+        says = (truthy(self.call(action, UNDEFINED, [item, at, value])) for at, item in enumerate(list(value)))
+        return next((at for at, said in enumerate(says) if said), -1)
+
+    def list_find(self, value: list[Any], action: Any, *_: Any) -> Any:
+        """`find`."""
+        at = self.list_findIndex(value, action)
+        return value[at] if at >= 0 else UNDEFINED
+
+    def list_some(self, value: list[Any], action: Any, *_: Any) -> bool:
+        """`some`."""
+        return self.list_findIndex(value, action) >= 0
+
+    def list_every(self, value: list[Any], action: Any, *_: Any) -> bool:
+        """`every`."""
+        return all(map(truthy, self._asked(value, action)))
+
+    def list_reduce(self, value: list[Any], action: Any, *start: Any) -> Any:
+        """`reduce`."""
+        if not value and not start:
+            raise self.error("TypeError", "Reduce of empty array with no initial value")
+        total, first = (start[0], 0) if start else (value[0], 1)
+        for at in range(first, len(value)):
+            total = self.call(action, UNDEFINED, [total, value[at], at, value])
+        return total
+
+    def list_push(self, value: list[Any], *items: Any) -> int:
+        """`push`."""
+        if len(value) > MAX_ITEMS:
+            raise Unfollowed("arrays of this size")
+        value.extend(items)
+        return len(value)
+
+    def list_pop(self, value: list[Any]) -> Any:
+        """`pop`."""
+        return value.pop() if value else UNDEFINED
+
+    def list_shift(self, value: list[Any]) -> Any:
+        """`shift`."""
+        return value.pop(0) if value else UNDEFINED
+
+    def list_unshift(self, value: list[Any], *items: Any) -> int:
+        """`unshift`."""
+        value[:0] = items
+        return len(value)
+
+    def list_splice(self, value: list[Any], start: Any = 0, count: Any = UNDEFINED, *items: Any) -> list[Any]:
+        """`splice`."""
+        start = max(0, len(value) + int(start)) if start < 0 else min(int(start), len(value))
+        end = len(value) if count is UNDEFINED else start + max(0, int(count))
+        taken = value[start:end]
+        value[start:end] = items
+        return taken
+
+    def list_concat(self, value: list[Any], *others: Any) -> list[Any]:
+        """`concat`."""
+        return [*value, *(item for other in others for item in (other if isinstance(other, list) else [other]))]
+
+    def list_join(self, value: list[Any], by: Any = ",") -> str:
+        """`join`."""
+        return text(by).join("" if each is None or each is UNDEFINED else text(each) for each in value)
+
+    def list_indexOf(self, value: list[Any], what: Any, *_: Any) -> int:
+        """`indexOf`."""
+        return next((at for at, item in enumerate(value) if same(item, what)), -1)
+
+    def list_includes(self, value: list[Any], what: Any, *_: Any) -> bool:
+        """`includes`."""
+        return self.list_indexOf(value, what) >= 0
+
+    def list_sort(self, value: list[Any], action: Any = UNDEFINED) -> list[Any]:
+        """`sort`: by text where no function compares."""
+        if action is UNDEFINED:
+            value.sort(key=text)
+        else:
+            value.sort(key=cmp_to_key(lambda a, b: number(self.call(action, UNDEFINED, [a, b]))))
+        return value
+
+    def list_reverse(self, value: list[Any]) -> list[Any]:
+        """`reverse`."""
+        value.reverse()
+        return value
+
+    def list_flat(self, value: list[Any], depth: Any = 1) -> list[Any]:
+        """`flat`."""
+        if depth < 1:
+            return list(value)
+        return [
+            part for item in value for part in (self.list_flat(item, depth - 1) if isinstance(item, list) else [item])
+        ]
+
+    def list_flatMap(self, value: list[Any], action: Any) -> list[Any]:
+        """`flatMap`."""
+        return self.list_flat(self._asked(value, action))
+
+    def list_fill(self, value: list[Any], item: Any) -> list[Any]:
+        """`fill`."""
+        value[:] = [item] * len(value)
+        return value
+
+    list_keys = staticmethod(lambda value: list(range(len(value))))
+    list_entries = staticmethod(lambda value: [[at, item] for at, item in enumerate(value)])
+    list_values = staticmethod(lambda value: value[:])
+    list_toString = staticmethod(text)

@@ -1,0 +1,41 @@
+"""Classes that the language brings along, and its errors."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+from k8slab.apps.javascript.values import UNDEFINED, Native, Thing, native, text
+
+ERRORS = ("TypeError", "RangeError", "ReferenceError", "SyntaxError", "URIError", "EvalError")
+
+
+def kind(name: str, makes: Callable[..., Any], **static: Any) -> Native:
+    """A class of the language."""
+    made = Native(lambda this, *args: makes(*args), name, makes)
+    made.items = {
+        "prototype": Thing({}),
+        **{key: native(each, key) if callable(each) else each for key, each in static.items()},
+    }
+    return made
+
+
+def errors(where: Callable[[], str]) -> dict[str, Native]:
+    """`Error` and its relatives; `where` tells the line that runs."""
+    found: dict[str, Native] = {}
+
+    def maker(name: str) -> Callable[..., Thing]:
+        def make(message: Any = UNDEFINED, options: Any = UNDEFINED) -> Thing:
+            said = "" if message is UNDEFINED else text(message)
+            stack = f"{name}{': ' * bool(said)}{said}\n    at {where()}"
+            return Thing({"stack": stack, "message": said}, found[name].items["prototype"], name)
+
+        return make
+
+    for name in ("Error", *ERRORS):
+        found[name] = kind(name, maker(name))
+        found[name].items["prototype"].items["name"] = name
+        if name != "Error":
+            found[name].items["prototype"].proto = found["Error"].items["prototype"]
+    found["Error"].items["captureStackTrace"] = native(lambda *_: UNDEFINED)
+    return found

@@ -1,0 +1,44 @@
+"""`JSON`."""
+
+from __future__ import annotations
+
+import json
+import math
+from typing import Any
+
+from k8slab.apps.javascript.values import UNDEFINED, Native, Thing, text, type_of
+
+
+def plain(value: Any) -> Any:
+    """A value as Python's `json` writes it. Functions and `undefined` are left out."""
+    if isinstance(value, list):
+        return [None if _missing(item) else plain(item) for item in value]
+    if isinstance(value, float) and not math.isfinite(value):
+        return None
+    if not isinstance(value, Thing):
+        return value
+    own = value.find("toJSON")
+    if own is not None and isinstance(own[0], Native):
+        return own[0].act(value)
+    return {name: plain(item) for name, item in value.items.items() if not _missing(item) and name != "stack"}
+
+
+def _missing(value: Any) -> bool:
+    return value is UNDEFINED or type_of(value) == "function"
+
+
+def thing(value: Any) -> Any:
+    """A value of Python's `json` as one of JavaScript."""
+    if isinstance(value, dict):
+        return Thing({name: thing(item) for name, item in value.items()})
+    return [thing(item) for item in value] if isinstance(value, list) else value
+
+
+def stringify(value: Any = UNDEFINED, chosen: Any = None, space: Any = 0) -> Any:
+    """`JSON.stringify`."""
+    if _missing(value):
+        return UNDEFINED
+    indent = None if not space else int(space) if isinstance(space, (int, float)) else text(space)
+    return json.dumps(
+        plain(value), ensure_ascii=False, indent=indent, separators=(",", ": ") if indent is not None else (",", ":")
+    )

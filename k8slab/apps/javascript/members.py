@@ -1,0 +1,185 @@
+"""Property access on JavaScript values."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+from k8slab.apps.javascript.arrays import Lists
+from k8slab.apps.javascript.promises import Loop
+from k8slab.apps.javascript.scope import Scope, Walk
+from k8slab.apps.javascript.syntax import Node
+from k8slab.apps.javascript.values import (
+    UNDEFINED,
+    Accessor,
+    Function,
+    Native,
+    Thing,
+    Thrown,
+    native,
+    needed,
+    number,
+    text,
+)
+from k8slab.apps.python.limits import Unfollowed
+
+MAX_INDEX = 100_000
+
+
+def _bound(method: Callable[..., Any], value: Any, name: str) -> Native:
+    """A method of a text, a list or a number, as a function of the script."""
+    return Native(lambda this, *args: method(value, *args), name, least=needed(method) - 1)
+
+
+class Members(Lists):
+    """Reads and writes members.
+
+    Args:
+        loop: what is still to be done.
+        names: the language's own names.
+    """
+
+    line = 0
+    """The line that runs."""
+    loader: Callable[[str], Any]
+    """Gives a module by its name."""
+
+    def __init__(self, loop: Loop, names: dict[str, Any]) -> None:
+        self.loop, self.names = loop, names
+
+    def value(self, node: Node, scope: Scope) -> Walk:
+        """Work out a node."""
+        raise NotImplementedError
+
+    def run(self, statements: tuple[Node, ...], scope: Scope) -> Walk:
+        """Run statements."""
+        raise NotImplementedError
+
+    def bind(self, target: Node, value: Any, scope: Scope, kind: str = "") -> Walk:
+        """Give a value to a name, a member, or the parts of a pattern."""
+        raise NotImplementedError
+
+    def named(self, name: str, scope: Scope) -> Any:
+        """The value of a name."""
+        raise NotImplementedError
+
+    def make(self, function: Any, arguments: list[Any], thing: Thing | None = None) -> Any:
+        """`new`."""
+        raise NotImplementedError
+
+    def collected(self, items: tuple[Node, ...], scope: Scope) -> Walk:
+        """The values of a list, with what is spread in it."""
+        raise NotImplementedError
+
+    def error(self, kind: str, message: str) -> Thrown:
+        """An error of the language itself, to raise."""
+        return Thrown(self.names[kind].makes(message))
+
+    def get(self, value: Any, key: Any) -> Any:
+        """A member of a value."""
+        if value is None or value is UNDEFINED:
+            raise self.error("TypeError", f"Cannot read properties of {text(value)} (reading '{text(key)}')")
+        if isinstance(value, (str, list)):
+            return self._of_sequence(value, key)
+        name = text(key)
+        if isinstance(value, Thing):
+            if found := value.find(name):
+                member = found[0]
+                if not isinstance(member, Accessor):
+                    return member
+                return self.call(member.getter, value, []) if member.getter is not None else UNDEFINED
+            return self._of_thing(value, name)
+        method = getattr(self, f"number_{name}", None)
+        return _bound(method, value, name) if method else UNDEFINED
+
+    def _of_sequence(self, value: Any, key: Any) -> Any:
+        if isinstance(key, str) and key.isdigit():
+            key = int(key)
+        if isinstance(key, int):
+            return value[key] if 0 <= key < len(value) else UNDEFINED
+        if key == "length":
+            return len(value)
+        method = getattr(self, f"{'text' if isinstance(value, str) else 'list'}_{key}", None)
+        return _bound(method, value, str(key)) if method else UNDEFINED
+
+    def _of_thing(self, value: Thing, name: str) -> Any:
+        if isinstance(value, (Function, Native)) and name in ("call", "apply", "bind", "name", "length"):
+            return self._of_function(value, name)
+        if name == "hasOwnProperty":
+            return native(lambda word="": text(word) in value.items, name)
+        if name == "toString":
+            return native(lambda: text(value), name)
+        if name == "constructor":
+            return self.names.get("Object", UNDEFINED)
+        kind = self.names.get(value.kind)
+        shape = kind.items.get("prototype") if isinstance(kind, Native) else None
+        found = shape.items.get(name) if isinstance(shape, Thing) else None
+        if isinstance(found, Accessor):
+            return self.call(found.getter, value, [])
+        return found if found is not None else UNDEFINED
+
+    def _of_function(self, value: Any, name: str) -> Any:
+        if name in ("name", "length"):
+            return value.name if name == "name" else len(value.node[2]) if isinstance(value, Function) else 0
+        if name == "call":
+            return native(lambda this=UNDEFINED, *args: self.call(value, this, list(args)), name)
+        if name == "apply":
+            return native(lambda this=UNDEFINED, args=(): self.call(value, this, list(args or ())), name)
+        return native(
+            lambda this=UNDEFINED, *first: native(lambda *args: self.call(value, this, [*first, *args]), value.name),
+            name,
+        )
+
+    def set(self, holder: Any, key: Any, value: Any) -> None:
+        """Change a member."""
+        if holder is None or holder is UNDEFINED:
+            raise self.error("TypeError", f"Cannot set properties of {text(holder)} (setting '{text(key)}')")
+        if isinstance(holder, list):
+            self._set_item(holder, key, value)
+        elif isinstance(holder, Thing):
+            name = text(key)
+            found = holder.find(name)
+            if found and isinstance(found[0], Accessor):
+                if found[0].setter is not None:
+                    self.call(found[0].setter, holder, [value])
+            else:
+                holder.items[name] = value
+
+    def _set_item(self, holder: list[Any], key: Any, value: Any) -> None:
+        at = number(key) if key != "length" else number(value)
+        if not isinstance(at, int) or not 0 <= at <= len(holder) + MAX_INDEX:
+            raise Unfollowed(f"an array with the member {text(key)}")
+        if key == "length":
+            holder[at:] = [UNDEFINED] * max(0, at - len(holder))
+            return
+        holder.extend([UNDEFINED] * (at + 1 - len(holder)))
+        holder[at] = value
+
+    def keys(self, value: Any) -> list[str]:
+        """The names of a value's own members."""
+        if isinstance(value, (list, str)):
+            return [str(at) for at in range(len(value))]
+        if not isinstance(value, Thing) or isinstance(value, (Function, Native)):
+            return []
+        return [name for name in value.items if name != "stack" or not value.kind.endswith("Error")]
+
+    def each(self, value: Any) -> list[Any]:
+        """The items of a value. Raises Thrown where it has none."""
+        if isinstance(value, (list, str)):
+            return list(value)
+        if isinstance(value, Thing) and value.kind in ("Map", "Set"):
+            entries = value.data.values()
+            return [list(each) for each in entries] if value.kind == "Map" else [each[0] for each in entries]
+        if isinstance(value, Thing) and (found := value.find("@iterator")):
+            return self.each(self.call(found[0], value, []))
+        raise self.error("TypeError", f"{text(value)} is not iterable")
+
+    def is_one(self, value: Any, kind: Any) -> bool:
+        """`instanceof`."""
+        if isinstance(value, list) or not isinstance(value, Thing):
+            return isinstance(value, list) and getattr(kind, "name", "") in ("Array", "Object")
+        shape, wanted = value.proto, kind.items.get("prototype") if isinstance(kind, Thing) else None
+        while shape is not None and shape is not wanted:
+            shape = shape.proto
+        named = getattr(kind, "name", "")
+        return shape is not None or (isinstance(kind, Native) and named in (value.kind, "Object"))

@@ -1,0 +1,346 @@
+"""What `node` gives a script: `process`, `require` and the modules of the language."""
+
+from __future__ import annotations
+
+import hashlib
+import hmac
+import posixpath
+from base64 import b64encode
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Any
+from urllib.parse import parse_qsl, urlsplit
+
+from k8slab.apps.javascript import classes, inspection, json_object, node_globals, streams, system, web
+from k8slab.apps.javascript.packages import PACKAGES
+from k8slab.apps.javascript.promises import DONE, FAILED, Promise
+from k8slab.apps.javascript.scope import Scope
+from k8slab.apps.javascript.syntax import parse
+from k8slab.apps.javascript.values import UNDEFINED, Thing, Thrown, module, native, number, silent, text
+from k8slab.apps.python.limits import Unfollowed
+from k8slab.runtime.interaction import on_end
+from k8slab.runtime.outcome import Leave, Refused
+from k8slab.runtime.program import EVERY_LIBRARY
+from k8slab.runtime.system_files import KERNEL
+from k8slab.sim.clock import SECOND
+
+if TYPE_CHECKING:
+    from k8slab.apps.javascript.node import Script
+    from k8slab.shell.run import Shell
+
+
+def _people(shell: Shell) -> dict[str, Callable[[], Any]]:
+    """Who the process is."""
+    own = shell.identity
+    groups = sorted({own.gid, *own.groups})
+    return {"getuid": lambda: own.uid, "geteuid": lambda: own.uid, "getgid": lambda: own.gid,
+            "getegid": lambda: own.gid, "getgroups": lambda: groups}  # fmt: skip
+
+
+def furnish(script: Script) -> None:
+    """Give a script its surroundings."""
+    from k8slab.apps.javascript.node import version
+
+    shell = script.shell
+
+    def leave(code: Any = UNDEFINED) -> None:
+        raise Leave(script.ending(code))
+
+    def on(name: str, action: Any) -> Any:
+        if name in ("SIGTERM", "SIGINT"):
+            script.ends = script.ends or name == "SIGTERM"
+            on_end(shell, lambda: script.walker.call(action, UNDEFINED, [name]))
+        else:
+            script.heard[name] = action
+        return process
+
+    def written(part: Any = "", *_: Any) -> bool:
+        shell.write(text(part))
+        return True
+
+    process = module(
+        env=Thing(dict(shell.env) | {name: shell.vars[name] for name in shell.exported if name in shell.vars}),
+        argv=["/usr/local/bin/node", *script.argv], exit=leave, on=on, once=on, pid=shell.pid, platform="linux",
+        arch="x64", version=f"v{version(shell)}", versions=Thing({"node": version(shell)}), cwd=lambda: shell.cwd,
+        stdout=module(write=written), stderr=module(write=silent(lambda part="", *_: shell.complain(text(part)))),
+        uptime=lambda: shell.now / SECOND, kill=lambda *_: True, emitWarning=lambda *_: UNDEFINED, **_people(shell),
+        cpuUsage=lambda *_: Thing({"user": 41_000, "system": 9_000}), stdin=module(setEncoding=lambda *_: UNDEFINED),
+        hrtime=lambda *_: [shell.now // SECOND, shell.now % SECOND * 1000],
+        memoryUsage=lambda: Thing({"rss": 44_000_000, "heapTotal": 6_000_000, "heapUsed": 4_500_000}),
+        nextTick=lambda action, *given: script.loop.jobs.append(
+            lambda: script.walker.call(action, UNDEFINED, list(given))
+        ),
+    )  # fmt: skip
+    exports = Thing({"exports": Thing({})})
+    script.scope.names.update(
+        process=process, require=native(lambda name: load(script, text(name))), module=exports,
+        exports=exports.items["exports"], __filename=script.name, __dirname=posixpath.dirname(script.name) or ".",
+        fetch=native(lambda *given: web.fetch(script, *given)), URL=classes.kind("URL", _url), globalThis=Thing({}),
+        global_=UNDEFINED,
+    )  # fmt: skip
+    script.scope.names.update(node_globals.names(script))
+    process.items["hrtime"].items["bigint"] = native(lambda: shell.now * 1000)
+    script.process = process
+    script.walker.names.update(script.scope.names)
+    script.module = script.walker.loader = lambda name: load(script, name)
+
+
+def load(script: Script, name: str) -> Any:
+    """`require(name)`. Raises Thrown where there is no such module, Unfollowed where a lab does not know it."""
+    plain = name.removeprefix("node:")
+    if plain in script.modules:
+        return script.modules[plain]
+    if plain in MODULES:
+        script.modules[plain] = MODULES[plain](script)
+        return script.modules[plain]
+    if plain == "express" and _folder(script, plain):
+        from k8slab.apps.javascript.express import express
+
+        script.modules[plain] = express(script)
+        return script.modules[plain]
+    if plain in PACKAGES and _folder(script, plain.partition("/")[0]):
+        script.modules[plain] = PACKAGES[plain](script)
+        return script.modules[plain]
+    if plain in UNKNOWN or _folder(script, plain):
+        raise Unfollowed(f"the module {plain}")
+    return _own(script, name)
+
+
+def _folder(script: Script, name: str) -> bool:
+    """Whether `npm` has installed a package, of which nothing but its name is there."""
+    if EVERY_LIBRARY in script.shell.files and not name.startswith((".", "/")):
+        return True
+    place = posixpath.dirname(script.name) if "/" in script.name else script.shell.cwd
+    while True:
+        if f"{place.rstrip('/')}/node_modules/{name}/package.json" in script.shell.files:
+            return (
+                not name.startswith(".")
+                and f"{place.rstrip('/')}/node_modules/{name}/index.js" not in script.shell.files
+            )
+        if place in ("/", ""):
+            return False
+        place = posixpath.dirname(place)
+
+
+def _own(script: Script, name: str) -> Any:
+    """A file of the container."""
+    shell, folder = script.shell, posixpath.dirname(script.name) if "/" in script.name else script.shell.cwd
+    root = name if name.startswith("/") else posixpath.normpath(posixpath.join(folder, name))
+    if not name.startswith(("/", ".")):
+        root = f"{folder}/node_modules/{name}"
+    found = next((root + end for end in ("", ".js", ".json", "/index.js") if root + end in shell.files), None)
+    if found is None:
+        thrown = script.walker.error("Error", f"Cannot find module '{name}'\nRequire stack:\n- {script.name}")
+        thrown.value.items["code"] = "MODULE_NOT_FOUND"
+        raise thrown
+    if found.endswith(".json"):
+        return script.walker.names["JSON"].items["parse"].act(None, str(shell.files[found]))
+    exports = Thing({"exports": Thing({})})
+    scope = Scope({"module": exports, "exports": exports.items["exports"], "this": Thing({})}, script.scope, True)
+    script.walker.finished(script.walker.run(parse(str(shell.files[found])), scope))
+    script.modules[name] = exports.items["exports"]
+    return exports.items["exports"]
+
+
+def _os(script: Script) -> Thing:
+    shell = script.shell
+    address = next((line.split()[0] for line in shell.files.get("/etc/hosts", "").splitlines()
+                    if shell.vars.get("HOSTNAME", "-") in line.split()[1:]), "127.0.0.1")  # fmt: skip
+    interface = Thing({"address": address, "family": "IPv4", "internal": False})
+    return module(
+        hostname=lambda: shell.vars.get("HOSTNAME", "localhost"), platform=lambda: "linux", type=lambda: "Linux",
+        arch=lambda: "x64", EOL="\n", totalmem=lambda: 8 << 30, freemem=lambda: 5 << 30, release=lambda: KERNEL,
+        uptime=lambda: shell.now // SECOND, loadavg=lambda: [0.1, 0.1, 0.1], tmpdir=lambda: "/tmp",
+        cpus=lambda: [Thing({"model": "cpu"}) for _ in range(4)],
+        networkInterfaces=lambda: Thing({"eth0": [interface]}),
+    )  # fmt: skip
+
+
+def _http(script: Script) -> Thing:
+    def create(*given: Any) -> Thing:
+        action = next((each for each in given if isinstance(each, Thing) and each.kind == "Function"), None)
+        server = module(close=lambda *_: UNDEFINED, address=lambda: Thing({"port": 0}), setTimeout=lambda *_: UNDEFINED)
+        events = web.Emitter(script, server)
+        if action is not None:
+            events.on("request", action)
+
+        def listen(port: Any = 0, *more: Any) -> Thing:
+            place = int(number(port.items.get("port", 0) if isinstance(port, Thing) else port))
+            script.servers[place] = native(lambda request, answer: events.emit("request", request, answer))
+            done = next((each for each in more if isinstance(each, Thing) and each.kind == "Function"), None)
+            if done is not None:
+                script.loop.jobs.append(lambda: script.walker.call(done, server, []))
+            return server
+
+        server.items["listen"] = native(listen)
+        return server
+
+    return module(
+        createServer=create, get=lambda *given: web.get(script, *given), request=lambda *given: web.get(script, *given)
+    )
+
+
+def _fs(script: Script) -> Thing:
+    shell = script.shell
+
+    def wrong(code: str, said: str, call: str, path: str) -> Thrown:
+        thrown = script.walker.error("Error", f"{code}: {said}, {call} '{path}'")
+        thrown.value.items.update(code=code, path=path)
+        return thrown
+
+    def read(path: Any, *_: Any) -> str:
+        place = shell.path(text(path))
+        if place not in shell.files:
+            raise wrong("ENOENT", "no such file or directory", "open", text(path))
+        return str(shell.files[place])
+
+    def write(path: Any, value: Any = "", *_: Any, adds: bool = False) -> Any:
+        try:
+            shell.save(shell.path(text(path)), text(value), adds)
+        except Refused as refusal:
+            codes = {"Read-only file system": "EROFS", "Permission denied": "EACCES"}
+            code = codes.get(refusal.reason, "ENOENT")
+            raise wrong(code, refusal.reason.lower(), "open", text(path)) from None
+        return UNDEFINED
+
+    def names(path: Any, *_: Any) -> list[str]:
+        place = shell.path(text(path))
+        if not shell.files.is_directory(place):
+            raise wrong("ENOENT", "no such file or directory", "scandir", text(path))
+        return shell.files.names(place)
+
+    def status(path: Any, *_: Any) -> Thing:
+        place = shell.path(text(path))
+        if not shell.files.exists(place):
+            raise wrong("ENOENT", "no such file or directory", "stat", text(path))
+        folder = shell.files.is_directory(place)
+        size = 4096 if folder else len(str(shell.files[place]).encode())
+        return module(size=size, isFile=lambda: not folder, isDirectory=lambda: folder, isSymbolicLink=lambda: False)
+
+    actions: dict[str, Callable[..., Any]] = {
+        "readFile": read, "writeFile": write, "readdir": names, "appendFile": lambda *a: write(*a, adds=True),
+        "stat": status, "lstat": status, "access": silent(status),
+        "exists": lambda path: shell.files.exists(shell.path(text(path))),
+        "copyFile": lambda source, target, *_: write(target, read(source)),
+        "rename": silent(lambda source, target: shell.command(["mv", text(source), text(target)])),
+        "rm": silent(lambda path, *_: shell.command(["rm", "-rf", text(path)])),
+        "rmdir": silent(lambda path, *_: shell.command(["rmdir", text(path)])),
+        "unlink": silent(lambda path: shell.store(shell.path(text(path)), None)),
+        "mkdir": silent(lambda path, *_: shell.store(shell.path(text(path)) + "/", "")),
+    }  # fmt: skip
+
+    found = module(**{f"{name}Sync": action for name, action in actions.items()})
+    found.items.update(module(**{name: streams.called_back(script, action) for name, action in actions.items()}).items)
+    found.items["promises"] = module(**{name: streams.promised(script, action) for name, action in actions.items()})
+    found.items["createWriteStream"] = native(
+        lambda path, options=UNDEFINED: streams.writing(
+            script, lambda part, adds: write(path, part, adds=adds), adds="a" in _flags(options)
+        )
+    )
+    found.items["createReadStream"] = native(lambda path, *_: streams.reading(script, lambda: read(path)))
+    return found
+
+
+def _flags(options: Any) -> str:
+    return text(options.items.get("flags", "w")) if isinstance(options, Thing) else "w"
+
+
+def _path(script: Script) -> Thing:
+    return module(
+        join=lambda *parts: posixpath.normpath("/".join(filter(None, parts))), basename=lambda path, end="":
+        posixpath.basename(path).removesuffix(end), dirname=posixpath.dirname, sep="/",
+        extname=lambda path: posixpath.splitext(path)[1], isAbsolute=lambda path: path.startswith("/"),
+        normalize=posixpath.normpath, relative=lambda start, end: posixpath.relpath(end, start),
+        parse=lambda path: Thing({
+            "root": "/" * path.startswith("/"), "dir": posixpath.dirname(path), "base": posixpath.basename(path),
+            "ext": posixpath.splitext(path)[1], "name": posixpath.splitext(posixpath.basename(path))[0],
+        }),
+        resolve=lambda *parts: posixpath.normpath(posixpath.join(script.shell.cwd, *parts)),
+    )  # fmt: skip
+
+
+def _url(address: str, base: Any = UNDEFINED) -> Thing:
+    parts = urlsplit(address if "://" in address or base is UNDEFINED else text(base).rstrip("/") + address)
+    query = dict(parse_qsl(parts.query))
+    return Thing({
+        "href": address, "protocol": f"{parts.scheme}:", "host": parts.netloc, "hostname": parts.hostname or "",
+        "port": str(parts.port or ""), "pathname": parts.path or "/",
+        "search": f"?{parts.query}" if parts.query else "",
+        "searchParams": module(get=query.get, has=lambda name: name in query),
+        "query": json_object.thing(query), "path": address,
+    }, kind="URL")  # fmt: skip
+
+
+def _util(script: Script) -> Thing:
+    def promisify(action: Any) -> Any:
+        def call(*given: Any) -> Promise:
+            promise = Promise(script.loop)
+            done = native(lambda error=None, value=UNDEFINED: promise.settle(FAILED if error else DONE, error or value))
+            script.walker.call(action, UNDEFINED, [*given, done])
+            return promise
+
+        return native(call)
+
+    return module(
+        promisify=promisify, inspect=lambda value, *_: inspection.shown(value), format=lambda *v: inspection.line(v)
+    )
+
+
+def _crypto(script: Script) -> Thing:
+    drawn = script.walker.names["Math"].items["random"]
+
+    def digits(count: int) -> str:
+        return "".join(f"{int(drawn.act(None) * 16):x}" for _ in range(count))
+
+    def made(name: str, key: Any = None) -> Thing:
+        parts: list[str] = []
+
+        def digest(coding: Any = "hex", *_: Any) -> Any:
+            data = "".join(parts).encode()
+            found = hmac.new(text(key).encode(), data, name) if key is not None else hashlib.new(name, data)
+            return found.hexdigest() if coding != "base64" else b64encode(found.digest()).decode()
+
+        found = module(digest=digest)
+
+        def update(part: Any, *_: Any) -> Thing:
+            parts.append(text(part))
+            return found
+
+        found.items["update"] = native(update)
+        return found
+
+    return module(
+        randomUUID=lambda: f"{digits(8)}-{digits(4)}-4{digits(3)}-a{digits(3)}-{digits(12)}", createHmac=made,
+        createHash=lambda name, *_: made(name),
+        randomBytes=lambda count: module(toString=lambda *_: digits(2 * int(count))),
+    )  # fmt: skip
+
+
+def _events(script: Script) -> Thing:
+    def make() -> Thing:
+        thing = module()
+        web.Emitter(script, thing)
+        return thing
+
+    made = classes.kind("EventEmitter", make)
+    made.items["EventEmitter"] = made
+    return made
+
+
+MODULES: dict[str, Callable[[Script], Thing]] = {
+    "os": _os, "http": _http, "https": _http, "fs": _fs, "path": _path, "util": _util, "crypto": _crypto,
+    "dns": streams.names, "dns/promises": lambda script: load(script, "dns").items["promises"],
+    "events": _events,
+    "fs/promises": lambda script: load(script, "fs").items["promises"],
+    "url": lambda script: module(parse=lambda address, *_: _url(address), URL=_url),
+    **system.MODULES, "perf_hooks": lambda script: Thing({"performance": script.scope.names["performance"]}),
+    "buffer": lambda script: Thing({"Buffer": script.scope.names["Buffer"]}),
+    "timers/promises": lambda script: module(setTimeout=lambda delay, *_: _later(script, delay)),
+}  # fmt: skip
+UNKNOWN = frozenset("dgram stream tls worker_threads zlib vm http2 inspector".split())
+"""Modules of the language that a lab does not have."""
+
+
+def _later(script: Script, delay: Any) -> Promise:
+    promise = Promise(script.loop)
+    script.loop.set_timer(lambda: promise.settle(DONE, UNDEFINED), int(number(delay) * 1000), False)
+    return promise

@@ -1,0 +1,57 @@
+"""Regular expressions of JavaScript, on RE2, whose time grows with the text alone."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable
+from typing import Any
+
+from k8slab.apps.javascript.values import UNDEFINED, Thing, native, text
+from k8slab.apps.python.stdlib.re_module import compiled
+
+
+def pattern(source: Any, flags: Any = "") -> Thing:
+    """`/source/flags`."""
+    source = source.data[0] if isinstance(source, Thing) else text(source)
+    flags = "" if flags is UNDEFINED else text(flags)
+    known = (("i", re.IGNORECASE), ("m", re.MULTILINE), ("s", re.DOTALL))
+    inner = compiled(source.replace("(?<", "(?P<"), sum(int(flag) for letter, flag in known if letter in flags))
+    made = Thing({}, kind="RegExp", data=(source, flags, inner))
+    made.items["test"] = native(lambda value="undefined": inner.search(text(value)) is not None, "test")
+    made.items["exec"] = native(lambda value="undefined": _groups(inner.search(text(value))), "exec")
+    return made
+
+
+def _groups(found: Any) -> Any:
+    return None if found is None else [found.group(), *(UNDEFINED if each is None else each for each in found.groups())]
+
+
+def match(wanted: Any, value: str) -> Any:
+    """`"text".match(/pattern/)`: the first place with its groups, with `g` all places."""
+    wanted = wanted if isinstance(wanted, Thing) else pattern(wanted)
+    _, flags, inner = wanted.data
+    if "g" not in flags:
+        return _groups(inner.search(value))
+    return [found.group() for found in inner.finditer(value)] or None
+
+
+def split(by: Thing, value: str) -> list[Any]:
+    """`"text".split(/pattern/)`."""
+    return [UNDEFINED if part is None else part for part in by.data[2].split(value)]
+
+
+def replace(what: Thing, value: str, made: Callable[[list[Any]], str]) -> str:
+    """Put something in the place of what a pattern finds."""
+    _, flags, inner = what.data
+    result, last = "", 0
+    for found in inner.finditer(value):
+        result += value[last : found.start()] + made(_groups(found))
+        last = found.end()
+        if "g" not in flags:
+            break
+    return result + value[last:]
+
+
+def filled(form: str, found: list[Any]) -> str:
+    """The text that replaces something, with what `$1` and `$&` stand for."""
+    return re.sub(r"\$(&|\d)", lambda sign: text(found[0 if sign[1] == "&" else int(sign[1])]), form)

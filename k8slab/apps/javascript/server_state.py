@@ -1,0 +1,91 @@
+"""State of a JavaScript server between requests; the script runs again for each."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+from contextlib import contextmanager
+from typing import TYPE_CHECKING, Any
+
+from k8slab.apps.javascript.values import UNDEFINED, Function, Thing
+
+if TYPE_CHECKING:
+    from k8slab.apps.javascript.node import Script
+
+HEAP = "/run/node/heap"
+AS_IT_IS = ["as it is"]
+"""Stands for what is made anew with the script and holds nothing, such as functions."""
+HELD = ("Map", "Set", "Date")
+NEVER = frozenset("Function Promise RegExp Timeout URL Cursor Collection".split())
+
+
+def noted(value: Any, seen: set[int]) -> Any:
+    """A value for JSON: plain ones are themselves, others lists that begin with their kind."""
+    if value is None or isinstance(value, (bool, int, float, str)):
+        return value
+    if id(value) in seen or not isinstance(value, (list, Thing)) or (isinstance(value, Thing) and value.kind in NEVER):
+        return AS_IT_IS
+    seen.add(id(value))
+    if isinstance(value, list):
+        return ["list", *(noted(each, seen) for each in value)]
+    data: Any = None
+    if value.kind == "Date":
+        data = value.data
+    elif value.kind in HELD:
+        data = [[noted(each, seen) for each in entry] for entry in value.data.values()]
+    return ["thing", value.kind, [[name, noted(each, seen)] for name, each in value.items.items()], data]
+
+
+def again(note: Any, held: Any, script: Script) -> Any:
+    """The value of a note; what the script has made anew is filled, since others may hold it, too."""
+    if not isinstance(note, list):
+        return note
+    if note == AS_IT_IS:
+        return held if held is not None else UNDEFINED
+    if note[0] == "list":
+        there = held if isinstance(held, list) else []
+        old = list(there)
+        there[:] = [again(each, old[at] if at < len(old) else None, script) for at, each in enumerate(note[1:])]
+        return there
+    _, kind, members, data = note
+    if not isinstance(held, Thing) or held.kind != kind:
+        known = script.top.names.get(kind) or script.walker.names.get(kind)
+        held = Thing({}, known.items.get("prototype") if isinstance(known, Thing) and kind != "Object" else None, kind)
+    held.items = {name: again(each, held.items.get(name), script) for name, each in members}
+    if kind == "Date":
+        held.data = data
+    elif kind in HELD:
+        made = script.walker.names[kind].makes
+        entries = [[again(each, None, script) for each in entry] for entry in data]
+        held.data = made(entries if kind == "Map" else [entry[0] for entry in entries]).data
+    return held
+
+
+def _held(script: Script) -> dict[str, str]:
+    """The script's own variables, and what belongs to its classes, as JSON."""
+    found = {}
+    for name, value in script.top.names.items():
+        if isinstance(value, Function) and value.is_class:
+            parts = {f"{name}.{each}": item for each, item in value.items.items() if each != "prototype"}
+        else:
+            parts = {name: value}
+        for place, each in parts.items():
+            note = noted(each, set())
+            if note != AS_IT_IS and name != "this" and each is not UNDEFINED:
+                found[place] = json.dumps(note)
+    return found
+
+
+@contextmanager
+def remembered(script: Script) -> Iterator[None]:
+    """A request is answered: variables have their last values."""
+    shell, before = script.shell, _held(script)
+    kept: dict[str, Any] = json.loads(shell.files.get(HEAP, "{}"))
+    for place, note in kept.items():
+        name, _, member = place.partition(".")
+        names = script.top.names[name].items if member else script.top.names
+        names[member or name] = again(note, names.get(member or name), script)
+    yield
+    changed = {name: json.loads(text) for name, text in _held(script).items() if before.get(name) != text}
+    if changed != kept:
+        shell.change(HEAP, json.dumps(changed))

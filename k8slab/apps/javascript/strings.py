@@ -1,0 +1,132 @@
+"""Methods of numbers and strings."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from k8slab.apps.javascript import regexp
+from k8slab.apps.javascript.values import UNDEFINED, Thing, Thrown, number, text
+from k8slab.apps.python.limits import MAX_TEXT, Unfollowed
+
+
+class Words:
+    """What numbers and strings can do: `number_NAME` and `text_NAME`."""
+
+    def call(self, function: Any, this: Any, arguments: list[Any]) -> Any:
+        """Call a function."""
+        raise NotImplementedError
+
+    def error(self, kind: str, message: str) -> Thrown:
+        """An error of the language itself, to raise."""
+        raise NotImplementedError
+
+    def number_toFixed(self, value: Any, digits: Any = 0) -> str:
+        """`(1.5).toFixed(2)`."""
+        return f"{value:.{min(int(digits), 100)}f}"
+
+    def number_toString(self, value: Any, base: Any = 10) -> str:
+        """A number in another base."""
+        if base == 10 or not isinstance(value, int) or isinstance(value, bool):
+            return text(value)
+        digits, left = "", abs(value)
+        while left or not digits:
+            left, rest = divmod(left, int(base))
+            digits = "0123456789abcdefghijklmnopqrstuvwxyz"[rest] + digits
+        return "-" * (value < 0) + digits
+
+    def number_toLocaleString(self, value: Any, *how: Any) -> str:
+        """With commas."""
+        return f"{value:,}" if isinstance(value, int) else f"{value:,.3f}".rstrip("0").rstrip(".")
+
+    def text_split(self, value: str, by: Any = UNDEFINED, most: Any = UNDEFINED) -> list[Any]:
+        """`split`."""
+        if by is UNDEFINED:
+            return [value]
+        parts = regexp.split(by, value) if isinstance(by, Thing) else value.split(text(by)) if by else list(value)
+        return parts[: None if most is UNDEFINED else int(most)]
+
+    def text_replace(self, value: str, what: Any, by: Any, every: bool = False) -> str:
+        """`replace`."""
+
+        def made(found: list[Any]) -> str:
+            return text(self.call(by, UNDEFINED, found)) if isinstance(by, Thing) else regexp.filled(text(by), found)
+
+        if isinstance(what, Thing):
+            return regexp.replace(what, value, made)
+        parts = value.split(text(what)) if every else value.split(text(what), 1)
+        return made([text(what)]).join(parts)
+
+    def text_replaceAll(self, value: str, what: Any, by: Any) -> str:
+        """`replaceAll`."""
+        return self.text_replace(value, what, by, True)
+
+    def text_match(self, value: str, pattern: Any) -> Any:
+        """`match`."""
+        return regexp.match(pattern, value)
+
+    def text_slice(self, value: Any, start: Any = 0, end: Any = UNDEFINED) -> Any:
+        """A part; negative places count from the end."""
+        return value[int(number(start)) : None if end is UNDEFINED else int(number(end))]
+
+    def text_substring(self, value: str, start: Any = 0, end: Any = UNDEFINED) -> str:
+        """A part between two places."""
+        places = sorted((max(0, int(number(start))), len(value) if end is UNDEFINED else max(0, int(number(end)))))
+        return value[places[0] : places[1]]
+
+    def text_substr(self, value: str, start: Any = 0, length: Any = UNDEFINED) -> str:
+        """A part of a length."""
+        start = int(start) if start >= 0 else max(0, len(value) + int(start))
+        return value[start : None if length is UNDEFINED else start + int(length)]
+
+    def text_padStart(self, value: str, width: Any, by: Any = " ") -> str:
+        """Fill at the beginning."""
+        missing = min(int(number(width or 0)), MAX_TEXT) - len(value) if width is not UNDEFINED else 0
+        return (by * missing)[: max(0, missing)] + value if by else value
+
+    def text_padEnd(self, value: str, width: Any, by: Any = " ") -> str:
+        """Fill at the end."""
+        missing = min(int(number(width or 0)), MAX_TEXT) - len(value) if width is not UNDEFINED else 0
+        return value + (by * missing)[: max(0, missing)] if by else value
+
+    def text_repeat(self, value: str, count: Any) -> str:
+        """Several times."""
+        if len(value) * int(count) > MAX_TEXT:
+            raise Unfollowed("texts of many megabytes")
+        return value * int(count)
+
+    def text_indexOf(self, value: Any, what: Any, start: Any = 0) -> int:
+        """The place of a part, -1 where it is not there."""
+        return value.find(text(what), int(start))
+
+    def text_lastIndexOf(self, value: str, what: Any) -> int:
+        """The last place of a part."""
+        return value.rfind(text(what))
+
+    def text_charCodeAt(self, value: str, at: Any = 0) -> Any:
+        """A letter's number."""
+        return ord(value[int(at)]) if 0 <= int(at) < len(value) else float("nan")
+
+    def text_charAt(self, value: str, at: Any = 0) -> str:
+        """A letter."""
+        return value[int(at) : int(at) + 1]
+
+    def text_at(self, value: Any, at: Any = 0) -> Any:
+        """An item; negative places count from the end."""
+        return value[int(at)] if -len(value) <= int(at) < len(value) else UNDEFINED
+
+    def text_concat(self, value: str, *others: Any) -> str:
+        """Joined."""
+        return value + "".join(map(text, others))
+
+    text_toUpperCase = staticmethod(lambda value, *_: value.upper())
+    text_toLowerCase = staticmethod(lambda value, *_: value.lower())
+    text_trim = staticmethod(lambda value: value.strip())
+    text_trimEnd = staticmethod(lambda value: value.rstrip())
+    text_trimStart = staticmethod(lambda value: value.lstrip())
+    text_includes = staticmethod(lambda value, what, *_: text(what) in value)
+    text_startsWith = staticmethod(lambda value, what, start=0: value.startswith(text(what), int(start)))
+    text_endsWith = staticmethod(lambda value, what, *_: value.endswith(text(what)))
+    text_toString = staticmethod(lambda value, *_: value)
+    text_localeCompare = staticmethod(
+        lambda value, other, *_: (value.lower() > other.lower()) - (value.lower() < other.lower())
+    )

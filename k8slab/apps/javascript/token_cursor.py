@@ -1,0 +1,63 @@
+"""Goes through the words of a script, one after another."""
+
+from __future__ import annotations
+
+from k8slab.apps.javascript.tokens import SOFT, ScriptError, Token
+
+MAX_DEPTH = 150
+"""So deep may nodes stand in one another."""
+
+
+class Cursor:
+    """Reads nodes from tokens, one after another."""
+
+    def __init__(self, parts: list[Token]) -> None:
+        self.parts, self.at, self.depth = parts, 0, 0
+
+    @property
+    def now(self) -> Token:
+        """The next token."""
+        return self.parts[self.at]
+
+    def take(self) -> Token:
+        """Go on by a token."""
+        token = self.now
+        self.at += token.kind != "end"
+        return token
+
+    def sees(self, *values: str) -> bool:
+        """Whether the next token is one of these signs or keywords."""
+        return self.now.kind in ("sign", "keyword") and self.now.value in values
+
+    def skip(self, value: str) -> bool:
+        """Take a sign or keyword if it is there."""
+        found = self.sees(value)
+        self.at += found
+        return found
+
+    def need(self, value: str) -> None:
+        """Take a sign or keyword that must be there."""
+        if not self.skip(value):
+            self.wrong()
+
+    def wrong(self) -> None:
+        """Raise ScriptError for the next token."""
+        token = self.now
+        if token.kind == "end":
+            raise ScriptError("Unexpected end of input", token.line)
+        if token.kind in ("string", "number"):
+            raise ScriptError(f"Unexpected {token.kind}", token.line)
+        named = "identifier " if token.kind == "name" else "token "
+        raise ScriptError(f"Unexpected {named}'{token.value}'", token.line)
+
+    def name(self) -> str:
+        """A name."""
+        if self.now.kind == "name" or (self.now.kind == "keyword" and self.now.value in SOFT):
+            return str(self.take().value)
+        self.wrong()
+        return ""
+
+    def finish(self) -> None:
+        """A statement ends: with a semicolon, a new line or a brace."""
+        if not self.skip(";") and not self.sees("}") and not self.now.fresh:
+            self.wrong()

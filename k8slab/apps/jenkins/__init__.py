@@ -1,0 +1,1 @@
+"""Jenkins: its first start and its plugin installer."""

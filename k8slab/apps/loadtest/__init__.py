@@ -1,0 +1,1 @@
+"""Load generators: `ab`, `hey` and `wrk`."""

@@ -1,0 +1,1 @@
+"""Message brokers: Kafka and RabbitMQ."""

@@ -1,0 +1,1 @@
+"""Monitoring servers: Prometheus and Grafana."""

@@ -1,0 +1,1 @@
+"""NoSQL stores: MongoDB, Cassandra, Elasticsearch and MinIO."""

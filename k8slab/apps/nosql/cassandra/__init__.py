@@ -1,0 +1,1 @@
+"""Cassandra, `cqlsh` and `nodetool`."""

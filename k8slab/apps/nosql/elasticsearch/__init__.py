@@ -1,0 +1,1 @@
+"""Elasticsearch and its tools."""

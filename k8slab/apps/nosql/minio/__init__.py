@@ -1,0 +1,1 @@
+"""MinIO and its client `mc`."""

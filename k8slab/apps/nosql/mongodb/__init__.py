@@ -1,0 +1,1 @@
+"""MongoDB, `mongosh` and the database tools."""

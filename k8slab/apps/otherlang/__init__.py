@@ -1,0 +1,1 @@
+"""Short programs in Ruby, Perl and compiled languages, translated to Python."""

@@ -1,0 +1,131 @@
+"""Functions of scripts in PHP, and calls of them."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from k8slab.apps.php.assignment import Places
+from k8slab.apps.php.library import library
+from k8slab.apps.php.state import Cell, Closure, Unknown
+from k8slab.apps.php.syntax import Function, Node
+from k8slab.apps.php.values import Array, Kind, Thing, copied, listed
+
+DEEPEST = 120
+
+
+class Return(Exception):
+    """`return`, with its value."""
+
+    def __init__(self, value: Any = None) -> None:
+        super().__init__()
+        self.value = value
+
+
+class Calls(Places):
+    """What calls do."""
+
+    depth = 0
+
+    def given(self, items: list[Any], parameters: tuple[Any, ...] = ()) -> tuple[list[Any], dict[str, Any]]:
+        """The arguments of a call, and those with names; what a function may set comes as its variable."""
+        found: list[Any] = []
+        named: dict[str, Any] = {}
+        for at, (key, node, _, spread) in enumerate(items):
+            if spread:
+                found += list(self.value(node).values())
+            elif key is not None:
+                named[key[1]] = copied(self.value(node))
+            elif at < len(parameters) and parameters[at].shared:
+                found.append(self.cell(node))
+            else:
+                found.append(copied(self.value(node)))
+        return found, named
+
+    def on_call(self, called: Node, items: list[Any], line: int) -> Any:
+        """`name(1, 2)`, `$function(1)`."""
+        if called[0] != "name":
+            function = self.value(called)
+            parameters = function.function.parameters if isinstance(function, Closure) else ()
+            given, _ = self.given(items, parameters)
+            self.line = line
+            return self.apply(function, given)
+        name = called[1].rpartition("\\")[2].lower()
+        if name in self.functions:
+            function = self.functions[name]
+            given, named = self.given(items, function.parameters)
+            self.line = line
+            return self.run_function(function, given, named)
+        return self.native(name, called[1], items, line)
+
+    def native(self, name: str, written: str, items: list[Any], line: int) -> Any:
+        """A function of PHP's own. Raises Unknown."""
+        functions, sets, extensions = library()
+        extension = extensions.get(name, "")
+        if name not in functions:
+            raise Unknown(f"{written}()")
+        if extension and not self.has(extension):
+            self.line = line
+            raise self.error("Error", f"Call to undefined function {written}()")
+        place = sets.get(name, -1)
+        if 0 <= place < len(items):
+            given, _ = self.given([each for at, each in enumerate(items) if at != place])
+            cell = self.cell(items[place][1])
+            given.insert(place, cell)
+            self.line = line
+            found = functions[name](self, *given)
+            if items[place][1][0] != "var":
+                self.assign(items[place][1], cell[0])
+            return found
+        given, named = self.given(items)
+        self.line = line
+        return functions[name](self, *given, *named.values())
+
+    def apply(self, function: Any, given: list[Any]) -> Any:
+        """Call a function that was given as a value."""
+        if isinstance(function, Closure):
+            return self.run_function(function.function, given, {}, function.this, function.kind, function.variables)
+        if isinstance(function, Array):
+            holder, name = function[0], self.text(function[1])
+            if isinstance(holder, Thing):
+                return self.method(holder, name, given)
+            return self.of_kind(self.kinds[holder.lower()], name, given)
+        if isinstance(function, Thing):
+            return self.method(function, "__invoke", given)
+        name = self.text(function).lower()
+        if name in self.functions:
+            return self.run_function(self.functions[name], given, {})
+        return self.native(name, name, [(None, ("value", each), False, False) for each in given], self.line)
+
+    def run_function(self, function: Function, given: list[Any], named: dict[str, Any], this: Any = None,
+                     kind: Kind | None = None, variables: dict[str, Cell] | None = None) -> Any:  # fmt: skip
+        """Run a function that is written in PHP."""
+        scope = dict(variables or {}) if not function.arrow else {k: [v[0]] for k, v in (variables or {}).items()}
+        for at, each in enumerate(function.parameters):
+            if each.rest:
+                scope[each.name] = [listed(given[at:])]
+            elif at < len(given):
+                scope[each.name] = given[at] if each.shared and isinstance(given[at], list) else [given[at]]
+            elif each.name in named:
+                scope[each.name] = [named[each.name]]
+            elif each.default is not None:
+                scope[each.name] = [self.value(each.default)]
+            else:
+                needed = sum(one.default is None and not one.rest for one in function.parameters)
+                place = f"passed in {self.file} on line {self.line} and exactly {needed} expected"
+                said = f"Too few arguments to function {function.name}(), {len(given)} {place}"
+                raise self.error("ArgumentCountError", said)
+            if each.promoted and this is not None:
+                this.items[each.name] = scope[each.name][0]
+        if self.depth > DEEPEST:
+            raise Unknown("functions that call themselves so often")
+        before = self.scope, self.this, self.kind
+        self.scope, self.this, self.kind = scope, this, kind
+        self.depth += 1
+        try:
+            self.run(function.body)
+        except Return as returned:
+            return returned.value
+        finally:
+            self.scope, self.this, self.kind = before
+            self.depth -= 1
+        return None

@@ -1,0 +1,33 @@
+"""PHP-FPM: runs the scripts that a web server names, in its own protocol."""
+
+from __future__ import annotations
+
+import posixpath
+from dataclasses import dataclass
+
+from k8slab.apps.web.apache import Apache
+from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Site
+from k8slab.runtime.origin import time_local
+
+SCRIPT = "SCRIPT_FILENAME"
+"""The parameter that names the script; a request without it does not speak FastCGI."""
+
+
+@dataclass(frozen=True)
+class PHPFPM:
+    """A pool of PHP processes."""
+
+    def answer(self, request: HTTPRequest, site: Site) -> Answer:
+        """Run a script and note it on standard error."""
+        script = request.header(SCRIPT)
+        if request.protocol != "http" or not script:
+            return Answer(OTHER)
+        text = site.files.get(script)
+        if text is None:
+            found = Answer(404, "File not found.\n", (("Content-Type", "text/html; charset=UTF-8"),))
+        else:
+            host, port = request.header("HTTP_HOST").partition(":")[0], request.header("SERVER_PORT")
+            asked = request._replace(host=host, port=int(port) if port.isdecimal() else 80)
+            found = Apache(posixpath.dirname(script), "PHP").script(script, str(text), asked, site)
+        line = f'{request.client} -  {time_local(site.wall)} "{request.method} {posixpath.basename(script)}"'
+        return found._replace(log=(*found.log, f"{line} {found.status}"))

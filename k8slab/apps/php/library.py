@@ -1,0 +1,23 @@
+"""All functions and classes that PHP has by itself."""
+
+from __future__ import annotations
+
+from functools import lru_cache
+
+from k8slab.apps.php.state import Library
+
+
+@lru_cache(maxsize=1)
+def library() -> tuple[Library, dict[str, int], dict[str, str]]:
+    """Functions by name, which argument some set, and the extensions that functions and classes belong to."""
+    from k8slab.apps.php.arrays import LISTS, SETS
+    from k8slab.apps.php.databases import POSTGRES
+    from k8slab.apps.php.files import FILES
+    from k8slab.apps.php.mysqli import MYSQLI
+    from k8slab.apps.php.strings import WORDS
+    from k8slab.apps.php.system import SYSTEM
+    from k8slab.apps.php.times import TIMES
+
+    extensions = {**dict.fromkeys(MYSQLI, "mysqli"), **dict.fromkeys(POSTGRES, "pgsql"), "mysqli": "mysqli",
+                  "redis": "redis"}  # fmt: skip
+    return {**WORDS, **LISTS, **SYSTEM, **TIMES, **FILES, **MYSQLI, **POSTGRES}, SETS, extensions

@@ -1,0 +1,276 @@
+"""Works out the expressions of a script."""
+
+from __future__ import annotations
+
+import ast
+import operator
+from collections.abc import Callable, Iterator
+from typing import Any
+
+from k8slab.apps.python.eval_exec import Scoped
+from k8slab.apps.python.limits import (
+    MAX_LENGTH,
+    MAX_NODES,
+    Bulk,
+    Busy,
+    Unfollowed,
+    bearable,
+    binary,
+    bounded_format,
+    joined,
+)
+from k8slab.apps.python.values import Function, Scope, attribute, meant
+
+OPERATORS: dict[type, Callable[[Any, Any], Any]] = {
+    ast.Add: operator.add, ast.Sub: operator.sub, ast.Mult: operator.mul, ast.Div: operator.truediv,
+    ast.FloorDiv: operator.floordiv, ast.Mod: operator.mod, ast.Pow: operator.pow, ast.LShift: operator.lshift,
+    ast.RShift: operator.rshift, ast.BitOr: operator.or_, ast.BitAnd: operator.and_, ast.BitXor: operator.xor,
+    ast.MatMult: operator.matmul,
+}  # fmt: skip
+UNARY: dict[type, Callable[[Any], Any]] = {
+    ast.USub: operator.neg, ast.UAdd: operator.pos, ast.Not: operator.not_, ast.Invert: operator.invert,
+}  # fmt: skip
+COMPARISONS: dict[type, Callable[[Any, Any], Any]] = {
+    ast.Eq: operator.eq, ast.NotEq: operator.ne, ast.Lt: operator.lt, ast.LtE: operator.le, ast.Gt: operator.gt,
+    ast.GtE: operator.ge, ast.Is: operator.is_, ast.IsNot: operator.is_not,
+    ast.In: lambda left, right: left in right, ast.NotIn: lambda left, right: left not in right,
+}  # fmt: skip
+GOES_THROUGH = (
+    all, any, bytes, bytearray, dict, enumerate, filter, frozenset, iter, list, map, max, min, repr, reversed, set,
+    sorted, str, sum, tuple, zip,
+)  # fmt: skip
+"""Functions that look at all items of what they get."""
+CONVERSIONS: dict[int, Callable[[Any], Any]] = {-1: lambda value: value, 115: str, 114: repr, 97: ascii}
+
+
+class Expressions:
+    """Works out expressions in a scope.
+
+    Attributes:
+        at: the node whose operation is under way, for tracebacks.
+        nodes: how many were worked out since time last passed.
+        spared: how many were not, since a function's result was known.
+    """
+
+    def __init__(self, builtin: dict[str, Any], weigh: Callable[[int], None]) -> None:
+        self.builtin, self.weigh = builtin, weigh
+        self.at: Any = None
+        self.nodes = self.spared = 0
+        self.known: dict[type, Any] = {}
+
+    def value(self, node: Any, scope: Scope) -> Any:
+        """The value of an expression."""
+        self.nodes += 1
+        if self.nodes > MAX_NODES:
+            self.tired()
+        kind = type(node)
+        if kind not in self.known:
+            self.known[kind] = getattr(self, "_" + kind.__name__, None)
+        handler = self.known[kind]
+        if handler is None:
+            raise Unfollowed(f"'{kind.__name__.lower()}' expressions")
+        return handler(node, scope)
+
+    def _Constant(self, node: ast.Constant, scope: Scope) -> Any:
+        return node.value
+
+    def _Name(self, node: ast.Name, scope: Scope) -> Any:
+        self.at = node
+        try:
+            return scope.find(node.id)
+        except KeyError:
+            pass
+        if node.id in self.builtin:
+            return self.builtin[node.id]
+        import builtins
+
+        if hasattr(builtins, node.id):
+            raise Unfollowed(f"{node.id}()")
+        known = [*scope.names, *scope.module.names, *self.builtin]
+        raise meant(NameError(f"name '{node.id}' is not defined"), node.id, known)
+
+    def _BinOp(self, node: ast.BinOp, scope: Scope) -> Any:
+        left, right = self.value(node.left, scope), self.value(node.right, scope)
+        self.at = node
+        return self.binary(node.op, left, right)
+
+    def binary(self, sign: ast.operator, left: Any, right: Any) -> Any:
+        """`left sign right`; large numbers cost more."""
+        if isinstance(left, int) and left.bit_length() > 2000:
+            self.nodes += left.bit_length() // 200
+        return binary(OPERATORS[type(sign)], left, right, self.weigh)
+
+    def _UnaryOp(self, node: ast.UnaryOp, scope: Scope) -> Any:
+        value = self.value(node.operand, scope)
+        self.at = node
+        return UNARY[type(node.op)](value)
+
+    def _BoolOp(self, node: ast.BoolOp, scope: Scope) -> Any:
+        wanted = isinstance(node.op, ast.Or)
+        value: Any = None
+        for part in node.values:
+            value = self.value(part, scope)
+            if bool(value) == wanted:
+                return value
+        return value
+
+    def _Compare(self, node: ast.Compare, scope: Scope) -> Any:
+        left, result = self.value(node.left, scope), True
+        for sign, part in zip(node.ops, node.comparators, strict=True):
+            right = self.value(part, scope)
+            self.at = node
+            bearable(left, None if isinstance(right, dict | set) and isinstance(sign, ast.In | ast.NotIn) else right)
+            result = COMPARISONS[type(sign)](left, right)
+            if not result:
+                return result
+            left = right
+        return result
+
+    def _IfExp(self, node: ast.IfExp, scope: Scope) -> Any:
+        return self.value(node.body if self.value(node.test, scope) else node.orelse, scope)
+
+    def _Call(self, node: ast.Call, scope: Scope) -> Any:
+        function = self.value(node.func, scope)
+        if function is sum and (found := self.total(node, scope)) is not None:
+            return found
+        args = list(self._items(node.args, scope))
+        named: dict[str, Any] = {}
+        for keyword in node.keywords:
+            value = self.value(keyword.value, scope)
+            named.update({keyword.arg: value} if keyword.arg else value)
+        self.at = node
+        if function is super and not args:
+            args = [scope.find("__class__"), next(iter(scope.names.values()))]
+        if function in (bytes, bytearray) and args and isinstance(args[0], int) and args[0] > MAX_LENGTH:
+            return Bulk(function, args[0], self.weigh)
+        if function is sum and isinstance(args[0], range) and args[0]:
+            args[0] = [(args[0][0] + args[0][-1]) * len(args[0]) // 2]
+        if function in GOES_THROUGH:
+            args = [self.items(each) if isinstance(each, range | Bulk) else each for each in args]
+            bearable(*args)
+        return function.action(self, scope, *args) if type(function) is Scoped else function(*args, **named)
+
+    def _items(self, nodes: list[ast.expr], scope: Scope) -> Iterator[Any]:
+        for part in nodes:
+            if isinstance(part, ast.Starred):
+                yield from self.items(self.value(part.value, scope))
+            else:
+                yield self.value(part, scope)
+
+    def _Attribute(self, node: ast.Attribute, scope: Scope) -> Any:
+        value = self.value(node.value, scope)
+        self.at = node
+        return attribute(value, node.attr)
+
+    def _Subscript(self, node: ast.Subscript, scope: Scope) -> Any:
+        value, key = self.value(node.value, scope), self.value(node.slice, scope)
+        self.at = node
+        bearable(key)
+        if isinstance(value, Bulk):
+            raise Unfollowed("a part of a value of many megabytes")
+        return value[key]
+
+    def _Slice(self, node: ast.Slice, scope: Scope) -> slice:
+        return slice(
+            *(None if part is None else self.value(part, scope) for part in (node.lower, node.upper, node.step))
+        )
+
+    def _List(self, node: ast.List, scope: Scope) -> list[Any]:
+        return list(self._items(node.elts, scope))
+
+    def _Tuple(self, node: ast.Tuple, scope: Scope) -> tuple[Any, ...]:
+        return tuple(self._items(node.elts, scope))
+
+    def _Set(self, node: ast.Set, scope: Scope) -> set[Any]:
+        return set(self._items(node.elts, scope))
+
+    def _Dict(self, node: ast.Dict, scope: Scope) -> dict[Any, Any]:
+        found: dict[Any, Any] = {}
+        for key, part in zip(node.keys, node.values, strict=True):
+            if key is None:
+                found.update(self.value(part, scope))
+            else:
+                found[self.value(key, scope)] = self.value(part, scope)
+        return found
+
+    def _JoinedStr(self, node: ast.JoinedStr, scope: Scope) -> str:
+        parts = [str(self.value(part, scope)) for part in node.values]
+        joined(parts)
+        return "".join(parts)
+
+    def _FormattedValue(self, node: ast.FormattedValue, scope: Scope) -> str:
+        value = CONVERSIONS[node.conversion](self.value(node.value, scope))
+        form = self.value(node.format_spec, scope) if node.format_spec else ""
+        self.at = node
+        bearable(value)
+        return format(value, bounded_format(":" + form)[1:])
+
+    def _NamedExpr(self, node: ast.NamedExpr, scope: Scope) -> Any:
+        value = self.value(node.value, scope)
+        scope.set(node.target.id, value)
+        return value
+
+    def _Await(self, node: ast.Await, scope: Scope) -> Any:
+        from k8slab.apps.python.stdlib.asyncio_module import awaited
+
+        value = self.value(node.value, scope)
+        self.at = node
+        return awaited(value)
+
+    def _Lambda(self, node: ast.Lambda, scope: Scope) -> Function:
+        return self.function("<lambda>", node, scope)
+
+    def function(self, name: str, node: Any, scope: Scope) -> Function:
+        """A function object of a `def` or `lambda`."""
+        defaults = [self.value(part, scope) for part in node.args.defaults]
+        named = [None if part is None else self.value(part, scope) for part in node.args.kw_defaults]
+        return Function(name, node, scope, (defaults, named), self.call)
+
+    def call(self, function: Function, args: tuple[Any, ...], named: dict[str, Any]) -> Any:
+        """Call a function of the script."""
+        raise NotImplementedError
+
+    def tired(self) -> None:
+        """Much was worked out since time last passed. Raises Busy."""
+        raise Busy
+
+    def total(self, node: ast.Call, scope: Scope) -> Any:
+        """What `sum` gives, where one can tell it without all items; else None."""
+        raise NotImplementedError
+
+    def assign(self, target: Any, value: Any, scope: Scope) -> None:
+        """`target = value`."""
+        raise NotImplementedError
+
+    def _ListComp(self, node: ast.ListComp, scope: Scope) -> list[Any]:
+        return [self.value(node.elt, inner) for inner in self._turns(node.generators, Scope({}, scope))]
+
+    def _GeneratorExp(self, node: ast.GeneratorExp, scope: Scope) -> Iterator[Any]:
+        return (self.value(node.elt, inner) for inner in self._turns(node.generators, Scope({}, scope)))
+
+    def _SetComp(self, node: ast.SetComp, scope: Scope) -> set[Any]:
+        return {self.value(node.elt, inner) for inner in self._turns(node.generators, Scope({}, scope))}
+
+    def _DictComp(self, node: ast.DictComp, scope: Scope) -> dict[Any, Any]:
+        turns = self._turns(node.generators, Scope({}, scope))
+        return {self.value(node.key, inner): self.value(node.value, inner) for inner in turns}
+
+    def _turns(self, loops: list[ast.comprehension], scope: Scope) -> Iterator[Scope]:
+        if not loops:
+            yield scope
+            return
+        first, *rest = loops
+        for item in self.items(self.value(first.iter, scope)):
+            self.assign(first.target, item, scope)
+            if all(self.value(test, scope) for test in first.ifs):
+                yield from self._turns(rest, scope)
+
+    def items(self, value: Any) -> Iterator[Any]:
+        """What a loop goes through; each item counts."""
+        if isinstance(value, Bulk):
+            raise Unfollowed("a loop over a value of many megabytes")
+        for item in value:
+            self.nodes += 1
+            if self.nodes > MAX_NODES:
+                self.tired()
+            yield item

@@ -1,0 +1,139 @@
+"""Limits of a Python script, and stand-ins for values that are too large to create."""
+
+from __future__ import annotations
+
+import operator
+import re
+from collections.abc import Callable
+from typing import Any
+
+MAX_NODES = 400_000
+"""Parts of a syntax tree that one run works out between two pauses; a program that needs more counts as computing."""
+MAX_LENGTH = 1 << 16
+"""Characters or items that repetition really makes; more of them are counted only."""
+MAX_TEXT = 1 << 20
+MAX_ITEMS = 500_000
+MAX_BITS = 1 << 17
+
+
+class Unfollowed(Exception):
+    """Something of Python that a lab does not walk; the text says what."""
+
+
+class UnknownPackage(Unfollowed):
+    """An installed package that a lab does not know; a script that can do without it goes on."""
+
+
+class Busy(Exception):
+    """The script computes for longer than a lab follows."""
+
+
+class Bulk:
+    """A text, list or array that is only as long as it says: what programs fill memory with.
+
+    Args:
+        kind: the type it has for the program.
+        length: items.
+        weigh: called with the bytes that it takes, and with less than zero when nobody holds it any more.
+        width: bytes of an item.
+    """
+
+    __slots__ = ("bytes", "kind", "length", "weigh")
+
+    def __init__(self, kind: type, length: int, weigh: Callable[[int], None], width: int = 1) -> None:
+        self.kind, self.length, self.weigh, self.bytes = kind, length, weigh, max(length, 0) * width
+        weigh(self.bytes)
+
+    def __del__(self) -> None:
+        self.weigh(-self.bytes)
+
+    def __iter__(self) -> Any:
+        raise Unfollowed("the parts of a value of many megabytes")
+
+    def __len__(self) -> int:
+        return self.length
+
+    def __bool__(self) -> bool:
+        return self.length > 0
+
+
+def bytes_of(value: Any) -> int:
+    """About what a list or dictionary takes in Python, judged by its last item; a Bulk in it counts for itself."""
+    if type(value) not in (list, dict) or not value:
+        return 0
+    items = value.values() if isinstance(value, dict) else value
+    last = next(reversed(items))
+    own = isinstance(last, str | bytes | bytearray) and last is not next(iter(items))
+    return len(value) * (57 + len(last) if own else 8)
+
+
+def bearable(*values: Any) -> None:
+    """Refuse nested values that would take for ever to print, compare or hash. Raises Unfollowed."""
+    left = [value for value in values if isinstance(value, (list, tuple, dict, set, frozenset))]
+    seen = 0
+    while left:
+        value = left.pop()
+        seen += len(value)
+        if seen > MAX_ITEMS:
+            raise Unfollowed("lists within lists of this size")
+        parts = [*value, *value.values()] if isinstance(value, dict) else value
+        left.extend(part for part in parts if isinstance(part, (list, tuple, dict, set, frozenset)))
+
+
+def joined(parts: list[Any], times: int = 1) -> None:
+    """Refuse texts that would be too long together. Raises Unfollowed."""
+    if sum(len(part) for part in parts if isinstance(part, (str, bytes, Bulk))) * times > 1 << 24:
+        raise Unfollowed("a text of many megabytes")
+
+
+_WIDTHS: dict[Any, int] = {str: 1, bytes: 1, bytearray: 1, list: 8, tuple: 8}
+_SIZED = (str, bytes, bytearray, list, tuple, Bulk)
+
+
+def binary(action: Callable[[Any, Any], Any], left: Any, right: Any, weigh: Callable[[int], None]) -> Any:
+    """Work out `left action right`; what would be too large becomes a Bulk. Raises Unfollowed, and Python's errors."""
+    if action is operator.mul:
+        sized, count = (right, left) if isinstance(right, _SIZED) else (left, right)
+        if isinstance(sized, _SIZED) and isinstance(count, int) and len(sized) * count > MAX_LENGTH:
+            kind = sized.kind if isinstance(sized, Bulk) else type(sized)
+            return Bulk(kind, len(sized) * count, weigh, _WIDTHS[kind])
+    if isinstance(left, Bulk) or isinstance(right, Bulk):
+        if action is operator.add:
+            kind = left.kind if isinstance(left, Bulk) else right.kind
+            return Bulk(kind, len(left) + len(right), weigh, _WIDTHS[kind])
+        raise Unfollowed("computing with a value of many megabytes")
+    if action is operator.add and type(left) is type(right) and type(left) in _WIDTHS:
+        if len(left) + len(right) > MAX_TEXT:
+            return Bulk(type(left), len(left) + len(right), weigh, _WIDTHS[type(left)])
+    elif action is operator.mod and isinstance(left, str | bytes):
+        form = left if isinstance(left, str) else left.decode("latin-1")
+        bearable(right)
+        joined(list(right) if isinstance(right, tuple) else [right], bounded_format(form).count("%") + 1)
+    elif isinstance(left, int) and isinstance(right, int):
+        _bounded(action, left, right)
+    return action(left, right)
+
+
+def _bounded(action: Callable[[Any, Any], Any], left: int, right: int) -> None:
+    bits = left.bit_length()
+    if action is operator.pow:
+        bits = bits * max(right, 0) if abs(left) > 1 else 1
+    elif action is operator.lshift:
+        bits += max(right, 0)
+    elif action is operator.mul:
+        bits += right.bit_length()
+    if bits > MAX_BITS:
+        raise Unfollowed("numbers of more than 39,000 digits")
+
+
+def bounded_format(form: str) -> str:
+    """A format whose widths are bearable. Raises Unfollowed."""
+    if re.search(r"\d{5}|\*", form) and re.search(r"%[-+ #0]*(?:\d{5,}|\*)|[:.<>=^+]\s*0?\d{5,}", form):
+        raise Unfollowed("a format that is wider than 9,999 characters")
+    return form
+
+
+def ordinary(error: Exception) -> bool:
+    """Whether an exception is the script's, not the lab's way to stop it."""
+    own = isinstance(error, Unfollowed | Busy)
+    return not own and not type(error).__module__.startswith("k8slab.shell")

@@ -1,0 +1,1 @@
+"""The packages from PyPI that scripts can install."""

@@ -1,0 +1,59 @@
+"""Small packages of scripts: `yaml`, `dotenv` and those that only change how a web application is served."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Any
+
+import yaml
+
+from k8slab.apps.python.limits import bearable
+from k8slab.apps.python.values import Module
+
+if TYPE_CHECKING:
+    from k8slab.apps.python.session import Session
+
+
+def _yaml(session: Session) -> Module:
+    def load(source: Any, *more: Any, **options: Any) -> Any:
+        found = yaml.safe_load(source if isinstance(source, (str, bytes)) else source.read())
+        bearable(found)
+        return found
+
+    def load_all(source: Any, *more: Any) -> list[Any]:
+        found = list(yaml.safe_load_all(source if isinstance(source, (str, bytes)) else source.read()))
+        bearable(found)
+        return found
+
+    def dump(value: Any, stream: Any = None, *more: Any, **options: Any) -> Any:
+        text = yaml.safe_dump(value, **{name: each for name, each in options.items() if name != "Dumper"})
+        return text if stream is None else stream.write(text)
+
+    return Module(
+        "yaml", safe_load=load, load=load, full_load=load, safe_load_all=load_all, dump=dump, safe_dump=dump,
+        YAMLError=yaml.YAMLError, SafeLoader=None, FullLoader=None, Loader=None,
+    )  # fmt: skip
+
+
+def _dotenv(session: Session) -> Module:
+    def load(path: str = ".env", *more: Any, **options: Any) -> bool:
+        if not session.exists(path):
+            return False
+        environment = session.load("os").names["environ"]
+        for line in session.read(path).splitlines():
+            name, sign, value = line.partition("=")
+            if sign and not name.startswith("#") and name.strip() not in environment:
+                environment[name.strip()] = value.strip().strip("\"'")
+        return True
+
+    return Module("dotenv", load_dotenv=load)
+
+
+def _nothing(*_: Any, **__: Any) -> None:
+    return None
+
+
+MODULES: dict[str, Callable[[Session], Module]] = {
+    "yaml": _yaml, "dotenv": _dotenv, "flask_cors": lambda _: Module("flask_cors", CORS=_nothing),
+    "urllib3": lambda _: Module("urllib3", disable_warnings=_nothing),
+}  # fmt: skip

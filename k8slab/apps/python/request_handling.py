@@ -1,0 +1,166 @@
+"""Request handling of a Python script that serves.
+
+It is not kept: it is walked again from its start up to the place where it waits, with the files that were there then
+and what it learned from others. Then its variables get the values that they had after the last request.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from k8slab.apps.common.cpu_bound import COMPUTED
+from k8slab.apps.common.resume import PROBES, Start, back_to, to_present
+from k8slab.apps.python.limits import Busy, Unfollowed
+from k8slab.apps.python.server_state import Heap
+from k8slab.containers.process import LOOPBACK
+from k8slab.runtime.appended_files import whole
+from k8slab.runtime.exchange import CHANGING, EMPTY, OTHER, OUT_OF_MEMORY, REFUSED, Answer, HTTPRequest, Site
+from k8slab.runtime.identity import ROOT, Identity
+from k8slab.runtime.mounts import Mount
+from k8slab.runtime.origin import own_address
+from k8slab.runtime.outcome import FOREVER, Blocked, Horizon, Leave
+from k8slab.shell.process_state import NULL
+from k8slab.sim.clock import SECOND
+
+if TYPE_CHECKING:
+    from k8slab.apps.python.session import Session
+    from k8slab.shell.run import Shell
+
+PATIENCE = 3600 * SECOND
+
+
+class Place(NamedTuple):
+    """Where a server runs.
+
+    Attributes:
+        local: it listens on the loopback only.
+        log: the file to which its log goes; "": that of its container.
+        who, pid: as whom it runs, and under which number.
+        mounts: its volumes.
+    """
+
+    local: bool = False
+    log: str = ""
+    who: Identity = ROOT
+    pid: int = 1
+    mounts: tuple[Mount, ...] = ()
+
+    @classmethod
+    def of(cls, shell: Shell, host: str) -> Place:
+        """That of one which a shell starts at an address."""
+        target = shell.outputs.get(2, NULL)
+        log = target[1] if isinstance(target, tuple) else "/dev/null" * (target is NULL)
+        return cls(host in LOOPBACK, log, shell.identity, shell.pid, shell.mounts)
+
+    def refuses(self, request: HTTPRequest, site: Site) -> bool:
+        """Whether a request does not get here; the kubelet's go to the Pod's address."""
+        afar = request.client not in LOOPBACK or request.header("User-Agent").startswith(PROBES)
+        return self.local and (afar or request.host == own_address(site.files))
+
+    def logged(self, answer: Answer, site: Site) -> Answer:
+        """An answer whose lines are where they belong."""
+        if not self.log or not answer.log:
+            return answer
+        text = site.files.get(self.log, "") + "".join(line + "\n" for line in answer.log)
+        return answer._replace(log=(), files=answer.files + ((self.log, text),) * (self.log != "/dev/null"))
+
+
+ANYWHERE = Place()
+
+
+def is_taken(shell: Shell, port: int) -> bool:
+    """Whether somebody in the Pod listens on a port already."""
+    return shell.ask_outside is not None and bool(shell.ask("tcp", ("127.0.0.1", port, ""))[0] > 0)
+
+
+@dataclass(frozen=True)
+class Placed:
+    """A server that needs no script, at its place."""
+
+    server: Any
+    place: Place
+
+    def answer(self, request: HTTPRequest, site: Site) -> Answer:
+        """What it answers."""
+        if self.place.refuses(request, site):
+            return Answer(REFUSED)
+        return self.place.logged(self.server.answer(request, site), site)
+
+
+@dataclass(frozen=True)
+class Script:
+    """A script that serves: its command line, and how it was started.
+
+    Args:
+        argv: the command line.
+        start: when and where it was started, and what it learned then.
+        place: where it runs.
+        env: its variables, which the shell that started it may have set.
+        memory: bytes that it needs without its large values.
+    """
+
+    argv: tuple[str, ...]
+    start: Start
+    place: Place = ANYWHERE
+    env: tuple[tuple[str, str], ...] = ()
+    memory: int = 0
+
+    def answer(self, request: HTTPRequest, site: Site) -> Answer:
+        """Let the script's server answer; what was said before is no matter of the request."""
+        if self.place.refuses(request, site):
+            return Answer(REFUSED)
+        session = self._again(request, site)
+        server, shell = session.servers.get(request.port), session.shell
+        if server is None:
+            return Answer(REFUSED)
+        if request.protocol not in getattr(server, "PROTOCOLS", ("http",)):
+            return Answer(OTHER)
+        to_present(shell, site)
+        session.timely, session.walker.nodes, session.signals.ends = False, 0, (FOREVER, 0)
+        session.random.seed(f"{site.hostname} {site.wall} {site.served}")
+        start, session.begun, heap = shell.now, len(shell.effects), Heap(session)
+        heap.load()
+        answer = _attempt(server, request)
+        heap.save()
+        session.over = True
+        if session.signals.ends[0] < FOREVER:  # a thread that it has started ends it; here that is at once
+            answer = answer._replace(exits=session.signals.ends[1])
+        if 0 < self.place.who.memory < self.memory + session.most:
+            answer = Answer(EMPTY, exits=OUT_OF_MEMORY)
+        if request.header("User-Agent").startswith(PROBES) and (session.timely or shell.answered):
+            site.memory[CHANGING] = "others" if shell.answered else "time"
+        effects = shell.effects[session.begun :]
+        said = "".join(value for _, kind, value, _ in effects if kind in ("out", "err"))
+        files = tuple((path, whole(text)) for _, kind, path, text in effects if kind == "file")
+        log = (*said.splitlines(), *answer.log)
+        answer = answer._replace(log=log, files=files, took=answer.took + shell.now - start)
+        return self.place.logged(answer, site)
+
+    def _again(self, request: HTTPRequest, site: Site) -> Session:
+        """The script at the place where it waits for requests."""
+        from k8slab.apps.python.interpreter import begun
+
+        for limit in (None, PATIENCE):
+            shell = back_to(self.start, site._replace(env={**site.env, **dict(self.env)}), limit)
+            shell.pid, shell.identity = self.place.pid, self.place.who
+            shell.mounts = shell.files.mounts = self.place.mounts or shell.mounts
+            session = begun(self.argv, shell)
+            if request.port in session.servers:
+                break
+        return session
+
+
+def _attempt(server: Any, request: HTTPRequest) -> Answer:
+    """What a server answers, also where its script ends over that or does what a lab does not follow."""
+    try:
+        answer: Answer = server.answer(request)
+    except (SystemExit, Leave) as leave:
+        code = next(iter(leave.args), None)
+        return Answer(EMPTY, exits=code if isinstance(code, int) else int(code is not None))
+    except (Unfollowed, Busy) as reason:
+        said = f"k8slab: this lab's Python does not know {reason}"
+        return Answer(500, said + "\n", log=(said,)) if str(reason) else Answer(200, COMPUTED, took=SECOND)
+    except (Blocked, Horizon):
+        return Answer(0, took=PATIENCE)
+    return answer

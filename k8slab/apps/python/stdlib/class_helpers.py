@@ -1,0 +1,207 @@
+"""`enum`, `dataclasses`, `abc` and `contextlib` for scripts."""
+
+from __future__ import annotations
+
+import collections
+from collections.abc import Callable, Iterator
+from typing import TYPE_CHECKING, Any
+
+from k8slab.apps.python.values import Module, Walked
+
+if TYPE_CHECKING:
+    from k8slab.apps.python.session import Session
+
+FIELDS = "__fields__"
+"""The attribute under which a class keeps the names that its body declares, with their types as text."""
+
+
+class Members(type):
+    """The type of enumerations: one can go through their members, and find them by value or name."""
+
+    def __iter__(cls) -> Iterator[Any]:
+        return iter(vars(cls).get("_members", {}).values())
+
+    def __len__(cls) -> int:
+        return len(vars(cls).get("_members", {}))
+
+    def __getitem__(cls, name: str) -> Any:
+        return vars(cls)["_members"][name]
+
+    def __call__(cls, value: Any) -> Any:
+        """The member with a value."""
+        for each in cls:
+            if each.value == value:
+                return each
+        raise ValueError(f"{value!r} is not a valid {cls.__name__}")
+
+
+class Enum(Walked, metaclass=Members):
+    """`enum.Enum`."""
+
+    STATIC = ("__members__",)
+    _mixed = False
+
+    def __init_subclass__(cls) -> None:
+        members: dict[str, Any] = {}
+        for name, value in list(vars(cls).items()):
+            if not name.startswith("_") and isinstance(value, (str, int, float, tuple, Auto)):
+                member = object.__new__(cls)
+                member.name = name  # type: ignore[attr-defined]
+                member.value = len(members) + 1 if isinstance(value, Auto) else value  # type: ignore[attr-defined]
+                members[name] = member
+        for name, member in members.items():
+            setattr(cls, name, member)
+        cls._members = members  # type: ignore[attr-defined]
+
+    def __repr__(self) -> str:
+        return f"<{self}: {self.value!r}>"  # type: ignore[attr-defined]
+
+    def __str__(self) -> str:
+        return f"{type(self).__name__}.{self.name}"  # type: ignore[attr-defined]
+
+    def __eq__(self, other: object) -> bool:
+        return self is other or (self._mixed and self.value == other)  # type: ignore[attr-defined]
+
+    def __hash__(self) -> int:
+        return hash(self.value)  # type: ignore[attr-defined]
+
+
+class Auto:
+    """`enum.auto()`."""
+
+
+class StrEnum(Enum):
+    """`class Color(str, Enum)` and its relatives: members equal their values."""
+
+    _mixed = True
+
+
+def _made(cls: Any) -> Any:
+    """A class with what `@dataclass` adds."""
+    names: dict[str, Any] = {}
+    for kind in reversed(cls.__mro__):
+        names |= {name: vars(kind).get(name, Field) for name in vars(kind).get(FIELDS, ())}
+
+    def begin(self: Any, *args: Any, **named: Any) -> None:
+        given = {**dict(zip(names, args, strict=False)), **named}
+        missing = [repr(name) for name, usual in names.items() if usual is Field and name not in given]
+        if missing or len(args) > len(names) or given.keys() - names.keys():
+            what = f"missing {len(missing)} required positional argument{'s' * (len(missing) > 1)}: "
+            raise TypeError(f"{cls.__name__}.__init__() {what + ' and '.join(missing) if missing else 'got others'}")
+        for name, usual in names.items():
+            made = usual.usual() if isinstance(usual, Field) else usual
+            setattr(self, name, given.get(name, made))
+        if hasattr(self, "__post_init__"):
+            self.__post_init__()
+
+    def shown(self: Any) -> str:
+        return f"{cls.__name__}({', '.join(f'{name}={getattr(self, name)!r}' for name in names)})"
+
+    def equals(self: Any, other: Any) -> bool:
+        return type(self) is type(other) and all(getattr(self, name) == getattr(other, name) for name in names)
+
+    for name, method in (("__init__", begin), ("__repr__", shown), ("__eq__", equals)):
+        if name not in vars(cls):
+            setattr(cls, name, method)
+    setattr(cls, FIELDS, dict.fromkeys(names, ""))
+    return cls
+
+
+class Field:
+    """`dataclasses.field(...)`."""
+
+    def __init__(self, default: Any = None, default_factory: Any = None, **options: Any) -> None:
+        self.usual = default_factory or (lambda: default)
+
+
+def _dataclass(cls: Any = None, **options: Any) -> Any:
+    return _made if cls is None else _made(cls)
+
+
+def _plainly(value: Any) -> Any:
+    if vars(type(value)).get(FIELDS):
+        return {name: _plainly(getattr(value, name)) for name in vars(type(value))[FIELDS]}
+    if isinstance(value, (list, tuple)):
+        return type(value)(_plainly(each) for each in value)
+    return {key: _plainly(each) for key, each in value.items()} if isinstance(value, dict) else value
+
+
+class Record(Walked):
+    """`typing.NamedTuple`, whose classes become plain ones of their fields."""
+
+
+def record(name: str, fields: list[str], body: dict[str, Any]) -> Any:
+    """The class of `class NAME(NamedTuple)`."""
+    usual = [body[each] for each in fields if each in body]
+    return collections.namedtuple(name, fields, defaults=usual)
+
+
+class ABC(Walked):
+    """`abc.ABC`."""
+
+
+class Managed:
+    """What a function with `@contextmanager` gives."""
+
+    def __init__(self, steps: Iterator[Any]) -> None:
+        self.steps = steps
+
+    def __enter__(self) -> Any:
+        return next(self.steps)
+
+    def __exit__(self, kind: Any, error: Any, trace: Any) -> bool:
+        if error is not None:
+            self.steps.throw(error)  # type: ignore[attr-defined]
+            return True
+        next(self.steps, None)
+        return False
+
+
+def _managed(action: Any) -> Any:
+    """`@contextmanager`, also of an `async` function."""
+    return lambda *args, **named: Managed(action(*args, **named))
+
+
+class Closing:
+    """`contextlib.closing(thing)`."""
+
+    def __init__(self, thing: Any) -> None:
+        self.thing = thing
+
+    def __enter__(self) -> Any:
+        return self.thing
+
+    def __exit__(self, *error: object) -> None:
+        self.thing.close()
+
+
+class Suppress:
+    """`contextlib.suppress(...)` and `nullcontext()`."""
+
+    def __init__(self, *kinds: Any) -> None:
+        self.kinds = tuple(each for each in kinds if isinstance(each, type))
+
+    def __enter__(self) -> None:
+        return None
+
+    def __exit__(self, kind: Any, error: Any, trace: Any) -> bool:
+        return isinstance(error, self.kinds)
+
+
+def _same(value: Any) -> Any:
+    return value
+
+
+MODULES: dict[str, Callable[[Session], Module]] = {
+    "enum": lambda _: Module("enum", Enum=Enum, IntEnum=StrEnum, StrEnum=StrEnum, auto=Auto, unique=_same),
+    "dataclasses": lambda _: Module(
+        "dataclasses", dataclass=_dataclass, field=Field, asdict=_plainly,
+        astuple=lambda value: tuple(_plainly(value).values()),
+        replace=lambda value, **named: type(value)(**{**vars(value), **named}),
+    ),
+    "abc": lambda _: Module("abc", ABC=ABC, ABCMeta=type, abstractmethod=_same),
+    "contextlib": lambda _: Module(
+        "contextlib", contextmanager=_managed, asynccontextmanager=_managed, suppress=Suppress, nullcontext=Suppress,
+        closing=Closing,
+    ),
+}  # fmt: skip

@@ -1,0 +1,44 @@
+"""The module `re` of scripts: RE2's patterns, whose time grows with the text alone."""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+
+from k8slab import patterns
+from k8slab.apps.python.limits import Unfollowed
+from k8slab.apps.python.values import METHODS, Module
+
+
+def compiled(pattern: Any, flags: int = 0) -> Any:
+    """A pattern. Raises Unfollowed for what RE2 does not know (references back, looking around)."""
+    if not isinstance(pattern, str):
+        return pattern
+    lead = "".join(letter for letter, flag in (("m", re.MULTILINE), ("s", re.DOTALL)) if flags & flag)
+    try:
+        return patterns.compiled(f"(?{lead}){pattern}" if lead else pattern, bool(flags & re.IGNORECASE))
+    except patterns.PatternError as error:
+        raise Unfollowed(f"the pattern {pattern!r}") from error
+
+
+def module() -> Module:
+    """`re`."""
+
+    def function(name: str) -> Any:
+        def call(pattern: Any, *args: Any, flags: int = 0, **named: Any) -> Any:
+            if len(args) > (most := {"sub": 3, "subn": 3, "split": 2}.get(name, 1)):
+                args, flags = args[:most], args[most]
+            return getattr(compiled(pattern, flags), name)(*args, **named)
+
+        return call
+
+    names = "search match fullmatch findall finditer sub subn split"
+    made = {name: function(name) for name in names.split()}
+    flags = {"I": 2, "IGNORECASE": 2, "M": 8, "MULTILINE": 8, "S": 16, "DOTALL": 16}
+    return Module("re", compile=compiled, escape=re.escape, **flags, **made)
+
+
+METHODS[type(patterns.compiled("a"))] = frozenset(
+    "search match fullmatch findall finditer sub subn split pattern".split()
+)
+METHODS[type(patterns.compiled("a").match("a"))] = frozenset("group groups groupdict start end span string".split())

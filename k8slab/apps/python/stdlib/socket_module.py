@@ -1,0 +1,198 @@
+"""`socket` for scripts: names, clients, and servers that take one connection after another in a loop."""
+
+from __future__ import annotations
+
+import operator
+import socket
+from contextlib import suppress
+from typing import TYPE_CHECKING, Any
+
+from k8slab.apps.python.limits import Unfollowed
+from k8slab.apps.python.values import Module
+from k8slab.commands.network.netcat_server import Netcat
+from k8slab.runtime.exchange import Answer, HTTPRequest
+from k8slab.runtime.origin import own_address
+from k8slab.runtime.raw_tcp import talk
+from k8slab.sim.clock import SECOND
+
+if TYPE_CHECKING:
+    from k8slab.apps.python.session import Session
+
+KINDS = ((socket.SOCK_STREAM, 6), (socket.SOCK_DGRAM, 17), (socket.SOCK_RAW, 0))
+PATIENCE = 127 * SECOND
+"""How long a connection is tried that nobody answers."""
+
+
+class Served(Unfollowed):
+    """A server's loop has come back for the next connection."""
+
+
+def failure(session: Session, status: int, timeout: float | None) -> OSError:
+    """Why a connection failed; waits as long as the program would."""
+    if status == -1:
+        return Gaierror(-2, "Name or service not known")
+    if status == 0:
+        return ConnectionRefusedError(111, "Connection refused")
+    session.shell.sleep(PATIENCE if timeout is None else round(timeout * SECOND))
+    return TimeoutError("timed out") if timeout is not None else TimeoutError(110, "Connection timed out")
+
+
+class Socket:
+    """A TCP socket: a client's, a server's, or one that a server has accepted."""
+
+    ATTRIBUTES = frozenset(
+        "connect connect_ex close settimeout setsockopt bind listen accept shutdown send sendall recv "
+        "getsockname".split()
+    )
+    PROTOCOLS = ("http", "text")
+
+    def __init__(self, session: Session, family: int = 2, type: int = 1, **more: Any) -> None:
+        self.session, self.timeout, self.is_stream = session, None, type == socket.SOCK_STREAM
+        self.address: tuple[str, int] = ("", 0)
+        self.peer: tuple[str, int] | None = None
+        self.sent, self.received = "", b""
+        self._loop: Any = None
+        self._waiting: list[tuple[Socket, tuple[str, int]]] = []
+
+    def settimeout(self, seconds: Any) -> None:
+        """How long to wait."""
+        self.timeout = seconds
+
+    def setsockopt(self, *option: Any) -> None:
+        """Options make no difference here."""
+
+    def connect(self, address: tuple[str, int]) -> None:
+        """Connect. Raises OSError."""
+        self.session.shell.tick()
+        self.peer = address[0], operator.index(address[1])
+        status = self.session.shell.ask("tcp", (*self.peer, ""))[0] if self.is_stream else 1
+        if status <= 0:
+            raise failure(self.session, status, self.timeout)
+
+    def connect_ex(self, address: tuple[str, int]) -> int:
+        """Connect, and give the error's number."""
+        try:
+            self.connect(address)
+        except Gaierror:
+            raise
+        except OSError as error:
+            return error.errno or 11
+        return 0
+
+    def bind(self, address: tuple[str, int]) -> None:
+        """Which port to listen on."""
+        self.address = address[0], operator.index(address[1])
+
+    def getsockname(self) -> tuple[str, int]:
+        """Its own end."""
+        return (own_address(self.session.shell.files), 40000) if self.peer else self.address
+
+    def send(self, data: bytes) -> int:
+        """Send something, which is answered when one reads."""
+        if not self.is_stream:
+            raise Unfollowed("sending datagrams")
+        if isinstance(data, str):
+            raise TypeError("a bytes-like object is required, not 'str'")
+        self.sent += data.decode("utf-8", "replace")
+        return len(data)
+
+    sendall = send
+
+    def recv(self, size: int) -> bytes:
+        """What the other side has sent."""
+        if self.peer is not None and not self.received and (self.sent or not self.address[1]):
+            text, self.sent, self.address = self.sent, "", self.getsockname()
+            self.received = talk(self.session.shell, *self.peer, text).encode()
+        found, self.received = self.received[:size], self.received[size:]
+        return found
+
+    def listen(self, backlog: int = 0) -> None:
+        """Accept connections."""
+        self.session.shell.effects.append((self.session.shell.now, "listen", self.address[1], None))
+
+    def accept(self) -> Any:
+        """Wait for a client; to answer one, the loop in which this is called takes a turn."""
+        if self._waiting:
+            return self._waiting.pop()
+        if self._loop is not None:
+            raise Served
+        walker: Any = self.session.walker
+        if not walker.whiles:
+            raise Unfollowed("accept() outside of a 'while' loop")
+        self._loop = walker.whiles[-1]
+        self.session.listen(self.address[1], self, memory=6, host=self.address[0])
+        return None
+
+    def answer(self, request: HTTPRequest) -> Answer:
+        """What the script sends to a client."""
+        other, heard = Socket(self.session), request.body
+        if request.protocol == "http":
+            heard = "\r\n".join(
+                (f"{request.method} {request.path} HTTP/1.1", *map(": ".join, request.headers), "", heard)
+            )
+        other.received = heard.encode()
+        self._waiting.append((other, (request.client, 40000)))
+        walker: Any = self.session.walker
+        with suppress(Served):
+            walker.run([self._loop[0]], self._loop[1])
+        return Netcat(other.sent, True).page() if request.protocol == "http" else Answer(200, other.sent)
+
+    def close(self) -> None:
+        """Close it."""
+
+    shutdown = setsockopt
+
+    def __enter__(self) -> Socket:
+        return self
+
+    def __exit__(self, *error: object) -> None:
+        """Nothing to do."""
+
+
+class Gaierror(OSError):
+    """`socket.gaierror`."""
+
+
+Gaierror.__name__ = Gaierror.__qualname__ = "gaierror"
+Gaierror.__module__ = "socket"
+
+
+def module(session: Session) -> Module:
+    """`import socket`."""
+    shell = session.shell
+
+    def resolve(host: str) -> str:
+        shell.tick()
+        found = shell.ask("dns", host)
+        if not found:
+            raise Gaierror(-2, "Name or service not known")
+        return str(found)
+
+    def resolve_all(host: str) -> tuple[str, list[str], list[str]]:
+        found = shell.ask("resolve", host)
+        if not found.addresses:
+            resolve(host)
+        return host, [], list(found.addresses)
+
+    def addresses(host: str, port: Any, *kind: Any, **more: Any) -> list[tuple[Any, ...]]:
+        wanted = more.get("type", kind[1] if len(kind) > 1 else 0)
+        kinds = [each for each in KINDS if wanted in (0, each[0]) and more.get("proto", 0) in (0, each[1])]
+        return [(socket.AF_INET, *way, "", (each, int(port or 0))) for each in resolve_all(host)[2] for way in kinds]
+
+    def create_connection(address: tuple[str, int], timeout: Any = None) -> Socket:
+        made = Socket(session)
+        made.settimeout(timeout)
+        made.connect(address)
+        return made
+
+    def name() -> str:
+        return str(shell.vars.get("HOSTNAME", "localhost"))
+
+    return Module(
+        "socket", gethostname=name, gethostbyname=resolve, gethostbyname_ex=resolve_all, getaddrinfo=addresses,
+        create_connection=create_connection,
+        getfqdn=lambda *_: name(),
+        socket=lambda *kind, **more: Socket(session, *kind, **more), AF_INET=socket.AF_INET,
+        SOCK_STREAM=socket.SOCK_STREAM, SOCK_DGRAM=socket.SOCK_DGRAM, IPPROTO_TCP=6, SOL_SOCKET=1, SO_REUSEADDR=2,
+        error=OSError, timeout=TimeoutError, gaierror=Gaierror,
+    )  # fmt: skip

@@ -1,0 +1,245 @@
+"""`sqlite3` for scripts in containers: Python's own, whose databases are files of the container.
+
+What is committed is written to the file, as far as others may see it; another process's changes are seen before the
+next statement.
+"""
+
+from __future__ import annotations
+
+import datetime
+import re
+import sqlite3
+from collections.abc import Iterator
+from typing import TYPE_CHECKING, Any
+
+from k8slab.apps.python.limits import Busy
+from k8slab.apps.python.values import METHODS, Module
+from k8slab.apps.sql.engine import FORBIDDEN, MAX_SIZE, MAX_TURNS, PAGE, STEPS
+
+if TYPE_CHECKING:
+    from k8slab.apps.python.session import Session
+
+METHODS[sqlite3.Row] = frozenset(("keys",))
+READS = re.compile(r"\s*(select|pragma|explain|values|with\b(?!.*\b(insert|update|delete)\b))", re.I | re.S)
+ERRORS = (
+    "Error Warning DatabaseError OperationalError IntegrityError ProgrammingError InterfaceError DataError "
+    "NotSupportedError InternalError"
+)
+
+
+class Connection:
+    """`sqlite3.connect(path)`."""
+
+    ATTRIBUTES = frozenset(
+        "cursor execute executemany executescript commit rollback close row_factory in_transaction total_changes "
+        "isolation_level".split()
+    )
+
+    def __init__(
+        self, session: Session, path: Any, timeout: float = 5.0, isolation_level: Any = "DEFERRED", **more: Any
+    ) -> None:
+        self.session, self.path, self.isolation_level, self.row_factory = session, str(path), isolation_level, None
+        self.text, self.turns, self.own = "", 0, True
+        self.link = sqlite3.connect(":memory:", isolation_level=isolation_level)
+        self.link.execute(f"pragma page_size = {PAGE}")
+        self.link.execute(f"pragma max_page_count = {MAX_SIZE // PAGE}")
+        self.link.setlimit(sqlite3.SQLITE_LIMIT_LENGTH, MAX_SIZE)
+        self.link.setlimit(sqlite3.SQLITE_LIMIT_EXPR_DEPTH, 200)
+        self.link.set_authorizer(self._allowed)
+        self.link.set_progress_handler(self._tired, STEPS)
+        if self.kept and not session.exists(self.path):
+            self._write("")
+        self.own = False
+        self.refresh()
+
+    @property
+    def kept(self) -> bool:
+        """Whether it is a file."""
+        return self.path not in ("", ":memory:") and "mode=memory" not in self.path
+
+    @property
+    def in_transaction(self) -> bool:
+        """Whether something is to be committed."""
+        return self.link.in_transaction
+
+    @property
+    def total_changes(self) -> int:
+        """Rows that were changed."""
+        return self.link.total_changes
+
+    def _allowed(self, action: int, first: Any, second: Any, *more: Any) -> int:
+        # A journal in another mode makes no difference here.
+        refused = (action in FORBIDDEN and action != sqlite3.SQLITE_PRAGMA) or second == "load_extension"
+        return sqlite3.SQLITE_DENY if refused and not self.own else sqlite3.SQLITE_OK
+
+    def _tired(self) -> bool:
+        self.turns += 1
+        return self.turns > MAX_TURNS
+
+    def _write(self, text: str) -> None:
+        try:
+            self.session.store(self.path, text)
+        except FileNotFoundError:
+            raise sqlite3.OperationalError("unable to open database file") from None
+        except OSError:
+            raise sqlite3.OperationalError("attempt to write a readonly database") from None
+
+    def refresh(self) -> None:
+        """See what others have written."""
+        if not self.kept or self.link.in_transaction:
+            return
+        text = self.session.read(self.path) if self.session.exists(self.path) else ""
+        if text != self.text:
+            if not text.startswith("SQLite format 3"):
+                raise sqlite3.DatabaseError("file is not a database")
+            self.own = True
+            self.link.deserialize(text.encode("latin-1"))
+            self.own, self.text = False, text
+
+    def keep(self) -> None:
+        """Write what is committed."""
+        if self.kept and not self.link.in_transaction:
+            self.own = True
+            text = self.link.serialize().decode("latin-1")
+            self.own = False
+            if text != self.text:
+                self._write(text)
+                self.text = text
+
+    def cursor(self, *kind: Any) -> Cursor:
+        """Runs statements."""
+        return Cursor(self)
+
+    def execute(self, line: str, values: Any = ()) -> Cursor:
+        """Run a statement."""
+        return self.cursor().execute(line, values)
+
+    def executemany(self, line: str, rows: Any) -> Cursor:
+        """Run a statement with each row's values."""
+        return self.cursor().executemany(line, rows)
+
+    def executescript(self, script: str) -> Cursor:
+        """Run several statements."""
+        return self.cursor().executescript(script)
+
+    def commit(self) -> None:
+        """Keep the changes."""
+        self.link.commit()
+        self.keep()
+
+    def rollback(self) -> None:
+        """Drop the changes."""
+        self.link.rollback()
+
+    def close(self) -> None:
+        """Close it; what was not committed is gone."""
+        self.link.close()
+
+    def __enter__(self) -> Connection:
+        return self
+
+    def __exit__(self, kind: Any, *error: object) -> None:
+        if kind is None:
+            self.commit()
+        else:
+            self.rollback()
+
+
+class Cursor:
+    """Runs statements, and gives what they find."""
+
+    ATTRIBUTES = frozenset(
+        "execute executemany executescript fetchone fetchall fetchmany rowcount lastrowid description close "
+        "connection".split()
+    )
+
+    def __init__(self, connection: Connection) -> None:
+        self.connection, self.real = connection, connection.link.cursor()
+
+    @property
+    def rowcount(self) -> int:
+        """Rows that the last statement has changed."""
+        return self.real.rowcount
+
+    @property
+    def lastrowid(self) -> int | None:
+        """The key of the row that was added last."""
+        return self.real.lastrowid
+
+    @property
+    def description(self) -> Any:
+        """The columns."""
+        return self.real.description
+
+    def _run(self, action: Any, line: str, *given: Any) -> Cursor:
+        own = self.connection
+        own.refresh()
+        own.turns = 0
+        try:
+            action(line, *given)
+        except sqlite3.OperationalError:
+            if own.turns > MAX_TURNS:
+                raise Busy from None
+            raise
+        if not READS.match(line):
+            own.keep()
+        return self
+
+    def execute(self, line: str, values: Any = ()) -> Cursor:
+        """Run a statement."""
+        return self._run(self.real.execute, line, _plain(values))
+
+    def executemany(self, line: str, rows: Any) -> Cursor:
+        """Run a statement with each row's values."""
+        return self._run(self.real.executemany, line, [_plain(row) for row in rows])
+
+    def executescript(self, script: str) -> Cursor:
+        """Run several statements."""
+        return self._run(self.real.executescript, script)
+
+    def _row(self, values: Any) -> Any:
+        factory: Any = self.connection.row_factory
+        if values is None or factory is None:
+            return values
+        return factory(self.real if factory is sqlite3.Row else self, values)
+
+    def fetchone(self) -> Any:
+        """A row; None at the end."""
+        return self._row(self.real.fetchone())
+
+    def fetchall(self) -> list[Any]:
+        """All rows."""
+        return [self._row(values) for values in self.real.fetchall()]
+
+    def fetchmany(self, size: int = 1) -> list[Any]:
+        """Some rows."""
+        return [self._row(values) for values in self.real.fetchmany(size)]
+
+    def __iter__(self) -> Iterator[Any]:
+        return iter(self.fetchall())
+
+    def close(self) -> None:
+        """Close it."""
+        self.real.close()
+
+
+def _plain(values: Any) -> Any:
+    """Values as SQLite takes them: moments are texts."""
+    if isinstance(values, dict):
+        return {name: _text(value) for name, value in values.items()}
+    return [_text(value) for value in values] if isinstance(values, (list, tuple)) else values
+
+
+def _text(value: Any) -> Any:
+    if isinstance(value, datetime.datetime):
+        return value.isoformat(" ")
+    return value.isoformat() if isinstance(value, datetime.date) else value
+
+
+def module(session: Session) -> Module:
+    """`import sqlite3`."""
+    errors = {name: getattr(sqlite3, name) for name in ERRORS.split()}
+    return Module(
+        "sqlite3", connect=lambda path, *given, **named: Connection(session, path, *given, **named), Row=sqlite3.Row,
+        sqlite_version=sqlite3.sqlite_version, PARSE_DECLTYPES=1, PARSE_COLNAMES=2, **errors,
+    )  # fmt: skip

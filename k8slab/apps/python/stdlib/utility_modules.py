@@ -1,0 +1,237 @@
+"""Further modules of Python's library: those whose values are Python's own, and small ones that ask the container."""
+
+from __future__ import annotations
+
+import base64
+import binascii
+import bisect
+import calendar
+import configparser
+import csv
+import decimal
+import difflib
+import errno
+import fnmatch
+import fractions
+import gzip
+import heapq
+import hmac
+import html
+import io
+import ipaddress
+import pprint
+import shlex
+import stat
+import string
+import struct
+import tomllib
+import zlib
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Any
+
+from k8slab.apps.python.limits import MAX_LENGTH, MAX_TEXT, Unfollowed
+from k8slab.apps.python.tracebacks import summary, told
+from k8slab.apps.python.values import METHODS, Module, Walked
+from k8slab.sim.clock import SECOND
+
+if TYPE_CHECKING:
+    from k8slab.apps.python.session import Session
+
+Maker = Callable[["Session"], Module]
+MAX_DIGITS = 2000
+SHARED_KIB = 5600
+"""Of Python's own files, which are in its memory as well."""
+METHODS.update({
+    io.StringIO: frozenset("getvalue write read readline readlines seek close tell truncate".split()),
+    io.BytesIO: frozenset("getvalue write read readline readlines seek close tell truncate".split()),
+    decimal.Decimal: frozenset("quantize sqrt as_integer_ratio normalize ln exp to_integral_value".split()),
+    fractions.Fraction: frozenset(("numerator", "denominator", "limit_denominator")),
+    type(csv.writer(io.StringIO())): frozenset(("writerow", "writerows")),
+    csv.DictWriter: frozenset(("writerow", "writerows", "writeheader")),
+    csv.DictReader: frozenset(("fieldnames",)),
+    configparser.ConfigParser: frozenset(
+        "read read_string sections get getint getfloat getboolean has_option has_section items".split()
+    ),
+    string.Template: frozenset(("substitute", "safe_substitute")),
+    configparser.SectionProxy: frozenset("get getint getboolean items keys".split()),
+    type(hmac.new(b"", digestmod="md5")): frozenset(("hexdigest", "digest", "update")),
+    ipaddress.IPv4Address: frozenset("is_private is_loopback version".split()),
+    ipaddress.IPv4Network: frozenset("hosts num_addresses netmask network_address broadcast_address prefixlen".split()),
+})  # fmt: skip
+
+
+def _plain(name: str, source: Any, names: str, **more: Any) -> Maker:
+    return lambda _: Module(name, **{each: getattr(source, each) for each in names.split()}, **more)
+
+
+class Context(Walked):
+    """`decimal.getcontext()`."""
+
+    @property
+    def prec(self) -> int:
+        """Digits with which one computes."""
+        return decimal.getcontext().prec
+
+    @prec.setter
+    def prec(self, digits: int) -> None:
+        if digits > MAX_DIGITS:
+            raise Unfollowed("numbers of many thousand digits")
+        decimal.getcontext().prec = digits
+
+
+def _decimal(session: Session) -> Module:
+    held = decimal.getcontext().copy()
+    session.undo.append(lambda: decimal.setcontext(held))
+    names = "Decimal ROUND_HALF_UP ROUND_DOWN ROUND_UP ROUND_HALF_EVEN InvalidOperation"
+    return _plain("decimal", decimal, names, getcontext=Context)(session)
+
+
+def _traceback(session: Session) -> Module:
+    def formed(*_: Any) -> str:
+        walker = session.walker
+        error = walker.handled[-1] if walker is not None and walker.handled else None
+        return "NoneType: None\n" if error is None else told(session, error, caught=True)
+
+    return Module(
+        "traceback", format_exc=formed, print_exc=lambda *_, **__: session.stderr.write(formed()),
+        format_exception_only=lambda error, *_: [summary(error)], print_stack=lambda *_: None,
+    )  # fmt: skip
+
+
+def _secrets(session: Session) -> Module:
+    source = session.random
+
+    def digits(size: int = 32) -> str:
+        return source.randbytes(min(size, MAX_LENGTH)).hex()
+
+    return Module(
+        "secrets", token_hex=digits, choice=source.choice, randbelow=source.randrange,
+        token_urlsafe=lambda size=32: base64.urlsafe_b64encode(bytes.fromhex(digits(size))).decode().rstrip("="),
+        token_bytes=source.randbytes,
+    )  # fmt: skip
+
+
+def _sqlite(session: Session) -> Module:
+    from k8slab.apps.python.stdlib import sqlite3_module
+
+    return sqlite3_module.module(session)
+
+
+def _atexit(session: Session) -> Module:
+    def register(action: Any, *args: Any, **named: Any) -> Any:
+        session.last.append(lambda: action(*args, **named))
+        return action
+
+    return Module("atexit", register=register)
+
+
+def _unpacked(packed: bytes) -> bytes:
+    """What is in packed bytes (also of gzip). Raises zlib.error, Unfollowed."""
+    machine = zlib.decompressobj(wbits=zlib.MAX_WBITS | 32)
+    found = machine.decompress(packed, MAX_TEXT)
+    if machine.unconsumed_tail:
+        raise Unfollowed("packed data of many megabytes")
+    if not machine.eof:
+        raise zlib.error("Error -5 while decompressing data: incomplete or truncated stream")
+    return found
+
+
+def _zlib(session: Session) -> Module:
+    return _plain("zlib", zlib, "crc32 adler32 compress error", decompress=_unpacked)(session)
+
+
+def _gzip(session: Session) -> Module:
+    def packed(data: bytes, level: int = 9, *, mtime: float | None = None) -> bytes:
+        return gzip.compress(data, level, mtime=session.wall // SECOND if mtime is None else mtime)
+
+    return Module("gzip", compress=packed, decompress=_unpacked)
+
+
+class Namespace(Walked):
+    """`types.SimpleNamespace`."""
+
+    def __init__(self, **named: Any) -> None:
+        vars(self).update(named)
+
+    def __repr__(self) -> str:
+        return f"namespace({', '.join(f'{name}={value!r}' for name, value in vars(self).items())})"
+
+
+def _people(session: Session) -> Module:
+    shell = session.shell
+    return Module("getpass", getuser=lambda: shell.vars.get("USER") or ("root" if not shell.identity.uid else "app"))
+
+
+def _accounts(session: Session) -> Module:
+    def found(uid: int) -> Namespace:
+        for name, _, own, gid, _, home, _ in (line.split(":") for line in session.read("/etc/passwd").splitlines()):
+            if int(own) == uid:
+                return Namespace(pw_name=name, pw_uid=uid, pw_gid=int(gid), pw_dir=home)
+        raise KeyError(f"getpwuid(): uid not found: {uid}")
+
+    return Module("pwd", getpwuid=found)
+
+
+def _resource(session: Session) -> Module:
+    return Module(
+        "resource", setrlimit=_done, RLIMIT_AS=9, RLIMIT_NOFILE=7, RUSAGE_SELF=0,
+        getrusage=lambda _: Namespace(ru_maxrss=SHARED_KIB + session.most // 1024),
+    )  # fmt: skip
+
+
+def _settings(session: Session) -> Module:
+    class Parser(configparser.ConfigParser):
+        def read(self, filenames: Any, encoding: Any = None) -> list[str]:  # type: ignore[override]
+            """Read those of the container's files that are there."""
+            names = [str(each) for each in (filenames if isinstance(filenames, list) else [filenames])]
+            for name in filter(session.exists, names):
+                self.read_string(session.read(name), name)
+            return list(filter(session.exists, names))
+
+    return _plain("configparser", configparser, "Error NoSectionError NoOptionError", ConfigParser=Parser)(session)
+
+
+def _nothing(name: str, **names: Any) -> Maker:
+    """A module whose functions make no difference here."""
+    return lambda _: Module(name, **names)
+
+
+def _pretty(session: Session) -> Module:
+    def shown(value: Any, *more: Any, **options: Any) -> None:
+        session.stdout.write(pprint.pformat(value, *more, **options) + "\n")
+
+    return Module("pprint", pprint=shown, pformat=pprint.pformat)
+
+
+def _done(*_: Any, **__: Any) -> None:
+    return None
+
+
+MODULES: dict[str, Maker] = {
+    "io": _plain("io", io, "StringIO BytesIO"), "html": _plain("html", html, "escape unescape"),
+    "csv": _plain("csv", csv, "reader writer DictReader DictWriter QUOTE_ALL QUOTE_MINIMAL"),
+    "hmac": _plain("hmac", hmac, "new compare_digest"), "struct": _plain("struct", struct, "pack unpack calcsize"),
+    "heapq": _plain("heapq", heapq, "heappush heappop heapify nlargest nsmallest heappushpop"),
+    "bisect": _plain("bisect", bisect, "bisect bisect_left bisect_right insort"),
+    "fnmatch": _plain("fnmatch", fnmatch, "fnmatch fnmatchcase filter"),
+    "shlex": _plain("shlex", shlex, "split quote join"), "zlib": _zlib, "gzip": _gzip,
+    "binascii": _plain("binascii", binascii, "hexlify unhexlify"),
+    "difflib": _plain("difflib", difflib, "get_close_matches unified_diff"),
+    "calendar": _plain("calendar", calendar, "month isleap monthrange day_name month_name"),
+    "fractions": _plain("fractions", fractions, "Fraction"),
+    "ipaddress": _plain("ipaddress", ipaddress, "ip_address ip_network IPv4Address IPv4Network"),
+    "configparser": _settings, "pwd": _accounts,
+    "errno": _plain("errno", errno, "ENOENT EACCES EEXIST ECONNREFUSED EPERM EADDRINUSE"),
+    "decimal": _decimal, "sqlite3": _sqlite,
+    "traceback": _traceback, "secrets": _secrets, "atexit": _atexit, "getpass": _people,
+    "pprint": _pretty, "types": _nothing("types", SimpleNamespace=Namespace),
+    "gc": _nothing("gc", collect=lambda *_: 0, enable=_done, disable=_done),
+    "warnings": _nothing("warnings", filterwarnings=_done, simplefilter=_done, warn=_done),
+    "ssl": _nothing("ssl", create_default_context=Namespace, _create_unverified_context=Namespace, CERT_NONE=0),
+    "resource": _resource, "stat": _plain("stat", stat, "S_IMODE S_ISDIR S_ISREG filemode"),
+    "tomllib": _plain("tomllib", tomllib, "loads", load=lambda file: tomllib.loads(file.read().decode())),
+    "__future__": _nothing("__future__", annotations=None, print_function=None, division=None),
+    "collections.abc": _nothing(
+        "collections.abc", **dict.fromkeys(("Mapping", "Iterable", "Callable", "Sequence"), object)
+    ),
+}  # fmt: skip

@@ -1,0 +1,1 @@
+"""Sample applications from tutorials and the Kubernetes documentation."""

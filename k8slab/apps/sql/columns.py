@@ -1,0 +1,275 @@
+"""Result columns: their names, types and numeric precision.
+
+SQLite tells values alone; PostgreSQL and MySQL print `5.00` for a price and `41.8300000000000000` for an average.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping
+from fractions import Fraction
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from k8slab.apps.sql.functions import neat
+from k8slab.apps.sql.statements import closing, masked, parts, unmasked
+
+if TYPE_CHECKING:
+    from k8slab.apps.sql.engine import Column
+
+_END = re.compile(
+    r"\b(from|where|group|order|having|limit|offset|union|intersect|except|window|fetch|for)\b", re.IGNORECASE
+)
+_ALIAS = re.compile(r"(?<=[\w)\]»*\"'`])\s*(?:\s+as\s+|\s+|(?<=[)»])as\s+)([A-Za-z_]\w*|«\d+»)$", re.IGNORECASE)
+_OPERATOR = re.compile(
+    r"(?:\b(?:like|ilike|rlike|regexp|and|or|not|is|in|interval|between)|[-+*/%=<>|~])\s*$", re.IGNORECASE
+)
+_WORDS = frozenset("end null true false desc asc is not and or like in day hour minute second month year".split())
+_TEST = re.compile(
+    r"(?<![-<>|@])(?:=|<>|!=|<=|>=|<|>)(?!>)|!?~|@>|\b(is|like|ilike|rlike|regexp|between|in|exists|not|and|or)\b|"
+    r"^(true|false)$",
+    re.IGNORECASE,
+)
+_WHOLE = frozenset(
+    "int integer int2 int4 int8 bigint smallint serial oid count length char_length row_number rank dense_rank strpos "
+    "pg_database_size pg_total_relation_size pg_relation_size pg_table_size pg_backend_pid inet_server_port "
+    "pg_wal_lsn_diff ntile octet_length".split()
+)
+_SAME = frozenset(
+    "sum max min coalesce ifnull abs lag lead first_value last_value greatest least nullif any_value".split()
+)
+_REAL = frozenset("float float4 float8 double real random sqrt power ln exp date_part extract".split())
+
+
+class Item(NamedTuple):
+    """A column of a statement: its expression, and the name that it gets there."""
+
+    text: str
+    alias: str | None
+
+
+class Kind(NamedTuple):
+    """A type by its usual name, and digits after the point; `ratio` is a number of which as many are told as fit."""
+
+    name: str
+    digits: int = 0
+
+
+NUMBERS = ("integer", "numeric", "ratio", "float")
+
+
+def items(text: str) -> list[Item]:
+    """The columns that a statement asks for; empty where it asks for none.
+
+    >>> [(each.text, each.alias) for each in items("select id, sum(a) as s, 'x' from t")]
+    [('id', None), ('sum(a)', 's'), ("'x'", None)]
+    """
+    plain, held = masked(re.sub(r"--[^\n]*\n", " ", text))
+    start = _start(plain)
+    if start < 0:
+        return []
+    at = start
+    while at < len(plain):
+        if plain[at] == "(":
+            at = closing(plain, at)
+        elif _END.match(plain, at) and not plain[at - 1].isalnum() and plain[at - 1] != "_":
+            break
+        at += 1
+    inner = re.sub(r"^\s*(distinct|all)\b(\s+on\s*\([^)]*\))?", "", plain[start:at], flags=re.IGNORECASE)
+    found = []
+    for part in parts(inner):
+        alias = _ALIAS.search(part)
+        if alias and alias[1].lower() not in _WORDS and not _OPERATOR.search(part[: alias.start()]):
+            name = unmasked(alias[1], held).strip("\"'`")
+            found.append(Item(unmasked(part[: alias.start()].strip(), held), name))
+        else:
+            found.append(Item(unmasked(part, held), None))
+    return found
+
+
+def _start(plain: str) -> int:
+    """Where a statement's columns begin; below 0 where it has none."""
+    word = re.compile(
+        r"\breturning\b" if re.match(r"\s*(insert|update|delete)\b", plain, re.I) else r"\bselect\b", re.I
+    )
+    at = 0
+    while at < len(plain):
+        if plain[at] == "(":
+            at = closing(plain, at)
+        elif found := word.match(plain, at):
+            return found.end()
+        at += 1
+    return -1
+
+
+def matched(text: str, names: list[str]) -> list[Item]:
+    """An item for each column of an answer; `*` stands for those that the others leave."""
+    written = items(text)
+    stars = [at for at, each in enumerate(written) if re.fullmatch(r"(?:[\w`\"]+\.)?\*", each.text)]
+    if len(stars) == 1:
+        after = len(written) - stars[0] - 1
+        inside = names[stars[0] : len(names) - after]
+        written[stars[0] : stars[0] + 1] = [Item(name, name) for name in inside]
+    return written if len(written) == len(names) else [Item(name, name) for name in names]
+
+
+def is_test(expression: str) -> bool:
+    """Whether a column is true or false by how it is written.
+
+    >>> is_test("a = 1"), is_test("now() is not null"), is_test("count(a = 1)"), is_test("a->'b'")
+    (True, True, False, False)
+    """
+    flat, _ = _flat(masked(expression)[0])
+    return bool(_TEST.search(flat.strip())) and not re.match(r"\s*(case|interval)\b", flat, re.IGNORECASE)
+
+
+def _flat(text: str) -> tuple[str, list[str]]:
+    """A text with a sign such as `⟨0⟩` for what stands in parentheses."""
+    result, groups, at = "", list[str](), 0
+    while at < len(text):
+        if text[at] == "(":
+            end = closing(text, at)
+            result += f"⟨{len(groups)}⟩"
+            groups.append(text[at + 1 : end])
+            at = end
+        else:
+            result += text[at]
+        at += 1
+    return result, groups
+
+
+def typed(text: str, names: list[str], there: Iterable[Column]) -> tuple[list[Item], list[Kind]]:
+    """What a statement asks for (`matched`), and of which kind each is, `there` being the columns of all tables."""
+    declared = {column.name.lower(): of_column(column.type) for column in there}
+    columns = matched(text, names)
+    return columns, [kind(each.text, declared) for each in columns]
+
+
+def kind(expression: str, declared: Mapping[str, Kind]) -> Kind:
+    """The type of an expression; without a name where it cannot be told.
+
+    Args:
+        expression: as the statement has it.
+        declared: the types of columns.
+
+    >>> kind("sum(price) * 2", {"price": Kind("numeric", 2)}), kind("a->'b'", {}), kind("now()::date", {})
+    (Kind(name='numeric', digits=2), Kind(name='jsonb', digits=0), Kind(name='date', digits=0))
+    """
+    flat, groups = _flat(masked(expression)[0].strip())
+    if is_test(expression):
+        return Kind("boolean")
+    for sign, name in (("||", "text"), ("->>", "text"), ("#>>", "text"), ("->", "jsonb")):
+        if sign in flat:
+            return Kind(name)
+    for signs in (r"(?<=[\w⟩»])\s*[-+]\s*(?=[\w⟨«(])", r"(?<=[\w⟩»])\s*[*/%]\s*(?=[\w⟨«(])"):
+        if len(operands := re.split(signs, flat)) > 1:
+            kinds = [kind(_unflat(each, groups), declared) for each in operands]
+            return _combined(kinds, "/" in flat, "*" in flat)
+    if found := re.fullmatch(r"(.*)::\s*(\w+)(?:\s+\w+)*(?:⟨(\d+)⟩)?(\[\])?", flat, re.DOTALL):
+        return _typed(found[2], groups[int(found[3])] if found[3] else "")
+    if found := re.fullmatch(r"([\w.]+)\s*⟨(\d+)⟩(?:\s*(?:over|filter)\b.*)?", flat, re.IGNORECASE | re.DOTALL):
+        return _called(found[1].lower().rpartition(".")[2], parts(groups[int(found[2])]), declared)
+    if found := re.fullmatch(r"⟨(\d+)⟩", flat):
+        return kind(groups[int(found[1])], declared)
+    if found := re.fullmatch(r"-?\d+(?:\.(\d+))?", flat):
+        return Kind("numeric", len(found[1])) if found[1] else Kind("integer")
+    return declared.get(flat.rpartition(".")[2].strip('`"').lower(), Kind(""))
+
+
+def _unflat(text: str, groups: list[str]) -> str:
+    return re.sub(r"⟨(\d+)⟩", lambda hit: f"({groups[int(hit[1])]})", text)
+
+
+def _combined(kinds: list[Kind], divided: bool, multiplied: bool) -> Kind:
+    names = {each.name for each in kinds}
+    if not names <= {*NUMBERS}:
+        return next((each for each in kinds if each.name not in NUMBERS), Kind(""))
+    if "float" in names:
+        return Kind("float")
+    if names == {"integer"}:
+        return Kind("integer")
+    if divided or "ratio" in names:
+        return Kind("ratio", max(each.digits for each in kinds))
+    digits = [each.digits for each in kinds]
+    return Kind("numeric", sum(digits) if multiplied else max(digits))
+
+
+def _typed(name: str, inner: str) -> Kind:
+    """The type that a name means, with what stands behind it in parentheses."""
+    name = name.lower()
+    if name in ("numeric", "decimal"):
+        digits = inner.partition(",")[2].strip()
+        return Kind("numeric", int(digits)) if digits.isdecimal() else Kind("numeric", 0 if inner else -1)
+    name = "integer" if name in _WHOLE else "float" if name in _REAL else name
+    return Kind({"bool": "boolean", "json": "json"}.get(name, name))
+
+
+def _called(name: str, arguments: list[str], declared: Mapping[str, Kind]) -> Kind:
+    """The type of what a function gives."""
+    if name == "cast" and arguments:
+        inner, _, wanted = arguments[0].rpartition(" as ")
+        return kind(f"({inner})::{wanted}", declared)
+    first = kind(arguments[0], declared) if arguments and arguments[0] != "*" else Kind("")
+    if name == "avg":
+        return Kind("float") if first.name == "float" else Kind("ratio", first.digits)
+    if name == "round":
+        return Kind("numeric", int(arguments[1]) if len(arguments) > 1 and arguments[1].isdecimal() else 0)
+    if name in _SAME:
+        return first
+    if name in ("floor", "ceil", "ceiling"):
+        return first if first.name == "float" else Kind("numeric")
+    if name in ("now", "clock_timestamp", "pg_postmaster_start_time", "date_trunc", "to_timestamp"):
+        return Kind("timestamptz")
+    if name.startswith(("jsonb_", "to_jsonb")):
+        return Kind("jsonb")
+    if name.startswith(("pg_is", "pg_reload", "pg_terminate", "pg_cancel", "bool_", "has_", "pg_promote")):
+        return Kind("boolean")
+    return _typed(name, "") if name in _WHOLE | _REAL else Kind("")
+
+
+def of_column(declared: str) -> Kind:
+    """The type of a table's column, from how it was declared.
+
+    >>> of_column("decimal(10,2)"), of_column("bigint"), of_column("varchar(20)")
+    (Kind(name='numeric', digits=2), Kind(name='integer', digits=0), Kind(name='text', digits=0))
+    """
+    found = re.match(r"(\w+)\s*(?:\((.*)\))?", declared.lower())
+    if not found:
+        return Kind("")
+    name = {"tinyint": "integer", "mediumint": "integer", "bigserial": "integer"}.get(found[1], found[1])
+    return Kind("text") if "char" in name or "text" in name else _typed(name, found[2] or "")
+
+
+def quotient(value: float, least: int) -> str:
+    """A number of which PostgreSQL tells sixteen digits, in groups of four.
+
+    >>> quotient(41.83, 2), quotient(1 / 3, 0), quotient(12345.5, 0)
+    ('41.8300000000000000', '0.33333333333333333333', '12345.500000000000')
+    """
+    exact, weight = Fraction(value).limit_denominator(10**6), 0
+    whole = abs(exact)
+    while whole >= 10000:
+        whole, weight = whole / 10000, weight + 1
+    while whole and whole < 1:
+        whole, weight = whole * 10000, weight - 1
+    digits = max(16 - 4 * weight, least, 0)
+    scaled = round(abs(exact) * 10**digits)
+    text = f"{scaled:0{digits + 1}d}"
+    return f"{'-' * (exact < 0)}{text[:-digits] if digits else text}{'.' * bool(digits)}{text[len(text) - digits :]}"
+
+
+def shown(value: Any, of: Kind) -> str | None:
+    """A value as text."""
+    if value is None:
+        return None
+    if of.name == "boolean":
+        return value if value in ("t", "f") else "t" if value and value != "false" else "f"
+    if isinstance(value, int | float):
+        if of.name == "ratio":
+            return quotient(value, of.digits)
+        if of.name == "numeric" and of.digits >= 0:
+            return f"{value + 0.0:.{of.digits}f}"
+        return str(int(value)) if value == int(value) and abs(value) < 1e15 else repr(value)
+    text = value.decode("utf-8", "replace") if isinstance(value, bytes) else str(value)
+    if of.name == "jsonb":
+        return neat(text)
+    return re.sub(r"(?<=\d)\+00$", "", text) if of.name == "timestamp" else text[:10] if of.name == "date" else text

@@ -1,0 +1,424 @@
+"""Runs statements on databases that are kept as text: SQLite in memory, with bounds on its work.
+
+The current database is SQLite's `main`, others are attached by their names.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import re
+import sqlite3
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
+from itertools import count
+from typing import Any, NamedTuple
+
+from k8slab.apps.sql.alter_table import ALTER, RULE, Absent, altered
+from k8slab.apps.sql.statements import parts, pieces, placed
+from k8slab.apps.sql.tables import ALONE, NO_COLUMN, bare, prepared
+from k8slab.runtime.exchange import Site
+from k8slab.sim.clock import SECOND
+from k8slab.sim.timestamps import rfc3339
+
+MAX_SIZE = 2_000_000
+"""Bytes of one database."""
+MAX_LENGTH = 700_000
+"""Of a value, and of a statement."""
+PAGE = 1024
+STEPS, MAX_TURNS = 10_000, 300
+"""Instructions between two looks, and how many looks a statement may take."""
+MAX_ROWS = 100_000
+OPERATORS = ("match", "regexp", "glob")
+"""Functions that SQLite calls for operators of that name, with two values."""
+FORBIDDEN = frozenset((sqlite3.SQLITE_ATTACH, sqlite3.SQLITE_DETACH, sqlite3.SQLITE_PRAGMA))
+RULE_NAME = re.compile(r"constraint\s+(\S+)\s+unique\s*\((.*)\)", re.IGNORECASE | re.DOTALL)
+AUTOMATIC = "sqlite_autoindex"
+"""How SQLite names the index of a rule without a name."""
+LIKE = re.compile(
+    r"create\s+table\s+(if\s+not\s+exists\s+)?([\w.`\"]+)\s*\(?\s*like\s+([\w.`\"]+)(?:\s+including\s+\w+)*\s*\)?\s*$",
+    re.IGNORECASE,
+)
+"""A table with another one's columns."""
+DECLARED = re.compile(r"/\*:(.*?)\*/")
+CHANGING = re.compile(r"\s*(insert|update|delete|replace|create|drop|alter|truncate)\b", re.IGNORECASE)
+
+
+class SqlError(Exception):
+    """What SQLite says of a statement."""
+
+
+class Column(NamedTuple):
+    """A column as it was declared."""
+
+    name: str
+    type: str
+    required: bool
+    default: str | None
+    key: int
+
+
+class Index(NamedTuple):
+    """An index: `origin` is `c` where a statement of its own made it, `u` and `pk` where a table's rule did."""
+
+    name: str
+    columns: tuple[str, ...]
+    different: bool
+    origin: str
+    text: str | None
+
+
+class Link(NamedTuple):
+    """A foreign key: own columns, the other table's, and what happens when that one changes."""
+
+    own: tuple[str, ...]
+    table: str
+    theirs: tuple[str, ...]
+    updated: str
+    deleted: str
+
+
+class Result(NamedTuple):
+    """What a statement brought: columns and rows (None: it has none), and how many rows it changed."""
+
+    columns: list[str] | None
+    rows: list[tuple[Any, ...]]
+    changed: int
+
+
+def identifier(text: str) -> str:
+    """A UUID that follows from a text."""
+    digits = hashlib.md5(text.encode()).hexdigest()
+    return f"{digits[:8]}-{digits[8:12]}-4{digits[13:16]}-a{digits[17:20]}-{digits[20:]}"
+
+
+def identifiers(site: Site, text: str = "") -> Callable[[], str]:
+    """What makes UUIDs for a request to a server, or for one of its statements: another one at each call."""
+    numbers = count()
+    return lambda: identifier(f"{site.wall} {site.served} {site.hostname} {text} {next(numbers)}")
+
+
+def _named(text: str) -> str:
+    """A statement whose double quotes can only mean names: SQLite takes those that it does not know for texts."""
+    if '"' not in text or not re.match(r"\s*(select|insert|update|delete)\b", text, re.IGNORECASE):
+        return text
+    return "".join(f"`{part[1:-1]}`" if kind == "double" and "`" not in part else part for kind, part in pieces(text))
+
+
+class Engine:
+    """Some databases for the time of a few statements.
+
+    Args:
+        kept: databases by name, as `dump` gives them; the first is the current one.
+        wall: Unix time in microseconds.
+        functions: further functions by name.
+        mysql: it is MySQL's SQL.
+
+    Raises SqlError where what was kept is no database.
+    """
+
+    def __init__(
+        self, kept: Mapping[str, str], wall: int, functions: Mapping[str, Callable[..., Any]], mysql: bool = False
+    ) -> None:
+        self.names, self.mysql = list(kept), mysql
+        self.failure: Exception | None = None
+        self.own, self.turns = False, 0
+        self.link = sqlite3.connect(":memory:", isolation_level=None)
+        try:
+            self._attach(kept)
+        except (sqlite3.Error, UnicodeError) as error:
+            raise SqlError(str(error)) from None
+        self._define(wall, functions)
+        self._bound()
+
+    def place(self, schema: str) -> str:
+        """What SQLite calls a database."""
+        return "main" if self.names[:1] == [schema] else schema
+
+    def _attach(self, kept: Mapping[str, str]) -> None:
+        for name, text in kept.items():
+            place = self.place(name)
+            if place != "main":
+                self.link.execute("attach ':memory:' as ?", (name,))
+            if text:
+                self.link.deserialize(text.encode("latin-1"), name=place)
+            else:
+                self.link.execute(f'pragma "{place}".page_size = {PAGE}')
+            self.link.execute(f'pragma "{place}".max_page_count = {MAX_SIZE // PAGE}')
+        self.link.execute("pragma foreign_keys = on")
+
+    def _define(self, wall: int, functions: Mapping[str, Callable[..., Any]]) -> None:
+        now = rfc3339(wall)
+        stamp = f"{now[:10]} {now[11:19]}"
+        given: dict[str, Callable[..., Any]] = {
+            "now": lambda *_: stamp, "current_timestamp": lambda: stamp, "current_date": lambda: stamp[:10],
+            "current_time": lambda: stamp[11:], "random": self._random(wall), "rand": self._random(wall),
+            "concat": lambda *values: "".join("" if value is None else str(value) for value in values),
+            "md5": lambda text: hashlib.md5(str(text).encode()).hexdigest(),
+            "if": lambda test, yes, no: yes if test else no, "unix_timestamp": lambda: wall // SECOND, **functions,
+        }  # fmt: skip
+        for name, function in given.items():
+            self.link.create_function(name, 2 if name in OPERATORS else -1, function)
+        if not self.mysql:
+            self.link.execute("pragma case_sensitive_like = on")
+
+    def define(self, name: str, function: Callable[..., Any]) -> None:
+        """A further function, whose errors reach whoever runs the statement."""
+
+        def answer(*values: Any) -> Any:
+            try:
+                return function(*values)
+            except Exception as error:
+                self.failure = self.failure or error
+                raise
+
+        self.link.create_function(name, -1, answer)
+
+    @contextmanager
+    def inner(self) -> Iterator[None]:
+        """While a function runs statements of its own."""
+        held = self.own, self.turns
+        try:
+            yield
+        finally:
+            self.own, self.turns = held
+
+    @staticmethod
+    def _random(wall: int) -> Callable[..., float]:
+        drawn = [wall]
+
+        def draw(*_: Any) -> float:
+            drawn[0] = int(hashlib.md5(str(drawn[0]).encode()).hexdigest()[:13], 16)
+            return drawn[0] / 16**13
+
+        return draw
+
+    def _bound(self) -> None:
+        """Nothing but these databases, and no work without end."""
+        self.link.setlimit(sqlite3.SQLITE_LIMIT_LENGTH, MAX_LENGTH)
+        self.link.setlimit(sqlite3.SQLITE_LIMIT_SQL_LENGTH, MAX_LENGTH)
+        self.link.setlimit(sqlite3.SQLITE_LIMIT_EXPR_DEPTH, 200)
+        self.link.setlimit(sqlite3.SQLITE_LIMIT_LIKE_PATTERN_LENGTH, 100)
+        self.link.set_authorizer(self._allowed)
+        self.link.set_progress_handler(self._tired, STEPS)
+
+    def _allowed(self, action: int, first: Any, second: Any, *more: Any) -> int:
+        refused = action in FORBIDDEN or (action == sqlite3.SQLITE_FUNCTION and second == "load_extension")
+        return sqlite3.SQLITE_DENY if refused and not self.own else sqlite3.SQLITE_OK
+
+    def _tired(self) -> bool:
+        self.turns += 1
+        return self.turns > MAX_TURNS
+
+    def add(self, schema: str, tables: Mapping[str, tuple[str, list[tuple[Any, ...]]]]) -> None:
+        """A further database that lasts as long as this engine: its tables' columns and rows, by name."""
+        self.own = True
+        self.link.execute("attach ':memory:' as ?", (schema,))
+        for name, (columns, rows) in tables.items():
+            self.link.execute(f'create table "{schema}"."{name}" ({columns})')
+            signs = ", ".join("?" * (columns.count(",") + 1))
+            self.link.executemany(f'insert into "{schema}"."{name}" values ({signs})', rows)
+        self.names.append(schema)
+        self.own = False
+
+    def run(self, text: str) -> Result:
+        """Run one statement. Raises SqlError."""
+        self.turns = 0
+        try:
+            if change := ALTER.match(text):
+                self.own = True
+                altered(self, change)
+                self._fill()
+                return Result(None, [], 0)
+            if like := LIKE.match(text):
+                lines = ", ".join(self.definition(self.names[0], like[3].rpartition(".")[2]))
+                text = f"create table {like[1] or ''} {like[2]} ({lines})"
+            if dropping := not self.mysql and re.match(r"drop\s+table\b", text, re.IGNORECASE) is not None:
+                self.look("pragma foreign_keys = off")  # who may be dropped was looked at before
+            first, *more = prepared(text, self.names[0] if self.names else "", self.mysql)
+            cursor = self.link.execute(first if self.mysql else _named(first))
+            rows = cursor.fetchmany(MAX_ROWS + 1)
+            if len(rows) > MAX_ROWS:
+                raise OverflowError(f"more than {MAX_ROWS} rows in one answer")
+            for each in more:
+                self.link.execute(each)
+            if dropping:
+                self.look("pragma foreign_keys = on")
+        except (sqlite3.Error, sqlite3.Warning, UnicodeError, OverflowError, Absent) as error:
+            failure, self.failure = self.failure, None
+            raise failure or SqlError(str(error)) from None
+        finally:
+            self.own = False
+        columns = None if cursor.description is None else [each[0] for each in cursor.description]
+        if columns == [NO_COLUMN]:
+            columns, rows = [], [() for _ in rows]
+        return Result(columns, rows, max(cursor.rowcount, 0))
+
+    def _fill(self) -> None:
+        """A table that has got its first column needs nothing in its place any longer."""
+        for schema in self.names:
+            query = f"select name from \"{self.place(schema)}\".sqlite_master where type = 'table' and instr(sql, ?)"
+            for (table,) in self.look(query, f'("{NO_COLUMN}",'):
+                self.look(f'alter table "{self.place(schema)}"."{table}" drop column "{NO_COLUMN}"')
+
+    def look(self, query: str, *values: Any) -> list[tuple[Any, ...]]:
+        """A question of the server itself."""
+        held, self.own = self.own, True
+        try:
+            return self.link.execute(query, values).fetchall()
+        finally:
+            self.own = held
+
+    def tables(self, schema: str) -> list[str]:
+        """The tables of a database, by name."""
+        query = (
+            f"select name from \"{self.place(schema)}\".sqlite_master where type in ('table', 'view') "
+            "and name not like 'sqlite_%'"
+        )
+        return sorted(row[0] for row in self.look(query))
+
+    def views(self, schema: str) -> set[str]:
+        """Those tables that are views."""
+        return {
+            row[0] for row in self.look(f"select name from \"{self.place(schema)}\".sqlite_master where type = 'view'")
+        }
+
+    def definition(self, schema: str, table: str) -> list[str]:
+        """The lines of a table's definition: columns and rules."""
+        found = self.look(f'select sql from "{self.place(schema)}".sqlite_master where name = ?', bare(table))
+        text = str(found[0][0]) if found and found[0][0].lower().startswith("create table") else "()"
+        return parts(text[text.index("(") + 1 : text.rindex(")")])
+
+    def every_column(self) -> list[Column]:
+        """The columns of all tables."""
+        return [each for schema in self.names for table in self.tables(schema) for each in self.columns(schema, table)]
+
+    def columns(self, schema: str, table: str) -> list[Column]:
+        """The columns of a table."""
+        try:
+            rows = self.look(f'pragma "{self.place(schema)}".table_info("{bare(table)}")')
+        except sqlite3.OperationalError:
+            rows = []  # a view whose table is gone
+        held = {
+            bare(line.split()[0]): found[1]
+            for line in self.definition(schema, table)
+            if (found := DECLARED.search(line))
+        }
+        return [
+            Column(
+                name,
+                held.get(name, kind).removesuffix(ALONE),
+                bool(must),
+                default,
+                0 if ALONE in held.get(name, "") else key,
+            )
+            for _, name, kind, must, default, key in rows
+            if name != NO_COLUMN
+        ]
+
+    def counts(self, schema: str, table: str) -> bool:
+        """Whether the key of a table counts by itself."""
+        return any("autoincrement" in line.lower() for line in self.definition(schema, table))
+
+    def indexes(self, schema: str, table: str) -> list[Index]:
+        """The indexes of a table, without that of a key that counts; rules' own have no text."""
+        found, place = [], self.place(schema)
+        named = (RULE_NAME.match(line) for line in self.definition(schema, table))
+        rules = {tuple(bare(each) for each in re.findall(r"[\w`\"]+", hit[2])): bare(hit[1]) for hit in named if hit}
+        for _, name, different, origin, *_ in self.look(f'pragma "{place}".index_list("{bare(table)}")'):
+            inside = tuple(row[2] for row in self.look(f'pragma "{place}".index_info("{name}")'))
+            made = self.look(f'select sql from "{place}".sqlite_master where name = ?', name)
+            name = rules.get(inside, name) if origin == "u" else name
+            found.append(Index(name, inside, bool(different), origin, made[0][0] if made else None))
+        return found[::-1]
+
+    def links(self, schema: str, table: str) -> list[Link]:
+        """The foreign keys of a table."""
+        found: dict[int, Link] = {}
+        for number, _, other, own, theirs, updated, deleted, _ in self.look(
+            f'pragma "{self.place(schema)}".foreign_key_list("{bare(table)}")'
+        ):
+            keys = [each.name for each in self.columns(schema, other) if each.key]
+            before = found.get(number, Link((), other, (), "", ""))
+            target = theirs or (keys[0] if keys else "")
+            found[number] = Link((*before.own, own), other, (*before.theirs, target), updated, deleted)
+        return [found[number] for number in sorted(found, reverse=True)]
+
+    def unique(self, schema: str, table: str) -> set[str]:
+        """Columns that have an index of their own which wants them to differ."""
+        return {each.columns[0] for each in self.indexes(schema, table) if each.different and len(each.columns) == 1}
+
+    def scales(self) -> dict[str, tuple[str, int]]:
+        """Types by name of column, with the digits after the point."""
+        found: dict[str, tuple[str, int]] = {}
+        for schema in self.names:
+            for table in self.tables(schema):
+                for column in self.columns(schema, table):
+                    digits = re.search(r",\s*(\d+)\)", column.type)
+                    found[column.name] = (column.type.lower(), int(digits[1]) if digits else 0)
+        return found
+
+    def _skip(self, table: str) -> None:
+        """Leave out the next number of a table's key, as databases do where they refuse a row."""
+        if self.counts(self.names[0], table):
+            number = self.look(f'select max(rowid) from "{table}"')[0][0] or 0
+            self.look(
+                "insert into sqlite_sequence(name, seq) select ?, ? where ? not in (select name from sqlite_sequence)",
+                table,
+                number,
+                table,
+            )
+            self.look("update sqlite_sequence set seq = seq + 1 where name = ?", table)
+
+    def without_rules(self, text: str, table: str) -> tuple[Any, ...] | None:
+        """The row that a statement would put into a table of the current database, were there no rules."""
+        if not re.match(r"\s*insert\b", text, re.IGNORECASE) or table not in self.tables(self.names[0]):
+            return None
+        text = placed(text, {self.names[0]: "main"})
+        held, self.own = self.own, True
+        self.link.execute("pragma foreign_keys = off")
+        try:
+            if row := self._loose(text, table, False):
+                self._skip(table)
+            return row or self._loose(text, table, True)
+        finally:
+            self.link.execute("pragma foreign_keys = on")
+            self.own = held
+
+    def _loose(self, text: str, table: str, unkeyed: bool) -> tuple[Any, ...] | None:
+        """The row, with a key that counts or without."""
+        lines = []
+        for line in self.definition(self.names[0], table):
+            counting, rule = DECLARED.search(line), r"\s+(not null|unique|references|check|primary key)\b.*"
+            if not RULE.match(line):
+                lines.append(line if counting and not unkeyed else re.sub(rule, "", line, flags=re.IGNORECASE))
+        names = ", ".join(f'"{each.name}"' for each in self.columns(self.names[0], table))
+        self.link.execute("savepoint rules")
+        try:
+            self.link.execute(f'alter table "{table}" rename to "+old"')
+            self.link.execute(f'create table "{table}" ({", ".join(lines)})')
+            self.link.execute(f'insert into "{table}" select {names} from "+old"')
+            if not unkeyed:
+                last = "select seq from sqlite_sequence where name = '+old'"
+                self.link.execute(f"update sqlite_sequence set seq = ({last}) where name = ?", (table,))
+            self.link.execute(text)
+            row = self.link.execute(f'select * from "{table}" order by rowid desc limit 1').fetchone()
+            return tuple(row) if row else None
+        except sqlite3.Error:
+            return None
+        finally:
+            self.link.execute("rollback to rules")
+            self.link.execute("release rules")
+
+    def dump(self, schema: str) -> str:
+        """A database as text that can be kept."""
+        self.own = True
+        try:
+            return self.link.serialize(name=self.place(schema)).decode("latin-1")
+        except sqlite3.OperationalError:
+            return ""  # a database without tables has no pages
+        finally:
+            self.own = False
+
+    def close(self) -> None:
+        """Let go of it."""
+        self.link.close()

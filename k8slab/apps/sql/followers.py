@@ -1,0 +1,60 @@
+"""The servers that follow a database, which it tells of each change at once: they have it even if it then dies."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from collections.abc import Mapping
+from typing import TYPE_CHECKING, Any
+
+from k8slab.runtime.exchange import REFUSED, Answer, HTTPRequest
+
+if TYPE_CHECKING:
+    from k8slab.apps.sql.mysql import server
+    from k8slab.apps.sql.postgres import server as postgres
+
+    Talk = server.Talk | postgres.Talk
+
+MAX_HOPS = 4
+MOST = 16
+"""Followers that a server remembers; older ones were Pods that have gone."""
+
+
+def exchange(talk: Talk, host: str, port: int, what: Mapping[str, Any]) -> Answer:
+    """Ask another server of the same kind."""
+    if talk.site.ask is None or not host or talk.request.hops >= MAX_HOPS:
+        return Answer(REFUSED)
+    request = HTTPRequest(
+        protocol=talk.request.protocol, body=json.dumps(what), host=host, port=port, hops=talk.request.hops + 1
+    )
+    answer: Answer = talk.site.ask("exchange", (host, port, request))
+    return answer
+
+
+def known(talk: Talk, path: str) -> list[tuple[str, int]]:
+    """Addresses and ports of those that have asked for changes; a file keeps them, for the server's next start."""
+    return [(address, port) for address, port in json.loads(talk.files.get(path) or "{}").values()]
+
+
+def note(talk: Talk, path: str, name: str, port: int) -> None:
+    """Remember the one that asks."""
+    kept = json.loads(talk.files.get(path) or "{}")
+    place = [talk.request.client, port]
+    if kept.get(name) != place:
+        others = [each for each in kept.items() if each[0] != name and each[1] != place]
+        talk.write(path, json.dumps(dict([*others, (name, place)][-MOST:])))
+
+
+def marks(files: Mapping[str, str]) -> dict[str, str]:
+    """What tells whether a file is the same."""
+    return {path: hashlib.md5(text.encode()).hexdigest() for path, text in files.items()}
+
+
+def lacking(own: Mapping[str, str], theirs: Mapping[str, str]) -> dict[str, str | None]:
+    """What changes the files with some marks into the own ones.
+
+    >>> lacking({"a": "1", "b": "2"}, marks({"a": "1", "c": "3"}))
+    {'b': '2', 'c': None}
+    """
+    found: dict[str, str | None] = {path: own[path] for path, mark in marks(own).items() if theirs.get(path) != mark}
+    return {**found, **{path: None for path in theirs if path not in own}}

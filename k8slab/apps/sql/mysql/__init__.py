@@ -1,0 +1,1 @@
+"""MySQL, MariaDB and their clients."""

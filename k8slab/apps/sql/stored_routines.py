@@ -1,0 +1,215 @@
+"""Routines and triggers that a server keeps: how they are made, called and listed, in MySQL and PostgreSQL."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Any, TypeAlias
+
+from k8slab.apps.sql.engine import Engine, SqlError
+from k8slab.apps.sql.routine_parser import read
+from k8slab.apps.sql.routines import Call, Raised, Rows, Values
+from k8slab.apps.sql.statements import outside_quotes, parts
+from k8slab.apps.sql.tables import bare
+
+if TYPE_CHECKING:
+    from k8slab.apps.sql.mysql.server import Talk as MySQLTalk
+    from k8slab.apps.sql.postgres.server import Talk as PostgresTalk
+
+    Talk: TypeAlias = MySQLTalk | PostgresTalk
+Found = re.Match[str]
+Routine = dict[str, str]
+DIRECT = re.compile(
+    r"\s*(select|insert|update|delete|replace|with|values)\b(?!.*\b(?:pg_|information_schema))", re.I | re.S
+)
+"""Statements on tables alone; others are the server's own."""
+SUM = re.compile(r"select [\d\s+*<>=()-]+")
+"""What loops count with: it is the same everywhere."""
+FIRED = "fired_"
+"""The function with which a trigger calls its routine."""
+TRIGGER = (
+    r"create\s+(?:definer\s*=\s*\S+\s+)?(?:or\s+replace\s+)?(?:constraint\s+)?trigger\s+(?:if\s+not\s+exists\s+)?([\w\"`]+)\s+"
+    r"(before|after|instead\s+of)\s+(.*?)\s+on\s+([\w.\"`]+)\s+(?:(?:not\s+)?deferrable\s+)?(?:for\s+(?:each\s+)?(row|statement)\s+)?"
+    r"(?:when\s*\(.*?\)\s*(?=execute))?(.*)"
+)
+ROUTINE = (
+    r"create\s+(?:definer\s*=\s*\S+\s+)?(?:or\s+replace\s+)?(?:definer\s*=\s*\S+\s+)?(procedure|function)\s+"
+    r"(?:if\s+not\s+exists\s+)?([\w.\"`]+)\s*\((.*)"
+)
+DROPPED = r"drop\s+(procedure|function|trigger)\s+(if\s+exists\s+)?([\w.\"`]+).*"
+
+
+def plain_name(text: str) -> str:
+    """A name without its schema and quotes, in small letters."""
+    return bare(text).rpartition(".")[2].strip('`"').lower()
+
+
+def known(talk: Talk, kind: str = "") -> dict[str, Routine]:
+    """What the database keeps, by name: procedures, functions or triggers, or all with their kinds before."""
+    found = json.loads(talk.files.get(talk.routines_path) or "{}")
+    if not kind:
+        return dict(found)
+    return {name.partition(" ")[2]: each for name, each in found.items() if name.startswith(kind + " ")}
+
+
+def keep(talk: Talk, kind: str, name: str, routine: Routine | None) -> None:
+    """Keep one, or forget it."""
+    there = known(talk)
+    there.pop(f"{kind} {name}", None)
+    if routine is not None:
+        there[f"{kind} {name}"] = routine
+    talk.write(talk.routines_path, json.dumps(there))
+
+
+def make_trigger(talk: Talk, found: Found) -> str:
+    """`CREATE TRIGGER`; returns its name."""
+    name, when, events, table, _, body = found.groups()
+    call = re.match(r"execute\s+(?:function|procedure)\s+([\w.\"]+)", body, re.IGNORECASE)
+    keep(talk, "trigger", plain_name(name), {
+        "when": when.upper(), "events": " ".join(events.upper().split()), "table": plain_name(table),
+        "function": plain_name(call[1]) if call else "", "body": "" if call else body.strip(),
+    })  # fmt: skip
+    return plain_name(name)
+
+
+def arguments(text: str) -> list[tuple[str, str, str]]:
+    """A routine's parameters: how each is passed, its name and type.
+
+    >>> arguments("IN n INT, OUT total decimal(10, 2), word text default 'a'")
+    [('in', 'n', 'INT'), ('out', 'total', 'decimal(10, 2)'), ('in', 'word', 'text')]
+    """
+    found = []
+    for each in parts(text):
+        hit = re.match(r"(?:(in|out|inout)\s+)?([\w`\"]+)\s*(.*?)(?:\s+default\b.*|\s*=.*)?$", each, re.I | re.DOTALL)
+        if hit:
+            found.append(((hit[1] or "in").lower(), bare(hit[2]).strip("`"), hit[3].strip()))
+    return found
+
+
+class Workplace:
+    """The tables on which a routine works, opened once for many statements.
+
+    Args:
+        talk: the server's side of a connection.
+        engine: tables that are open already.
+    """
+
+    def __init__(self, talk: Talk, engine: Engine | None = None) -> None:
+        self.talk, self.engine, self.lent = talk, engine, engine is not None
+        self.changed = 0
+
+    def run(self, text: str) -> Rows:
+        """Run a statement. Raises Refusal."""
+        if not DIRECT.match(text) and not self.lent:
+            self.close()
+            reply = self.talk.statement(text)
+            return reply.get("columns", []), reply.get("rows", [])
+        if self.engine is None:
+            self.engine = self.talk.engine(None)
+        prepared = text if SUM.fullmatch(text) else self.talk.prepared(text)
+        try:
+            result = self.engine.run(prepared)
+        except SqlError as error:
+            raise self.talk.refusal(error, text, prepared, self.engine) from None
+        if result.columns is None:
+            self.changed = result.changed
+        return result.columns or [], result.rows
+
+    def close(self) -> None:
+        """Keep what has changed."""
+        if self.engine is not None and not self.lent:
+            self.talk.keep(self.engine)
+            self.engine.close()
+            self.engine = None
+
+
+def called(talk: Talk, body: str, values: Values, engine: Engine | None = None) -> tuple[Any, Call]:
+    """Run a routine; returns its value, and the call with all that it has said and changed. Raises Refusal."""
+    place = Workplace(talk, engine)
+    call = Call(place.run, values, talk.errors)
+    try:
+        return call.all(read(body)), call
+    except Raised as raised:
+        raise talk.raised(str(raised)) from None
+    finally:
+        call.changed = place.changed
+        place.close()
+
+
+def attach(talk: Talk, engine: Engine) -> None:
+    """Let statements call the database's functions, and changes its triggers."""
+    if talk.routines_path not in talk.files:
+        return
+    for name, routine in known(talk, "function").items():
+        engine.define(name, _function(talk, engine, routine))
+    if triggers := known(talk, "trigger"):
+        engine.define(FIRED, _Triggers(talk, engine, triggers).fire)
+
+
+def named(talk: Talk, text: str) -> str:
+    """A statement in which calls of the database's functions stand between quotes: `add` is a word of SQLite's."""
+    if talk.routines_path not in talk.files or not (names := "|".join(known(talk, "function"))):
+        return text
+    return outside_quotes(
+        text, lambda plain: re.sub(rf"(?<![\w.])({names})(\s*\()", r'"\1"\2', plain, flags=re.IGNORECASE)
+    )
+
+
+def _function(talk: Talk, engine: Engine, routine: Routine) -> Callable[..., Any]:
+    names = [name.lower() for _, name, _ in arguments(routine["arguments"])]
+
+    def answer(*given: Any) -> Any:
+        values = dict(zip(names, given, strict=False))
+        values |= {f"${at}": value for at, value in enumerate(given, 1)}
+        with engine.inner():
+            value, call = called(talk, routine["body"], values, engine)
+        last = call.shown[1][0][0] if value is None and call.shown and call.shown[1] else value
+        return "" if last is None and routine["returns"].lower() == "void" else last
+
+    return answer
+
+
+class _Triggers:
+    """The triggers of some tables while they are open."""
+
+    def __init__(self, talk: Talk, engine: Engine, triggers: dict[str, Routine]) -> None:
+        self.talk, self.engine, self.triggers = talk, engine, triggers
+        self.functions, self.quiet = known(talk, "function"), False
+        there = engine.tables(engine.names[0]) if engine.names else []
+        for name, trigger in triggers.items():
+            if trigger["table"] in there:
+                self._set(name, trigger)
+
+    def _set(self, name: str, trigger: Routine) -> None:
+        columns = [each.name for each in self.engine.columns(self.engine.names[0], trigger["table"])]
+        for event in re.findall(r"\b(INSERT|UPDATE|DELETE)\b", trigger["events"]):
+            row = {
+                side: "json_object(" + ", ".join(f"'{each}', {side}.\"{each}\"" for each in columns) + ")"
+                for side in ("new", "old")
+            }
+            new, old = ("null" if event == "DELETE" else row["new"]), ("null" if event == "INSERT" else row["old"])
+            key = "old.rowid" if event == "DELETE" else "new.rowid"
+            self.engine.look(
+                f'create temp trigger "{name} {event}" after {event} on "{trigger["table"]}" for each row '
+                f"begin select {FIRED}('{name}', '{event}', {key}, {new}, {old}); end"
+            )
+
+    def fire(self, name: str, event: str, key: int, new: str | None, old: str | None) -> None:
+        """What a trigger does for a row."""
+        if self.quiet:
+            return
+        trigger = self.triggers[name]
+        given, before = json.loads(new or "{}"), json.loads(old or "{}")
+        values: Values = {f"new.{column.lower()}": value for column, value in given.items()}
+        values |= {f"old.{column.lower()}": value for column, value in before.items()}
+        values |= {"tg_op": event, "tg_table_name": trigger["table"], "tg_when": trigger["when"], "tg_name": name}
+        function = self.functions.get(trigger["function"])
+        with self.engine.inner():
+            _, call = called(self.talk, function["body"] if function else trigger["body"], values, self.engine)
+            changed = {each: value for each in given if (value := call.values[f"new.{each.lower()}"]) != given[each]}
+            if trigger["when"] == "BEFORE" and changed:
+                self.quiet = True
+                sets = ", ".join(f'"{each}" = ?' for each in changed)
+                self.engine.look(f'update "{trigger["table"]}" set {sets} where rowid = ?', *changed.values(), key)
+                self.quiet = False

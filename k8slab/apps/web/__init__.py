@@ -1,0 +1,1 @@
+"""Web servers: nginx, HAProxy, Apache, Caddy and Tomcat."""

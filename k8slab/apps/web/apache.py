@@ -1,0 +1,150 @@
+"""Apache: files of a directory, short PHP scripts, and WordPress as it is before its installation."""
+
+from __future__ import annotations
+
+import hashlib
+import posixpath
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+from k8slab.apps.sql.mysql.client import reaches
+from k8slab.commands.unix.fileops import copy
+from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Site
+from k8slab.runtime.origin import common_log, web_date
+from k8slab.sim.clock import MILLISECOND
+
+if TYPE_CHECKING:
+    from k8slab.shell.run import Shell
+
+Argv = list[str]
+TYPES = {"html": "text/html", "css": "text/css", "js": "text/javascript", "json": "application/json",
+"txt": "text/plain",
+         "php": "text/html; charset=UTF-8", "xml": "application/xml", "png": "image/png"}  # fmt: skip
+PAGE = """\
+<!DOCTYPE HTML PUBLIC "-//IETF//DTD HTML 2.0//EN">
+<html><head>
+<title>{0} {1}</title>
+</head><body>
+<h1>{1}</h1>
+<p>{2}</p>
+</body></html>
+"""
+WORDPRESS = "/usr/src/wordpress/"
+SETUP = "/wp-admin/setup-config.php"
+SETTING_UP = """\
+<!DOCTYPE html>
+<html lang="en-US">
+<head>
+<title>WordPress &rsaquo; Setup Configuration File</title>
+</head>
+<body>
+<h1>Before getting started</h1>
+<p>Welcome to WordPress. Before getting started, you will need to know the following items.</p>
+</body>
+</html>
+"""
+"""What it shows as long as nobody has told it of a database."""
+
+
+@dataclass(frozen=True)
+class Apache:
+    """A server of the files below `root`; `name` is how it calls itself."""
+
+    root: str
+    name: str
+
+    def answer(self, request: HTTPRequest, site: Site) -> Answer:
+        """Answer a request and write it to the access log."""
+        if request.protocol != "http":
+            return Answer(OTHER)
+        found = self._found(request, site)
+        line = common_log(request, found, site.wall)
+        if "PHP" in self.name or "Debian" in self.name:
+            line += f' "{request.header("Referer") or "-"}" "{request.header("User-Agent") or "-"}"'
+        return found._replace(headers=(("Server", self.name), *found.headers), log=(*found.log, line))
+
+    def _found(self, request: HTTPRequest, site: Site) -> Answer:
+        path = self.root + posixpath.normpath("/" + request.route.lstrip("/")).rstrip("/")
+        folder = path + "/"
+        if path not in site.files or path == self.root:
+            names = [name[len(folder) :].partition("/")[0] for name in site.files if name.startswith(folder)]
+            if not names and path != self.root and folder not in site.files:
+                return self._error(404, "Not Found", "The requested URL was not found on this server.")
+            if not request.route.endswith("/"):
+                place = f"http://{request.host}{request.route}/"
+                moved = self._error(301, "Moved Permanently", f'The document has moved <a href="{place}">here</a>.')
+                return moved._replace(headers=(("Location", place), *moved.headers))
+            index = next((name for name in ("index.php", "index.html") if name in names), "")
+            if not index:
+                return self._listing(request.route, names) if "Unix" in self.name else self._error(
+                    403, "Forbidden", "You don't have permission to access this resource.")  # fmt: skip
+            path = folder + index
+        text, kind = str(site.files[path]), TYPES.get(path.rpartition(".")[2], "")
+        if path.endswith(".php"):
+            return self.script(path, text, request, site)
+        tag = f'"{len(text.encode()):x}-{hashlib.md5(text.encode()).hexdigest()[:13]}"'
+        about = (("Last-Modified", web_date(site.started)), ("ETag", tag), ("Accept-Ranges", "bytes"))
+        return Answer(200, text, (*about, *([("Content-Type", kind)] if kind else [])))
+
+    def _error(self, status: int, name: str, said: str) -> Answer:
+        return Answer(status, PAGE.format(status, name, said), (("Content-Type", "text/html; charset=iso-8859-1"),))
+
+    def _listing(self, route: str, names: list[str]) -> Answer:
+        items = "".join(f'<li><a href="{name}"> {name}</a></li>\n' for name in sorted(set(names) - {""}))
+        text = (
+            f"<html>\n <head>\n  <title>Index of {route}</title>\n </head>\n <body>\n<h1>Index of "
+            f"{route}</h1>\n<ul>{items}</ul>\n</body></html>\n"
+        )
+        return Answer(200, text, (("Content-Type", "text/html;charset=ISO-8859-1"),))
+
+    def script(self, path: str, text: str, request: HTTPRequest, site: Site) -> Answer:
+        """What a script in PHP prints."""
+        from k8slab.apps.php.command import page
+
+        if "WordPress" in text:
+            found = _wordpress(request, site)
+            about = (("X-Powered-By", f"PHP/{site.env.get('PHP_VERSION') or '8.3.28'}"), ("Content-Type", TYPES["php"]))
+            return found._replace(headers=(*about, *found.headers))
+        return page(path, text, request, site, self.root, self.name)
+
+
+def _wordpress(request: HTTPRequest, site: Site) -> Answer:
+    """WordPress before somebody has installed it; without its database it says so."""
+    env, port = site.env, f":{request.port}" if request.port != 80 else ""
+    if "/var/www/html/wp-config.php" not in site.files:
+        if request.route == SETUP:
+            return Answer(200, SETTING_UP)
+        return Answer(302, "", (("Location", f"http://{request.host}{port}{SETUP}"),))
+    secret = str(site.files.get(env.get("WORDPRESS_DB_PASSWORD_FILE", ""), "")).strip()
+    password = env.get("WORDPRESS_DB_PASSWORD") or secret
+    if not reaches(site, env.get("WORDPRESS_DB_HOST") or "mysql", env.get("WORDPRESS_DB_USER") or "root", password):
+        return Answer(500, "<!DOCTYPE html>\n<html>\n<head><title>Database Error</title></head>\n<body><h1>Error "
+                           "establishing a database connection</h1></body>\n</html>\n")  # fmt: skip
+    if request.route != "/wp-admin/install.php":
+        place = f"http://{request.host}{port}/wp-admin/install.php"
+        return Answer(302, "", (("X-Redirect-By", "WordPress"), ("Location", place)))
+    return Answer(200, '<!DOCTYPE html>\n<html lang="en-US">\n<head>\n<title>WordPress &rsaquo; '
+                       'Installation</title>\n</head>\n<body>'
+                  "\n<h1>Welcome</h1>\n<p>Welcome to the famous five-minute WordPress installation "
+                  "process!</p>\n</body>\n</html>\n")  # fmt: skip
+
+
+def wordpress(shell: Shell, argv: Argv) -> int:
+    """WordPress' entrypoint: its files are copied into the directory that is served, unless they are there."""
+    words = argv[1:]
+    if words[:1] and words[0] not in ("apache2-foreground", "php-fpm"):
+        return shell.command(words)
+    here = shell.cwd.rstrip("/") + "/"
+    if here + "index.php" not in shell.files and here + "wp-includes/version.php" not in shell.files:
+        shell.complain(f"WordPress not found in {here[:-1]} - copying now...")
+        copy(shell, ["cp", "-r", f"{WORDPRESS}.", here])
+        shell.sleep(400 * MILLISECOND)
+        shell.complain(f"Complete! WordPress has been successfully copied to {here[:-1]}")
+    given = sorted(name for name in shell.vars if name.startswith("WORDPRESS_"))
+    if given and here + "wp-config.php" not in shell.files:
+        shell.complain(
+            f"No 'wp-config.php' found in {here[:-1]}, but 'WORDPRESS_...' variables supplied; copying "
+            f"'wp-config-docker.php' ({' '.join(given)})"
+        )
+        shell.store(here + "wp-config.php", str(shell.files[WORDPRESS + "wp-config-docker.php"]))
+    return shell.command(words or ["apache2-foreground"])

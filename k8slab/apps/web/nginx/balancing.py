@@ -1,0 +1,92 @@
+"""Which server of a group nginx asks: weights, `ip_hash`, `backup`, and those that have just failed."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, NamedTuple
+from zlib import crc32
+
+from k8slab.apps.web.nginx.listening import upstreams
+from k8slab.runtime.resolver import is_address
+from k8slab.sim.clock import SECOND
+
+if TYPE_CHECKING:
+    from k8slab.apps.web.nginx.server import Exchange
+
+REST = 10 * SECOND
+"""For how long a server that has failed is let alone (`fail_timeout`)."""
+HEAVIEST = 1000
+
+
+class Peer(NamedTuple):
+    """One address of a server; `name` is what the configuration calls it."""
+
+    name: str
+    address: str
+    port: int
+    weight: int = 1
+    backup: bool = False
+
+
+def peers(exchange: Exchange, host: str, port: int) -> list[Peer]:
+    """The servers behind a name. Names keep the addresses that they had at the start; others need a `resolver`."""
+    group = upstreams(exchange.chain[0]).get(host.lower())
+    found = []
+    for place, *words in [each.args for each in group.all("server")] if group else [(f"{host}:{port}",)]:
+        name, _, number = place.partition(":")
+        weight = next((int(word[7:]) for word in words if word.startswith("weight=") and word[7:].isdecimal()), 1)
+        peer = Peer(name, "", int(number) if number.isdecimal() else 80, min(weight, HEAVIEST) or 1, "backup" in words)
+        found += [peer._replace(address=each) for each in _addresses(exchange, name) if "down" not in words]
+    return found
+
+
+def _addresses(exchange: Exchange, name: str) -> tuple[str, ...]:
+    started, ask = exchange.nginx.addresses, exchange.site.ask
+    known = (name,) if is_address(name) else dict(started or ()).get(name, ())
+    if known or ask is None or (started is not None and exchange.setting("resolver") is None):
+        return known
+    # Its own resolver tries none of the domains of /etc/resolv.conf.
+    return tuple(ask("resolve", name if started is None else name.rstrip(".") + ".").addresses)
+
+
+def in_turn(exchange: Exchange, host: str, known: list[Peer]) -> list[Peer]:
+    """The servers in the order in which they are tried for this request."""
+    memory, now = exchange.site.memory, exchange.site.wall
+    rested = [peer for peer in known if len(known) == 1 or memory.get("failed", {}).get(peer[1:3], 0) <= now]
+    first = [peer for peer in rested if not peer.backup]
+    if len(first) > 1:
+        chosen = _chosen(first, _turn(exchange, host))
+        first = first[chosen:] + first[:chosen]
+    return first + [peer for peer in rested if peer.backup]
+
+
+def failed(exchange: Exchange, peer: Peer) -> None:
+    """Let a server alone for a while."""
+    if not exchange.request.unheard:
+        exchange.site.memory.setdefault("failed", {})[peer[1:3]] = exchange.site.wall + REST
+
+
+def _turn(exchange: Exchange, host: str) -> int:
+    """The number of a request to a group, or of its key where the same client shall get the same server."""
+    group, request = upstreams(exchange.chain[0]).get(host.lower()), exchange.request
+    if group is not None and (group.all("ip_hash") or group.get("hash")):
+        return crc32((exchange.text(group.get("hash")) or request.client.rpartition(".")[0]).encode())
+    if request.unheard:
+        return request.unheard
+    turns = exchange.site.memory.setdefault("turns", {})
+    turn: int = turns.get(host, 0)
+    turns[host] = turn + 1
+    return turn
+
+
+def _chosen(known: list[Peer], turn: int) -> int:
+    """Whose turn it is: heavy servers come more often, but spread over the round.
+
+    >>> [_chosen([Peer("a", "", 80, 3), Peer("b", "", 80)], turn) for turn in range(5)]
+    [0, 0, 1, 0, 0]
+    """
+    total, credit, best = sum(peer.weight for peer in known), [0] * len(known), 0
+    for _ in range(turn % total + 1):
+        credit = [each + peer.weight for each, peer in zip(credit, known, strict=True)]
+        best = credit.index(max(credit))
+        credit[best] -= total
+    return best

@@ -1,0 +1,181 @@
+"""Web servers installed in a running container: the files of nginx and Apache, and Apache's commands."""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING
+
+from k8slab.apps.web.apache import Apache
+from k8slab.commands.network.httpd import STARTS
+from k8slab.commands.unix.processes import kill, table
+from k8slab.commands.unix.system_info import address_of
+from k8slab.runtime.procfs import name_of
+from k8slab.runtime.program import Program
+
+if TYPE_CHECKING:
+    from k8slab.shell.command_lookup import Programs
+    from k8slab.shell.run import Shell
+
+Argv = list[str]
+WELCOME = """\
+<!DOCTYPE html>
+<html>
+<head>
+<title>{0}</title>
+</head>
+<body>
+<h1>{0}</h1>
+<p>The web server is installed and answers. It has no pages of your own yet.</p>
+</body>
+</html>
+"""
+TYPES = """\
+types {
+    text/html html htm shtml;
+    text/css css;
+    text/xml xml;
+    text/plain txt;
+    application/javascript js;
+    application/json json;
+    image/png png;
+    image/jpeg jpeg jpg;
+    image/svg+xml svg svgz;
+}
+"""
+NGINX = """\
+user {0};
+worker_processes auto;
+pid /run/nginx.pid;
+error_log /var/log/nginx/error.log;
+
+events {{
+    worker_connections 768;
+}}
+
+http {{
+    include /etc/nginx/mime.types;
+    default_type application/octet-stream;
+    access_log /var/log/nginx/access.log;
+
+    include /etc/nginx/conf.d/*.conf;
+    include {1};
+}}
+"""
+SITE = """\
+server {{
+    listen 80 default_server;
+    listen [::]:80 default_server;
+    server_name _;
+{0}}}
+"""
+PLACES = """\
+    root {0};
+    index index.html index.htm index.nginx-debian.html;
+
+    location / {{
+        try_files $uri $uri/ =404;
+    }}
+"""
+NOWHERE = """\
+
+    location / {
+        return 404;
+    }
+"""
+"""What Alpine's package begins with."""
+RELEASES = {"ubuntu": "1.24.0 (Ubuntu)", "bookworm": "1.22.1", "trixie": "1.26.3", "alpine": "1.28.0"}
+"""nginx' versions in the distributions."""
+
+
+def arrive(shell: Programs, package: str) -> None:
+    """Put a package's files into the container, apart from those that are there already."""
+    if re.fullmatch(r"nginx(-(light|full|core|extras))?", package):
+        _nginx(shell)
+    elif package in ("apache2", "httpd"):
+        _put(shell, {f"{_root(shell)}/index.html": WELCOME.format("It works!"), "/var/log/apache2/": ""})
+
+
+def _nginx(shell: Programs) -> None:
+    files = {"/etc/nginx/mime.types": TYPES, "/etc/nginx/conf.d/": "", "/var/log/nginx/": ""}
+    if not shell.gnu:
+        files |= {
+            "/etc/nginx/nginx.conf": NGINX.format("nginx", "/etc/nginx/http.d/*.conf"),
+            "/etc/nginx/http.d/default.conf": SITE.format(NOWHERE),
+        }
+    elif "apt-get" in (shell.commands or ("apt-get",)):
+        files |= {
+            "/etc/nginx/nginx.conf": NGINX.format("www-data", "/etc/nginx/sites-enabled/*"),
+            "/etc/nginx/sites-available/default": SITE.format(PLACES.format("/var/www/html")),
+            "/etc/nginx/sites-enabled/": "",
+            "/var/www/html/index.nginx-debian.html": WELCOME.format("Welcome to nginx!"),
+        }
+    else:
+        files |= {
+            "/etc/nginx/nginx.conf": NGINX.format("nginx", "/etc/nginx/default.d/*.conf"),
+            "/etc/nginx/conf.d/default.conf": SITE.format(PLACES.format("/usr/share/nginx/html")),
+            "/usr/share/nginx/html/index.html": WELCOME.format("Welcome to nginx!"),
+        }
+    _put(shell, files)
+    if "/etc/nginx/sites-enabled/" in files and "/etc/nginx/sites-enabled/default" not in shell.files:
+        shell.command(["ln", "-s", "/etc/nginx/sites-available/default", "/etc/nginx/sites-enabled/default"])
+
+
+def _put(shell: Programs, files: dict[str, str]) -> None:
+    for path, text in files.items():
+        if path not in shell.files:
+            shell.change(path, text)
+
+
+def release(shell: Shell) -> str:
+    """The version of nginx that the container's distribution has."""
+    about = str(shell.files.get("/etc/os-release", ""))
+    return next((version for name, version in RELEASES.items() if name in about), "")
+
+
+def _root(shell: Programs) -> str:
+    return "/var/www/html" if shell.gnu else "/var/www/localhost/htdocs"
+
+
+def control(shell: Shell, argv: Argv) -> int:
+    """`apachectl start`, `stop`, `restart`, `configtest`, `-D FOREGROUND` and `-v`; `httpd` and `apache2` alike."""
+    words = [word.strip("-") for word in argv[1:]]
+    name = "apache2" if "apt-get" in (shell.commands or ()) and "HTTPD_VERSION" not in shell.vars else "httpd"
+    maker = {"apache2": "Debian"}.get(name, "Unix")
+    if "v" in words or "V" in words:
+        shell.write(f"Server version: Apache/2.4.65 ({maker})\nServer built:   2025-07-29T00:00:00\n")
+        return 0
+    address = address_of(shell)[0]
+    shell.complain(
+        f"AH00558: {name}: Could not reliably determine the server's fully qualified domain name, using {address}. "
+        "Set the 'ServerName' directive globally to suppress this message"
+    )
+    if {"configtest", "t"} & set(words):
+        shell.complain("Syntax OK")
+        return 0
+    running = [pid for pid, title in table(shell) if name_of(title) in ("apache2", "httpd", "apache2ctl", "apachectl")]
+    running = [pid for pid in running if pid != shell.pid]
+    if {"stop", "graceful-stop"} & set(words):
+        if not running:
+            shell.write(f"{name} (no pid file) not running\n")
+            return 0
+        return kill(shell, ["kill", str(running[0])])
+    if running:
+        shell.write(f"{name} (pid {running[0]}) already running\n" if "start" in words else "")
+        return 0
+    server = Apache(_root(shell), f"Apache/2.4.65 ({maker})")
+    program = Program(ready_after=0, ports=(80,), memory="8Mi", cpu=1, server=server)
+    shell.effects.append((shell.now, "serve", program, [f"/usr/sbin/{name}", "-k", "start"]))
+    if "FOREGROUND" in words or "DFOREGROUND" in words:
+        shell.block()
+    shell.sleep(STARTS)  # it listens before it leaves its caller
+    return 0
+
+
+def module(shell: Shell, argv: Argv) -> int:
+    """`a2enmod`, `a2ensite` and their opposites."""
+    kind = "site" if argv[0].endswith("site") else "module"
+    done = "Enabling" if "en" in argv[0] else "Disabling"
+    for name in argv[1:]:
+        shell.write(f"{done} {kind} {name}.\n")
+    shell.write("To activate the new configuration, you need to run:\n  service apache2 restart\n")
+    return 0

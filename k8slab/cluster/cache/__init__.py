@@ -1,0 +1,1 @@
+"""Caches that make new clusters start quickly."""

@@ -1,0 +1,1 @@
+"""The control plane as programs on nodes: static Pods, flags, certificates, logs and etcd."""

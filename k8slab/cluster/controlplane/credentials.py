@@ -1,0 +1,237 @@
+"""The certificates and kubeconfigs on machines: those that kubeadm lays below `/etc/kubernetes`, and the kubelets' own.
+
+They are worked out when somebody reads them, and signed by a copy of the cluster's authority: looking changes nothing.
+"""
+
+from __future__ import annotations
+
+import base64
+import ipaddress
+import json
+from copy import copy
+from functools import lru_cache, partial
+from typing import Any, NamedTuple
+
+from k8slab.cluster.controlplane import etcd_endpoint
+from k8slab.nodetools.kubeadm.command import PKI, RENEWALS
+from k8slab.nodetools.kubeadm.phases import NAMES, parted
+from k8slab.pki import der, ecdsa, keys
+from k8slab.pki.request import DNS, IP
+from k8slab.pki.serving import private
+from k8slab.pki.x509 import EARLIER, TEN_YEARS, Authority, Template, pem, subject
+from k8slab.sim.clock import SECOND
+
+YEAR = 365 * 24 * 3600
+SERVICE = "10.96.0.1"
+CLIENT, SERVER = ("digital signature", "key encipherment", "client auth"), (
+    "digital signature", "key encipherment", "server auth",
+)  # fmt: skip
+
+
+class Holder(NamedTuple):
+    """Whose a certificate is.
+
+    Attributes:
+        path: its file.
+        name, group: common name (empty: the machine's) and organization.
+        serves: it is a server's.
+        alone: the server has no other name than its machine's.
+        further: names and addresses that somebody has asked for besides.
+    """
+
+    path: str
+    name: str
+    group: str = ""
+    serves: bool = False
+    alone: bool = False
+    further: tuple[str, ...] = ()
+
+
+HOLDERS = {
+    "admin.conf": Holder("/etc/kubernetes/admin.conf", "kubernetes-admin", "kubeadm:cluster-admins"),
+    "apiserver": Holder(f"{PKI}/apiserver.crt", "kube-apiserver", serves=True),
+    "apiserver-kubelet-client": Holder(
+        f"{PKI}/apiserver-kubelet-client.crt", "kube-apiserver-kubelet-client", "kubeadm:cluster-admins"
+    ),
+    "apiserver-etcd-client": Holder(f"{PKI}/apiserver-etcd-client.crt", "kube-apiserver-etcd-client"),
+    "controller-manager.conf": Holder("/etc/kubernetes/controller-manager.conf", "system:kube-controller-manager"),
+    "etcd-healthcheck-client": Holder(f"{PKI}/etcd/healthcheck-client.crt", "kube-etcd-healthcheck-client"),
+    "etcd-peer": Holder(f"{PKI}/etcd/peer.crt", "", serves=True, alone=True),
+    "etcd-server": Holder(f"{PKI}/etcd/server.crt", "", serves=True, alone=True),
+    "front-proxy-client": Holder(f"{PKI}/front-proxy-client.crt", "front-proxy-client"),
+    "scheduler.conf": Holder("/etc/kubernetes/scheduler.conf", "system:kube-scheduler"),
+    "super-admin.conf": Holder("/etc/kubernetes/super-admin.conf", "kubernetes-super-admin", "system:masters"),
+}  # fmt: skip
+"""By the names that `kubeadm certs` has for them."""
+SIGNERS = {name: "etcd-ca" for name in HOLDERS if "etcd" in name} | {"front-proxy-client": "front-proxy-ca"}
+"""The authorities of those that are not the cluster's."""
+
+
+class Credential:
+    """The text of one file, made when it is read.
+
+    Args:
+        authority: the cluster's.
+        holder: whose it is.
+        machine, address: the node's name and its address.
+        start: Unix seconds from which it is valid.
+        part: `crt`, `key`, `pub`, `pem` (both the certificate and its key) or `conf`.
+    """
+
+    def __init__(self, authority: Authority, holder: Holder, machine: str, address: str, start: int, part: str) -> None:
+        self.authority, self.holder, self.machine, self.address = authority, holder, machine, address
+        self.start, self.part = start, part
+
+    def __str__(self) -> str:
+        return _text(self)
+
+    def _key(self) -> tuple[Any, ...]:
+        return self.authority.key.secret, self.holder, self.machine, self.address, self.start, self.part
+
+    def __eq__(self, other: object) -> bool:
+        return type(other) is type(self) and self._key() == other._key()
+
+    def __hash__(self) -> int:
+        return hash(self._key())
+
+    def text(self) -> str:
+        """The file's content, worked out anew."""
+        seed = int.from_bytes(f"{self.holder.path}{self.machine}{self.authority.key.secret:x}".encode()[:64], "big")
+        key = ecdsa.generate(seed)
+        if self.part == "key":
+            return private(key)
+        if self.part == "pub":
+            return pem("PUBLIC KEY", keys.encode(key.public))
+        certificate = self._certificate(key)
+        if self.part in ("crt", "pem"):
+            return certificate + (private(key) if self.part == "pem" else "")
+        return self._configuration(certificate, private(key))
+
+    def _certificate(self, key: ecdsa.PrivateKey) -> str:
+        signer, holder = copy(self.authority), self.holder
+        signer.issued = {}
+        ends = () if holder.alone else ("", ".default", ".default.svc", ".default.svc.cluster.local")
+        names, further = parted(holder.further)
+        addresses = further if holder.alone else [SERVICE, self.address, *further]
+        usages = (*SERVER, "client auth") if not holder.name else SERVER if holder.serves else CLIENT
+        names = sorted({self.machine, *("kubernetes" + end for end in ends), *names})
+        content = [der.tlv(DNS, name.encode()) for name in names]
+        content += [der.tlv(IP, ipaddress.ip_address(each).packed) for each in addresses]
+        template = Template(
+            subject=subject(holder.name or self.machine, (holder.group,) if holder.group else ()), usages=usages,
+            spki=keys.encode(key.public), not_before=self.start - EARLIER, not_after=self.start + YEAR,
+            names=der.sequence(*content) if holder.serves else b"",
+        )  # fmt: skip
+        return pem("CERTIFICATE", signer.issue(template, key.secret >> 193))
+
+    def _configuration(self, certificate: str, key: str) -> str:
+        def encoded(text: str) -> str:
+            return base64.b64encode(text.encode()).decode()
+
+        name = self.holder.name
+        return (
+            f"apiVersion: v1\nclusters:\n- cluster:\n    certificate-authority-data: "
+            f"{encoded(self.authority.certificate)}\n    server: https://{self.address}:6443\n  name: kubernetes\n"
+            f"contexts:\n- context:\n    cluster: kubernetes\n    user: {name}\n  name: {name}@kubernetes\n"
+            f"current-context: {name}@kubernetes\nkind: Config\nusers:\n- name: {name}\n  user:\n"
+            f"    client-certificate-data: {encoded(certificate)}\n    client-key-data: {encoded(key)}\n"
+        )
+
+
+@lru_cache(maxsize=64)
+def _text(credential: Credential) -> str:
+    """What is in a file: keys and signatures take a while, and the same ones come out each time."""
+    return credential.text()
+
+
+class KubeletServing(Credential):
+    """What a kubelet serves with until it is told to ask for better: signed by an authority that it makes itself."""
+
+    def text(self) -> str:
+        """The file's content, worked out anew."""
+        seed = int.from_bytes(f"{self.machine}{self.authority.key.secret:x}".encode()[:64], "big")
+        name = f"{self.machine}-ca@{self.start}"
+        own = Authority(ecdsa.generate(seed), name, self.start - EARLIER, self.start + YEAR)
+        return Credential(own, self.holder, self.machine, self.address, self.start, self.part).text()
+
+
+class Foreign(Credential):
+    """A certificate of etcd's authority or of the front proxy's; with the part `ca.crt` or `ca.key`, that authority."""
+
+    def __init__(self, signer: str, begun: int, *own: Any) -> None:
+        super().__init__(*own)
+        self.signer, self.begun = signer, begun
+
+    def text(self) -> str:
+        """The file's content, worked out anew."""
+        seed = etcd_endpoint.seed_of(self.machine, self.begun) + 2 * (self.signer != "etcd-ca")
+        own = Authority(ecdsa.generate(seed), self.signer, self.begun - EARLIER, self.begun + TEN_YEARS)
+        if self.part.startswith("ca."):
+            return own.certificate if self.part == "ca.crt" else private(own.key)
+        return Credential(own, self.holder, self.machine, self.address, self.start, self.part).text()
+
+
+class AuthorityKey:
+    """The text of the key of the cluster's authority, made when it is read."""
+
+    def __init__(self, authority: Authority) -> None:
+        self.authority = authority
+
+    def __str__(self) -> str:
+        return private(self.authority.key)
+
+
+def credentials(cluster: Any, kubelet: Any) -> dict[str, Any]:
+    """The files of one machine, by path, without those that somebody has removed."""
+    gone, made = kubelet.files.gone, originals(cluster, kubelet)
+    return {path: text for path, text in made.items() if path not in gone} if gone else made
+
+
+def originals(cluster: Any, kubelet: Any) -> dict[str, Any]:
+    """What kubeadm has made: the kubelet's files, and those of the control plane where its API server is."""
+    own = _of_kubelet(cluster, kubelet)
+    if kubelet.node.role != "control-plane":
+        return own
+    renewed = json.loads(kubelet.files.get(RENEWALS, "{}"))
+    begun = cluster.clock.epoch // SECOND
+    found: dict[str, Any] = {f"{PKI}/ca.key": AuthorityKey(cluster.authority)}
+    further = {"apiserver": tuple(kubelet.files.get(NAMES, "").split())}
+    further |= dict.fromkeys(("etcd-peer", "etcd-server"), ("localhost", kubelet.address, "127.0.0.1", "::1"))
+    machine = (kubelet.node.name, kubelet.address)
+    for name, holder in HOLDERS.items():
+        make = partial(Foreign, SIGNERS[name], begun) if name in SIGNERS else Credential
+        about = (cluster.authority, holder._replace(further=further.get(name, ())), *machine, renewed.get(name, begun))
+        for part in ("conf",) if holder.path.endswith(".conf") else ("crt", "key"):
+            found[f"{holder.path.rpartition('.')[0]}.{part}"] = make(*about, part)
+    for part in ("ca.crt", "ca.key"):
+        about = (cluster.authority, HOLDERS["front-proxy-client"], *machine, begun)
+        found[f"{PKI}/front-proxy-{part}"] = Foreign("front-proxy-ca", begun, *about, part)
+    for part in ("key", "pub"):
+        found[f"{PKI}/sa.{part}"] = Credential(cluster.authority, Holder(f"{PKI}/sa", "sa"), *machine, begun, part)
+    store = etcd_endpoint.credentials(kubelet.node.name, begun)
+    return {**own, **store, **found, "/root/.kube/config": found["/etc/kubernetes/admin.conf"]}
+
+
+def _of_kubelet(cluster: Any, kubelet: Any) -> dict[str, Any]:
+    """A kubelet's own certificates: the first file is for what it asks, the others are for what it is asked."""
+    name, start = kubelet.node.name, cluster.clock.epoch // SECOND
+    folder = "/var/lib/kubelet/pki/kubelet"
+    client = Holder(f"{folder}-client-current.pem", f"system:node:{name}", "system:nodes")
+    server = Holder(f"{folder}.crt", f"{name}@{start}", serves=True, alone=True)
+    about = (name, kubelet.address, start)
+    return {
+        client.path: Credential(cluster.authority, client, *about, "pem"),
+        f"{folder}.crt": KubeletServing(cluster.authority, server, *about, "crt"),
+        f"{folder}.key": KubeletServing(cluster.authority, server, *about, "key"),
+    }
+
+
+def administrator(cluster: Any) -> dict[str, str]:
+    """The data of the administrator's kubeconfig on the first master, by the names of its fields."""
+    masters = (each for each in cluster.kubelets.values() if each.node.role == "control-plane")
+    kubelet = next(masters, None)
+    machine, address = (kubelet.node.name, kubelet.address) if kubelet is not None else ("control-plane-1", SERVICE)
+    start = cluster.clock.epoch // SECOND
+    text = str(Credential(cluster.authority, HOLDERS["admin.conf"], machine, address, start, "conf"))
+    lines = (line.strip().partition(": ") for line in text.splitlines())
+    return {name: value for name, _, value in lines if name.endswith("-data")}

@@ -1,0 +1,65 @@
+"""The log of etcd: start-up, and problems with its disk, connections or membership."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping, Sequence
+
+from k8slab.cluster.controlplane.flags import flags_of
+from k8slab.runtime.numbers_text import go_duration
+from k8slab.sim.clock import MILLISECOND, SECOND
+from k8slab.sim.timestamps import rfc3339, rfc3339_micro
+
+LOST = (
+    '{"level":"fatal","msg":"discovery failed","error":"member has already been bootstrapped",'
+    '"stacktrace":"go.etcd.io/etcd/server/v3/etcdmain.startEtcdOrProxyV2"}'
+)
+"""What an etcd says whose data are gone while the others still count on it."""
+REMOVED = (
+    '{"level":"warn","msg":"server error","error":"the member has been permanently removed from the cluster"}',
+    '{"level":"warn","msg":"data-dir used by this member must be removed"}',
+)
+"""What one says that is no member any more."""
+
+
+def started(argv: Sequence[str], image: str, wall: int) -> tuple[tuple[int, str], ...]:
+    """How the log of an etcd begins that starts at `wall` (Unix microseconds): lines with the time since then."""
+    flags = flags_of(argv[1:])
+    clients = flags.get("listen-client-urls", "http://localhost:2379").split(",")
+    peers = flags.get("listen-peer-urls", "http://localhost:2380").split(",")
+    own = {"etcd-version": image.rpartition(":")[2].partition("-")[0].lstrip("v"), "name": flags.get("name", "default")}
+    own["data-dir"] = flags.get("data-dir", f"{own['name']}.etcd")
+    said: list[tuple[int, str, str, dict[str, object]]] = [
+        (0, "etcdmain/etcd.go:64", "Running: ", {"args": list(argv)}),
+        (5, "embed/etcd.go:138", "configuring peer listeners", {"listen-peer-urls": peers}),
+        (5, "embed/etcd.go:146", "configuring client listeners", {"listen-client-urls": clients}),
+        (10, "embed/etcd.go:323", "starting an etcd server", {**own}),
+        (900, "embed/serve.go:138", "ready to serve client requests", {}),
+    ]
+    for scheme, _, address in (each.partition("://") for each in clients):
+        how = "securely" if scheme == "https" else "insecurely; this is strongly discouraged!"
+        said.append((910, "embed/serve.go:283", f"serving client traffic {how}", {"address": address}))
+    return tuple(
+        (ms * MILLISECOND, _json({"level": "info", "ts": rfc3339_micro(wall + ms * MILLISECOND), "caller": caller,
+                                  "msg": message, **more}))
+        for ms, caller, message, more in said
+    )  # fmt: skip
+
+
+def slow_write(now: int, key: str, took: int, disk: int) -> str:
+    """A warning of a write that took so many microseconds, of which its disk needs so many for itself.
+
+    Args:
+        now: Unix microseconds.
+    """
+    line = {"level": "warn", "ts": rfc3339(now)}
+    if disk >= SECOND:
+        return _json(line | {"caller": "wal/wal.go:824", "msg": "slow fdatasync", "took": go_duration(disk),
+                             "expected-duration": "1s"})  # fmt: skip
+    request = f'txn:<compare:<target:MOD key:"{key}" > success:<request_put:<key:"{key}" >> failure:<>>'
+    return _json(line | {"caller": "txn/util.go:93", "msg": "apply request took too long", "took": go_duration(took),
+                         "expected-duration": "100ms", "prefix": "", "request": request, "response": ""})  # fmt: skip
+
+
+def _json(line: Mapping[str, object]) -> str:
+    return json.dumps(line, separators=(",", ":"))

@@ -1,0 +1,181 @@
+"""A further kube-scheduler in a Pod: it places the Pods whose `schedulerName` one of its profiles has.
+
+Follows `cmd/kube-scheduler/app/server.go`: it reads its configuration, fills its caches, and competes for its Lease.
+"""
+
+from __future__ import annotations
+
+import re
+from functools import partial
+from typing import TYPE_CHECKING, Any
+
+from k8slab.api import documents
+from k8slab.api.booleans import FALSE
+from k8slab.client import Client
+from k8slab.cluster.controlplane.component_log import said, stamped
+from k8slab.cluster.controlplane.flags import complaint, values_of
+from k8slab.cluster.controlplane.processes import SCHEDULER
+from k8slab.errors import ApiError, quote
+from k8slab.kubelet.processes.api_clients import account_of
+from k8slab.runtime.program import Program
+from k8slab.scheduler import Scheduler
+from k8slab.scheduler.cache import LISTED
+from k8slab.scheduler.configuration import API_VERSION, KIND, ConfigurationError
+from k8slab.scheduler.eventhandlers import QUALIFIED
+from k8slab.sim.clock import MILLISECOND, SECOND
+
+if TYPE_CHECKING:
+    from k8slab.client.candidate import Candidate
+    from k8slab.kubelet.pod.container import Container
+    from k8slab.kubelet.pod.worker import PodWorker
+
+PORT = "10259"
+READS_AFTER = 100 * MILLISECOND
+AGAIN = 30 * SECOND
+"""The longest back-off of a reflector whose list was refused."""
+ALIKE = re.compile(r"registry\.k8s\.io/kube-scheduler:v1\.(29|3\d)\.")
+"""The images that take the same configurations and flags as the lab's own scheduler."""
+
+
+def is_further(worker: PodWorker, argv: list[str]) -> bool:
+    """Whether a kube-scheduler is another than the control plane's, and does not fight with that one for its port."""
+    if not worker.static:
+        return True
+    beside = worker.kubelet.node.role == "control-plane" and worker.pod.spec.hostNetwork
+    has_own_port = not beside or values_of(argv[1:]).get("secure-port", PORT) != PORT
+    return has_own_port and worker.pod.metadata.name != f"{SCHEDULER}-{worker.kubelet.node.name}"
+
+
+class FurtherScheduler:
+    """The process of one container, from its start to its end."""
+
+    def __init__(self, cluster: Any, worker: PodWorker, container: Container, argv: list[str]) -> None:
+        self._cluster, self._worker, self._container, self._argv = cluster, worker, container, argv
+        self._flags = values_of(argv[1:])
+        self._scheduler: Scheduler | None = None
+        self._timer: Any = None
+
+    def program(self, own: Program) -> Program:
+        """What the container does besides scheduling: it answers probes on the port that it was given."""
+        port = self._flags.get("secure-port", PORT)
+        begun = f'I server.go:175] "Starting Kubernetes Scheduler" version="{self._image.rpartition(":")[2]}"'
+        logs = own.logs if own.stand_in else stamped(((0, begun),), self._cluster.clock.unix_us)
+        return own.but(logs=logs, ports=(int(port),) if port.isdigit() and not own.stand_in else own.ports)
+
+    def start(self) -> None:
+        """The container begins."""
+        self._timer = self._cluster.clock.call_after(READS_AFTER, self._set_up)
+
+    def stop(self) -> None:
+        """The container ends; only a process that was asked to gives its Lease back."""
+        self._cluster.clock.cancel(self._timer)
+        if self._scheduler is not None:
+            (self._scheduler.stop if self._container.stopping else self._scheduler.crash)()
+
+    def leads(self, candidate: Candidate) -> None:
+        """It has won its Lease."""
+        self._say(f"I leaderelection.go:271] successfully acquired lease {_lease(candidate)}")
+
+    def exited(self, candidate: Candidate, words: str) -> None:
+        """It has lost its Lease."""
+        self._quit(words)
+
+    @property
+    def _image(self) -> str:
+        return self._container.spec.image or ""
+
+    def _set_up(self) -> None:
+        if self._container.process is None:  # it could not be started
+            return
+        files = self._container.process.files_at(self._cluster.clock.now)
+        is_alike = ALIKE.match(self._image) is not None
+        wrong = complaint(SCHEDULER, self._argv[1:], files.get) if is_alike else ()
+        if wrong:
+            self._quit(*wrong)
+            return
+        text = files.get(self._flags.get("config", ""))
+        document = _document(text)
+        make = partial(self._make, self._client(document), document)
+        try:
+            self._scheduler = make(text)
+        except ConfigurationError as error:
+            if is_alike and not document.get("extenders"):
+                self._quit(f'"command failed" err={quote(str(error))}')
+                return
+            self._say(f"k8slab: the default plugins stand in for those of this configuration ({error})")
+            self._scheduler = make(_names_alone(document))
+        self._synchronize(self._scheduler)
+
+    def _client(self, document: dict[str, Any]) -> Client:
+        """It is the scheduler of its kubeconfig, and without one its Pod's ServiceAccount."""
+        host = self._worker.kubelet.node.name
+        has_own = self._flags.get("kubeconfig") or documents.map_at(document, "clientConnection").get("kubeconfig")
+        user = None if has_own else account_of(self._worker.pod)
+        client: Client = self._cluster.component_client(SCHEDULER, host=host, user=user)
+        return client
+
+    def _make(self, client: Client, document: dict[str, Any], source: Any) -> Scheduler:
+        """Raises ConfigurationError."""
+        cluster, flags, election = self._cluster, self._flags, documents.map_at(document, "leaderElection")
+        elects = flags["leader-elect"] not in FALSE if "leader-elect" in flags else election.get("leaderElect", True)
+        lease = (
+            flags.get("leader-elect-resource-namespace") or str(election.get("resourceNamespace") or "kube-system"),
+            flags.get("leader-elect-resource-name") or str(election.get("resourceName") or SCHEDULER),
+        )
+        host = self._worker.pod.metadata.name if elects else ""
+        scheduler = Scheduler(client, cluster.clock, cluster.streams, cluster.trace, source, host=host, lease=lease)
+        scheduler.supervisor = self
+        if cluster.scheduler is not None:
+            scheduler.decisions = cluster.scheduler.decisions  # the lab remembers, whoever decided
+        return scheduler
+
+    def _synchronize(self, scheduler: Scheduler) -> None:
+        """Nothing is scheduled before it may list all that plugins look at."""
+        refusals = [_refusal(scheduler.client, resource) for resource in ("nodes", "pods", *LISTED)]
+        if any(refusals):
+            self._say(*filter(None, refusals))
+            self._timer = self._cluster.clock.call_after(AGAIN, self._synchronize, scheduler)
+            return
+        if scheduler.elector is not None:
+            self._say(f"I leaderelection.go:257] attempting to acquire leader lease {_lease(scheduler)}...")
+        scheduler.start()
+
+    def _say(self, *lines: str) -> None:
+        said(self._container.process, self._cluster.clock, lines)
+
+    def _quit(self, *lines: str) -> None:
+        self._say(*lines)
+        self._worker.quit(self._container, 1)
+
+
+def _lease(candidate: Candidate) -> str:
+    elector = candidate.elector
+    return "" if elector is None else f"{elector.namespace}/{elector.name}"
+
+
+def _document(text: str | None) -> dict[str, Any]:
+    """What a configuration says; nothing where it cannot be read, which the scheduler tells in its own words."""
+    try:
+        return documents.map_at(documents.load(text or ""))
+    except documents.DocumentError:
+        return {}
+
+
+def _names_alone(document: dict[str, Any]) -> dict[str, Any]:
+    """A configuration with the same profiles' names, and nothing else."""
+    profiles = document.get("profiles")
+    given = profiles if isinstance(profiles, list) else []
+    names = dict.fromkeys(str(documents.map_at(each).get("schedulerName") or "default-scheduler") for each in given)
+    return {"apiVersion": API_VERSION, "kind": KIND, "profiles": [{"schedulerName": name} for name in names]}
+
+
+def _refusal(client: Client, resource: str) -> str:
+    """What a reflector logs that may not list a resource; "" where it may."""
+    qualified = QUALIFIED.get(resource, resource)
+    try:
+        client.list(qualified, limit=1)
+    except ApiError as error:
+        kind = f"*v1.{client.scheme.resource(qualified).kind}"
+        why = quote(f"failed to list {kind}: {error.message}")
+        return f'E reflector.go:205] "Failed to watch" err={why} logger="UnhandledError" type="{kind}"'
+    return ""

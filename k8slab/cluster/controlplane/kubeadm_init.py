@@ -1,0 +1,27 @@
+"""Objects that `kubeadm init` on a node applies to the new cluster."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from k8slab.api.codec import encode_json
+from k8slab.cluster.controlplane import configmaps, kubeadm_objects
+from k8slab.kubelet.host.addon_manifests import addon_objects
+from k8slab.network.plugins import PLUGINS, plugin_manifest
+
+
+def founding(cluster: Any, kubelet: Any) -> dict[str, str] | None:
+    """`objects` and the network `plugin` as manifests, and the range of `pods`; None but on the only control plane."""
+    if kubelet.node.role != "control-plane" or cluster.masters is not None:
+        return None
+    pods, authority, network = cluster.cni.pods, cluster.authority.certificate, cluster.setup.get("network")
+    objects = [
+        configmaps.authentication(authority),
+        *kubeadm_objects.objects(authority, f"{kubelet.address}:6443", pods, network is not None),
+        *(addon_objects(pods=pods) if network is not None else ()),
+    ]
+    return {
+        "objects": "\n---\n".join(encode_json(each).decode() for each in objects),
+        "plugin": plugin_manifest(network if network in PLUGINS else next(iter(PLUGINS)), pods),
+        "pods": pods,
+    }

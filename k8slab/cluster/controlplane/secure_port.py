@@ -1,0 +1,201 @@
+"""The secure port of an API server, as programs in the cluster find it: `https://kubernetes.default.svc`.
+
+Requests are answered as over the sockets that `k8slab.serve` opens for real clients: the same credentials, rights,
+documents and words. A watch tells what there is at its moment, and ends; there are neither sessions in containers nor
+`/openapi` and `/metrics`.
+"""
+
+from __future__ import annotations
+
+from urllib.parse import parse_qsl, unquote
+
+from msgspec.structs import replace
+
+from k8slab.api.request import ANONYMOUS, JSON, Request, Response, UserInfo, WatchEvent
+from k8slab.apiserver import APIServer
+from k8slab.apiserver.authentication import certified
+from k8slab.apiserver.authorization import Attributes
+from k8slab.apiserver.bootstrap import SECURE_PORT
+from k8slab.apiserver.discovery import PAGE_NOT_FOUND
+from k8slab.apiserver.encoding import encode_event, headers_of, wants_pretty, written
+from k8slab.apiserver.health import Health
+from k8slab.apiserver.impersonation import IMPERSONATE, claimed, impersonated
+from k8slab.apiserver.negotiation import choose
+from k8slab.apiserver.paths import PUBLIC, TEXT, authorize_path, check_method, document, is_unknown_group
+from k8slab.apiserver.presentation import present
+from k8slab.apiserver.profiling import is_profile, profile
+from k8slab.apiserver.routes import locate, request_for
+from k8slab.apiserver.tokens import TokenError
+from k8slab.apiserver.tokens.legacy import note_use
+from k8slab.errors import ApiError, bad_request, too_many_requests, unauthorized
+from k8slab.pki.holder import certificate_in, is_signed
+from k8slab.runtime import exchange
+from k8slab.runtime.exchange import OTHER, OUTDATED, REFUSED, UNTRUSTED, Answer, Site
+
+SESSIONS = ("exec", "attach", "portforward")
+BODY_METHODS = ("POST", "PUT", "PATCH", "DELETE")
+
+
+class Frontend:
+    """Answers programs that speak HTTPS with an API server.
+
+    Args:
+        server: whose front it is.
+        authority: the certificate (PEM) of who issued the server's own, and its clients'.
+        certificate: the server's own (PEM), worked out when it is read.
+        open_paths: what may be asked for without a credential, as far as the authorizer lets everybody; None: anything.
+        oldest_tls: the oldest version of TLS that it speaks.
+    """
+
+    certificate: object = ""
+    open_paths: tuple[str, ...] | None = None
+    oldest_tls: str = "1.2"
+
+    def __init__(
+        self,
+        server: APIServer,
+        authority: str,
+        certificate: object = "",
+        open_paths: tuple[str, ...] | None = None,
+        oldest_tls: str = "1.2",
+    ) -> None:
+        self.server, self.certificate, self.open_paths = server, certificate, open_paths
+        self.authority, self.oldest_tls = authority.strip(), oldest_tls
+        self.health = Health({})
+
+    def answer(self, request: exchange.HTTPRequest, site: Site) -> Answer:
+        """Answer a request."""
+        if request.protocol == "tls" and self.server.running:
+            return Answer(200, str(self.certificate))
+        if request.protocol != "http":
+            return Answer(OTHER)
+        if not self.server.running:
+            return Answer(REFUSED)
+        if request.newest_tls < self.oldest_tls:
+            return Answer(OUTDATED)
+        if request.trusts is not None and self.authority not in request.trusts:
+            return Answer(UNTRUSTED)
+        query = dict(reversed(parse_qsl(request.path.partition("?")[2], keep_blank_values=True)))
+        pretty = wants_pretty(query, request.header("User-Agent"))
+        try:
+            user = self._user(request)
+            path = unquote(request.route)
+            if locate(path) is None:
+                response, media_type = self._document(request, path, user)
+            else:
+                response, media_type = self._resource(request, path, query, user)
+        except ApiError as error:
+            response, media_type = Response(error.code, error.status()), JSON
+        body = written(response.body, media_type, pretty).decode()
+        more = ((name.decode().title(), value.decode()) for name, value in headers_of(response))
+        headers = (("Cache-Control", "no-cache, private"), ("Content-Type", media_type), *more)
+        return Answer(response.code, "" if request.method == "HEAD" else body, headers)
+
+    def _user(self, request: exchange.HTTPRequest) -> UserInfo:
+        """Who asks. Raises ApiError (401) for a credential that proves nothing, or where one is needed."""
+        scheme, _, token = request.header("Authorization").partition(" ")
+        if scheme.lower() == "bearer" and token.strip():
+            try:
+                found = self.server.bearer_tokens.authenticate(token.strip())
+            except TokenError:
+                raise unauthorized() from None
+            use = note_use(self.server, found.secret)
+            if use is not None:
+                self.server.handle(use)
+            return found.user
+        if request.shows:
+            return self._holder(request.shows)
+        if self.open_paths is not None and request.route.rstrip("/") not in self.open_paths:
+            raise unauthorized()
+        # Where everybody may do everything, only those who are known may (`ApplyAuthorization`).
+        if self.server.authorizer.allows_everything and request.route.rstrip("/") not in PUBLIC:
+            raise unauthorized()
+        return ANONYMOUS
+
+    def _holder(self, certificate: str) -> UserInfo:
+        """Whose a client's certificate is. Raises ApiError (401)."""
+        if not is_signed(self.authority, certificate):
+            raise unauthorized()
+        return certified(certificate_in(certificate))
+
+    def _document(self, request: exchange.HTTPRequest, path: str, user: UserInfo) -> tuple[Response, str]:
+        """What belongs to no resource. Raises ApiError."""
+        attributes = Attributes(user=user, verb=request.method.lower(), path=path)
+        other = _claimed(request)
+        if other is not None:
+            attributes = replace(attributes, user=impersonated(self.server.authorizer, other, attributes))
+        authorize_path(self.server.authorizer, attributes)
+        page = self._page(request, path)
+        check_method(request.method, path, page[0])
+        return page
+
+    def _page(self, request: exchange.HTTPRequest, path: str) -> tuple[Response, str]:
+        """What is at a path that belongs to no resource, for who may see it."""
+        query, address = request.path.partition("?")[2].encode(), f"{self.server.entrance}:{SECURE_PORT}"
+        return document(self.server, self.health, path, query, request.header("Accept"), address)
+
+    def _resource(
+        self, request: exchange.HTTPRequest, path: str, query: dict[str, str], user: UserInfo
+    ) -> tuple[Response, str]:
+        """The answer for a resource. Raises ApiError."""
+        method, agent = "GET" if request.method == "HEAD" else request.method, request.header("User-Agent")
+        body = request.body if method in BODY_METHODS else None
+        asked = request_for(method, path, query, body, request.header("Content-Type"), user, agent)
+        asked = asked.replace(impersonate=_claimed(request), outside=True)
+        if asked.resource == "pods" and asked.subresource in SESSIONS:
+            raise bad_request("Upgrade request required")
+        if request.unheard and asked.verb not in ("get", "list", "watch"):
+            raise too_many_requests("Too many requests, please try again later.")
+        media_type, accept = choose(request.header("Accept"), asked.verb)
+        if asked.verb == "watch":
+            return self._watch(asked, accept), JSON
+        response = self.server.handle(asked)
+        if response.code == 404 and is_unknown_group(self.server.scheme, asked.group):
+            return Response(404, PAGE_NOT_FOUND), TEXT
+        if isinstance(response.body, str):
+            return response, TEXT
+        shown = present(self.server, asked, response, accept)
+        return shown, media_type if shown.code == response.code else JSON
+
+    def _watch(self, request: Request, accept: str) -> Response:
+        """What a watch tells at once: the objects that are there, or the changes since a resourceVersion."""
+        response = self.server.handle(request.replace(sink=_unheard))
+        if not response.is_success:
+            return response
+        events = response.body.due()
+        response.body.stop()
+        lines = [encode_event(each, self._shown(request, each, accept)) for each in events]
+        return Response(200, b"".join(lines), response.warnings)
+
+    def _shown(self, request: Request, event: WatchEvent, accept: str) -> object:
+        return present(self.server, request, Response(200, event.object), accept, as_text=True).body
+
+
+class Companion(Frontend):
+    """The secure port of kube-scheduler or kube-controller-manager, which let the API server say who may what.
+
+    Args:
+        profiling: it offers profiles of itself.
+    """
+
+    def __init__(self, server: APIServer, profiling: bool) -> None:
+        super().__init__(server, "")
+        self.profiling = profiling
+
+    def answer(self, request: exchange.HTTPRequest, site: Site) -> Answer:
+        """Answer a request: anybody who asks how it is, and those who may see more."""
+        if request.protocol == "http" and is_profile(request.route) and self.server.running:
+            return super().answer(request._replace(trusts=None), site)
+        return Answer(200, "ok") if request.protocol == "http" else Answer(OTHER)
+
+    def _page(self, request: exchange.HTTPRequest, path: str) -> tuple[Response, str]:
+        return profile(path) if self.profiling else (Response(404, PAGE_NOT_FOUND), TEXT)
+
+
+def _claimed(request: exchange.HTTPRequest) -> UserInfo | None:
+    names = ((name.lower(), value) for name, value in request.headers)
+    return claimed((name, value) for name, value in names if name.startswith(IMPERSONATE))
+
+
+def _unheard(event: WatchEvent) -> None:
+    """Events that come later reach nobody."""

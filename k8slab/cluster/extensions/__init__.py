@@ -1,0 +1,1 @@
+"""Learners' own scheduler plugins, schedulers, controllers and webhooks."""

@@ -1,0 +1,1 @@
+"""Fault injection: nodes, components, links and the cloud."""

@@ -1,0 +1,1 @@
+"""Resource metrics, custom metrics and traffic."""

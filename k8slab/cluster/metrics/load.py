@@ -1,0 +1,67 @@
+"""Continuous load between programs: load generators and the Services that they call.
+
+Loops such as `while sleep 0.01; do wget -q -O- http://php-apache; done` are not run turn by turn: how often they ask is
+known (`kubelet/shell/turn.py`), so is who answers, and what an answer costs.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+from k8slab.kubelet import Kubelet
+from k8slab.kubelet.pod.container import RUNNING
+from k8slab.kubelet.processes.cpu_shares import ceiling
+from k8slab.sim.clock import SECOND
+
+
+class Loads:
+    """Requests per second between the programs of a cluster.
+
+    Args:
+        kubelets: by node.
+
+    Attributes:
+        senders: further clients; their `shares` are requests a second by container ID.
+    """
+
+    def __init__(self, kubelets: dict[str, Kubelet]) -> None:
+        self.kubelets = kubelets
+        self.senders: Any = None
+
+    def at(self, now: int) -> dict[str, float]:
+        """Requests per second that containers are asked, by container ID."""
+        found: dict[str, float] = self.senders.shares() if self.senders is not None else {}
+        for kubelet in self.kubelets.values():
+            for identity in list(kubelet.senders):
+                worker, container = kubelet.senders[identity]
+                # What a loop asks that is followed is counted where it is answered.
+                goes_on = container.state == RUNNING and container.id == identity and not container.stopping
+                if goes_on and not container.process.followed:
+                    self._add(found, worker, container)
+        return found
+
+    def _add(self, found: dict[str, float], worker: Any, container: Any) -> None:
+        world = worker.kubelet.world
+        for (host, port, _), rate in container.process.sends().items():
+            there = [self._listener(address, target) for address, target in world.targets(worker, host, port)]
+            answering = [each for each in there if each is not None]
+            for one in answering:
+                program = one.process.program
+                share = paced(rate, program.latency + program.cpu_per_request) / len(answering)
+                found[one.id] = min(found.get(one.id, 0.0) + share, ceiling(one))
+
+    def _listener(self, address: str, port: int) -> Any:
+        """The container that answers at an address."""
+        for kubelet in self.kubelets.values():
+            answering = (worker.listener(port) for worker in kubelet.cni.at(address) if hasattr(worker, "listener"))
+            return next((container for container in answering if container is not None), None)
+        return None
+
+
+def paced(rate: float, latency: int) -> float:
+    """How often a loop asks that waits for each answer.
+
+    >>> paced(50.0, 20_000)
+    25.0
+    """
+    return rate / (1 + rate * latency / SECOND)

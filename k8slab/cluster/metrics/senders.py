@@ -1,0 +1,106 @@
+"""Clients outside of Pods' programs that send requests all the time: `lab.traffic`.
+
+Servers feel them: their processors work, and autoscalers notice. So they are inputs, which the journal keeps.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any, Protocol
+
+from k8slab.cluster.metrics.load import Loads
+from k8slab.cluster.parts import System
+from k8slab.kubelet.processes.cpu_shares import ceiling
+from k8slab.network.hops import Source
+from k8slab.network.journey import parse
+from k8slab.network.load import Load
+from k8slab.network.names import MACHINE, client_files
+from k8slab.network.network import Network
+
+OUTSIDE = "198.51.100.99"
+"""The address of a client in the Internet."""
+
+
+class Reached(System, Protocol):
+    """A cluster with a network, and with accounts of what its containers do."""
+
+    cni: Network
+    metrics: Any
+
+
+class Senders:
+    """The loads that run, and those that ran.
+
+    Args:
+        cluster: the cluster.
+    """
+
+    def __init__(self, cluster: Reached) -> None:
+        self._cluster = cluster
+        self._loads: list[Load] = []
+        self._orders: list[dict[str, Any]] = []
+        loads: Loads = cluster.metrics.loads
+        loads.senders = self
+
+    def start(self, target: str, node: str, pod: str, namespace: str, rate: float, timeout: int) -> Load:
+        """Send requests from now on.
+
+        Args:
+            target: for whom. Raises AddressError.
+            node: from which machine; "": from the Internet.
+            pod: UID of the Pod that sends them; "": the machine itself, with the cluster's name servers.
+            namespace: whose short names hold for the machine.
+            rate: requests a second.
+            timeout: microseconds after which an answer is lost.
+        """
+        cluster, place = self._cluster, parse(target)
+        with cluster.gate.lock:
+            data = {"target": target, "node": node, "pod": pod, "namespace": namespace, "rate": rate}
+            self._orders.append({**data, "timeout": timeout})
+            cluster.gate.record("traffic", self._orders[-1])
+            files, source = client_files(namespace) if node else MACHINE, Source("", OUTSIDE)
+            if node:
+                worker: Any = cluster.kubelets[node].workers.get(pod)
+                source = cluster.cni.stacks[node].source(worker)
+                files = worker.edited_etc() if worker is not None else files
+            load = Load(cluster.cni, source, files, place, rate, timeout, ceiling)
+            self._loads.append(load)
+            return load
+
+    def stop(self, load: Load) -> None:
+        """Let a load end."""
+        if load.ended is None:
+            with self._cluster.gate.lock:
+                self._cluster.gate.record("traffic", {"stop": self._loads.index(load)})
+                load.stop()
+
+    def apply(self, data: dict[str, Any]) -> None:
+        """Do again what a journal tells."""
+        if "stop" in data:
+            self.stop(self._loads[data["stop"]])
+        else:
+            self.start(**data)
+
+    @property
+    def running(self) -> list[Load]:
+        """The loads that go on."""
+        return [load for load in self._loads if load.ended is None]
+
+    def dump(self) -> Iterator[dict[str, Any]]:
+        """The loads that go on, for `resume`."""
+        for order, load in zip(self._orders, self._loads, strict=True):
+            if load.ended is None:
+                yield {**order, **load.dump()}
+
+    def resume(self, record: dict[str, Any]) -> None:
+        """Let a load go on that `dump` tells of."""
+        order = {name: value for name, value in record.items() if name not in ("kind", "began", "tally")}
+        self.start(**order).resume(record)
+
+    def shares(self) -> dict[str, float]:
+        """Requests a second that containers are asked, by container ID."""
+        found: dict[str, float] = {}
+        for load in self._loads:
+            for identity, rate in load.shares().items() if load.ended is None else ():
+                found[identity] = found.get(identity, 0.0) + rate
+        return found

@@ -1,0 +1,157 @@
+"""Traffic between Pods, for pictures. Reading it changes nothing in the cluster.
+
+Three things send requests. Programs that ask once are seen by the network (``runtime/recent_requests.py``) while
+somebody looks. Loops that ask all the time are not run turn by turn (``cluster/metrics/load.py``), and probes whose outcome is
+known are not sent: when they ask follows from their rates and periods.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any, NamedTuple
+
+from k8slab.kubelet import Kubelet
+from k8slab.kubelet.pod.container import RUNNING
+from k8slab.kubelet.prober.probes import LIVENESS, READINESS
+from k8slab.runtime.exchange import NO_ANSWER, NO_NAME, REFUSED
+from k8slab.runtime.recent_requests import Sighting, Sightings
+from k8slab.sim.clock import SECOND
+
+WORDS = {REFUSED: "connection refused", NO_NAME: "no such name", NO_ANSWER: "no answer"}
+"""What is said in place of a status."""
+
+
+class Flight(NamedTuple):
+    """A request on its way.
+
+    ``time`` is the lab time at which it sets out, ``took`` how long the answer took (microseconds). ``way`` has what it
+    passes: ``pod/<namespace>/<name>``, ``kubelet/<node>``, ``service/<namespace>/<name>``. ``title`` and ``detail`` say
+    what was asked and what came back.
+    """
+
+    time: int
+    way: tuple[str, ...]
+    title: str
+    detail: str
+    good: bool
+    took: int = 0
+    probe: bool = False
+
+
+class Traffic:
+    """The requests of a cluster (its ``kubelets`` and ``clock``), from `open` to `close`."""
+
+    def __init__(self, cluster: Any) -> None:
+        self._cluster = cluster
+        self._seen = Sightings()
+
+    def open(self) -> None:
+        """Have the nodes' networks note what they see, also those of nodes that have joined since."""
+        for kubelet in self._kubelets():
+            kubelet.world.sightings = self._seen
+
+    def close(self) -> None:
+        """Note nothing any more."""
+        for kubelet in self._kubelets():
+            kubelet.world.sightings = None
+
+    def between(self, since: int, until: int, most: int) -> tuple[list[Flight], int]:
+        """What set out after one lab time and up to another, and how many there were: evenly thinned to ``most``."""
+        pods = _Pods(self._kubelets())
+        # A loop is looked at turn by turn when somebody types into its container: its requests are counted below.
+        loops = {(worker.ip, *target) for one in self._kubelets() for worker, _, target, _ in _loops(one)}
+        recent = [one for one in self._seen.newest if since < one.time <= until]
+        found = [self._sighted(one, pods) for one in recent if (one.client, one.host, one.port, one.path) not in loops]
+        total = len(found)
+        for kubelet in self._kubelets():
+            for worker, container, target, rate in _loops(kubelet):
+                number = int(until * rate / SECOND) - int(since * rate / SECOND)
+                total += number
+                found += self._looped(worker, container, target, rate, since, until, max(1, number // most + 1), pods)
+            found_probes = list(_probes(kubelet, since, until))
+            total += len(found_probes)
+            found += found_probes
+        found.sort(key=lambda one: (one.time, one.way))
+        if len(found) > most:
+            found = [found[index * len(found) // most] for index in range(most)]
+        return found, total
+
+    def switches(self) -> dict[str, tuple[tuple[str, bool], ...]]:
+        """For each Pod that is probed, its readiness and liveness probes and whether they are let alone."""
+        found: dict[str, dict[str, bool]] = {}
+        for kubelet in self._kubelets():
+            for worker in kubelet.workers.values():
+                name = f"pod/{worker.pod.metadata.namespace}/{worker.pod.metadata.name}"
+                for probe in (probe for container in worker.containers for probe in container.probes):
+                    kinds = found.setdefault(name, {})
+                    kinds[probe.kind] = kinds.get(probe.kind, True) and not probe.broken
+        shown = (READINESS, LIVENESS)
+        return {name: tuple((kind, kinds[kind]) for kind in shown if kind in kinds) for name, kinds in found.items()}
+
+    def _kubelets(self) -> list[Kubelet]:
+        return list(self._cluster.kubelets.values())
+
+    def _sighted(self, one: Sighting, pods: _Pods) -> Flight:
+        service = f"service/{one.namespace}/{one.host.partition('.')[0]}" if not one.host[:1].isdigit() else ""
+        way = (pods.at(one.client), service, pods.at(one.address))
+        return _flight(one.time, way, one.method, one.host, one.port, one.path, one.status, one.took)
+
+    def _looped(
+        self, worker: Any, container: Any, target: Any, rate: float, since: int, until: int, step: int, pods: _Pods
+    ) -> Iterator[Flight]:
+        """The requests of a loop that never ends; every ``step``-th."""
+        host, port, path = target
+        pod, world = worker.pod, worker.kubelet.world
+        there = world.targets(worker, host, port)
+        service = world.service(worker, host)
+        name = f"service/{service.metadata.namespace}/{service.metadata.name}" if service is not None else ""
+        answers = [(pods.at(address), *world.look(worker, address, number, path)) for address, number in there]
+        nobody = ("", REFUSED if service is not None else NO_NAME, "")
+        for number in range(int(since * rate / SECOND) + 1, int(until * rate / SECOND) + 1, step):
+            served, status, _ = answers[number % len(answers)] if answers else nobody
+            way = (f"pod/{pod.metadata.namespace}/{pod.metadata.name}", name, served)
+            yield _flight(int(number * SECOND / rate), way, "GET", host, port, path, status, pods.latency(served))
+
+
+class _Pods:
+    """Pods by their address."""
+
+    def __init__(self, kubelets: list[Kubelet]) -> None:
+        workers = [worker for kubelet in kubelets for worker in kubelet.workers.values() if worker.ip]
+        self._names = {one.ip: f"pod/{one.pod.metadata.namespace}/{one.pod.metadata.name}" for one in workers}
+        self._workers = {self._names[one.ip]: one for one in workers}
+
+    def at(self, address: str) -> str:
+        return self._names.get(address, "")
+
+    def latency(self, pod: str) -> int:
+        worker = self._workers.get(pod)
+        programs = [one.process.program for one in worker.containers if one.state == RUNNING] if worker else []
+        return max((program.latency for program in programs), default=0)
+
+
+def _flight(
+    time: int, way: tuple[str, ...], method: str, host: str, port: int, path: str, status: int, took: int
+) -> Flight:
+    address = f"{host}{'' if port == 80 else f':{port}'}{path}"
+    answer = WORDS.get(status) or (f"status {status}" if status > 0 else "not HTTP")
+    return Flight(time, tuple(filter(None, way)), f"{method} {address}", answer, 0 < status < 400, took)
+
+
+def _loops(kubelet: Kubelet) -> Iterator[tuple[Any, Any, Any, float]]:
+    for identity, (worker, container) in list(kubelet.senders.items()):
+        if container.state == RUNNING and container.id == identity and not container.stopping:
+            for target, rate in container.process.sends().items():
+                if rate > 0:
+                    yield worker, container, target, rate
+
+
+def _probes(kubelet: Kubelet, since: int, until: int) -> Iterator[Flight]:
+    for worker in kubelet.workers.values():
+        meta = worker.pod.metadata
+        for container in worker.containers:
+            for probe in container.probes:
+                good = probe.last is not False
+                for time in probe.turns(since, until):
+                    way = (kubelet.name, f"pod/{meta.namespace}/{meta.name}")
+                    yield Flight(time, way, f"{probe.kind} probe", "succeeds" if good else "fails", good, 0, True)

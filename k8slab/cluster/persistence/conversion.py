@@ -1,0 +1,77 @@
+"""`k8slab convert`: what earlier releases stored, written as this release stores it."""
+
+from __future__ import annotations
+
+import importlib.util
+import shutil
+from collections.abc import Callable
+from pathlib import Path
+
+from k8slab.cluster.extensions.components import Library
+from k8slab.cluster.persistence import savedlab
+from k8slab.cluster.persistence.database import FILE
+from k8slab.cluster.persistence.directory import DataDirectory
+from k8slab.errors import K8sLabError
+
+PARTS = ("plugins", "schedulers", "controllers", "webhooks")
+
+
+class ConversionError(K8sLabError):
+    """Something that cannot be converted; the message says why."""
+
+
+def convert(old: Path, new: Path, code: Path | None, say: Callable[[str], None]) -> int:
+    """Convert a saved lab, a data directory, or all of them in a folder; the old ones stay as they are.
+
+    Args:
+        old, new: from where, and to where; `new` must not be there yet.
+        code: a Python file that defines `plugins`, `schedulers`, `controllers` or `webhooks` as `Lab.load` takes them.
+        say: prints a line.
+
+    Returns how many could not be converted. Raises ConversionError where there is nothing to do.
+    """
+    if not old.exists():
+        raise ConversionError(f'the path "{old}" does not exist')
+    if new.exists():
+        raise ConversionError(f'"{new}" is there already: choose a new path, or remove it')
+    library = _library(code)
+    if old.is_file() or (old / FILE).exists():
+        _convert(old, new, library)
+        say(f"{old} -> {new}")
+        return 0
+    found = [path for path in sorted(old.iterdir()) if (path / FILE).exists() or path.suffix == ".k8slab"]
+    if not found:
+        raise ConversionError(f'"{old}" has no saved labs (*.k8slab) and no data directories')
+    failed = 0
+    new.mkdir(parents=True)
+    for path in found:
+        try:
+            _convert(path, new / path.name, library)
+            say(f"{path} -> {new / path.name}")
+        except (K8sLabError, OSError) as error:
+            failed += 1
+            say(f"{path}: not converted: {error}")
+    return failed
+
+
+def _convert(old: Path, new: Path, library: Library) -> None:
+    if old.is_file():
+        savedlab.write(savedlab.read(old, library), new)
+        return
+    shutil.copytree(old, new)
+    try:
+        DataDirectory(new, library).close()
+    except K8sLabError:
+        shutil.rmtree(new)
+        raise
+
+
+def _library(code: Path | None) -> Library:
+    if code is None:
+        return Library()
+    spec = importlib.util.spec_from_file_location(code.stem, code)
+    if spec is None or spec.loader is None or not code.is_file():
+        raise ConversionError(f'"{code}" is no Python file')
+    module = importlib.util.module_from_spec(spec)
+    spec.loader.exec_module(module)
+    return Library(**{name: getattr(module, name, ()) for name in PARTS})

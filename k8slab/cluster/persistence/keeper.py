@@ -1,0 +1,195 @@
+"""A cluster that outlives its process: what comes of it is handed to a data directory, and read again from it.
+
+`Keeper.take` says what is new since the last time; who answers clients writes that to the directory before it lets
+anybody see it (`serve.committer`). Then a cluster that is started again has every revision that was seen.
+"""
+
+from __future__ import annotations
+
+import json
+import logging
+import shutil
+import tempfile
+from pathlib import Path
+from typing import Any
+
+from k8slab.api.codec import encode_json
+from k8slab.cluster.build import version
+from k8slab.cluster.cluster import Cluster
+from k8slab.cluster.extensions.components import Library
+from k8slab.cluster.gate import SESSIONS
+from k8slab.cluster.persistence import dump
+from k8slab.cluster.persistence.database import FILE, Batch, Database
+from k8slab.cluster.persistence.directory import DataDirectory
+from k8slab.cluster.persistence.formats import SIMULATION, FormatError
+from k8slab.cluster.persistence.frozen import format1
+from k8slab.cluster.persistence.load import load
+from k8slab.cluster.persistence.private_files import DataDirectoryError, lock, reason
+from k8slab.pki.rsa import PrivateKey
+
+LOG = logging.getLogger("k8slab.cluster")
+SIGNER = "pki/sa.key"
+
+
+class Keeper:
+    """Knows how much of a cluster its data directory has.
+
+    Use `keep` and `recover` to make one. All methods are called with the cluster's gate held.
+
+    Attributes:
+        cluster, directory: what is kept, and where.
+        revision: up to which it was handed out.
+    """
+
+    def __init__(self, cluster: Cluster, directory: DataDirectory, revision: int = 0, compacted: int = 0) -> None:
+        self.cluster, self.directory, self.revision = cluster, directory, revision
+        self._compacted = compacted
+        self._seen = (0, 0)
+        self._surroundings: tuple[bytes, ...] = ()
+        self.stale = True
+        """Something may have come onto the disks of machines since they were last taken."""
+
+    def take(self, everything: bool = False) -> Batch | None:
+        """What has come since the last call; None where nothing has.
+
+        Machines and what is on their disks come along when ``everything`` is asked for, or where an input changed more
+        than the store.
+        """
+        cluster = self.cluster
+        cluster.gate.account()
+        inputs = cluster.journal.entries[self._seen[0] :]
+        seen = (len(cluster.journal), cluster.clock.now)
+        if seen == self._seen and not everything:
+            return None
+        everything = everything or any(entry.kind not in ("request", "stream", "advance") for entry in inputs)
+        heard = (entry.kind == "stream" or entry.data.get("subresource") in SESSIONS for entry in inputs)
+        self.stale = self.stale or any(heard)
+        history = tuple(_numbered(dump.history(cluster, self.revision)))
+        self._seen, self.revision = seen, cluster.store.revision
+        return Batch(
+            encode_json(dump.clock(cluster)),
+            history,
+            self._around() if everything else None,
+            self._floor(),
+        )
+
+    def _around(self) -> tuple[bytes, ...] | None:
+        """What is not in the API; None where it is as it was."""
+        self.stale = False
+        found = tuple(map(encode_json, dump.surroundings(self.cluster)))
+        if found == self._surroundings:
+            return None
+        self._surroundings = found
+        return found
+
+    def _floor(self) -> tuple[int, tuple[tuple[int, bytes], ...]] | None:
+        compacted = self.cluster.store.compacted
+        if compacted <= self._compacted:
+            return None
+        self._compacted = compacted
+        return compacted, tuple(_numbered(dump.floor(self.cluster)))
+
+
+def _numbered(records: Any) -> list[tuple[int, bytes]]:
+    """Records with the last revision that each tells of."""
+    return [(record.get("revision") or record["revisions"][-1], encode_json(record)) for record in records]
+
+
+def keep(cluster: Cluster, directory: DataDirectory) -> Keeper:
+    """Keep a running cluster in a directory: a new one, or the one where an earlier state of it is.
+
+    Raises DataDirectoryError where the directory holds another cluster, or cannot be written.
+    """
+    with cluster.gate.lock:
+        if directory.setup is None:
+            keeper = Keeper(cluster, directory)
+            directory.begin(cluster.setup, keeper.take(everything=True), _notes())
+            return keeper
+        clock = directory.database.clock
+        _check_past(cluster, directory, clock["revision"])
+        keeper = Keeper(cluster, directory, clock["revision"], clock["compacted"])
+        directory.database.note(_notes())
+        directory.mark()
+        directory.append([keeper.take(everything=True)])
+        return keeper
+
+
+def recover(directory: DataDirectory, library: Library | None = None) -> Keeper:
+    """The cluster that a directory holds, as it was when the last of it was written.
+
+    ``library`` has the code that learners brought in. Raises DataDirectoryError where the directory is damaged,
+    JournalError where code is missing.
+    """
+    cluster = _loaded(directory.database, library or Library())
+    directory.database.note(_notes())
+    directory.mark()
+    return Keeper(cluster, directory, cluster.store.revision, cluster.store.compacted)
+
+
+def restore(path: str | Path, library: Library | None = None) -> Cluster:
+    """A copy of the cluster that a directory holds, which is left as it is. Raises DataDirectoryError, JournalError."""
+    folder = Path(path).expanduser()
+    if not folder.is_dir():
+        raise DataDirectoryError(f'the directory "{path}" does not exist')
+    if not (folder / FILE).exists():
+        raise DataDirectoryError(f"{folder} holds no cluster")
+    held = lock(folder, reading=True)
+    try:
+        with tempfile.TemporaryDirectory(prefix="k8slab-") as temporary:
+            # SQLite writes beside the file that it reads.
+            for file in folder.glob(f"{FILE}*"):
+                shutil.copyfile(file, Path(temporary) / file.name)
+            database = Database(Path(temporary) / FILE, named=folder / FILE)
+            try:
+                if database.format == 1:
+                    if (folder / "pki").exists():
+                        shutil.copytree(folder / "pki", Path(temporary) / "pki")
+                    return load(format1.kept(Path(temporary), library or Library()), library)
+                return _loaded(database, library or Library())
+            finally:
+                database.close()
+    except OSError as error:
+        raise DataDirectoryError(f"cannot read {folder / FILE}: {reason(error)}") from None
+    finally:
+        if held >= 0:
+            import os
+
+            os.close(held)
+
+
+def _loaded(database: Database, library: Library) -> Cluster:
+    if not database.meta("setup"):
+        raise DataDirectoryError(f"{database.path.parent} holds no cluster")
+    try:
+        return load(database.records(), library)
+    except FormatError as error:
+        raise database.damaged(str(error)) from None
+
+
+def signer(directory: DataDirectory) -> PrivateKey | None:
+    """The key with which a kept cluster signs tokens; None where there is none yet. Raises DataDirectoryError."""
+    text = directory.read_file(SIGNER)
+    try:
+        return None if text is None else PrivateKey(*(int(part, 16) for part in text.split()))
+    except (ValueError, TypeError):
+        raise DataDirectoryError(f"{directory.path / SIGNER} holds no key") from None
+
+
+def write_signer(directory: DataDirectory, key: PrivateKey) -> None:
+    """Keep the key with which the cluster signs tokens: its two primes. Raises DataDirectoryError."""
+    directory.write_file(SIGNER, f"{key.p:x}\n{key.q:x}\n".encode())
+
+
+def _notes() -> dict[str, str]:
+    return {"version": version(), "simulation": str(SIMULATION)}
+
+
+def _check_past(cluster: Cluster, directory: DataDirectory, revision: int) -> None:
+    """Raises DataDirectoryError unless what the directory holds is this cluster's past."""
+    same = json.loads(json.dumps(cluster.setup)) == directory.setup and cluster.store.revision >= revision
+    if same:
+        last = directory.database.write_at(revision)
+        known = [each for each in dump.history(cluster, 0) if each["kind"] == "write" and each["revision"] <= revision]
+        same = bool(known) and encode_json(known[-1]) == last
+    if not same:
+        raise DataDirectoryError(f"{directory.path} holds another cluster: choose a directory of its own for this one")

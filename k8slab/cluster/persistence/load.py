@@ -1,0 +1,220 @@
+"""A cluster from the records of what was kept: it stands where it stood, and goes on as after a power cut.
+
+Nothing is written before time passes: whoever looks first sees exactly what was kept. Then the components start anew,
+find the objects as they are, and go on; containers run on from what they had on their disks.
+"""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Iterable, Iterator
+from typing import Any
+
+import msgspec
+
+from k8slab.api.codec import encode_json
+from k8slab.cluster.cluster import Cluster, enter
+from k8slab.cluster.controlplane import audit_log
+from k8slab.cluster.extensions.components import Library
+from k8slab.cluster.persistence.formats import FormatError
+from k8slab.cluster.persistence.history_restore import History
+from k8slab.cluster.persistence.machine_restore import go_on, rebuild
+from k8slab.cluster.persistence.machines import logs_of
+from k8slab.cluster.persistence.packing import pack, unpack
+from k8slab.cluster.persistence.truncation import cut
+from k8slab.controllers.cloud.provider import Balancer, Machine, Route
+from k8slab.etcd.numbering import Numbering
+from k8slab.etcd.store import Store
+from k8slab.pki import ecdsa, rsa
+from k8slab.pki.x509 import Authority
+from k8slab.sim.journal import Entry, Journal
+
+Record = dict[str, Any]
+
+
+def load(records: Iterable[bytes], library: Library | None = None) -> Cluster:
+    """The cluster that the records of `dump`, each as JSON, describe.
+
+    ``library`` has the code that learners brought in. Raises FormatError where something is missing, JournalError where
+    code is.
+    """
+    return load_packed(pack(records), library or Library())
+
+
+def load_packed(text: str, library: Library, until: int | None = None) -> Cluster:
+    """As `load`, from packed records; with ``until`` as it was at an earlier lab time (`cut`)."""
+    records = list(unpack(text))
+    if until is not None and until < records[0]["now"]:
+        text = pack(map(encode_json, cut(records, until)))
+        records = list(unpack(text))
+    past = Past(records, library)
+    cluster = Cluster(**past.head["setup"], past=past)
+    cluster.origin = (cluster.clock.now, text)
+    return cluster
+
+
+class Past:
+    """What was kept of a cluster.
+
+    Args:
+        records: in the order of `dump`.
+        library: the code of learners.
+    """
+
+    def __init__(self, records: Iterable[Record], library: Library) -> None:
+        self.library = library
+        self._history: list[Record] = []
+        self._others: dict[str, list[Record]] = {}
+        for record in records:
+            if record["kind"] in ("write", "renewal"):
+                self._history.append(record)
+            else:
+                self._others.setdefault(record["kind"], []).append(record)
+        heads = self._of("cluster")
+        if len(heads) != 1 or len(self._of("keys")) != 1:
+            raise FormatError("it says nothing of the cluster itself")
+        self.head, (self.keys,) = heads[0], self._of("keys")
+
+    def _of(self, kind: str) -> list[Record]:
+        return self._others.get(kind, [])
+
+    def enter(self, cluster: Cluster) -> Store:
+        """The store; the cluster's clock and chance go on from there."""
+        head, clock = self.head, cluster.clock
+        clock.now, clock.epoch = head["now"], head["epoch"]
+        clock._epochs = [(until, epoch) for until, epoch in head["calendar"]]
+        cluster.streams.turn = head["revision"]
+        history = History(clock, cluster.trace)
+        for record in self._history:
+            history.add(record)
+        store = history.store(head["revision"], head["compacted"])
+        if "numbering" in head:
+            store.numbering = Numbering(**head["numbering"])
+        return store
+
+    def authority(self) -> Authority:
+        """What signs the cluster's certificates."""
+        keys = self.keys
+        found = Authority(ecdsa.private(int(keys["authority"], 16)), "kubernetes", keys["begins"], keys["ends"])
+        found.issued |= dict.fromkeys(keys["issued"])
+        return found
+
+    def resume(self, cluster: Cluster) -> None:
+        """Put everything in its place; the components start when time passes."""
+        keys, server = self.keys, cluster.server
+        server.watch_floor = cluster.store.compacted
+        if keys["tokens"]:
+            server.tokens.resume(rsa.PrivateKey(*(int(prime, 16) for prime in keys["tokens"])), keys["signed"])
+        cluster.extensions.library = self.library
+        cluster.told = [Entry(one["time"], one["input"], one["data"]) for one in self._of("input")]
+        with unrecorded(cluster):
+            for entry in cluster.told:
+                if entry.kind in ("image", "metric"):
+                    enter(cluster, entry)
+        for record in self._of("cloud"):
+            _resume_cloud(cluster.provider, record)
+        for record in self._of("disk"):
+            machine = record["machine"]
+            storage = cluster.kubelets[machine].directories if machine else cluster.storage
+            storage.kept[record["name"]] = record["files"]
+        for record in self._of("faults"):
+            faults = cluster.faults
+            faults.failed_nodes, faults.crashed = dict.fromkeys(record["failed"]), dict.fromkeys(record["crashed"])
+            faults.paused = dict.fromkeys(record["paused"])
+            if "links" in record:
+                cluster.cni.links.resume(record["links"])
+                cluster.uplinks.changed()
+        for record in self._of("etcd"):
+            cluster.folders.resume(record)  # before etcd's containers begin, which look there
+        for record in self._of("apiserver"):
+            cluster.control_plane.resume(record)
+        for record in self._of("machine"):
+            rebuild(cluster.kubelets[record["name"]], record)
+        for record in self._of("etcd"):
+            cluster.etcd.resume(record)
+            cluster.lessor.resume(record)
+            if cluster.masters is not None:
+                cluster.masters.resume(record["servers"])
+        with unrecorded(cluster):
+            for record in self._of("load"):
+                cluster.senders.resume(record)
+        audit_log.resume(cluster, logs_of(self._of("machine")))
+        cluster.control_plane.follow_files()
+        cluster.gate.start()
+        Awakening(cluster).plan()
+
+
+class Awakening:
+    """What happens first once time passes: the processes start."""
+
+    def __init__(self, cluster: Cluster) -> None:
+        self.cluster = cluster
+        found = {(one.data["what"], one.data["name"]): one for one in cluster.told if one.kind == "extension"}
+        self.extensions = list(found.values())
+        library = cluster.extensions.library
+        library.brought = [each for each in library.brought if (each.kind, each.name) in found]
+        for number, entry in enumerate(self.extensions):
+            library.find(entry.data["what"], entry.data["name"], number)
+
+    def plan(self) -> None:
+        """Have it happen as soon as time passes."""
+        self.cluster.clock.call_soon(self.begin)
+
+    def begin(self) -> None:
+        """Start the API server's own work, then the components, then learners' code."""
+        cluster = self.cluster
+        cluster.server.aggregator.resting = False
+        with cluster.trace.acting("kube-apiserver"):
+            cluster.server.bootstrap()
+        down = dict(cluster.faults.crashed)
+        for kubelet in cluster.kubelets.values():
+            kubelet.running = False
+        for name, component in cluster.components.items():
+            if name not in down and not cluster.control_plane.holds(name):
+                _wake(cluster, component)
+        for name, kubelet in cluster.kubelets.items():
+            if not kubelet.powered and name not in cluster.faults.failed_nodes and cluster.faults._is_on(name):
+                kubelet.power_on()  # it was booting
+            go_on(kubelet)
+        with unrecorded(cluster):
+            for entry in self.extensions:
+                enter(cluster, entry)
+            for entry in cluster.told:
+                if entry.kind == "trust":
+                    enter(cluster, entry)
+        for name in down:
+            if name in cluster.components and name not in cluster.faults.crashed:
+                cluster.faults._stop(name)
+        for name in cluster.faults.paused:
+            for controller in cluster.faults._controllers().get(name, ()):
+                controller.pause()
+
+
+def _wake(cluster: Cluster, component: Any) -> None:
+    """Start a component; one that held a Lease goes on with it, instead of waiting for its own end."""
+    elector = getattr(component, "elector", None)
+    if elector is not None:
+        lease = cluster.server.peek("leases", elector.name, elector.namespace, "coordination.k8s.io")
+        holder = (lease.spec.holderIdentity if lease is not None else "") or ""
+        if elector.host and holder.startswith(f"{elector.host}_"):
+            elector.woken = holder
+    component.start()
+
+
+@contextlib.contextmanager
+def unrecorded(cluster: Cluster) -> Iterator[None]:
+    """Inputs that come in within the block are known already, and not journalled again."""
+    gate = cluster.gate
+    journal, accounted = gate.journal, gate._accounted
+    gate.journal = Journal()
+    try:
+        yield
+    finally:
+        gate.journal, gate._accounted = journal, accounted
+
+
+def _resume_cloud(cloud: Any, record: Record) -> None:
+    cloud.machines = msgspec.convert(record["machines"], dict[str, Machine])
+    cloud.balancers = msgspec.convert(record["balancers"], dict[str, Balancer])
+    cloud.routes = msgspec.convert(record["routes"], dict[str, Route])
+    cloud.failing, cloud.quotas = record["failing"], record["quotas"]

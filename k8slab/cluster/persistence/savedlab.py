@@ -1,0 +1,136 @@
+"""Saved labs: a text file with a line of JSON for its header, each input, and the state that they led to.
+
+The version of the simulation that wrote a file lives through the inputs again, and stands where the lab stood, to the
+last timer. Every other one goes on from the state.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import hashlib
+import json
+import logging
+import os
+from pathlib import Path
+from typing import Any
+
+from k8slab import textfile
+from k8slab.api.codec import encode_json
+from k8slab.cluster.build import version
+from k8slab.cluster.cluster import Cluster, replay
+from k8slab.cluster.controlplane import audit_log
+from k8slab.cluster.extensions.components import Library
+from k8slab.cluster.persistence.dump import dump
+from k8slab.cluster.persistence.formats import SIMULATION, FormatError, header, read_header
+from k8slab.cluster.persistence.frozen import format1
+from k8slab.cluster.persistence.load import load, load_packed
+from k8slab.cluster.persistence.machines import logs_of
+from k8slab.cluster.persistence.packing import pack, unpack
+from k8slab.errors import K8sLabError
+from k8slab.sim.journal import Journal, JournalError
+
+LOG = logging.getLogger("k8slab.cluster")
+STATE = "state"
+
+
+def write(cluster: Cluster, path: Path) -> None:
+    """Save a cluster: beside the old file first, which is replaced once the new one is whole. Raises OSError."""
+    with cluster.gate.lock:
+        lines = cluster.dump_journal().splitlines()
+        # A lab that has just been opened from a state is that state, which its journal begins with.
+        is_there = cluster.origin is not None and cluster.clock.now == cluster.origin[0] and not cluster.journal.entries
+        is_there = is_there and not _has_logs(cluster)
+        records = "" if is_there else pack(map(encode_json, dump(cluster)))
+        state = {"kind": STATE, "digest": digest(cluster), "records": records}
+    body = "".join(f"{line}\n" for line in [*lines, json.dumps(state, separators=(",", ":"))])
+    facts = {"version": version(), "lines": len(lines) + 1, "sha256": _checksum(body)}
+    replace(path, (json.dumps(header() | facts) + "\n" + body).encode())
+
+
+def replace(path: Path, content: bytes) -> None:
+    """Write a file in one step: whoever reads it finds the old content or the new one. Raises OSError."""
+    path = path.resolve()
+    if path.exists() and not path.is_file():  # a pipe or a device has no old content to keep
+        path.write_bytes(content)
+        return
+    temporary = path.with_name(f".{path.name}.{os.getpid()}.new")
+    try:
+        with open(temporary, "wb") as file:
+            file.write(content)
+            file.flush()
+            os.fsync(file.fileno())
+        if path.exists():
+            temporary.chmod(path.stat().st_mode & 0o7777)
+        temporary.replace(path)
+    finally:
+        with contextlib.suppress(OSError):
+            temporary.unlink()
+
+
+def read(path: Path, library: Library) -> Cluster:
+    """The cluster that a file holds, whichever release saved it.
+
+    Raises FormatError for a file that is damaged, cut off or of a later format, JournalError where learners' code is
+    missing or the file is none, OSError.
+    """
+    text, name = decode(path.read_bytes()), str(path)
+    found = read_header(text, name)
+    try:
+        if found["format"] == 1:
+            LOG.warning("%s was saved by an earlier release (format 1): it is opened as it was", name)
+            return load(format1.records(text, library), library)
+        return _current(found, text.partition("\n")[2], library, name)
+    except FormatError as error:
+        raise FormatError(f"{name} is damaged: {error}") from None
+
+
+def _current(found: dict[str, Any], body: str, library: Library, name: str) -> Cluster:
+    lines = body.splitlines()
+    if len(lines) < found["lines"]:
+        raise FormatError(f"it is cut off after {len(lines)} of {found['lines']} lines")
+    if _checksum(body) != found["sha256"]:
+        raise FormatError("it is not what was written")
+    state = json.loads(lines[-1])
+    if found["simulation"] == SIMULATION:
+        cluster = _repeated("\n".join(lines[:-1]), library, state["digest"])
+        if cluster is not None:
+            if state["records"] and _has_logs(cluster):
+                audit_log.resume(cluster, logs_of(unpack(state["records"])))
+            return cluster
+    LOG.warning("%s was saved by another version of the simulation: it is opened as it was", name)
+    return load_packed(state["records"] or json.loads(lines[0])["records"], library)
+
+
+def _repeated(journal: str, library: Library, wanted: str) -> Cluster | None:
+    """The cluster that lives through the journal again; None where that leads elsewhere by now."""
+    try:
+        cluster = replay(Journal.loads(journal), library=library)
+    except K8sLabError:
+        return None  # where the reason is missing code, opening the state says so
+    return cluster if digest(cluster) == wanted else None
+
+
+def _has_logs(cluster: Cluster) -> bool:
+    """Whether API servers write audit logs, which also have what no journal has: who read, and who was refused."""
+    return any(kubelet.growing for kubelet in cluster.kubelets.values())
+
+
+def digest(cluster: Cluster) -> str:
+    """What tells whether two clusters stand at the same place: their time, revision and objects."""
+    total = hashlib.sha256(f"{cluster.clock.now} {cluster.store.revision}".encode())
+    for kv in cluster.store.range("/"):
+        total.update(f"{kv.key} {kv.mod_revision} ".encode() + encode_json(kv.value))
+    return total.hexdigest()
+
+
+def decode(content: bytes) -> str:
+    """The text of a file, also where an editor has saved it in another encoding. Raises FormatError."""
+    try:
+        return textfile.decode(content)
+    except textfile.EncodingError:
+        raise JournalError("this file is no saved lab: it is not text") from None
+
+
+def _checksum(body: str) -> str:
+    """Of the lines, whatever ends them: editors and mail change that."""
+    return hashlib.sha256("\n".join(body.splitlines()).encode(errors="surrogatepass")).hexdigest()

@@ -1,0 +1,125 @@
+"""A kept cluster as it was at an earlier time, for forks of a past that was lived through by another release.
+
+Objects have a history; machines have none. Pods run as their status said then, and begin anew; volumes have the files
+that they had when the cluster was kept.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from typing import Any
+
+from k8slab.cluster.persistence.formats import FormatError
+from k8slab.etcd.numbering import Numbering
+from k8slab.network.tally import Tally
+from k8slab.sim.duration import format_duration
+
+Record = dict[str, Any]
+
+
+def cut(records: Iterable[Record], until: int) -> Iterator[Record]:
+    """The records of `dump` as of a lab time. Raises FormatError where that is not known any more."""
+    known = list(records)
+    revision = max((each for record in known for each in _revisions(record, until)), default=1)
+    for record in known:
+        kind = record["kind"]
+        if kind == "cluster":
+            yield _clock(record, until, revision)
+        elif kind == "write":
+            if record["revision"] <= revision:
+                yield record
+        elif kind == "renewal":
+            revisions = [each for each in record["revisions"] if each <= revision]
+            if revisions:
+                yield record | {"revisions": revisions}
+        elif kind == "input":
+            if record["time"] <= until:
+                yield record
+        elif kind == "faults":
+            yield {"kind": kind, **_faults(known, until)}
+        elif kind == "load":
+            if record["began"] <= until:
+                yield record | {"began": until, "tally": Tally(until).dump()}
+        elif kind == "etcd":
+            continue  # all members run then, and their logs end where the history does
+        elif kind == "apiserver":  # the servers begin anew, with their files as they are
+            eras = [era for era in record["encryption"] if era[0] <= revision]
+            yield record | {"servers": [], "audit": None, "encryption": eras}
+        elif kind == "machine":
+            before = {"pods": [], "powered": True, "runtime": True, "network": {}}
+            growing = {path: _lines(lines, until) for path, lines in record.get("growing", {}).items()}
+            yield record | before | {"log": _lines(record["log"], until), "growing": growing}
+        else:
+            yield record
+
+
+def _revisions(record: Record, until: int) -> Iterator[int]:
+    """The revisions of a record that were made by then."""
+    if record["kind"] == "write" and record.get("time", until) <= until:
+        yield record["revision"]
+    elif record["kind"] == "renewal" and record["first"] <= until:
+        count = (until - record["first"]) // record["period"] + 1
+        yield from record["revisions"][:count]
+
+
+def _clock(record: Record, until: int, revision: int) -> Record:
+    if revision < record["compacted"]:
+        raise FormatError(f"what was at {format_duration(until)} is not known any more")
+    calendar = [each for each in record["calendar"] if each[0] < until]
+    epoch = next((epoch for end, epoch in record["calendar"] if end >= until), record["epoch"])
+    cut = {"now": until, "revision": revision, "calendar": calendar, "epoch": epoch}
+    if "numbering" in record:
+        cut["numbering"] = Numbering(**record["numbering"]).until(revision).dump()
+    return record | cut
+
+
+def _faults(records: list[Record], until: int) -> Record:
+    """What was broken then, as the faults up to that time tell."""
+    found: dict[str, dict[str, None]] = {"failed": {}, "crashed": {}, "paused": {}}
+    begins = {
+        "fail_node": "failed",
+        "shutdown_node": "failed",
+        "crash": "crashed",
+        "stop": "crashed",
+        "pause": "paused",
+    }
+    ends = {"recover_node": "failed", "start": "crashed", "resume": "paused"}
+    for verb, targets in _verbs(records, until):
+        if verb == "heal":
+            found = {name: {} for name in found}
+        elif verb in begins:
+            found[begins[verb]][targets[0]] = None
+        elif verb in ends:
+            found[ends[verb]].pop(targets[0], None)
+    return {name: [*names] for name, names in found.items()} | {"links": _links(records, until)}
+
+
+def _links(records: list[Record], until: int) -> dict[str, list[Any]]:
+    """What was broken between machines then."""
+    found: dict[str, dict[tuple[Any, ...], None]] = {"cut": {}, "routes": {}, "closed": {}}
+    for verb, targets in _verbs(records, until):
+        if verb == "heal":
+            found = {name: {} for name in found}
+        elif verb in ("take_route", "restore_route"):
+            _set(found["routes"], tuple(targets), verb == "take_route")
+        elif verb in ("close_port", "open_port"):
+            _set(found["closed"], (targets[0], int(targets[1])), verb == "close_port")
+    return {name: [*places] for name, places in found.items()}
+
+
+def _verbs(records: list[Record], until: int) -> Iterator[tuple[str, list[Any]]]:
+    """The faults up to that time, each with what it was aimed at."""
+    for record in records:
+        if record["kind"] == "input" and record["input"] == "fault" and record["time"] <= until:
+            yield record["data"]["verb"], record["data"]["targets"]
+
+
+def _set(found: dict[tuple[Any, ...], None], place: tuple[Any, ...], broken: bool) -> None:
+    if broken:
+        found[place] = None
+    else:
+        found.pop(place, None)
+
+
+def _lines(lines: list[Any], until: int) -> list[Any]:
+    return [line for line in lines if line[0] <= until]

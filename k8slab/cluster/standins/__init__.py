@@ -1,0 +1,1 @@
+"""Stand-ins for webhooks and operators that are not simulated."""

@@ -1,0 +1,104 @@
+"""Events for objects whose operator is not simulated.
+
+`kubectl apply` takes a `Kafka` or a `Cluster` as soon as its kind is defined, and in reality an operator makes Pods for
+it. In a lab a stand-in runs in place of that; an Event on the object says so.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any
+
+from k8slab.api.authorization_v1 import ResourceAttributes, SubjectAccessReview, SubjectAccessReviewSpec
+from k8slab.api.core_v1 import Pod
+from k8slab.apiserver.tokens.validator import account_groups
+from k8slab.client import Client, Informer, Recorder
+from k8slab.errors import ApiError
+from k8slab.sim.clock import SECOND
+
+NOT_SIMULATED = "NotSimulated"
+"""The reason of these Events."""
+PATIENCE = 5 * SECOND
+"""An operator and its first objects come with one manifest."""
+TEXT = "Nothing acts on this object: k8slab does not simulate its operator, a stand-in runs in pod {}."
+
+
+class Operators:
+    """Finds out which stand-ins are operators, from the first one on that has a ServiceAccount of its own.
+
+    Args:
+        client: may read everything.
+    """
+
+    def __init__(self, client: Client) -> None:
+        self._client = client
+        self._recorder = Recorder(client, client.clock, client.trace, "k8slab")
+        self._pods: dict[tuple[str, str], Pod] = {}
+        self._definitions: Informer | None = None
+        self._objects: dict[tuple[str, str], tuple[str, Informer]] = {}
+        """The plural and the objects of further kinds, by group and kind."""
+
+    def began(self, pod: Pod) -> None:
+        """A stand-in starts in a Pod."""
+        account = pod.spec.serviceAccountName or "default"
+        if account == "default" or (pod.metadata.namespace, account) in self._pods:
+            return
+        self._pods[pod.metadata.namespace, account] = pod
+        if self._definitions is None:
+            self._definitions = Informer(self._client, self._client.clock, "customresourcedefinitions")
+            self._definitions.add_handler(self._defined)
+            self._definitions.start()
+        for _, informer in self._objects.values():
+            self._client.clock.call_after(PATIENCE, self._tell, informer.items())
+
+    def _defined(self, definition: Any) -> None:
+        spec = definition.spec
+        key = spec.group, spec.names.kind
+        if key not in self._objects:
+            informer = Informer(self._client, self._client.clock, definition.metadata.name)
+            self._objects[key] = spec.names.plural, informer
+            informer.add_handler(self._made)
+            informer.start()
+
+    def _made(self, obj: Any) -> None:
+        self._client.clock.call_after(PATIENCE, self._tell, [obj])
+
+    def _tell(self, objects: Sequence[Any]) -> None:
+        """Say who would act on objects of one kind, once."""
+        if not objects:
+            return
+        group = objects[0].apiVersion.partition("/")[0]
+        plural = self._objects[group, objects[0].kind][0]
+        pod = next((pod for pod in self._pods.values() if self._acts(pod, group, plural)), None)
+        if pod is None:
+            return
+        text = TEXT.format(f"{pod.metadata.namespace}/{pod.metadata.name}")
+        for obj in objects:
+            if not self._is_told(obj):
+                self._recorder.event(obj, "Warning", NOT_SIMULATED, text)
+
+    def _acts(self, pod: Pod, group: str, plural: str) -> bool:
+        """Whether a Pod's program may change such objects or their status, as their operator does."""
+        ways = [(verb, part) for part in ("status", "") for verb in ("patch", "update")]
+        return any(self._may(pod, verb, group, plural, part) for verb, part in ways)
+
+    def _may(self, pod: Pod, verb: str, group: str, plural: str, subresource: str) -> bool:
+        namespace, account = pod.metadata.namespace, pod.spec.serviceAccountName
+        question = SubjectAccessReviewSpec(
+            user=f"system:serviceaccount:{namespace}:{account}",
+            groups=account_groups(namespace),
+            resourceAttributes=ResourceAttributes(
+                group=group, resource=plural, subresource=subresource or None, verb=verb
+            ),
+        )
+        try:
+            return bool(self._client.create(SubjectAccessReview(spec=question)).status.allowed)
+        except ApiError:
+            return False
+
+    def _is_told(self, obj: Any) -> bool:
+        selector = f"involvedObject.uid={obj.metadata.uid},reason={NOT_SIMULATED}"
+        try:
+            return bool(self._client.list("events", obj.metadata.namespace or "default", field_selector=selector).items)
+        except ApiError:
+            return True

@@ -1,0 +1,106 @@
+"""Stand-ins called as webhooks: they allow the request, with a warning.
+
+A chart that brings a webhook into a cluster would otherwise stop every later write, since its server is not simulated.
+What cannot be reached fails as in reality.
+"""
+
+from __future__ import annotations
+
+from typing import Any, Protocol
+
+from k8slab.addons.ingress.admission import objection
+from k8slab.api.codec import from_dict
+from k8slab.cluster.parts import System
+from k8slab.containers.process import Process
+from k8slab.kubelet.pod.worker import PodWorker
+
+WARNING = "{} is a stand-in of k8slab: it allows everything that the real webhook may refuse or change"
+
+
+class Networked(System, Protocol):
+    """A cluster whose Pods have addresses."""
+
+    cni: Any
+
+
+class WebhookServers:
+    """Finds who answers for a webhook inside of the cluster.
+
+    Args:
+        cluster: its Services and Pods.
+    """
+
+    def __init__(self, cluster: Networked) -> None:
+        self._cluster = cluster
+
+    def find(self, config: Any) -> StandInWebhook | None:
+        """The server that a webhook's `clientConfig` leads to; None where there is none."""
+        service = config.service
+        if service is None:
+            return None
+        for kubelet in self._cluster.kubelets.values():
+            world, found = kubelet.world, self._cluster.cni.view.service(service.namespace, service.name)
+            addresses = (found.spec.clusterIP,) if found is not None and found.spec.clusterIP else ()
+            targets = world.behind(addresses, service.port or 443)
+            servers = [server for target in targets if world.reaches(*target) for server in self._servers(*target)]
+            nginx = next((server for server in servers if server.program.client == "ingress"), None)
+            if nginx is not None:
+                return IngressWebhook(service.name, nginx, self._cluster.cni.view)
+            return StandInWebhook(service.name) if any(server.program.stand_in for server in servers) else None
+        return None
+
+    def _servers(self, address: str, port: int) -> list[Process]:
+        """What listens at an address."""
+        workers = [each for each in self._cluster.cni.at(address) if isinstance(each, PodWorker)]
+        found = [worker.listener(port) for worker in workers]
+        return [container.process for container in found if container is not None]
+
+
+class StandInWebhook:
+    """Answers reviews in place of a server that is not simulated.
+
+    Args:
+        name: of its Service.
+    """
+
+    latency = 0
+
+    def __init__(self, name: str) -> None:
+        self.name = name
+
+    def answer(self, review: dict[str, Any]) -> dict[str, Any]:
+        """The review with its response: the write is allowed as it is, objects are converted by their version alone."""
+        request = review["request"]
+        head = {"apiVersion": review["apiVersion"], "kind": review["kind"]}
+        if review["kind"] == "ConversionReview":
+            version = request["desiredAPIVersion"]
+            converted = [{**each, "apiVersion": version} for each in request["objects"]]
+            return head | {
+                "response": {"uid": request["uid"], "result": {"status": "Success"}, "convertedObjects": converted}
+            }
+        return head | {"response": {"uid": request["uid"], "allowed": True, "warnings": [WARNING.format(self.name)]}}
+
+
+class IngressWebhook(StandInWebhook):
+    """Answers as ingress-nginx does.
+
+    Args:
+        name: of its Service.
+        server: the controller's process.
+        known: the cluster.
+    """
+
+    def __init__(self, name: str, server: Process, known: Any) -> None:
+        super().__init__(name)
+        self._server, self._known = server, known
+
+    def answer(self, review: dict[str, Any]) -> dict[str, Any]:
+        """The review with its response: a host and path that another Ingress has is refused."""
+        request = review["request"]
+        verdict: dict[str, Any] = {"uid": request["uid"], "allowed": True}
+        made = request.get("object")
+        if made and made.get("kind") == "Ingress":
+            text = objection(from_dict(made), self._known, self._server.image, self._server.argv)
+            if text:
+                verdict |= {"allowed": False, "status": {"code": 400, "reason": "BadRequest", "message": text}}
+        return {"apiVersion": review["apiVersion"], "kind": review["kind"], "response": verdict}

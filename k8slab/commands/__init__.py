@@ -1,0 +1,1 @@
+"""Plug-ins for the Unix and network commands of images."""

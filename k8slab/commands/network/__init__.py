@@ -1,0 +1,1 @@
+"""Network commands: `curl`, `wget`, `dig`, `nc`, `ip`, `tcpdump`, `openssl` and others."""

@@ -1,0 +1,37 @@
+"""`aws`: as far as it goes where there is no cloud to ask."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from k8slab.shell.builtin.table import COMMANDS
+
+if TYPE_CHECKING:
+    from k8slab.shell.run import Shell
+
+USAGE = """
+usage: aws [options] <command> <subcommand> [<subcommand> ...] [parameters]
+To see help text, you can run:
+
+  aws help
+  aws <command> help
+  aws <command> <subcommand> help
+
+aws: error: """
+MISUSED, UNCONFIGURED, UNREACHED = 252, 253, 255
+
+
+def aws(shell: Shell, argv: list[str]) -> int:
+    """Refuse what is no command of it, such as `sh` after the image's entrypoint, and who shows no credentials."""
+    command = next((word for word in argv[1:] if not word.startswith("-")), "")
+    if not command:
+        shell.complain(f"{USAGE}the following arguments are required: command\n")
+        return MISUSED
+    if "/" in command or command in COMMANDS:
+        shell.complain(f"{USAGE}argument command: Found invalid choice '{command}'\n")
+        return MISUSED
+    if not shell.vars.get("AWS_ACCESS_KEY_ID") and "/root/.aws/credentials" not in shell.files:
+        shell.complain('\nUnable to locate credentials. You can configure credentials by running "aws configure".')
+        return UNCONFIGURED
+    shell.complain(f"k8slab: a lab has no Internet: nobody answers aws {command}")
+    return UNREACHED

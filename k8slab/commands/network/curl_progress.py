@@ -1,0 +1,70 @@
+"""The progress meter of `curl`: on standard error, where no terminal gets the page."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from k8slab.commands.network.http_client import Options
+from k8slab.sim.clock import SECOND
+
+if TYPE_CHECKING:
+    from k8slab.shell.run import Shell
+
+HEAD = (
+    "  % Total    % Received % Xferd  Average Speed   Time    Time     Time  Current\n"
+    "                                 Dload  Upload   Total   Spent    Left  Speed\n"
+)
+NEVER = "--:--:--"
+
+
+class Meter:
+    """The meter of one transfer, from its beginning.
+
+    Args:
+        shell: whose command it is.
+        options: the command's.
+    """
+
+    def __init__(self, shell: Shell, options: Options) -> None:
+        self._shell, self._began = shell, shell.now
+        in_file = options.has("O", "remote-name") or options.value("o", "output") not in ("", "-")
+        quiet = options.has("s", "silent", "no-progress-meter", "#", "progress-bar")
+        self._shown = not quiet and (in_file or not shell.on_screen)
+        if self._shown:
+            shell.write(HEAD + line(0, 0, 0), 2)
+
+    def end(self, received: int, sent: int) -> None:
+        """The transfer is over; sizes in bytes."""
+        took = self._shell.now - self._began
+        if self._shown and (received or sent or took >= SECOND):
+            self._shell.write("\r" + line(received, sent, took), 2)
+        if self._shown:
+            self._shell.write("\n", 2)
+
+
+def line(received: int, sent: int, took: int) -> str:
+    """One state of the meter; sizes in bytes, time in microseconds.
+
+    >>> line(615, 0, 1000)
+    '100   615  100   615    0     0   600k      0 --:--:-- --:--:-- --:--:--  600k'
+    """
+    total = received + sent
+    down, up = (short(size * SECOND // took if took else 0) for size in (received, sent))
+    seconds = took // SECOND
+    spent = f"{seconds // 3600:2}:{seconds // 60 % 60:02}:{seconds % 60:02}" if seconds else NEVER
+    sizes = "  ".join(f"{100 if size else 0:3} {short(size)}" for size in (total, received, sent))
+    whole = spent if total else NEVER
+    return f"{sizes}  {down} {up:>6} {whole} {spent} {NEVER} {short(total * SECOND // took if took else 0)}"
+
+
+def short(size: int) -> str:
+    """A number of bytes in five places.
+
+    >>> short(99999), short(614400), short(20 << 20)
+    ('99999', ' 600k', '20.0M')
+    """
+    if size < 100_000:
+        return f"{size:5}"
+    if size < 10_000 << 10:
+        return f"{size >> 10:4}k"
+    return f"{size / (1 << 20):4.1f}M" if size < 100 << 20 else f"{size >> 20:4}M"

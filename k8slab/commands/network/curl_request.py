@@ -1,0 +1,190 @@
+"""The command line of `curl`: its options and URLs, and the request that they describe."""
+
+from __future__ import annotations
+
+import re
+from itertools import islice, product
+from typing import TYPE_CHECKING
+from urllib.parse import quote, quote_plus
+
+from k8slab.commands.network import http_client
+from k8slab.commands.network.http_client import Options, Url
+from k8slab.runtime.exchange import Answer, HTTPRequest
+from k8slab.runtime.numbers_text import encoded_length
+
+if TYPE_CHECKING:
+    from k8slab.shell.run import Shell
+
+VERSION = "8.17.0"
+VALUED = "omwXHdueAbcxFTrEKyYzDCPQtU"
+NAMES = frozenset(
+    "aws-sigv4 cacert capath cert cert-type ciphers config connect-timeout connect-to continue-at cookie "
+    "cookie-jar create-file-mode curves data data-ascii data-binary data-raw data-urlencode dump-header "
+    "etag-compare etag-save expect100-timeout form form-string header hsts interface json keepalive-cnt "
+    "keepalive-time key key-type limit-rate local-port max-filesize max-redirs max-time netrc-file noproxy "
+    "oauth2-bearer output output-dir parallel-max pass pinnedpubkey proto proto-default proto-redir proxy range "
+    "rate referer request request-target resolve retry retry-delay retry-max-time speed-limit speed-time stderr "
+    "time-cond tls-max tls13-ciphers trace trace-ascii trace-config unix-socket upload-file url url-query user "
+    "user-agent variable write-out proxy-user socks5 socks5-hostname".split()
+)
+"""Options that take a value, as far as they are about HTTP."""
+SWITCHES = frozenset(
+    "anyauth basic ca-native cert-status compressed create-dirs digest disable disallow-username-in-url "
+    "dump-ca-embed fail fail-early fail-with-body form-escape get globoff head http0.9 http1.0 http1.1 http2 "
+    "http2-prior-knowledge http3 http3-only ignore-content-length insecure ipv4 ipv6 junk-session-cookies "
+    "location location-trusted manual negotiate netrc netrc-optional next alpn buffer clobber keepalive npn "
+    "progress-meter sessionid parallel parallel-immediate path-as-is post301 post302 post303 progress-bar "
+    "proxytunnel raw remote-header-name remote-name remote-name-all remote-time remove-on-error "
+    "retry-all-errors retry-connrefused show-error show-headers silent skip-existing ssl ssl-no-revoke ssl-reqd "
+    "styled-output tcp-fastopen tcp-nodelay tls-earlydata tlsv1 tlsv1.0 tlsv1.1 tlsv1.2 tlsv1.3 tr-encoding "
+    "trace-ids trace-time verbose version help include proxy-insecure follow out-null".split()
+)
+MOST_URLS = 1001
+BOUNDARY = "------------------------k8slab"
+
+
+class Failure(Exception):
+    """Why curl gives up: its exit code and its words."""
+
+
+def misused(words: list[str], options: Options) -> str:
+    """What is wrong with the options; "" if nothing."""
+    for word in words:
+        name = word[2:].partition("=")[0] if word.startswith("--") else ""
+        if name in options.flags and name and name not in NAMES and name.removeprefix("no-") not in SWITCHES:
+            return f"option {word}: is unknown"
+    last = words[-1] if words else ""
+    name = last[2:] if last.startswith("--") else last[-1:]
+    if last.startswith("-") and options.given.get(name, ["-"])[-1] == "":
+        return f"option {last}: requires parameter"
+    for name in ("m", "max-time", "connect-timeout", "retry", "retry-delay", "retry-max-time", "max-redirs"):
+        number = r"\d*\.?\d+.*" if name[0] == "c" or name in ("m", "max-time") else r"-?\d+"
+        if name in options.given and not re.fullmatch(number, options.value(name)):
+            return f"option {'-' * min(len(name), 2)}{name}: expected a proper numerical parameter"
+    return ""
+
+
+def numbered(target: str) -> list[str]:
+    """The addresses that `[1-3]` and `{a,b}` in one stand for. Raises Failure.
+
+    >>> numbered("web/{a,b}[1-2]")
+    ['web/a1', 'web/a2', 'web/b1', 'web/b2']
+    """
+    if found := re.search(r"(?<!/)(?<!^)\[(?!\]|\w+-\w+[\]:])", target):
+        place = found.end() + 2
+        raise Failure(3, f"bad range in URL position {place}:\n{target}\n{'^':>{place}}")
+    choices = []
+    for part in re.split(r"(\[\d{1,9}-\d{1,9}\]|\{[^{}]+\})", target):
+        if found := re.fullmatch(r"\[(\d{1,9})-(\d{1,9})\]", part):
+            choices.append([str(number) for number in range(int(found[1]), int(found[2]) + 1)[:MOST_URLS]])
+        else:
+            choices.append(part[1:-1].split(",") if re.fullmatch(r"\{[^{}]+\}", part) else [part])
+    return ["".join(each) for each in islice(product(*choices), MOST_URLS)]
+
+
+def address(target: str) -> Url:
+    """Take an address apart. Raises Failure."""
+    url = http_client.url_of(re.sub(r"^(https?):/(?!/)", r"\1://", target))
+    if re.search(r"\s", target):
+        raise Failure(3, "URL rejected: Malformed input to a URL function")
+    if url.scheme not in ("http", "https", "telnet"):
+        raise Failure(1, f'Protocol "{url.scheme}" not supported')
+    if url.port > 65535 or (":" in url.host and "[" not in target):
+        raise Failure(3, "URL rejected: Port number was not a decimal number between 0 and 65535")
+    if not url.host:
+        raise Failure(3, "URL rejected: No host part in the URL")
+    if re.search(r"[$<>()!,;=*]", url.host):
+        raise Failure(3, "URL rejected: Bad hostname")
+    return url
+
+
+def _read(shell: Shell, name: str) -> str:
+    """A file that is sent, or the standard input. Raises Failure."""
+    if name != "-" and shell.path(name) not in shell.files:
+        raise Failure(26, f"Failed to open {name}")
+    return shell.slurp() if name == "-" else str(shell.files[shell.path(name)])
+
+
+def _body(shell: Shell, options: Options) -> tuple[str, str]:
+    """What is sent, and its type. Raises Failure."""
+    if options.has("T", "upload-file"):
+        return _read(shell, options.value("T", "upload-file")), ""
+    parts = [*options.all("data-raw")]
+    for text in options.all("d", "data", "data-binary", "json"):
+        read = _read(shell, text[1:]) if text.startswith("@") else text
+        parts.append(read if read is text or options.has("data-binary", "json") else re.sub(r"[\r\n]", "", read))
+    for text in options.all("data-urlencode"):
+        name, equals, value = text.partition("=")
+        parts.append(f"{name}={quote_plus(value)}" if equals else quote_plus(name))
+    if options.has("F", "form"):
+        return "".join(f"{text}\r\n" for text in options.all("F", "form")), f"multipart/form-data; boundary={BOUNDARY}"
+    return "&".join(parts), "application/x-www-form-urlencoded" if parts else ""
+
+
+def request_of(shell: Shell, options: Options, url: Url) -> HTTPRequest:
+    """What the options make of a request. Raises Failure."""
+    (body, kind), path = _body(shell, options), url.path
+    method = "HEAD" if options.has("I", "head") else "POST" if kind else "GET"
+    if name := options.value("T", "upload-file"):
+        method, path = "PUT", path + name.rpartition("/")[2] * path.endswith("/")
+    if options.has("G", "get") and body:
+        path, body, kind, method = f"{path}{'&' if '?' in path else '?'}{body}", "", "", "GET"
+    user, token = options.value("u", "user") or url.user, options.value("oauth2-bearer")
+    headers = {
+        "Host": url.shown, "Authorization": http_client.basic(user)[1] if user else token and f"Bearer {token}",
+        "Range": options.value("r", "range") and f"bytes={options.value('r', 'range')}",
+        "User-Agent": options.value("A", "user-agent") or f"curl/{VERSION}", "Accept": "*/*",
+        "Accept-Encoding": "deflate, gzip" * options.has("compressed"), "Referer": options.value("e", "referer"),
+        "Cookie": _cookies(shell, options, url),
+    }  # fmt: skip
+    headers |= {"Content-Type": "application/json", "Accept": "application/json"} if options.has("json") else {}
+    for name, colon, value in (line.partition(":") for line in options.all("H", "header")):
+        if colon:
+            headers[next((each for each in headers if each.lower() == name.lower()), name.strip())] = value.strip()
+    own = {"Content-Length": str(encoded_length(body)) if body or kind else "", "Content-Type": kind}
+    headers |= {name: value for name, value in own.items() if name.lower() not in map(str.lower, headers)}
+    sent = tuple((name, value) for name, value in headers.items() if value)
+    escaped = quote(path, safe="/?&=%:;,@!$'()*+~[]{}|.-_#\"<>^`\\")
+    request = HTTPRequest(escaped, options.value("X", "request") or method, sent, body, tls=url.scheme == "https")
+    version = "1.0" if options.has("0", "http1.0") else "2" if request.tls and not options.has("http1.1") else "1.1"
+    return _secured(shell, options, request._replace(version=version))
+
+
+def _secured(shell: Shell, options: Options, request: HTTPRequest) -> HTTPRequest:
+    """A request with what the options say of TLS. Raises Failure."""
+    authorities, own = options.value("cacert"), options.value("E", "cert").partition(":")[0]
+    if authorities and shell.path(authorities) not in shell.files:
+        raise Failure(77, f"error setting certificate file: {authorities}")
+    if own and shell.path(own) not in shell.files:
+        reason = "OpenSSL error error:80000002:system library::No such file or directory"
+        said = f"could not load PEM client certificate from {own}, {reason}"
+        raise Failure(58, f"{said}, (no key found, wrong pass phrase, or wrong file format?)")
+    authorities = authorities or shell.vars.get("CURL_CA_BUNDLE", "")
+    trusts = str(shell.files.get(shell.path(authorities), "")) if authorities else ""
+    return request._replace(
+        trusts=None if options.has("k", "insecure") else trusts,
+        shows=str(shell.files[shell.path(own)]) if own else "",
+        oldest_tls=next((version for version in ("1.3", "1.2") if options.has(f"tlsv{version}")), "1.0"),
+        newest_tls=options.value("tls-max") or "1.3",
+    )
+
+
+def _jar(shell: Shell, options: Options) -> list[list[str]]:
+    """The lines of the file that `-b` names: host, four attributes, name, value."""
+    name = options.value("b", "cookie")
+    text = str(shell.files.get(shell.path(name), "")) if name and "=" not in name else ""
+    return [line.split("\t") for line in text.splitlines() if line.count("\t") == 6]
+
+
+def _cookies(shell: Shell, options: Options, url: Url) -> str:
+    kept = [f"{each[5]}={each[6]}" for each in _jar(shell, options) if each[0].removeprefix("#HttpOnly_") == url.host]
+    return "; ".join((*kept, *(text for text in options.all("b", "cookie") if "=" in text)))
+
+
+def jar(shell: Shell, options: Options, url: Url, answer: Answer) -> str:
+    """What `-c` writes: the cookies that were known, and those that an answer sets."""
+    lines = {each[5]: "\t".join(each) for each in _jar(shell, options)}
+    for text in (value for name, value in answer.headers if name.lower() == "set-cookie"):
+        name, _, value = text.partition(";")[0].partition("=")
+        lines[name] = f"{'#HttpOnly_' * ('httponly' in text.lower())}{url.host}\tFALSE\t/\tFALSE\t0\t{name}\t{value}"
+    return "# Netscape HTTP Cookie File\n\n" + "".join(f"{line}\n" for line in lines.values())

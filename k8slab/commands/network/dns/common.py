@@ -1,0 +1,60 @@
+"""Code shared by `dig`, `host` and `nslookup`: queries, and records as text."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from k8slab.runtime import dns, resolver
+from k8slab.runtime.dns import Question, Record
+from k8slab.runtime.exchange import Answer, HTTPRequest
+from k8slab.runtime.resolver import Query, Settings
+from k8slab.sim.clock import MILLISECOND
+
+if TYPE_CHECKING:
+    from k8slab.shell.run import Shell
+
+ATTEMPTS = 3
+UNREACHED = ";; no servers could be reached"
+
+
+def settings(shell: Shell) -> Settings:
+    """The container's /etc/resolv.conf, with the patience of these programs."""
+    return resolver.settings(str(shell.files.get(resolver.CONFIGURATION, "")))._replace(attempts=ATTEMPTS)
+
+
+def ask(shell: Shell, found: Settings, question: Question, tcp: bool = False) -> list[Query]:
+    """Ask the servers, and let the time pass; the last query has the answer, if there is one."""
+
+    def send(server: str, request: HTTPRequest) -> Answer:
+        return Answer(*shell.ask("query", (server, request)))
+
+    queries = resolver.ask(found, question, send, tcp, stubborn=True)
+    shell.sleep(MILLISECOND + sum(query.took for query in queries))
+    return queries
+
+
+def server_of(shell: Shell, name: str) -> str:
+    """The address of a name server that the command line names; "" where it has none."""
+    return name if resolver.is_address(name) else str(shell.ask("dns", name))
+
+
+def troubles(queries: list[Query]) -> list[str]:
+    """Lines about servers that did not answer."""
+    what = (("connection refused" if query.refused else "timed out", query) for query in queries if query.reply is None)
+    return [f";; communications error to {query.server}#{dns.PORT}: {reason}" for reason, query in what]
+
+
+def told(record: Record) -> str:
+    """A record in the words of `nslookup`."""
+    name, words = record.name.rstrip("."), record.data.split()
+    if record.type in ("A", "AAAA"):
+        return f"Name:\t{name}\nAddress: {record.data}\n"
+    if record.type == "SOA" and len(words) == 7:
+        keys = ("origin", "mail addr", "serial", "refresh", "retry", "expire", "minimum")
+        words[:2] = [word.rstrip(".") for word in words[:2]]
+        return f"{name}\n" + "".join(f"\t{key} = {word}\n" for key, word in zip(keys, words, strict=True))
+    what = {
+        "CNAME": "canonical name", "PTR": "name", "NS": "nameserver", "SRV": "service", "TXT": "text",
+        "MX": "mail exchanger",
+    }.get(record.type, record.type.lower())  # fmt: skip
+    return f"{name}\t{what} = {record.data}\n"

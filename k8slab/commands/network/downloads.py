@@ -1,0 +1,153 @@
+"""Downloads of published programs: files that run the lab's own version of them.
+
+Courses install their tools from the Internet before they use them. A lab downloads nothing. An archive, a package or an
+installer from there brings copies of the lab's own programs, in the place and under the names of the real one.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import io
+import re
+import tarfile
+import zipfile
+from functools import lru_cache
+from typing import NamedTuple
+from urllib.parse import unquote
+
+from k8slab.commands.unix.compression import packed
+from k8slab.runtime.filesystem import BINARY
+
+PACKAGE = "!<arch>\ndebian-binary   "
+"""How a Debian package begins."""
+ENDINGS = {".tar.gz": "gz", ".tgz": "gz", ".tar.xz": "xz", ".tar.bz2": "bz2", ".zip": "zip", ".deb": "deb"}
+SUMS = re.compile(r"\.(sha(?:1|256|512))(sum)?$")
+STABLE = re.compile(r"(?:stable|latest)(?:-1)?(?:\.(\d+))?\.txt$")
+PLATFORM = re.compile(r"[-_.](?=v?\d|latest|(?i:linux|darwin|windows|amd64|arm64|x86_64|all\b))")
+"""Where the name of a program ends in that of a file: behind it come version, system and processor."""
+BUILT = re.compile(r"/bin/linux/|(?i:linux|amd64|x86_64)")
+INSTALLER = re.compile(r"(?:get[-_](?!pip)|install_)([a-z]+)(?:-\d)?(?:\.sh)?$")
+NOTHING = "k8slab: a lab downloads nothing"
+_PLUGINS = "bandwidth bridge dhcp firewall host-device host-local ipvlan loopback macvlan portmap ptp static vlan vrf"
+LAYOUTS = {
+    "cni-plugins": ("./", _PLUGINS),
+    "containerd": ("bin/", "containerd containerd-shim-runc-v2 ctr"),
+    "etcd": ("{stem}/", "etcd etcdctl etcdutl"),
+    "helm": ("linux-amd64/", "helm"),
+    "krew": ("./", "krew-linux_amd64"),
+    "kubernetes-client": ("kubernetes/client/bin/", "kubectl kubectl-convert"),
+    "kubernetes-node": ("kubernetes/node/bin/", "kube-proxy kubeadm kubectl kubelet"),
+    "kubernetes-server": (
+        "kubernetes/server/bin/",
+        "kube-apiserver kube-controller-manager kube-proxy kube-scheduler kubeadm kubectl kubelet",
+    ),
+    "velero": ("{stem}/", "velero"),
+}
+"""The folder in an archive, and the programs in it, where that is not one program of the archive's name."""
+
+
+class Published(NamedTuple):
+    """What a file's name says of what is in it."""
+
+    name: str
+    version: str
+    stem: str
+    form: str
+
+
+def _read(file: str) -> Published:
+    """
+    >>> _read("kube-bench_0.3.1_linux_amd64.deb")
+    Published(name='kube-bench', version='0.3.1', stem='kube-bench_0.3.1_linux_amd64', form='deb')
+    >>> _read("runc.amd64").name, _read("etcd-v3.5.4-linux-amd64.tar.gz").form
+    ('runc', 'gz')
+    """
+    ending = next((each for each in ENDINGS if file.endswith(each)), "")
+    stem = file.removesuffix(ending)
+    version = re.search(r"[-_]v?(\d+(?:\.\d+)+)", stem)
+    return Published(PLATFORM.split(stem)[0], version[1] if version else "1", stem, ENDINGS.get(ending, ""))
+
+
+def program(name: str) -> str:
+    """The file of a program that the lab has; copies of it run as well."""
+    return f"{BINARY}{name}\0"
+
+
+@lru_cache(maxsize=64)
+def published(path: str, host: str) -> str | None:
+    """The text of a file that a place of the Internet publishes; None for its other pages.
+
+    Args:
+        path: of the address.
+        host: the place's name, which says what its installer installs.
+    """
+    path = unquote(path.partition("?")[0])
+    file = path.rpartition("/")[2]
+    if found := STABLE.fullmatch(file):
+        from k8slab.nodetools.system.kubernetes_packages import FIRST
+
+        return f"v1.{found[1]}.0" if found[1] else f"v{FIRST}"
+    if found := SUMS.search(file):
+        of = published(path.removesuffix(found[0]), host)
+        digest = hashlib.new(found[1], (of or "").encode("utf-8", "surrogateescape")).hexdigest()
+        return None if of is None else f"{digest}  {file[: found.start()]}\n" if found[2] else digest
+    if installed := _installed(path, file, host):
+        return _installer(installed)
+    if file.endswith((".yaml", ".yml")):
+        return f"# {NOTHING}: write the manifest that belongs here yourself\n"
+    if re.search(r"^/repos/.*/releases/latest$", path):
+        return '{\n  "tag_name": "v1.0.0",\n  "name": "v1.0.0"\n}\n'
+    if file.endswith(".sh") or re.match(r"download[A-Z]", file):
+        return f"#!/bin/sh\necho '{NOTHING}: the script {file} is not here' >&2\nexit 1\n"
+    known = _read(file)
+    if known.form == "deb":
+        return f"{PACKAGE}\nPackage: {known.name}\nVersion: {known.version}\n"
+    if known.form:
+        return _archive(known)
+    return program(known.name) if "." not in known.name and file and BUILT.search(path) else None
+
+
+def _archive(known: Published) -> str:
+    folder, names = LAYOUTS.get(known.name, ("", known.name))
+    files = {folder.format(stem=known.stem) + name: program(name) for name in names.split()}
+    buffer = io.BytesIO()
+    if known.form == "zip":
+        with zipfile.ZipFile(buffer, "w") as zipped:
+            for name, text in files.items():
+                zipped.writestr(zipfile.ZipInfo(name), text)
+        return buffer.getvalue().decode("utf-8", "surrogateescape")
+    with tarfile.open(fileobj=buffer, mode="w", format=tarfile.USTAR_FORMAT) as archive:
+        if folder:
+            top = tarfile.TarInfo(folder.format(stem=known.stem))
+            top.type, top.mode = tarfile.DIRTYPE, 0o755
+            archive.addfile(top)
+        for name, text in files.items():
+            member = tarfile.TarInfo(name)
+            member.size, member.mode = len(text.encode()), 0o755
+            archive.addfile(member, io.BytesIO(text.encode()))
+    return packed(buffer.getvalue(), known.form).decode("utf-8", "surrogateescape")
+
+
+def _installed(path: str, file: str, host: str) -> str:
+    """What the installer at an address installs; "" where there is none."""
+    from k8slab.runtime.packages import anywhere
+
+    if found := INSTALLER.fullmatch(file):
+        return found[1]
+    if path in ("", "/") and host.startswith("get."):
+        return host.split(".")[1]
+    if file == "install.sh":
+        return next((each for each in path.split("/")[::-1] if anywhere(each) is not None), "")
+    return ""
+
+
+def _installer(name: str) -> str:
+    """A script that installs one program: into /usr/local/bin, or the folder that follows `-b`."""
+    text = "".join(f"\\{ord(letter):03o}" for letter in program(name))
+    place = '"$PWD"' if name == "kustomize" else "/usr/local/bin"
+    return (
+        f"#!/bin/sh\nplace={place}\n"
+        'while [ $# -gt 0 ]; do\n  case "$1" in -b) place="$2"; shift ;; esac\n  shift\ndone\n'
+        f'mkdir -p "$place"\nprintf \'{text}\' > "$place/{name}"\nchmod 755 "$place/{name}"\n'
+        f'echo "{name} installed into $place/{name}"\n'
+    )

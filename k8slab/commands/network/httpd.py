@@ -1,0 +1,78 @@
+"""busybox' httpd: the smallest web server that a tutorial can start."""
+
+from __future__ import annotations
+
+import posixpath
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Site
+from k8slab.runtime.program import Program
+from k8slab.sim.clock import MILLISECOND
+
+if TYPE_CHECKING:
+    from k8slab.shell.run import Shell
+
+Argv = list[str]
+USAGE = "Usage: httpd [-ifv[v]] [-c CONFFILE] [-p [IP:]PORT] [-u USER[:GRP]] [-r REALM] [-h HOME]"
+STARTS = 20 * MILLISECOND
+TYPES = {".html": "text/html", ".txt": "text/plain", ".css": "text/css", ".js": "application/javascript",
+         ".json": "application/json"}  # fmt: skip
+
+
+@dataclass(frozen=True)
+class Home:
+    """Serves the files below `root`, and no list of them."""
+
+    root: str
+    verbose: bool = False
+
+    def answer(self, request: HTTPRequest, site: Site) -> Answer:
+        """A file, a directory's index.html, or 404."""
+        if request.tls or request.protocol != "http":
+            return Answer(OTHER)
+        answer = self._page(request, site)
+        return answer._replace(log=(f"[::ffff:{request.client}]:41234: response:{answer.status}",) * self.verbose)
+
+    def _page(self, request: HTTPRequest, site: Site) -> Answer:
+        path = self.root.rstrip("/") + posixpath.normpath("/" + request.route.lstrip("/"))
+        there = path[-1] != "/" and path in site.files  # a directory is kept with a slash at its end
+        found = path if there else path.rstrip("/") + "/index.html"
+        if found in site.files:
+            kind = TYPES.get(posixpath.splitext(found)[1], "application/octet-stream")
+            return Answer(200, str(site.files[found]), (("Content-type", kind), ("Connection", "close")))
+        page = (
+            "<HTML><HEAD><TITLE>404 Not Found</TITLE></HEAD>\n<BODY><H1>404 Not Found</H1>\n"
+            "The requested URL was not found\n</BODY></HTML>\n"
+        )
+        return Answer(404, page, (("Content-type", "text/html"), ("Connection", "close")))
+
+
+def httpd(shell: Shell, argv: Argv) -> int:
+    """`httpd -f -p 8080 -h /www`; without `-f` it goes on in the background."""
+    port, home, flags = "80", shell.cwd, ""
+    words = argv[1:]
+    while words:
+        word = words.pop(0)
+        if word[:1] != "-" or word[1:2] not in "ifvcpurh":
+            shell.complain(USAGE)
+            return 1
+        letters = word[1:].lstrip("ifv")
+        flags += word[1 : len(word) - len(letters)]
+        if letters:
+            value = letters[1:] or (words.pop(0) if words else "")
+            port, home = (value if letters[0] == "p" else port), (value if letters[0] == "h" else home)
+    number = port.rpartition(":")[2]
+    if not number.isdigit():
+        shell.complain(f"httpd: bad port '{number}'")
+        return 1
+    if not shell.files.is_directory(shell.path(home)):
+        shell.complain(f"httpd: can't change directory to '{home}': No such file or directory")
+        return 1
+    server = Home(shell.path(home).rstrip("/"), "v" in flags and "f" in flags)
+    program = Program(ready_after=0, ports=(int(number),), memory="1Mi", cpu=0, stop_code=143, server=server)
+    shell.effects.append((shell.now, "serve", program, argv))
+    if "f" in flags:
+        shell.block()
+    shell.sleep(STARTS)  # it listens before it leaves its caller
+    return 0

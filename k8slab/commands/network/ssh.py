@@ -1,0 +1,48 @@
+"""`ssh`, `scp` and `sftp` in a container: connection attempts, with OpenSSH's messages."""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING
+
+from k8slab.sim.clock import SECOND
+
+if TYPE_CHECKING:
+    from k8slab.shell.run import Shell
+
+FAILED = 255
+PATIENCE = 127
+"""Seconds after which Linux gives up a connection that nobody answers."""
+TAKING = "bcDEeFIiJLlmOopPQRSWw"
+"""Options with a value."""
+
+
+def ssh(shell: Shell, argv: list[str]) -> int:
+    """Connect, as far as that can be shown: nobody can log in, since no container here runs a real sshd."""
+    name, words, settings = argv[0].rpartition("/")[2], list(argv[1:]), {"p": "22", "P": "22"}
+    while words and words[0].startswith("-"):
+        option = words.pop(0)[1:]
+        if option[:1] in TAKING:
+            settings[option[:1]] = option[1:] or (words.pop(0) if words else "")
+    places = [word for word in words if ":" in word] if name == "scp" else words[:1]
+    if not places:
+        shell.complain(f"usage: {name} [-46AaCfGgKkMNnqsTtVvXxYy] destination [command [argument ...]]")
+        return FAILED if name == "ssh" else 1
+    host = places[0].rpartition("@")[2].partition(":")[0]
+    port = settings["P" if name == "scp" else "p"]
+    status, _ = shell.ask("tcp", (host, int(port) if port.isdigit() else 22, ""))
+    if status == -1:
+        unknown = "Name or service not known" if shell.gnu else "Name does not resolve"
+        shell.complain(f"ssh: Could not resolve hostname {host}: {unknown}")
+    elif status > 0:
+        shell.complain(f"k8slab: port {port} of {host} answers, but nobody can log into a lab's containers over SSH")
+    else:
+        limit = re.fullmatch(r"ConnectTimeout=(\d+)", settings.get("o", ""))
+        if status == -2:
+            shell.sleep((int(limit[1]) if limit else PATIENCE) * SECOND)
+        silence = "Connection timed out" if shell.gnu else "Operation timed out"
+        reason = "Connection refused" if status == 0 else silence
+        shell.complain(f"ssh: connect to host {host} port {port}: {reason}")
+    if name != "ssh":
+        shell.complain(f"{name}: Connection closed")
+    return FAILED

@@ -1,0 +1,183 @@
+"""The command `wget`: busybox's, and what GNU's shares with it."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from k8slab.commands.network import http_client
+from k8slab.commands.network.http_client import MOVED, Options, Url, url_of
+from k8slab.runtime.exchange import EMPTY, NO_NAME, OTHER, REFUSED, UNTRUSTED, Answer, HTTPRequest
+from k8slab.runtime.options import is_musl
+from k8slab.runtime.outcome import Refused
+
+if TYPE_CHECKING:
+    from k8slab.shell.run import Shell
+
+Argv = list[str]
+VALUED = "OoTtPUYewain"
+NAMES = frozenset(
+    "timeout tries header post-data post-file user-agent output-document output-file directory-prefix "
+    "method body-data user password waitretry http-user http-password "
+    "ca-certificate connect-timeout read-timeout max-redirect".split()
+)
+MAX_REDIRECTS = 20
+UNREACHED = "wget: can't connect to remote host"
+LETTERS = frozenset("cqSOoPYUTtn")
+LONG = frozenset(
+    "continue quiet server-response output-document output-file directory-prefix proxy user-agent timeout tries header "
+    "post-data post-file spider no-check-certificate passive-ftp no-cache no-verbose no-clobber no-host-directories "
+    "no-parent".split()
+)
+"""The options of busybox's."""
+
+
+def parsed(argv: Argv) -> Options:
+    """A command line of wget."""
+    return http_client.parse(argv[1:], VALUED, NAMES)
+
+
+def busybox(shell: Shell, argv: Argv) -> int:
+    """busybox's `wget`."""
+    options = parsed(argv)
+    strange = max(sorted(options.flags - LETTERS - LONG), key=str.isalnum, default="")
+    if strange:
+        shell.complain(
+            f"wget: unrecognized option: {strange}" if "apk" in (shell.commands or ()) else _unknown(strange)
+        )
+    if strange or not options.words:
+        shell.complain(
+            "BusyBox v1.37.0 (2024-09-26 21:31:42 UTC) multi-call binary.\n\nUsage: wget [-cqS] "
+            "[--spider] [-O FILE] URL..."
+        )
+        return 1
+    for name in ("T", "timeout"):
+        if name in options.given and not options.value(name).isdecimal():
+            shell.complain(f"wget: invalid number '{options.value(name)}'")
+            return 1
+    return int(any(_plain(shell, options, url_of(target)) for target in options.words))
+
+
+def _unknown(name: str) -> str:
+    return f"wget: unrecognized option '--{name}'" if len(name) > 1 else f"wget: invalid option -- '{name}'"
+
+
+def request_of(shell: Shell, options: Options, url: Url, agent: str) -> HTTPRequest:
+    """What the options make of a request."""
+    body = options.value("post-data", "body-data")
+    if options.has("post-file"):
+        body = str(shell.files.get(shell.path(options.value("post-file")), ""))
+    method = options.value("method") or ("POST" if options.has("post-data", "post-file") else "GET")
+    headers = {"Host": url.shown, "User-Agent": options.value("U", "user-agent") or agent}
+    headers |= {"Connection": "close"} if agent == "Wget" else {"Accept": "*/*", "Connection": "Keep-Alive"}
+    headers |= {"Content-Type": "application/x-www-form-urlencoded", "Content-Length": str(len(body))} if body else {}
+    user = options.value("user", "http-user")
+    login = f"{user}:{options.value('password', 'http-password')}" if user else url.user
+    headers |= dict([http_client.basic(login)]) if login else {}
+    for line in options.all("header"):
+        name, _, value = line.partition(":")
+        headers[name.strip()] = value.strip()
+    given = options.value("ca-certificate")
+    known = str(shell.files.get(shell.path(given), "")) if given else ""
+    trusts = known if _verifies(shell, agent) and not options.has("no-check-certificate") else None
+    return HTTPRequest(url.path, method, tuple(headers.items()), body, tls=url.scheme == "https", trusts=trusts)
+
+
+def _verifies(shell: Shell, agent: str) -> bool:
+    """Whether a wget looks at certificates: GNU's and Alpine's do, busybox' own says that it does not."""
+    return agent != "Wget" or "apk" in (shell.commands or ())
+
+
+def _plain(shell: Shell, options: Options, url: Url) -> int:
+    """Fetch one address, through its redirections."""
+    if url.scheme not in ("http", "https", "ftp"):
+        shell.complain(f"wget: not an http or ftp url: {url.scheme}://{url.host}")
+        return 1
+    name = http_client.file_of(url, "index.html")
+    for _ in range(MAX_REDIRECTS):
+        answer = _asked(shell, options, url)
+        if answer.status not in MOVED or not answer.header("Location"):
+            break
+        url = http_client.moved(url, answer.header("Location"))
+    else:
+        shell.complain("wget: too many redirections")
+        return 1
+    if answer.status >= 400:
+        shell.complain(f"wget: server returned error: {http_client.status_line(answer)}")
+    if not 0 < answer.status < 400:
+        return 1
+    loud, folder = not options.has("q", "quiet"), options.value("P", "directory-prefix")
+    if options.has("spider"):
+        if loud:
+            shell.complain("remote file exists")
+        return 0
+    target = options.value("O", "output-document") or (f"{folder.rstrip('/')}/{name}" if folder else name)
+    return _kept(shell, answer.body, target, loud, options.has("O", "output-document", "c", "continue"))
+
+
+def _asked(shell: Shell, options: Options, url: Url) -> Answer:
+    """Send one request, and say how far it came."""
+    loud, wait = not options.has("q", "quiet"), http_client.patience(options.value("T", "timeout"))
+    if url.host == "localhost" and is_musl(shell) and _only_ipv4(shell, url.port):
+        # Alpine's takes the first address of a name, ::1, and tries no other.
+        shell.complain(f"Connecting to {url.written} ([::1]:{url.port})\n" * loud + f"{UNREACHED}: Connection refused")
+        return Answer(REFUSED)
+    # It sets its alarm once it has an address.
+    answer = http_client.send(shell, url, request_of(shell, options, url, "Wget"), wait, wait, False)
+    if answer.status == NO_NAME:
+        shell.complain(f"wget: bad address '{url.shown}'")
+        return answer
+    address = (shell.ask("dns", url.host) if loud or answer.status <= 0 else "") or url.host
+    if loud:
+        shell.complain(f"Connecting to {url.written} ({address}:{url.port})")
+    careless = url.scheme == "https" and not _verifies(shell, "Wget")
+    if answer.status > 0 and careless and not options.has("no-check-certificate"):
+        shell.complain("wget: note: TLS certificate validation not implemented")
+    if answer.status == UNTRUSTED:
+        why = f"certificate verification failed: {answer.body or 'unable to get local issuer certificate'}"
+        shell.complain(f"ssl_client: {url.host}: {why}\nwget: error getting response: Connection reset by peer")
+    elif answer.status <= 0:
+        shell.complain(_unreached(options, address, answer))
+    elif options.has("S", "server-response"):
+        head = http_client.head_of(answer, shell)
+        shell.complain("\n".join(f"  {line}" for line in (head[:1] if answer.status >= 400 else [*head, ""])))
+    return answer
+
+
+def _only_ipv4(shell: Shell, port: int) -> bool:
+    """Whether nginx has a port open, and not for IPv6; of other programs that is not known."""
+    own = [address for address, number, program, _ in shell.ask("ports", "") if (number, program) == (port, "nginx")]
+    return bool(own) and all(address[0].isdigit() for address in own)
+
+
+def _unreached(options: Options, address: str, answer: Answer) -> str:
+    if answer.exits is not None or answer.status in (OTHER, EMPTY):
+        return "wget: error getting response"
+    if answer.status == REFUSED:
+        return f"{UNREACHED} ({address}): Connection refused"
+    if options.has("T", "timeout"):
+        return "wget: download timed out"
+    return f"{UNREACHED} ({address}): Connection timed out"
+
+
+def _kept(shell: Shell, body: str, target: str, loud: bool, named: bool) -> int:
+    """Write a page to a file or to the output, with busybox's words around it."""
+    size = f"{len(body.encode('utf-8', 'surrogateescape')):>5}"
+    bar = f"{target.rpartition('/')[2]:<20.20} 100% |********************************| {size}  0:00:00 ETA"
+    if target == "-":
+        if loud:
+            shell.complain("writing to stdout")
+        shell.write(body)
+        if loud:
+            shell.complain(f"{bar}\nwritten to stdout")
+        return 0
+    if not named and shell.path(target) in shell.files:
+        shell.complain(f"wget: can't open '{target}': File exists")
+        return 1
+    try:
+        http_client.save(shell, target, body)
+    except Refused as refusal:
+        shell.complain(f"wget: can't open '{target}': {refusal.reason}")
+        return 1
+    if loud:
+        shell.complain(f"saving to '{target}'\n{bar}\n'{target}' saved")
+    return 0

@@ -1,0 +1,1 @@
+"""Unix commands: coreutils, text tools, archives, process tools and package managers."""

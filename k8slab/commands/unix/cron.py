@@ -1,0 +1,104 @@
+"""`crond` and `crontab`: commands at times of day, as busybox keeps them for each user."""
+
+from __future__ import annotations
+
+from shlex import quote
+from typing import TYPE_CHECKING
+
+from k8slab.commands.unix.date import moment
+from k8slab.runtime.options import parse
+from k8slab.runtime.outcome import FOREVER, Horizon
+from k8slab.shell.syntax import parse as parsed
+from k8slab.sim.clock import SECOND
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+    from datetime import datetime
+
+    from k8slab.shell.run import Shell
+
+Argv = list[str]
+TABLES = "/var/spool/cron/crontabs"
+ALPINE = "/etc/crontabs"
+"""Where a link leads from there in Alpine."""
+SYSTEM = "/etc/cron.d"
+MINUTE = 60 * SECOND
+AHEAD = 10 * MINUTE
+"""How far it is told at first what one in the background will do."""
+
+
+def crond(shell: Shell, argv: Argv) -> int:
+    """`crond`, and Debian's `cron`: run each user's commands at their minutes; with -f in the foreground."""
+    options = parse(shell, argv, "fbSPnd:l:L:c:")
+    folder = options.get("c") or _tables(shell)
+    if "f" not in options:
+        shell.launch(parsed(" ".join([argv[0], "-f", *map(quote, argv[1:])])))
+        return 0
+    # In the background it is told in parts, each as long as all before it: nobody waits for its end.
+    known = shell.now + max(AHEAD, 2 * (shell.asking_until - shell.now)) if shell.background else FOREVER
+    while True:
+        if shell.now > known:
+            raise Horizon
+        now = shell.wall + shell.now
+        shell.sleep(MINUTE - now % MINUTE)
+        for line in _lines(shell, folder, argv[0].endswith("cron")):
+            fields = line.split(None, 5)
+            if len(fields) == 6 and line[0] != "#" and is_due(fields[:5], moment(shell.wall + shell.now)):
+                shell.start("crond", ["sh", "-c", fields[5]])
+
+
+def _lines(shell: Shell, folder: str, debian: bool) -> Iterator[str]:
+    """The lines of all tables: the users', and in Debian the system's, which name a user before the command."""
+    for name in shell.files.names(folder) if shell.files.is_directory(folder) else ():
+        yield from shell.files[f"{folder}/{name}"].splitlines()
+    if not debian:
+        return
+    more = shell.files.names(SYSTEM) if shell.files.is_directory(SYSTEM) else ()
+    for path in ("/etc/crontab", *(f"{SYSTEM}/{name}" for name in more)):
+        for line in shell.files.get(path, "").splitlines():
+            fields = line.split(None, 6)
+            if len(fields) == 7:
+                yield " ".join([*fields[:5], fields[6]])
+
+
+def _tables(shell: Shell) -> str:
+    return ALPINE if shell.files.is_directory(ALPINE) else TABLES
+
+
+def is_due(fields: Argv, now: datetime) -> bool:
+    """Whether minute, hour, day, month and day of the week fit.
+
+    >>> from datetime import datetime
+    >>> is_due("*/15 8-17 * * 1-5".split(), datetime(2026, 1, 1, 9, 30))
+    True
+    """
+    values = (now.minute, now.hour, now.day, now.month, now.isoweekday() % 7)
+    return all(_fits(field, value) for field, value in zip(fields, values, strict=True))
+
+
+def _fits(field: str, value: int) -> bool:
+    for part in field.split(","):
+        span, _, step = part.partition("/")
+        low, _, high = span.partition("-")
+        first = 0 if low == "*" else int(low) if low.isdigit() else -1
+        last = 59 if low == "*" or (step and not high) else int(high) if high.isdigit() else first
+        if first <= value <= last and (value - first) % max(int(step) if step.isdigit() else 1, 1) == 0:
+            return True
+    return False
+
+
+def crontab(shell: Shell, argv: Argv) -> int:
+    """`crontab -l`, `-r`, or a new table from a file or from standard input."""
+    options = parse(shell, argv, "lreu:c:", {})
+    path = f"{options.get('c') or _tables(shell)}/{options.get('u', 'root')}"
+    if "l" in options:
+        if path not in shell.files:
+            shell.complain(f"crontab: can't open '{options.get('u', 'root')}': No such file or directory")
+            return 1
+        shell.write(shell.files[path])
+    elif "r" in options:
+        shell.store(path, None)
+    else:
+        given = options.words[0] if options.words else "-"
+        shell.store(path, shell.slurp() if given == "-" else shell.files.get(shell.path(given), ""))
+    return 0

@@ -1,0 +1,521 @@
+"""Commands that make, copy, move and remove files, and say who may do what with them."""
+
+from __future__ import annotations
+
+import posixpath
+import re
+from typing import TYPE_CHECKING, Any
+
+from k8slab.commands.unix.date import compact_date, read_date
+from k8slab.commands.unix.stat_command import permissions
+from k8slab.commands.unix.stress import take
+from k8slab.runtime.confinement import CHANGES
+from k8slab.runtime.filesystem import LINK, MARK, Attributes
+from k8slab.runtime.identity import CHOWN
+from k8slab.runtime.options import Options, is_musl, parse, usage
+from k8slab.runtime.outcome import Refused
+from k8slab.runtime.users import group_names, groups, user_names, users
+
+if TYPE_CHECKING:
+    from k8slab.shell.run import Shell
+
+Argv = list[str]
+MISSING = "No such file or directory"
+_COPY = {
+    "recursive": "r",
+    "force": "f",
+    "verbose": "v",
+    "no-clobber": "n",
+    "archive": "a",
+    "interactive": "i",
+    "parents": "P",
+    "update": "u",
+}
+
+
+def touch(shell: Shell, argv: Argv) -> int:
+    """`touch`, with -c, -d, -t and -r."""
+    options = parse(shell, argv, "acmhfd:t:r:", {"no-create": "c", "date": "d", "reference": "r"})
+    if not options.words:
+        return usage(shell, "touch", "missing file operand", "[-cham] [-d DATE] [-t DATE] [-r FILE] FILE...")
+    now = shell.wall + shell.now
+    at: int | None = now
+    if "r" in options:
+        at = shell.files.age(shell.path(options.get("r")))
+        if at < 0:
+            verb = "failed to get attributes of" if shell.gnu else "can't stat"
+            shell.complain(f"touch: {verb} '{options.get('r')}': {MISSING}")
+            return 1
+    elif "d" in options or "t" in options:
+        given = options.get("d") or options.get("t")
+        at = read_date(given, now) if "d" in options else compact_date(given, now)
+        if at is None:
+            shell.complain(f"touch: invalid date{' format' * shell.gnu} '{given}'")
+            return 1
+    for given in options.words:
+        path = shell.path(given)
+        folder, there = shell.files.is_directory(path), path in shell.files
+        if not there and not folder and "c" not in options:
+            shell.store(path, "")
+        elif (there or folder) and (reason := _untouchable(shell, path, at != now)):
+            raise Refused(path, reason)
+        if there or folder or "c" not in options:
+            set_attributes(shell, shell.files.real(path), at=at or 1)  # 0 would be: as old as usual
+    return 0
+
+
+def _untouchable(shell: Shell, path: str, other_time: bool) -> str:
+    """Why the time of a file cannot be set: to now by whoever may write it, to another by its owner."""
+    reason, uid = shell.denial(path), shell.identity.uid
+    if reason == "Read-only file system":
+        return reason
+    if not uid or shell.files.stat(shell.files.real(path)).uid == uid:
+        return ""
+    return "Operation not permitted" if other_time else reason
+
+
+def remove(shell: Shell, argv: Argv) -> int:
+    """`rm`, with -r and -f."""
+    options = parse(shell, argv, "rRfivd", _COPY)
+    status = 0
+    if not options.words and "f" not in options:
+        return usage(shell, "rm", "missing operand", "[-irf] FILE...")
+    for given in options.words:
+        status = _remove(shell, options, given) or status
+    return status
+
+
+def _remove(shell: Shell, options: Options, given: str) -> int:
+    path = shell.path(given).rstrip("/") or "/"
+    verb = "cannot remove" if shell.gnu else "can't remove"
+    files = shell.files
+    link = files.stat(path).is_link
+    if not files.exists(path) and not link:
+        if "f" not in options:
+            shell.complain(f"rm: {verb} '{given}': {MISSING}")
+        return int("f" not in options)
+    if path == "/":
+        shell.complain(
+            "rm: it is dangerous to operate recursively on '/'\nrm: use --no-preserve-root to override this failsafe"
+        )
+        return 1
+    if link or not files.is_directory(path):
+        _erase(shell, path)
+    elif not options.values.keys() & {"r", "R"} and "d" in options:
+        if files.names(path):
+            shell.complain(f"rm: {verb} '{given}': Directory not empty")
+            return 1
+        _erase(shell, path)
+    elif not options.values.keys() & {"r", "R"}:
+        shell.complain(f"rm: cannot remove '{given}': Is a directory" if shell.gnu else f"rm: '{given}' is a directory")
+        return 1
+    else:
+        return _remove_all(shell, path, given, verb, "v" in options)
+    if "v" in options:
+        shell.write(f"removed '{given}'\n")
+    return 0
+
+
+def _remove_all(shell: Shell, path: str, given: str, verb: str, tells: bool) -> int:
+    mounted = any(mount.path == path for mount in shell.mounts)
+    for each in sorted(shell.files.walk(path), reverse=True):
+        if each == path and mounted:
+            shell.complain(
+                f"rm: {verb} '{given}': " + ("Resource busy" if is_musl(shell) else "Device or resource busy")
+            )
+            return 1
+        if tells:
+            kind = ("directory " if shell.gnu else "directory: ") * (permissions(shell, each)[0] == "d")
+            shell.write(f"removed {kind}'{given.rstrip('/')}{each[len(path) :]}'\n")
+        _erase(shell, each)
+    return 0
+
+
+def _erase(shell: Shell, path: str) -> None:
+    """Remove a file, a link or an empty directory. Raises Refused."""
+    if dict.__contains__(shell.files, path) or not shell.files.is_directory(path):
+        if shell.files.stat(path).is_link:
+            shell.change(path + MARK, None)
+        shell.store(path, None)
+    if dict.__contains__(shell.files, path + "/"):
+        shell.store(path + "/", None)
+    elif path in shell.files.standard and (reason := shell.denial(path, making=True)):
+        raise Refused(path, reason)
+
+
+def remove_directory(shell: Shell, argv: Argv) -> int:
+    """`rmdir`."""
+    options = parse(shell, argv, "pv", {"parents": "p", "ignore-fail-on-non-empty": "i"})
+    if not options.words:
+        return usage(shell, "rmdir", "missing operand", "")
+    status = 0
+    for given in options.words:
+        path = shell.path(given).rstrip("/")
+        reason = (
+            MISSING if not shell.files.exists(path) else "Not a directory" if not shell.files.is_directory(path) else ""
+        )
+        reason = reason or ("Directory not empty" if shell.files.names(path) else "")
+        if reason == "Directory not empty" and "i" in options:
+            continue
+        if reason:
+            shell.complain(
+                f"rmdir: failed to remove '{given}': {reason}" if shell.gnu else f"rmdir: '{given}': {reason}"
+            )
+            status = 1
+            continue
+        _erase(shell, path)
+        above = given.rstrip("/").rpartition("/")[0]
+        if "p" in options and above:
+            status = remove_directory(shell, ["rmdir", "-p", above]) or status
+    return status
+
+
+def make_directory(shell: Shell, argv: Argv) -> int:
+    """`mkdir`, with -p and -m."""
+    options = parse(shell, argv, "pm:v", {"parents": "p", "mode": "m", "verbose": "v"})
+    verb, status = "cannot create" if shell.gnu else "can't create", 0
+    if not options.words:
+        return usage(shell, "mkdir", "missing operand", "")
+    for given in options.words:
+        path = shell.path(given).rstrip("/")
+        if shell.files.exists(path):
+            if "p" not in options or not shell.files.is_directory(path):
+                shell.complain(f"{argv[0].rpartition('/')[2]}: {verb} directory '{given}': File exists")
+                status = 1
+            continue
+        folder = path.rpartition("/")[0]
+        if "p" in options:
+            missing = []
+            while folder and not shell.files.is_directory(folder):
+                missing.append(folder)
+                folder = folder.rpartition("/")[0]
+            for each in reversed(missing):
+                shell.store(each + "/", "")
+                _told_of(shell, options, given, path, each)
+        try:
+            shell.store(path + "/", "")
+            _told_of(shell, options, given, path, path)
+        except Refused as refusal:
+            shell.complain(f"mkdir: {verb} directory '{given}': {refusal.reason}")
+            status = 1
+            continue
+        if "m" in options:
+            set_attributes(shell, path, mode=changed_mode(options.get("m"), 0o755, True))
+    return status
+
+
+def _told_of(shell: Shell, options: Options, given: str, path: str, made: str) -> None:
+    """`mkdir -v`: which directory was made on the way to the one that is `given`."""
+    if "v" in options:
+        name = given.rstrip("/")[: len(made) - len(path) or None]
+        shell.write(f"mkdir: created directory '{name}'\n" if shell.gnu else f"created directory: '{name}/'\n")
+
+
+# -- copies -----------------------------------------------------------------------------------------------------------
+
+
+def copy(shell: Shell, argv: Argv) -> int:
+    """`cp` and `mv`."""
+    name = argv[0].rpartition("/")[2]
+    kept = {"preserve": "p", "no-preserve": "x", "one-file-system": "x", "reflink": "x", "remove-destination": "f"}
+    options = parse(shell, argv, "rRafvinpdPLuHTlsxt:", {**_COPY, **kept, "target-directory": "t", "parents": "1"})
+    words = [*options.words, options.get("t")] if "t" in options else options.words
+    if len(words) < 2:
+        missing = f"missing destination file operand after '{words[0]}'" if words else "missing file operand"
+        return usage(shell, name, missing, "[-f] SOURCE DEST")
+    target = shell.path(words[-1])
+    folder = shell.files.is_directory(target) and "T" not in options
+    if len(words) > 2 and not folder:
+        missing = MISSING if not shell.files.exists(target) else "Not a directory"
+        if shell.gnu:
+            shell.complain(f"{name}: target '{words[-1]}': {missing}")
+        for given in words[:-1] if not shell.gnu else ():
+            shell.complain(f"{name}: can't create '{words[-1]}/{given.rpartition('/')[2]}': {missing}")
+        return 1
+    if words[-1][-1:] == "/" and not folder and not shell.files.is_directory(shell.path(words[0])):
+        if name == "mv" and not shell.gnu:
+            shell.complain(f"mv: can't rename '{words[0]}': Not a directory")
+            return 1
+        reason = "Not a directory" if shell.gnu else "Is a directory"
+        verb = "can't create"
+        moved = f"cannot move '{words[0]}' to" if name == "mv" else "cannot create regular file"
+        shell.complain(f"{name}: {moved if shell.gnu else verb} '{words[-1]}': {reason}")
+        return 1
+    status = 0
+    for given in words[:-1]:
+        path = shell.path(given).rstrip("/") or "/"
+        within = folder and given.rpartition("/")[2] not in (".", "..")  # `cp -r app/. target` copies what is in it
+        where = f"{target.rstrip('/')}/{path.rpartition('/')[2]}" if within else target.rstrip("/")
+        shown = f"{words[-1].rstrip('/')}/{path.rpartition('/')[2]}" if within else words[-1]
+        if "1" in options and within:
+            where, shown = (f"{each.rstrip('/')}/{given.strip('/')}" for each in (target, words[-1]))
+            where = shell.path(where)
+            make_directory(shell, ["mkdir", "-p", where.rpartition("/")[0]])
+        try:
+            status = _copy(shell, options, name, given, path, where, shown) or status
+        except Refused as refusal:
+            if name != "mv":
+                raise
+            said = f"cannot move '{given}' to '{shown}'" if shell.gnu else f"can't rename '{given}'"
+            shell.complain(f"mv: {said}: {refusal.reason}")
+            status = 1
+    return status
+
+
+def _copy(shell: Shell, options: Options, name: str, given: str, path: str, target: str, shown: str) -> int:
+    files, moves = shell.files, name == "mv"
+    if path == "/dev/null" and not moves:
+        shell.store(target, "")
+        return 0
+    if not files.exists(path) and not files.stat(path).is_link:
+        verb = ("cannot stat" if shell.gnu else "can't stat") if not (moves and not shell.gnu) else "can't rename"
+        shell.complain(f"{name}: {verb} '{given}': {MISSING}")
+        return 1
+    if files.exists(target) and (
+        "n" in options or ("u" in options and files.modified(target) >= files.modified(path) and path != target)
+    ):
+        return 0
+    if path == target:
+        shell.complain(f"{name}: '{given}' and '{shown}' are the same file")
+        return 1
+    if files.is_directory(path) and not files.stat(path).is_link:
+        if not moves and not options.values.keys() & {"r", "R", "a"}:
+            shell.complain(
+                f"cp: -r not specified; omitting directory '{given}'"
+                if shell.gnu
+                else f"cp: omitting directory '{given}'"
+            )
+            return 1
+        if (target + "/").startswith(path + "/"):
+            shell.complain(f"{name}: cannot copy a directory, '{given}', into itself, '{shown}'")
+            return 1
+        if moves and files.is_directory(target) and files.names(target):
+            said = f"cannot overwrite '{shown}'" if shell.gnu else f"can't rename '{given}'"
+            shell.complain(f"mv: {said}: Directory not empty")
+            return 1
+    if moves and shell.is_mounted(target):
+        raise Refused(target, "Device or resource busy")
+    keeps = moves or bool(options.values.keys() & {"a", "p"})
+    every = [each for each in files.walk(path) if not each.startswith(("/proc/", "/sys/"))]
+    links = moves or ("L" not in options and bool(options.values.keys() & set("adPrR")))
+    for each in every:
+        _copy_one(shell, each, target + each[len(path) :], links, keeps)
+    if moves:
+        for each in reversed(every):
+            _erase(shell, each)
+    for below in [each[len(path) :] for each in (every[:1] if moves else every) if "v" in options]:
+        shell.write("renamed " * (moves and shell.gnu) + f"'{given}{below}' -> '{shown}{below}'\n")
+    return 0
+
+
+def _copy_one(shell: Shell, path: str, target: str, links: bool, keeps: bool) -> None:
+    files, new_time = shell.files, shell.tick_of_files
+    attributes = files.stat(path)
+    if attributes.is_link and (links or not files.exists(path)):
+        if files.stat(target).is_link:
+            _erase(shell, target)
+        shell.store(target, dict.get(files, path, ""))
+        shell.describe(target, attributes._replace(at=files.modified(path) if keeps else new_time))
+        return
+    if files.is_directory(path):
+        if not files.is_directory(target):
+            shell.store(target + "/", "")
+    elif attributes.size and not files[path]:
+        if take(shell, target, attributes.size, is_written=not keeps) < attributes.size:
+            raise Refused(target, "No space left on device")
+    else:
+        shell.store(target, files[path])
+    new, at = files.stat(target), files.modified(path)
+    wanted = (
+        attributes._replace(at=at)
+        if keeps and not shell.identity.uid
+        else new._replace(mode=files.stat(files.real(path)).mode, at=at if keeps else new_time)
+    )
+    if wanted != new and (keeps or not files.is_directory(target)):
+        shell.describe(target, wanted)
+
+
+def link(shell: Shell, argv: Argv) -> int:
+    """`ln`, with -s and -f; a hard link is a copy here."""
+    options = parse(shell, argv, "sfnvrTit:", {"symbolic": "s", "force": "f", "no-dereference": "n"})
+    if not options.words:
+        return usage(shell, "ln", "missing file operand", "")
+    words = [*options.words, options.get("t")] if "t" in options else options.words
+    *sources, shown = words if len(words) > 1 else (words[0], words[0].rstrip("/").rpartition("/")[2])
+    return max([_link(shell, options, given, shown) for given in sources])
+
+
+def _link(shell: Shell, options: Options, given: str, shown: str) -> int:
+    target = shell.path(shown)
+    itself = options.values.keys() & {"n", "T"} and shell.files.stat(target.rstrip("/")).is_link
+    if shell.files.is_directory(target) and not itself:
+        target, shown = (f"{each.rstrip('/')}/{given.rpartition('/')[2]}" for each in (target, shown))
+    if (shell.files.exists(target) or shell.files.stat(target).is_link) and "f" not in options:
+        shell.complain(
+            f"ln: failed to create {'symbolic link' if 's' in options else 'hard link'} '{shown}': File exists"
+            if shell.gnu
+            else f"ln: {shown}: File exists"
+        )
+        return 1
+    if "s" not in options:
+        if shell.files.is_directory(shell.path(given)):
+            why = "hard link not allowed for directory" if shell.gnu else "Operation not permitted"
+            shell.complain(f"ln: {given}: {why}")
+            return 1
+        if shell.path(given) not in shell.files:
+            shell.complain(f"ln: {'failed to access ' if shell.gnu else ''}'{given}': {MISSING}")
+            return 1
+        shell.store(target, shell.files[shell.path(given)])
+        return 0
+    if shell.files.stat(target).is_link:
+        shell.change(target + MARK, None)
+    if "r" in options:
+        given = posixpath.relpath(shell.path(given), posixpath.dirname(target))
+    shell.store(target, given)
+    shell.write(f"'{shown}' -> '{given}'\n" * ("v" in options))
+    who, now = shell.identity, shell.tick_of_files
+    shell.describe(target, Attributes(LINK | 0o777, who.uid, who.gid, at=now))
+    return 0
+
+
+# -- who may do what --------------------------------------------------------------------------------------------------
+
+
+def set_attributes(shell: Shell, path: str, **changes: Any) -> None:
+    """Change what is known of a file."""
+    shell.describe(path.rstrip("/"), shell.files.stat(path)._replace(**changes))
+
+
+def changed_mode(text: str, mode: int, folder: bool = False) -> int:
+    """A mode after `755`, `+x`, `u=rw,go-w`. Raises ValueError."""
+    if re.fullmatch(r"[0-7]+", text):
+        return int(text, 8)
+    # `o-rx+t` is short for `o-rx,o+t`.
+    for part in [
+        (re.match("[ugoa]*", clause) or [""])[0] + each
+        for clause in text.split(",")
+        for each in re.findall("[-+=][^-+=]*", clause) or ["?"]
+    ]:
+        # `g=u`, which images made for any user have: the rights of one are those of another.
+        if like := re.fullmatch(r"([ugoa]*[-+=])([ugo])", part):
+            own = mode >> 3 * "ogu".index(like[2])
+            part = like[1] + "r" * (own >> 2 & 1) + "w" * (own >> 1 & 1) + "x" * (own & 1)
+        found = re.fullmatch(r"([ugoa]*)([-+=])([rwxXst]*)", part)
+        if not found:
+            raise ValueError(text)
+        who, bits = found[1] or "a", 0
+        for letter in found[3]:
+            if letter == "X" and not folder and not mode & 0o111:
+                continue
+            value = {"r": 4, "w": 2, "x": 1, "X": 1}.get(letter, 0)
+            for each, shift in (("u", 6), ("g", 3), ("o", 0)):
+                if each in who or "a" in who:
+                    bits |= value << shift
+            bits |= 0o1000 if letter == "t" else (0o4000 * ("u" in who) | 0o2000 * ("g" in who)) if letter == "s" else 0
+        whole = sum(7 << shift for each, shift in (("u", 6), ("g", 3), ("o", 0)) if each in who or "a" in who)
+        mode = mode | bits if found[2] == "+" else mode & ~bits if found[2] == "-" else mode & ~whole | bits
+    return mode
+
+
+def _tells(argv: Argv, differs: bool) -> bool:
+    """Whether `chmod` or `chown` speaks of a file: -v of each, -c of those that it changes."""
+    return any(re.fullmatch("-R?vR?|--verbose" + "|-R?cR?|--changes" * differs, word) for word in argv[1:])
+
+
+def change_mode(shell: Shell, argv: Argv) -> int:
+    """`chmod`, with -R."""
+    flags = argv.index("--") if "--" in argv else len(argv)
+    words = [word for word in argv[1:flags] if not re.fullmatch(r"-[Rvcf]+|--(recursive|verbose|changes)", word)]
+    words += argv[flags + 1 :]
+    if words and words[0].startswith("--reference="):
+        words[0] = f"{shell.files.stat(shell.path(words[0].partition('=')[2])).mode & 0o7777:o}"
+    if len(words) < 2:
+        after = f" after '{words[0]}'" if words else ""
+        return usage(shell, "chmod", "missing operand" + after, "[-R] MODE[,MODE]... FILE...")
+
+    def change(path: str) -> None:
+        mode = shell.files.stat(path).mode
+        before = f"{mode & 0o7777:04o} ({permissions(shell, path)[1:]})"
+        set_attributes(shell, path, mode=changed_mode(words[0], mode, shell.files.is_directory(path)))
+        after = f"{shell.files.stat(path).mode & 0o7777:04o} ({permissions(shell, path)[1:]})"
+        if _tells(argv, before != after):
+            said = "changed to" if not shell.gnu else f"changed from {before} to" if before != after else "retained as"
+            shell.write(f"mode of '{path}' {said} {after}\n")
+
+    try:
+        return _each(shell, "chmod", argv, words[1:], change)
+    except ValueError:
+        if shell.gnu:
+            return usage(shell, "chmod", f"invalid mode: '{words[0]}'", "")
+        shell.complain(f"chmod: invalid mode '{words[0]}'")
+        return 1
+
+
+def change_owner(shell: Shell, argv: Argv) -> int:
+    """`chown` and `chgrp`, with -R."""
+    name = argv[0].rpartition("/")[2]
+    words = [word for word in argv[1:] if not re.fullmatch(r"-[RvchfHLP]+|--[-\w]*|--from=.*", word)]
+    if len(words) < 2:
+        after = f" after '{words[0]}'" if words else ""
+        return usage(shell, name, "missing operand" + after, "[-R] OWNER FILE...")
+    if words[0].startswith("--reference="):
+        like = shell.files.stat(shell.path(words[0].partition("=")[2]))
+        words[0] = f"{like.uid}:{like.gid}" if name == "chown" else str(like.gid)
+    user, _, group = words[0].replace(".", ":", 1).partition(":") if name == "chown" else ("", "", words[0])
+    people = {each.name: each.uid for each in users(shell)}
+    every = {each: number for each, (number, _) in groups(shell).items()}
+    changes: dict[str, Any] = {}
+    for key, text, numbers in (("uid", user, people), ("gid", group, every)):
+        if text and not text.isdigit() and text not in numbers:
+            kind = "user" if key == "uid" else "group"
+            shell.complain(f"{name}: invalid {kind}: '{words[0]}'" if shell.gnu else f"{name}: unknown {kind} {text}")
+            return 1
+        if text:
+            changes[key] = int(text) if text.isdigit() else numbers[text]
+
+    if words[0].endswith(":") and user in people:  # the user's own group
+        changes["gid"] = next(each.gid for each in users(shell) if each.name == user)
+
+    def change(path: str) -> None:
+        held, who = shell.files.stat(path), shell.identity
+        if _tells(argv, held._replace(**changes) != held):
+            shell.write(_ownership(shell, path, words[0], held, held._replace(**changes)))
+        powerless = who.uid or not who.capabilities & CHOWN
+        strange = changes.get("gid", held.gid) not in (held.gid, who.gid, *who.groups)
+        if powerless and (changes.get("uid", who.uid) != held.uid or strange):
+            raise Refused(path, "Operation not permitted")
+        set_attributes(shell, path, **changes)
+
+    return _each(shell, name, argv, words[1:], change)
+
+
+def _ownership(shell: Shell, path: str, given: str, old: Attributes, new: Attributes) -> str:
+    if not shell.gnu:
+        return f"changed ownership of '{path}' to {new.uid}:{new.gid}\n"
+    if old == new:
+        return f"ownership of '{path}' retained as {given}\n"
+    group = f":{group_names(shell).get(old.gid, old.gid)}" * (":" in given)
+    return f"changed ownership of '{path}' from {user_names(shell).get(old.uid, old.uid)}{group} to {given}\n"
+
+
+def _each(shell: Shell, name: str, argv: Argv, names: Argv, change: object) -> int:
+    """Change each file; with -R also what is below."""
+    recursive = any(re.fullmatch(r"-\w*R\w*|--recursive", word) for word in argv[1:])
+    who, status = shell.identity, 0
+    for given in names:
+        path = shell.path(given).rstrip("/") or "/"
+        if not shell.files.exists(path):
+            shell.complain(
+                f"{name}: cannot access '{given}': {MISSING}" if shell.gnu else f"{name}: {given}: {MISSING}"
+            )
+            status = 1
+            continue
+        for each in list(shell.files.walk(path)) if recursive else [shell.files.real(path)]:
+            reason = shell.files.refusal(each, 0, (), who.read_only)
+            if not reason and who.uid and shell.files.stat(each).uid != who.uid:
+                reason = "Operation not permitted"
+            reason = reason or who.confinement.refusal(each, *CHANGES.get(name, ()))
+            if reason:
+                raise Refused(given if each == path else each, reason)
+            change(each)  # type: ignore[operator]
+    return status

@@ -1,0 +1,362 @@
+"""Commands that pass text on, or a part of it: cat, head, tail, tac, rev, nl, wc, tee."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Callable, Iterator
+from typing import TYPE_CHECKING
+
+from k8slab.commands.unix.dd import DEVICES
+from k8slab.commands.unix.stress import FULL, WRITTEN_OUT, hoard, is_file, pour
+from k8slab.runtime.input_files import CANNOT_OPEN, PLAIN, inputs, split_lines, text_of
+from k8slab.runtime.numbers_text import encoded_length
+from k8slab.runtime.options import Options, parse
+from k8slab.runtime.outcome import FOREVER, MAX_TEXT, Pipe, Refused
+from k8slab.shell.process_state import NULL
+from k8slab.sim.clock import SECOND
+
+if TYPE_CHECKING:
+    from k8slab.shell.run import Shell
+
+Argv = list[str]
+_HEAD = "{tool}: cannot open '{name}' for reading: {reason}"
+_COUNT = re.compile(r"([-+]?\d+)([bkKmMG]?)")
+_UNITS = {"b": 512, "k": 1024, "K": 1024, "m": 1 << 20, "M": 1 << 20, "G": 1 << 30, "": 1}
+
+
+def cat(shell: Shell, argv: Argv) -> int:
+    """`cat`, with -n, -b, -A, -e, -t, -v and -s."""
+    options = parse(shell, argv, "nbAetvsEuT")
+    status = number = 0
+    blank_before = False
+    for name in options.words or ["-"]:
+        large = FOREVER if shell.path(name) in DEVICES else shell.files.stat(shell.path(name)).size
+        if large and (large < FOREVER or is_file(shell.outputs.get(1))):
+            if pour(shell, large) < large:
+                shell.complain(f"cat: write error{FULL}")
+                return 1
+            continue
+        if shell.path(name) in ("/dev/urandom", "/dev/zero", "/dev/random"):
+            return _endless(shell, shell.path(name))
+        for _, lines in inputs(shell, "cat", [name], CANNOT_OPEN):
+            if lines is None:
+                status = 1
+                continue
+            if not options.values and name != "-":
+                shell.write("".join(lines))
+                continue
+            for line in lines:
+                blank = line == "\n"
+                if "s" in options and blank and blank_before:
+                    continue
+                blank_before = blank
+                if options.values.keys() & set("AeE"):
+                    line = line.replace("\n", "$\n")
+                if options.values.keys() & set("AtT"):
+                    line = line.replace("\t", "^I")
+                if options.values.keys() & set("Aetv"):
+                    line = re.sub("[\0-\b\v-\x1f]", lambda hit: f"^{chr(ord(hit[0]) + 64)}", line)
+                if ("b" in options and not blank) or ("n" in options and "b" not in options):
+                    number += 1
+                    line = f"{number:>6}\t{line}"
+                shell.write(line)
+    return status
+
+
+def _endless(shell: Shell, path: str) -> int:
+    if isinstance(shell.outputs.get(1), Pipe):
+        shell.outputs[1].endless = True
+        shell.write(shell.device(path, 1 << 16))
+    else:
+        shell.effects.append((shell.now, "cpu", 1000, 1 << 62))
+    shell.block()
+    return 0
+
+
+def _obsolete(argv: Argv) -> Argv:
+    """`head -5` as `head -n 5`."""
+    return [
+        f"-n{word[1:]}" if re.fullmatch(r"-\d+", word) and argv[index - 1] not in ("-n", "-c") else word
+        for index, word in enumerate(argv)
+    ]
+
+
+_LONG = {"lines": "n", "bytes": "c", "quiet": "q", "verbose": "v", "follow": "f", "retry": "r", "silent": "q"}
+
+
+def _miscounted(shell: Shell, name: str, options: Options) -> bool:
+    """Complain of a count that is no number; whether there is one."""
+    wrong = next((text for text in map(options.get, "nc") if text and not _COUNT.fullmatch(text)), "")
+    if wrong:
+        kind = "number of bytes" if "c" in options else "number of lines"
+        said = f"{kind}: '{wrong}'" if shell.gnu else f"number '{wrong.removeprefix('+')}'"
+        shell.complain(f"{name}: invalid {said}")
+    return bool(wrong)
+
+
+def head(shell: Shell, argv: Argv) -> int:
+    """`head`, with -n and -c."""
+    options = parse(shell, _obsolete(argv), "n:c:qv", _LONG)
+    status = 0
+    if _miscounted(shell, "head", options):
+        return 1
+    for index, name in enumerate(options.words or ["-"]):
+        if "c" in options and _poured(shell, name, _count(options.get("c"))):
+            continue
+        if name == "-" and "c" in options and (shell.input.endless or not index):
+            shell.write(_bytes(shell.input.rest() if shell.input.endless else shell.slurp(), _count(options.get("c"))))
+            continue
+        if shell.path(name) in ("/dev/urandom", "/dev/zero", "/dev/random"):
+            shell.write(
+                shell.device(
+                    shell.path(name), _count(options.get("c")) if "c" in options else 256 * options.number("n", 10)
+                )
+            )
+            continue
+        for _, lines in inputs(shell, "head", [name], PLAIN, _HEAD):
+            if lines is None:
+                status = 1
+                continue
+            _title(shell, options, name, index)
+            if "c" in options:
+                shell.write(_bytes("".join(lines), _count(options.get("c"))))
+            else:
+                _first(shell, shell.lines() if name == "-" else lines, options.get("n", "10"))
+    return status
+
+
+def _poured(shell: Shell, name: str, count: int) -> bool:
+    """Many bytes of what never ends fill a file or a pipe without being written out; False for all else."""
+    endless = shell.input.endless if name == "-" else shell.path(name) in DEVICES
+    target = shell.outputs.get(1)
+    if endless and count > MAX_TEXT and isinstance(target, Pipe):
+        target.bulk = count
+        return True
+    if not endless or count <= WRITTEN_OUT * 16 or not (isinstance(target, tuple) or target is NULL):
+        return False
+    if pour(shell, count) < count:
+        shell.complain("head: " + ("error writing 'standard output'" if shell.gnu else "standard output") + FULL)
+    return True
+
+
+def _first(shell: Shell, lines: Iterator[str], wanted: str) -> None:
+    count = _count(wanted)
+    if count < 0:
+        shell.write("".join(list(lines)[:count]))
+        return
+    while count > 0 and (line := next(lines, "")):
+        shell.write(line)
+        count -= 1
+
+
+def _title(shell: Shell, options: Options, name: str, index: int) -> None:
+    if "v" in options or (len(options.words) > 1 and "q" not in options):
+        shell.write("\n" * bool(index) + f"==> {name if name != '-' else 'standard input'} <==\n")
+
+
+def _count(text: str) -> int:
+    found = _COUNT.fullmatch(text)
+    return int(found[1]) * _UNITS[found[2]] if found else 10
+
+
+def _bytes(text: str, count: int) -> str:
+    if text.isascii():
+        return text[:count]
+    return text.encode("utf-8", "surrogateescape")[:count].decode("utf-8", "surrogateescape")
+
+
+def tail(shell: Shell, argv: Argv) -> int:
+    """`tail`; with -f it stays, and the log goes on with what others write into the file."""
+    options = parse(shell, _obsolete(argv), "n:c:qvfFrs:" + "P:" * shell.gnu, {**_LONG, "pid": "P"})
+    if _miscounted(shell, "tail", options):
+        return 1
+    wanted = options.get("c") or options.get("n", "10")
+    status = 0
+    for index, name in enumerate(options.words or ["-"]):
+        if shell.path(name) in ("/dev/urandom", "/dev/zero"):
+            hoard(shell)
+        if name == "-" and shell.input.bulk:
+            hoard(shell, shell.input.bulk)
+        text = (
+            text_of(shell, "tail", name, CANNOT_OPEN, _HEAD)
+            if name != "-" or not options.values.keys() & set("fF")
+            else shell.slurp()
+        )
+        if text is None:
+            status = 1
+            continue
+        _title(shell, options, name, index)
+        shell.write(_last(text, wanted, "c" in options))
+    if (
+        status
+        and not shell.gnu
+        and "F" not in options
+        and not any(shell.path(name) in shell.files for name in options.words)
+    ):
+        shell.complain("tail: no files")
+    watched = [job.end for job in shell.jobs if str(job.pid) == options.get("P") and job.end < FOREVER]
+    if options.values.keys() & set("fF") and options.words and (status == 0 or "F" in options):
+        _follow(shell, [shell.path(name) for name in options.words], *watched)
+    return status
+
+
+def _last(text: str, wanted: str, in_bytes: bool) -> str:
+    count = _count(wanted.lstrip("-"))
+    parts = text if in_bytes else list(split_lines(text))
+    return "".join(parts[max(count - 1, 0) :] if wanted.startswith("+") else parts[-count:] if count else [])
+
+
+def _follow(shell: Shell, paths: Argv, end: int = FOREVER) -> None:
+    """Go on with what is written to files, as far as that is known, up to the `end` of the process of `--pid`."""
+    if end == FOREVER and shell.glance < FOREVER and not shell.background:
+        # A machine's logs are not known beforehand.
+        follow_lines(shell, lambda: [line for path in paths for line in split_lines(shell.files.get(path, ""))])
+        shell.block()
+    held = {path: shell.files.get(path, "") for path in paths}
+    place, target = shell.seen, shell.outputs.get(1, NULL)
+    if shell.background and isinstance(target, str):
+        shell.followers += tuple((shell.job, shell.files.real(path), target) for path in paths)
+    while place < len(shell.coming):
+        at, path, _ = shell.coming[place]
+        place += 1
+        if path in held and at <= end:
+            shell.sleep(max(0, at - shell.now))
+            text = shell.files.get(path, "")
+            shell.write(text.removeprefix(held[path]))
+            held[path] = text
+    if end < FOREVER:
+        shell.sleep(max(0, end - shell.now))
+        return
+    if shell.changing and shell.limit < FOREVER and set(paths) != {"/dev/null"}:
+        shell.sleep(max(0, shell.limit - shell.now) + 1)
+    shell.block()
+
+
+def follow_lines(shell: Shell, read: Callable[[], list[str]]) -> None:
+    """Print the lines that a log gains, for as long as somebody watches it."""
+    seen, end = Counter(read()), shell.now + 3 * shell.glance
+    while shell.now < end:
+        shell.sleep(2 * SECOND)
+        lines = Counter(read())
+        shell.write("".join((lines - seen).elements()))
+        seen |= lines
+
+
+def tac(shell: Shell, argv: Argv) -> int:
+    """`tac`: lines from the last to the first."""
+    return _whole(shell, argv, lambda text: "".join(reversed(list(split_lines(text)))))
+
+
+def rev(shell: Shell, argv: Argv) -> int:
+    """`rev`: each line from its end."""
+    return _whole(shell, argv, lambda text: "".join(line.rstrip("\n")[::-1] + "\n" for line in split_lines(text)))
+
+
+def _whole(shell: Shell, argv: Argv, change: object) -> int:
+    status = 0
+    for name in [word for word in argv[1:] if word == "-" or not word.startswith("-")] or ["-"]:
+        tac = "{tool}: failed to open '{name}' for reading: {reason}"
+        rev = "{tool}: cannot open {name}: {reason}"
+        text = text_of(shell, argv[0], name, PLAIN, tac if argv[0].endswith("tac") else rev)
+        if text is None:
+            status = 1
+        else:
+            shell.write(change(text))  # type: ignore[operator]
+    return status
+
+
+def number_lines(shell: Shell, argv: Argv) -> int:
+    """`nl`."""
+    options = parse(shell, argv, "b:w:s:v:i:n:")
+    number, width, status = options.number("v", 1), options.number("w", 6), 0
+    form, separator = {"ln": "<", "rz": "0>"}.get(options.get("n"), ">"), options.get("s", "\t")
+    for _, lines in inputs(shell, "nl", options.words):
+        status = status or int(lines is None)
+        for line in lines or ():
+            if options.get("b") != "n" and (line.strip("\n") or options.get("b") == "a"):
+                shell.write(f"{number:{form}{width}}{separator}{line}")
+                number += options.number("i", 1)
+            else:
+                shell.write(" " * (width + len(separator)) + line)
+    return status
+
+
+def wc(shell: Shell, argv: Argv) -> int:
+    """`wc`, with -l, -w, -c, -m and -L."""
+    options = parse(shell, argv, "lwcmL", {"lines": "l", "words": "w", "bytes": "c", "chars": "m"})
+    wanted = [letter for letter in "lwcmL" if letter in options] or list("lwc")
+    status, rows = 0, []
+    unicode = "UTF" in (shell.vars.get("LC_ALL") or shell.vars.get("LANG", "")).upper()
+    for name in options.words or ["-"]:
+        text = text_of(shell, "wc", name)
+        if text is None:
+            status = 1
+            if not shell.gnu or not shell.files.is_directory(shell.path(name)):
+                continue
+            text = ""  # GNU's tool counts nothing in a directory
+        size = len(text) if text.isascii() else encoded_length(text)
+        size = size + shell.input.bulk if name == "-" else max(size, shell.files.stat(shell.path(name)).size)
+        longest = max(len(line.expandtabs()) for line in text.split("\n")) if "L" in options else 0
+        rows.append(
+            (
+                {
+                    "l": text.count("\n"),
+                    "w": len(text.split()),
+                    "c": size,
+                    "m": len(text) if unicode else size,
+                    "L": longest,
+                },
+                name,
+            )
+        )
+    if len(options.words) > 1:
+        sums = {letter: sum(row[0][letter] for row in rows) for letter in "lwcm"}
+        rows.append(({**sums, "L": max((row[0]["L"] for row in rows), default=0)}, "total"))
+    alone = len(wanted) == 1 and len(rows) < 2
+    widest = len(str(max((row[0]["c"] for row in rows), default=0)))
+    width = 1 if alone else (7 if not options.words else widest) if shell.gnu else 9
+    for row, name in rows:
+        said = f" {name}" if options.words else ""
+        shell.write(" ".join(f"{row[letter]:>{width}}" for letter in wanted) + said + "\n")
+    return status
+
+
+def tee(shell: Shell, argv: Argv) -> int:
+    """`tee`, with -a."""
+    options = parse(shell, argv, "ai", {"append": "a"})
+    names = [name for name in options.words if _opened(shell, name, "a" in options)]
+    if shell.input.endless:
+        shell.write(shell.slurp())
+        return 0
+    for line in _chunks(shell):
+        shell.write(line)
+        for name in names:
+            shell.save(name, line, True)
+    return int(names != options.words)
+
+
+def _opened(shell: Shell, name: str, appends: bool) -> bool:
+    """Whether `tee` can write a file; it goes on without those that it cannot."""
+    try:
+        if not appends or not shell.path(name).startswith("/proc/sys/"):
+            shell.save(name, "", appends)
+    except Refused as refusal:
+        shell.complain(f"tee: {name}: {refusal.reason}")
+        return False
+    return True
+
+
+def _chunks(shell: Shell) -> Iterator[str]:
+    """What comes at one time, together."""
+    held, at = "", shell.now
+    for line in shell.lines():
+        if held and shell.now != at:
+            yield held
+            held = ""
+        held, at = held + line, shell.now
+        if shell.input.line_waits():
+            yield held
+            held = ""
+    if held:
+        yield held

@@ -1,0 +1,351 @@
+"""Runs a program of jq over a value.
+
+Each node gives any number of results. A result is a value with the path to it, or with None where it is made and not
+found: `del(...)` and `|=` need to know where things are.
+"""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Callable, Iterator
+from itertools import islice, product
+from typing import Any
+
+from k8slab.commands.unix.jq.assignment import Changes
+from k8slab.commands.unix.jq.forms import Node
+from k8slab.commands.unix.jq.functions import FORMATS, FUNCTIONS, add, items
+from k8slab.commands.unix.jq.operators import arithmetic, item
+from k8slab.commands.unix.jq.scope import Function, Halt, Jump, Path, Results, Scope
+from k8slab.commands.unix.jq.values import JqFault, kind, named, order, true
+
+MAX_STEPS = 2_000_000
+_COMPARE: dict[str, Callable[[Any, Any], bool]] = {
+    "==": lambda left, right: left == right,
+    "!=": lambda left, right: left != right,
+    "<": lambda left, right: left < right,
+    "<=": lambda left, right: left <= right,
+    ">": lambda left, right: left > right,
+    ">=": lambda left, right: left >= right,
+}
+
+
+class Machine(Changes):
+    """One run, of at most MAX_STEPS steps.
+
+    Args:
+        variables: what `$name` stands for.
+        inputs: what `input` and `inputs` read.
+        tell: hears what `debug` says.
+    """
+
+    def __init__(
+        self, variables: dict[str, Any], inputs: Iterator[Any] | None = None, tell: Callable[[str], None] | None = None
+    ) -> None:
+        self.scope = Scope(variables, {})
+        self.inputs, self.tell = inputs or iter(()), tell
+        self.steps = 0
+
+    def run(self, node: Node, value: Any) -> Iterator[Any]:
+        """The results for a value. Raises JqFault, and Halt."""
+        for _, result in self._run(node, self.scope, (), value):
+            yield result
+
+    def _count(self, steps: int = 1) -> None:
+        self.steps += steps
+        if self.steps > MAX_STEPS:
+            raise JqFault("this takes more steps than a container of the lab has for jq")
+
+    def _run(self, node: Node, scope: Scope, path: Path, value: Any) -> Results:
+        self._count()
+        handler: Callable[..., Results] = getattr(self, "_" + node[0])
+        return handler(scope, path, value, *node[1:])
+
+    def _values(self, node: Node, scope: Scope, value: Any) -> Iterator[Any]:
+        for _, result in self._run(node, scope, None, value):
+            yield result
+
+    # -- what is found ------------------------------------------------------------------------------------------------
+
+    def _self(self, scope: Scope, path: Path, value: Any) -> Results:
+        yield path, value
+
+    def _nothing(self, scope: Scope, path: Path, value: Any) -> Results:
+        yield from ()
+
+    def _index(self, scope: Scope, path: Path, value: Any, node: Node, key: Node) -> Results:
+        for wanted in self._values(key, scope, value):
+            for place, found in self._run(node, scope, path, value):
+                yield beyond(place, wanted), item(found, wanted)
+
+    def _slice(self, scope: Scope, path: Path, value: Any, node: Node, start: Node, end: Node) -> Results:
+        ends = product(list(self._values(end, scope, value)), list(self._values(start, scope, value)))
+        for last, first in ends:
+            part = {"start": first, "end": last}
+            for place, found in self._run(node, scope, path, value):
+                yield beyond(place, part), item(found, part)
+
+    def _each(self, scope: Scope, path: Path, value: Any, node: Node) -> Results:
+        for place, found in self._run(node, scope, path, value):
+            keys = found if isinstance(found, dict) else range(len(items(found)))
+            for key in keys:
+                self._count()
+                yield beyond(place, key), found[key]
+
+    def _recurse(self, scope: Scope, path: Path, value: Any) -> Results:
+        self._count()
+        yield path, value
+        if isinstance(value, dict | list):
+            for key in value if isinstance(value, dict) else range(len(value)):
+                yield from self._recurse(scope, beyond(path, key), value[key])
+
+    def _follow(self, scope: Scope, path: Path, value: Any, step: Node, test: Node) -> Results:
+        """`recurse(step; test)`, with its own stack: how far it goes is only a matter of steps."""
+        yield path, value
+        stack = [self._run(step, scope, path, value)]
+        while stack:
+            found = next(stack[-1], None)
+            if found is None:
+                stack.pop()
+            elif any(true(each) for each in self._values(test, scope, found[1])):
+                yield found
+                stack.append(self._run(step, scope, *found))
+
+    def _getpath(self, scope: Scope, path: Path, value: Any, place: Node) -> Results:
+        for keys in self._values(place, scope, value):
+            if not isinstance(keys, list):
+                raise JqFault("Path must be specified as an array")
+            found = value
+            for key in keys:
+                found = None if found is None else item(found, key)
+            yield (None if path is None else (*path, *keys)), found
+
+    # -- what leads from one to the next ------------------------------------------------------------------------------
+
+    def _pipe(self, scope: Scope, path: Path, value: Any, left: Node, right: Node) -> Results:
+        for place, found in self._run(left, scope, path, value):
+            yield from self._run(right, scope, place, found)
+
+    def _both(self, scope: Scope, path: Path, value: Any, left: Node, right: Node) -> Results:
+        yield from self._run(left, scope, path, value)
+        yield from self._run(right, scope, path, value)
+
+    def _otherwise(self, scope: Scope, path: Path, value: Any, left: Node, right: Node) -> Results:
+        there = False
+        try:
+            for place, found in self._run(left, scope, path, value):
+                if true(found):
+                    there = True
+                    yield place, found
+        except JqFault:
+            self._count()
+        if not there:
+            yield from self._run(right, scope, path, value)
+
+    def _if(self, scope: Scope, path: Path, value: Any, test: Node, body: Node, other: Node) -> Results:
+        for found in self._values(test, scope, value):
+            yield from self._run(body if true(found) else other, scope, path, value)
+
+    def _try(self, scope: Scope, path: Path, value: Any, body: Node, other: Node) -> Results:
+        try:
+            yield from self._run(body, scope, path, value)
+        except JqFault as fault:
+            self._count()
+            if fault.value != "break":
+                yield from self._run(other, scope, None, fault.value)
+
+    def _limit(self, scope: Scope, path: Path, value: Any, count: Node, node: Node) -> Results:
+        for most in self._values(count, scope, value):
+            if kind(most) != "number":
+                raise JqFault(f"{named(most)} is no number of results")
+            yield from islice(self._run(node, scope, path, value), max(0, int(min(most, MAX_STEPS))))
+
+    def _while(self, scope: Scope, path: Path, value: Any, test: Node, step: Node) -> Results:
+        keep = ("if", test, ("self",), ("nothing",))
+        yield from self._run(("pipe", keep, ("follow", ("pipe", step, keep), ("value", True))), scope, path, value)
+
+    def _until(self, scope: Scope, path: Path, value: Any, test: Node, step: Node) -> Results:
+        while not true(next(self._values(test, scope, value), None)):
+            found = next(self._run(step, scope, path, value), None)
+            if found is None:
+                return
+            path, value = found
+        yield path, value
+
+    def _label(self, scope: Scope, path: Path, value: Any, name: str, body: Node) -> Results:
+        inner = scope.having(name, mark := object())
+        try:
+            yield from self._run(body, inner, path, value)
+        except Jump as jump:
+            if jump.args[0] is not mark:
+                raise
+
+    def _break(self, scope: Scope, path: Path, value: Any, name: str) -> Results:
+        raise Jump(scope.variables[name])
+
+    # -- names --------------------------------------------------------------------------------------------------------
+
+    def _as(self, scope: Scope, path: Path, value: Any, binding: Node, body: Node) -> Results:
+        for inner in self._bound(binding, scope, value):
+            yield from self._run(body, inner, path, value)
+
+    def _bound(self, binding: Node, scope: Scope, value: Any) -> Iterator[Scope]:
+        """The scope for each value that a pattern behind `as` gets."""
+        _, source, pattern = binding
+        for found in self._values(source, scope, value):
+            yield from self._matched(pattern, scope, found, value)
+
+    def _matched(self, pattern: Node, scope: Scope, found: Any, value: Any) -> Iterator[Scope]:
+        if pattern[0] == "variable":
+            yield scope.having(pattern[1], found)
+            return
+        parts = [(("value", at), part, "") for at, part in enumerate(pattern[1])]
+        scopes = [scope]
+        for key, inner, name in parts if pattern[0] == "array" else pattern[1]:
+            following: list[Scope] = []
+            for each in scopes:
+                for wanted in self._values(key, each, value):
+                    there = item(found, wanted)
+                    named_ = each.having(name, there) if name else each
+                    following += [named_] if inner is None else self._matched(inner, named_, there, value)
+            scopes = following
+        yield from scopes
+
+    def _reduce(self, scope: Scope, path: Path, value: Any, binding: Node, start: Node, step: Node, _: Node) -> Results:
+        for first in self._run(start, scope, path, value):
+            place, total = first
+            for inner in self._bound(binding, scope, value):
+                place, total = next(self._last(self._run(step, inner, place, total)), (None, None))
+            yield place, total
+
+    @staticmethod
+    def _last(results: Results) -> Results:
+        yield from deque(results, maxlen=1)
+
+    def _foreach(
+        self, scope: Scope, path: Path, value: Any, binding: Node, start: Node, step: Node, shown: Node
+    ) -> Results:
+        for place, total in self._run(start, scope, path, value):
+            for inner in self._bound(binding, scope, value):
+                for place, total in self._run(step, inner, place, total):  # noqa: B020
+                    yield from self._run(shown, inner, place, total)
+
+    def _define(
+        self, scope: Scope, path: Path, value: Any, name: str, parameters: tuple[str, ...], body: Node, rest: Node
+    ) -> Results:
+        yield from self._run(rest, scope.defining(name, parameters, body), path, value)
+
+    def _invoke(self, scope: Scope, path: Path, value: Any, name: str, nodes: tuple[Node, ...]) -> Results:
+        function = scope.functions[name]
+        scopes = [function.scope]
+        for parameter, node in zip(function.parameters, nodes, strict=True):
+            if parameter[0] == "$":
+                given = list(self._values(node, scope, value))
+                scopes = [
+                    each.having(parameter[1:], one).passing(parameter[1:], Function((), ("value", one), scope))
+                    for one in given
+                    for each in scopes
+                ]
+            else:
+                scopes = [each.passing(parameter, Function((), node, scope)) for each in scopes]
+        for inner in scopes:
+            yield from self._run(function.body, inner, path, value)
+
+    # -- what is made -------------------------------------------------------------------------------------------------
+
+    def _value(self, scope: Scope, path: Path, value: Any, constant: Any) -> Results:
+        yield None, constant
+
+    def _variable(self, scope: Scope, path: Path, value: Any, name: str) -> Results:
+        yield None, scope.variables[name]
+
+    def _range(self, scope: Scope, path: Path, value: Any, start: Node, end: Node, step: Node) -> Results:
+        choices = [list(self._values(node, scope, value)) for node in (start, end, step)]
+        for first, last, by in product(*choices):
+            if any(kind(each) != "number" for each in (first, last, by)):
+                raise JqFault("Range bounds must be numeric")
+            while by and ((first < last) if by > 0 else (first > last)):
+                self._count()
+                yield None, first
+                first += by
+
+    def _array(self, scope: Scope, path: Path, value: Any, node: Node) -> Results:
+        yield None, list(self._values(node, scope, value))
+
+    def _object(self, scope: Scope, path: Path, value: Any, pairs: tuple[tuple[Node, Node], ...]) -> Results:
+        choices = []
+        for key, node in pairs:
+            keys, found = self._values(key, scope, value), list(self._values(node, scope, value))
+            choices.append([(k, v) for k in keys for v in found])
+            for name, _ in choices[-1]:
+                if not isinstance(name, str):
+                    raise JqFault(f"Object keys must be strings, not {named(name)}")
+        for chosen in product(*choices):
+            self._count()
+            yield None, dict(chosen)
+
+    def _string(self, scope: Scope, path: Path, value: Any, parts: tuple[Any, ...]) -> Results:
+        choices = [[part] if isinstance(part, str) else list(self._values(part, scope, value)) for part in parts]
+        for chosen in product(*choices):
+            self._count()
+            yield None, "".join(chosen)
+
+    def _format(self, scope: Scope, path: Path, value: Any, name: str, node: Node) -> Results:
+        for found in self._values(node, scope, value):
+            yield None, FORMATS[name](found)
+
+    def _and(self, scope: Scope, path: Path, value: Any, left: Node, right: Node) -> Results:
+        for found in self._values(left, scope, value):
+            others = (true(each) for each in self._values(right, scope, value)) if true(found) else (False,)
+            yield from ((None, each) for each in others)
+
+    def _or(self, scope: Scope, path: Path, value: Any, left: Node, right: Node) -> Results:
+        for found in self._values(left, scope, value):
+            others = (True,) if true(found) else (true(each) for each in self._values(right, scope, value))
+            yield from ((None, each) for each in others)
+
+    def _binary(self, scope: Scope, path: Path, value: Any, operator: str, left: Node, right: Node) -> Results:
+        for second in self._values(right, scope, value):
+            for first in self._values(left, scope, value):
+                yield None, self._calculated(operator, first, second)
+
+    def _calculated(self, operator: str, left: Any, right: Any) -> Any:
+        if operator in _COMPARE:
+            return _COMPARE[operator](order(left), order(right))
+        self._count(sum(len(each) // 100 for each in (left, right) if isinstance(each, str | list | dict)))
+        return add(left, right) if operator == "+" else arithmetic(operator, left, right)
+
+    def _call(self, scope: Scope, path: Path, value: Any, name: str, nodes: tuple[Node, ...]) -> Results:
+        for given in product(*(list(self._values(node, scope, value)) for node in nodes)):
+            self._count(len(value) // 10 if isinstance(value, str | list | dict) else 0)
+            try:
+                result = FUNCTIONS[name](value, *given)
+            except (TypeError, AttributeError, OverflowError):  # a function says itself what it needs where jq does
+                raise JqFault(f"{named(value)} cannot be used by {name.partition('/')[0].lstrip('_')}") from None
+            yield None, result
+
+    # -- the world outside --------------------------------------------------------------------------------------------
+
+    def _input(self, scope: Scope, path: Path, value: Any, every: bool) -> Results:
+        if every:
+            yield from ((None, each) for each in self.inputs)
+            return
+        for each in self.inputs:
+            yield None, each
+            return
+        raise JqFault("No more inputs")
+
+    def _debug(self, scope: Scope, path: Path, value: Any) -> Results:
+        if self.tell is not None:
+            self.tell(FORMATS["json"](["DEBUG:", value]))
+        yield path, value
+
+    def _halt(self, scope: Scope, path: Path, value: Any, code: Node, says: bool) -> Results:
+        for number in self._values(code, scope, value):
+            said = value if isinstance(value, str) else FORMATS["json"](value) + "\n"
+            raise Halt(int(number), said if says else "")
+        yield from ()
+
+
+def beyond(path: Path, key: Any) -> Path:
+    """The path to what is at a key."""
+    return None if path is None else (*path, key)

@@ -1,0 +1,73 @@
+"""jq's regular expressions: `test`, `match`, `capture`, `scan`, `split` and what `sub` looks for."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import Any
+
+from k8slab.commands.unix.jq.values import JqFault, named
+from k8slab.patterns import PatternError
+from k8slab.runtime.globs import Pattern
+
+
+def _pattern(value: Any, pattern: Any, flags: str) -> Pattern:
+    for each in (value, pattern):
+        if not isinstance(each, str):
+            raise JqFault(f"{named(each)} cannot be matched, as it is not a string")
+    if set(flags) - set("gimnpslx"):
+        raise JqFault(f"{flags} is not a valid modifier string")
+    own = "".join(letter for letter in "sx" if letter in flags.replace("p", "s"))
+    text = re.sub(r"\(\?<(?![=!])", "(?P<", pattern)
+    try:
+        return Pattern(f"(?{own}){text}" if own else text, "i" in flags, longest=False)
+    except PatternError as error:
+        raise JqFault(f"{pattern} (at offset 0) is not a valid regex: {error}") from None
+
+
+def _hits(value: Any, pattern: Any, flags: Any) -> Iterator[tuple[Pattern, Any]]:
+    if isinstance(pattern, list):
+        pattern, flags = (*pattern, None)[:2]
+    compiled, at = _pattern(value, pattern, flags or ""), 0
+    while at <= len(value) and (hit := compiled.search(value, at)):
+        yield compiled, hit
+        at = hit.end() + (hit.end() == hit.start())
+        if "g" not in (flags or ""):
+            return
+
+
+def matches(value: Any, pattern: Any, flags: Any = "") -> list[dict[str, Any]]:
+    """What `match` tells of each place; only the first one without the flag `g`."""
+    found = []
+    for compiled, hit in _hits(value, pattern, flags):
+        names = {number: name for name, number in compiled.names.items()}
+        groups = [
+            {"offset": hit.start(at), "length": len(hit[at] or ""), "string": hit[at], "name": names.get(at)}
+            for at in range(1, len(hit.groups()) + 1)
+        ]
+        found.append({"offset": hit.start(), "length": len(hit[0]), "string": hit[0], "captures": groups})
+    return found
+
+
+def tested(value: Any, pattern: Any, flags: Any = "") -> bool:
+    """`test`."""
+    return next(_hits(value, pattern, flags), None) is not None
+
+
+def scanned(value: Any, pattern: Any, flags: Any = "") -> list[Any]:
+    """`scan`: the groups where the pattern has some, else what it matches."""
+    return [list(hit.groups()) or hit[0] for _, hit in _hits(value, pattern, (flags or "") + "g")]
+
+
+def captured(match: Any) -> dict[str, Any]:
+    """The named groups of what `match` told."""
+    return {each["name"]: each["string"] for each in match["captures"] if each["name"]}
+
+
+def split(value: Any, pattern: Any, flags: Any) -> list[str]:
+    """`split` by a regular expression."""
+    found, at = [], 0
+    for hit in matches(value, pattern, (flags or "") + "g"):
+        found.append(value[at : hit["offset"]])
+        at = hit["offset"] + hit["length"]
+    return [*found, value[at:]]

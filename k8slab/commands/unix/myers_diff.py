@@ -1,0 +1,134 @@
+"""Myers' algorithm for the shortest list of changes between two lists of lines."""
+
+from __future__ import annotations
+
+import difflib
+from collections.abc import Hashable, Sequence
+from typing import NamedTuple
+
+FAR = 1500
+"""So many differences are looked for exactly; beyond that a quicker way may find more than are needed."""
+
+
+class Change(NamedTuple):
+    """Lines `i1` to `i2` of the first list became lines `j1` to `j2` of the second."""
+
+    i1: int
+    i2: int
+    j1: int
+    j2: int
+
+
+def changes(one: Sequence[Hashable], other: Sequence[Hashable], context: int = 0) -> list[Change]:
+    """The changes in their order; `context` is how many lines around them will be shown.
+
+    >>> changes("abc", "axcd")
+    [Change(i1=1, i2=2, j1=1, j2=2), Change(i1=3, i2=3, j1=3, j2=4)]
+    """
+    start, ends = 0, (len(one), len(other))
+    while start < min(ends) and one[start] == other[start]:
+        start += 1
+    while min(ends) > start and one[ends[0] - 1] == other[ends[1] - 1]:
+        ends = ends[0] - 1, ends[1] - 1
+    gone, new = [False] * (len(one) + 1), [False] * (len(other) + 1)
+    pairs = _common(one[start : ends[0]], other[start : ends[1]])
+    for flags, end, kept in ((gone, ends[0], {i for i, _ in pairs}), (new, ends[1], {j for _, j in pairs})):
+        for at in range(start, end):
+            flags[at] = at - start not in kept
+    first = max(0, start - context)
+    _slide(one, gone, new, first, min(len(one), ends[0] + context))
+    _slide(other, new, gone, first, min(len(other), ends[1] + context))
+    return _runs(gone, new)
+
+
+def _common(one: Sequence[Hashable], other: Sequence[Hashable]) -> list[tuple[int, int]]:
+    """Places of lines that both have, in order, as many as there can be."""
+    reach: dict[int, int] = {1: 0}
+    trail: list[dict[int, int]] = []
+    for steps in range(min(len(one) + len(other), FAR) + 1):
+        trail.append(dict(reach))
+        for diagonal in range(-steps, steps + 1, 2):
+            down = diagonal == -steps or (diagonal != steps and reach[diagonal - 1] < reach[diagonal + 1])
+            x = reach[diagonal + 1] if down else reach[diagonal - 1] + 1
+            while x < len(one) and x - diagonal < len(other) and one[x] == other[x - diagonal]:
+                x += 1
+            reach[diagonal] = x
+            if x >= len(one) and x - diagonal >= len(other):
+                return _back(trail, len(one), len(other))
+    blocks = difflib.SequenceMatcher(None, one, other, False).get_matching_blocks()
+    return [(block.a + at, block.b + at) for block in blocks for at in range(block.size)]
+
+
+def _back(trail: list[dict[int, int]], x: int, y: int) -> list[tuple[int, int]]:
+    found = []
+    for steps in range(len(trail) - 1, -1, -1):
+        reach, diagonal = trail[steps], x - y
+        down = diagonal == -steps or (diagonal != steps and reach[diagonal - 1] < reach[diagonal + 1])
+        before = diagonal + 1 if down else diagonal - 1
+        start = reach.get(before, 0) if steps else 0
+        while x > start and y > start - before and x > 0 and y > 0 and (x, y) != (start, start - before):
+            if not steps or (x - 1 >= start + (not down) and y - 1 >= start - before + down):
+                x, y = x - 1, y - 1
+                found.append((x, y))
+            else:
+                break
+        x, y = start, start - before
+    return found
+
+
+def _slide(lines: Sequence[Hashable], own: list[bool], others: list[bool], first: int, end: int) -> None:
+    """Move runs of changes down as far as that says the same, or to where the other list has changes too."""
+    at = matching = first
+    while at < end:
+        if not own[at]:
+            while others[matching]:
+                matching += 1
+            at, matching = at + 1, matching + 1
+            continue
+        start = at
+        while own[at]:
+            at += 1
+        best = None
+        while True:
+            size = at - start
+            while start > first and lines[start - 1] == lines[at - 1]:
+                start, at, matching = start - 1, at - 1, matching - 1
+                own[start], own[at] = True, False
+                while start > first and own[start - 1]:
+                    start -= 1
+                while matching > first and others[matching - 1]:
+                    matching -= 1
+            best = at if others[matching] else None
+            while at < end and lines[start] == lines[at]:
+                while others[matching]:
+                    matching += 1
+                own[start], own[at] = False, True
+                start, at, matching = start + 1, at + 1, matching + 1
+                while own[at]:
+                    at += 1
+                if others[matching]:
+                    best = at
+            if size == at - start:
+                break
+        while best is not None and at > best:
+            start, at, matching = start - 1, at - 1, matching - 1
+            own[start], own[at] = True, False
+            while matching > first and others[matching - 1]:
+                matching -= 1
+        while others[matching]:
+            matching += 1
+
+
+def _runs(gone: list[bool], new: list[bool]) -> list[Change]:
+    found, i, j = [], 0, 0
+    while i < len(gone) - 1 or j < len(new) - 1:
+        if not gone[i] and not new[j]:
+            i, j = i + 1, j + 1
+            continue
+        i1, j1 = i, j
+        while gone[i]:
+            i += 1
+        while new[j]:
+            j += 1
+        found.append(Change(i1, i, j1, j))
+    return found

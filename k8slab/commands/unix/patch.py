@@ -1,0 +1,230 @@
+"""`patch`: applies what `diff` has written."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import TYPE_CHECKING, NamedTuple
+
+from k8slab.runtime.options import Options, parse
+
+if TYPE_CHECKING:
+    from k8slab.shell.run import Shell
+
+Argv = list[str]
+_LONG = {"strip": "p", "reverse": "R", "input": "i", "output": "o", "backup": "b", "forward": "N", "dry-run": "1",
+         "directory": "d", "quiet": "s", "silent": "s", "force": "f", "unified": "u", "verbose": "v"}  # fmt: skip
+_UNIFIED = re.compile(r"@@ -(\d+)(?:,(\d+))? \+(\d+)(?:,(\d+))? @@")
+_NORMAL = re.compile(r"(\d+)(?:,(\d+))?([acd])(\d+)(?:,(\d+))?$")
+FUZZ = 2
+
+
+class Hunk(NamedTuple):
+    """One change.
+
+    Attributes:
+        at, to: where its lines begin in the old and in the new file, from 0.
+        lines: these with `-`, `+` or a blank before each.
+    """
+
+    at: int
+    to: int
+    lines: list[str]
+
+    @property
+    def old(self) -> list[str]:
+        """What has to be there."""
+        return [line[1:] for line in self.lines if line[0] != "+"]
+
+    @property
+    def new(self) -> list[str]:
+        """What will be there."""
+        return [line[1:] for line in self.lines if line[0] != "-"]
+
+    @property
+    def around(self) -> tuple[int, int]:
+        """How many lines before and after the change are only context."""
+        marks = "".join(line[0] for line in self.lines)
+        return len(marks) - len(marks.lstrip(" ")), len(marks) - len(marks.rstrip(" "))
+
+    def turned(self) -> Hunk:
+        """The change back."""
+        marks = {"-": "+", "+": "-"}
+        return Hunk(self.to, self.at, [marks.get(line[0], " ") + line[1:] for line in self.lines])
+
+
+def patch(shell: Shell, argv: Argv) -> int:
+    """`patch`, with -p, -R, -i, -o, -b, -N, -d and --dry-run."""
+    options = parse(shell, argv, "p:Ri:o:bNd:sfuvtE", _LONG)
+    if "d" in options:
+        shell.cwd = shell.path(options.get("d"))
+    given = options.get("i") or (options.words[1] if len(options.words) > 1 else "")
+    if given and shell.path(given) not in shell.files:
+        shell.complain(f"patch: **** Can't open patch file {given} : No such file or directory")
+        return 2
+    text = shell.files[shell.path(given)] if given else shell.slurp()
+    status, found = 0, False
+    for names, hunks in _files(text):
+        found = found or bool(hunks)
+        name = options.words[0] if options.words else _named(shell, names, options)
+        if not hunks:
+            continue
+        if not name and not hunks[0].old:
+            name = _made(names, options)
+        if not name:
+            shell.write("can't find file to patch at input line 3\n")
+            return 1
+        status = max(status, _apply(shell, options, name, hunks))
+    if not found and text:
+        shell.complain("patch: **** Only garbage was found in the patch input.")
+        return 2
+    return status
+
+
+def _files(text: str) -> Iterator[tuple[list[str], list[Hunk]]]:
+    """The changes of each file, with the names that stand before them."""
+    names: list[str] = []
+    hunks: list[Hunk] = []
+    lines = text.splitlines(True)
+    at = 0
+    while at < len(lines):
+        line = lines[at]
+        if line.startswith("--- ") and lines[at + 1 : at + 2] and lines[at + 1].startswith("+++ "):
+            if hunks:
+                yield names, hunks
+            names, hunks = [re.split(r"\t|\s+\d{4}-", each[4:].rstrip("\n"))[0] for each in lines[at : at + 2]], []
+            at += 2
+            continue
+        at += 1
+        if found := _UNIFIED.match(line):
+            counts = [int(found[2] or 1), int(found[4] or 1)]
+            hunk, at = _unified(lines, at, (int(found[1]) - (counts[0] > 0), int(found[3]) - (counts[1] > 0)), counts)
+            hunks.append(hunk)
+        elif found := _NORMAL.match(line):
+            hunk, at = _normal(lines, at, found)
+            hunks.append(hunk)
+    yield names, hunks
+
+
+def _unified(lines: list[str], at: int, places: tuple[int, int], left: list[int]) -> tuple[Hunk, int]:
+    """A change from its first line on; `left`: how many lines of both files it has."""
+    found: list[str] = []
+    while at < len(lines) and (left[0] > 0 or left[1] > 0 or lines[at].startswith("\\")):
+        line = lines[at] if lines[at] != "\n" else " \n"
+        at += 1
+        if line[0] == "\\":  # the line before has no end
+            found[-1] = found[-1].rstrip("\n")
+            continue
+        found.append(line)
+        left[0] -= line[0] != "+"
+        left[1] -= line[0] != "-"
+    return Hunk(*places, found), at
+
+
+def _normal(lines: list[str], at: int, found: re.Match[str]) -> tuple[Hunk, int]:
+    """A change as `diff` writes it without options."""
+    part: list[str] = []
+    while at < len(lines) and lines[at][0] in "<>-\\":
+        if lines[at][0] in "<>":
+            part.append(("-" if lines[at][0] == "<" else "+") + lines[at][2:])
+        at += 1
+    return Hunk(int(found[1]) - (found[3] != "a"), int(found[4]) - (found[3] != "d"), part), at
+
+
+def _named(shell: Shell, names: list[str], options: Options) -> str:
+    """The file that a patch is for: the first of its names that is there; "" where none is."""
+    return next((name for name in _stripped(names, options) if shell.path(name) in shell.files), "")
+
+
+def _made(names: list[str], options: Options) -> str:
+    """The file that a patch makes."""
+    return next(reversed(_stripped(names, options)), "")
+
+
+def _stripped(names: list[str], options: Options) -> list[str]:
+    """The names without as many of their first folders as -p says, or without all of them."""
+    skipped = options.number("p", -1)
+    shown = [name.rpartition("/")[2] if skipped < 0 else "/".join(name.split("/")[skipped:]) for name in names]
+    return [name for name, whole in zip(shown, names, strict=True) if name and whole != "/dev/null"]
+
+
+def _apply(shell: Shell, options: Options, name: str, hunks: list[Hunk]) -> int:
+    path = shell.path(name)
+    text = shell.files.get(path, "")
+    hunks = [each.turned() for each in hunks] if "R" in options else hunks
+    lines = text.splitlines(True)
+    tries = "1" in options
+    shown = f"{options.get('o')} (read from {name})" if "o" in options else name
+    shell.write(f"{'checking' if tries else 'patching'} file {shown}\n" * ("s" not in options))
+    if hunks[0].old and _place(lines, hunks[0], 0)[0] < 0 <= _place(lines, hunks[0].turned(), 0)[0]:
+        word = "Unreversed" if "R" in options else "Reversed (or previously applied)"
+        asks = "  Skipping patch.\n" if "N" in options else "  Assume -R? [n] \nApply anyway? [n] \nSkipping patch.\n"
+        shell.write(f"{word} patch detected!{asks}")
+        return _rejected(shell, name, hunks, f"{_many(hunks, hunks)} ignored", tries)
+    failed = _change(shell, lines, hunks)
+    if not tries:
+        if "b" in options or (failed and len(failed) < len(hunks)):
+            shell.store(path + ".orig", text)
+        if options.get("o") == "-":
+            shell.write("".join(lines))
+        elif len(failed) < len(hunks):
+            shell.store(shell.path(options.get("o") or name), "".join(lines))
+    return _rejected(shell, name, failed, f"{_many(failed, hunks)} FAILED", tries) if failed else 0
+
+
+def _change(shell: Shell, lines: list[str], hunks: list[Hunk]) -> list[Hunk]:
+    """Make the changes in the lines; returns those for which there is no place."""
+    shift, grown, failed = 0, 0, []
+    for number, hunk in enumerate(hunks, 1):
+        at, fuzz = _place(lines, hunk, hunk.at + grown + shift)
+        if at < 0:
+            failed.append(Hunk(hunk.at + grown, hunk.to, hunk.lines))
+            shell.write(f"Hunk #{number} FAILED at {hunk.at + grown + 1}.\n")
+            continue
+        shift = at - hunk.at - grown
+        if shift or fuzz:
+            how = f" with fuzz {fuzz}" * bool(fuzz)
+            how += f" (offset {shift} line{'s' * (abs(shift) != 1)})" * bool(shift)
+            shell.write(f"Hunk #{number} succeeded at {at + 1}{how}.\n")
+        old, new = hunk.old, hunk.new
+        head, tail = (min(fuzz, each) for each in hunk.around)
+        lines[at + head : at + len(old) - tail] = new[head : len(new) - tail]
+        grown += len(new) - len(old)
+    return failed
+
+
+def _place(lines: list[str], hunk: Hunk, start: int) -> tuple[int, int]:
+    """Where the old lines of a change stand, the nearest place first, and how much context is wrong; -1: nowhere.
+
+    Less context before a change than after it means that the file begins there, and ends there where it is less after.
+    """
+    old, (before, after) = hunk.old, hunk.around
+    if not old:
+        return min(max(start, 0), len(lines)), 0
+    for fuzz in range(min(FUZZ, max(before, after)) + 1):
+        head, tail = min(fuzz, before), min(fuzz, after)
+        wanted = old[head : len(old) - tail]
+        places = range(len(lines) - len(wanted) + 1)
+        if before < after and not fuzz:
+            places = places[:1]
+        elif after < before and not fuzz:
+            places = places[-1:]
+        for at in sorted(places, key=lambda place: abs(place - start - head)):
+            if lines[at : at + len(wanted)] == wanted:
+                return at - head, fuzz
+    return -1, 0
+
+
+def _many(some: list[Hunk], hunks: list[Hunk]) -> str:
+    return f"{len(some)} out of {len(hunks)} hunk{'s' * (len(hunks) != 1)}"
+
+
+def _rejected(shell: Shell, name: str, failed: list[Hunk], said: str, tries: bool) -> int:
+    """Keep the changes that could not be made beside the file."""
+    shell.write(said + f" -- saving rejects to file {name}.rej" * (not tries) + "\n")
+    if not tries:
+        text = f"--- {name}\n+++ {name}\n"
+        for each in failed:
+            text += f"@@ -{each.at + 1},{len(each.old)} +{each.to + 1},{len(each.new)} @@\n" + "".join(each.lines)
+        shell.store(shell.path(name + ".rej"), text)
+    return 1

@@ -1,0 +1,224 @@
+"""Commands that use a machine's resources: stress and its relatives, and what fills disks."""
+
+from __future__ import annotations
+
+import re
+from itertools import pairwise
+from typing import TYPE_CHECKING
+
+from k8slab.commands.unix.stat_command import size_of
+from k8slab.runtime.appended_files import HOLE
+from k8slab.runtime.numbers_text import duration, size
+from k8slab.runtime.options import usage
+from k8slab.runtime.outcome import MAX_TEXT, Pipe
+from k8slab.runtime.process_files import SHARED
+from k8slab.sim.clock import MILLISECOND, SECOND
+
+if TYPE_CHECKING:
+    from k8slab.shell.process_state import Surroundings
+    from k8slab.shell.run import Shell
+
+Argv = list[str]
+CORE = 1000
+DISK_SPEED = 400_000_000
+"""Bytes per second that are written to a disk."""
+FOREVER = 1 << 62
+HOARD, CHUNK = 16 << 30, 64 << 20
+"""Bytes that a program asks for that keeps all it reads, and how many at once."""
+MEMORY_STEP = 8 << 20
+"""Bytes of a file in memory after which is looked whether its container may have that much."""
+WRITTEN_OUT = 1 << 16
+"""Files up to this size have their bytes."""
+FULL = ": No space left on device"
+ALIASES = {
+    "-c": "--cpu",
+    "-m": "--vm",
+    "-i": "--io",
+    "-d": "--hdd",
+    "-t": "--timeout",
+    "-cpus": "--cpu",
+    "--cpus": "--cpu",
+    "--mem-total": "-mem-total",
+    "--mem-alloc-size": "-mem-alloc-size",
+    "--mem-alloc-sleep": "-mem-alloc-sleep",
+}
+
+
+def stress(shell: Shell, argv: Argv) -> int:
+    """`stress --cpu 2 --vm 1 --vm-bytes 250M --timeout 60s`, and the same of stress-ng and vish/stress."""
+    try:
+        return _stress(shell, argv)
+    except ValueError as error:
+        shell.complain(f"{argv[0].rpartition('/')[2]}: FAIL: [1] {error}")
+        return 1
+
+
+def _stress(shell: Shell, argv: Argv) -> int:
+    flags = _flags(argv)
+    cpu, vm, io, hdd = (int(flags.get(f"--{name}", 0)) for name in ("cpu", "vm", "io", "hdd"))
+    if argv[0] == "/stress" or "-mem-total" in flags or any(word.startswith("-cpus") for word in argv):
+        return _vish(shell, flags, cpu)
+    if argv == ["/stress"]:
+        shell.block()  # vish/stress waits for ever where it has nothing to do
+    if not cpu + vm + io + hdd:
+        shell.write("`stress' imposes certain types of compute stress on your system\n")
+        return 0
+    shell.write(f"stress: info: [{shell.pid}] dispatching hogs: {cpu} cpu, {io} io, {vm} vm, {hdd} hdd\n")
+    busy = CORE * cpu + (CORE // 20 if "--vm-hang" in flags else CORE) * vm
+    until = shell.now + duration(flags["--timeout"]) if "--timeout" in flags else FOREVER
+    shell.effects.append((shell.now, "cpu", busy, until))
+    shell.effects.append((shell.now, "pids", cpu + vm + io + hdd, until))
+    if vm:
+        shell.sleep(300 * MILLISECOND)
+        shell.effects.append((shell.now, "memory", vm * amount_of(flags.get("--vm-bytes", "256M")), None))
+    if hdd:
+        take(shell, "/stress.data", hdd * amount_of(flags.get("--hdd-bytes", "1G")), is_written=False)
+    if until == FOREVER:
+        shell.block()
+    shell.sleep(until - shell.now)
+    if vm:
+        shell.effects.append((shell.now, "memory", -vm * amount_of(flags.get("--vm-bytes", "256M")), None))
+    shell.write(f"stress: info: [{shell.pid}] successful run completed in {duration(flags['--timeout']) // SECOND}s\n")
+    return 0
+
+
+def _vish(shell: Shell, flags: dict[str, str], cpu: int) -> int:
+    """The stress of the Kubernetes documentation: `-cpus 2`, `-mem-total 250Mi -mem-alloc-size 10Mi ...`."""
+    total = flags.get("-mem-total", "0")
+    chunk, pause = flags.get("-mem-alloc-size", "4Ki"), flags.get("-mem-alloc-sleep", "1ms")
+    shell.write(f'Allocating "{total}" memory, in "{chunk}" chunks, with a {pause} sleep between allocations\n')
+    if cpu:
+        shell.write(
+            f"Spawning {cpu} threads to consume CPU\n" if cpu > 1 else "Spawning a thread to consume CPU\n" * cpu
+        )
+        shell.effects.append((shell.now, "cpu", cpu * CORE, FOREVER))
+    left = size(total)
+    while left > 0:
+        shell.tick()
+        shell.effects.append((shell.now, "memory", min(left, max(size(chunk), 1 << 20)), None))
+        left -= max(size(chunk), 1 << 20)
+        shell.sleep(duration(pause))
+    shell.block()
+    return 0
+
+
+def hoard(shell: Surroundings, amount: int = HOARD) -> None:
+    """Keep so many bytes for a moment; all of what never ends, as `tail /dev/zero` does, until the kernel kills it."""
+    for begun in range(0, min(amount, HOARD), CHUNK):
+        shell.effects.append((shell.now, "memory", min(CHUNK, amount - begun), None))
+        shell.sleep(20 * MILLISECOND)
+    if amount >= HOARD:
+        shell.block()
+    shell.effects.append((shell.now, "memory", -amount, None))
+
+
+def _flags(argv: Argv) -> dict[str, str]:
+    words = [part for word in argv[1:] for part in (word.split("=", 1) if word.startswith("-") else [word])]
+    found = {ALIASES.get(flag, flag): value for flag, value in pairwise([*words, ""]) if flag.startswith("-")}
+    return found
+
+
+def amount_of(text: str) -> int:
+    """Bytes: `250M`, `1G`, `512`. Raises ValueError with the text in quotes for anything else."""
+    try:
+        return size(re.sub(r"([KMG])B?$", r"\1i", text.upper()))
+    except ValueError:
+        raise ValueError(f"'{text}'") from None
+
+
+def fallocate(shell: Shell, argv: Argv) -> int:
+    """`fallocate -l 1G /data/big`; `truncate -s 1G /data/big` makes a hole and takes no room."""
+    flags = _flags(argv)
+    try:
+        amount = amount_of(flags.get("-l") or flags.get("--length") or "0")
+    except ValueError as error:
+        shell.complain("fallocate: " + ("invalid length value specified" if shell.gnu else f"invalid number {error}"))
+        return 1
+    if take(shell, argv[-1], amount, is_written=False) < amount:
+        what = "failed" if shell.gnu else f"'{argv[-1]}'"
+        shell.complain(f"fallocate: fallocate {what}: No space left on device")
+        return 1
+    return 0
+
+
+def truncate(shell: Shell, argv: Argv) -> int:
+    """`truncate -s 1G /data/big`: a file with a hole, which takes no room."""
+    given, path = _flags(argv).get("-s", ""), shell.path(argv[-1])
+    if not given:
+        return usage(shell, "truncate", "you must specify either '--size' or '--reference'", "")
+    sign = given[0] if given[0] in "+-" else ""
+    try:
+        size = amount_of(given.removeprefix(sign))
+    except ValueError as error:
+        shell.complain(f"truncate: {'I' if shell.gnu else 'i'}nvalid number{':' * shell.gnu} {error}")
+        return 1
+    if sign:
+        size = max(0, size_of(shell, path) + size * (1 if sign == "+" else -1))
+    if size <= WRITTEN_OUT:
+        shell.store(path, (shell.files.get(path, "") + "\0" * size)[:size])
+        return 0
+    shell.store(path, HOLE)
+    shell.describe(path, shell.files.stat(path)._replace(size=size))
+    return 0
+
+
+def take(shell: Shell, path: str, amount: int, is_written: bool = True, appends: bool = False) -> int:
+    """Let a file have that many bytes, or so many more, as far as there is room: how many fit. To write takes time."""
+    if not is_file(("file", path)):
+        shell.sleep(amount * SECOND // DISK_SPEED)
+        return amount
+    path = shell.files.real(shell.path(path))
+    before = size_of(shell, path) if appends and path in shell.files else 0
+    if not (appends and shell.files.stat(path).size):
+        shell.store(path, "")
+    in_memory = shell.memory_at(path) is not None
+    amount = min(amount, shell.room_at(path), max(HOARD, 4 * shell.identity.machine.disk))
+    # Others see a file grow: the kernel a few megabytes at a time, the kubelet no more often than every second.
+    step = max(MEMORY_STEP if in_memory else DISK_SPEED if is_written else amount, amount // 2048, 1)
+    for begun in range(0, amount, step):
+        part = min(step, amount - begun)
+        if in_memory:
+            shell.effects.append((shell.now, "memory", part, None))
+        if in_memory or is_written:
+            shell.sleep(part * SECOND // DISK_SPEED)
+        shell.effects.append((shell.now, "size", path, before + begun + part))
+        shell.describe(path, shell.files.stat(path)._replace(size=before + begun + part))
+    return amount
+
+
+def is_file(target: object) -> bool:
+    """Whether an output leads to a file that keeps what is written."""
+    path = target[1] if isinstance(target, tuple) else ""
+    return bool(path) and (not path.startswith("/dev/") or path.startswith(SHARED))
+
+
+def pour(shell: Shell, amount: int) -> int:
+    """Write to standard output more bytes than are worth keeping: how many fit."""
+    target = shell.outputs.get(1)
+    if isinstance(target, Pipe) and amount <= MAX_TEXT:
+        shell.write("\0" * amount)
+    elif isinstance(target, Pipe):
+        target.bulk += amount
+    else:
+        return take(shell, target[1] if isinstance(target, tuple) else "", amount, appends=True)
+    return amount
+
+
+def burn(shell: Shell, argv: Argv) -> int:
+    """A command that computes for ever: `yes > /dev/null`, `sha256sum /dev/zero`."""
+    shell.effects.append((shell.now, "cpu", CORE, FOREVER))
+    shell.block()
+    return 0
+
+
+def yes(shell: Shell, argv: Argv) -> int:
+    """`yes`, as long as somebody reads."""
+    if isinstance(shell.outputs.get(1), Pipe):
+        shell.outputs[1].endless = True
+        shell.write(((" ".join(argv[1:]) or "y") + "\n") * 5000)
+        shell.block()
+    if is_file(shell.outputs.get(1)):
+        pour(shell, FOREVER)
+        shell.complain(f"yes: {'standard output' * shell.gnu}{FULL}")
+        return 1
+    return burn(shell, argv)

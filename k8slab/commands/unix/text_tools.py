@@ -1,0 +1,344 @@
+"""Commands that cut and sort lines: cut, tr, sort, uniq, fold, shuf, column, expand."""
+
+from __future__ import annotations
+
+import re
+from functools import cmp_to_key
+from itertools import pairwise
+from typing import TYPE_CHECKING, Any
+
+from k8slab.runtime.globs import CLASSES
+from k8slab.runtime.input_files import CANNOT_OPEN, PLAIN, inputs, lines_of, split_lines, text_of
+from k8slab.runtime.options import Options, parse, usage
+from k8slab.shell.words import unescape
+
+if TYPE_CHECKING:
+    from k8slab.shell.run import Shell
+
+Argv = list[str]
+_CUT = {
+    "delimiter": "d",
+    "fields": "f",
+    "characters": "c",
+    "bytes": "b",
+    "only-delimited": "s",
+    "complement": "n",
+    "output-delimiter": "O",
+}
+
+
+def cut(shell: Shell, argv: Argv) -> int:
+    """`cut`, with -d, -f, -c, -b and -s."""
+    options = parse(shell, argv, "d:f:c:b:snO:", _CUT)
+    listed = options.get("f") or options.get("c") or options.get("b")
+    ranges = _ranges(listed)
+    if not ranges:
+        none = "you must specify a list of bytes, characters, or fields"
+        if shell.gnu:
+            return usage(shell, "cut", none, "")
+        shell.complain("cut: expected a list of bytes, characters, or fields")
+        return 1
+    separator = options.get("d", "\t")
+    status = 0
+    for _, lines in inputs(shell, "cut", options.words):
+        status = status or int(lines is None)
+        for line in lines or ():
+            text = line.rstrip("\n")
+            if "f" not in options:
+                shell.write("".join(_picked(list(text), ranges, "n" in options)) + "\n")
+            elif separator in text:
+                parts = _picked(text.split(separator), ranges, "n" in options)
+                shell.write(options.get("O", separator).join(parts) + "\n")
+            elif "s" not in options:
+                shell.write(text + "\n")
+    return status
+
+
+def _ranges(text: str) -> list[tuple[int, int]]:
+    found = []
+    for part in re.split(r"[, ]+", text):
+        hit = re.fullmatch(r"(\d*)(-?)(\d*)", part)
+        if not hit or not part.strip("-"):
+            return []
+        first = int(hit[1] or 1)
+        found.append((first, int(hit[3] or 1 << 30) if hit[2] else first))
+    return found
+
+
+def _picked(parts: list[str], ranges: list[tuple[int, int]], others: bool) -> list[str]:
+    return [
+        part for number, part in enumerate(parts, 1) if any(first <= number <= last for first, last in ranges) != others
+    ]
+
+
+def translate(shell: Shell, argv: Argv) -> int:
+    """`tr`, with -d, -s and -c."""
+    options = parse(shell, argv, "dscCt", {"delete": "d", "squeeze-repeats": "s", "complement": "c"})
+    if not options.words:
+        return usage(shell, "tr", "missing operand", "[-cds] STRING1 [STRING2]")
+    if len(options.words) == 1 and not options.values.keys() & {"d", "s"} and shell.gnu:
+        why = f"missing operand after '{options.words[0]}'\nTwo strings must be given when translating."
+        return usage(shell, "tr", why, "")
+    if len(options.words) > 1 and "d" in options and "s" not in options and shell.gnu:
+        why = (
+            f"extra operand '{options.words[1]}'\nOnly one string may be given when deleting without squeezing repeats."
+        )
+        return usage(shell, "tr", why, "")
+    first = _set(options.words[0])
+    second = _set(options.words[1]) if len(options.words) > 1 else ""
+    inverse = bool(options.values.keys() & {"c", "C"})
+    table, squeezed = _table(first, second, inverse, "d" in options), second or first
+
+    def change(text: str) -> str:
+        if inverse:
+            other = "" if "d" in options else second[-1:] if second else None
+            changed = text if other is None else "".join(c if c in first else other for c in text)
+        else:
+            changed = text.translate(table)
+        if "s" not in options:
+            return changed
+        if inverse and not second:
+            return re.sub(r"(.)\1+", lambda hit: hit[1] if hit[1] not in first else hit[0], changed, flags=re.S)
+        return re.sub(f"([{re.escape(squeezed)}])\\1+", r"\1", changed) if squeezed else changed
+
+    if shell.input.endless or "s" in options:
+        shell.write(change(shell.slurp()))
+        return 0
+    for line in lines_of(shell, None):
+        shell.write(change(line))
+    return 0
+
+
+def _set(text: str) -> str:
+    """The characters of `a-z`, `[:upper:]`, `\\n`."""
+    text = re.sub(r"\[:(\w+):\]", lambda hit: _class(hit[1]), text)
+    text = unescape(text)[0]
+    found, at = [], 0
+    while at < len(text):
+        if at + 2 < len(text) and text[at + 1] == "-" and text[at] <= text[at + 2]:
+            found.append("".join(map(chr, range(ord(text[at]), ord(text[at + 2]) + 1))))
+            at += 3
+        else:
+            found.append(text[at])
+            at += 1
+    return "".join(found)
+
+
+def _class(name: str) -> str:
+    inner = CLASSES.get(name, "")
+    wanted = re.compile(f"[{inner}]") if inner else None
+    found = "".join(chr(code) for code in range(128) if wanted is not None and wanted.match(chr(code)))
+    return found.replace("\\", "\\\\").replace("-", "\\-") if name in ("punct", "print", "graph") else found
+
+
+def _table(first: str, second: str, inverse: bool, delete: bool) -> dict[int, Any]:
+    if inverse:
+        return {}
+    if delete:
+        return dict.fromkeys(map(ord, first))
+    if not second:
+        return {}
+    padded = second + second[-1] * max(0, len(first) - len(second))
+    return {ord(old): new for old, new in zip(reversed(first), reversed(padded[: len(first)]), strict=True)}
+
+
+# -- sort and uniq ----------------------------------------------------------------------------------------------------
+
+_SORT = {
+    "reverse": "r", "numeric-sort": "n", "unique": "u", "key": "k", "field-separator": "t", "human-numeric-sort": "h",
+    "version-sort": "V", "ignore-case": "f", "output": "o", "random-sort": "R",
+}  # fmt: skip
+
+
+def sort(shell: Shell, argv: Argv) -> int:
+    """`sort`, with -n, -r, -u, -k, -t, -h, -V, -f, -b and -o."""
+    keys = []
+    left: Argv = [argv[0]]
+    words = list(argv[1:])
+    while words:
+        word = words.pop(0)
+        # A key's value may follow other letters, as in -rk2, or be the next word.
+        found = re.fullmatch(r"--key=(?P<key>.+)|-(?P<letters>[nruhVfbgMs]*)k(?P<value>.*)", word)
+        if found is None:
+            left.append(word)
+            continue
+        keys.append(found["key"] or found["value"] or (words.pop(0) if words else "1"))
+        left += [f"-{found['letters']}"] if found["letters"] else []
+    options = parse(shell, left, "nruk:t:hVfbo:sgMcCdiRzS:T:m", _SORT)
+    end = "\0" if "z" in options else "\n"
+    lines: list[str] = []
+    for name in options.words or ["-"]:
+        text = text_of(shell, "sort", name, PLAIN, "{tool}: cannot read: {name}: {reason}")
+        if text is None:
+            return 2
+        lines.extend(text.removesuffix(end).split(end) if text else ())
+    flags = "".join(letter for letter in "nrhVfbgM" if letter in options)
+    compare = _comparison(keys, flags, options.get("t"))
+
+    def both(a: str, b: str) -> int:
+        return compare(a, b) or _last_resort(a, b, options)
+
+    ordered = sorted(lines, key=cmp_to_key(both))
+    if options.values.keys() & {"c", "C"}:
+        return _checked(shell, options.words, lines, compare, "C" in options)
+    if "u" in options:
+        ordered = [line for index, line in enumerate(ordered) if not index or compare(ordered[index - 1], line)]
+    text = "".join(line + end for line in ordered)
+    if "o" in options:
+        shell.save(options.get("o"), text, False)
+    else:
+        shell.write(text)
+    return 0
+
+
+def _checked(shell: Shell, names: Argv, lines: list[str], compare: Any, quiet: bool) -> int:
+    """`sort -c`: where the order is broken."""
+    for number, (one, other) in enumerate(pairwise(lines), 2):
+        if compare(one, other) > 0 and quiet:
+            return 1
+        if compare(one, other) > 0:
+            gnu = f"sort: {names[0] if names else '-'}:{number}: disorder: {other}"
+            shell.complain(gnu if shell.gnu else f"Check line {number - 1}")
+            return 1
+    return 0
+
+
+def _last_resort(a: str, b: str, options: Options) -> int:
+    if "s" in options or "u" in options:
+        return 0
+    return ((a > b) - (a < b)) * (-1 if "r" in options else 1)
+
+
+def _comparison(keys: Argv, flags: str, separator: str) -> Any:
+    parsed = [_key(key, flags, separator) for key in keys] or [(lambda line: line, flags)]
+
+    def compare(a: str, b: str) -> int:
+        for part, letters in parsed:
+            one, other = _worth(part(a), letters), _worth(part(b), letters)
+            if one != other:
+                return (-1 if one < other else 1) * (-1 if "r" in letters else 1)
+        return 0
+
+    return compare
+
+
+def _key(text: str, flags: str, separator: str) -> tuple[Any, str]:
+    found = re.fullmatch(r"(\d+)(?:\.(\d+))?([a-zA-Z]*)(?:,(\d+)(?:\.(\d+))?([a-zA-Z]*))?", text)
+    if not found:
+        return (lambda line: line), flags
+    first, start, last = int(found[1]) - 1, int(found[2] or 1) - 1, int(found[4] or 0)
+
+    def part(line: str) -> str:
+        pieces = line.split(separator) if separator else re.findall(r"\s*\S+", line)
+        chosen = pieces[first : last or None]
+        return (separator or "").join(chosen)[start:]
+
+    return part, (found[3] + (found[6] or "")) or flags
+
+
+_MONTHS = "JAN FEB MAR APR MAY JUN JUL AUG SEP OCT NOV DEC"
+
+
+def _worth(text: str, letters: str) -> Any:
+    if "n" in letters or "g" in letters:
+        found = re.match(r"\s*(-?\d*\.?\d+(?:e[-+]?\d+)?)", text)
+        return float(found[1]) if found else 0.0
+    if "h" in letters:
+        found = re.match(r"\s*(-?\d*\.?\d+)([KMGTPE]?)", text, re.I)
+        return (
+            float(found[1]) * 1024 ** "KMGTPE".find(found[2].upper() or "?")
+            if found and found[2]
+            else float(found[1]) / 1024
+            if found
+            else 0.0
+        )
+    if "M" in letters:
+        return _MONTHS.find(text.strip()[:3].upper()) if text.strip()[:3] else -1
+    if "V" in letters:
+        return [(0, int(piece), "") if piece.isdigit() else (1, 0, piece) for piece in re.findall(r"\d+|\D+", text)]
+    text = text.lstrip() if "b" in letters else text
+    return text.lower() if "f" in letters else text
+
+
+def unique(shell: Shell, argv: Argv) -> int:
+    """`uniq`, with -c, -d, -u, -i and -f."""
+    long = {"count": "c", "repeated": "d", "unique": "u", "ignore-case": "i", "all-repeated": "D"}
+    options = parse(shell, argv, "cduiDf:s:w:", long)
+    text = text_of(shell, "uniq", options.words[0] if options.words else "-", CANNOT_OPEN)
+    if text is None:
+        return 1
+    groups: list[tuple[str, str, int]] = []
+    for line in split_lines(text):
+        line = line.removesuffix("\n")
+        key = line.lower() if "i" in options else line
+        key = re.sub(rf"^(\s*\S+){{0,{options.number('f', 0)}}}", "", key) if "f" in options else key
+        key = key[options.number("s", 0) :][: options.number("w", len(key))]
+        if groups and groups[-1][1] == key:
+            groups[-1] = (*groups[-1][:2], groups[-1][2] + 1)
+        else:
+            groups.append((line, key, 1))
+    found = ""
+    for line, _, count in groups:
+        if (options.values.keys() & {"d", "D"} and count < 2) or ("u" in options and count > 1):
+            continue
+        found += (f"{count:>7} " if "c" in options else "") + f"{line}\n" * (count if "D" in options else 1)
+    if len(options.words) > 1:
+        shell.save(options.words[1], found, False)
+    else:
+        shell.write(found)
+    return 0
+
+
+# -- others -----------------------------------------------------------------------------------------------------------
+
+
+def fold(shell: Shell, argv: Argv) -> int:
+    """`fold`, with -w."""
+    options = parse(shell, argv, "w:sb", {"width": "w", "spaces": "s"})
+    width = max(1, options.number("w", 80))
+    for _, lines in inputs(shell, "fold", options.words):
+        for line in lines or ():
+            text = line.removesuffix("\n")
+            while len(text) > width:
+                end = text.rfind(" ", 0, width) + 1 if "s" in options else 0
+                shell.write(text[: end or width] + "\n")
+                text = text[end or width :]
+            shell.write(text + line[len(line.removesuffix("\n")) :])
+    return 0
+
+
+def shuffle(shell: Shell, argv: Argv) -> int:
+    """`shuf`, with -n, -i and -e."""
+    options = parse(shell, argv, "n:i:e", {"head-count": "n", "input-range": "i", "echo": "e"})
+    if "i" in options:
+        low, _, high = options.get("i").partition("-")
+        lines = [str(number) for number in range(int(low), int(high) + 1)]
+    elif "e" in options:
+        lines = options.words
+    else:
+        lines = (text_of(shell, "shuf", options.words[0] if options.words else "-") or "").splitlines()
+    order = sorted(range(len(lines)), key=lambda index: shell.chance(f"shuf{shell.steps}/{index}"))
+    shell.write("".join(lines[index] + "\n" for index in order[: options.number("n", len(lines))]))
+    return 0
+
+
+def expand_tabs(shell: Shell, argv: Argv) -> int:
+    """`expand`."""
+    options = parse(shell, argv, "t:i", {"tabs": "t"})
+    for _, lines in inputs(shell, "expand", options.words):
+        for line in lines or ():
+            shell.write(line.expandtabs(options.number("t", 8)))
+    return 0
+
+
+def columnate(shell: Shell, argv: Argv) -> int:
+    """`column -t`."""
+    options = parse(shell, argv, "ts:")
+    rows = [
+        line.split(options.get("s") or None)
+        for line in (text_of(shell, "column", (options.words or ["-"])[0]) or "").splitlines()
+    ]
+    widths = [max(len(row[i]) for row in rows if i < len(row)) for i in range(max(map(len, rows), default=0))]
+    for row in rows:
+        shell.write("  ".join(cell.ljust(widths[i]) for i, cell in enumerate(row)).rstrip() + "\n")
+    return 0

@@ -1,0 +1,151 @@
+"""Analysis of a command line: whether the simulated shell can run it in its image."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterator
+from typing import Any
+
+from k8slab.containers.commandline import SHELLS, command_node
+from k8slab.shell import ShellSyntaxError, parse
+from k8slab.shell.builtin.table import BUILTINS, COMMANDS
+
+PLAIN = frozenset(
+    (
+        *SHELLS,
+        *"cat curl date dig echo env false hostname ls nslookup ping printenv sleep tail true wget whoami".split(),
+    )
+)
+"""Commands that arguments name rather than words for a program that the image starts (`server`, `exec`, `test`)."""
+READERS = frozenset(("cat", "cp", "mv", "cd", "source", ".", "tar", *SHELLS))
+"""Commands that cannot do without the files that they name."""
+SEARCHES = frozenset(("pgrep", "pidof", "pkill", "killall"))
+"""Commands that look for processes by names that only the image's own program has."""
+INTERPRETERS = frozenset(("python", "python3", "perl"))
+"""Commands that run what the image has, unless they are given a program with an option such as -c."""
+WRAPPERS = frozenset(("exec", "timeout", "env", "nohup", "nice", "setsid"))
+PLACES = (
+    *("/tmp", "/dev", "/proc", "/var/run", "/run", "/etc/passwd", "/etc/group", "/etc/hosts", "/etc/hostname"),
+    *("/etc/resolv.conf", "/etc/os-release"),
+)
+"""Directories and files that every container has."""
+BINARIES = ("", "/bin", "/sbin", "/usr/bin", "/usr/sbin", "/usr/local/bin")
+DEPTH = 3
+_PATH = re.compile(r"""(?<![\w./$}])/[\w.@/-]+""")
+
+Files = Collection[str]
+
+
+def runs_here(
+    argv: list[str],
+    named: bool,
+    files: Files | dict[str, str],
+    places: tuple[str, ...] = (),
+    commands: Collection[str] = (),
+) -> bool:
+    """Whether the simulated shell can run a command line as the real container would.
+
+    Args:
+        argv: the command line.
+        named: the Pod names the command itself, not only arguments for whatever the image starts.
+        files: what the container has on its disk, as far as it is known.
+        places: where volumes are mounted.
+        commands: what is installed in the image: its clients, such as psql, count besides the usual ones.
+    """
+    if not argv or (not named and _name(argv[0]) not in PLAIN):
+        return False
+    try:
+        return _known(command_node(argv), files, (*PLACES, *places), {*commands} - COMMANDS.keys(), DEPTH)
+    except ShellSyntaxError:
+        return True
+
+
+def names_missing(argv: list[str], files: Files | dict[str, str]) -> bool:
+    """Whether a command line names a file that is not there, apart from its programs.
+
+    >>> names_missing(["/bin/sh", "-c", "test -f /tmp/ready"], ["/etc/hosts"]), names_missing(["/bin/cat"], [])
+    (True, False)
+    """
+    named = (path.rstrip("/.") for word in argv for path in _PATH.findall(word))
+    return any(path not in files and path.rpartition("/")[0] not in BINARIES for path in named)
+
+
+def _known(node: Any, files: Any, places: tuple[str, ...], clients: Collection[str], depth: int) -> bool:
+    defined = {each[1] for each in _nodes(node, "function")}
+    for _, _, words, *_ in _nodes(node, "cmd"):
+        line = [_literal(word) for word in words]
+        line = _inner(line)
+        if not line:
+            continue
+        name = _name(line[0] or "")
+        if name not in defined and name not in clients and not _command(name, line, files, places, clients, depth):
+            return False
+    return True
+
+
+def _inner(line: list[str | None]) -> list[str | None]:
+    """The command that others such as `exec` and `timeout` start: what follows their options and numbers."""
+    while len(line) > 1 and line[0] in WRAPPERS:
+        line = line[1:]
+        while len(line) > 1 and (line[0] is None or line[0][:1] in "-+0123456789" or "=" in line[0]):
+            line = line[1:]
+    return line
+
+
+def _command(
+    name: str, line: list[str | None], files: Any, places: tuple[str, ...], clients: Collection[str], depth: int
+) -> bool:
+    if line[0] in files:
+        return _script(files, line[0], places, clients, depth)
+    if name in SEARCHES or (name not in COMMANDS and name not in BUILTINS):
+        return False
+    if name in INTERPRETERS:
+        return len(line) > 2 and line[1] in ("-c", "-e")
+    if name not in READERS:
+        return True
+    paths = [word for word in line[1:] if word is not None and word.startswith("/")]
+    if name in ("cp", "mv"):
+        paths = paths[:-1]
+    if name in (*SHELLS, "source", ".") and paths and paths[0] in files:
+        return _script(files, paths[0], places, clients, depth)
+    return all(_is_there(path, files, places) for path in paths)
+
+
+def _script(files: Any, path: str, places: tuple[str, ...], clients: Collection[str], depth: int) -> bool:
+    """Whether a script among the files can run."""
+    if not depth or not isinstance(files, dict):
+        return depth > 0
+    try:
+        return _known(parse(files[path]), files, places, clients, depth - 1)
+    except ShellSyntaxError:
+        return False
+
+
+def _is_there(path: str, files: Files, places: tuple[str, ...]) -> bool:
+    folder = path.rstrip("/") + "/"
+    return (
+        path == "/"
+        or path in files
+        or any(folder.startswith(place.rstrip("/") + "/") for place in places)
+        or any(name.startswith(folder) for name in files)
+    )
+
+
+def _nodes(node: Any, kind: str) -> Iterator[tuple[Any, ...]]:
+    """All parts of a script of one kind."""
+    if isinstance(node, tuple):
+        if node and node[0] == kind and len(node) > 1 and not isinstance(node[1], bool):
+            yield node
+        for part in node:
+            yield from _nodes(part, kind)
+
+
+def _literal(word: Any) -> str | None:
+    """A word's text; None where it is known only when the script runs."""
+    return "".join(piece[1] for piece in word) if all(piece[0] == "text" for piece in word) else None
+
+
+def _name(command: str) -> str:
+    """The name by which a command is known; a path of its image's own is none."""
+    folder, _, name = command.rpartition("/")
+    return name if folder in BINARIES else command

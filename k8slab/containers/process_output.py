@@ -1,0 +1,204 @@
+"""The log and the other output of a process."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from k8slab.apps.common.startup_errors import unwritable
+from k8slab.containers.execution import Execution, when
+from k8slab.containers.images.variables import versions
+from k8slab.containers.webserver import site_of
+from k8slab.runtime.crash import crashed
+from k8slab.runtime.exchange import Answer, Talker
+from k8slab.runtime.mounts import room
+from k8slab.runtime.origin import Origin, apache_date, javascript_date, klog, own_address, redis_date
+from k8slab.runtime.outcome import FOREVER
+from k8slab.runtime.program import Program
+from k8slab.shell.process_state import MAIN
+from k8slab.sim.clock import MILLISECOND, SECOND
+from k8slab.sim.timestamps import rfc3339, rfc3339_micro
+
+MAX_SAID = 10_000
+"""Lines about requests that a process keeps."""
+LOST = "k8slab: this script has run more commands than a lab follows. What it does from here on is not shown."
+
+LAST_WORDS = {
+    "nginx": (
+        "{date} {time} [notice] 1#1: signal 3 (SIGQUIT) received, shutting down",
+        "{date} {time} [notice] 29#29: gracefully shutting down",
+        "{date} {time} [notice] 29#29: exiting",
+        "{date} {time} [notice] 1#1: worker process 29 exited with code 0",
+        "{date} {time} [notice] 1#1: exit",
+    ),
+    "redis": (
+        "1:signal-handler ({unix}) Received SIGTERM scheduling shutdown...",
+        "1:M {redis} * User requested shutdown...",
+        "1:M {redis} # Redis is now ready to exit, bye bye...",
+    ),
+    "postgres": (
+        "{iso} UTC [1] LOG:  received fast shutdown request",
+        "{iso} UTC [1] LOG:  aborting any active transactions",
+        "{iso} UTC [1] LOG:  database system is shut down",
+    ),
+}
+"""What servers log at the signal that their images name for a stop."""
+
+
+class Speech(Execution):
+    """A process whose output can be read."""
+
+    __slots__ = ()
+
+    def note(self, answer: Answer, now: int) -> None:
+        """Keep what a request brought about: lines of its log, its end."""
+        self.served += 1
+        self.said.extend((now, line) for line in answer.log)
+        del self.said[:-MAX_SAID]
+        if answer.exits is not None:
+            self.left = (now + answer.took, answer.exits)
+
+    def reload(self, program: Program, now: int) -> None:
+        """Its server has read its configuration anew."""
+        self.reread = program
+        self.reloads += 1
+        wall = rfc3339(self.wall + now - self.started)
+        for text in (
+            "signal 1 (SIGHUP) received from 47, reconfiguring", "reconfiguring", 'using the "epoll" event method',
+            "start worker processes",
+        ):  # fmt: skip
+            self.said.append((now, f"{wall[:10].replace('-', '/')} {wall[11:19]} [notice] 1#1: {text}"))
+
+    def take_leave(self, program: Program, now: int) -> None:
+        """Its server says that it ends, as it was asked to."""
+        server = program.server if isinstance(program.server, str) else type(program.server).__name__.lower()
+        if server in LAST_WORDS and (program.logs or self.script is not None):
+            self.farewell = self.farewell or (now, server)
+
+    def logs(self, until: int) -> list[tuple[int, str]]:
+        """What it wrote so far: (lab time, line)."""
+        lines = self._own_logs(until)
+        said = [line for line in self.said if line[0] <= until]
+        if self.farewell is not None and self.farewell[0] <= until:
+            at, server = self.farewell
+            said += [(at, self._dated(line, at)) for line in LAST_WORDS[server]]
+        return sorted([*lines, *said], key=when) if said else lines
+
+    def complaints(self, until: int) -> set[tuple[int, str]]:
+        """Those lines of its log that a script wrote to standard error."""
+        effects = () if self.script is None else self._upto(until).effects
+        said = ((at, text) for at, kind, text, stream in effects if kind == "err" or (kind, stream) == ("log", "err"))
+        return {(self.started + at, line) for at, text in said for line in text.splitlines()}
+
+    def _own_logs(self, until: int) -> list[tuple[int, str]]:
+        if self.script is None:
+            return [*self._service_logs(self.program, self.started, until), *self._told_by_server(until)]
+        lines: list[tuple[int, str]] = []
+        partial = ""
+        outcome = self._upto(until)
+        for at, kind, value, _ in outcome.effects:
+            if self.started + at > until:
+                break
+            if kind == "log":
+                lines.append((self.started + at, value))
+            elif kind in ("out", "err"):
+                *whole, partial = (partial + value).split("\n")
+                lines.extend((self.started + at, line) for line in whole)
+            elif kind == "serve":
+                lines.extend(self._service_logs(value, self.started + at, until))
+        if partial:
+            lines.append((until, partial))
+        if self.is_lost(outcome, until - 1):
+            lines.append((self.started + (outcome.again_at or 0), LOST))
+        return lines
+
+    def _told_by_server(self, until: int) -> list[tuple[int, str]]:
+        server = self.program.server
+        if not isinstance(server, Talker):
+            return []
+        try:
+            lines = server.told(site_of(self, until))
+        except Exception as error:
+            return [(self.started, crashed(self.image, error))]
+        return [(self.started + at - self.wall, line) for at, line in lines]
+
+    def events(self, until: int) -> list[tuple[int, str, Any]]:
+        """What it writes and does to others, in order of time: (lab time, kind, value).
+
+        Kinds: `out`, `err`, `file`, `signal`, `reload` with what the container's server then is, `serve` with a server
+        that begins and its command line, `quit` with one that ends, `memory` (bytes) and `cpu` (millicores) with an
+        amount and the lab time until which it is used.
+
+        What a script does is told as far as it is known, what a server logs up to `until` (lab time).
+        """
+        found: list[tuple[int, str, Any]] = [(at, "out", line + "\n") for at, line in self.said if at <= until]
+        if self.script is None:
+            found.extend((at, "out", line + "\n") for at, line in self._service_logs(self.program, self.started, until))
+            found.sort(key=when)
+            return found
+        for offset, kind, value, detail in self._upto(until).effects:
+            at = self.started + offset
+            if kind == "log":
+                found.append((at, "out", value + "\n"))
+            elif kind in ("out", "err", MAIN, "signal", "reload", "quit"):
+                found.append((at, kind, value))
+            elif kind == "file":
+                found.append((at, kind, (value, detail)))
+            elif kind in ("memory", "cpu"):
+                found.append((at, kind, (value, FOREVER if detail is None else self.started + detail)))
+            elif kind == "serve":
+                found.append((at, kind, (value, detail)))
+                found.extend((moment, "out", line + "\n") for moment, line in self._service_logs(value, at, until))
+        found.sort(key=when)
+        return found
+
+    def refusal(self, program: Program) -> str:
+        """What a program says when it gives up at its start; empty where it does not."""
+        if program.needs_env and not any(self.env.get(name) for name in program.needs_env):
+            return program.needs_env_log or "missing configuration"
+        given = {name: self.env[name] for name in program.refuses_env if name in self.env}
+        if any(program.refuses_env[name] in ("*", value) for name, value in given.items()):
+            return program.refuses_env_log or "wrong configuration"
+        if program.writes_to and all(room(self.mounts, place) for place in program.writes_to):
+            return ""
+        if program.needs_root_log and self.identity.uid:
+            return program.needs_root_log
+        return (program.needs_writable_log if self.identity.read_only else "") or unwritable(self, program)
+
+    def _service_logs(self, program: Program, start: int, until: int) -> list[tuple[int, str]]:
+        refusal = self.refusal(program)
+        if refusal:
+            lines = refusal.splitlines()
+            at = start + 100 * MILLISECOND
+            return [(at, self._dated(line, at)) for line in lines if at <= until]
+        found = [(start + at, self._dated(line, start + at)) for at, line in program.logs if start + at <= until]
+        if program.log_every:
+            period, line = program.log_every
+            count = min((until - start) // period, 100_000)
+            found.extend((start + turn * period, line) for turn in range(1, count + 1))
+            found.sort()
+        return found
+
+    def _dated(self, line: str, at: int) -> str:
+        """A line with what it says in braces: a time in some form, or the host's name."""
+        if "{" not in line:
+            return line
+        now = rfc3339(self.wall + at - self.started)
+        wall = self.wall + at - self.started
+        for word, text in (
+            ("{day}", now[:10]),
+            ("{micro}", rfc3339_micro(wall)),
+            ("{date}", now[:10].replace("-", "/")),
+            ("{time}", now[11:19]),
+            ("{iso}", f"{now[:10]} {now[11:19]}.000"),
+            ("{klog}", klog(wall, "")),
+            ("{redis}", redis_date(wall)),
+            ("{fpm}", redis_date(wall)[:20].replace(" ", "-", 2)),
+            ("{javascript}", javascript_date(wall)),
+            ("{unix}", str(wall // SECOND)),
+            ("{version}", versions(Origin(self.image).tag, "")["version"] if "{version}" in line else ""),
+            ("{hostname}", self.env.get("HOSTNAME", "")),
+            ("{apache}", apache_date(wall)),
+            ("{address}", own_address(self.image_files()) if "{address}" in line else ""),
+        ):
+            line = line.replace(word, text)
+        return line

@@ -1,1 +1,0 @@
-"""Controllers of Ingresses: reverse proxies that take their rules from the API."""

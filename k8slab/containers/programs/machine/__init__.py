@@ -1,1 +1,0 @@
-"""The shell of a machine: `systemctl`, `journalctl`, `crictl`, and what they ask of its kubelet."""

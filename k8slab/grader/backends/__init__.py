@@ -1,0 +1,1 @@
+"""Back ends for grading: Dask, cloud storage and papermill."""

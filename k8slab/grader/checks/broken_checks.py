@@ -1,0 +1,71 @@
+"""Broken hidden checks: those that also fail on the reference solution.
+
+Nobody loses points by such a check: who gave the answers that it asks for has its points, and the batch names it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable
+from pathlib import Path
+from typing import Any
+
+from k8slab.grader.checks.messages import Evidence
+from k8slab.grader.checks.reference import try_reference
+from k8slab.grader.checks.rubric import Rubric
+from k8slab.grader.reports.result import Result
+from k8slab.grader.sandbox.forks import Template
+
+#: No answer brings these about; told apart without a reference solution.
+_ALWAYS = ("NameError", "UnboundLocalError", "ImportError", "ModuleNotFoundError")
+EXCUSED = "this check has a mistake of its own, which costs nobody points"
+
+
+def excuse(
+    tests: list[dict[str, Any]], evidence: Evidence, rubric: Rubric, exercise: Path, template: Template
+) -> list[dict[str, Any]]:
+    """The verdicts, with the points of checks that are at fault themselves given to who answered."""
+    if any(test["trouble"] for test in tests):
+        faulty = try_reference(rubric, exercise, template).faulty
+        tests = [_excused(test, evidence, faulty) for test in tests]
+    # That the cluster refused an answer is a verdict like any other.
+    return [test if test["stumbled"] else _without(test) for test in tests]
+
+
+def _without(test: dict[str, Any]) -> dict[str, Any]:
+    return {name: value for name, value in test.items() if name not in ("trouble", "stumbled", "asks")}
+
+
+def _excused(test: dict[str, Any], evidence: Evidence, faulty: Collection[str]) -> dict[str, Any]:
+    at_fault = test["name"] in faulty or (test["stumbled"] and test["trouble"].startswith(_ALWAYS))
+    if not test["trouble"] or not at_fault:
+        return test
+    test = {**test, "stumbled": True, "output": EXCUSED, "hint": "", "picture": ""}
+    return {**test, "status": "passed", "score": test["max_score"]} if _answered(test["asks"], evidence) else test
+
+
+def _answered(names: Iterable[str], evidence: Evidence) -> bool:
+    """Whether there is something under each name; for the journal, that something was done on the lab."""
+    given = {name for name, value in evidence.answers.items() if value not in (None, "", [], {})}
+    if evidence.journal is not None and '"kind":"request"' in evidence.journal:
+        given.add("journal")
+    return bool(given) and given.issuperset(names)
+
+
+def report(results: Iterable[Result]) -> list[str]:
+    """A line for each check that stumbled: what the instructor has to mend, or to look at."""
+    found: dict[tuple[str, str, bool], list[tuple[str, str]]] = {}
+    for result in results:
+        for test in result.tests:
+            if test.get("stumbled"):
+                key = result.exercise, test["name"], test["output"] == EXCUSED
+                found.setdefault(key, []).append((result.learner, test["trouble"]))
+    lines = []
+    for (exercise, name, own), cases in found.items():
+        learner, trouble = cases[0]
+        what = (
+            "has a mistake of its own, so its points were given to everybody who answered: mend it and grade again"
+            if own
+            else f"could not be completed on {len(cases)} answers, as {learner}'s: look at them yourself"
+        )
+        lines.append(f"The check {name} of {exercise} {what} ({trouble})")
+    return lines

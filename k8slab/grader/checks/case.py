@@ -1,0 +1,164 @@
+"""The case that a hidden check receives: a submission's answers, and the cluster as the learner left it."""
+
+from __future__ import annotations
+
+import functools
+import socket
+from collections.abc import Callable, Sequence
+from typing import Any, NamedTuple, TypeVar
+
+from k8slab.cluster.cache import booted
+from k8slab.course.check import NO_CODE, Case, Check, Failed
+from k8slab.course.prepared import FOREIGN, since
+from k8slab.errors import K8sLabError
+from k8slab.grader.checks import replay as pastlab
+from k8slab.grader.checks.extension_proxy import Borrowed
+from k8slab.grader.checks.messages import APPLIED, Evidence
+from k8slab.lab import Lab
+from k8slab.sim.journal import Journal, JournalError
+
+Value = TypeVar("Value")
+
+
+class Begun(NamedTuple):
+    """What a check began with: what it got, or why it failed there; its labs, and what it looked at."""
+
+    value: Any
+    error: K8sLabError | None
+    labs: list[Lab]
+    seen: set[str]
+
+
+class Together:
+    """What the checks on one submission have in common.
+
+    ``later`` are those that come after the one that runs. Where they begin with the same labs as this one, it leaves:
+    it calls ``apart``, after which nothing that it does reaches them.
+    """
+
+    def __init__(self, apart: Callable[[], object] = lambda: None) -> None:
+        self._apart = apart
+        self.later: Sequence[Check] = ()
+        self.relived: list[Lab] = []
+        self.begun: dict[tuple[Callable[..., Any], str], Begun] = {}
+
+    def leave(self) -> None:
+        """Let the check that runs go on by itself."""
+        self.later = ()
+        self._apart()
+
+
+class PastCase(Case):
+    """A case whose journal costs only those checks that ask for it.
+
+    ``known`` has what was measured before, by the measuring function's name; what this one measures comes to it.
+    ``together`` has what other checks made that this one begins with. ``lent`` is a channel to the learner's code.
+    """
+
+    def __init__(
+        self,
+        evidence: Evidence,
+        seed: int,
+        known: dict[str, Any] | None = None,
+        together: Together | None = None,
+        lent: socket.socket | None = None,
+    ) -> None:
+        super().__init__(evidence.answers, seed, scenario=evidence.scenario, own=evidence.own)
+        self.known = {} if known is None else known
+        self._together = together or Together()
+        self._lent, self._code = lent, evidence.code
+        self.borrowed: Borrowed | None = None
+        """The learner's controllers and plugins, where the check has them work."""
+        self.seen: set[str] = set()
+        """Names of the answers that the check has looked at, and "journal" where it looked at that."""
+        self._text = evidence.journal
+
+    def answer(self, name: str, kind: type | tuple[type, ...] = object) -> Any:
+        """The answer of this name, as in every case."""
+        self.seen.add(name)
+        return super().answer(name, kind)
+
+    def manifest(self, name: str = "manifest") -> str:
+        """The text in this answer, as in every case."""
+        self.seen.add(APPLIED + name)
+        text: str = super().answer(name, str)
+        return text
+
+    @property
+    def journal(self) -> Journal | None:
+        """What the learner did on the lab, read when a check asks for it. Fails the check where it cannot be."""
+        self.seen.add("journal")
+        try:
+            journal = _journal(self._text)
+        except JournalError as error:
+            raise Failed(f"what was done on the lab cannot be replayed: {error}") from None
+        if journal and self._scenario and since(self._scenario, journal) is None:
+            raise Failed(FOREIGN)
+        return journal
+
+    @journal.setter
+    def journal(self, journal: Journal | None) -> None:
+        """Given as text, and read when it is needed."""
+
+    def measured(self, measure: Callable[[Case], Any]) -> Any:
+        """What ``measure`` returns, worked out once."""
+        if measure.__name__ not in self.known:
+            with booted.unasked():
+                self.known[measure.__name__] = super().measured(measure)
+        return self.known[measure.__name__]
+
+    def expect(self, condition: object, reason: str) -> None:
+        """Fail the check with this reason, and what went wrong in the learner's code, unless the condition is true."""
+        trouble = self.borrowed.trouble if self.borrowed else ""
+        super().expect(condition, f"{reason}. The last error was: {trouble}" if trouble else reason)
+
+    def _join(self, lab: Lab) -> None:
+        if self._lent is None:
+            raise Failed(NO_CODE)
+        self.borrowed = Borrowed(self._lent, self._code)
+        self.borrowed.join(lab)
+
+    def begin(self, prepare: Callable[..., Value], *arguments: Any, **setup: Any) -> Value:
+        """What ``prepare`` returns, as in every case; made once for all checks that ask for the same."""
+        together, key = self._together, (prepare, repr((arguments, setup)))
+        begun = together.begun.get(key)
+        if begun is None:
+            together.begun[key] = begun = self._begun(prepare, arguments, setup)
+        self.labs[:] = begun.labs
+        self.seen |= begun.seen
+        if begun.error is not None:
+            raise begun.error
+        if together.later:
+            together.leave()
+        value: Value = begun.value
+        return value
+
+    def _begun(self, prepare: Callable[..., Any], arguments: Sequence[Any], setup: dict[str, Any]) -> Begun:
+        later, self._together.later = self._together.later, ()
+        value, error = None, None
+        try:
+            value = prepare(self, *arguments, **setup)
+        except K8sLabError as problem:
+            error = problem
+        finally:
+            self._together.later = later
+        return Begun(value, error, self.labs[:], set(self.seen))
+
+    def replay(self) -> Lab:
+        """A lab that lives through what the learner did, without what only components do."""
+        journal = self.journal
+        if journal is None:
+            return super().replay()
+        together = self._together
+        if not together.relived:
+            together.relived.append(pastlab.relive(journal, self._scenario))
+        if any("journal" in later.answers for later in together.later):
+            together.leave()
+        lab = together.relived.pop()
+        self.labs.append(lab)
+        return lab
+
+
+@functools.cache
+def _journal(text: str | None) -> Journal | None:
+    return None if text is None else pastlab.read_journal(text)

@@ -1,0 +1,255 @@
+"""The grader's side of learners' controllers and scheduler plugins, whose code stays in the jail.
+
+Each call goes there as plain data, and so does what the cluster answers to what they ask of it. They may ask what a
+controller asks; what only Kubernetes' own components write is refused.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import socket
+import time
+from collections.abc import Callable, Sequence
+from typing import Any
+
+import msgspec
+
+from k8slab.api.codec import from_dict, to_dict
+from k8slab.api.request import ListBody, Request
+from k8slab.client import Result
+from k8slab.client.calls import CodeError
+from k8slab.cluster.gate import load_request
+from k8slab.controllers.custom import ControllerError, Watching
+from k8slab.controllers.learnerclient import LearnerClient
+from k8slab.course.check import NO_CODE, Failed
+from k8slab.errors import ApiError
+from k8slab.grader.checks.replay import is_components
+from k8slab.grader.reports.plaintext import clean
+from k8slab.grader.sandbox import frames
+from k8slab.grader.sandbox.extension_host import POINTS
+from k8slab.lab import Lab
+from k8slab.scheduler.framework import PluginError
+from k8slab.scheduler.learners import make_plugin
+from k8slab.sim.clock import SECOND
+from k8slab.sim.journal import Entry
+
+#: So many calls may a check make, and so many requests a call.
+MAX_CALLS, MAX_REQUESTS = 5_000, 500
+#: Seconds that an answer may take on a busy machine; the jail ends a call after fewer seconds of CPU time.
+ANSWERING = 60
+READS = frozenset({"get", "list"})
+VERBS = READS | frozenset({"create", "update", "patch", "delete", "deletecollection"})
+SUBRESOURCES = frozenset({"", "status", "scale", "eviction", "finalize"})
+
+
+class Brought(msgspec.Struct):
+    """What a worker says of a controller or plugin in its learner's lab."""
+
+    kind: str
+    name: str
+    watch: str = ""
+    owns: tuple[str, ...] = ()
+    also: tuple[str, ...] = ()
+    weight: int = 1
+    points: tuple[str, ...] = ()
+
+
+class Borrowed:
+    """The learner's code, called over a channel. ``trouble`` is what went wrong in it last: the lab goes on then."""
+
+    def __init__(self, channel: socket.socket, code: Any) -> None:
+        self._channel, self._calls = channel, 0
+        self.trouble = ""
+        self._is_over = False
+        try:
+            self._brought = msgspec.convert(code, list[Brought])
+        except msgspec.ValidationError as error:
+            raise Failed(f"the controllers and plugins of `lab` cannot be used: {error}") from None
+
+    def __deepcopy__(self, memo: Any) -> Borrowed:
+        # A copied lab calls the same process.
+        return self
+
+    def join(self, lab: Lab) -> None:
+        """Let all of it work in a lab, made anew. Fails the check where that is not possible."""
+        if not self._brought:
+            raise Failed(NO_CODE)
+        self._call("begin", {"name": self._brought[0].name}, ControllerError)
+        for one in self._brought:
+            if one.kind == "controller":
+                watching = Watching(one.watch, one.owns, one.also)
+                lab.cluster.extensions.add_controller(self._controller(one.name), one.name, watching)
+                continue
+            refused = sorted(set(one.points) - set(POINTS))
+            if refused or not one.points:
+                raise Failed(
+                    f"the plugin {one.name} cannot be graded: it uses {', '.join(refused) or 'no known point'}"
+                )
+            lab.cluster.extensions.add_plugin(make_plugin(self._plugin(one), one.name, one.weight))
+
+    # -- what the cluster sees
+
+    def _controller(self, name: str) -> type:
+        borrowed = self
+
+        class Controller:
+            def reconcile(self, client: Any, request: Any, log: Any, event: Any) -> Any:
+                serve = _Cluster(client, log, event)
+                asked = {"name": name, "namespace": request.namespace, "wanted": request.name}
+                after = borrowed._call("reconcile", asked, ControllerError, serve.answer)
+                return Result(requeue_after=after) if isinstance(after, int) and after > 0 else None
+
+            def requests_for(self, obj: Any) -> Any:
+                found = borrowed._call("requests_for", {"name": name, "obj": to_dict(obj)}, ControllerError)
+                return [tuple(one) if isinstance(one, list) else one for one in found or ()]
+
+        return Controller
+
+    def _plugin(self, one: Brought) -> type:
+        """A class with the same extension points."""
+        more = {"normalize_score": _normalize}
+        return type(
+            one.name,
+            (_Points,),
+            {"ask": (self, one.name)} | {point: more.get(point) or _asking(point) for point in one.points},
+        )
+
+    def ask_plugin(
+        self, name: str, point: str, pod: Any, nodes: Sequence[Any], state: Any, handle: Any, **more: Any
+    ) -> Any:
+        """A plugin's answer about a Pod and these nodes."""
+        cluster = [[to_dict(node.object), [to_dict(each) for each in node.pods]] for node in handle.nodes]
+        # Whatever it remembers of an attempt stays in the jail, under the number of its first call.
+        attempt = state.setdefault("attempt", self._calls)
+        about = {"nodes": cluster, "now": int(handle.now * SECOND), "attempt": attempt, **more}
+        asked = {"name": name, "point": point, "pod": to_dict(pod), "nodes": [node.name for node in nodes]}
+        return self._call("plugin", {**asked, "about": about}, PluginError)
+
+    # -- over the channel
+
+    def _call(
+        self,
+        what: str,
+        asked: dict[str, Any],
+        error: type[CodeError],
+        serve: Callable[[dict[str, Any]], dict[str, Any] | None] | None = None,
+    ) -> Any:
+        """What the learner's code answers; meanwhile ``serve`` answers what it asks. Raises ``error`` as it says."""
+        if self._is_over:
+            raise error(self.trouble)
+        self._calls += 1
+        name = asked["name"]
+        try:
+            if self._calls > MAX_CALLS:
+                self._is_over = True
+                raise _Wrong(f"{name} was called {MAX_CALLS:,} times: does it change something even if all is well?")
+            return self._talk({"op": what, "with": asked}, serve)
+        except _Wrong as wrong:
+            self.trouble = str(wrong)
+        except (frames.ChannelClosed, frames.ChannelTimeout):
+            self._break_off()
+            self.trouble = f"{name} gave no answer"
+        raise error(self.trouble)
+
+    def _talk(self, call: dict[str, Any], serve: Callable[[dict[str, Any]], dict[str, Any] | None] | None) -> Any:
+        deadline = time.monotonic() + ANSWERING
+        frames.send(self._channel, call)
+        for _ in range(MAX_REQUESTS):
+            said = frames.receive(self._channel, deadline)
+            if not isinstance(said, dict) or "error" in said:
+                self._is_over = not isinstance(said, dict) or bool(said.get("over"))
+                raise _Wrong(clean(str(said["error"] if isinstance(said, dict) else said))[:2_000])
+            if "answer" in said or serve is None:
+                return said.get("answer")
+            reply = serve(said)
+            if reply is not None:
+                frames.send(self._channel, reply)
+        self._break_off()
+        raise _Wrong(f"it asked the cluster for more than {MAX_REQUESTS} things in one call")
+
+    def _break_off(self) -> None:
+        """Let nobody wait for it a second time."""
+        self._is_over = True
+        self._channel.close()
+
+
+class _Wrong(Exception):
+    """What the learner's code says went wrong in it."""
+
+
+class _Cluster:
+    """What a controller in the jail reaches of the cluster while it is called."""
+
+    def __init__(self, client: LearnerClient, log: Callable[[str], None], event: Callable[..., None]) -> None:
+        self._client, self._log, self._event = client, log, event
+
+    def answer(self, said: dict[str, Any]) -> dict[str, Any] | None:
+        """The reply to a request; None where none is wanted."""
+        if "log" in said:
+            self._log(str(said["log"]))
+        elif "event" in said:
+            with contextlib.suppress(TypeError, ValueError):
+                obj, reason, message, kind = said["event"]
+                self._event(from_dict(obj, strict=False, unstructured=True), reason, message, kind)
+        else:
+            return self._respond(said.get("ask"))
+        return None
+
+    def _respond(self, plain: Any) -> dict[str, Any]:
+        try:
+            request = load_request(plain)
+        except (msgspec.ValidationError, TypeError) as error:
+            return _refusal(400, "BadRequest", f"this is no request: {error}")
+        is_theirs = request.verb not in READS and is_components(Entry(0, "request", plain))
+        if request.verb not in VERBS or request.subresource not in SUBRESOURCES or is_theirs:
+            what = f"{request.verb} {request.resource}/{request.subresource}".rstrip("/")
+            return _refusal(403, "Forbidden", f"{what}: while grading, only Kubernetes' own components do this")
+        client = self._client
+        # Who asks is for the grader to say.
+        own = Request(
+            verb=request.verb,
+            resource=request.resource,
+            group=request.group,
+            version=request.version,
+            namespace=request.namespace,
+            name=request.name,
+            subresource=request.subresource,
+            body=request.body,
+            content_type=request.content_type,
+            options=request.options,
+            user=client.user,
+            user_agent=client.user_agent,
+        )
+        response = client.request(own)
+        return {"code": response.code, "body": _dumped(response.body)}
+
+
+def _refusal(code: int, reason: str, message: str) -> dict[str, Any]:
+    return {"code": code, "body": ApiError(code, reason, message).status()}
+
+
+def _dumped(body: Any) -> Any:
+    if isinstance(body, ListBody):
+        return {"list": [to_dict(one) for one in body.items], "resourceVersion": body.resourceVersion}
+    return to_dict(body)
+
+
+class _Points:
+    """Base of the classes that stand for learners' plugins."""
+
+    ask: tuple[Borrowed, str]
+
+
+def _asking(point: str) -> Callable[..., Any]:
+    def ask(self: _Points, pod: Any, nodes: Any, state: Any, handle: Any) -> Any:
+        borrowed, name = self.ask
+        found = borrowed.ask_plugin(name, point, pod, nodes, state, handle)
+        return found["nodes"] if isinstance(found, dict) and "nodes" in found else found
+
+    return ask
+
+
+def _normalize(self: _Points, pod: Any, nodes: Any, scores: Any, state: Any, handle: Any) -> Any:
+    borrowed, name = self.ask
+    given = [scores[node.name] for node in nodes]
+    return borrowed.ask_plugin(name, "normalize_score", pod, nodes, state, handle, scores=given)

@@ -1,0 +1,126 @@
+"""Replay of a learner's journal on a new lab.
+
+A status says what a component saw. Who writes one by hand makes Pods ready that nobody started, so such inputs are left
+out, as is the code that a learner brought in: it never runs here. All else happens again; an experiment costs nothing.
+"""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Collection
+from typing import Any
+
+from k8slab.cluster.cluster import Cluster, begin, enter
+from k8slab.cluster.extensions.components import Library
+from k8slab.course.check import Failed
+from k8slab.course.prepared import FOREIGN, prepare, since
+from k8slab.errors import K8sLabError
+from k8slab.lab import Lab
+from k8slab.sim.clock import HOUR
+from k8slab.sim.journal import Entry, Journal, JournalError
+
+#: A learner's day at the lab has a few thousand inputs; a replay of millions is an attack on the grader's time.
+MAX_ENTRIES = 20_000
+MAX_BYTES = 8 * 2**20
+#: Ten years: certificates have run out by then.
+MAX_TIME = 10 * 365 * 24 * HOUR
+
+ENDPOINTS = ("endpoints", "endpointslices")
+SERVICE_LABEL = "kubernetes.io/service-name"
+#: Where components keep the Leases that say which of them is alive, and which leads.
+COMPONENTS_LEASES = ("kube-node-lease", "kube-system")
+#: Users that are components.
+COMPONENTS = ("system:node:", "system:kube-", "system:serviceaccount:kube-system:", "system:apiserver")
+
+
+def read_journal(text: str) -> Journal:
+    """A learner's journal, within bounds. Raises JournalError."""
+    if len(text) > MAX_BYTES:
+        raise JournalError(f"the journal has more than {MAX_BYTES >> 20} MiB")
+    journal = Journal.loads(text)
+    if not journal.entries or journal.entries[0].kind != "setup":
+        raise JournalError("the lab was opened from a file: make it with Lab(workers=3)")
+    if len(journal) > MAX_ENTRIES:
+        raise JournalError(f"the journal has more than {MAX_ENTRIES} entries")
+    if any(entry.kind == "advance" and not 0 <= _number(entry.data.get("until")) <= MAX_TIME for entry in journal):
+        raise JournalError("more than ten years of the lab's time passed")
+    return journal
+
+
+def relive(journal: Journal, scenario: str = "") -> Lab:
+    """A lab on which everything happens again but what only components do. Fails the check where that cannot be.
+
+    ``scenario`` is the text of the file that prepares the exercise's lab, where it has one.
+    """
+    try:
+        cluster = _play(journal, scenario, ())
+        if _forges_endpoints(cluster, journal):
+            cluster = _play(journal, scenario, ENDPOINTS)
+        return Lab._of(cluster)
+    except Failed:
+        raise
+    except K8sLabError as error:
+        raise Failed(f"what was done on the lab cannot be replayed: {error}") from None
+    except (KeyError, TypeError, ValueError, AttributeError) as error:
+        raise Failed(f"what was done on the lab cannot be replayed: {type(error).__name__}: {error}") from None
+
+
+def _play(journal: Journal, scenario: str, left_out: Collection[str]) -> Cluster:
+    first, *rest = journal
+    if scenario:
+        done = since(scenario, journal)
+        if done is None:
+            raise Failed(FOREIGN)
+        cluster, rest = prepare(scenario, first.data["seed"]).cluster, done
+    else:
+        cluster = begin(first, Library())
+    for entry in rest:
+        if is_components(entry) or entry.data.get("resource") in left_out:
+            continue
+        if entry.time > cluster.clock.now:
+            cluster.gate.advance(entry.time)
+        # An input that fails here was none that the cluster needed, or meant an object which the learner's code made.
+        with contextlib.suppress(K8sLabError, KeyError, TypeError, ValueError):
+            enter(cluster, entry)
+    return cluster
+
+
+def is_components(entry: Entry) -> bool:
+    """Whether only a component, or the learner's own code, does this."""
+    if entry.kind != "request":
+        return entry.kind == "extension"
+    data = entry.data
+    if str((data.get("user") or {}).get("name", "")).startswith(COMPONENTS):
+        return True
+    if data.get("subresource") == "status":
+        # The status of a custom resource has no component that writes it.
+        group = str(data.get("group", ""))
+        return "." not in group or group.endswith(".k8s.io")
+    if data.get("resource") == "leases":
+        return data.get("namespace") in COMPONENTS_LEASES
+    body = data.get("body")
+    return data.get("resource") == "nodes" and isinstance(body, (dict, str)) and "status" in body
+
+
+def _forges_endpoints(cluster: Cluster, journal: Journal) -> bool:
+    """Whether endpoints were written by hand for a Service whose selector says which Pods they are.
+
+    Those of a Service without a selector nobody else writes.
+    """
+    snapshot = cluster.snapshot()
+    for entry in journal:
+        data = entry.data
+        if entry.kind != "request" or data.get("resource") not in ENDPOINTS:
+            continue
+        name = entry.name
+        found = name and snapshot.get(data["resource"], data.get("namespace"), name)
+        if found and data["resource"] == "endpointslices":
+            name = (found.metadata.labels or {}).get(SERVICE_LABEL)
+        service = name and snapshot.get("services", data.get("namespace"), name)
+        if not entry.name or (service and service.spec.selector):
+            return True
+    return False
+
+
+def _number(value: Any) -> int:
+    return value if isinstance(value, int) else -1

@@ -1,0 +1,1 @@
+"""Results, feedback pages and the class overview, written by the trusted supervisor."""

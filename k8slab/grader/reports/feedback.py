@@ -1,0 +1,128 @@
+"""The page that a learner gets back: points, reasons, what to look at, and pictures. Self-contained, no scripts."""
+
+from __future__ import annotations
+
+import functools
+from typing import Any
+
+from jinja2 import Environment, Template
+from markupsafe import Markup
+
+from k8slab.course.predict import marked
+from k8slab.grader.reports.result import Result
+
+#: What all pages look like, light and dark.
+STYLE = """
+:root { color-scheme: light dark; --ink: #1b1b1f; --soft: #5b616b; --paper: #fff; --card: #f6f7f9; --line: #d9dce1;
+        --good: #00795a; --bad: #b34700; }
+@media (prefers-color-scheme: dark) { :root { --ink: #e6e6ea; --soft: #a6acb6; --paper: #17181b; --card: #222428;
+        --line: #3a3d43; --good: #35c79b; --bad: #ff9a57; } }
+body { font: 16px/1.55 system-ui, sans-serif; color: var(--ink); background: var(--paper); max-width: 52rem;
+       margin: 2.5rem auto; padding: 0 1.25rem; }
+h1 { font-size: 1.6rem; margin: 0; } .soft { color: var(--soft); }
+.score { font-size: 2.2rem; font-weight: 700; margin: 1rem 0 .2rem; }
+.bar { height: .6rem; background: var(--line); border-radius: 1rem; overflow: hidden; }
+.bar div { height: 100%; background: var(--good); }
+article { border: 1px solid var(--line); border-left: 5px solid var(--good); border-radius: 6px;
+          background: var(--card); padding: .7rem 1rem; margin: .9rem 0; }
+article.failed { border-left-color: var(--bad); }
+article header { display: flex; justify-content: space-between; gap: 1rem; font-weight: 600; }
+article header span + span { white-space: nowrap; }
+article p { margin: .5rem 0 0; } figure { margin: .9rem 0 0; overflow-x: auto; background: var(--paper); }
+.note { border: 1px solid var(--bad); border-radius: 6px; padding: .7rem 1rem; margin: 1.2rem 0;
+        white-space: pre-wrap; }
+footer { margin-top: 2.5rem; font-size: .82rem; color: var(--soft); overflow-wrap: anywhere; }
+@media (max-width: 34rem) { body { margin: 1.2rem auto; padding: 0 .8rem; } article { padding: .6rem .7rem; }
+        figure > * { min-width: 34rem; } }
+@media print { body { max-width: none; margin: 0; print-color-adjust: exact; -webkit-print-color-adjust: exact; }
+        article, tr, .columns { break-inside: avoid; } h2, h3, summary { break-after: avoid; } }
+"""
+
+_PAGE = """<!doctype html>
+<html lang="en"><head><meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>{{ title }}: {{ name }}</title>
+<style>
+{{ style }}
+</style></head><body>
+<h1>{{ title }}</h1><div class="soft">{{ name }}</div>
+<div class="score">{{ "%g" % result.score }} of {{ "%g" % result.max_score }} points</div>
+<div class="bar" role="img" aria-label="{{ percent }} percent"><div style="width:{{ percent }}%"></div></div>
+{% if result.verdict != "graded" %}<p class="note"><b>{{ heading }}</b>
+{{ result.message }}</p>{% endif %}
+{% for flag in result.flags %}<p class="note">{{ flag | marked }}</p>{% endfor %}
+{% for comment in result.comments %}<p class="note"><b>From your teacher:</b> {{ comment }}</p>{% endfor %}
+{% for test in result.tests %}
+<article class="{{ test.status }}">
+<header><span>{{ "✓" if test.status == "passed" else "✗" }} {{ test.title }}</span>
+<span>{% if test.by_hand %}by hand: {% endif %}{{ "%g" % test.score }} / {{ "%g" % test.max_score }}</span></header>
+{% if test.status != "passed" %}<p>{{ test.output | marked }}</p>
+{% if test.hint %}<p><b>What to look at:</b> {{ test.hint | marked }}</p>{% endif %}
+{% if test.picture %}
+<details open><summary>The cluster at that moment, and its way there</summary>
+<figure>{{ picture(test) }}</figure></details>
+{% endif %}
+{% if test.lab %}<p class="soft">Look around in this cluster yourself: put
+<a href="{{ test.lab | urlencode }}">its file</a> beside a notebook, and run there
+<code>from k8slab import Lab; lab = Lab.load("{{ test.lab }}"); lab.view()</code></p>{% endif %}
+{% endif %}
+</article>
+{% endfor %}
+{% if result.lesson and result.tests | rejectattr("status", "eq", "passed") | list %}<p><b>To read again:</b> the lesson
+<code>{{ result.lesson }}</code> of the course</p>{% endif %}
+<footer>You see it differently? Show your teacher this page. It was made from
+{{ result.submission or "your notebook" }} ({{ result.submission_sha256[:16] or "unread" }}), with the checks
+{{ result.rubric_sha256[:16] or "of this exercise" }}, seed {{ result.seed }}, isolation
+{{ result.isolation or "none needed" }}.</footer>
+</body></html>
+"""
+
+#: What people read of a verdict; of "graded" where nothing was right.
+HEADINGS = {
+    "graded": "No point yet.",
+    "unreadable": "This notebook could not be read.",
+    "timeout": "A cell took too long and was stopped.",
+    "memory": "A cell needed too much memory and was stopped.",
+    "crashed": "A cell ended the process that ran the notebook.",
+    "error": "This notebook could not be graded.",
+}
+
+
+@functools.cache
+def _template() -> Template:
+    environment = Environment(autoescape=True, trim_blocks=True, lstrip_blocks=True)
+    environment.filters["marked"] = _marked
+    return environment.from_string(_PAGE)
+
+
+def _marked(text: str) -> Markup:
+    """A text with `code` in it, escaped."""
+    return Markup(marked(text))
+
+
+def name_of(result: Result) -> str:
+    """What people call the learner, as far as the learning system told it."""
+    return result.origin.name or result.student or result.learner
+
+
+def percent_of(result: Result) -> int:
+    """How much of the points the learner has."""
+    return round(100 * result.score / result.max_score) if result.max_score else 0
+
+
+def page(result: Result, title: str) -> str:
+    """The feedback page of one result; everything that comes from a learner is escaped."""
+    heading = HEADINGS.get(result.verdict, "")
+    shown = {
+        "result": result,
+        "title": title,
+        "name": name_of(result),
+        "percent": percent_of(result),
+        "heading": heading,
+    }
+    return _template().render(shown, picture=_picture, style=STYLE)
+
+
+def _picture(test: dict[str, Any]) -> Markup:
+    # The board's HTML is made by the supervisor from cluster objects, whose texts the view escapes.
+    return Markup(test["picture"])

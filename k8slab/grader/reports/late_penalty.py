@@ -1,0 +1,73 @@
+"""Late days by rule: what a late submission costs."""
+
+from __future__ import annotations
+
+import math
+import re
+from datetime import datetime
+from typing import NamedTuple
+
+import msgspec
+
+from k8slab.errors import K8sLabError
+from k8slab.grader.reports.result import Result
+
+_RULE = re.compile(r"(\d+(?:\.\d+)?) ?% ?(?:a|per|/) ?day(?:,? (?:at most|up to) (\d+(?:\.\d+)?) ?%)?", re.IGNORECASE)
+
+
+class Rule(NamedTuple):
+    """When work is due, and the share of its points that each begun day costs, up to ``most``."""
+
+    due: datetime
+    share: float = 0.0
+    most: float = 1.0
+
+
+def rule(due: str, costs: str = "") -> Rule | None:
+    """A rule from texts such as "2026-02-10 23:59" and "10% a day, at most 50%"; None for no due time.
+
+    Times without a zone are this machine's. Raises K8sLabError.
+    """
+    if not due:
+        if costs:
+            raise K8sLabError("--late needs --due: since when is it late?")
+        return None
+    try:
+        moment = datetime.fromisoformat(due)
+    except ValueError:
+        raise K8sLabError(f"--due: {due!r} is no time such as '2026-02-10 23:59'") from None
+    match = _RULE.fullmatch(costs.strip()) if costs else None
+    if costs and not match:
+        raise K8sLabError(f"--late: {costs!r} is no rule such as '10% a day, at most 50%'")
+    if re.fullmatch(r"\d{4}-?\d\d-?\d\d", due.strip()):
+        moment = moment.replace(hour=23, minute=59, second=59)
+    share, most = (match[1], match[2] or 100) if match else (0, 100)
+    return Rule(_local(moment), float(share) / 100, min(float(most), 100) / 100)
+
+
+def _local(moment: datetime) -> datetime:
+    return moment.astimezone().replace(tzinfo=None) if moment.tzinfo else moment
+
+
+def days_late(when: str, due: datetime) -> int:
+    """Begun days between the due time and a time in ISO 8601."""
+    seconds = (_local(datetime.fromisoformat(when)) - due).total_seconds()
+    return max(0, math.ceil(seconds / 86_400))
+
+
+def charge(result: Result, late: Rule | None) -> None:
+    """Take off what being late costs, and say so; where the time is not known, only say that."""
+    origin = result.origin
+    if late is None:
+        return
+    if not origin.when:
+        if origin.late:
+            result.flags.append("Handed in late; by how much is not known, so no points were taken off.")
+        return
+    days = days_late(origin.when, late.due)
+    result.origin = msgspec.structs.replace(origin, days_late=days, late=days > 0)
+    if days and late.share:
+        result.penalty = round(result.score * min(days * late.share, late.most), 2)
+        result.score = round(result.score - result.penalty, 2)
+        if result.penalty:
+            result.flags.append(f"{days} {'day' if days == 1 else 'days'} late: {result.penalty:g} points taken off.")

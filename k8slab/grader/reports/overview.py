@@ -1,0 +1,166 @@
+"""The class page: how a batch went, for the instructor. Self-contained, no scripts."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Any, NamedTuple
+
+from jinja2 import Environment
+
+from k8slab.grader.reports.feedback import HEADINGS, STYLE, name_of, percent_of
+from k8slab.grader.reports.result import Result
+from k8slab.grader.reports.similarity import Alike, alike
+
+FILE = "class.html"
+#: Learners that are named beside a common mistake.
+NAMED = 8
+
+_PAGE = """<!doctype html>
+<html lang="en"><head><meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>The class</title>
+<style>
+{{ style }}
+h2 { margin: 2.6rem 0 .2rem; } h3 { font-size: 1.05rem; margin: 1.8rem 0 .5rem; }
+.columns { display: flex; align-items: flex-end; gap: 3px; height: 9rem; border-bottom: 1px solid var(--soft); }
+.columns div { flex: 1; text-align: center; font-size: .8rem; color: var(--soft); }
+.columns i { display: block; background: var(--good); border-radius: 3px 3px 0 0; }
+.ticks { display: flex; gap: 3px; font-size: .8rem; color: var(--soft); } .ticks span { flex: 1; text-align: center; }
+table { border-collapse: collapse; width: 100%; } td { padding: .35rem .6rem .35rem 0; vertical-align: top;
+        border-top: 1px solid var(--line); overflow-wrap: anywhere; } td.number { white-space: nowrap; width: 1%; }
+td .bar { width: 7rem; margin-top: .5rem; } td.name { width: 9rem; } .axis { font-size: .8rem; text-align: center; }
+pre { overflow-x: auto; font-size: .85rem; } summary { cursor: pointer; }
+@media (max-width: 34rem) { td .bar { width: 3rem; } td.name { width: 5.5rem; } }
+a { color: inherit; }
+</style></head><body>
+<h1>The class</h1><div class="soft">{{ count }} submissions</div>
+{% for part in parts %}
+<h2>{{ part.title }}</h2>
+<div class="soft">{{ part.results | length }} submissions, {{ "%.1f" % part.mean }} of {{ "%g" % part.maximum }} points
+on average{% if part.late %}; {{ part.late }} late{% endif %}</div>
+<h3>Points</h3>
+<div class="columns" role="img" aria-label="How many learners have how many points">
+{% for number, height in part.columns %}
+<div>{{ number or "" }}<i style="height:{{ height }}rem"></i></div>{% endfor %}</div>
+<div class="ticks">{% for tick in part.ticks %}<span>{{ tick }}</span>{% endfor %}</div>
+<div class="soft axis">points, and above each column how many learners have them</div>
+{% if part.odd %}<h3>Who needs you</h3>
+<table>{% for one in part.odd %}<tr>
+<td class="name"><a href="{{ one.feedback | urlencode }}">{{ name_of(one) }}</a></td>
+<td>{{ headings[one.verdict] }} <span class="soft">{{ one.message }}</span></td></tr>{% endfor %}</table>{% endif %}
+<h3>Checks, the hardest first</h3>
+<table>{% for title, passed, percent in part.checks %}
+<tr><td>{{ title }}</td><td class="number">{{ passed }} of {{ part.results | length }}</td>
+<td class="number"><div class="bar"><div style="width:{{ percent }}%"></div></div></td></tr>{% endfor %}</table>
+{% if part.mistakes %}<h3>What several were told</h3>
+<table>{% for title, told, learners in part.mistakes %}
+<tr><td class="number">{{ learners | length }} ×</td><td>{{ told }}<br><span class="soft">{{ title }}:
+{% for one in learners[:named] %}
+<a href="{{ one.feedback | urlencode }}">{{ name_of(one) }}</a>{{ ", " if not loop.last }}
+{% endfor %}{% if learners | length > named %}and {{ learners | length - named }} more{% endif %}</span></td></tr>
+{% endfor %}</table>{% endif %}
+{% if part.alike %}<h3>Worth a look: lines that hardly anybody else has</h3>
+<p class="soft">Learners who worked together, or read the same page, look like this too.</p>
+{% for pair in part.alike %}<details><summary>{{ part.names[pair.first] }} and {{ part.names[pair.second] }}:
+{{ pair.lines | length }} lines</summary><pre>{{ pair.lines[:20] | join("\n") }}</pre></details>{% endfor %}{% endif %}
+<h3>Everybody</h3>
+<table>{% for one in part.everybody %}<tr>
+<td class="name"><a href="{{ one.feedback | urlencode }}">{{ name_of(one) }}</a></td>
+<td class="number">{{ "%g" % one.score }} of {{ "%g" % one.max_score }}</td>
+<td class="number"><div class="bar"><div style="width:{{ percent_of(one) }}%"></div></div></td>
+<td class="soft">{{ one.flags | select("in", part.notes) | join(" ") }}</td></tr>{% endfor %}</table>
+{% endfor %}
+{% if missing %}<h2>Not handed in</h2><p>{{ missing | join(", ") }}</p>{% endif %}
+</body></html>
+"""
+
+
+class _Part(NamedTuple):
+    """One exercise of the page."""
+
+    title: str
+    results: list[Result]
+    maximum: float
+    mean: float
+    columns: list[tuple[int, float]]
+    ticks: list[str]
+    checks: list[tuple[str, int, int]]
+    mistakes: list[tuple[str, str, list[Result]]]
+    odd: list[Result]
+    late: int
+    everybody: list[Result]
+    notes: set[str]
+    names: dict[str, str]
+    alike: list[Alike]
+
+
+def page(results: Sequence[Result], out: Path, titles: dict[str, str], missing: Sequence[str] = ()) -> str:
+    """The page of a batch whose files lie in ``out``; ``titles`` are the exercises', ``missing`` handed in nothing."""
+    by_exercise: dict[str, list[Result]] = defaultdict(list)
+    for result in results:
+        by_exercise[result.exercise].append(result)
+    parts = [_part(titles.get(name, name) or "No exercise", found, out) for name, found in by_exercise.items()]
+    template = Environment(autoescape=True, trim_blocks=True, lstrip_blocks=True).from_string(_PAGE)
+    shown = {"parts": parts, "count": len(results), "missing": missing, "headings": HEADINGS}
+    return template.render(shown, style=STYLE, named=NAMED, name_of=name_of, percent_of=percent_of)
+
+
+def _part(title: str, results: list[Result], out: Path) -> _Part:
+    maximum = max(result.max_score for result in results)
+    steps = max(min(round(maximum), 10), 1)
+    spread = Counter(round(steps * result.score / maximum) if maximum else 0 for result in results)
+    highest = max(spread.values())
+    columns = [(spread[step], round(7 * spread[step] / highest, 2)) for step in range(steps + 1)]
+    ticks = [f"{maximum * step / steps:g}" for step in range(steps + 1)]
+    executed = {result.learner: out / result.executed for result in results if result.executed}
+    odd = [result for result in results if result.verdict != "graded" or not result.score]
+    mean = sum(result.score for result in results) / len(results)
+    checks, mistakes = _checks(results), _mistakes(results)
+    late = sum(bool(result.origin.late) for result in results)
+    everybody = sorted(results, key=lambda one: name_of(one).casefold())
+    notes = {flag for result in results for flag in result.flags if not flag.startswith(("Cell ", "`"))}
+    names = {result.learner: name_of(result) for result in results}
+    return _Part(
+        title,
+        results,
+        maximum,
+        mean,
+        columns,
+        ticks,
+        checks,
+        mistakes,
+        odd,
+        late,
+        everybody,
+        notes,
+        names,
+        alike(executed),
+    )
+
+
+def _checks(results: list[Result]) -> list[tuple[str, int, int]]:
+    """Each check's title, how many passed it, and in percent."""
+    passed: Counter[str] = Counter()
+    for test in _tests(results):
+        passed[test["title"]] += test["status"] == "passed"
+    found = [(title, number, round(100 * number / len(results))) for title, number in passed.items()]
+    return sorted(found, key=lambda one: one[1])
+
+
+def _mistakes(results: list[Result]) -> list[tuple[str, str, list[Result]]]:
+    """What at least two were told, with the checks that said it and who they are; the most frequent first."""
+    told: dict[str, dict[str, Result]] = defaultdict(dict)
+    titles: dict[str, dict[str, None]] = defaultdict(dict)
+    for result in results:
+        for test in result.tests:
+            if test["status"] != "passed":
+                told[test["output"]][result.learner] = result
+                titles[test["output"]][test["title"]] = None
+    found = [("; ".join(titles[text]), text, list(who.values())) for text, who in told.items() if len(who) > 1]
+    return sorted(found, key=lambda one: -len(one[2]))[:12]
+
+
+def _tests(results: list[Result]) -> list[dict[str, Any]]:
+    return [test for result in results for test in result.tests]

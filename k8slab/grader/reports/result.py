@@ -1,0 +1,103 @@
+"""A grade and the files that it is written to."""
+
+from __future__ import annotations
+
+import csv
+import json
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+from typing import Any
+
+import msgspec
+
+from k8slab.errors import K8sLabError
+from k8slab.grader.origin import Origin
+from k8slab.grader.reports.plaintext import as_text
+
+SCHEMA = "k8slab-result/1"
+
+#: graded, or why it could not be (wholly): see reference grading: "a verdict for every submission, always".
+VERDICTS = ("graded", "unreadable", "timeout", "memory", "crashed", "error")
+
+
+class Result(msgspec.Struct, kw_only=True):
+    """One submission's grade. ``tests`` are verdicts of hidden checks; ``flags`` is what the instructor should know,
+    ``comments`` are a person's.
+
+    ``learner`` names this result's files, ``student`` is the same in every exercise. ``penalty`` is what being late
+    cost, and already taken off ``score``.
+    """
+
+    schema: str = SCHEMA
+    exercise: str
+    learner: str
+    student: str = ""
+    origin: Origin = Origin()
+    submission: str = ""
+    submission_sha256: str = ""
+    rubric_sha256: str = ""
+    seed: int = 0
+    isolation: str = ""
+    verdict: str
+    message: str = ""
+    score: float = 0.0
+    penalty: float = 0.0
+    max_score: float = 0.0
+    tests: list[dict[str, Any]] = []
+    flags: list[str] = []
+    comments: list[str] = []
+    executed: str = ""
+    feedback: str = ""
+    lesson: str = ""
+
+
+def best(results: Sequence[Result]) -> list[Result]:
+    """The result with most points of each learner in each exercise; it says what the other attempts had."""
+    groups: dict[tuple[str, str], list[Result]] = {}
+    for one in results:
+        groups.setdefault((one.exercise, one.student or one.learner), []).append(one)
+    chosen = []
+    for group in groups.values():
+        top = max(group, key=lambda one: (one.score, one.origin.attempt))
+        others = ", ".join(f"attempt {one.origin.attempt}: {one.score:g}" for one in group if one is not top)
+        top.flags += [f"The best of {len(group)} attempts counts ({others})."] if others else []
+        chosen.append(top)
+    return chosen
+
+
+def lab_file(result: Result, test: Mapping[str, Any]) -> str:
+    """Under which name the cluster of a failed check lies beside the learner's page."""
+    return f"{result.learner}-{test['name']}.k8slab"
+
+
+def read_all(folder: Path) -> list[Result]:
+    """The results in a folder that ``k8slab grade`` wrote. Raises K8sLabError."""
+    path = folder / "grades.json"
+    try:
+        return msgspec.convert(json.loads(path.read_text(encoding="utf-8"))["results"], list[Result])
+    except OSError:
+        raise K8sLabError(f"there is no {path}: give the folder that `k8slab grade --out` wrote") from None
+    except (ValueError, KeyError, TypeError) as error:
+        raise K8sLabError(f"{path} does not hold results of `k8slab grade`: {error}") from None
+
+
+def write_all(results: Sequence[Result], out: Path) -> None:
+    """Write ``grades.json`` and ``grades.csv``; the same grades give the same files, byte for byte."""
+    plain = [msgspec.to_builtins(result) for result in results]
+    for record in plain:
+        record["tests"] = [{k: v for k, v in test.items() if k not in ("picture", "lab")} for test in record["tests"]]
+    text = json.dumps({"schema": SCHEMA, "results": plain}, indent=1, ensure_ascii=False)
+    (out / "grades.json").write_text(text + "\n", encoding="utf-8")
+    with (out / "grades.csv").open("w", newline="", encoding="utf-8") as file:
+        table = csv.writer(file)
+        table.writerow(["assignment", "student_id", "verdict", "score", "max_score", "message", "submission"])
+        for one in results:
+            row = [
+                one.exercise,
+                one.student or one.learner,
+                one.verdict,
+                f"{one.score:g}",
+                f"{one.max_score:g}",
+                one.message,
+            ]
+            table.writerow([*map(as_text, row), as_text(one.submission)])

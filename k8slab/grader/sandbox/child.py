@@ -1,0 +1,87 @@
+"""A process of the project's own, started anew and spoken to over a channel.
+
+It begins without threads, so that it may fork: a fork of a process with threads can wait for ever for a lock.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import socket
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+
+from k8slab.errors import K8sLabError
+from k8slab.grader.sandbox import frames
+
+#: The child's k8slab is the parent's, which need not be the installed one.
+_START = """
+import sys
+sys.path.insert(0, sys.argv[1])
+import k8slab
+del sys.path[0]
+from importlib import import_module
+from k8slab.sim.garbage import undisturbed
+with undisturbed(lasting=True):
+    module = import_module(sys.argv[2])
+module.main(int(sys.argv[3]))
+# Nobody needs its objects taken apart one by one.
+__import__("os")._exit(0)
+"""
+
+
+#: Seconds that a process has to start, which is long on a busy machine: one that fails says so at once.
+STARTING = 600
+#: Seconds that it has to end by itself.
+ENDING = 2
+
+
+class StartError(K8sLabError):
+    """The process did not start; the message holds what it wrote."""
+
+
+class Child:
+    """A process that runs ``main(fd)`` of a module, which says so over the channel ``fd`` when it is ready."""
+
+    def __init__(self, module: str, options: Sequence[str] = (), environment: Mapping[str, str] | None = None) -> None:
+        """It starts at once. ``options`` are Python's, ``environment`` is this process's if not given."""
+        self.channel, theirs = socket.socketpair(socket.AF_UNIX, socket.SOCK_STREAM)
+        self._module, self._is_ready = module, False
+        self._log = tempfile.TemporaryFile()  # noqa: SIM115  # closed with the process
+        place = str(Path(__file__).parents[2])
+        with theirs:
+            self.process = subprocess.Popen(
+                [sys.executable, *options, "-c", _START, place, module, str(theirs.fileno())],
+                pass_fds=(theirs.fileno(),),
+                stdin=subprocess.DEVNULL,
+                stdout=self._log,
+                stderr=self._log,
+                env=environment,
+            )
+
+    def wait(self) -> None:
+        """Wait until the process is ready. Raises StartError."""
+        if self._is_ready:
+            return
+        try:
+            frames.receive(self.channel, time.monotonic() + STARTING)
+        except K8sLabError:
+            self._log.seek(0)
+            told = self._log.read().decode(errors="replace")
+            self.close()
+            raise StartError(f"{self._module} did not start:\n{told}") from None
+        self._is_ready = True
+
+    def close(self) -> None:
+        """End the process: by itself, now that nobody asks it any more, or else by force."""
+        with contextlib.suppress(OSError):
+            self.channel.close()
+        if self._is_ready:
+            with contextlib.suppress(subprocess.TimeoutExpired):
+                self.process.wait(ENDING)
+        self.process.kill()
+        self.process.wait()
+        self._log.close()

@@ -1,0 +1,196 @@
+"""The jailed side of learners' controllers and scheduler plugins.
+
+Over a channel of its own each hidden check calls them by name. What they ask of the cluster goes out as a request to
+its API server, and the answer comes back: plain data both ways.
+"""
+
+from __future__ import annotations
+
+import signal
+import socket
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from types import SimpleNamespace
+from typing import Any
+
+from k8slab.api.codec import from_dict, to_dict
+from k8slab.api.request import ListBody, Request, Response
+from k8slab.api.scheme import NoMatch
+from k8slab.client import Request as Wanted
+from k8slab.client.calls import Call, CodeError
+from k8slab.cluster.extensions.components import CONTROLLER, PLUGIN
+from k8slab.cluster.gate import dump_request
+from k8slab.controllers.custom import calls_of, result_of
+from k8slab.controllers.learnerclient import LearnerClient
+from k8slab.errors import ApiError
+from k8slab.grader.sandbox import frames
+from k8slab.lab import Lab
+from k8slab.scheduler.cache import Cache
+from k8slab.scheduler.framework import CycleState, PreFilterResult, Status
+from k8slab.scheduler.learners import methods_of
+
+#: Seconds of CPU time that a learner's code has for all calls of one check.
+SECONDS = 6
+#: The extension points that can be asked from outside, with the method that answers for a plugin of a learner's.
+POINTS = {
+    "pre_filter": "answer_pre_filter",
+    "filter": "answer_filter_nodes",
+    "pre_score": "answer_pre_score",
+    "score": "answer_score_nodes",
+    "normalize_score": "answer_normalize",
+}
+
+
+def described(lab: Any) -> list[dict[str, Any]]:
+    """The controllers and plugins that a learner brought into a lab, as plain data."""
+    if not isinstance(lab, Lab):
+        return []
+    found: dict[tuple[str, str], dict[str, Any]] = {}
+    controllers = lab.controllers
+    for kind, name, target in lab.cluster.extensions.brought:
+        if kind == CONTROLLER and name in controllers:
+            watching = controllers[name].watching
+            about = {"watch": watching.watch, "owns": list(watching.owns), "also": list(watching.also)}
+        elif kind == PLUGIN:
+            target, _, weight, point = getattr(target, "recipe", (target, name, target.weight, ""))
+            about = {"weight": weight, "points": methods_of(target, name, point)}
+        else:
+            continue
+        found[(kind, name)] = {"kind": kind, "name": name, **about}
+    return list(found.values())
+
+
+class _TooLong(BaseException):
+    """The time is used up."""
+
+
+class Lent:
+    """Answers calls of a lab's extensions over a channel, until that closes."""
+
+    def __init__(self, channel: socket.socket, lab: Lab) -> None:
+        self._channel, self._lab = channel, lab
+        self._controllers: dict[str, tuple[Call, Call | None]] = {}
+        self._plugins: dict[str, Any] = {}
+        self._scheduler = SimpleNamespace(clock=SimpleNamespace(now=0), cache=Cache(journalled=False))
+        self._attempt: tuple[Any, dict[str, Any]] = (None, {})
+        self._left: float = SECONDS
+
+    def serve(self) -> None:
+        """Answer until nobody asks any more."""
+        with suppress(frames.ChannelClosed):
+            while True:
+                call = frames.receive(self._channel)
+                frames.send(self._channel, self._answer(call))
+
+    def _answer(self, call: dict[str, Any]) -> dict[str, Any]:
+        begun = time.process_time()
+        try:
+            with _limited(self._left):
+                return {"answer": getattr(self, f"_{call['op']}")(**call["with"])}
+        except _TooLong:
+            return {"error": f"{call['with']['name']} used more than {SECONDS} s of CPU time", "over": True}
+        except frames.ChannelClosed:
+            raise
+        except (ApiError, NoMatch, CodeError) as error:
+            return {"error": str(error)}
+        finally:
+            self._left = max(self._left - time.process_time() + begun, 0.01)
+
+    def _begin(self, name: str) -> None:
+        """Forget what was made: the next check finds everything new."""
+        self._controllers, self._plugins, self._left = {}, {}, SECONDS
+
+    # -- controllers
+
+    def _reconcile(self, name: str, namespace: str, wanted: str) -> int:
+        """Returns after how many microseconds to look again; 0 for never."""
+        client = LearnerClient(self._ask, None, None, user_agent=name, scheme=self._lab.cluster.server.scheme)
+        call, _ = self._controller(name)
+        answer = call(client=client, request=Wanted(namespace, wanted), log=self._log, event=self._event)
+        result = result_of(answer, call.where)
+        return result.requeue_after if result is not None else 0
+
+    def _requests_for(self, name: str, obj: dict[str, Any]) -> list[list[str]]:
+        _, call = self._controller(name)
+        return [list(map(str, pair)) for pair in call(obj=self._object(obj)) or ()]
+
+    def _controller(self, name: str) -> tuple[Call, Call | None]:
+        """The learner's controller, made anew for this channel."""
+        if name not in self._controllers:
+            known = self._lab.controllers[name]
+            self._controllers[name] = calls_of(name, known.target, known.watching)
+        return self._controllers[name]
+
+    def _ask(self, request: Request) -> Response:
+        """Have the cluster outside answer a request."""
+        frames.send(self._channel, {"ask": dump_request(request)})
+        said = frames.receive(self._channel)
+        return Response(said["code"], self._object(said["body"]) if said["code"] < 400 else said["body"])
+
+    def _log(self, text: object) -> None:
+        frames.send(self._channel, {"log": str(text)[:2_000]})
+
+    def _event(self, obj: Any, reason: str, message: str, type: str = "Normal") -> None:
+        frames.send(self._channel, {"event": [to_dict(obj), str(reason), str(message), str(type)]})
+
+    def _object(self, data: Any) -> Any:
+        if isinstance(data, dict) and "list" in data:
+            items = tuple(map(self._object, data["list"]))
+            return ListBody(items=items, resourceVersion=data["resourceVersion"])
+        if not isinstance(data, dict) or data.get("kind") == "Status":
+            return data
+        return from_dict(data, strict=False, scheme=self._lab.cluster.server.scheme, unstructured=True)
+
+    # -- plugins
+
+    def _plugin(self, name: str, point: str, pod: dict[str, Any], nodes: list[str], about: dict[str, Any]) -> Any:
+        """What a plugin answers about a Pod and some nodes; ``about`` has the whole cluster, and the attempt."""
+        cache = self._scheduler.cache = Cache(journalled=False)
+        for node, pods in about["nodes"]:
+            cache.set_node(self._object(node))
+            for one in pods:
+                cache.assume(cache.interner.info(self._object(one)), node["metadata"]["name"])
+        cache.refresh()
+        self._scheduler.clock.now = about["now"]
+        if self._attempt[0] != about["attempt"]:
+            self._attempt = about["attempt"], {}
+        state = CycleState(cache.interner.info(self._object(pod)), cache)
+        state.data = self._attempt[1]
+        more = [about["scores"]] if "scores" in about else []
+        ask = getattr(self._made(name), POINTS[point])
+        found = ask(state, state.pod, [cache.by_name[one] for one in nodes], *more)
+        return [_plain(one) for one in found] if isinstance(found, list) else _plain(found)
+
+    def _made(self, name: str) -> Any:
+        if name not in self._plugins:
+            brought = reversed(self._lab.cluster.extensions.brought)
+            plugin = next(one.target for one in brought if (one.kind, one.name) == (PLUGIN, name))()
+            plugin.setup({}, self._scheduler)
+            self._plugins[name] = plugin
+        return self._plugins[name]
+
+
+def _plain(answer: Any) -> Any:
+    """A plugin's answer as JSON has it: True, a reason, a number, or the names of the only nodes in question."""
+    if isinstance(answer, Status):
+        return answer.message or "no"
+    if isinstance(answer, PreFilterResult):
+        return {"nodes": list(answer.node_names)}
+    return True if answer is None else answer
+
+
+@contextmanager
+def _limited(seconds: float) -> Iterator[None]:
+    """Break off what uses more than so many seconds of CPU time within the block."""
+
+    def stop(*_: object) -> None:
+        raise _TooLong
+
+    before = signal.signal(signal.SIGPROF, stop)
+    signal.setitimer(signal.ITIMER_PROF, seconds)
+    try:
+        yield
+    finally:
+        signal.setitimer(signal.ITIMER_PROF, 0)
+        signal.signal(signal.SIGPROF, before)

@@ -1,0 +1,56 @@
+"""Cell outputs from a worker, validated and limited in size."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from k8slab.grader.reports.plaintext import clean
+
+#: What the executed copy keeps of one cell: so many outputs, so many characters together.
+MAX_OUTPUTS = 500
+MAX_OUTPUT = 4_000_000
+
+
+def checked(outputs: list[Any]) -> list[dict[str, Any]]:
+    """Outputs that really are ones, within bounds: a worker may send anything."""
+    kept: list[dict[str, Any]] = []
+    room = MAX_OUTPUT
+    for output in outputs[:MAX_OUTPUTS]:
+        clean_one = _output(output) if isinstance(output, dict) else None
+        if clean_one is not None:
+            room -= sum(len(str(part)) for part in (*clean_one.values(), *clean_one.get("data", {}).values()))
+            if room < 0:
+                break
+            kept.append(clean_one)
+    return kept
+
+
+def _output(output: dict[str, Any]) -> dict[str, Any] | None:
+    kind = output.get("output_type")
+    if kind == "stream" and output.get("name") in ("stdout", "stderr"):
+        return {"output_type": kind, "name": output["name"], "text": clean(_text(output.get("text")))}
+    if kind == "error":
+        lines = output.get("traceback")
+        traceback = [clean(_text(line)) for line in lines[:200]] if isinstance(lines, list) else []
+        names = {name: clean(_text(output.get(name))) for name in ("ename", "evalue")}
+        return {"output_type": kind, **names, "traceback": traceback}
+    if kind in ("display_data", "execute_result") and isinstance(output.get("data"), dict):
+        # Texts only: nested data (a widget's, a plot's) would show nothing in a copy that is for reading.
+        data = {clean(mime): clean(value) for mime, value in output["data"].items() if isinstance(value, str)}
+        shown: dict[str, Any] = {"output_type": kind, "data": data, "metadata": {}}
+        return {**shown, "execution_count": None} if kind == "execute_result" else shown
+    return None
+
+
+def _text(value: object) -> str:
+    return value if isinstance(value, str) else ""
+
+
+def last_words(status: str) -> dict[str, Any]:
+    """The error of a cell that was stopped: ``timeout``, ``crashed`` or ``memory``."""
+    why = {
+        "timeout": "this cell took too long and was stopped",
+        "crashed": "this cell ended the process that ran it",
+        "memory": "this cell needed more memory than is allowed",
+    }[status]
+    return {"output_type": "error", "ename": status.capitalize(), "evalue": why, "traceback": [why]}

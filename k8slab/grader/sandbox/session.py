@@ -1,0 +1,238 @@
+"""The supervisor's side of a worker: gives it cells, keeps the answers that it has given, and outlives it."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import shutil
+import signal
+import socket
+import tempfile
+from collections.abc import Callable, Sequence
+from pathlib import Path
+from typing import Any, NamedTuple
+
+from k8slab.grader.checks import submitted_files
+from k8slab.grader.reports.plaintext import clean
+from k8slab.grader.sandbox import frames, outputs
+from k8slab.grader.sandbox.forks import Fork, Template
+from k8slab.grader.sandbox.jail import Limits
+from k8slab.grader.sandbox.meter import Allowance
+
+__all__ = ["Found", "Session", "Template"]
+
+#: How often a submission gets a new worker after a cell killed the last one.
+MAX_REBOOTS = 5
+#: No cell may use up more than this share of what is left for those after it.
+SHARE = 0.6
+#: Seconds that answering takes at most, and that an interrupted cell has to end itself.
+ANSWERING, ENDING = 10, 2
+
+
+class Found(NamedTuple):
+    """What a notebook gave: answers as plain data, files that they name, what is wrong with others, lab's journal.
+
+    ``learner`` is whose it says it is, where its exercise gives each learner other values. ``code`` tells of the
+    controllers and plugins in its lab (``lent.py``).
+    """
+
+    answers: dict[str, Any]
+    files: dict[str, str]
+    problems: dict[str, str]
+    journal: str | None
+    learner: str = ""
+    code: Any = ()
+
+
+class Session:
+    """One submission's run: cells go in, outputs come out; a cell that has to be stopped costs only itself.
+
+    ``timeout`` bounds the whole run: so many seconds of CPU, and ``meter.PATIENCE`` times as many of waiting.
+    ``names`` are the answers that are looked for after each cell. The cells run in ``folder`` of the worker's home, and
+    work for ``learner``.
+    ``verdict`` is "graded" unless a cell timed out, used too much memory, or killed its process; ``tier`` is the jail
+    that was reached.
+    """
+
+    def __init__(
+        self,
+        template: Template,
+        timeout: float,
+        limits: Limits | None = None,
+        names: Sequence[str] = (),
+        folder: str = "",
+        learner: str = "",
+    ) -> None:
+        self._template, self._limits = template, limits or Limits(cpu_seconds=2 * int(timeout) + 10)
+        self._left, self._left_for_repeats = Allowance(timeout), Allowance(timeout)
+        self._names, self._folder, self._learner = list(names), folder, learner
+        self._found = Found({}, {}, {}, None)
+        self._done: list[str] = []
+        self._whole = True
+        self._reboots = 0
+        self.verdict = "graded"
+        self.guilty: list[tuple[int, str]] = []
+        self.errors: list[str] = []
+        self.told: dict[int, dict[str, Any]] = {}
+        """What each cell gave, by its number."""
+        self.labs: Any = {}
+        """Labs that the notebook asked for, as the worker tells it: to be used for the reference solution alone."""
+        self.modules: Any = []
+        """Modules that it was the first to import, of which the same holds."""
+        self._home = tempfile.mkdtemp(prefix="k8slab-")
+        self._fork: Fork | None = None
+        try:
+            Path(self._home, folder).mkdir(parents=True, exist_ok=True)
+            self._boot()
+        except BaseException:
+            self.close()
+            raise
+
+    def _boot(self) -> None:
+        self._fork = self._template.fork(self._home, self._limits, self._folder, self._learner)
+        self.tier = self._fork.tier
+
+    def provide(self, name: str, data: bytes) -> None:
+        """Put a file into the worker's home; ``name`` may have folders in it."""
+        path = Path(self._home, name)
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_bytes(data)
+
+    def provide_exercise(self, folder: Path) -> None:
+        """Give the worker an exercise's public files, but not the notebook with its solutions."""
+        for path in sorted(folder.iterdir()):
+            if path.is_file() and path.suffix != ".ipynb":
+                self.provide(f"{folder.name}/{path.name}", path.read_bytes())
+
+    def run(self, number: int, source: str) -> dict[str, Any]:
+        """Run a cell; ``number`` names it in the report. Returns status and outputs in the notebook format."""
+        answer, interrupted = self._ask({"op": "run", "source": source}, self._left, SHARE)
+        status, shown = answer["status"], outputs.checked(answer["outputs"])
+        if interrupted and status == "error":
+            status = "timeout"
+        if status in ("timeout", "crashed", "memory"):
+            self.verdict = status
+            self.guilty.append((number, status))
+            shown.append(outputs.last_words(status))
+        if status == "error":
+            error = next((one for one in shown if one["output_type"] == "error"), {"ename": "an error", "evalue": ""})
+            self.errors.append(f"Cell {number} ended with {error['ename']}: {error['evalue'][:300]}")
+        if self._fork is not None and status in ("ok", "error"):
+            self._done.append(source)
+        if self._names and status != "crashed":
+            self._look()
+        self.told[number] = {"status": status, "outputs": shown}
+        return self.told[number]
+
+    def answers(self, names: Sequence[str]) -> Found:
+        """What the notebook gave, as far as its cells came."""
+        self._names = list(names)
+        self._look(journal=True)
+        problems = {name: self._found.problems.get(name, "the process did not answer") for name in names}
+        return self._found._replace(
+            problems={name: told for name, told in problems.items() if name not in self._found.answers}
+        )
+
+    def lender(self) -> Callable[[], socket.socket] | None:
+        """``lend``, where ``answers`` found controllers or plugins. Else the worker ends, and this is None.
+
+        Nothing that a learner left running may take time from the checks.
+        """
+        if self._found.code:
+            return self.lend
+        self.close()
+        return None
+
+    def lend(self) -> socket.socket:
+        """A channel over which the learner's controllers and plugins can be called (``lent.py``), one at a time."""
+        ours, theirs = socket.socketpair()
+        with theirs:
+            if self._fork is not None:
+                frames.send(self._fork.channel, {"op": "lend"})
+                frames.send_sockets(self._fork.channel, theirs)
+        return ours
+
+    def close(self) -> None:
+        """End the worker with all that it started, and remove its folder."""
+        self._end()
+        shutil.rmtree(self._home, ignore_errors=True)
+
+    def _look(self, journal: bool = False) -> None:
+        """Note the answers of this moment: a later cell may cost the process."""
+        request = {"op": "answers", "names": self._names, "journal": journal}
+        answer, _ = self._ask(request, Allowance(ANSWERING))
+        self.labs, self.modules = answer.get("labs", {}), answer.get("modules", [])
+        given, told, text = answer.get("answers"), answer.get("problems"), answer.get("journal")
+        if not isinstance(given, dict) or not isinstance(told, dict) or not isinstance(text, (str, type(None))):
+            return
+        found = Found(
+            {name: given[name] for name in self._names if name in given},
+            submitted_files.checked(answer.get("files")),
+            {name: clean(str(told[name])[:500]) for name in self._names if name in told},
+            text,
+            clean(str(answer.get("learner", ""))[:200]),
+            answer.get("code", ()),
+        )
+        if not self._whole:
+            # This process has not run all cells: what they gave before stays where no later one gave something else.
+            old = self._found
+            found = found._replace(answers=old.answers | found.answers, files=old.files | found.files)
+        self._found = found
+
+    def _ask(self, request: dict[str, Any], left: Allowance, share: float = 1.0) -> tuple[dict[str, Any], bool]:
+        """The worker's answer, and whether it had to be interrupted; one that gives none gets a successor."""
+        if self._fork is None:
+            return {"status": "crashed", "outputs": []}, False
+        interrupted = False
+        try:
+            frames.send(self._fork.channel, request)
+            if not left.wait(self._fork.channel, self._fork.pid, share):
+                interrupted = True
+                if request["op"] != "run" or not self._interrupt():
+                    return self._lost("timeout"), True
+            answer = frames.receive(self._fork.channel, frames.soon())
+        except (frames.ChannelClosed, frames.ChannelTimeout):
+            return self._lost("crashed"), interrupted
+        if not isinstance(answer, dict) or (request["op"] == "run" and not _is_result(answer)):
+            return self._lost("crashed"), interrupted
+        return (answer if answer.get("status") != "memory" else self._lost("memory")), interrupted
+
+    def _interrupt(self) -> bool:
+        """Press Ctrl-C, twice where a lab first ends what it is at; returns whether the cell ended."""
+        assert self._fork is not None
+        for _ in range(2):
+            os.kill(self._fork.pid, signal.SIGINT)
+            if Allowance(ENDING).wait(self._fork.channel, self._fork.pid):
+                return True
+        return False
+
+    def _lost(self, why: str) -> dict[str, Any]:
+        """The worker is of no use any more: start another and run what went well again."""
+        self._end()
+        self._reboots += 1
+        if self._reboots <= MAX_REBOOTS:
+            self._boot()
+            if not all(self._again(source) for source in self._done):
+                # Later cells may still give answers that need none of the earlier ones.
+                self._end()
+                self._boot()
+                self._done, self._whole = [], False
+        return {"status": why, "outputs": []}
+
+    def _again(self, source: str) -> bool:
+        assert self._fork is not None
+        with contextlib.suppress(frames.ChannelClosed, frames.ChannelTimeout):
+            frames.send(self._fork.channel, {"op": "run", "source": source})
+            if self._left_for_repeats.wait(self._fork.channel, self._fork.pid):
+                frames.receive(self._fork.channel, frames.soon())
+                return True
+        return False
+
+    def _end(self) -> None:
+        if self._fork is not None:
+            self._fork.end()
+            self._fork = None
+
+
+def _is_result(answer: dict[str, Any]) -> bool:
+    return answer.get("status") in ("ok", "error", "memory") and isinstance(answer.get("outputs"), list)

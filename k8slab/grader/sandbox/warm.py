@@ -1,0 +1,87 @@
+"""Warm-up of a process before it forks: first uses, and labs that many submissions start from.
+
+Which labs is learnt from the reference solution: what the instructor's own notebook and checks asked for, everybody
+else's will ask for as well.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import gc
+import json
+from collections.abc import Iterable, Mapping
+from importlib import import_module
+from typing import Any
+
+from k8slab.cluster.cache import booted
+from k8slab.cluster.cluster import Cluster
+from k8slab.course.prepared import make
+from k8slab.lab import Lab
+from k8slab.sim.garbage import undisturbed
+from k8slab.sim.twins import twin
+
+#: Clusters kept ready in a process, and workers that one of them has at most: each worker takes some 2 MiB.
+MAX_LABS, MAX_WORKERS = 40, 30
+
+
+_MANIFEST = """
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  replicas: 3
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec:
+      containers: [{name: web, image: "nginx:1.29", readinessProbe: {httpGet: {path: /, port: 80}}}]
+"""
+
+
+def up() -> None:
+    """Use for the first time, which imports and compiles, what nearly every notebook and check uses."""
+    lab = Lab(workers=2)
+    lab.apply(_MANIFEST, echo=False)
+    lab.run_until_ready("1m")
+    # Who applies a second version has it compared with the first.
+    lab.apply(_MANIFEST.replace("replicas: 3", "replicas: 2"), echo=False)
+    lab.kubectl("get pods -o wide", echo=False)
+
+
+def bring_in(modules: Iterable[str]) -> None:
+    """Import what forks will import, of this program alone: a library might start threads, with which none may fork."""
+    for name in modules:
+        if name.startswith("k8slab."):
+            with contextlib.suppress(ImportError):
+                import_module(name)
+
+
+def lay_in(orders: Mapping[str, int]) -> None:
+    """Make so many clusters of each order (``stock.order``) as are missing. Forks from now on begin with them."""
+    with undisturbed():
+        _fill(orders)
+    booted.asked()
+    gc.collect()
+    gc.freeze()
+
+
+def _fill(orders: Mapping[str, int]) -> None:
+    for order, wanted in orders.items():
+        setup = json.loads(order)
+        workers = setup.get("workers", 3)
+        if (workers if isinstance(workers, int) else len(workers)) > MAX_WORKERS:
+            continue
+        missing = min(wanted, MAX_LABS) - booted.count(order)
+        if missing > 0:
+            booted.make_room(missing, MAX_LABS)
+            first = booted.copied(order) or _made(order, setup)
+            for _ in range(missing - 1):
+                booted.lay_in(order, booted.copied(order) or twin(first))
+            booted.lay_in(order, first)
+
+
+def _made(order: str, setup: dict[str, Any]) -> Any:
+    """A new cluster or prepared lab."""
+    made = make(**setup) if "scenario" in setup else Cluster(**setup)
+    booted.remember(order, made)
+    return made

@@ -1,0 +1,179 @@
+"""The process that runs a learner's cells: an IPython shell that answers requests with plain data.
+
+It knows no hidden check, no expected value and no rubric. It is a fork of a warmed template (``template.py``), jailed
+before it sees the first line of a submission.
+"""
+
+from __future__ import annotations
+
+import builtins
+import io
+import json
+import signal
+import socket
+import sys
+import traceback
+from itertools import islice
+from typing import Any
+
+from k8slab.cluster.cache import booted
+from k8slab.course.shell import journal_of, learner_of, make_shell, plain_answers
+from k8slab.grader.checks import submitted_files
+from k8slab.grader.checks.replay import MAX_BYTES as MAX_JOURNAL
+from k8slab.grader.sandbox import frames
+from k8slab.grader.sandbox.extension_host import Lent, described
+from k8slab.sim.garbage import seldom
+
+__all__ = ["Worker", "make_shell", "serve"]
+
+#: Longer output is cut: a noisy notebook is not a wrong one.
+MAX_STREAM = 200_000
+MAX_RICH = 4_000_000
+
+
+class _Stream(io.TextIOBase):
+    """Standard output or error of a cell, kept up to a limit."""
+
+    def __init__(self, name: str, outputs: list[dict[str, Any]]) -> None:
+        self.name, self._outputs, self._size = name, outputs, 0
+
+    def writable(self) -> bool:
+        return True
+
+    def write(self, text: str) -> int:
+        text = str(text)
+        room = MAX_STREAM - self._size
+        if room > 0:
+            self._add(text[:room] + ("\n[the rest of the output is left out]\n" if len(text) > room else ""))
+        self._size += len(text)
+        return len(text)
+
+    def _add(self, text: str) -> None:
+        last = self._outputs[-1] if self._outputs else None
+        if last and last["output_type"] == "stream" and last["name"] == self.name:
+            last["text"] += text
+        else:
+            self._outputs.append({"output_type": "stream", "name": self.name, "text": text})
+
+
+class Worker:
+    """Runs cells in an IPython shell and answers over a channel."""
+
+    def __init__(self, channel: socket.socket, shell: Any, home: str) -> None:
+        self._channel, self._shell, self._home = channel, shell, home
+        self._outputs: list[dict[str, Any]] = []
+        self._room = 0
+        # Only their number: in a fork, each name that is touched has its page of memory copied.
+        self._imported = len(sys.modules)
+
+    def serve(self) -> None:
+        """Answer requests until the channel closes."""
+        while True:
+            try:
+                request = frames.receive(self._channel)
+            except frames.ChannelClosed:
+                return
+            if request["op"] == "lend":
+                self._lend()
+                continue
+            try:
+                answer = self._run(request["source"]) if request["op"] == "run" else self._answers(request)
+            except MemoryError:
+                answer = {"status": "memory", "outputs": []}
+            frames.send(self._channel, answer)
+
+    def _lend(self) -> None:
+        """Let the learner's controllers and plugins be called over the channel that came along."""
+        (channel,) = frames.receive_sockets(self._channel, 1)
+        with channel:
+            Lent(channel, self._shell.user_ns["lab"]).serve()
+
+    def _run(self, source: str) -> dict[str, Any]:
+        outputs = self._outputs = []
+        self._room = MAX_RICH
+        error = self._execute(source)
+        if isinstance(error, MemoryError):
+            return {"status": "memory", "outputs": outputs}
+        if error is not None:
+            outputs.append(_error_output(error))
+        return {"status": "ok" if error is None else "error", "outputs": _plain(outputs)}
+
+    def _execute(self, source: str) -> BaseException | None:
+        """Run a cell; the supervisor interrupts one that takes too long, and what it did until then stays."""
+        out, err = sys.stdout, sys.stderr
+        sys.stdout, sys.stderr = _Stream("stdout", self._outputs), _Stream("stderr", self._outputs)
+        try:
+            signal.signal(signal.SIGINT, signal.default_int_handler)
+            with self._shell.display_trap:
+                result = self._shell.run_cell(source, store_history=True)
+            return result.error_before_exec or result.error_in_exec
+        except KeyboardInterrupt as error:
+            return error
+        finally:
+            signal.signal(signal.SIGINT, signal.SIG_IGN)
+            sys.stdout, sys.stderr = out, err
+
+    def publish(self, data: dict[str, Any], metadata: dict[str, Any] | None, kind: str = "display_data") -> None:
+        """Take what a cell displays, as far as there is room."""
+        fits = {}
+        for mime, value in data.items():
+            if len(str(value)) <= self._room:
+                self._room -= len(str(value))
+                fits[mime] = value
+        output: dict[str, Any] = {"output_type": kind, "data": fits, "metadata": metadata or {}}
+        if kind == "execute_result":
+            output["execution_count"] = self._shell.execution_count
+        self._outputs.append(output)
+
+    def _answers(self, request: dict[str, Any]) -> dict[str, Any]:
+        namespace = self._shell.user_ns
+        answers, problems = plain_answers(namespace, request["names"])
+        files = submitted_files.read_named(answers, self._home)
+        # One character too many says as much as all of them.
+        journal = (journal_of(namespace.get("lab")) or "")[: MAX_JOURNAL + 1] if request["journal"] else ""
+        found = {"answers": answers, "problems": problems, "files": files, "journal": journal or None}
+        if not request["journal"]:
+            return found
+        code = described(namespace.get("lab"))
+        modules = sorted(islice(sys.modules, self._imported, None))
+        return found | {"labs": booted.asked(), "modules": modules, "learner": learner_of(namespace), "code": code}
+
+
+def _error_output(error: BaseException) -> dict[str, Any]:
+    lines = traceback.format_exception_only(type(error), error)
+    return {
+        "output_type": "error",
+        "ename": type(error).__name__,
+        "evalue": str(error)[:10_000],
+        "traceback": [line.rstrip("\n")[:10_000] for line in lines],
+    }
+
+
+def _plain(outputs: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """Outputs that JSON can carry; others are left out rather than losing the cell."""
+    kept = []
+    for output in outputs:
+        try:
+            json.dumps(output, allow_nan=False)
+            kept.append(output)
+        except (TypeError, ValueError, RecursionError):
+            continue
+    return kept
+
+
+def serve(channel: socket.socket, shell: Any, home: str) -> None:
+    """Be the worker on this channel until it closes (called in the jail, right after the fork)."""
+    worker = Worker(channel, shell, home)
+    shell.display_pub.publish = lambda data, metadata=None, **_: worker.publish(data, metadata)
+    shell.displayhook.write_format_data = lambda data, metadata=None: worker.publish(data, metadata, "execute_result")
+    shell.displayhook.write_output_prompt = lambda: None
+    shell.displayhook.finish_displayhook = lambda: None
+    builtins.input = _no_input  # type: ignore[assignment]
+    # What lies beside the notebook can be imported, as in a kernel.
+    sys.path.insert(0, "")
+    with seldom():
+        worker.serve()
+
+
+def _no_input(prompt: str = "") -> str:
+    raise EOFError("input() cannot be answered while grading: put the value into the cell")

@@ -1,0 +1,230 @@
+"""Start-up of the kubelet from its unit, flags and configuration, and the errors that prevent it.
+
+The checks are in the order of cmd/kubelet/app/server.go.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Mapping
+from typing import Any, Protocol
+
+import yaml
+
+from k8slab.api.documents import map_at
+from k8slab.errors import quote
+from k8slab.kubelet.config import flags
+from k8slab.kubelet.config.configuration import AUTHORITY, PATH, ConfigurationError, read
+from k8slab.kubelet.host.addon_manifests import ADDRESS
+from k8slab.kubelet.host.installed_files import CERTIFICATE, DROP_IN, UNIT
+from k8slab.kubelet.pod.etc_files import NODE_SERVER
+from k8slab.kubelet.volumes.hostpath import RUNTIME
+from k8slab.machine import containerd_config, unit_command
+from k8slab.machine.units import RECORDS
+from k8slab.nodetools.system.resources import SWAPS, swaps
+from k8slab.nodetools.systemd.unit_files import WANTED
+from k8slab.runtime.filesystem import MARK, WHITEOUT, Attributes
+
+PROGRAM = "/usr/bin/kubelet"
+BOOTSTRAP, KUBECONFIG = "/etc/kubernetes/bootstrap-kubelet.conf", "/etc/kubernetes/kubelet.conf"
+SERVING = ("/var/lib/kubelet/pki/kubelet.crt", "/var/lib/kubelet/pki/kubelet.key")
+STARTED = f"{unit_command.LOADED}.line"
+"""The command line of the kubelet's last start; not there while nobody has changed anything."""
+FLAGS = "/var/lib/kubelet/kubeadm-flags.env"
+MISSING = "no such file or directory"
+
+
+class Disk(Protocol):
+    """A machine's files."""
+
+    @property
+    def is_touched(self) -> bool:
+        """Whether anything that a kubelet starts from may be other than it was installed."""
+
+    @property
+    def gone(self) -> frozenset[str]:
+        """What has been removed."""
+
+    def everything(self) -> dict[str, str]:
+        """All files by path."""
+
+    def original(self, path: str) -> str:
+        """A file as it was installed."""
+
+    def written(self, path: str) -> str | None:
+        """What somebody wrote into a file; None where nobody did."""
+
+    def __setitem__(self, path: str, text: str) -> None: ...
+
+    def __delitem__(self, path: str) -> None: ...
+
+
+class NotThereError(ConfigurationError):
+    """systemd cannot execute the program that the unit names; the text is its path and the reason."""
+
+
+def unit_of(files: Mapping[str, str]) -> str:
+    """The kubelet's unit, as systemd knows it."""
+    return files.get(unit_command.LOADED, "") if unit_command.STALE in files else unit_command.whole(files, "kubelet")
+
+
+def command(files: Mapping[str, str]) -> list[str]:
+    """The command line with which the kubelet would start now."""
+    return unit_command.command(unit_of(files), files) or [PROGRAM]
+
+
+def started(disk: Disk) -> str:
+    """The command line of the kubelet that runs: what was changed since does not count yet."""
+    return disk.written(STARTED) or " ".join(unit_command.command(installed_unit(disk), {FLAGS: disk.original(FLAGS)}))
+
+
+def boot(disk: Disk) -> bool:
+    """A machine starts: what lasted while it ran is gone. Returns whether systemd starts its kubelet."""
+    for path in (unit_command.STALE, SWAPS):
+        if disk.written(path) is not None:
+            del disk[path]
+    return f"{WANTED}/kubelet.service" not in disk.gone
+
+
+def begin(disk: Disk, has_runtime: bool) -> str | None:
+    """The configuration with which a kubelet starts; None where that is as it was installed.
+
+    Raises ConfigurationError where a changed file keeps it from starting.
+    """
+    if not disk.is_touched:
+        return None
+    files = disk.everything()
+    if unit_command.STALE not in files:
+        _load(disk, files)
+    program, *words = command(files)
+    _check_program(program, files)
+    given = flags.read(words)
+    own, path = flags.settings(given), given.get("config", PATH)
+    if path not in files:
+        raise ConfigurationError(
+            f"failed to load kubelet config file, path: {path}, error: failed to load Kubelet config file {path}, "
+            f'error failed to read kubelet config file "{path}", error: open {path}: {MISSING}'
+        )
+    found = {**read(files[path]), **own}
+    _check_credentials(disk, files, given, found)
+    _check_server(files, found)
+    _check_runtime(files, found, has_runtime)
+    _check_machine(files, found)
+    disk[STARTED] = " ".join([program, *words])
+    if not own and path == PATH and files[PATH] == disk.original(PATH) and disk.written(PATH) is None:
+        return None
+    if PATH in files:
+        disk[PATH] = files[PATH]  # a file that nobody wrote follows the node's shape, which changes now
+    return yaml.safe_dump(found) if own else files[path]
+
+
+def _load(disk: Disk, files: Mapping[str, str]) -> None:
+    """Note what systemd knows of the unit now."""
+    unit = unit_command.whole(files, "kubelet")
+    if unit != files.get(unit_command.LOADED, installed_unit(disk)):
+        disk[unit_command.LOADED] = unit
+
+
+def installed_unit(disk: Disk) -> str:
+    """The kubelet's unit as it came with the machine."""
+    return f"{disk.original(UNIT)}\n{disk.original(DROP_IN)}"
+
+
+def _check_program(program: str, files: Mapping[str, str]) -> None:
+    mode = Attributes.parse(files.get(program + MARK, "755 0 0")).mode
+    is_there = program in files or (program in (PROGRAM, "/bin/kubelet", "kubelet") and mode != WHITEOUT)
+    if not is_there or not mode & 0o111:
+        raise NotThereError(f"{program}: {'Permission denied' if is_there else MISSING.capitalize()}")
+
+
+def _check_credentials(disk: Disk, files: Mapping[str, str], given: dict[str, str], found: dict[str, Any]) -> None:
+    authority = given.get("client-ca-file") or map_at(found, "authentication", "x509").get("clientCAFile")
+    if authority and (authority in disk.gone if authority == AUTHORITY else str(authority) not in files):
+        raise ConfigurationError(
+            f"failed to construct kubelet dependencies: unable to load client CA file {authority}: "
+            f"open {authority}: {MISSING}"
+        )
+    if authority in files and "-----BEGIN CERTIFICATE-----" not in files[authority]:
+        raise ConfigurationError(
+            f"failed to construct kubelet dependencies: unable to load client CA file {authority}: error creating pool "
+            f"from {authority}: data does not contain any valid RSA or ECDSA certificates"
+        )
+    kubeconfig = _data(files.get(given.get("kubeconfig", KUBECONFIG)))
+    own = str(map_at(_first(kubeconfig, "users"), "user").get("client-certificate") or CERTIFICATE)
+    # Who has joined anew was given another certificate with that kubeconfig.
+    is_lost = own in disk.gone and not disk.written(KUBECONFIG) if own == CERTIFICATE else own not in files
+    trusted = str(map_at(_first(kubeconfig, "clusters"), "cluster").get("certificate-authority") or AUTHORITY)
+    is_lost = is_lost or (trusted != AUTHORITY and trusted not in files)
+    bootstrap = given.get("bootstrap-kubeconfig", BOOTSTRAP)
+    if (is_lost or not _first(kubeconfig, "clusters")) and bootstrap not in files:
+        raise ConfigurationError(
+            f"failed to run Kubelet: unable to load bootstrap kubeconfig: stat {bootstrap}: {MISSING}"
+        )
+
+
+def _check_server(files: Mapping[str, str], found: Mapping[str, Any]) -> None:
+    mode = map_at(found, "authorization").get("mode") or "Webhook"
+    if mode not in ("Webhook", "AlwaysAllow"):
+        raise ConfigurationError(f"failed to run Kubelet: unknown authorization mode {mode}")
+    for path in filter(None, (found.get("tlsCertFile"), found.get("tlsPrivateKeyFile"))):
+        if path not in files and path not in SERVING:
+            raise ConfigurationError(f"open {path}: {MISSING}")
+
+
+def _check_runtime(files: Mapping[str, str], found: Mapping[str, Any], has_runtime: bool) -> None:
+    endpoint = str(found.get("containerRuntimeEndpoint") or f"unix://{RUNTIME[0]}")
+    path = endpoint.removeprefix("unix://")
+    # systemd takes the socket away with the service; a runtime that a fault has killed leaves it.
+    is_stopped = not has_runtime and f"{RECORDS}/containerd.service" in files
+    if path not in RUNTIME or is_stopped:
+        dialling = f'"transport: Error while dialing: dial unix {path}: connect: {MISSING}"'
+        why = f"Unavailable desc = connection error: desc = {dialling}"
+    elif containerd_config.is_without_cri(files):
+        why = containerd_config.NO_CRI
+    else:
+        return
+    raise ConfigurationError(
+        f"failed to run Kubelet: validate service connection: validate CRI v1 runtime API for endpoint "
+        f"{quote(endpoint)}: rpc error: code = {why}"
+    )
+
+
+def _check_machine(files: Mapping[str, str], found: Mapping[str, Any]) -> None:
+    if swaps(files) and found.get("failSwapOn", True):
+        raise ConfigurationError(
+            "failed to run Kubelet: running with swap on is not supported, please disable swap or set "
+            "--fail-swap-on flag to false"
+        )
+
+
+def _data(text: str | None) -> Mapping[str, Any]:
+    try:
+        found = yaml.safe_load(text) if text else {}
+    except yaml.YAMLError:
+        return {}
+    return found if isinstance(found, dict) else {}
+
+
+def _first(kubeconfig: Mapping[str, Any], name: str) -> Mapping[str, Any]:
+    listed = kubeconfig.get(name)
+    return map_at(listed[0]) if isinstance(listed, list) and listed else {}
+
+
+def misdirected(text: str | None, is_server: Callable[[str], bool]) -> str:
+    """The address at which a program looks for the API server in vain, as its kubeconfig says; "" where it finds it.
+
+    `text` is None where nobody has changed that file.
+    """
+    server = str(map_at(_first(_data(text), "clusters"), "cluster").get("server") or "")
+    host, _, port = server.partition("://")[2].rstrip("/").partition(":")
+    return f"{host}:{port}" if text is not None and (port != "6443" or not is_server(host)) else ""
+
+
+def dialled(server: str) -> str:
+    """What comes of calling a server that is not there: a master's name stands for its own address."""
+    host, _, port = server.partition(":")
+    if port.isdecimal() and (len(port) > 5 or int(port) > 65535):
+        return f"dial tcp: address {port}: invalid port"
+    if not re.fullmatch(r"[\d.]+|localhost|(control-plane|worker)-\d+", host):
+        return f"dial tcp: lookup {host} on {NODE_SERVER}:53: no such host"
+    return f"dial tcp {ADDRESS if host.startswith('control-plane') else host}:{port}: connect: connection refused"

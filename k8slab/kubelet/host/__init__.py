@@ -1,0 +1,1 @@
+"""The node's operating system: files, services, journal and container runtime."""

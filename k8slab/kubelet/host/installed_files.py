@@ -1,0 +1,178 @@
+"""Files that installing a node leaves on its disk, besides the kubelet's configuration."""
+
+from __future__ import annotations
+
+import json
+from functools import lru_cache
+from typing import Any
+
+from k8slab.machine import units
+from k8slab.machine.containerd_config import CONFIGURATION as RUNTIME
+from k8slab.machine.containerd_config import USUAL
+from k8slab.nodetools.security import apparmor
+from k8slab.nodetools.systemd.unit_files import SERVICES, UNITS, WANTED
+from k8slab.runtime.filesystem import LINK, MARK, Attributes
+from k8slab.runtime.system_files import KERNEL
+
+UNIT = "/usr/lib/systemd/system/kubelet.service"
+DROP_IN = f"{UNIT}.d/10-kubeadm.conf"
+CERTIFICATE = "/var/lib/kubelet/pki/kubelet-client-current.pem"
+SERVER = "control-plane-1"
+PLUGINS = (
+    "bandwidth bridge dhcp dummy firewall flannel host-device host-local ipvlan loopback macvlan portmap ptp sbr "
+    "static tap tuning vlan vrf"
+).split()
+SOURCE = (
+    "deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] file:/var/lib/packages/core:/stable:/v1.36/deb/ /\n"
+)
+PORTMAP = {"type": "portmap", "capabilities": {"portMappings": True}}
+FLANNEL = {"type": "flannel", "delegate": {"hairpinMode": True, "isDefaultGateway": True}}
+SOCKET = "unix:///run/containerd/containerd.sock"
+_SERVICE = """[Unit]
+Description=kubelet: The Kubernetes Node Agent
+Documentation=https://kubernetes.io/docs/
+Wants=network-online.target
+After=network-online.target
+
+[Service]
+ExecStart=/usr/bin/kubelet
+Restart=always
+StartLimitInterval=0
+RestartSec=10
+
+[Install]
+WantedBy=multi-user.target
+"""
+_KUBEADM = """[Service]
+Environment="KUBELET_KUBECONFIG_ARGS=--bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf \
+--kubeconfig=/etc/kubernetes/kubelet.conf"
+Environment="KUBELET_CONFIG_ARGS=--config=/var/lib/kubelet/config.yaml"
+EnvironmentFile=-/var/lib/kubelet/kubeadm-flags.env
+EnvironmentFile=-/etc/default/kubelet
+ExecStart=
+ExecStart=/usr/bin/kubelet $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELET_KUBEADM_ARGS $KUBELET_EXTRA_ARGS
+"""
+
+
+_CONTAINERD = units.Known("containerd container runtime", "/usr/bin/containerd")
+_RUNTIME = "ExecStartPre=-/sbin/modprobe overlay\nType=notify\nDelegate=yes\nKillMode=process\nRestart=always\n"
+_STARTED = {
+    f"{UNITS}/containerd.service": units.text(_CONTAINERD).replace("[Service]\n", f"[Service]\n{_RUNTIME}"),
+    **{f"{UNITS}/{name}.service": units.text(known) for name, known in units.SYSTEM.items()},
+    **{
+        f"{WANTED}/{name}.service{mark}": text
+        for name in (*SERVICES, *units.SYSTEM)
+        if name not in units.STATIC
+        for mark, text in (("", f"{UNITS}/{name}.service"), (MARK, str(Attributes(LINK | 0o777))))
+    },
+}
+"""The unit files of a machine's services, and the links that start them with it."""
+_RUNNABLE = {f"/opt/cni/bin/{name}{MARK}": str(Attributes(0o755)) for name in PLUGINS}
+
+
+def network(plugin: str, pods: str) -> dict[str, str]:
+    """What the network plugin of a node has laid into `/etc/cni/net.d`; nothing where there is none yet."""
+    return dict(_network(plugin, pods)) if plugin else {}
+
+
+def is_garbled(text: str | None) -> bool:
+    """Whether somebody has written a network's configuration that containerd cannot read."""
+    try:
+        return bool(text) and not isinstance(json.loads(text or ""), dict)
+    except (ValueError, RecursionError):
+        return True
+
+
+def lost_plugin(plugin: str, files: Any) -> str:
+    """A program that a node's network plugin needs and that somebody has removed; "" where all are there."""
+    gone, names = files.gone, ("loopback", "flannel" if plugin == "vxlan" else "ptp", "host-local", "portmap")
+    return next((name for name in names if f"/opt/cni/bin/{name}" in gone), "") if gone else ""
+
+
+@lru_cache(maxsize=64)
+def _network(plugin: str, pods: str) -> tuple[tuple[str, str], ...]:
+    """Whoever looks at any file of a machine has this one written."""
+    ipam = {"type": "host-local", "dataDir": "/run/cni-ipam-state", "routes": [{"dst": "0.0.0.0/0"}]}
+    kindnet = {"type": "ptp", "ipMasq": False, "ipam": {**ipam, "ranges": [[{"subnet": pods}]]}, "mtu": 1500}
+    name, first = ("flannel", FLANNEL) if plugin == "vxlan" else ("kindnet", kindnet)
+    listed = {"cniVersion": "0.3.1", "name": "cbr0" if name == "flannel" else name, "plugins": [first, PORTMAP]}
+    return ((f"/etc/cni/net.d/10-{name}.conflist", json.dumps(listed, indent=2) + "\n"),)
+
+
+SERVICES_FILE = "".join(
+    f"{name:<15} {port}/{kind}\n"
+    for name, port, kinds in (
+        ("ftp", 21, "tcp"), ("ssh", 22, "tcp"), ("telnet", 23, "tcp"), ("smtp", 25, "tcp"), ("domain", 53, "tcp udp"),
+        ("bootps", 67, "udp"), ("tftp", 69, "udp"), ("http", 80, "tcp"), ("kerberos", 88, "tcp udp"),
+        ("pop3", 110, "tcp"), ("sunrpc", 111, "tcp udp"), ("ntp", 123, "udp"), ("imap2", 143, "tcp"),
+        ("snmp", 161, "tcp udp"), ("ldap", 389, "tcp udp"), ("https", 443, "tcp udp"), ("syslog", 514, "udp"),
+        ("ldaps", 636, "tcp udp"), ("nfs", 2049, "tcp udp"), ("mysql", 3306, "tcp"), ("postgresql", 5432, "tcp"),
+        ("redis", 6379, "tcp"), ("http-alt", 8080, "tcp udp"),
+    )
+    for kind in kinds.split()
+)  # fmt: skip
+"""Which port belongs to which service."""
+KERNEL_CONFIGURATION = "".join(
+    f"CONFIG_{name}={value}\n"
+    for value, names in {
+        "y": "64BIT BPF BPF_SYSCALL CGROUPS CGROUP_BPF HAVE_ARCH_SECCOMP HAVE_ARCH_SECCOMP_FILTER NAMESPACES NET_NS "
+             "PID_NS SECCOMP SECCOMP_FILTER SECURITY SECURITY_APPARMOR USER_NS",
+        "m": "BRIDGE BRIDGE_NETFILTER IP_VS NF_CONNTRACK NF_NAT OVERLAY_FS VETH VXLAN WIREGUARD",
+    }.items()
+    for name in names.split()
+)  # fmt: skip
+"""How the machines' kernel was built, as far as containers ask of it."""
+SSHD = """Include /etc/ssh/sshd_config.d/*.conf
+#Port 22
+PermitRootLogin yes
+#PubkeyAuthentication yes
+#PasswordAuthentication yes
+KbdInteractiveAuthentication no
+UsePAM yes
+X11Forwarding yes
+Subsystem sftp /usr/lib/openssh/sftp-server
+"""
+SUDOERS = """Defaults env_reset
+Defaults mail_badpass
+Defaults secure_path="/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+
+root ALL=(ALL:ALL) ALL
+%sudo ALL=(ALL:ALL) ALL
+"""
+
+
+def files(address: str) -> dict[str, str]:
+    """The files of a node, by path."""
+    return {
+        UNIT: _SERVICE,
+        DROP_IN: _KUBEADM,
+        "/var/lib/kubelet/kubeadm-flags.env": f'KUBELET_KUBEADM_ARGS="--node-ip={address}"\n',
+        "/etc/fstab": "# <file system> <mount point> <type> <options> <dump>\n/dev/sda1 / ext4 errors=remount-ro 0 1\n",
+        "/etc/default/kubelet": "KUBELET_EXTRA_ARGS=\n",
+        "/etc/sysctl.conf": "# Settings of the kernel: see also /etc/sysctl.d.\n#net.ipv4.ip_forward=1\n",
+        "/etc/sysctl.d/k8s.conf": "net.ipv4.ip_forward = 1\n",
+        "/etc/modules-load.d/k8s.conf": "overlay\nbr_netfilter\n",
+        "/etc/ssl/openssl.cnf": "[req]\ndistinguished_name = req_distinguished_name\n\n[req_distinguished_name]\n",
+        "/etc/apt/sources.list": "# See /etc/apt/sources.list.d.\n",
+        "/etc/apt/sources.list.d/kubernetes.list": SOURCE,
+        "/root/.bashrc": "# Read by bash for those who type.\n",
+        "/root/.profile": '[ -n "$BASH" ] && [ -f ~/.bashrc ] && . ~/.bashrc\n',
+        **_STARTED,
+        **{f"/opt/cni/bin/{name}": "\x7fELF\x02\x01\x01" for name in PLUGINS},
+        **_RUNNABLE,
+        "/etc/crictl.yaml": f"runtime-endpoint: {SOCKET}\nimage-endpoint: {SOCKET}\ntimeout: 2\n",
+        RUNTIME: USUAL.replace("SystemdCgroup = false", "SystemdCgroup = true"),
+        "/etc/ssh/sshd_config": SSHD,
+        "/etc/sudoers": SUDOERS,
+        "/etc/services": SERVICES_FILE,
+        f"/boot/config-{KERNEL}": KERNEL_CONFIGURATION,
+        apparmor.PROFILES: apparmor.profiles(apparmor.INSTALLED),
+        "/sys/module/apparmor/parameters/enabled": "Y\n",
+        "/etc/kubernetes/kubelet.conf": (
+            "apiVersion: v1\nclusters:\n- cluster:\n    certificate-authority: /etc/kubernetes/pki/ca.crt\n"
+            f"    server: https://{SERVER}:6443\n  name: default-cluster\ncontexts:\n- context:\n"
+            "    cluster: default-cluster\n    namespace: default\n    user: default-auth\n  name: default-context\n"
+            "current-context: default-context\nkind: Config\nusers:\n- name: default-auth\n  user:\n"
+            f"    client-certificate: {CERTIFICATE}\n    client-key: {CERTIFICATE}\n"
+        ),
+    }

@@ -1,0 +1,404 @@
+"""Answers to the queries of a node's commands about services, logs, containers, images and processes."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable
+from functools import partial
+from itertools import pairwise
+from typing import Any
+
+from k8slab.api import quantity
+from k8slab.containers.images import image_id
+from k8slab.kubelet.config import startup
+from k8slab.kubelet.host import cri_actions
+from k8slab.kubelet.host.cgroups import path_of
+from k8slab.kubelet.host.journal import process_at
+from k8slab.kubelet.host.journal_lines import routine, runtime_log
+from k8slab.kubelet.host.services import RESTART_DELAY
+from k8slab.kubelet.pod.container import EXITED, RUNNING
+from k8slab.kubelet.processes import oci
+from k8slab.kubelet.processes.cri import not_found
+from k8slab.kubelet.processes.listeners import Listener, connections, of_machine, process_number
+from k8slab.kubelet.server.log_streams import streamed
+from k8slab.machine import unit_command, units
+from k8slab.machine.units import RECORDS
+from k8slab.runtime.packages import commands_of, packages_of
+
+EXEC_FAILED = "OCI runtime exec failed: exec failed: unable to start container process: "
+CONTAINERD = 655
+"""Its process number."""
+SERVICES = {"kubelet": (15, 96 << 20), "containerd": (8, 56 << 20)}
+"""What they use: thousandths of a core, and bytes."""
+SHIM = "/usr/bin/containerd-shim-runc-v2 -namespace k8s.io -id {} -address /run/containerd/containerd.sock"
+OUT_OF_MEMORY = (
+    "{} invoked oom-killer: gfp_mask=0xcc0(GFP_KERNEL), order=0",
+    "Memory cgroup out of memory: Killed process {1} ({0})",
+)
+FAILURE = "kubelet.service: Failed with result 'exit-code'."
+
+
+class Host:
+    """Answers the questions of a machine's commands, which are data: `(verb, argument, ...)`.
+
+    Args:
+        kubelet: the machine's.
+        steward: what changes services: a mapping of names to objects with `start` and `stop`.
+        order: tells the container runtime something: a verb and what it is about (`orders`).
+    """
+
+    def __init__(self, kubelet: Any, steward: Any = None, order: Callable[[str, str], None] | None = None) -> None:
+        self.kubelet = kubelet
+        self.order = order or partial(cri_actions.carry_out, kubelet)
+        self.steward = kubelet.services if steward is None else steward
+
+    def answer(self, question: tuple[Any, ...]) -> Any:
+        """Answer one question."""
+        verb, *values = question
+        return getattr(self, f"_{verb}")(*values)
+
+    def _service(self, name: str) -> dict[str, Any] | None:
+        """A service's state; `since` and the lines of its log bear Unix times in microseconds."""
+        found = self.kubelet.services.get(name)
+        if found is None:
+            return None
+        number, line = self._program(name)
+        earlier = json.loads(self.kubelet.files.get(f"{RECORDS}/{name}.service", "{}"))
+        state = "activating" if earlier.get("failed") and found.state == "inactive" else found.state
+        ended = self.kubelet.exit_status if name == "kubelet" else "1/FAILURE" if earlier.get("failed") else ""
+        facts = {"name": name, "ended": ended, "about": found.about, "state": state, "pid": number, "line": line}
+        own = self._kubelet_log() if name == "kubelet" else runtime_log(self.kubelet)
+        if state == "active":
+            own.insert(0, (found.since, f"Started {name}.service - {found.about}."))
+        elif state == "inactive":
+            said = (f"Stopping {name}.service - {found.about}...", f"{name}.service: Deactivated successfully.")
+            own += [(found.since, text) for text in (*said, f"Stopped {name}.service - {found.about}.")]
+        log = dict.fromkeys([*map(tuple, earlier.get("log", ())), *((self._wall(at), text) for at, text in own)])
+        restarts = sum("Scheduled restart" in text and at >= found.since for at, text in own)
+        since = self._last_start() if (name, state) == ("kubelet", "activating") else found.since
+        if name == "kubelet":
+            facts["written"] = unit_command.written(startup.unit_of(self.kubelet.files.system()))
+        return {**facts, "since": self._wall(since), "restarts": restarts, "log": sorted(log, key=_when)}
+
+    def _program(self, name: str) -> tuple[int, str]:
+        """Process number and command line of a service."""
+        if name == "kubelet":
+            return process_at(self._last_start()), startup.started(self.kubelet.files)
+        return CONTAINERD, "/usr/bin/containerd"
+
+    def _last_start(self) -> int:
+        """When systemd has last started the kubelet, be it in vain."""
+        failures = [at for at, text in self.kubelet.journal.lines if text == FAILURE] if self.kubelet.restarting else []
+        return int(failures[-1] if failures else self.kubelet.begun)
+
+    def _unit(self) -> str:
+        """The kubelet's unit as it was installed."""
+        return startup.installed_unit(self.kubelet.files)
+
+    def _wall(self, at: int) -> int:
+        return int(self.kubelet.clock.unix_us - self.kubelet.clock.now + at)
+
+    def _kubelet_log(self) -> list[tuple[int, str]]:
+        """What the kubelet has said, and systemd each time that it started it again."""
+        kubelet, restarts = self.kubelet, []
+        failures = [at for at, text in kubelet.journal.lines if text == FAILURE]
+        count = 0
+        for before, at in pairwise(failures):
+            count = count + 1 if at - before == RESTART_DELAY else 0
+            if count:
+                restarts.append((at, f"kubelet.service: Scheduled restart job, restart counter is at {count}."))
+        restarts += [(at, f"Started kubelet.service - {kubelet.services['kubelet'].about}.") for at in failures]
+        until = kubelet.clock.now if kubelet.running else kubelet.since
+        return [*restarts, *kubelet.journal.lines, *(line for line in routine(kubelet) if line[0] <= until)]
+
+    def _steer(self, name: str, action: str) -> None:
+        """`start` or `stop` a service."""
+        getattr(self.steward[name], action)()
+
+    def _written(self, path: str, text: str | None) -> None:
+        """A Pod has written a file of the machine, or removed it (None)."""
+        if text is None:
+            self.kubelet.files.pop(path, None)
+        else:
+            self.kubelet.files[path] = str(text)
+
+    def _runtime(self) -> bool:
+        """Whether containerd answers."""
+        return bool(self.kubelet.runtime.alive)
+
+    def _containers(self) -> list[dict[str, Any]]:
+        """All containers, the latest first."""
+        found = [each for pair in cri_actions.containers(self.kubelet) for each in self._runs(*pair)]
+        removed = {each.rpartition("/")[2] for each in self.kubelet.runtime.removed}
+        there = (each for each in found if each["id"] not in removed)
+        return sorted(there, key=lambda each: (-each["created"], each["name"]))
+
+    def _runs(self, worker: Any, container: Any) -> list[dict[str, Any]]:
+        """A container's last run; while that lasts, the kubelet keeps the one before it, too."""
+        if container.state not in (RUNNING, EXITED) or not container.id:
+            return []
+        last, before = self._described(worker, container), container.previous
+        if not (last["running"] and before and before.containerID and container.history):
+            return [last]
+        process, finished = container.history
+        ended = {
+            "id": before.containerID.rpartition("/")[2], "running": False, "attempt": max(last["attempt"] - 1, 0),
+            "created": self._wall(process.started), "finished": self._wall(finished), "exit_code": before.exitCode,
+            "reason": before.reason or "", "message": before.message or "", "pid": 0,
+        }  # fmt: skip
+        return [last, last | ended]
+
+    def _described(self, worker: Any, container: Any) -> dict[str, Any]:
+        metadata, runs = worker.pod.metadata, container.state == RUNNING
+        digest = image_id(container.image_name)
+        return {
+            "id": container.id.rpartition("/")[2], "image": digest.rpartition("sha256:")[2], "digest": digest,
+            "reference": container.image_name, "name": container.name, "running": runs,
+            "created": self._wall(container.started_at), "finished": 0 if runs else self._wall(container.finished_at),
+            "attempt": max(container.starts - 1, 0), "pod_id": cri_actions.sandbox_of(worker), "pod": metadata.name,
+            "namespace": metadata.namespace, "uid": worker.uid, "pid": process_number(container) if runs else 0,
+            "exit_code": 0 if runs else container.exit_code, "reason": "" if runs else container.exit_reason,
+            "message": "" if runs else container.exit_message,
+            "line": str(container.process.titles()[0][1]) if container.process is not None else "",
+        }  # fmt: skip
+
+    def _specification(self, uid: str, name: str) -> dict[str, Any]:
+        """How a container of a Pod was started."""
+        worker = self.kubelet.workers[uid]
+        container = next(each for each in worker.containers if each.name == name)
+        return {
+            "spec": oci.specification(worker, container, _first(worker)),
+            "privileged": container.identity.privileged,
+        }
+
+    def _processes(self) -> list[tuple[int, str]]:
+        """Numbers and command lines of what runs: the system, its services, and the containers' first processes."""
+        running = [self._program(name) for name, each in self.kubelet.services.items() if each.state == "active"]
+        containers = [
+            (process_number(container) + place, str(title))
+            for _, container in cri_actions.containers(self.kubelet)
+            if container.state == RUNNING and container.process is not None
+            for place, (_, title) in enumerate(container.process.titles())
+        ]
+        for worker in self.kubelet.workers.values():
+            if worker.sandbox.ready:
+                running += [
+                    (_first(worker) - 1, SHIM.format(cri_actions.sandbox_of(worker))),
+                    (_first(worker), "/pause"),
+                ]
+        return sorted(
+            [(1, "/sbin/init"), *units.running(self.kubelet.files.written), *running, *containers, (2190, "-bash")]
+        )
+
+    def _cgroup(self, pid: int) -> str:
+        """The control group of a process."""
+        process = numbered(self.kubelet, pid)
+        theirs = (
+            path_of(worker, each) for worker, each in cri_actions.containers(self.kubelet) if each.process is process
+        )
+        name = dict(self._processes()).get(pid, "").partition(" ")[0].rpartition("/")[2]
+        own = f"/system.slice/{name.partition('-')[0]}.service" if pid > 1 else "/init.scope"
+        return next(theirs, own) if process is not None else own
+
+    def _parents(self) -> dict[int, int]:
+        """Who started the processes of Pods: each Pod's shim its containers, and those their workers."""
+        found = {_first(worker): _first(worker) - 1 for worker in self.kubelet.workers.values() if worker.sandbox.ready}
+        for worker, container in cri_actions.containers(self.kubelet):
+            if container.state == RUNNING and container.process is not None:
+                own = process_number(container)
+                found |= dict.fromkeys(range(own, own + len(container.process.titles())), own)
+                found[own] = _first(worker) - 1
+        return found
+
+    def _pods(self) -> list[dict[str, Any]]:
+        """All sandboxes."""
+        return [
+            {
+                "id": identity,
+                "attempt": attempt,
+                "created": self._wall(max([worker.started_at, *(c.started_at for c in worker.containers if attempt)])),
+                "ready": worker.sandbox.ready and identity == cri_actions.sandbox_of(worker),
+                "ip": worker.ip or "",
+                "uid": worker.uid,
+                "name": worker.pod.metadata.name,
+                "namespace": worker.pod.metadata.namespace,
+                "labels": dict(worker.pod.metadata.labels or {}),
+                "annotations": dict(worker.pod.metadata.annotations or {}),
+                "pid": _first(worker),
+                "namespaces": oci.own_namespaces(worker),
+                "is_on_host": bool(worker.pod.spec.hostNetwork),
+            }
+            for worker in self.kubelet.workers.values()
+            for attempt, identity in enumerate(cri_actions.sandboxes(worker))
+            if identity not in self.kubelet.runtime.removed
+        ]
+
+    def _connections(self) -> list[tuple[str, str, str, int]]:
+        """The connections that stay open."""
+        return connections(self.kubelet)
+
+    def _kills(self) -> list[tuple[int, str]]:
+        """What the kernel has said of containers that it ended for their memory, as far as they are still there."""
+        return [
+            (each["finished"], line.format(each["line"].partition(" ")[0].rpartition("/")[2], int(each["id"][:3], 16)))
+            for each in reversed(self._containers())
+            for line in (OUT_OF_MEMORY if each["reason"] == "OOMKilled" else ())
+        ]
+
+    def _ports(self) -> list[Listener]:
+        """What listens."""
+        return of_machine(self.kubelet)
+
+    def _images(self) -> list[dict[str, Any]]:
+        """The images on the disk."""
+        images, used = self.kubelet.images.images, self.kubelet.disk.in_use()
+        return [
+            {"name": name, "id": image_id(name).rpartition("sha256:")[2], "size": image.size, "digest": image_id(name),
+             "used": name in used, "pinned": name in self.kubelet.pinned, "user": image.user,
+             "entrypoint": list(image.entrypoint), "cmd": list(image.cmd)}
+            for name, image in sorted(images.items())
+        ]  # fmt: skip
+
+    def _output(self, identity: str) -> list[tuple[int, str, str]]:
+        """What a container logged: time, line and stream."""
+        for _, container in cri_actions.containers(self.kubelet):
+            before = container.previous.containerID or "" if container.previous and container.history else ""
+            if container.id.endswith(identity) and container.process is not None:
+                until = self.kubelet.clock.now if container.state == RUNNING else container.finished_at
+                process, lines = container.process, container.log(until)
+            elif before.endswith(identity):
+                process, lines = container.history[0], container.history[0].logs(container.history[1])
+            else:
+                continue
+            return [
+                (self._wall(at), line, stream) for at, line, stream in streamed(process, container.image_name, lines)
+            ]
+        return []
+
+    def _loads(self) -> list[dict[str, Any]]:
+        """Processor (thousandths of a core) and memory (bytes) of each running container."""
+        now, found = self.kubelet.clock.now, []
+        for worker, container in cri_actions.containers(self.kubelet):
+            if container.state == RUNNING and container.process is not None:
+                use = {"cpu": container.process.cpu(now), "memory": container.process.memory(now)}
+                identity = {"id": container.id.rpartition("/")[2], "pod_id": cri_actions.sandbox_of(worker)}
+                found.append({**identity, **use, "pid": process_number(container)})
+        return found
+
+    def _resources(self) -> dict[str, Any]:
+        """Cores, bytes of memory and disk with what is left of them, and what processes use, as `_loads` tells it."""
+        seen = self.kubelet.eviction.observe()
+        memory, disk = seen["memory.available"], seen["nodefs.available"]
+        used = {self._program(name)[0]: load for name, load in SERVICES.items()}
+        used |= {each["pid"]: (each["cpu"], each["memory"]) for each in self._loads()}
+        return {
+            "cores": -(-quantity.milli(self.kubelet.node.cpu) // 1000), "memory": memory.capacity,
+            "available": memory.available, "disk": disk.capacity, "room": disk.available, "processes": used,
+        }  # fmt: skip
+
+    def _order(self, verb: str, target: str, force: bool) -> str:
+        """Tell the runtime to stop or to remove something; returns why it will not."""
+        running = any(each["running"] and each["id"] == target for each in self._containers())
+        if verb == "rm" and running and not force:
+            return f'container \\"{target}\\" is running, please stop it first'
+        if verb == "rmp" and not force and any(each["ready"] and each["id"] == target for each in self._pods()):
+            return f'pod sandbox \\"{target}\\" is running, please stop it first'
+        self.order(verb, target)
+        return ""
+
+    def _pull(self, name: str) -> str:
+        """Have the runtime pull an image; returns why it cannot."""
+        refused = cri_actions.refusal(self.kubelet, name)
+        if not refused:
+            self.order("pull", name)
+        return refused
+
+    def _refusal(self, name: str) -> str:
+        """Why an image could not be pulled; "" where it could."""
+        return cri_actions.refusal(self.kubelet, name)
+
+    def _execute(self, identity: str, argv: tuple[str, ...]) -> tuple[int, str]:
+        """Run a command in a container: exit code (-1: there is none of that name) and output."""
+        for worker, container in cri_actions.containers(self.kubelet):
+            if container.id.rpartition("/")[2] == identity and container.state == RUNNING:
+                image, name = self.kubelet.launcher.image_of(worker.pod, container.spec), argv[0].rpartition("/")[2]
+                if image is not None and not image.shell and not {name, argv[0]} & {*image.binaries}:
+                    return -1, f"{EXEC_FAILED}{not_found(argv[0])}"
+                process, written = container.process, list[tuple[str, Any]]()
+                # What it writes is an input to the lab, and so goes by way of an order.
+                publish, process.publish = process.publish, lambda _, *file, kept=written: kept.append(file)
+                try:
+                    code, text = process.execute(list(argv), self.kubelet.clock.now)[:2]
+                finally:
+                    process.publish = publish
+                for file in written:
+                    self.order("write", json.dumps([identity, *file], default=str))
+                return code, text
+        return -1, "container is not running"
+
+    def _enter(self, pid: int, argv: tuple[str, ...]) -> tuple[int, str] | None:
+        """Run a machine's command in the network of a container's process; None where that is the machine's own."""
+        process = numbered(self.kubelet, pid)
+        worker = next(
+            (worker for worker, each in cri_actions.containers(self.kubelet) if each.process is process), None
+        )
+        if process is None or worker is None or worker.pod.spec.hostNetwork:
+            return None
+        return process.execute(list(argv), self.kubelet.clock.now, commands=commands_of(packages_of("netshoot")))[:2]
+
+    def _typed(self) -> str:
+        """A line from the keyboard; who is on a machine only through a Pod types into that."""
+        return ""
+
+    def _login(self, host: str, script: str) -> tuple[int, str, str]:
+        """Log into another machine; who is on this one only through a Pod has no key for that."""
+        return 255, "", f"root@{host}: Permission denied (publickey).\n"
+
+    def _port(self, verb: str, port: int) -> None:
+        """Close a port to other machines, or open it; nothing happens where nobody is logged in."""
+
+    def _reboot(self) -> None:
+        """Start the machine anew; nothing happens where nobody is logged in."""
+
+    def _founding(self) -> None:
+        """What `kubeadm init` leaves in a cluster; a Pod that asks would end with the old one."""
+
+    def _network(self, what: str, *details: str) -> Any:
+        """What there is of its network: addresses, routes, rules."""
+        return self.kubelet.world.shown(what, *details)
+
+    def _original(self, path: str) -> str:
+        """A file as it was when the machine was set up."""
+        control_plane = self.kubelet.control_plane
+        made = "" if control_plane is None else control_plane.original(self.kubelet, path)
+        return made or str(self.kubelet.files.original(path))
+
+    def _facts(self) -> str:
+        """Name, address, and the range of its Pods' addresses."""
+        kubelet = self.kubelet
+        facts = {
+            "version": kubelet.node.version,
+            "name": kubelet.node.name,
+            "address": kubelet.address,
+            "plugin": kubelet.world.plugin,
+            "pods": kubelet.pod_cidr() or "10.244.0.0/24",
+        }
+        return json.dumps(facts)
+
+
+def numbered(kubelet: Any, pid: int) -> Any:
+    """The process of a container that has a number on its machine; None where there is none.
+
+    The first container stands for its Pod's `pause`, with which it shares the network.
+    """
+    running = [pair for pair in cri_actions.containers(kubelet) if pair[1].state == RUNNING]
+    return next((each.process for worker, each in running if pid in (process_number(each), _first(worker))), None)
+
+
+def _first(worker: Any) -> int:
+    """The number of a Pod's first process, `pause`, in whose network the others are; none that a container has."""
+    return 100_000 + int(cri_actions.sandbox_of(worker)[:5], 16) % 400_000 * 2
+
+
+def _when(entry: tuple[int, str]) -> int:
+    return entry[0]

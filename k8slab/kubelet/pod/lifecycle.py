@@ -1,0 +1,65 @@
+"""Lifecycle hooks: postStart and preStop (pkg/kubelet/lifecycle)."""
+
+from __future__ import annotations
+
+import re
+from typing import Any, NamedTuple
+
+from k8slab.api import core_v1 as core
+from k8slab.containers.commandline import SHELLS
+from k8slab.kubelet.pod.container import Container
+from k8slab.kubelet.prober.run import asked, fetch, port_number, url
+from k8slab.runtime.exchange import NO_ANSWER
+from k8slab.runtime.numbers_text import quoted
+from k8slab.sim.clock import MILLISECOND, SECOND
+
+DIALS = 30 * SECOND
+"""So long Go's client tries to reach an address from which nothing comes back; probes have a limit of their own."""
+LASTS = re.compile(r"\b(sleep|until|while|p?kill|killall|service)\b|-s (quit|stop)|[^&>]&(?![&>])")
+
+
+class HookResult(NamedTuple):
+    """How long a hook took (microseconds), and what went wrong, if anything."""
+
+    took: int
+    error: str
+
+
+def result_of(command: list[str], code: int, output: str, took: int) -> HookResult:
+    """What the kubelet makes of a command's end."""
+    said = f", message: {quoted(output)}" if output else ', message: ""'
+    return HookResult(took + 50 * MILLISECOND, f"command '{' '.join(command)}' exited with {code}{said}" * bool(code))
+
+
+def lasting(hook: core.LifecycleHandler, container: Container) -> list[str]:
+    """The command of a hook that waits for something or acts on processes; empty where all it does is known at once."""
+    command = list(hook.exec.command or ()) if hook.exec is not None else []
+    process, name = container.process, "".join(command[:1]).rpartition("/")[2]
+    if name not in SHELLS or name not in (process.commands or ()) or process.program.stand_in:
+        return []
+    script = command[-1].strip()
+    return command if LASTS.search(script) and not re.fullmatch(r"sleep \w+;?", script) else []
+
+
+def run_hook(hook: core.LifecycleHandler | None, container: Container, worker: Any, now: int) -> HookResult:
+    """Run a hook of a running container."""
+    if hook is None:
+        return HookResult(0, "")
+    if hook.sleep is not None:
+        return HookResult((hook.sleep.seconds or 0) * SECOND, "")
+    if hook.exec is not None:
+        command = list(hook.exec.command or ())
+        return result_of(command, *container.process.execute(command, now, hook=True))
+    if hook.httpGet is not None:
+        get = hook.httpGet
+        asks = asked(core.Probe(httpGet=get), container, worker, now)
+        status, trouble = fetch(get, container, worker, now, asks)
+        took = 0
+        if status == NO_ANSWER:
+            took = DIALS
+            trouble = f"dial tcp {get.host or worker.ip}:{port_number(container.spec, get.port)}: i/o timeout"
+        if trouble:
+            return HookResult(took, f"Get {quoted(url(get, container, worker.ip))}: {trouble}")
+        failure = "" if 200 <= status < 400 else f"HTTP request failed with status code {status}"
+        return HookResult(10 * MILLISECOND, failure)
+    return HookResult(0, "")

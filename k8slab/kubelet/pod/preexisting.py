@@ -1,0 +1,146 @@
+"""Pods that are already running when a cluster starts."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from random import Random
+from typing import TYPE_CHECKING, Any
+
+from k8slab.api import core_v1 as core
+from k8slab.containers.images import image_id, parse_reference
+from k8slab.containers.process import Process
+from k8slab.kubelet.pod.container import Container
+from k8slab.kubelet.pod.environment import ConfigError, Lookup
+from k8slab.kubelet.pod.security_context import identity
+from k8slab.kubelet.pod.stages import ACTIVE
+from k8slab.kubelet.pod.worker import PodWorker
+from k8slab.kubelet.prober.probes import probes_of
+from k8slab.kubelet.processes.confinement import ConfinementError, confinement
+from k8slab.kubelet.processes.standin import user
+from k8slab.kubelet.volumes.setup import Files, MountError, set_up
+from k8slab.sim.clock import Clock
+
+if TYPE_CHECKING:
+    from k8slab.kubelet.kubelet import Kubelet
+
+
+def plant(kubelet: Kubelet, pod: core.Pod) -> core.Pod:
+    """Let a Pod run on a machine since this moment, its images being there.
+
+    Args:
+        kubelet: the machine's.
+        pod: with its node, and the defaults and admission of the API server.
+
+    Returns the Pod with its status, which the caller stores and hands to `grow`.
+    """
+    worker = kubelet.workers[pod.metadata.uid] = PodWorker(kubelet, pod)
+    worker.stage, worker.initialised = ACTIVE, True
+    worker.start_time, worker.started_at = kubelet.clock.rfc3339(), kubelet.clock.now
+    kubelet.room.take(pod)
+    worker.sandbox.attach()
+    worker.sandbox.ready = True
+    for container in worker.containers:
+        spec, image = container.spec, kubelet.images.present(container.spec.image)
+        canonical = parse_reference(spec.image).canonical
+        container.identity = identity(pod, spec, user(image, pod, spec))
+        with suppress(ConfinementError):
+            container.identity = container.identity._replace(confinement=confinement(pod, spec, kubelet.files))
+        container.begin(None, kubelet.container_id(), canonical, image_id(canonical), kubelet.clock.now)
+        container.started = container.ready = True
+    return pod.replace(status=worker.reporter.status(pod))
+
+
+def grow(kubelet: Kubelet, pod: core.Pod, tokens: Random, at_once: bool = False) -> None:
+    """The Pod is stored: its worker looks after it like after any other.
+
+    Args:
+        kubelet: its machine's.
+        pod: as it is stored.
+        tokens: the chances from which tokens get their names; looking must not draw from them.
+        at_once: its programs follow the files in their volumes from now on; others begin when somebody looks.
+    """
+    worker = kubelet.workers[pod.metadata.uid]
+    worker.pod = pod
+    worker.remember(pod)
+    worker.reporter.sent = pod.status
+    for container in worker.containers:
+        resting = Resting(worker, container, tokens)
+        container.process = resting  # type: ignore[assignment]
+        spec = container.spec
+        if spec.readinessProbe or spec.livenessProbe or spec.startupProbe:
+            container.probes = probes_of(worker, container, kubelet.clock.now)
+            for probe in container.probes:
+                probe.begin()
+        memory = kubelet.images.present(spec.image).program.memory
+        kubelet.eviction.began(worker, container, memory)
+        kubelet.world.began(container)
+        if at_once:
+            resting.awake()
+
+
+class Resting:
+    """The process of a planted container until somebody asks something of it: then it is made, as of its start.
+
+    A cluster of thousands of nodes has as many kube-proxies, and nobody ever looks at most of them.
+    """
+
+    __slots__ = ("_container", "_found", "_tokens", "_worker")
+
+    _found: Process | None
+
+    def __init__(self, worker: PodWorker, container: Container, tokens: Random) -> None:
+        for name, value in (("_worker", worker), ("_container", container), ("_tokens", tokens), ("_found", None)):
+            object.__setattr__(self, name, value)
+
+    def __getattr__(self, name: str) -> Any:
+        if name.startswith("__"):  # who copies asks for these
+            raise AttributeError(name)
+        return getattr(self.awake(), name)
+
+    def __setattr__(self, name: str, value: Any) -> None:
+        if name in Resting.__slots__:
+            object.__setattr__(self, name, value)
+        else:
+            setattr(self.awake(), name, value)
+
+    def may_fill(self, limited: bool) -> bool:
+        """Programs of the cluster's own write nothing that matters."""
+        return False
+
+    @property
+    def clock(self) -> Clock:
+        """The lab's."""
+        return self._worker.clock
+
+    def bound(self, now: int) -> tuple[int, ...]:
+        """The ports that its program has: others that start on the machine ask."""
+        return self._worker.kubelet.images.present(self._container.spec.image).program.ports or ()
+
+    def awake(self) -> Process:
+        """The process itself."""
+        if self._found is None:
+            worker, container, drawn = self._worker, self._container, self._tokens.getstate()
+            kubelet, sandbox = worker.kubelet, worker.sandbox
+            if not sandbox.volumes:
+                sandbox.volumes = _volumes(kubelet, worker.pod, sandbox.facts())
+                sandbox.mounts.set_up(sandbox.volumes)
+                kubelet.refresher.mounted(worker)
+            image = kubelet.images.present(container.spec.image)
+            made = kubelet.launcher.process(
+                worker, container, image, kubelet.launcher.environment(worker, container.spec)
+            )
+            made.wall -= made.started - container.started_at
+            made.started = container.started_at
+            self._tokens.setstate(drawn)
+            self._found = made
+            if container.process is self:
+                container.process = made
+        return self._found
+
+
+def _volumes(kubelet: Kubelet, pod: core.Pod, facts: dict[str, str]) -> dict[str, Files]:
+    """The files of a Pod's volumes; what it would have waited for at its start may be gone by now."""
+    try:
+        return set_up(pod, Lookup(kubelet.admin, pod.metadata.namespace), facts)
+    except (MountError, ConfigError):
+        return {}

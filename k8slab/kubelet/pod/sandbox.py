@@ -1,0 +1,143 @@
+"""A Pod's sandbox: its volumes and its place in the network."""
+
+from __future__ import annotations
+
+from typing import Any, Protocol
+
+from k8slab.errors import K8sLabError
+from k8slab.kubelet.heartbeat import NETWORK_NOT_READY
+from k8slab.kubelet.host.containerd import REFUSED
+from k8slab.kubelet.host.installed_files import lost_plugin
+from k8slab.kubelet.parts import Worker
+from k8slab.kubelet.pod.environment import ConfigError, Lookup
+from k8slab.kubelet.pod.stages import ACTIVE, STARTING
+from k8slab.kubelet.processes.confinement import ConfinementError, handler
+from k8slab.kubelet.volumes.mounts import Mounts
+from k8slab.kubelet.volumes.setup import Files, MountError, set_up
+from k8slab.sim.clock import MILLISECOND, SECOND
+
+SETUP_TIME = 400 * MILLISECOND
+"""Mounting volumes, making the sandbox, attaching the network."""
+SETUP_SPREAD = 200 * MILLISECOND
+MOUNT_RETRY_FIRST, MOUNT_RETRY_LAST = 500 * MILLISECOND, 122 * SECOND
+NETWORK_RETRY = 10 * SECOND
+NO_NETWORK = "Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox: "
+
+
+class Housed(Worker, Protocol):
+    """A Pod that goes on once its sandbox is there."""
+
+    step: Any
+
+    def act(self) -> None:
+        """Start what is to be started."""
+
+
+class Sandbox:
+    """What a Pod's containers share.
+
+    Attributes:
+        handler: the runtime that its class names; empty: the usual one.
+        ready: it exists.
+        ip: the Pod's address; kept for the status after the sandbox is gone.
+        settings: those of the kernel that privileged containers changed for this Pod, by path.
+        volumes: the files in each volume.
+        names: the name servers and the domain that its kubelet had when the Pod came.
+        mounts: what of it outlives the Pod.
+        weights: bytes that ended containers left in emptyDirs, by volume and path.
+    """
+
+    __slots__ = ("failures", "handler", "ip", "mounts", "names", "ready", "settings", "volumes", "weights", "worker")
+
+    def __init__(self, worker: Housed) -> None:
+        self.worker = worker
+        self.ready = False
+        self.handler = ""
+        self.ip = ""
+        self.settings: dict[str, str] = {}
+        self.volumes: dict[str, Files] = {}
+        self.mounts = Mounts(worker)
+        self.weights: dict[str, dict[str, int]] = {}
+        self.failures = 0
+        self.names = worker.kubelet.names
+
+    def set_up(self) -> None:
+        """Mount the volumes and make the sandbox; where something is missing, try again later."""
+        worker = self.worker
+        worker.step = None
+        if worker.stage != STARTING or worker.deaf:
+            return
+        if not worker.kubelet.runtime.up:
+            self._again("FailedCreatePodSandBox", f"Failed to create pod sandbox: {REFUSED}", NETWORK_RETRY)
+            return
+        if not worker.kubelet.world.plugin and not worker.pod.spec.hostNetwork:
+            self._again("NetworkNotReady", f"network is not ready: {NETWORK_NOT_READY}", NETWORK_RETRY)
+            return
+        if not worker.pod.spec.hostNetwork and (lost := lost_plugin(worker.kubelet.world.plugin, worker.kubelet.files)):
+            why = f'failed (add): failed to find plugin "{lost}" in path [/opt/cni/bin]'
+            self._again("FailedCreatePodSandBox", f'{NO_NETWORK}plugin type="{lost}" {why}', NETWORK_RETRY)
+            return
+        lookup = Lookup(worker.kubelet.client, worker.pod.metadata.namespace)
+        try:
+            missing = worker.kubelet.attachments.missing(worker, lookup)
+            if missing:
+                worker.step = worker.later(worker.kubelet.attachments.wait(worker, missing), self.set_up)
+                return
+            self.volumes = set_up(worker.pod, lookup, self.facts())
+            self.mounts.set_up(self.volumes)
+            worker.kubelet.attachments.mounted(worker)
+            worker.kubelet.refresher.mounted(worker)
+        except (MountError, ConfigError) as error:
+            wait = min(MOUNT_RETRY_FIRST << self.failures, MOUNT_RETRY_LAST)
+            self.failures += 1
+            worker.kubelet.supply(worker.pod)
+            self._again("FailedMount", str(error), wait)
+            return
+        try:
+            self.handler = handler(worker.pod, worker.kubelet.client, worker.kubelet.files, worker.kubelet.allocatable)
+            self.attach()
+        except ConfinementError as error:
+            self._again("FailedCreatePodSandBox", f"Failed to create pod sandbox: {error}", NETWORK_RETRY)
+            return
+        except K8sLabError as error:
+            text = f'{NO_NETWORK}plugin type="bridge" failed (add): {error}'
+            self._again("FailedCreatePodSandBox", text, NETWORK_RETRY)
+            return
+        self.failures = 0
+        self.ready = True
+        worker.stage = ACTIVE
+        worker.act()
+
+    def _again(self, reason: str, message: str, wait: int) -> None:
+        self.worker.event("Warning", reason, message)
+        self.worker.step = self.worker.later(wait, self.set_up)
+
+    def attach(self) -> None:
+        """Give the Pod its place in the network. Raises NoAddresses."""
+        worker, kubelet = self.worker, self.worker.kubelet
+        if worker.pod.spec.hostNetwork:
+            self.ip = kubelet.address
+        else:
+            self.ip = kubelet.cni.allocate(kubelet.node.name, kubelet.pod_cidr(), worker.uid)
+        kubelet.cni.plug(self.ip, worker)
+
+    def detach(self) -> None:
+        """Stop the sandbox and give its address back."""
+        worker, cni = self.worker, self.worker.kubelet.cni
+        if self.ready:
+            cni.unplug(self.ip, worker)
+            if not worker.pod.spec.hostNetwork:
+                cni.release(worker.kubelet.node.name, self.ip, worker.uid)
+        self.ready = False
+
+    def facts(self) -> dict[str, str]:
+        """Downward values that the node knows."""
+        kubelet = self.worker.kubelet
+        return {
+            "spec.nodeName": kubelet.node.name,
+            "status.hostIP": kubelet.address,
+            "status.hostIPs": kubelet.address,
+            "status.podIP": self.ip,
+            "status.podIPs": self.ip,
+            **{f"allocatable.{name}": str(amount) for name, amount in kubelet.allocatable.items()},
+        }

@@ -1,0 +1,135 @@
+"""Security contexts: a container's user, and the kubelet's checks (kuberuntime/security_context_others.go)."""
+
+from __future__ import annotations
+
+from functools import lru_cache
+from typing import Any
+
+from k8slab.api import core_v1 as core
+from k8slab.api import quantity
+from k8slab.api.resources import BEST_EFFORT, GUARANTEED, qos_class
+from k8slab.containers.images import Image
+from k8slab.kubelet.pod.environment import ConfigError
+from k8slab.runtime.distribution import files_of
+from k8slab.runtime.identity import CAPABILITIES, EVERYTHING, USUAL, Identity, Machine
+from k8slab.runtime.packages import commands_of, packages_of
+from k8slab.runtime.users import PEOPLE, User, listed
+
+
+def identity(pod: core.Pod, container: Any, user: str, image: Image | None = None) -> Identity:
+    """As whom a container runs; `user` is what its image says. Raises ConfigError where that breaks runAsNonRoot."""
+    whole, own = pod.spec.securityContext, container.securityContext
+    uid = _first(own and own.runAsUser, whole and whole.runAsUser)
+    gid = _first(own and own.runAsGroup, whole and whole.runAsGroup)
+    if _first(own and own.runAsNonRoot, whole and whole.runAsNonRoot):
+        _check(pod, container.name, uid, user)
+    name, _, group = user.partition(":")
+    named = PEOPLE.get(name)
+    own_uid = uid if uid is not None else int(name) if name.isdigit() else named.uid if named else 0
+    # Who runs as a number of which the image knows nothing is in root's group.
+    known, circles = _known(own_uid, image, container.image)
+    theirs = named.gid if named is not None and uid in (None, named.uid) else known.gid if known else 0
+    if whole is not None and whole.supplementalGroupsPolicy == "Strict":
+        circles = ()
+    own_gid = gid if gid is not None else int(group) if group.isdigit() else theirs
+    more = (*(whole.supplementalGroups or () if whole else ()), *((whole.fsGroup,) if whole and whole.fsGroup else ()))
+    read_only = bool(own is not None and own.readOnlyRootFilesystem)
+    privileged = bool(own is not None and own.privileged)
+    mask = EVERYTHING if privileged else capabilities(own.capabilities if own is not None else None)
+    who = Identity(own_uid, own_gid, tuple(dict.fromkeys((own_gid, *circles, *more))), read_only, privileged, mask)
+    return allotted(who, container.resources, pod.spec.resources)
+
+
+def allotted(
+    who: Identity, resources: core.ResourceRequirements | None, whole: core.ResourceRequirements | None = None
+) -> Identity:
+    """An identity with what its cgroup says of these resources; where they have no limit, that of the `whole` Pod."""
+    limits, requests = (resources and resources.limits) or {}, (resources and resources.requests) or {}
+    limits = {**whole.limits, **limits} if whole is not None and whole.limits else limits
+    if not (limits or requests):
+        return who
+    memory, cpu = (quantity.milli(limits.get(name, 0)) for name in ("memory", "cpu"))
+    return who._replace(memory=memory // 1000, cpu=cpu, request=quantity.milli(requests.get("cpu", 0)))
+
+
+def _known(uid: int, image: Image | None, name: str) -> tuple[User | None, tuple[int, ...]]:
+    """Who has a number in an image's /etc/passwd, and the groups that list them; nothing of root, or of a stand-in."""
+    if not uid or image is None or not image.shell or image.program.stand_in:
+        return None, ()
+    packages = packages_of(name, image.packages)
+    release = files_of(name, "busybox" in packages, "apk" in packages).get("/etc/os-release", "")
+    return listed(uid, commands_of(packages), release)
+
+
+def machine_of(kubelet: Any) -> Machine:
+    """What the containers of a node see of it."""
+    return _machine(kubelet.node.cpu, kubelet.memory_capacity, kubelet.disk.capacity)
+
+
+@lru_cache(maxsize=64)
+def _machine(cpu: str, memory: int, disk: int) -> Machine:
+    return Machine(-(-quantity.milli(cpu) // 1000), memory, disk)
+
+
+def oom_score(pod: core.Pod, container: Any, capacity: int) -> int:
+    """How soon the kernel ends a container where memory runs out (`qos.GetContainerOOMScoreAdjust`).
+
+    `capacity` is the machine's memory in bytes.
+    """
+    if pod.spec.priority == NODE_CRITICAL or (quality := qos_class(pod)) == GUARANTEED:
+        return -997
+    if quality == BEST_EFFORT:
+        return 1000
+    requests = (container.resources.requests if container.resources is not None else None) or {}
+    wanted = quantity.milli(requests["memory"]) // 1000 if "memory" in requests else 0
+    return min(max(1000 - 1000 * wanted // max(capacity, 1), 3), 999)
+
+
+NODE_CRITICAL = 2_000_001_000
+"""The priority of system-node-critical."""
+
+
+def capabilities(changes: core.Capabilities | None) -> int:
+    """The mask of what is left to root: the usual ones without `drop`, with `add`."""
+    mask = USUAL
+    if changes is not None:
+        for name in changes.drop or ():
+            mask &= ~_mask(name)
+        for name in changes.add or ():
+            mask |= _mask(name)
+    return mask
+
+
+def _mask(name: str) -> int:
+    short = name.upper().removeprefix("CAP_")
+    return EVERYTHING if short == "ALL" else 1 << CAPABILITIES.index(short) if short in CAPABILITIES else 0
+
+
+def home_of(who: Identity, image: Image, name: str) -> str:
+    """The home directory that the runtime finds in the image's /etc/passwd."""
+    user = image.user.partition(":")[0]
+    named = PEOPLE.get("grafana" if user == "472" else user)  # its image names it by number
+    if named is None or named.uid != who.uid:
+        named = _known(who.uid, image, name)[0]
+    return "/root" if not who.uid else named.home if named is not None else "/"
+
+
+def _first(own: Any, whole: Any) -> Any:
+    return own if own is not None else whole
+
+
+def _check(pod: core.Pod, name: str, uid: int | None, user: str) -> None:
+    metadata = pod.metadata
+    where = f'(pod: "{metadata.name}_{metadata.namespace}({metadata.uid})", container: {name})'
+    if uid is not None:
+        if uid == 0:
+            raise ConfigError(f"container's runAsUser breaks non-root policy {where}")
+        return
+    named = user.partition(":")[0]
+    if named in ("", "0"):
+        raise ConfigError(f"container has runAsNonRoot and image will run as root {where}")
+    if not named.isdigit():
+        raise ConfigError(
+            f"container has runAsNonRoot and image has non-numeric user ({named}), "
+            f"cannot verify user is non-root {where}"
+        )

@@ -1,0 +1,34 @@
+"""Hooks that take their time: they run beside the container's process as `kubectl exec` does."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+from k8slab.kubelet.parts import Worker
+from k8slab.kubelet.pod.container import Container
+from k8slab.kubelet.pod.lifecycle import HookResult, result_of
+from k8slab.kubelet.server.execs import KILLED, Exec
+
+
+class Hook:
+    """A hook that runs; `then` hears how it has ended, and how long the kubelet takes from then on to learn that."""
+
+    def __init__(
+        self, worker: Worker, container: Container, command: list[str], then: Callable[[HookResult], None]
+    ) -> None:
+        self.then, self.output = then, ""
+        self.session = Exec(worker, container, {"command": command, "stdout": True, "stderr": True}, self.hear)
+
+    def hear(self, message: tuple[str, Any]) -> None:
+        """What it writes, and its end."""
+        channel, value = message
+        if channel in ("stdout", "stderr"):
+            self.output += value
+        elif channel == "end":
+            process, now = self.session.process, self.session.clock.now
+            story = process.story(now)
+            ended = now if story is None or story.exit_at is None else min(now, process.started + story.exit_at)
+            cause = value.get("details", {}).get("causes", [{"message": "0"}])[0]["message"]
+            code = int(cause) if cause.isdecimal() else KILLED
+            self.then(result_of(self.session.command, code, self.output, ended - now))

@@ -1,0 +1,595 @@
+"""One Pod on a node, from admission to its last trace (pkg/kubelet/pod_workers.go, kubelet.go SyncPod).
+
+The worker looks at its Pod when the real one would: when the Pod changes, when the runtime reports a change (the PLEG,
+once a second), when a probe's result changes, and when a back-off expires. Each look writes the status if it changed,
+then acts. Nothing is polled.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any, Protocol
+
+from k8slab.api import core_v1 as core
+from k8slab.containers.process import Ending, Process
+from k8slab.errors import ApiError
+from k8slab.kubelet.host.containerd import RETRY, Containerd
+from k8slab.kubelet.parts import Host
+from k8slab.kubelet.pod import status
+from k8slab.kubelet.pod.container import APP, EPHEMERAL, EXITED, INIT, LISTS, RUNNING, SIDECAR, WAITING, Container
+from k8slab.kubelet.pod.etc_files import etc_files
+from k8slab.kubelet.pod.resizing import Resizer
+from k8slab.kubelet.pod.restart_rules import WholeRestart
+from k8slab.kubelet.pod.sandbox import SETUP_SPREAD, SETUP_TIME, Sandbox
+from k8slab.kubelet.pod.stages import ACTIVE, STARTING, TERMINATED, TERMINATING
+from k8slab.kubelet.pod.starting import Starter
+from k8slab.kubelet.pod.status_manager import SYNC_RETRY, Reporter
+from k8slab.kubelet.pod.stopping import Stopper
+from k8slab.kubelet.prober.probes import LIVENESS, READINESS, STARTUP, Probe, probes_of
+from k8slab.kubelet.processes.incoming_requests import Callers
+from k8slab.kubelet.processes.queries import ask, is_own
+from k8slab.kubelet.volumes.sharing import Sharing
+from k8slab.kubelet.volumes.writes import write_file
+from k8slab.runtime.exchange import Answer, HTTPRequest
+from k8slab.runtime.program import Program
+from k8slab.runtime.resolver import HOSTS
+from k8slab.sim.clock import MILLISECOND, SECOND
+
+CLEANUP_TIME = 1300 * MILLISECOND
+"""From the end of the last container until the API server may forget the Pod: the kubelet hears of the end once a
+second, then unmounts volumes and removes cgroups."""
+
+
+class Runner(Host, Protocol):
+    """What it takes to run Pods."""
+
+    attachments: Any
+    refresher: Any
+    room: Any
+    cni: Any
+    world: Any
+    launcher: Any
+    runtime: Containerd
+    registry: Any
+    shutdown: Any
+
+    def event(self, obj: Any, type_: str, reason: str, message: str, path: str = "") -> None:
+        """Record an event."""
+
+    def next_relist(self, now: int) -> int:
+        """When the kubelet next learns of changes in the runtime."""
+
+    def memory_limit(self, container: Container) -> int | None:
+        """What a container may use before it is killed."""
+
+    def released(self, worker: Any) -> None:
+        """A Pod's containers have ended for good."""
+
+    def backoff_forget(self, uid: str) -> None:
+        """A Pod's back-offs are of no more interest."""
+
+    def static_gone(self, worker: Any) -> None:
+        """A static Pod's containers have stopped."""
+
+    def pod_cidr(self) -> str | None:
+        """The range of this node's Pods."""
+
+
+class PodWorker:
+    """Runs one Pod.
+
+    Args:
+        kubelet: the node's.
+        pod: the Pod as it was bound to the node, or read from a manifest.
+        static: it comes from a manifest; `mirror` is then its image in the API.
+    """
+
+    __slots__ = (
+        "callers",
+        "cause",
+        "clock",
+        "containers",
+        "deadline",
+        "disruption",
+        "fate",
+        "initialised",
+        "kubelet",
+        "mirror",
+        "note",
+        "orphaned",
+        "pod",
+        "reporter",
+        "resizer",
+        "sandbox",
+        "sharing",
+        "stage",
+        "start_time",
+        "started_at",
+        "starter",
+        "static",
+        "step",
+        "stopper",
+        "sync_at",
+        "sync_timer",
+        "uid",
+        "whole_restart",
+    )
+
+    def __init__(self, kubelet: Runner, pod: core.Pod, static: bool = False) -> None:
+        self.kubelet = kubelet
+        self.clock = kubelet.clock
+        self.pod = pod
+        self.static = static
+        self.mirror: core.Pod | None = None
+        self.uid = pod.metadata.uid
+        self.containers = [
+            *(
+                Container(spec, SIDECAR if spec.restartPolicy == "Always" else INIT)
+                for spec in pod.spec.initContainers or ()
+            ),
+            *(Container(spec, APP) for spec in pod.spec.containers),
+            *(Container(spec, EPHEMERAL) for spec in pod.spec.ephemeralContainers or ()),
+        ]
+        self.sharing = Sharing(self)
+        self.callers = Callers(self)
+        self.stage = STARTING
+        self.disruption: tuple[str, str] | None = None
+        self.fate: tuple[str, str, str] | None = None
+        self.initialised = False
+        self.start_time = ""
+        self.started_at = 0
+        self.step: Any = None
+        self.sync_timer: Any = None
+        self.sync_at = 0
+        self.deadline: Any = None
+        self.orphaned = False
+        self.cause: tuple[int, ...] = ()
+        self.note = ""
+        self.sandbox = Sandbox(self)
+        self.reporter = Reporter(self)
+        self.starter = Starter(self)
+        self.stopper = Stopper(self)
+        self.resizer = Resizer(self)
+        self.whole_restart = WholeRestart(self)
+
+    # -- what it is told --------------------------------------------------------------------------------------------
+
+    def accept(self) -> None:
+        """The node takes the Pod on: say so, and set it up."""
+        self.remember(self.pod)
+        now = self.clock.now
+        self.start_time = self.clock.rfc3339()
+        for container in self.containers:
+            spec = container.spec
+            if spec.readinessProbe or spec.livenessProbe or spec.startupProbe:
+                container.probes = probes_of(self, container, now)
+        self.publish()
+        self.started_at = self.clock.now
+        self.watch_deadline()
+        if self.pod.metadata.deletionTimestamp:
+            self.terminate(self.grace())
+        else:
+            self.step = self.later(SETUP_TIME + int(self.kubelet.rng.random() * SETUP_SPREAD), self.sandbox.set_up)
+
+    def reject(self, reason: str, message: str) -> None:
+        """The node refuses the Pod: it fails without having started."""
+        self.remember(self.pod)
+        self.stage = TERMINATED
+        self.fate = ("Failed", reason, f"Pod was rejected: {message}")
+        self.event("Warning", reason, message)
+        self.publish()
+        self.remove_later()
+
+    def update(self, pod: core.Pod) -> None:
+        """The Pod changed in the API."""
+        if self.static:
+            self.mirror = pod
+            return
+        if int(pod.metadata.resourceVersion) <= int(self.pod.metadata.resourceVersion):
+            return  # an echo of what this worker wrote itself
+        old, self.pod = self.pod, pod
+        self.remember(pod)
+        self.kubelet.refresher.pod_changed(self, old)
+        if pod.spec is not old.spec:
+            self._new_spec(pod)
+        if pod.metadata.deletionTimestamp:
+            self._deleted(old)
+        elif self.reporter.contradicted(pod):
+            self.reporter.sent = None
+            self.request_sync()
+        elif pod.metadata.generation != old.metadata.generation or pod.spec.readinessGates:
+            self.request_sync()
+
+    def _new_spec(self, pod: core.Pod) -> None:
+        """Only images, deadlines and resources may change: containers with a new image are restarted."""
+        if self.stage in (STARTING, ACTIVE):
+            self.watch_deadline()
+        specs = {spec.name: spec for spec in (*(pod.spec.initContainers or ()), *pod.spec.containers)}
+        for container in self.containers:
+            before, container.spec = container.spec, specs.get(container.name, container.spec)
+            if before.volumeMounts != container.spec.volumeMounts:  # as they were filled in at its start
+                container.spec = container.spec.replace(volumeMounts=before.volumeMounts)
+            if before.image != container.spec.image and container.state == RUNNING and self.stage == ACTIVE:
+                self.event(
+                    "Normal", "Killing", f"Container {container.name} definition changed, will be restarted", container
+                )
+                container.resized = True
+                self.stopper.stop(container, self.grace())
+        known = {container.name for container in self.containers}
+        added = [each for each in pod.spec.ephemeralContainers or () if each.name not in known]
+        self.containers.extend(Container(spec, EPHEMERAL) for spec in added)
+        if self.stage in (STARTING, ACTIVE) and self.resizer.concerned:
+            self.resizer.look()
+
+    def _deleted(self, old: core.Pod) -> None:
+        if self.stage == TERMINATED:
+            self.remove_later()
+        elif self.stage == TERMINATING:
+            if old.metadata.deletionGracePeriodSeconds != self.pod.metadata.deletionGracePeriodSeconds:
+                self.stopper.shorten(self.grace())
+        else:
+            self.terminate(self.grace())
+
+    def remember(self, pod: core.Pod) -> None:
+        """What is done from now on is done because of this version of the Pod."""
+        version = pod.metadata.resourceVersion
+        self.cause = (int(version),) if version else ()
+
+    # -- time and words ---------------------------------------------------------------------------------------------
+
+    @property
+    def deaf(self) -> bool:
+        """The kubelet is down: containers go on, nobody looks."""
+        return not self.kubelet.running
+
+    def later(self, delay: int, method: Callable[..., Any], *args: Any) -> Any:
+        """Call a bound method after `delay`, in the Pod's name."""
+        return self.clock.call_after(delay, self._call, method, args)
+
+    def at(self, when: int, method: Callable[..., Any], *args: Any) -> Any:
+        """Call a bound method at a lab time, in the Pod's name."""
+        return self.clock.call_at(when, self._call, method, args)
+
+    def _call(self, method: Callable[..., Any], args: tuple[Any, ...]) -> None:
+        with self.kubelet.trace.acting(self.kubelet.actor, self.cause, self.note):
+            method(*args)
+
+    def event(self, type_: str, reason: str, message: str, container: Container | None = None) -> None:
+        """Record an event about the Pod, or about one of its containers."""
+        path = ""
+        if container is not None:
+            path = f"spec.{LISTS[container.kind]}{{{container.name}}}"
+        self.kubelet.event(self.pod, type_, reason, message, path)
+
+    def grace(self) -> int:
+        """How long its containers may take to stop, in microseconds."""
+        metadata, spec = self.pod.metadata, self.pod.spec
+        seconds = metadata.deletionGracePeriodSeconds if metadata.deletionTimestamp else None
+        if seconds is None:
+            seconds = 30 if spec.terminationGracePeriodSeconds is None else spec.terminationGracePeriodSeconds
+        return max(1, seconds) * SECOND
+
+    @property
+    def is_cut_off(self) -> bool:
+        """The machine has no network for Pods, so that even its kubelet does not reach them."""
+        return not (self.pod.spec.hostNetwork or self.kubelet.world.plugin)
+
+    @property
+    def policy(self) -> str:
+        """The Pod's restartPolicy."""
+        return self.pod.spec.restartPolicy or "Always"
+
+    @property
+    def full_name(self) -> str:
+        """As messages name a Pod: name_namespace(uid)."""
+        return f"{self.pod.metadata.name}_{self.pod.metadata.namespace}({self.uid})"
+
+    # -- looking and acting -----------------------------------------------------------------------------------------
+
+    def request_sync(self, delay: int | None = None) -> None:
+        """Look at the Pod after `delay`; None: when the runtime next reports (once a second)."""
+        now = self.clock.now
+        when = self.kubelet.next_relist(now) if delay is None else now + delay
+        if self.sync_timer is not None:
+            if self.sync_at <= when:
+                return
+            self.clock.cancel(self.sync_timer)
+        self.sync_at = when
+        self.sync_timer = self.at(when, self.sync)
+
+    def sync(self) -> None:
+        """One look: write the status if it changed, then do what is to be done."""
+        self.sync_timer = None
+        if self.deaf:
+            return
+        if not self.kubelet.runtime.up:
+            self.request_sync(RETRY)
+            return
+        if self.starter.busy:
+            self.starter.look_again = True
+            return
+        if self.stage == STARTING:
+            self.publish()
+            return
+        self.resizer.finish()
+        if self.whole_restart.why:
+            self.whole_restart.advance()
+        if self.stage == ACTIVE and any(c.resized and c.state == EXITED for c in self.containers):
+            self.act()  # The old container ends and the new one begins in one turn: nobody hears of what is between.
+            return
+        phase = self.publish()
+        if self.stage == ACTIVE and not self.whole_restart.stopping:
+            if phase in (status.SUCCEEDED, status.FAILED) or self._done():
+                self.terminate(self.grace())
+            else:
+                self.act()
+
+    def _done(self) -> bool:
+        """All app containers have ended for good, while sidecars still run."""
+        apps = [c for c in self.containers if c.kind == APP]
+        return all(app.state == EXITED and not status.restarts(app, self.policy) for app in apps)
+
+    def act(self) -> None:
+        """Start what is to be started."""
+        if self.stage == ACTIVE and not self.deaf:
+            self.starter.start(self._missing())
+
+    def _missing(self) -> list[Container]:
+        """The containers to start now, in order: init containers one by one, then all others."""
+        missing = [c for c in self.containers if c.kind == EPHEMERAL and c.state == WAITING]
+        for container in self.containers:
+            if container.kind == EPHEMERAL:
+                continue
+            running = container.state == RUNNING
+            if container.kind == SIDECAR:
+                if not running:
+                    missing.append(container)
+                if not self.initialised and not (running and container.started):
+                    return missing
+            elif container.kind == INIT:
+                if self.initialised or container.ready_for_api:
+                    continue
+                if not running and (container.state == WAITING or status.restarts(container, self.policy)):
+                    missing.append(container)
+                return missing
+            elif not running and (container.state == WAITING or status.restarts(container, self.policy)):
+                missing.append(container)
+        self.initialised = True
+        return missing
+
+    # -- containers -------------------------------------------------------------------------------------------------
+
+    def watch_end(self, container: Container, glides: bool = False) -> None:
+        """Be there when the container's process ends; `glides`: what its script does next may happen at once."""
+        limit = self.kubelet.memory_limit(container)
+        if container.id not in self.kubelet.eviction.bounds:
+            self.kubelet.launcher.began(self, container)
+        ending, again = container.process.ending(limit, glides)
+        container.ending = ending
+        self.clock.cancel(container.timer)
+        if ending is not None:
+            container.timer = self.at(ending.at, self.exited, container, container.starts)
+        elif again is not None:
+            container.timer = self.at(again, self._look, container, container.starts)
+        else:
+            container.timer = None
+
+    def _look(self, container: Container, run: int) -> None:
+        if container.starts == run and container.state == RUNNING and not container.stopping:
+            self.watch_end(container, True)
+
+    def exited(self, container: Container, run: int) -> None:
+        """The container's process ended."""
+        if container.starts != run or container.state != RUNNING or container.ending is None:
+            return
+        ending, now = container.ending, self.clock.now
+        container.timer = None
+        self.kubelet.launcher.ended(container)
+        container.finish(now, ending.code, ending.reason, self._last_words(container, ending.code))
+        for probe in container.probes:
+            probe.stop()
+        for session in list(container.sessions):
+            session.container_ended()
+        if container.spec.volumeMounts:
+            self.stopper.keep_files(container)
+        if self.stage == TERMINATING:
+            self.stopper.stopped()
+        else:
+            if container.spec.restartPolicyRules:
+                self.whole_restart.exited(container)
+            self.request_sync()
+
+    def quit(self, container: Container, code: int) -> None:
+        """The container's process ends by itself, now."""
+        now = self.clock.now
+        self.clock.cancel(container.timer)
+        container.ending = Ending(now, code, "Error")
+        container.timer = self.at(now, self.exited, container, container.starts)
+
+    def _last_words(self, container: Container, code: int) -> str:
+        """The termination message: what was written to its file, or with the fallback policy the end of the log."""
+        now, spec = self.clock.now, container.spec
+        files = container.process.files_at(now)
+        text = str(files.get(spec.terminationMessagePath or "/dev/termination-log", ""))
+        if not text and code and spec.terminationMessagePolicy == "FallbackToLogsOnError":
+            lines = container.process.logs(now)[-80:]
+            text = "".join(line + "\n" for _, line in lines)[-2048:]
+        return text[:4096]
+
+    def begin_probes(self, container: Container) -> None:
+        """A run of the container began."""
+        for probe in container.probes:
+            probe.reset()
+            if probe.kind == STARTUP or container.started:
+                probe.begin()
+
+    def probe_changed(self, container: Container, kind: str, success: bool) -> None:
+        """A probe's result changed."""
+        if kind == READINESS:
+            container.ready = success
+            self.request_sync(0)
+        elif kind == STARTUP and success:
+            container.started = True
+            for probe in container.probes:
+                if probe.kind != STARTUP:
+                    probe.begin()
+            self.request_sync(0)
+        elif self.stage == ACTIVE:
+            self._unhealthy(container, kind)
+
+    def _unhealthy(self, container: Container, kind: str) -> None:
+        spec = container.spec.livenessProbe if kind == LIVENESS else container.spec.startupProbe
+        seconds = spec.terminationGracePeriodSeconds
+        grace = self.grace() if seconds is None else max(1, seconds) * SECOND
+        text = f"Container {container.name} failed {kind.lower()} probe"
+        if self.pod.spec.restartPolicy != "Never":
+            text += ", will be restarted"
+        self.event("Normal", "Killing", text, container)
+        self.stopper.stop(container, grace)
+
+    def probe(self, container: Container, kind: str) -> Probe | None:
+        """The container's probe of that kind."""
+        return next((probe for probe in container.probes if probe.kind == kind), None)
+
+    # -- ending -----------------------------------------------------------------------------------------------------
+
+    def terminate(self, grace: int) -> None:
+        """Stop all containers; then the Pod's last status, and if it was deleted its removal."""
+        if self.stage in (TERMINATING, TERMINATED):
+            return
+        if not self.kubelet.runtime.up:
+            self.step = self.later(RETRY, self._terminate_later, grace)
+            return
+        self.stage = TERMINATING
+        self.pause()
+        self.clock.cancel(self.deadline)
+        self.clock.cancel(self.resizer.timer)
+        self.stopper.begin(grace)
+
+    def _terminate_later(self, grace: int) -> None:
+        self.step = None
+        self.terminate(grace)
+
+    def finish(self) -> None:
+        """Nothing runs any more."""
+        self.stage = TERMINATED
+        self.sandbox.detach()
+        self.kubelet.backoff_forget(self.uid)
+        if not self.orphaned:
+            self.publish()
+        self.kubelet.released(self)
+        if self.orphaned:
+            return
+        self.remove_later()
+
+    def remove_later(self) -> None:
+        """After the cleanup, if the Pod was deleted."""
+        leaves = self.static and not self.kubelet.shutdown.active
+        if self.step is None and (self.pod.metadata.deletionTimestamp or leaves):
+            self.step = self.later(CLEANUP_TIME, self.remove)
+
+    def remove(self) -> None:
+        """The last word: the API server may forget the Pod."""
+        self.step = None
+        if self.deaf:
+            return
+        if self.static:
+            self.kubelet.static_gone(self)
+            return
+        metadata = self.pod.metadata
+        try:
+            self.kubelet.client.delete("pods", metadata.name, metadata.namespace, 0, uid=self.uid)
+        except ApiError as error:
+            if error.code not in (404, 409):
+                self.step = self.later(SYNC_RETRY, self.remove)
+
+    def fail(self, reason: str, message: str, grace: int) -> None:
+        """End the Pod as Failed (eviction, deadline)."""
+        if self.stage in (TERMINATING, TERMINATED):
+            return
+        self.fate = ("Failed", reason, message)
+        self.note = message.strip()
+        self.terminate(grace)
+
+    def disrupt(self, reason: str, message: str) -> None:
+        """The next status says that the Pod is ended by a disruption."""
+        self.disruption = (reason, message)
+
+    def watch_deadline(self) -> None:
+        """End the Pod when its activeDeadlineSeconds are over."""
+        seconds = self.pod.spec.activeDeadlineSeconds
+        self.clock.cancel(self.deadline)
+        if seconds is not None:
+            self.deadline = self.at(self.started_at + seconds * SECOND, self.expire)
+
+    def expire(self) -> None:
+        """activeDeadlineSeconds are over."""
+        self.deadline = None
+        if self.stage in (STARTING, ACTIVE):
+            message = "Pod was active on the node longer than the specified deadline"
+            self.event("Normal", "DeadlineExceeded", message)
+            self.fail("DeadlineExceeded", message, self.grace())
+
+    def pause(self) -> None:
+        """Drop everything that the kubelet was about to do (containers go on)."""
+        for timer in (self.step, self.sync_timer):
+            self.clock.cancel(timer)
+        self.step = self.sync_timer = None
+        self.starter.abandon()
+
+    def publish(self) -> str:
+        """Write the status if it differs from what was written last; returns the phase."""
+        return self.reporter.publish()
+
+    @property
+    def ip(self) -> str:
+        """The Pod's address, as long as its sandbox lives."""
+        return self.sandbox.ip
+
+    def answer(self, port: int, path: str) -> tuple[int, str]:
+        """A look at a path of whoever listens on the port: status and body; it leaves no trace."""
+        return self.callers.answer(port, path)
+
+    def exchange(self, request: HTTPRequest) -> Answer:
+        """A request of another program; what it changes is seen by all that share its files."""
+        return self.callers.exchange(request)
+
+    def reached(self, host: str, port: int) -> list[Any]:
+        """The containers that answer its requests for a host and port."""
+        if is_own(self, host, self.etc()[HOSTS]):
+            return [self.listener(port)]
+        found = self.kubelet.world.targets(self, host, port)
+        there = [(worker, number) for address, number in found for worker in self.kubelet.cni.at(address)]
+        return [worker.listener(number) for worker, number in there if isinstance(worker, PodWorker)]
+
+    def listener(self, port: int) -> Any:
+        """The first container that listens on a port."""
+        return self.callers.listener(port)
+
+    def listening(self, port: int) -> Program | None:
+        """The program that a request to a port reaches."""
+        container = self.listener(port)
+        return container.process.program if container is not None else None
+
+    def wrote(self, process: Process, path: str, text: str | None) -> None:
+        """A probe or a hook has written a file of a container, or removed it (None)."""
+        container = next((each for each in self.containers if each.process is process), None)
+        if container is not None:
+            write_file(self, container, path, text)
+
+    def shared_writes(self, process: Process, until: int) -> list[tuple[int, str, str | None]]:
+        """What the scripts of other containers wrote into the volumes of a process since its start."""
+        return self.sharing.writes(process, until)
+
+    def ask(self, kind: str, target: Any) -> Any:
+        """A question of one of its programs to the world outside (`questions.ask`)."""
+        return ask(self, kind, target)
+
+    def etc(self) -> dict[str, str]:
+        """The files that the kubelet puts into /etc of each container."""
+        return etc_files(self.pod, self.sandbox.ip, self.sandbox.names)
+
+    def edited_etc(self) -> dict[str, str]:
+        """The same as its programs find them now, whatever somebody has made of them."""
+        running = next((each for each in self.containers if each.state == RUNNING and each.process is not None), None)
+        return self.etc() if running is None else running.process.files_at(self.clock.now)

@@ -1,0 +1,1 @@
+"""The processes of containers: how they start, and how they reach the node and each other."""

@@ -1,0 +1,250 @@
+"""From a container's spec and its image to a process, as containerd and runc would start it."""
+
+from __future__ import annotations
+
+import posixpath
+import re
+from typing import Any
+
+from k8slab.api import core_v1 as core
+from k8slab.apps.otherlang.compiled import STARTERS, brings_source
+from k8slab.containers.command_support import runs_here
+from k8slab.containers.commandline import SHELLS, command_node
+from k8slab.containers.images import Image
+from k8slab.containers.process import Process
+from k8slab.kubelet.pod.environment import expand
+from k8slab.kubelet.pod.starting import StartError
+from k8slab.kubelet.processes.ports import clash, unable_to_bind
+from k8slab.kubelet.volumes.setup import Files, mount_points, mounted
+from k8slab.kubelet.volumes.sharing import shares
+from k8slab.runtime.filesystem import MARK, PROGRAMS, STANDARD, Attributes
+from k8slab.runtime.identity import CHOWN, ROOT, Identity
+from k8slab.runtime.mounts import Mount, room
+from k8slab.runtime.origin import Origin
+from k8slab.runtime.packages import STAND_IN, commands_of, packages_of
+from k8slab.runtime.program import Program
+from k8slab.runtime.servers import prepared
+from k8slab.runtime.users import root_groups
+from k8slab.shell.builtin.control import options_of
+from k8slab.shell.builtin.table import COMMANDS
+from k8slab.shell.versions import version_told
+
+INTERPRETERS = frozenset(("python", "python3", "perl", "php", "ruby", "node", "sh", "bash", "ash"))
+HANDING_OVER = frozenset(("docker-entrypoint.sh", "docker-php-entrypoint", "entrypoint.sh", "tini"))
+"""Entrypoints that run the command which follows them."""
+IN_BIN = frozenset(("sh", "/bin/sh", "sleep", "/bin/sleep", "cat", "echo", "ls"))
+"""What containers of busybox begin with, and have in /bin."""
+NOTHING = Program(ready_after=0, ports=(), memory="1Mi", cpu=0, runs_for="1ms", exit_code=255)
+"""What is left of a container whose program the kernel refuses."""
+RUNC = (
+    "failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: "
+    "unable to start container process: error during container init: "
+)
+
+
+def command_line(spec: core.Container, image: Image, env: dict[str, str]) -> list[str]:
+    """What is executed: the spec's command and args, or the image's."""
+    if spec.command:
+        words = [*spec.command, *(spec.args or ())]
+    elif spec.args is not None:
+        words = [*image.entrypoint, *spec.args]
+    else:
+        return [*image.entrypoint, *image.cmd]
+    return [expand(word, env) for word in words]
+
+
+def passed_on(spec: core.Container, image: Image, argv: list[str], commands: Any, env: dict[str, str]) -> list[str]:
+    """What runs after an entrypoint script that hands over to another command than the image's own program."""
+    if spec.command or not spec.args or not argv or argv[0].rpartition("/")[2] not in HANDING_OVER:
+        return argv
+    words = list(spec.args)
+    name = words[0].rpartition("/")[2]
+    if version_told(name, words, env) or (name in commands and not {name, words[0]} & {*image.binaries}):
+        return argv[-len(words) :]
+    return argv
+
+
+def make_process(
+    spec: core.Container,
+    image: Image,
+    env: dict[str, str],
+    volumes: dict[str, Files],
+    clock: Any,
+    ask: Any,
+    etc: Any = None,
+    identity: Identity = ROOT,
+    shared: Any = None,
+    pod: core.Pod | None = None,
+    publish: Any = None,
+    taken: frozenset[int] = frozenset(),
+) -> Process:
+    """Start a container's process. Raises StartError where its command cannot be executed."""
+    named = image.packages or (STAND_IN if image.program.stand_in else ())
+    packages = () if image.any_command else packages_of(spec.image or "", named)
+    argv = passed_on(spec, image, command_line(spec, image, env), commands_of(packages), env)
+    files = mounted(spec, volumes)
+    ports = tuple(port.containerPort for port in spec.ports or ())
+    common: dict[str, Any] = {"env": env, "files": files, "declared": ports, "ask": ask, "clock": clock}
+    common.update(etc=etc, identity=joined(identity, packages))
+    common.update(image=spec.image or "", argv=tuple(argv), stdin=bool(spec.stdin), tty=bool(spec.tty))
+    common.update(cwd=spec.workingDir or image.workdir or "/", publish=publish)
+    common["born"] = pod.metadata.resourceVersion or "" if pod is not None else ""
+    common.update(mounts=mount_points(pod, spec, volumes, clock.unix_us), shared=shared if shares(pod, spec) else None)
+    common["packages"] = packages
+    if not argv and not (image.any_command or image.program.stand_in):
+        raise StartError("failed to generate container spec: failed to generate spec: no command specified")
+    if "execve" in identity.confinement.denied:
+        raise StartError(f"{RUNC}error closing exec fds: open /proc/self/fd: operation not permitted")
+    if not (image.program.stand_in or image.any_command):
+        _check_mounts(common["mounts"], image, pod, spec)
+        _check_path(argv[0], env, common["mounts"], {**image.program.files, **files}, "busybox" in packages)
+    name = argv[0].rsplit("/", 1)[-1] if argv else ""
+    asked = version_told(name, argv, env) is not None
+    if not asked and _is_program(argv, name, spec, image, files):
+        around = {**etc(), **files} if etc is not None else files
+        program = prepared(image.program, Origin(spec.image or "", tuple(argv)), env, around)
+        if program is None and image.program.stand_in:
+            program = image.program
+        if program is not None and not ("nginx" in packages and _tries(program, identity, common["mounts"])):
+            port = clash(program, taken)
+            program = unable_to_bind(program, name, argv, port) if port else program
+            return Process(program, clock.now, clock.unix_us, None, **common)
+    there = {**image.program.files, **files}
+    if argv and "/" not in argv[0] and name not in commands_of(packages):
+        folders = (env.get("PATH") or "/usr/local/bin:/usr/bin:/bin").split(":")
+        argv = [next((place for each in folders if (place := f"{each}/{name}") in there), name), *argv[1:]]
+    if not asked and not (image.shell and (name in commands_of(packages) or argv[0] in there)):
+        raise StartError(RUNC + not_found(argv[0]))
+    if said := refusal(argv, there, commands_of(packages), spec.image or ""):
+        return Process(NOTHING.but(logs=((0, said),)), clock.now, clock.unix_us, None, **common)
+    serves = tuple(word.rsplit("/", 1)[-1] for word in image.binaries if not _installed(word, packages))
+    # The file of an entrypoint that is a command here is only there to be looked at.
+    scripts = files if name in HANDING_OVER and name in commands_of(packages) else there
+    script = _script(_inlined(argv, scripts, common["cwd"]), name, spec, commands_of(packages))
+    return Process(image.program, clock.now, clock.unix_us, script, serves=serves, **common)
+
+
+def _check_mounts(mounts: tuple[Mount, ...], image: Image, pod: core.Pod, spec: core.Container) -> None:
+    """Raises StartError where a directory is to be mounted onto a file of the image, or a file onto a directory.
+
+    The same where the kubelet's own files find no place.
+    """
+    own = image.program.files
+    for mount, asked in zip(mounts, spec.volumeMounts or (), strict=True):
+        if mount.written and mount.path == "/etc":
+            raise StartError(f'{RUNC}error mounting to rootfs at "/etc/hosts": open /etc/hosts: read-only file system')
+        if any(other.holds(mount.path) and other is not mount for other in mounts):
+            continue
+        if mount.path in own if mount.whole else any(path.startswith(mount.path + "/") for path in own):
+            source = f"/var/lib/kubelet/pods/{pod.metadata.uid}/volume{'-subpath' * bool(asked.subPath)}s/{asked.name}"
+            raise StartError(
+                f'{RUNC}error mounting "{source}" to rootfs at "{mount.path}": mount src={source}, dst={mount.path}, '
+                "flags=0x5000: not a directory: Are you trying to mount a directory onto a file (or vice-versa)? "
+                "Check if the specified host path exists and is the expected type"
+            )
+
+
+def _check_path(command: str, env: dict[str, str], mounts: tuple[Mount, ...], files: Files, busybox: bool) -> None:
+    """Raises StartError for a directory, where PATH leads to none of the image's programs, or a volume hides them."""
+    if command in STANDARD:
+        raise StartError(f'{RUNC}exec: "{command}": is a directory')
+    folders = env.get("PATH", PROGRAMS[0]).split(":")
+    lost = "/" not in command and not any(each in PROGRAMS or each.endswith("/bin") for each in folders)
+    hidden = busybox and command in IN_BIN and any(mount.path == "/bin" and mount.whole for mount in mounts)
+    if (lost or hidden) and not any(each in files for each in (command, *(f"{top}/{command}" for top in folders))):
+        raise StartError(RUNC + not_found(command))
+
+
+def _installed(word: str, packages: tuple[str, ...]) -> bool:
+    """Whether a program has a command of its own, which knows its options."""
+    if word in STARTERS:
+        return False
+    return word in INTERPRETERS or (bool(packages) and word.rpartition("/")[2] in commands_of(packages))
+
+
+def _tries(program: Program, identity: Identity, mounts: tuple[Mount, ...]) -> bool:
+    """Whether nginx has to find out itself if it can start: with few rights, or with volumes that make up for them."""
+    if program.server != "nginx" or not program.writes_to:
+        return False
+    if any(mount.path == "/var/log" for mount in mounts):  # which hides the folder for its logs
+        return True
+    restricted = identity.read_only or (identity.uid and program.needs_root_log)
+    helped = restricted and any(room(mounts, each) for each in program.writes_to)
+    return bool(helped or not (restricted or identity.uid or identity.capabilities & CHOWN))
+
+
+def joined(identity: Identity, packages: tuple[str, ...]) -> Identity:
+    """The runtime adds the groups that an image's /etc/group gives to root."""
+    if identity.uid or not packages:
+        return identity
+    return identity._replace(groups=tuple(dict.fromkeys((*identity.groups, *root_groups(commands_of(packages))))))
+
+
+def _is_program(argv: list[str], name: str, spec: core.Container, image: Image, files: Files) -> bool:
+    if image.program.stand_in:
+        volumes = tuple(mount.mountPath for mount in spec.volumeMounts or ())
+        commands = commands_of(image.packages).keys() - {*image.binaries}
+        is_client = name in commands and name not in COMMANDS
+        return not runs_here(argv, bool(spec.command) or is_client, files, volumes, commands)
+    if image.any_command:
+        return not (spec.command and name in SHELLS)
+    if brings_source(argv, files, spec.workingDir or image.workdir or "/"):
+        return False
+    if name in INTERPRETERS and len(argv) == 1:
+        # It reads its script from standard input, unless the image's own line leaves out which one it serves with.
+        return bool(image.program.ports) and not (spec.command or spec.args)
+    if name in INTERPRETERS:
+        place = posixpath.join(spec.workingDir or image.workdir or "/", argv[1])
+        # A script that a volume brings is run; one of the image's own is what the image's program stands for.
+        if argv[1].startswith("-") or place in files:
+            return False
+    return argv[0] in image.binaries or name in image.binaries
+
+
+def _inlined(argv: list[str], files: Files, cwd: str) -> list[str]:
+    """`sh FILE` as `sh -c` with the file's text: what a script does for ever is worked out once."""
+    words, first = argv, str(files.get(argv[0], "") if argv else "").partition("\n")[0]
+    if first.startswith("#!"):
+        words = [*first[2:].replace("/usr/bin/env ", "").split(), *argv]
+    if not words or words[0].rpartition("/")[2] not in SHELLS:
+        return argv
+    letters, rest = options_of(words[1:])
+    text = files.get(posixpath.join(cwd, rest[0])) if rest and not set(letters) & {"c", "s"} else None
+    if not isinstance(text, str):
+        return argv
+    return [*words[: len(words) - len(rest)], "-c", text, *rest]
+
+
+def _script(argv: list[str], name: str, spec: core.Container, commands: Any) -> tuple[Any, ...]:
+    if name in SHELLS and len(argv) == 1 and not (spec.stdin or spec.tty):
+        return ("seq", ())
+    return command_node(argv, commands)
+
+
+def refusal(argv: list[str], files: Files, commands: Any, image: str) -> str:
+    """What the kernel says of a script from a volume that it cannot execute; "" where it can.
+
+    Raises StartError where the runtime looks at it before.
+    """
+    path = argv[0]
+    if path not in files or str(files[path]).startswith("\x7fELF"):
+        return ""
+    mode = Attributes.parse(str(files[path + MARK])).mode if path + MARK in files else 0o644
+    if not mode & 0o111:
+        raise StartError(RUNC + f'exec: "{path}": permission denied')
+    first = str(files[path]).partition("\n")[0]
+    if not first.startswith("#!") or not first[2:].split():
+        return f"exec {path}: exec format error"
+    interpreter = first[2:].split()[0]
+    name = interpreter.rpartition("/")[2]
+    # The image `bash` has it in /usr/local/bin only.
+    elsewhere = interpreter == "/bin/bash" and re.fullmatch(r"(.*/)?bash(:.*)?", image)
+    there = name == "env" or (name in commands and not elsewhere)
+    return "" if there or interpreter in files else f"exec {path}: no such file or directory"
+
+
+def not_found(command: str) -> str:
+    """What runc says of a command that is not there."""
+    if "/" in command:
+        return f'exec: "{command}": stat {command}: no such file or directory'
+    return f'exec: "{command}": executable file not found in $PATH'

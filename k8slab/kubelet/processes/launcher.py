@@ -1,0 +1,175 @@
+"""The launcher: builds the environment, program and process of a container."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import replace
+from typing import Any, Protocol
+
+from k8slab.api import core_v1 as core
+from k8slab.apps.samples.echo_servers import TELLS_ENVIRONMENT
+from k8slab.client import Client
+from k8slab.containers.images import Image
+from k8slab.containers.images.settings import has_settings
+from k8slab.containers.images.variables import variables
+from k8slab.containers.process import Process
+from k8slab.errors import ApiError
+from k8slab.kubelet.parts import Host, Worker
+from k8slab.kubelet.pod.container import Container
+from k8slab.kubelet.pod.environment import Lookup, environment
+from k8slab.kubelet.pod.service_variables import from_services
+from k8slab.kubelet.pod.slow_hooks import Hook
+from k8slab.kubelet.processes.api_clients import worked
+from k8slab.kubelet.processes.cri import command_line, make_process
+from k8slab.kubelet.processes.ports import taken_ports
+from k8slab.kubelet.processes.sampling import Sampler
+from k8slab.kubelet.processes.standin import chosen, fitted, set_up
+from k8slab.kubelet.volumes.setup import with_subpaths
+
+
+class Launching(Host, Protocol):
+    """What it takes to start containers, and who hears of them."""
+
+    caches: Client
+    cni: Any
+    control_plane: Any
+    senders: Any
+    stood_in: Callable[[core.Pod], None]
+    world: Any
+
+    def memory_limit(self, container: Container) -> int | None:
+        """What a container may use before it is killed."""
+
+
+class Launched(Worker, Protocol):
+    """What a Pod's processes are given to ask, and to tell what they write."""
+
+    def etc(self) -> dict[str, str]:
+        """The files that the kubelet puts into /etc of each container."""
+
+    def wrote(self, process: Process, path: str, text: str | None) -> None:
+        """A probe or a hook has written a file of a container, or removed it (None)."""
+
+    def shared_writes(self, process: Process, until: int) -> list[tuple[int, str, str | None]]:
+        """What the scripts of other containers wrote into the volumes of a process since its start."""
+
+
+class Launcher:
+    """Makes the processes of a node's containers."""
+
+    def __init__(self, kubelet: Launching) -> None:
+        self.kubelet = kubelet
+
+    def began(self, worker: Worker, container: Container) -> None:
+        """A container runs."""
+        limit = self.kubelet.memory_limit(container)
+        self.kubelet.eviction.began(worker, container, container.process.memory_bound(limit))
+        if container.process.sends():
+            self.kubelet.senders[container.id] = (worker, container)
+        self.kubelet.world.began(container)
+        questions = container.process.questions()
+        container.process.followed = bool(questions) and self.kubelet.cni.follow(container.id, questions)
+        if questions and not container.process.followed:
+            Sampler(worker, container)
+
+    def hook(self, worker: Worker, container: Container, command: list[str], then: Any) -> None:
+        """Start a hook that takes its time; `then` is called with its result."""
+        Hook(worker, container, command, then)
+
+    def ended(self, container: Container) -> None:
+        """A container does not run any more."""
+        if self.kubelet.control_plane is not None:
+            self.kubelet.control_plane.ended(self.kubelet, container)
+        if container.client is not None:
+            container.client.stop()
+            container.client = None
+        self.kubelet.eviction.ended(container.id)
+        self.kubelet.disk.fillers.pop(container.id, None)
+        self.kubelet.senders.pop(container.id, None)
+        self.kubelet.cni.leave(container.id)
+        self.kubelet.world.ended(container)
+
+    def environment(self, worker: Worker, spec: core.Container) -> dict[str, str]:
+        """A container's variables. Raises ConfigError."""
+        pod, sandbox = worker.pod, worker.sandbox
+        # Who starts only what its image says does not look at them: they are found when somebody asks.
+        image = self.image_of(pod, spec)
+        looks = spec.command or spec.args or (image is not None and (image.program.refuses_env or _tells(image)))
+        services = self.service_variables(pod) if looks else {}
+        own = variables(image, spec.image or "") if image is not None else {}
+        lookup = Lookup(self.kubelet.caches, pod.metadata.namespace)
+        return environment(pod, spec, lookup, sandbox.facts(), services, own, sandbox.volumes)
+
+    def image_of(self, pod: core.Pod, spec: core.Container) -> Image | None:
+        """What runs in a container, if its image is on the disk."""
+        image = self.kubelet.images.present(spec.image or "")
+        return image and chosen(image, pod, spec, self.kubelet.images.registry)
+
+    def service_variables(self, pod: core.Pod, revision: str = "") -> dict[str, str]:
+        """Variables about Services: `kubernetes` always, the namespace's own unless enableServiceLinks is false.
+
+        `revision`: as they were then, if that is still known.
+        """
+        namespace = pod.metadata.namespace
+        then = {"resource_version": revision, "resource_version_match": "Exact"} if revision else {}
+        try:
+            services = [self.kubelet.caches.get("services", "kubernetes", "default")]
+            if pod.spec.enableServiceLinks is not False:
+                services.extend(self.kubelet.caches.list("services", namespace, **then).items)
+        except ApiError:
+            return self.service_variables(pod) if revision else {}
+        return from_services(services)
+
+    def _sharing(self, worker: Worker) -> list[Container]:
+        """The containers with which a Pod's share their ports: those of all Pods in the machine's network."""
+        if not worker.pod.spec.hostNetwork or worker.static:
+            return worker.containers
+        others = [each for each in self.kubelet.workers.values() if each.pod.spec.hostNetwork and each is not worker]
+        return [*worker.containers, *(container for each in others for container in each.containers)]
+
+    def process(self, worker: Launched, container: Container, image: Image, env: dict[str, str]) -> Process:
+        """Start a container's process. Raises StartError."""
+        kubelet, program = self.kubelet, image.program
+        container.spec = with_subpaths(container.spec, env)
+        if program.stand_in:
+            program = fitted(program, worker.pod, container, worker.ip, kubelet.memory_limit(container))
+            if not program.client and not any(each.client for each in worker.containers):
+                kubelet.stood_in(worker.pod)
+        elif has_settings(image) and not worker.static:
+            program = set_up(program, container.spec, env, worker.sandbox.volumes)
+        is_component = worker.static or _is_scheduler(container.spec, image)
+        words = command_line(container.spec, image, env) if program.client or is_component else []
+        if program.client:
+            program = worked(program, kubelet.client, worker.pod, container, words, env)
+        if is_component and kubelet.control_plane is not None:
+            program = kubelet.control_plane.began(kubelet, worker, container, words, program)
+        if program is not image.program:
+            image = replace(image, program=program)
+        process = make_process(
+            container.spec,
+            image,
+            env,
+            worker.sandbox.volumes,
+            kubelet.clock,
+            worker.ask,
+            worker.etc,
+            container.identity,
+            worker.shared_writes,
+            worker.pod,
+            worker.wrote,
+            taken_ports(self._sharing(worker), container),
+        )
+        worker.sandbox.mounts.show_disks(container, process)
+        return process
+
+
+def _is_scheduler(spec: core.Container, image: Image) -> bool:
+    return (spec.command or image.entrypoint or ("",))[0].endswith("kube-scheduler")
+
+
+def _tells(image: Image) -> bool:
+    """Whether what an image starts by itself may show its environment: a script that it brings, or such a server."""
+    server = image.program.server
+    return (isinstance(server, str) and server in TELLS_ENVIRONMENT) or (
+        not image.binaries and bool(image.cmd) and image.cmd[0] in ("python", "python3", "node", "ruby")
+    )

@@ -1,0 +1,35 @@
+"""Asks once a second in place of loops that ask too often to be followed (`containers/response_samples.py`)."""
+
+from __future__ import annotations
+
+from k8slab.containers.process import Process
+from k8slab.containers.response_samples import Samples
+from k8slab.kubelet.parts import Worker
+from k8slab.kubelet.pod.container import RUNNING, Container
+from k8slab.runtime.exchange import Answer, HTTPRequest
+from k8slab.sim.clock import SECOND
+
+MOST_TARGETS = 4
+
+
+class Sampler:
+    """The loops of one Pod's container, as long as its process runs."""
+
+    __slots__ = ("container", "process", "worker")
+
+    def __init__(self, worker: Worker, container: Container) -> None:
+        self.worker, self.container = worker, container
+        self.process: Process = container.process
+        self.process.samples = Samples()
+        self.look()
+
+    def look(self) -> None:
+        """Ask each target, and again in a second."""
+        if self.container.process is not self.process or self.container.state != RUNNING:
+            return
+        clock = self.worker.clock
+        for host, port, path in list(self.process.sends())[:MOST_TARGETS]:
+            request = HTTPRequest(path, host=host, port=port, tls=port == 443, unheard=1)
+            answer = Answer(*self.worker.ask("exchange", (host, port, request)))
+            self.process.samples.take((host, port, path), clock.now, answer)
+        clock.call_after(SECOND, self.look)

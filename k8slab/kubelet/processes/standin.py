@@ -1,0 +1,190 @@
+"""Stand-ins: what runs in containers whose programs nobody has described.
+
+They do what their Pod expects of them: they listen on the ports that their container declares and on those of its
+probes, answer every request, and run commands that the simulated shell knows. In init containers and Jobs they do their
+work and end.
+"""
+
+from __future__ import annotations
+
+import posixpath
+import re
+from dataclasses import replace
+from functools import lru_cache
+from typing import Any
+
+from k8slab.api import core_v1 as core
+from k8slab.containers.images import Image
+from k8slab.containers.images.name_matching import by_ports, is_database
+from k8slab.containers.images.registry import ImageRegistry
+from k8slab.containers.images.settings import adjusted
+from k8slab.kubelet.pod.container import INIT, Container
+from k8slab.kubelet.prober.run import port_number
+from k8slab.runtime.packages import STAND_IN, tools_in
+from k8slab.runtime.program import Program
+from k8slab.sim.clock import MILLISECOND, SECOND
+
+WORK = 2 * SECOND
+"""How long an init container or a Job of unknown kind takes."""
+HELM_HOOK = "helm.sh/hook"
+"""Pods with this annotation are tests and tasks."""
+QUESTIONS = frozenset(("version", "help", "--version", "--help", "-v", "-V", "-h"))
+"""Arguments with which programs only tell something."""
+LANGUAGES = {"python": "python", "python3": "python", "node": "node", "php": "php"}
+SCRIPT = re.compile(r"(?:^|[\s/;&])(python3?|node|php)\s+(?:-u\s+|-f\s+)?([\w./-]+\.(?:py|js|mjs|php))\b")
+LONGEST = 20_000
+"""How many characters of a container's commands are searched for tools."""
+NONROOT = "65532"
+PAGE = """\
+{image}: a stand-in of k8slab answers in place of the real program
+Pod: {pod}
+Node: {node}
+Address: {address}
+"""
+
+
+def user(image: Image, pod: core.Pod, spec: Any) -> str:
+    """As whom an image runs; one of which nothing is known keeps to what its Pod demands."""
+    if not image.program.stand_in or image.user:
+        return image.user
+    own, whole = spec.securityContext, pod.spec.securityContext
+    demanded = own.runAsNonRoot if own is not None and own.runAsNonRoot is not None else whole and whole.runAsNonRoot
+    return NONROOT if demanded else image.user
+
+
+def chosen(image: Image, pod: core.Pod, spec: Any, registry: ImageRegistry) -> Image:
+    """What runs of an image: one of which only its name is known is taken for what that says, where it fits.
+
+    It does where the container starts what the image does, needs no other ports and pages, and asks for no rights
+    that the real image would not live with. A database is one in any container, since its clients expect it.
+    """
+    declared = frozenset(port.containerPort for port in spec.ports or ())
+    if not image.kin and image.program.stand_in and image.program.ports is None and (kin := by_ports(declared)):
+        known = registry.taken(replace(image, kin=kin), whole=False)
+        return replace(known, about=known.about.replace("by its name", "by its port"))
+    if image.program.stand_in and (language := language_of(spec)):
+        return replace(registry.speaking(image, language), user=user(image, pod, spec))
+    if not image.kin:
+        return equipped(image, spec) if image.program.stand_in else image
+    other = registry.taken(image, whole=False) if is_database(image.kin) else image
+    if spec.command or spec.args:
+        return other
+    known = registry.taken(image)
+    ports = declared.union(probed(spec))
+    pages = [probe.httpGet.path or "/" for probe in _probes(spec) if probe.httpGet is not None]
+    needed = known.program.needs_env
+    named = {each.name for each in spec.env or ()}
+    fits = ports.issubset(known.program.ports or ()) and set(pages) <= {"/"} and not _is_strict(pod, spec)
+    return known if fits and (not needed or named & {*needed}) else other
+
+
+def _is_strict(pod: core.Pod, spec: Any) -> bool:
+    """Whether a container has fewer rights than official images take for granted."""
+    own = spec.securityContext
+    if any(each is not None and (each.runAsUser or each.runAsNonRoot) for each in (own, pod.spec.securityContext)):
+        return True
+    return bool(own and (own.readOnlyRootFilesystem or (own.capabilities and own.capabilities.drop)))
+
+
+def equipped(image: Image, spec: Any) -> Image:
+    """A stand-in with the tools that its name and its commands promise: `someone/stress` has `stress`."""
+    called = " ".join([spec.image or "", *(spec.command or ()), *(spec.args or ())])
+    tools = tools_in(called[:LONGEST])
+    return replace(image, packages=(*STAND_IN, *tools)) if tools and not image.packages else image
+
+
+def language_of(spec: Any) -> str:
+    """The language of a script that a container runs from one of its volumes; empty where it runs none.
+
+    >>> mount = core.VolumeMount(name="code", mountPath="/src/app.py")
+    >>> language_of(core.Container(name="a", command=["python", "app.py"], workingDir="/src", volumeMounts=[mount]))
+    'python'
+    """
+    found = SCRIPT.search(" ".join([*(spec.command or ()), *(spec.args or ())]))
+    if found is None:
+        return ""
+    path = posixpath.join(spec.workingDir or "/", found[2])
+    places = [mount.mountPath.rstrip("/") for mount in spec.volumeMounts or ()]
+    return LANGUAGES[found[1]] if any(f"{path}/".startswith(f"{place}/") for place in places) else ""
+
+
+def _probes(spec: Any) -> list[Any]:
+    return [each for each in (spec.startupProbe, spec.readinessProbe, spec.livenessProbe) if each]
+
+
+def fitted(program: Program, pod: core.Pod, container: Container, address: str, limit: int | None) -> Program:
+    """The program as its Pod expects it.
+
+    Args:
+        program: a stand-in.
+        pod, container: where it runs.
+        address: the Pod's.
+        limit: bytes of memory that the container may use.
+    """
+    spec = container.spec
+    others = [each for each in pod.spec.containers if each.name != container.name]
+    theirs = {port.containerPort for each in others for port in each.ports or ()}
+    # A probe may ask a sidecar how its container is.
+    asked_here = [port for port in probed(spec) if port not in theirs]
+    ports = tuple(dict.fromkeys([port.containerPort for port in spec.ports or ()] + asked_here))
+    elsewhere = any(each.ports for each in others)
+    if program.ports:
+        program = program.but(ports=_left(program.ports, spec, others))
+    page = PAGE.format(image=spec.image, pod=pod.metadata.name, node=pod.spec.nodeName, address=address)
+    owners = (owner.kind for owner in pod.metadata.ownerReferences or ())
+    asked = [*(spec.command or ()), *(spec.args or ())][-1:]
+    finishes = container.kind == INIT or "Job" in owners or HELM_HOOK in (pod.metadata.annotations or {})
+    finishes = finishes or (bool(asked) and asked[0] in QUESTIONS)
+    return _made(program, ports if ports or elsewhere else None, page, finishes, limit)
+
+
+def set_up(program: Program, spec: Any, env: dict[str, str], volumes: dict[str, Any]) -> Program:
+    """A server with many settings, as its container has set it up."""
+    own = (volumes.get(mount.name) or {} for mount in spec.volumeMounts or ())
+    files = [text[:LONGEST] for each in own for text in each.values() if isinstance(text, str)]
+    names = env if spec.envFrom else [each.name for each in spec.env or ()]
+    values = [f"{name}={env.get(name, '')}" for name in names]
+    expected = [*(port.containerPort for port in spec.ports or ()), *probed(spec)]
+    return adjusted(program, expected, [*(spec.command or ()), *(spec.args or ()), *values, *files])
+
+
+def _left(ports: tuple[int, ...], spec: Any, others: list[core.Container]) -> tuple[int, ...]:
+    """The image's own ports, apart from those on which another container of the Pod serves.
+
+    A second container with the same image and a command of its own is a worker or does something now and then.
+    """
+    if spec.command and any(each.image == spec.image and not each.command for each in others):
+        return ()
+    taken = {port.containerPort for each in others for port in each.ports or ()}
+    return tuple(port for port in ports if port not in taken)
+
+
+def probed(spec: Any) -> list[int]:
+    """The ports on which a container is asked whether it is well."""
+    found = []
+    for probe in _probes(spec):
+        target = probe.httpGet or probe.tcpSocket or probe.grpc
+        if target:
+            found.append(port_number(spec, target.port))
+    return [port for port in found if port]
+
+
+@lru_cache(maxsize=1024)
+def _described(ports: tuple[int, ...] | None, finishes: bool) -> str:
+    if finishes:
+        return "a stand-in for this program has done its work"
+    where = "every port" if ports is None else "port " + ", ".join(map(str, ports)) if ports else "no port"
+    return f"a stand-in for this program runs; it listens on {where}"
+
+
+def _made(program: Program, ports: tuple[int, ...] | None, page: str, finishes: bool, limit: int | None) -> Program:
+    changes: dict[str, Any] = {"body": program.body or page}
+    changes["ports"] = ports if program.ports is None else tuple(dict.fromkeys((*program.ports, *(ports or ()))))
+    if limit:
+        changes["memory"] = min(program.memory, limit // 2)
+    if finishes:
+        changes["runs_for"] = WORK
+    if program.server is not None:
+        return program.but(**changes)
+    said = (min(program.ready_after, WORK) - MILLISECOND, "k8slab: " + _described(ports, finishes))
+    return program.but(logs=(*program.logs, said), **changes)

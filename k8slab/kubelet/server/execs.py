@@ -1,0 +1,337 @@
+"""Commands that run in a container beside its own process (`kubectl exec`; containerd's streaming server).
+
+A session's process is a script: it is run ahead on virtual time like any other, and timers deliver what it does when
+its time comes. What it writes into files, the container's process and its probes see.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from itertools import count
+from typing import Any
+
+from k8slab.containers.commandline import command_node
+from k8slab.containers.process import Process
+from k8slab.kubelet.parts import Worker
+from k8slab.kubelet.pod.admission import bytes_of
+from k8slab.kubelet.pod.container import Container
+from k8slab.kubelet.processes.cri import not_found
+from k8slab.kubelet.processes.process_list import environment_of, root_of, seen, tasks
+from k8slab.kubelet.processes.signals import send
+from k8slab.kubelet.server.sessions import LOOK_AHEAD, Session, exited, internal_error
+from k8slab.kubelet.volumes.writes import write_file
+from k8slab.runtime.appended_files import whole
+from k8slab.runtime.filesystem import FileSystem, removed
+from k8slab.runtime.outcome import FOREVER
+from k8slab.runtime.packages import added
+from k8slab.runtime.program import Program
+from k8slab.runtime.system_files import VIRTUAL
+from k8slab.runtime.titles import Task
+from k8slab.shell.builtin.table import COMMANDS
+from k8slab.shell.endless import endless
+from k8slab.shell.process_state import MAIN
+from k8slab.shell.versions import version_told
+from k8slab.sim.clock import SECOND
+
+FIRST_PID, PID_STEP = 7, 6
+MOMENT = 2 * SECOND
+"""Less than somebody needs for the next line."""
+KILLED, HUNG_UP = 137, 129
+NOT_SIMULATED = "k8slab does not simulate"
+NOTHING = ("seq", ())
+"""The script of a command that the runtime could not start."""
+
+
+class Exec(Session):
+    """A command that runs in a container."""
+
+    def __init__(self, worker: Worker, container: Container, options: dict[str, Any], sink: Any) -> None:
+        super().__init__(worker, container, options, sink)
+        self.pid, self.told = FIRST_PID, 0
+        self.command = [str(word) for word in options.get("command") or ()]
+        pids: list[int] = [each.pid for each in container.sessions if isinstance(each, Exec)]
+        pids.extend(each.pid for each in container.process.guests)
+        if worker.pod.spec.shareProcessNamespace or worker.pod.spec.hostPID:
+            pids.extend(int(str(pid)) for pid, _ in seen(worker, container.process))
+        self.pid = max(pids) + PID_STEP if pids else FIRST_PID
+        worker.sandbox.mounts.catch_up()
+        container.sessions.append(self)
+        missing = self._missing()
+        if missing:
+            self.process = self._begin(NOTHING)
+            self.worker.later(1, self._refuse, missing)
+            return
+        self.process = self._begin(command_node(self.command, container.process.commands))
+        if endless(self.process.script):
+            self._use("cpu", self.process.turn().millicores, FOREVER)
+        self.plan()
+
+    @property
+    def waiting(self) -> bool:
+        """A command that never began waits for nobody, nor does one whose container is about to end."""
+        ending = self.container.ending
+        doomed = ending is not None and ending.at <= self.clock.now + MOMENT
+        return super().waiting and self.process.script != NOTHING and not doomed
+
+    def _missing(self) -> str:
+        """What the runtime says where there is no such command."""
+        if not self.command:
+            return "no command specified"
+        found, name = self.command[0], self.command[0].rsplit("/", 1)[-1]
+        image = self.kubelet.launcher.image_of(self.worker.pod, self.container.spec)
+        if image is None or image.any_command:
+            return ""
+        process = self.container.process
+        known = found in image.binaries or name in image.binaries or name in process.program.checks
+        if image.shell:
+            files = process.files_at(self.clock.now)
+            installed = name in (process.commands or COMMANDS) and name not in removed(files)
+            known = known or installed or found in files or name in added(files)
+            known = known or version_told(name, self.command, process.env, process.image) is not None
+        if image.shell and "/" in found and (unfit := self._unfit(found)):
+            return unfit
+        if known:
+            return ""
+        if image.program.stand_in:
+            return f"{NOT_SIMULATED} {name}: a stand-in runs in place of {self.container.spec.image}"
+        return not_found(found)
+
+    def _unfit(self, path: str) -> str:
+        """What the runtime says of a path that leads to no program; "" where it does."""
+        main = self.container.process
+        files = FileSystem(main.files_at(self.clock.now), main.mounts, main.commands, dict.fromkeys(VIRTUAL, str))
+        who = main.identity
+        if files.is_directory(path):
+            return f'exec: "{path}": is a directory'
+        if path in files and not files.allows(path, who.uid, (who.gid, *who.groups), 1):
+            return f'exec: "{path}": permission denied'
+        return ""
+
+    def _binaries(self) -> tuple[str, ...]:
+        """The programs of the image, which the shell's own commands do not stand for."""
+        image = self.kubelet.launcher.image_of(self.worker.pod, self.container.spec)
+        names = [word.rsplit("/", 1)[-1] for word in (image.binaries if image is not None else ())]
+        return tuple(name for name in names if name not in (self.container.process.commands or COMMANDS))
+
+    def _refuse(self, reason: str) -> None:
+        if reason.startswith(NOT_SIMULATED):
+            self.finish(internal_error(f"error executing command in container: {reason}"))
+            return
+        identity = self.kubelet.container_id()
+        text = (
+            f'failed to exec in container: failed to start exec "{identity}": OCI runtime exec failed: exec failed: '
+            f"unable to start container process: {reason}: unknown"
+        )
+        self.finish(internal_error(f"error executing command in container: {text}"))
+
+    def _begin(self, node: tuple[Any, ...]) -> Process:
+        main, now = self.container.process, self.clock.now
+        return Process(
+            Program(ready_after=0, ports=(), memory=0, cpu=0, checks=main.program.checks),
+            now,
+            self.clock.unix_us,
+            node,
+            env=self._environment(),
+            files=main.files_at(now),
+            ask=self.ask,
+            clock=self.clock,
+            argv=tuple(self.command),
+            stdin="stdin" in self.wanted,
+            tty=self.tty,
+            raw=True,
+            neighbour=main,
+            verdict=(0, "ok\n") if main.ready(now) else (1, ""),
+            cwd=main.cwd,
+            identity=main.identity,
+            serves=self._binaries(),
+            mounts=main.mounts,
+            packages=main.packages,
+            image=main.image,
+            pid=self.pid,
+        )
+
+    def _environment(self) -> dict[str, str]:
+        """That of the container, as it was at its start."""
+        process, spec = self.container.process, self.container.spec
+        env = dict(process.env)
+        home = {"HOME": env.pop("HOME")} if "HOME" in env else {}
+        if not (spec.command or spec.args):
+            services = self.kubelet.launcher.service_variables(self.worker.pod, process.born)
+            env.update((name, value) for name, value in services.items() if name not in env)
+        return {**env, **({"TERM": "xterm"} if self.tty else {}), **home}
+
+    def ask(self, kind: str, target: Any) -> Any:
+        """A question of the process: about its neighbours, or to the world outside."""
+        main = self.container.process
+        if kind == "root":
+            return root_of(self.worker, main, target)
+        if kind == "environ":
+            return environment_of(self.worker, main, target)
+        if kind == "put":
+            return self.worker.ask(kind, (main, target))
+        if kind == "usage":
+            return main.memory(self.clock.now)
+        if kind == "tasks":
+            return tasks(self.worker, main) | self._tasks()
+        if kind != "processes":
+            # Who writes a page and asks for it in the same breath gets the new one.
+            written = self.process.written_so_far()
+            for path, text in written[self.told :]:
+                main.touch(path, text, self.clock.now)
+            self.told = len(written)
+            return self.worker.ask(kind, main if kind == "ports" else target)
+        others = [(each.pid, each) for each in self.container.sessions if isinstance(each, Exec)]
+        there = [*others, *((number, each) for number, each in self._guests() if number != self._own(each))]
+        return [*seen(self.worker, main), *([number, " ".join(title_of(each))] for number, each in there)]
+
+    def _tasks(self) -> dict[int, Task]:
+        """What is known of the commands that run in its container, and of the servers that these have started."""
+        main, now = self.container.process, self.clock.now
+        uses, terminals = main.uses(now), count(int(main.terminal is not None))
+        found = {pid: Task(1, main.identity.uid, age=now - each.started) for pid, each in self._guests()}
+        for each in self.container.sessions:
+            if isinstance(each, Exec):
+                cpu, memory = uses.get(each.pid, (0, 0))
+                terminal, age = next(terminals) if each.tty else -1, now - each.process.started
+                found[each.pid] = Task(int(isinstance(each, Leftover)), main.identity.uid, terminal, age, cpu, memory)
+        return found
+
+    def _own(self, guest: Process) -> int:
+        """The number of the session that is this server itself, in the foreground; 0 where there is none."""
+        sessions = (each for each in self.container.sessions if isinstance(each, Exec) and each.pid == guest.pid)
+        return next((each.pid for each in sessions if list(title_of(each)) == list(guest.argv)), 0)
+
+    def _guests(self) -> list[tuple[int, Process]]:
+        """The servers that somebody has started, by their numbers: the next one while who started them is there."""
+        there = {each.pid for each in self.container.sessions if isinstance(each, Exec)}
+        guests = self.container.process.guests
+        return [(each.pid + (each.pid in there and not self._own(each)), each) for each in guests]
+
+    def act(self, kind: str, value: Any) -> None:
+        """Let others see a file that was written, and feel a signal."""
+        if kind == "file":
+            path, text = value
+            write_file(self.worker, self.container, path, whole(text), by=self)
+            return
+        if kind == MAIN:
+            self.container.process.said.extend((self.clock.now, line) for line in value.splitlines())
+            return
+        if kind == "serve":
+            self._house(*value)
+            return
+        if kind in ("memory", "cpu"):
+            self._use(kind, *value)
+            return
+        if kind == "quit":
+            main = self.container.process
+            main.guests = [each for each in main.guests if each.program != value]
+            return
+        if kind == "reload":
+            main = self.container.process
+            alike = (each for each in main.guests if type(each.program.server) is type(value.server))
+            next(alike, main).reload(value, self.clock.now)
+            self.container.probe_again()
+            return
+        pid, number = value
+        main = self.container.process
+        main.guests = [each for its_pid, each in self._guests() if its_pid != pid]
+        if send(self.worker, main, pid, number):
+            return
+        for session in list(self.container.sessions):
+            if isinstance(session, Exec) and session.pid == pid:
+                session.finish(exited(session.command, 128 + number))
+
+    def _use(self, kind: str, amount: int, until: int) -> None:
+        """It takes memory or processors, which count as its container's: who takes too much ends all that is in it."""
+        main = self.container.process
+        main.beside.append((self.pid, kind, amount, until))
+        limit = bytes_of(self.container.actual, "memory")
+        if kind == "memory" and amount > 0 and limit is not None and main.memory(self.clock.now) > limit:
+            self.worker.stopper.exhaust(self.container)
+
+    def look(self) -> None:
+        """Is it over, or has it done more than a lab can bear?"""
+        now = self.clock.now
+        story = self.process.story(now)
+        if story.exit_at is not None and self.process.started + story.exit_at <= now:
+            for _, kind, command, end in story.effects:
+                if kind == "left":
+                    Leftover(self, command.removeprefix("nohup ").split() or self.command, self.process.started + end)
+            self.finish(exited(self.command, story.code))
+        elif story.again_at is not None and self.next_look(now) is None and self.position >= len(self._events):
+            self.finish(exited(self.command, KILLED))
+
+    def detach(self) -> None:
+        """The client is gone: its terminal hangs up, or its end of the pipe is closed."""
+        if self.status is None and self.tty:
+            self.finish(exited(self.command, HUNG_UP))
+        else:
+            self.end_input()
+        super().detach()
+
+    def _house(self, program: Program, argv: list[str]) -> None:
+        """A server that it starts answers in the container's name; in the background it outlives the session."""
+        main = self.container.process
+        guest = Process(
+            program, self.clock.now, self.clock.unix_us, None, env=self.process.env, ask=self.ask, clock=self.clock,
+            argv=tuple(argv), neighbour=main, cwd=self.process.cwd, pid=self.pid, identity=main.identity,
+            packages=main.packages, image=main.image,
+        )  # fmt: skip
+        main.guests.append(guest)
+        self.container.probe_again()
+
+    def finish(self, status: dict[str, Any]) -> None:
+        """End the session, and with it the server that it runs in the foreground."""
+        story = self.process.story(self.clock.now)
+        if story is None or story.exit_at is None:
+            self._release()
+        super().finish(status)
+
+    def _release(self) -> None:
+        main = self.container.process
+        main.guests = [each for each in main.guests if each.pid != self.pid]
+        main.beside = [each for each in main.beside if each[0] != self.pid]
+
+    def container_ended(self) -> None:
+        """It is killed with the container."""
+        self.deliver()
+        self.finish(exited(self.command, KILLED))
+
+
+class Leftover(Exec):
+    """What a command has left running in the background (`yes >/dev/null &`), until `end` (lab time) or a signal."""
+
+    def __init__(self, before: Exec, command: list[str], end: int) -> None:
+        Session.__init__(self, before.worker, before.container, {}, None)
+        self.process, self.position, self.pid, self.told = before.process, before.position, before.pid, before.told
+        self.command, self.end = command, end
+        # It goes on under the number that `$!` has told, with what it uses.
+        main, story = self.container.process, self.process.story(self.clock.now)
+        self.pid = next((pid for _, kind, pid, _ in story.effects if kind == "job"), before.pid)
+        main.beside = [(self.pid, *each[1:]) if each[0] == before.pid else each for each in main.beside]
+        self.container.sessions.append(self)
+        self.plan()
+
+    def look(self) -> None:
+        """Is it over?"""
+        story = self.process.story(self.clock.now)
+        self.end = next((self.process.started + end for _, kind, _, end in story.effects if kind == "left"), 0)
+        if self.end <= self.clock.now:
+            self.finish(exited(self.command, 0))
+
+    def next_look(self, now: int) -> int | None:
+        """When more is known of it, or it ends."""
+        story = self.process.story(now + LOOK_AHEAD)
+        times = (self.end, FOREVER if story.again_at is None else self.process.started + story.again_at)
+        return min((at for at in times if now < at < FOREVER), default=None)
+
+    def finish(self, status: dict[str, Any]) -> None:
+        """End it, and all that it serves and uses."""
+        self._release()
+        Session.finish(self, status)
+
+
+def title_of(process: Any) -> Sequence[str]:
+    """The command line of a session, or of a server that one has started."""
+    words: Sequence[str] = process.command if isinstance(process, Exec) else process.argv
+    return words

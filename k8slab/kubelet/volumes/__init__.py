@@ -1,0 +1,1 @@
+"""Volumes on a node: set-up, mounts and their data."""

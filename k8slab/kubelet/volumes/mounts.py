@@ -1,0 +1,285 @@
+"""A Pod's mounts of persistent storage, whose writes all other mounts see."""
+
+from __future__ import annotations
+
+import re
+from string import ascii_lowercase
+from typing import TYPE_CHECKING, Any
+
+from k8slab.api import core_v1 as core
+from k8slab.api import quantity
+from k8slab.api.volumes import PROVISIONED_BY
+from k8slab.containers.process import Process
+from k8slab.errors import ApiError
+from k8slab.kubelet.host.log_files import logs
+from k8slab.kubelet.host.runtime_files import live_files
+from k8slab.kubelet.pod.container import RUNNING, Container
+from k8slab.kubelet.volumes.backing_store import FOLDER, ROOT, Storage, updated
+from k8slab.kubelet.volumes.hostpath import HostPaths
+from k8slab.kubelet.volumes.setup import ITSELF, Files, inside_of, mounted, written_back
+from k8slab.kubelet.volumes.writes import deliver
+from k8slab.runtime.filesystem import MARK, Attributes
+from k8slab.runtime.mounts import on_disks
+
+if TYPE_CHECKING:
+    from k8slab.kubelet.parts import Worker
+
+
+KEYS = ("/etc/kubernetes/", "/var/lib/kubelet/")
+"""Where a machine has certificates."""
+SECRET = re.compile(
+    r"/etc/kubernetes/([^/]+\.conf|manifests/[^/]+\.yaml|pki/.+\.key)|/root/\.kube/config"
+    r"|/var/lib/kubelet/pki/[^/]+\.(key|pem)"
+)
+"""What nobody but root may read, as kubeadm leaves it."""
+DISKS = re.compile(r"\b(ebs|pd|disk|cinder)\b")
+"""In the names of drivers whose volumes are block devices."""
+OVERHEAD = 40
+"""A file system needs about one part in so many of its disk for itself."""
+
+
+class Mounts:
+    """What one Pod has mounted of what outlives it.
+
+    Attributes:
+        places: where each volume's files are.
+        saved: each volume's files as they were when the place last heard of them.
+        disks: the bytes of those volumes that are disks of their own.
+        bound: the directories of `local` PersistentVolumes by their names; the kubelet mounts each anew for the Pod.
+    """
+
+    __slots__ = ("bound", "disks", "places", "saved", "worker")
+
+    def __init__(self, worker: Worker) -> None:
+        self.worker = worker
+        self.places: dict[str, tuple[Storage, str]] = {}
+        self.saved: dict[str, Files] = {}
+        self.disks: dict[str, int] = {}
+        self.bound: dict[str, str] = {}
+
+    def seen(self, storage: Storage, key: str, files: Files) -> Files:
+        """The files of a place with what this Pod's running containers have written so far; nothing changes."""
+        worker = self.worker
+        volumes = dict(worker.sandbox.volumes)
+        for container in worker.containers:
+            if container.state == RUNNING and container.process is not None and container.spec.volumeMounts:
+                written_back(container.spec, volumes, container.process.files_at(worker.clock.now))
+        for name, place in self.places.items():
+            if place[0] is storage and place[1] == key and name in self.saved:
+                files = updated(files, _changes(self.saved[name], volumes.get(name) or {}))
+        return files
+
+    def set_up(self, volumes: dict[str, Files]) -> None:
+        """Mount: fill in what is there. Raises MountError where a hostPath's type does not fit."""
+        worker = self.worker
+        self.drop()
+        for volume in worker.pod.spec.volumes or ():
+            place = self._place(volume)
+            if place is not None:
+                storage, key = place
+                for other in list(storage.users.get(key, {}).values()):
+                    other.flush()
+                volumes[volume.name] = self.saved[volume.name] = self._there(storage, key)
+                self.places[volume.name] = place
+                storage.users.setdefault(key, {})[worker.uid] = self
+
+    def drop(self) -> None:
+        """Unmount everything."""
+        for storage, key in self.places.values():
+            users = storage.users.get(key, {})
+            users.pop(self.worker.uid, None)
+            if not users:
+                storage.users.pop(key, None)
+        self.places.clear()
+        self.saved.clear()
+        self.disks.clear()
+        self.bound.clear()
+
+    def show_disks(self, container: Container, process: Process) -> None:
+        """Let a container's process see the devices and the sizes of the disks that it has mounted."""
+        if self.places:
+            bare = {
+                each.mountPath.rstrip("/") for each in container.spec.volumeMounts or () if self._is_bare(each.name)
+            }
+            process.mounts = tuple(
+                each._replace(mode=0o755, gid=0) if each.path in bare else each for each in process.mounts
+            )
+            folders = {name: key for name, (_, key) in self.places.items() if key.startswith(ROOT)}
+            sources = {
+                each.mountPath.rstrip("/"): folders.get(each.name, "") for each in container.spec.volumeMounts or ()
+            }
+            process.mounts = tuple(each._replace(source=sources.get(each.path, "")) for each in process.mounts)
+        if self.disks:
+            devices = {name: f"/dev/sd{ascii_lowercase[1 + number % 25]}" for number, name in enumerate(self.disks)}
+            own = (mount for mount in container.spec.volumeMounts or () if mount.name in devices)
+            disks = {mount.mountPath.rstrip("/"): (devices[mount.name], self.disks[mount.name]) for mount in own}
+            process.mounts = on_disks(process.mounts, disks)
+
+    def _is_bare(self, name: str) -> bool:
+        """Whether a claim has got a hostPath that nobody has prepared: it is root's, whatever `fsGroup` says."""
+        volume = next(each for each in self.worker.pod.spec.volumes if each.name == name)
+        found = self._persistent(volume) if name in self.places else None
+        if found is None or found.spec.hostPath is None:
+            return False
+        return (
+            PROVISIONED_BY not in (found.metadata.annotations or {}) and found.spec.hostPath.path.rstrip("/") != "/tmp"
+        )
+
+    def catch_up(self) -> None:
+        """What other Pods' scripts have written into its places by now is there."""
+        for storage, key in self.places.values():
+            for each in (key, *storage.around(key)):
+                for other in list(storage.users.get(each, {}).values()):
+                    if other is not self:
+                        other.flush()
+
+    def grow(self) -> None:
+        """File systems have become as large as their disks."""
+        for volume in self.worker.pod.spec.volumes or ():
+            if volume.name in self.disks and (persistent := self._persistent(volume)) is not None:
+                self.disks[volume.name] = _room_on(persistent.spec)
+        for container in self.worker.containers:
+            if container.process is not None:
+                self.show_disks(container, container.process)
+
+    def flush(self) -> None:
+        """What running containers have written so far is on the disk."""
+        if self.places:
+            for container in self.worker.containers:
+                if container.state == RUNNING and container.process is not None and container.spec.volumeMounts:
+                    take(self.worker, container)
+            self.save()
+
+    def save(self) -> None:
+        """Bring what has changed in the volumes to where they are kept, and to the others who have them mounted."""
+        for name, (storage, key) in self.places.items():
+            before, now = self.saved[name], self.worker.sandbox.volumes.get(name) or {}
+            changed = _changes(before, now)
+            if changed:
+                self.saved[name] = now
+                self._keep(storage, key, changed)
+                for other in list(storage.users[key].values()):
+                    other.hear(storage, key, changed, name if other is self else "")
+                if key != ROOT:  # what is written there reaches the machine's directories by its files
+                    storage.spread(key, changed)
+
+    def of_machine(self) -> Files:
+        """What is on the machine's disk, by full paths."""
+        return {f"/{path}": text for path, text in self._there(self.worker.kubelet.directories, ROOT).items()}
+
+    def _there(self, storage: Storage, key: str) -> Files:
+        """The files of a place; a directory of the machine has what is on its disk."""
+        if storage is not self.worker.kubelet.directories:
+            return dict(storage.kept.get(key) or {})
+        root = key.rstrip("/") + "/"
+        kubelet = self.worker.kubelet
+        found = kubelet.files.everything()
+        secret = self._credentials(root)
+        if key in secret and key not in found:
+            return {ITSELF: secret[key]}
+        if key in found or kubelet.host.kinds.get(key) == "file":
+            return storage.kept.setdefault(key, {ITSELF: found.get(key, "")})
+        if key == ROOT:
+            made = {**logs(kubelet), **live_files(kubelet)}
+            found = {**{path: str(text) for path, text in made.items() if not path.startswith("/proc/")}, **found}
+        files = {path[len(root) :]: text for path, text in found.items() if path.startswith(root) and path != root}
+        if key != ROOT:
+            storage.kept[key] = dict(files)
+            storage.spread(key, {FOLDER: ""})
+        if key != ROOT and root.startswith("/var/log/"):
+            secret = {path: str(text) for path, text in logs(kubelet).items() if path.startswith(root)}
+        # They are not kept: certificates are renewed, and made when somebody reads them.
+        shown = {**{path[len(root) :]: text for path, text in secret.items() if path.startswith(root)}, **files}
+        hidden = [path for path in shown if SECRET.fullmatch(root + path)]
+        return {**{path + MARK: str(Attributes(0o600)) for path in hidden}, **shown}
+
+    def _credentials(self, root: str) -> dict[str, Any]:
+        """The certificates and keys of the machine, where some of them may be at or below a path with a slash."""
+        kubelet = self.worker.kubelet
+        near = root.startswith(KEYS) or any(each.startswith(root) for each in KEYS)
+        return kubelet.control_plane.credentials(kubelet) if near and kubelet.control_plane is not None else {}
+
+    def _is_file(self, path: str) -> bool:
+        return path in self.worker.kubelet.files or path in self._credentials(path + "/")
+
+    def _keep(self, storage: Storage, key: str, changed: dict[str, str | None]) -> None:
+        files = self.worker.kubelet.files
+        if key != ROOT:
+            storage.kept[key] = updated(storage.kept.get(key) or {}, changed)
+            return
+        for path, text in changed.items():
+            if text is None:
+                files.pop("/" + path, None)
+            else:
+                files["/" + path] = text
+
+    def hear(self, storage: Storage, key: str, changed: dict[str, str | None], through: str = "") -> None:
+        """Files of a place were written, or removed (None): by somebody else, or `through` one of its own volumes."""
+        worker = self.worker
+        for name, place in self.places.items():
+            if place[0] is storage and place[1] == key and name != through:
+                self.saved[name] = worker.sandbox.volumes[name] = updated(worker.sandbox.volumes[name], changed)
+                for container in worker.containers:
+                    for inside, text in changed.items():
+                        for path in inside_of(container.spec, name, inside):
+                            deliver(worker, container, path, text)
+
+    def _place(self, volume: core.Volume) -> tuple[Storage, str] | None:
+        """Where a volume's files are; None for those that end with the Pod."""
+        kubelet = self.worker.kubelet
+        if volume.hostPath is not None:
+            return kubelet.directories, kubelet.host.mount(volume, self._is_file)
+        if volume.nfs is not None:
+            return kubelet.storage, f"nfs:{volume.nfs.server}:{volume.nfs.path}"
+        persistent = self._persistent(volume)
+        if persistent is None:
+            return None
+        spec = persistent.spec
+        if room := _room_on(spec):
+            self.disks[volume.name] = room
+        # A directory that was made for a claim, and is bound to no node, is reached by all of them, as in minikube.
+        is_everywhere = PROVISIONED_BY in (persistent.metadata.annotations or {}) and not spec.nodeAffinity
+        if spec.hostPath is not None and not is_everywhere:
+            path = core.Volume(name=volume.name, hostPath=spec.hostPath)
+            return kubelet.directories, kubelet.host.mount(path, self._is_file)
+        if spec.local is not None:
+            folder = self.bound[persistent.metadata.name] = HostPaths.clean(spec.local.path)
+            return kubelet.directories, folder
+        if spec.csi is not None:
+            return kubelet.storage, f"csi:{spec.csi.driver}^{spec.csi.volumeHandle}"
+        if spec.nfs is not None:
+            return kubelet.storage, f"nfs:{spec.nfs.server}:{spec.nfs.path}"
+        return kubelet.storage, f"pv:{persistent.metadata.uid}"
+
+    def _persistent(self, volume: core.Volume) -> core.PersistentVolume | None:
+        pod, client = self.worker.pod, self.worker.kubelet.client
+        name = f"{pod.metadata.name}-{volume.name}" if volume.ephemeral is not None else ""
+        if volume.persistentVolumeClaim is not None:
+            name = volume.persistentVolumeClaim.claimName
+        if not name:
+            return None
+        try:
+            claim = client.get("persistentvolumeclaims", name, pod.metadata.namespace)
+            return client.get("persistentvolumes", claim.spec.volumeName) if claim.spec.volumeName else None
+        except ApiError:
+            return None
+
+
+def _room_on(spec: core.PersistentVolumeSpec) -> int:
+    """Bytes that a disk has for files; 0 for directories and shares, which are as large as where they lie."""
+    built_in = spec.gcePersistentDisk or spec.awsElasticBlockStore or spec.azureDisk or spec.cinder
+    if not (built_in or (spec.csi is not None and DISKS.search(spec.csi.driver))):
+        return 0
+    size = quantity.value((spec.capacity or {}).get("storage", "0"))
+    return size - size // OVERHEAD
+
+
+def take(worker: Worker, container: Container) -> None:
+    """What a container has written is in the Pod's volumes."""
+    files = container.process.files_at(worker.clock.now)
+    if files != mounted(container.spec, worker.sandbox.volumes):
+        written_back(container.spec, worker.sandbox.volumes, files)
+
+
+def _changes(before: Files, now: Files) -> dict[str, str | None]:
+    return {path: now.get(path) for path in {**before, **now} if before.get(path) != now.get(path)}

@@ -1,0 +1,345 @@
+"""Volume set-up, and the files that a container finds in its volumes."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import Any
+
+from k8slab.api import core_v1 as core
+from k8slab.api import quantity
+from k8slab.api.authentication_v1 import BoundObjectReference, TokenRequest, TokenRequestSpec
+from k8slab.api.resources import pod_limits
+from k8slab.errors import ApiError
+from k8slab.kubelet.pod.environment import ConfigError, Lookup, expand, field_value, resource_value
+from k8slab.runtime.filesystem import MARK, Attributes
+from k8slab.runtime.mounts import Mount
+
+READ_ONLY = ("configMap", "secret", "projected", "downwardAPI")
+"""Volumes into which nobody may write: their files come from the API server."""
+IN_MEMORY = ("secret", "projected", "downwardAPI")
+
+
+class MountError(Exception):
+    """A volume cannot be set up yet; the text is that of a FailedMount event."""
+
+
+Files = dict[str, str]
+ITSELF = ""
+"""The path of a volume's file where the volume is one (a hostPath of a file), not a directory."""
+
+
+def set_up(
+    pod: core.Pod, lookup: Lookup, facts: dict[str, str], before: dict[str, Files] | None = None
+) -> dict[str, Files]:
+    """The files of each volume that has some from the start. Raises MountError for what is missing.
+
+    Args:
+        pod: whose volumes.
+        lookup: reads ConfigMaps and Secrets, and asks for tokens.
+        facts: downward values that only the node knows, by field path.
+        before: the files as they were: tokens stay, they renew themselves.
+    """
+    found: dict[str, Files] = {}
+    for volume in pod.spec.volumes or ():
+        files = _files(pod, volume, lookup, facts, (before or {}).get(volume.name) or {})
+        if files is not None:
+            found[volume.name] = files
+    return found
+
+
+def is_followed(volume: core.Volume) -> bool:
+    """Whether a volume's files follow what they come from."""
+    return any(each is not None for each in (volume.configMap, volume.secret, volume.downwardAPI, volume.projected))
+
+
+def sources(pod: core.Pod) -> Iterator[tuple[str, str, Any]]:
+    """The ConfigMaps and Secrets that a Pod mounts: resource, name, and how the volume refers to it."""
+    for volume in pod.spec.volumes or ():
+        if volume.configMap is not None:
+            yield "configmaps", volume.configMap.name, volume.configMap
+        if volume.secret is not None:
+            yield "secrets", volume.secret.secretName, volume.secret
+        for source in (volume.projected.sources or ()) if volume.projected is not None else ():
+            if source.configMap is not None:
+                yield "configmaps", source.configMap.name, source.configMap
+            if source.secret is not None:
+                yield "secrets", source.secret.name, source.secret
+
+
+def _files(pod: core.Pod, volume: core.Volume, lookup: Lookup, facts: dict[str, str], before: Files) -> Files | None:
+    name, group = volume.name, _group(pod)
+    if volume.configMap is not None:
+        config = volume.configMap
+        files = _keys(name, "configmaps", "configmap", config.name, config.items, config.optional, lookup)
+        return with_modes(files, config.items, config.defaultMode, group)
+    if volume.secret is not None:
+        secret = volume.secret
+        files = _keys(name, "secrets", "secret", secret.secretName, secret.items, secret.optional, lookup)
+        return with_modes(files, secret.items, secret.defaultMode, group)
+    if volume.downwardAPI is not None:
+        items = volume.downwardAPI.items
+        return with_modes(_downward(pod, items, facts), items, volume.downwardAPI.defaultMode, group)
+    if volume.projected is not None:
+        parts = (part for each in volume.projected.sources or () for part in (each.configMap, each.secret) if part)
+        keys = [item for part in parts for item in part.items or ()]
+        return with_modes(_projected(pod, volume, lookup, facts, before), keys, volume.projected.defaultMode, group)
+    if volume.persistentVolumeClaim is not None:
+        _claim(volume, lookup)
+        return {}
+    return {}
+
+
+def with_modes(files: Files, items: Any, usual: int | None, group: int = 0) -> Files:
+    """Files with their modes, where these are not 0644; the `group` of a Pod's volumes may read them all."""
+    own = {item.path: item.mode for item in items or () if item.mode is not None}
+    modes = {path: own.get(path, usual) for path in files} if own or usual not in (None, 0o644) else {}
+    others = {path: mode | (0o440 if group else 0) for path, mode in modes.items() if mode not in (None, 0o644)}
+    return {**files, **{path + MARK: str(Attributes(mode, 0, group)) for path, mode in others.items()}}
+
+
+def _group(pod: core.Pod) -> int:
+    return (pod.spec.securityContext.fsGroup if pod.spec.securityContext else None) or 0
+
+
+def _keys(volume: str, resource: str, kind: str, name: str, items: Any, optional: bool | None, lookup: Lookup) -> Files:
+    data = lookup.data(resource, name)
+    if data is None:
+        if optional:
+            return {}
+        raise MountError(f'MountVolume.SetUp failed for volume "{volume}" : {kind} "{name}" not found')
+    if not items:
+        return data
+    files: Files = {}
+    for item in items:
+        if item.key in data:
+            files[item.path] = data[item.key]
+        elif not optional:
+            raise MountError(
+                f'MountVolume.SetUp failed for volume "{volume}" : references non-existent {kind} key: {item.key}'
+                if kind == "configmap"
+                else f'MountVolume.SetUp failed for volume "{volume}" : references non-existent secret key: {item.key}'
+            )
+    return files
+
+
+def _downward(pod: core.Pod, items: Any, facts: dict[str, str]) -> Files:
+    files: Files = {}
+    for item in items or ():
+        if item.fieldRef is not None:
+            files[item.path] = field_value(pod, item.fieldRef.fieldPath, facts)
+        elif item.resourceFieldRef is not None:
+            files[item.path] = resource_value(pod, pod.spec.containers[0], item.resourceFieldRef, facts)
+    return files
+
+
+def _projected(pod: core.Pod, volume: core.Volume, lookup: Lookup, facts: dict[str, str], before: Files) -> Files:
+    files: Files = {}
+    for source in volume.projected.sources or ():
+        part: Any = source.configMap
+        if part is not None:
+            files.update(_keys(volume.name, "configmaps", "configmap", part.name, part.items, part.optional, lookup))
+        elif source.secret is not None:
+            part = source.secret
+            files.update(_keys(volume.name, "secrets", "secret", part.name, part.items, part.optional, lookup))
+        elif source.downwardAPI is not None:
+            files.update(_downward(pod, source.downwardAPI.items, facts))
+        elif source.serviceAccountToken is not None:
+            wanted = source.serviceAccountToken
+            # By its name alone: whoever asks whether there is anything in a token has it signed.
+            token = before[wanted.path] if wanted.path in before else _token(pod, volume, wanted, lookup)
+            files[wanted.path] = token
+    return files
+
+
+def _token(pod: core.Pod, volume: core.Volume, wanted: core.ServiceAccountTokenProjection, lookup: Lookup) -> Any:
+    """A token of the Pod's account, bound to the Pod; it is signed when somebody reads the file."""
+    reference = BoundObjectReference(apiVersion="v1", kind="Pod", name=pod.metadata.name, uid=pod.metadata.uid)
+    spec = TokenRequestSpec(
+        audiences=(wanted.audience,) if wanted.audience else None,
+        expirationSeconds=wanted.expirationSeconds,
+        boundObjectRef=reference,
+    )
+    account = pod.spec.serviceAccountName or "default"
+    try:
+        return lookup.client.create_token(account, pod.metadata.namespace, TokenRequest(spec=spec), sign_later=True)
+    except ApiError as error:
+        raise MountError(
+            f'MountVolume.SetUp failed for volume "{volume.name}" : failed to fetch token: {error.message}'
+        ) from None
+
+
+def _claim(volume: core.Volume, lookup: Lookup) -> None:
+    name = volume.persistentVolumeClaim.claimName
+    claim = lookup.get("persistentvolumeclaims", name)
+    if claim is None:
+        raise MountError(
+            f"Unable to attach or mount volumes: unmounted volumes=[{volume.name}]: error processing PVC "
+            f'{lookup.namespace}/{name}: failed to fetch PVC from API server: persistentvolumeclaims "{name}" not found'
+        )
+    if claim.status is None or claim.status.phase != "Bound":
+        raise MountError(
+            f"Unable to attach or mount volumes: unmounted volumes=[{volume.name}]: error processing PVC "
+            f"{lookup.namespace}/{name}: PVC is not bound"
+        )
+
+
+def with_subpaths(container: core.Container, env: dict[str, str]) -> core.Container:
+    """A container whose `subPathExpr` are filled in from its variables. Raises ConfigError where one has no value."""
+    mounts = container.volumeMounts or ()
+    if not any(mount.subPathExpr for mount in mounts):
+        return container
+    named = (name for mount in mounts for name in re.findall(r"(?<!\$)\$\(([^)]*)\)", mount.subPathExpr or ""))
+    if missing := sorted({name for name in named if not env.get(name)}):
+        raise ConfigError(f"missing value for {', '.join(missing)}")
+    filled = (each.replace(subPath=expand(each.subPathExpr, env)) if each.subPathExpr else each for each in mounts)
+    return container.replace(volumeMounts=tuple(filled))
+
+
+def mount_points(pod: core.Pod, container: core.Container, files: dict[str, Files], wall: int = 0) -> tuple[Mount, ...]:
+    """Where a container's volumes are, and who may write there; `wall` is the time, in microseconds since 1970."""
+    if not container.volumeMounts:
+        return ()
+    volumes = {volume.name: volume for volume in pod.spec.volumes or ()}
+    single = [mount for mount in container.volumeMounts if (mount.subPath or ITSELF) in (files.get(mount.name) or {})]
+    return tuple(
+        _mount_point(pod, volumes.get(mount.name), mount, mount not in single, wall) for mount in container.volumeMounts
+    )
+
+
+def _mount_point(pod: core.Pod, volume: core.Volume | None, mount: core.VolumeMount, whole: bool, wall: int) -> Mount:
+    path = mount.mountPath.rstrip("/") or "/"
+    group = _group(pod)
+    source = volume and (volume.persistentVolumeClaim or volume.nfs or volume.csi)
+    kept = any(getattr(volume, kind, None) is not None for kind in READ_ONLY)
+    memory = any(getattr(volume, kind, None) is not None for kind in IN_MEMORY)
+    empty = volume.emptyDir if volume is not None else None
+    memory = memory or (empty is not None and empty.medium == "Memory")
+    size = _room_in_memory(pod, empty) if memory else 0
+    own = volume is None or volume.hostPath is not None or volume.nfs is not None
+    return Mount(
+        path,
+        "tmpfs" if memory else "ext4",
+        "tmpfs" if memory else "/dev/sda1",
+        bool(mount.readOnly or (source and source.readOnly) or (volume and volume.image)) or kept,
+        0 if own else group,
+        0o755 if volume is not None and volume.hostPath is not None else 0o2777 if group and not own else 0o777,
+        size,
+        whole,
+        (wall,) if kept and not mount.subPath and not mount.subPathExpr else (),
+    )
+
+
+def _room_in_memory(pod: core.Pod, volume: core.EmptyDirVolumeSource | None) -> int:
+    """Bytes that a volume in memory holds: its limit, and no more than its Pod's; 0 where neither has one.
+
+    Follows calculateEmptyDirMemorySize (pkg/volume/emptydir); a Pod is limited where all of its containers are.
+    """
+    found = [quantity.value(volume.sizeLimit)] if volume is not None and volume.sizeLimit else []
+    containers = (*(pod.spec.initContainers or ()), *pod.spec.containers)
+    if all("memory" in ((each.resources and each.resources.limits) or {}) for each in containers):
+        found.append(quantity.value(pod_limits(pod)["memory"]))
+    return min(found, default=0)
+
+
+def mounted(container: core.Container, volumes: dict[str, Files]) -> Files:
+    """The files that a container sees, by full path."""
+    found: Files = {}
+    for mount in container.volumeMounts or ():
+        files = volumes.get(mount.name)
+        if not files:
+            continue
+        root = mount.mountPath.rstrip("/")
+        if mount.subPath:
+            for path, text in files.items():
+                if path.removesuffix(MARK) == mount.subPath:
+                    found[root + path[len(mount.subPath) :]] = text
+                elif path.startswith(mount.subPath.rstrip("/") + "/"):
+                    found[root + path[len(mount.subPath.rstrip("/")) :]] = text
+            continue
+        for path, text in files.items():
+            found[root + path if path in (ITSELF, MARK) else f"{root}/{path}"] = text
+    return found
+
+
+def written_back(container: core.Container, volumes: dict[str, Files], files: Files) -> None:
+    """Keep what a container that ended wrote into volumes, for those that start after it."""
+    for mount in container.volumeMounts or ():
+        if mount.readOnly or mount.name not in volumes:
+            continue
+        root, part = mount.mountPath.rstrip("/") + "/", _part(mount)
+        if ITSELF in volumes[mount.name]:
+            volumes[mount.name] = {ITSELF: files.get(root[:-1], "")}
+            continue
+        others = {path: text for path, text in volumes[mount.name].items() if part and not path.startswith(part)}
+        ours = {part + path[len(root) :]: text for path, text in files.items() if path.startswith(root)}
+        ours.pop(ITSELF, None)  # the directory, where it is the working one: the volume must not pass for a file
+        if (own := files.get(root[:-1] + MARK)) is not None:
+            ours[part[:-1] + MARK] = own  # owner and mode of the volume itself
+        volumes[mount.name] = {**others, **ours}
+
+
+def _part(mount: core.VolumeMount) -> str:
+    """The part of a volume that is mounted, with a slash at its end; "" for all of it."""
+    return mount.subPath.strip("/") + "/" if mount.subPath else ""
+
+
+def inside_of(container: core.Container, volume: str, path: str) -> list[str]:
+    """Where a container sees a file of a volume."""
+    found = []
+    for mount in container.volumeMounts or ():
+        if mount.name == volume and path.startswith(_part(mount)):
+            found.append(mount.mountPath.rstrip("/") + (f"/{path[len(_part(mount)) :]}" if path != ITSELF else ""))
+    return found
+
+
+def shared_paths(
+    others: list[core.Container], container: core.Container, path: str, volumes: dict[str, Files], text: str | None
+) -> list[tuple[str, str]]:
+    """Where a file that is written in a container appears: (container, path), through volumes in others as well.
+
+    `volumes` keep it for containers that start later.
+    """
+    found = [(container.name, path)]
+    mount = next(
+        (m for m in container.volumeMounts or () if f"{path}/".startswith(m.mountPath.rstrip("/") + "/")), None
+    )
+    if mount is None or mount.readOnly or mount.name not in volumes:
+        return found
+    inside = _part(mount) + path[len(mount.mountPath.rstrip("/")) + 1 :]
+    files = dict(volumes[mount.name])
+    if text is None:
+        files.pop(inside, None)
+    else:
+        files[inside] = text
+    volumes[mount.name] = files
+    for other in others:
+        found.extend((other.name, theirs) for theirs in inside_of(other, mount.name, inside))
+    return list(dict.fromkeys(found))
+
+
+def seen_through(
+    writer: core.Container, reader: core.Container, writes: list[tuple[int, str, str | None]]
+) -> list[tuple[int, str, str | None]]:
+    """Writes of one container as another sees them, through volumes that both mount: (lab time, path, text)."""
+    found: list[tuple[int, str, str | None]] = []
+    for ours in reader.volumeMounts or ():
+        for theirs in writer.volumeMounts or ():
+            if ours.name != theirs.name:
+                continue
+            written, read = theirs.mountPath.rstrip("/"), ours.mountPath.rstrip("/")
+            # Paths in the volume itself, without a slash before them; what is said of its root has none at all.
+            inside, outside = _below(theirs), _below(ours)
+            for at, path, text in writes:
+                if path != written and not path.startswith((written + "/", written + MARK)):
+                    continue
+                place = inside + path[len(written) :]
+                if place == outside or place.startswith((outside + "/", outside + MARK)):
+                    found.append((at, read + place[len(outside) :], text))
+    return found
+
+
+def _below(mount: core.VolumeMount) -> str:
+    """Which directory of its volume is mounted; "" for the volume itself."""
+    path = (mount.subPath or "").strip("/")
+    return f"/{path}" if path else ""

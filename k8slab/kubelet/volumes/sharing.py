@@ -1,0 +1,142 @@
+"""Volumes shared by the containers of one Pod.
+
+The scripts of containers are run ahead, each on its own. Where one waits for a file that another one writes, they are
+run in rounds, each with what the others wrote in the round before, until nothing changes any more.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from k8slab.api import core_v1 as core
+from k8slab.kubelet.pod.container import RUNNING
+from k8slab.kubelet.volumes.setup import READ_ONLY, seen_through
+from k8slab.runtime.filesystem import MARK
+
+if TYPE_CHECKING:
+    from k8slab.containers.process import Process
+    from k8slab.kubelet.parts import Worker
+    from k8slab.kubelet.pod.container import Container
+
+Write = tuple[int, str, Any]
+"""Lab time, path, text or None."""
+MAX_ROUNDS = 8
+
+
+def shares(pod: core.Pod, container: core.Container) -> bool:
+    """Whether another container mounts a volume of this one into which somebody may write."""
+    if not container.volumeMounts:
+        return False
+    volumes = {volume.name for volume in pod.spec.volumes or () if not any(getattr(volume, kind) for kind in READ_ONLY)}
+    own = {mount.name for mount in container.volumeMounts if mount.name in volumes}
+    others: tuple[Any, ...] = (
+        *(pod.spec.initContainers or ()),
+        *pod.spec.containers,
+        *(pod.spec.ephemeralContainers or ()),
+    )
+    return bool(own) and any(
+        mount.name in own for other in others if other.name != container.name for mount in other.volumeMounts or ()
+    )
+
+
+class Sharing:
+    """The writes of one Pod's containers.
+
+    Attributes:
+        busy: it is at work: who asks gets what is known so far.
+        known: the writes of each process, by its container and start.
+    """
+
+    __slots__ = ("busy", "known", "reach", "state", "worker")
+
+    def __init__(self, worker: Worker) -> None:
+        self.worker = worker
+        self.busy = False
+        self.known: dict[tuple[str, int], list[Write]] = {}
+        self.state: tuple[Any, ...] = ()
+        self.reach = -1
+
+    def writes(self, process: Process, until: int) -> list[Write]:
+        """What others wrote into the volumes of a process, up to a lab time.
+
+        Those that ended before its start left it in the volumes.
+        """
+        reader = next((each for each in self.worker.containers if each.process is process), None)
+        if reader is None:
+            return []
+        if not self.busy:
+            self._settle(until)
+        return [write for write in self._seen_by(reader, process.started) if write[0] <= until]
+
+    def joined(self, newcomer: Container) -> None:
+        """A container starts: the scripts that share volumes with it may go on otherwise than was thought."""
+        if newcomer.process.shared is None:
+            return
+        for container in self.worker.containers:
+            run = container.process
+            if container is newcomer or container.state != RUNNING or container.stopping or run is None:
+                continue
+            if run.script is not None and run.shared is not None:
+                run.forget()
+                self.worker.watch_end(container)
+
+    def _seen_by(self, reader: Container, since: int) -> list[Write]:
+        found: list[Write] = []
+        for writer, run in self._runs():
+            ended = writer.history is not None and writer.history[0] is run and writer.history[1] <= since
+            if writer is not reader and not ended:
+                known = self.known.get((writer.name, run.started), [])
+                found.extend(seen_through(writer.spec, reader.spec, known))
+        found.sort(key=_time)
+        return found
+
+    def _runs(self) -> list[tuple[Container, Process]]:
+        """Each container's process and the one before it, as far as they run scripts."""
+        return [
+            (container, run)
+            for container in self.worker.containers
+            if container.spec.volumeMounts
+            for run in dict.fromkeys((container.history and container.history[0], container.process))
+            if run is not None and run.script is not None
+        ]
+
+    def _settle(self, until: int) -> None:
+        """Find out what all write, unless that is known."""
+        runs = self._runs()
+        state = tuple((container.name, run.started, *run.inputs()) for container, run in runs)
+        if state == self.state and until <= self.reach:
+            return
+        self.busy = True
+        try:
+            self.known = {}
+            seen: dict[tuple[str, int], list[Write]] = {}
+            for _ in range(MAX_ROUNDS):
+                if not self._round(runs, seen, until):
+                    break
+        finally:
+            self.busy = False
+        self.state, self.reach = state, until
+
+    def _round(self, runs: list[tuple[Container, Process]], seen: dict[Any, list[Write]], until: int) -> bool:
+        """Run each script with what the others wrote; True where that changes what it writes."""
+        changed = False
+        for container, run in runs:
+            key = (container.name, run.started)
+            theirs = self._seen_by(container, run.started)
+            if seen.get(key, []) != theirs:
+                seen[key] = theirs
+                run.forget()
+            writes = [write for write in run.own_writes(until) if _is_shared(container, write[1])]
+            if writes != self.known.get(key, []):
+                self.known[key] = writes
+                changed = True
+        return changed
+
+
+def _is_shared(container: Container, path: str) -> bool:
+    roots = [mount.mountPath.rstrip("/") for mount in container.spec.volumeMounts]
+    return path.startswith(tuple(root + end for root in roots for end in ("/", MARK)))
+
+
+def _time(write: Write) -> int:
+    return write[0]

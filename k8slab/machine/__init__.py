@@ -1,0 +1,1 @@
+"""Facts about a node's operating system that the kubelet and the node tools share."""

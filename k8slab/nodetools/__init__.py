@@ -1,0 +1,1 @@
+"""Commands of a node: `systemctl`, `journalctl`, `crictl`, `kubeadm`, `etcdctl` and others."""

@@ -1,0 +1,1 @@
+"""Tools of the container runtime: `crictl`, `ctr`, `nerdctl` and `runc`."""

@@ -1,0 +1,1 @@
+"""`etcdctl`, `etcdutl`, and etcd as an application's own store."""

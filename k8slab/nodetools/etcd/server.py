@@ -1,0 +1,184 @@
+"""etcd as a store of its own: keys and values that programs bring. Its tool is `etcdctl`."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import re
+from collections.abc import Iterator
+from typing import Any
+
+from k8slab.etcd.leases import NO_LEASE, Leases, attach, expire
+from k8slab.etcd.leases import serve as serve_lease
+from k8slab.nodetools.etcd import auth
+from k8slab.nodetools.etcd.ranges import holds
+from k8slab.nodetools.etcd.txn import transact
+from k8slab.runtime.admin_protocol import Task
+from k8slab.runtime.exchange import Answer, HTTPRequest, Site
+from k8slab.runtime.origin import Origin
+
+NO_KEY = "Error: etcdserver: key not found"
+
+
+def kept(site: Site) -> str:
+    """Where the keys are kept."""
+    return "/default.etcd/member/snap/db"
+
+
+def serve(task: Task) -> int:
+    """A store with keys of its own, which programs bring."""
+    data: dict[str, Any] = {"revision": 1, "keys": {}, "log": [], "compacted": 0} | (task.load(kept(task.site)) or {})
+    verb, asked = task.argv[0], task.more
+    reply = _own(data, verb, asked) or _answer(data, verb, asked)
+    if verb in ("put", "del", "txn", "compact", "lease", "account") and "refused" not in reply:
+        task.save(kept(task.site), data)
+    reply |= facts(
+        task.site.hostname, f"http://{task.request.host}", data["revision"], version(task.origin.tag), 20_480
+    )
+    task.out = json.dumps(reply, ensure_ascii=False)
+    return 0
+
+
+def _own(data: dict[str, Any], verb: str, asked: dict[str, Any]) -> dict[str, Any]:
+    """Leases, accounts and members; {} for anything else. What a lease takes along goes when somebody asks again."""
+    leases = data.setdefault("leases", {})
+    dropped = expire(leases, asked["now"]) if "now" in asked else []
+    reply: dict[str, Any] = {}
+    if verb == "lease":
+        reply = serve_lease(leases, asked)
+        dropped += reply.get("dropped", ())
+    elif verb == "hash":
+        text = json.dumps([data["keys"], data["revision"]], sort_keys=True)
+        reply = {"hash": int(hashlib.sha256(text.encode()).hexdigest()[:8], 16), "at": data["revision"]}
+    elif verb.startswith("member_") and verb != "member_list":
+        reply = {"refused": "Error: k8slab: this etcd is a store of its own: masters have members that come and go"}
+    elif verb == "move_leader":
+        reply = {"refused": "Error: etcdserver: bad leader transferee"}
+    elif verb == "account":
+        reply = auth.serve(data.setdefault("accounts", {}), asked) or {"done": True}
+    elif verb == "put" and not leased(leases, asked):
+        reply = {"refused": f"Error: {NO_LEASE}"}
+    for key in dropped:
+        if key in data["keys"]:
+            data["revision"] += 1
+            _write(data, key, None)
+    return reply
+
+
+def leased(leases: Leases, asked: dict[str, Any]) -> bool:
+    """Whether a key that is written is under the lease that it should be; False where there is no such lease."""
+    return "lease" in asked.get("keeps", ()) or attach(leases, asked["key"], asked.get("lease", ""))
+
+
+def _answer(data: dict[str, Any], verb: str, asked: dict[str, Any]) -> dict[str, Any]:
+    """What a request finds, and changes in the data."""
+    if verb == "txn":
+        return transact(asked, lambda verb, more: {**_answer(data, verb, more), "revision": data["revision"]})
+    if verb in ("put", "del"):
+        return _changed(data, verb, asked)
+    revision = int(asked.get("rev") or 0)
+    if revision > data["revision"]:
+        return {"refused": refusal("a future revision")}
+    if verb == "watch" and 0 <= asked["since"] < data["compacted"] - 1:
+        return {"refused": refusal("compacted")}
+    if revision and (revision < data["compacted"] or (verb == "compact" and revision == data["compacted"])):
+        return {"refused": refusal("compacted")}
+    if verb == "compact":
+        data["compacted"] = revision
+    elif verb == "watch":
+        return {"events": list(_events(data["log"], asked))}
+    elif verb in ("get", "snapshot"):
+        keys = _keys_at(data["log"], revision) if revision else data["keys"]
+        names = chosen(sorted(keys), asked)
+        kvs = [{"key": name, **keys[name]} for name in names[: asked["limit"] or None]]
+        return {"count": len(names), "kvs": with_leases(kvs, data["leases"])}
+    return {}
+
+
+def _changed(data: dict[str, Any], verb: str, asked: dict[str, Any]) -> dict[str, Any]:
+    """Put a key or remove some; what is `joined` happens at the revision of the write before."""
+    keys = data["keys"]
+    found = {name: keys[name] for name in chosen(list(keys), asked)}
+    before = with_leases([{"key": name, **each} for name, each in found.items()], data["leases"])
+    value = asked.get("value", "")
+    if "value" in asked.get("keeps", ()):
+        if not found:
+            return {"refused": NO_KEY}
+        value = found[asked["key"]]["value"]
+    if (verb == "put" or found) and not asked.get("joined"):
+        data["revision"] += 1
+    for name in [asked["key"]] if verb == "put" else found:
+        _write(data, name, value if verb == "put" else None)
+    return {"deleted": len(found), "before": before}
+
+
+def _events(log: list[Any], asked: dict[str, Any]) -> Iterator[dict[str, Any]]:
+    """What has happened to keys since a revision (-1: nothing yet), each with the pair before."""
+    before: dict[str, Any] = {}
+    for at, kind, name, value, create, number in log if asked["since"] >= 0 else ():
+        if not holds(name, asked):
+            continue
+        kv = {"key": name, "create": create, "mod": at, "version": number, "value": value}
+        if at > asked["since"]:
+            yield {"type": kind, "kv": kv, "before": before.get(name)}
+        before[name] = None if kind == "DELETE" else kv
+
+
+def with_leases(kvs: list[dict[str, Any]], leases: Leases) -> list[dict[str, Any]]:
+    """Pairs with the lease that each is under, as a number."""
+    owners = {key: int(name, 16) for name, lease in leases.items() for key in lease["keys"]}
+    return [{**kv, "lease": owners[kv["key"]]} if kv["key"] in owners else kv for kv in kvs]
+
+
+def _write(data: dict[str, Any], name: str, value: str | None) -> None:
+    """Put or (None) remove a key at the newest revision, and remember it."""
+    keys, revision = data["keys"], data["revision"]
+    old = keys.pop(name, {"create": revision, "version": 0})
+    if value is None:
+        data["log"].append([revision, "DELETE", name, "", 0, 0])
+        return
+    keys[name] = {"create": old["create"], "mod": revision, "version": old["version"] + 1, "value": value}
+    data["log"].append([revision, "PUT", name, value, old["create"], old["version"] + 1])
+
+
+def _keys_at(log: list[Any], revision: int) -> dict[str, Any]:
+    """The keys as they were at a revision."""
+    keys: dict[str, Any] = {}
+    for at, kind, name, value, create, number in log:
+        if at <= revision:
+            keys.pop(name, None)
+            if kind == "PUT":
+                keys[name] = {"create": create, "mod": at, "version": number, "value": value}
+    return keys
+
+
+def refusal(why: str) -> str:
+    """What `etcdctl` says of a revision that cannot be read, which is `compacted` or `a future revision`."""
+    words = f"etcdserver: mvcc: required revision {'has been' if why == 'compacted' else 'is'} {why}"
+    return (
+        '{"level":"warn","logger":"etcd-client","msg":"retrying of unary invoker failed","attempt":0,'
+        f'"error":"rpc error: code = OutOfRange desc = {words}"}}\nError: {words}'
+    )
+
+
+def version(tag: str) -> str:
+    """The version that an image's tag tells."""
+    return tag.removeprefix("v").partition("-")[0] if re.match(r"v?\d", tag) else "3.6.6"
+
+
+def facts(name: str, address: str, revision: int, release: str, size: int) -> dict[str, Any]:
+    """What a member says of itself."""
+    return {"name": name, "address": address, "revision": revision, "release": release, "size": size}
+
+
+def chosen(names: list[str], asked: dict[str, Any]) -> list[str]:
+    """The keys that a request means."""
+    return [name for name in names if holds(name, asked)]
+
+
+def web(request: HTTPRequest, site: Site, origin: Origin) -> Answer:
+    """`/health` and `/version`."""
+    pages = {"/health": '{"health":"true","reason":""}', "/version": json.dumps(
+        {"etcdserver": version(origin.tag), "etcdcluster": version(origin.tag).rpartition(".")[0] + ".0"},
+        separators=(",", ":"))}  # fmt: skip
+    return Answer(200, pages[request.route]) if request.route in pages else Answer(404, "404 page not found\n")

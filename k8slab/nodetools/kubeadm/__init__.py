@@ -1,0 +1,1 @@
+"""`kubeadm`: init, join, reset, tokens, certificates and upgrades."""

@@ -1,0 +1,158 @@
+"""`kubectl` in containers and on nodes."""
+
+from __future__ import annotations
+
+import re
+from itertools import takewhile
+from typing import TYPE_CHECKING, NamedTuple
+
+from k8slab.runtime.exchange import Answer, HTTPRequest, Site
+from k8slab.runtime.interaction import at_terminal
+from k8slab.runtime.origin import Origin
+from k8slab.runtime.outcome import Pipe
+from k8slab.runtime.program import Program
+from k8slab.sim.clock import MILLISECOND
+
+if TYPE_CHECKING:
+    from k8slab.shell.run import Shell
+
+HELD = -1
+"""In place of the time after which a command is asked again: it goes on until somebody ends it."""
+TOKEN = "/var/run/secrets/kubernetes.io/serviceaccount/token"
+_BEFORE = r"((-n|--namespace) [^-\s]\S* |-\S+ )*"
+FOLLOWS = re.compile(rf"{_BEFORE}(attach|logs\b.* (-f|--follow)|(?P<watched>get|events)\b.* (-w|--watch))\b")
+"""What goes on in the background until somebody ends it."""
+DELETES = re.compile(rf"{_BEFORE}delete\b(?!.* --wait=false)")
+AWAITS = re.compile(rf"{_BEFORE}(wait|rollout status|exec|attach|debug|run\b.* (-it?|-ti|--stdin|--attach))\b")
+"""What speaks when it has waited, or for as long as somebody types."""
+SO_FAR = (
+    "k8slab: this shows what is there now, and no later changes. To see those, run it in a cell or on a machine, and "
+    "in the background without a pipe."
+)
+KREW = (
+    "k8slab: krew fetches plugins, which a lab cannot. `kubectl ctx` and `kubectl ns` are there, and so is any\n"
+    "program named kubectl-NAME that you put into a folder of PATH."
+)
+TOOK = 100 * MILLISECOND
+"""What a command takes to start and to find out what the server serves."""
+
+
+def _reads(shell: Shell, argv: list[str]) -> bool:
+    """Whether it hands on its standard input: a manifest (`-f -`), or what a program in a container is to read."""
+    own = argv[: argv.index("--")] if "--" in argv else argv
+    passes = any(re.fullmatch(r"-[a-z]*i[a-z]*|--stdin(=true)?", word) for word in own[1:])
+    return "-" in argv or (passes and not at_terminal(shell))
+
+
+def kubectl(shell: Shell, argv: list[str]) -> int:
+    """Ask the cluster; a command that waits for something is asked again later."""
+    if argv[1:2] == ["proxy"] and TOKEN in shell.files:
+        return _proxy(shell, argv)
+    if argv[1:3] == ["plugin", "list"] and (found := plugins(shell)):
+        shell.write("The following compatible plugins are available:\n\n" + "".join(f"{each}\n" for each in found))
+        return 0
+    follows = _follows(shell, argv)
+    if follows and "attach" not in argv and not is_followed(shell):
+        shell.complain(SO_FAR)
+        argv = [word for word in argv if word not in ("-f" * ("logs" in argv), "--follow", "-w", "--watch")]
+    stdin = shell.slurp() if _reads(shell, argv) else ""
+    if shell.background and shell.attended and DELETES.match(" ".join(argv[1:])):
+        return _delete_beside(shell, argv, stdin)
+    return _run(shell, argv, stdin, follows)
+
+
+def _delete_beside(shell: Shell, argv: list[str], stdin: str) -> int:
+    """Delete in the background, and last as long as it takes where nobody interferes.
+
+    To wait for its end would take the whole cluster along, past what the foreground wants to see meanwhile.
+    """
+    lasts = shell.ask("rehearsal", (argv[1:], stdin))
+    code = _run(shell, [*argv, "--wait=false"], stdin, follows=False)
+    if lasts is None:
+        shell.block()
+    shell.sleep(lasts)
+    return code
+
+
+def _run(shell: Shell, argv: list[str], stdin: str, follows: bool) -> int:
+    began = shell.now
+    while True:
+        code, out, err, again, *written = shell.ask("kubectl", (argv[1:], shell, stdin, shell.now - began))
+        if again in (0, HELD):
+            break
+        shell.sleep(again)
+    shell.sleep(0 if follows else TOOK)
+    if err.startswith("error: unknown command") and (plugin := _plugin(shell, argv)):
+        return shell.command(plugin)
+    if argv[1:2] == ["krew"]:
+        err += KREW
+    for path, text in written[0] if written else ():
+        shell.store(path, text)
+    shell.write(out)
+    if err:
+        shell.complain(err.removesuffix("\n"))
+    if again == HELD or (follows and not code):
+        shell.block()
+    return int(code)
+
+
+def _follows(shell: Shell, argv: list[str]) -> bool:
+    """Whether it goes on until somebody ends it. In a terminal's foreground it ends when nothing more comes."""
+    found = FOLLOWS.match(" ".join(argv[1:]))
+    return found is not None and (shell.background or (not shell.attended and found["watched"] is not None))
+
+
+def is_followed(shell: Shell) -> bool:
+    """Whether what a command in the background prints later can still reach its reader: a terminal's, or a file."""
+    return shell.background and shell.attended and not isinstance(shell.outputs.get(1), Pipe)
+
+
+def speaks_first(argv: list[str]) -> bool:
+    """Whether it is kubectl, which says what it has done before anything comes of it."""
+    return argv[0] == "kubectl" and AWAITS.match(" ".join(argv[1:])) is None
+
+
+def plugins(shell: Shell) -> list[str]:
+    """The programs named `kubectl-...` in the folders of PATH."""
+    folders = shell.vars.get("PATH", "").split(":")
+    return sorted(
+        path
+        for path in shell.files
+        if path.rpartition("/")[2].startswith("kubectl-") and path.rpartition("/")[0] in folders
+    )
+
+
+def _plugin(shell: Shell, argv: list[str]) -> list[str]:
+    """The command line of the plugin that is meant by words which are no command of kubectl's; empty where none is."""
+    words = list(takewhile(lambda word: not word.startswith("-"), argv[1:]))
+    for count in range(len(words), 0, -1):
+        name = "-".join(["kubectl", *(word.replace("-", "_") for word in words[:count])])
+        if any(path.endswith(f"/{name}") for path in plugins(shell)):
+            return [name, *argv[1 + count :]]
+    own = {"ctx": "kubectx", "ns": "kubens"}.get(words[0]) if words else None
+    return [own, *argv[2:]] if own and shell.is_machine else []
+
+
+class Relay(NamedTuple):
+    """`kubectl proxy` in a container: it hands requests on to the API server, with the ServiceAccount's token."""
+
+    def answer(self, request: HTTPRequest, site: Site) -> Answer:
+        """Answer a request."""
+        host = site.env.get("KUBERNETES_SERVICE_HOST", "kubernetes.default.svc")
+        port = int(site.env.get("KUBERNETES_SERVICE_PORT", 443))
+        headers = (*request.headers, ("Authorization", f"Bearer {site.files.get(TOKEN, '')}"))
+        sent = request._replace(host=host, port=port, tls=True, trusts=None, headers=headers)
+        return Answer(*site.ask("exchange", (host, port, sent)))
+
+
+def _proxy(shell: Shell, argv: list[str]) -> int:
+    origin = Origin("", tuple(argv))
+    port = origin.option("port", "p") or "8001"
+    if not port.isdigit():
+        shell.complain(f'error: invalid argument "{port}" for "-p, --port" flag: strconv.ParseInt: parsing "{port}"')
+        return 1
+    shell.write(f"Starting to serve on {origin.option('address') or '127.0.0.1'}:{port}\n")
+    program = Program(ready_after=0, ports=(int(port),), memory="18Mi", cpu=1, server=Relay())
+    shell.effects.append((shell.now, "serve", program, argv))
+    shell.block()
+    return 0

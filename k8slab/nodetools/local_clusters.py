@@ -1,0 +1,125 @@
+"""`kind`, `k3d`, `microk8s`, `k3s` and `docker`, with which lessons begin: the lab's cluster answers for theirs."""
+
+from __future__ import annotations
+
+import json
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from k8slab.shell.run import Shell
+
+Argv = list[str]
+MAKING = frozenset("build buildx tag push pull login logout save load import compose builder bake".split())
+"""What docker does for images that a cluster then uses."""
+STEPS = (
+    " ✓ Ensuring node image 🖼\n ✓ Preparing nodes 📦\n ✓ Writing configuration 📜\n ✓ Starting control-plane 🕹️\n"
+    " ✓ Installing CNI 🔌\n ✓ Installing StorageClass 💾\n"
+)
+
+
+def chosen(shell: Shell, name: str) -> None:
+    """Lead a context with this name to the cluster, and use it."""
+    _, text, *_ = shell.ask("kubectl", (["config", "view", "--minify", "-o", "json"], shell, "", 0))
+    now = json.loads(text)["contexts"][0]["context"]
+    made = ["config", "set-context", name, f"--cluster={now['cluster']}", f"--user={now['user']}"]
+    for words in (made, ["config", "use-context", name]):
+        shell.ask("kubectl", (words, shell, "", 0))
+
+
+def stays(shell: Shell, what: str) -> int:
+    """Say that the cluster goes on."""
+    shell.complain(f"k8slab: `{what}` leaves the lab's cluster as it is: a new Lab() is a new cluster")
+    return 0
+
+
+def loaded(shell: Shell, what: str) -> int:
+    """Say why an image that nobody has built can be used."""
+    shell.complain(f"k8slab: `{what}` makes no image here: Pods can use its name, and a stand-in answers for it")
+    return 0
+
+
+def docker(shell: Shell, argv: Argv) -> int:
+    """`docker build` and its like are passed over, for their images can be used; containers are Kubernetes' here."""
+    verb = next((word for word in argv[1:] if not word.startswith("-")), "")
+    if verb in MAKING or argv[1:3] in (["image", "build"], ["image", "push"], ["image", "pull"]):
+        return loaded(shell, f"docker {verb}")
+    shell.complain(
+        f"k8slab: there is no docker here, for the machines run containerd: `kubectl run` starts a container,\n"
+        f"and `crictl ps` lists them (instead of `{' '.join(argv[:2])}`)"
+    )
+    return 1
+
+
+def kind(shell: Shell, argv: Argv) -> int:
+    """`kind create|get|load|delete`."""
+    words = [word for word in argv[1:] if not word.startswith("-")]
+    name = next((argv[at + 1] for at, word in enumerate(argv[:-1]) if word in ("--name", "-n")), "kind")
+    name = next((word.partition("=")[2] for word in argv if word.startswith("--name=")), name)
+    if words[:2] == ["create", "cluster"]:
+        shell.write(f'Creating cluster "{name}" ...\n{STEPS}Set kubectl context to "kind-{name}"\n')
+        chosen(shell, f"kind-{name}")
+        shell.write(f"You can now use your cluster with:\n\nkubectl cluster-info --context kind-{name}\n")
+        return 0
+    if words[:2] == ["get", "clusters"]:
+        shell.write(f"{name}\n")
+        return 0
+    if words[:2] == ["get", "nodes"]:
+        return shell.command(
+            ["kubectl", "get", "nodes", "-o", 'jsonpath={range .items[*]}{.metadata.name}{"\\n"}{end}']
+        )
+    if words[:2] == ["get", "kubeconfig"]:
+        return shell.command(["kubectl", "config", "view", "--raw"])
+    if words[:1] == ["load"]:
+        return loaded(shell, f"kind {' '.join(words[:2])}")
+    if words[:1] == ["version"]:
+        shell.write("kind v0.30.0 go1.24.6 linux/amd64\n")
+        return 0
+    return stays(shell, " ".join(["kind", *words[:2]]))
+
+
+def k3d(shell: Shell, argv: Argv) -> int:
+    """`k3d cluster create|list|delete` and `k3d image import`."""
+    words = [word for word in argv[1:] if not word.startswith("-")]
+    if words[:1] == ["image"]:
+        return loaded(shell, "k3d image import")
+    if words[:2] == ["cluster", "create"]:
+        name = words[2] if len(words) > 2 else "k3s-default"
+        chosen(shell, f"k3d-{name}")
+        shell.write(f"Cluster '{name}' created successfully!\nYou can now use it like this:\nkubectl cluster-info\n")
+        return 0
+    return stays(shell, " ".join(["k3d", *words[:2]]))
+
+
+def microk8s(shell: Shell, argv: Argv) -> int:
+    """`microk8s kubectl ...` and `k3s kubectl ...`; `microk8s status|enable|start`."""
+    verb = next((word for word in argv[1:] if not word.startswith("-")), "")
+    if verb == "kubectl":
+        return shell.command(["kubectl", *argv[argv.index("kubectl") + 1 :]])
+    if verb == "status":
+        shell.write("microk8s is running\nhigh-availability: no\n")
+        return 0
+    if verb == "enable":
+        return shell.command(["minikube", "addons", "enable", *argv[2:3]])
+    return stays(shell, " ".join(argv[:2]))
+
+
+def kubectl(shell: Shell, argv: Argv) -> int:
+    """`k` and `microk8s.kubectl`, as many call kubectl."""
+    return shell.command(["kubectl", *argv[1:]])
+
+
+def kubens(shell: Shell, argv: Argv) -> int:
+    """`kubens`: lists namespaces, or makes one the usual one."""
+    if len(argv) < 2:
+        return shell.command(["kubectl", "get", "namespaces", "-o", "custom-columns=:metadata.name", "--no-headers"])
+    code = shell.command(["kubectl", "config", "set-context", "--current", f"--namespace={argv[1]}"])
+    if code == 0:
+        shell.write(f'Active namespace is "{argv[1]}".\n')
+    return code
+
+
+def kubectx(shell: Shell, argv: Argv) -> int:
+    """`kubectx`: lists contexts, or chooses one."""
+    if len(argv) < 2:
+        return shell.command(["kubectl", "config", "get-contexts", "-o", "name"])
+    return shell.command(["kubectl", "config", "use-context", argv[1]])

@@ -1,0 +1,1 @@
+"""Network tools of a node: `iptables`, `nft`, `ip`, `conntrack` and `ufw`."""

@@ -1,0 +1,1 @@
+"""Security tools of a node: AppArmor, `kube-bench`, `kubesec`, `trivy` and `visudo`."""

@@ -1,0 +1,1 @@
+"""System commands of a node: hardware, resources, packages, kernel modules and SSH."""

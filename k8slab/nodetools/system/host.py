@@ -1,0 +1,146 @@
+"""`hostname`, `ssh`, `reboot`, `lsb_release` and other commands of a node."""
+
+from __future__ import annotations
+
+import json
+import re
+from shlex import quote
+from typing import TYPE_CHECKING
+
+from k8slab.nodetools.system.kubernetes_packages import installed
+from k8slab.runtime.options import parse
+from k8slab.runtime.origin import klog
+from k8slab.runtime.outcome import Leave
+from k8slab.runtime.system_files import KERNEL
+from k8slab.shell.builtin.control import found_in_path
+
+if TYPE_CHECKING:
+    from k8slab.shell.run import Shell
+
+Argv = list[str]
+
+
+def kubelet(shell: Shell, argv: Argv) -> int:
+    """`kubelet --version`; a second kubelet finds its port taken."""
+    if argv[0].startswith("/usr/local/") and argv[0] not in shell.files.plain():
+        shell.complain(f"bash: {argv[0]}: No such file or directory")  # a unit that names it there is a usual fault
+        return 127
+    if "--version" not in argv:
+        taken = "listen tcp 0.0.0.0:10250: bind: address already in use"
+        if shell.ask("machine", ("service", "kubelet"))["state"] == "active":
+            shell.complain(
+                klog(shell.wall + shell.now, f'"Failed to listen and serve" err="{taken}"', "server.go:182", "E")
+            )
+        else:
+            shell.complain(
+                "k8slab: only systemd starts the kubelet here: systemctl start kubelet; journalctl -u kubelet"
+            )
+        return 1
+    shell.write(f"Kubernetes v{installed(shell.files, 'kubelet')}\n")
+    return 0
+
+
+def hostname(shell: Shell, argv: Argv) -> int:
+    """`hostname`, with -i and -I; a name changes it until `/etc/hostname` says otherwise."""
+    words = [word for word in argv[1:] if not word.startswith("-")]
+    if words:
+        shell.store("/etc/hostname", f"{words[0]}\n")
+        return 0
+    facts = json.loads(shell.ask("machine", ("facts",)))
+    name = str(shell.files.get("/etc/hostname", "")).strip() or facts["name"]
+    shell.write((facts["address"] if any("i" in word.lower() for word in argv[1:2]) else name) + "\n")
+    return 0
+
+
+def keys(shell: Shell, argv: Argv) -> int:
+    """`apt-key` and `add-apt-repository`, whose keys and sources nobody checks here."""
+    if argv[0].endswith("apt-key"):
+        shell.complain(
+            "Warning: apt-key is deprecated. Manage keyring files in trusted.gpg.d instead (see apt-key(8))."
+        )
+        shell.write("OK\n" if "add" in argv else "")
+        return 0
+    shell.write(f"Repository: '{argv[-1]}'\nAdding repository.\n" if len(argv) > 1 else "")
+    return 0
+
+
+def ssh(shell: Shell, argv: Argv) -> int:
+    """`ssh [USER@]MACHINE [COMMAND]`: a command on another machine, as root where it has no such user."""
+    words = list(argv[1:])
+    user = ""
+    while words and words[0].startswith("-"):
+        user = words[1] if words[0] == "-l" and len(words) > 1 else user
+        words = words[2:] if words[0] in ("-i", "-p", "-l", "-o", "-F") else words[1:]
+    if not words:
+        shell.complain("usage: ssh [-46AaCfGgKkMNnqsTtVvXxYy] destination [command [argument ...]]")
+        return 255
+    host, script = words[0].rpartition("@")[2], " ".join(words[2:] if words[1:2] == ["--"] else words[1:])
+    script = script or ("" if shell.is_terminal else shell.slurp())  # without any, somebody types there
+    user = words[0].rpartition("@")[0] or user
+    if script and user not in ("", "root") and not shell.ask("machine", ("login", host, f"id {quote(user)}", ""))[0]:
+        script = f"su - {quote(user)} -c {quote(script)}"
+    typed = "" if shell.is_terminal or shell.stdin is None else shell.slurp()
+    code, out, err = shell.ask("machine", ("login", host, script, typed))
+    shell.write(out)
+    shell.write(err, 2)
+    return int(code)
+
+
+def reboot(shell: Shell, argv: Argv) -> int:
+    """`reboot`: the machine goes down, and comes up again."""
+    shell.ask("machine", ("reboot",))
+    raise Leave(0)
+
+
+def release(shell: Shell, argv: Argv) -> int:
+    """`lsb_release` and `hostnamectl`."""
+    name = re.search(r'PRETTY_NAME="(.*)"', shell.files.get("/etc/os-release", ""))
+    system = name[1] if name else "Linux"
+    if argv[0].endswith("hostnamectl") and argv[1:2] in (["set-hostname"], ["hostname"]) and len(argv) > 2:
+        shell.store("/etc/hostname", f"{argv[2]}\n")
+        return 0
+    if argv[0].endswith("hostnamectl"):
+        host = shell.files.get("/etc/hostname", "").strip()
+        shell.write(f" Static hostname: {host}\n       Icon name: computer-vm\n         Chassis: vm\n")
+        shell.write(f"  Virtualization: kvm\nOperating System: {system}\n          Kernel: Linux {KERNEL}\n")
+        shell.write("    Architecture: x86-64\n")
+        return 0
+    options = parse(shell, argv, "aidrcsv", {"all": "a", "id": "i", "description": "d", "release": "r",
+                                             "codename": "c", "short": "s"})  # fmt: skip
+    found = re.search(r"(\S+).*?([\d.]+)(?: \((\w+)\))?", system)
+    owner, version, code = found.groups() if found else (system, "", "")
+    rows = {"i": ("Distributor ID", owner), "d": ("Description", system), "r": ("Release", version),
+            "c": ("Codename", code or "n/a")}  # fmt: skip
+    shell.complain("No LSB modules are available.")
+    for letter, (title, value) in rows.items():
+        if letter in options or "a" in options:
+            shell.write(f"{value}\n" if "s" in options else f"{title}:\t{value}\n")
+    return 0
+
+
+def gpg(shell: Shell, argv: Argv) -> int:
+    """`gpg --dearmor` and `gpg --import`: the keys of package sources, which nobody checks here."""
+    options = parse(shell, argv, "o:", {"output": "o", "dearmor": "d", "import": "i", "yes": "y", "batch": "b",
+                                        "version": "v"})  # fmt: skip
+    if "v" in options:
+        shell.write("gpg (GnuPG) 2.2.40\nlibgcrypt 1.10.1\n")
+        return 0
+    paths = [shell.path(word) for word in options.words]
+    if missing := [path for path in paths if path not in shell.files]:
+        shell.complain(f"gpg: can't open '{missing[0]}': No such file or directory")
+        return 2
+    text = "".join(str(shell.files[path]) for path in paths) if paths else shell.slurp()
+    if "o" in options:
+        shell.store(shell.path(options.get("o")), text)
+    elif "d" in options:
+        shell.write(text)
+    return 0
+
+
+def whereis(shell: Shell, argv: Argv) -> int:
+    """`whereis`: where programs are."""
+    for name in argv[1:]:
+        if not name.startswith("-"):
+            place = found_in_path(shell, name)
+            shell.write(f"{name}: {place}\n" if place else f"{name}:\n")
+    return 0

@@ -1,0 +1,155 @@
+"""`free`, `df`, `ps`, `top`, `nproc` and swap on a node."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from typing import TYPE_CHECKING, Any
+
+from k8slab.commands.unix import ps_procps, system_info
+from k8slab.runtime.options import parse
+from k8slab.runtime.system_files import Memory, mount_table
+from k8slab.shell.pipelines import written
+from k8slab.sim.clock import SECOND
+from k8slab.sim.seed import uuid_text
+
+if TYPE_CHECKING:
+    from k8slab.shell.run import Shell
+
+Argv = list[str]
+SWAPS = "/proc/swaps"
+HEAD = "Filename\t\t\t\tType\t\tSize\t\tUsed\t\tPriority\n"
+SIGNATURE = "SWAPSPACE2"
+"""What `mkswap` writes into a file."""
+KIB = 1024
+
+
+def memory(used: Mapping[str, Any], files: Mapping[str, Any]) -> Memory:
+    """A machine's memory, from what its kubelet sees of it; the kernel keeps files in a third of what is left."""
+    left = max(0, used["available"]) // KIB
+    return Memory(used["memory"] // KIB, left - left // 3, left // 3, sum(swaps(files).values()))
+
+
+def free(shell: Shell, argv: Argv) -> int:
+    """`free`."""
+    return system_info.free(shell, argv, memory(shell.ask("machine", ("resources",)), shell.files))
+
+
+def processors(shell: Shell, argv: Argv) -> int:
+    """`nproc` and `lscpu`."""
+    tool = system_info.processors if argv[0].endswith("nproc") else system_info.processor_table
+    return tool(shell, argv, shell.ask("machine", ("resources",))["cores"])
+
+
+def df(shell: Shell, argv: Argv) -> int:
+    """`df`, with -h, -T and a path."""
+    options = parse(shell, argv, "hHkmTiaPt:x:B:", {"human-readable": "h", "print-type": "T", "inodes": "i"})
+    used = shell.ask("machine", ("resources",))
+    size, disk = used["memory"] // KIB, used["disk"] // KIB
+    rows = [
+        ("tmpfs", "tmpfs", size // 10, 1_820, "/run"), ("/dev/sda1", "ext4", disk, disk - used["room"] // KIB, "/"),
+        ("tmpfs", "tmpfs", size // 2, 0, "/dev/shm"),
+    ]  # fmt: skip
+    of_pods = [line.split()[:3] for line in mount_table(shell).splitlines() if " /var/lib/kubelet/" in line]
+    rows += [(device, kind, size, 12, place) for device, place, kind in of_pods]
+    return system_info.disks(
+        shell, options, [row for row in rows if options.get("t", row[1]) == row[1] != options.get("x")]
+    )
+
+
+def _loads(used: Mapping[str, Any]) -> dict[int, ps_procps.Load]:
+    return {
+        pid: ps_procps.Load(cpu / 10, 100 * size / used["memory"], size // KIB)
+        for pid, (cpu, size) in used["processes"].items()
+    }
+
+
+def ps(shell: Shell, argv: Argv) -> int:
+    """`ps aux` and `ps -ef`: the system, its services, and the containers' first processes.
+
+    Those that read what it prints are among them: `ps aux | grep kubelet` finds itself.
+    """
+    own = [" ".join(argv), *filter(None, map(written, shell.readers))]
+    rows = [*shell.ask("machine", ("processes",)), *enumerate(own, 2214)]
+    return ps_procps.ps(
+        shell,
+        rows if len(argv) > 1 else [(2190, "bash"), *rows[-len(own) :]],
+        argv,
+        _loads(shell.ask("machine", ("resources",))),
+    )
+
+
+def top(shell: Shell, argv: Argv) -> int:
+    """`top`, with `-n ROUNDS` and `-o %MEM`; without a number it is left after one picture."""
+    text = " ".join(argv[1:])
+    rounds, order = re.search(r"-\w*n\s*(\d+)", text), re.search(r"-\w*o\s*[-+]?(\S+)", text)
+    for turn in range(int(rounds[1]) if rounds else 1):
+        shell.sleep(3 * SECOND if turn else 0)
+        shell.tick()
+        used = shell.ask("machine", ("resources",))
+        loads = _loads(used)
+        rows = ps_procps.ordered(shell.ask("machine", ("processes",)), f"-{order[1] if order else '%cpu'}", loads)
+        ps_procps.top(shell, rows, loads, memory(used, shell.files))
+    return 0
+
+
+# -- swap -------------------------------------------------------------------------------------------------------------
+
+
+def swaps(files: Mapping[str, Any]) -> dict[str, int]:
+    """What a machine swaps to: KiB by path."""
+    rows = (line.split() for line in str(files.get(SWAPS, "")).splitlines()[1:])
+    return {row[0]: int(row[2]) for row in rows if len(row) > 2 and row[2].isdecimal()}
+
+
+def mkswap(shell: Shell, argv: Argv) -> int:
+    """`mkswap FILE`."""
+    name = next((word for word in reversed(argv[1:]) if not word.startswith("-")), "")
+    path = shell.path(name)
+    if path not in shell.files:
+        shell.complain(f"mkswap: cannot open {name}: No such file or directory")
+        return 1
+    before = shell.files.stat(path)
+    if before.size < 40 * KIB:
+        shell.complain("mkswap: error: swap area needs to be at least 40 KiB")
+        return 1
+    shell.store(path, SIGNATURE)
+    shell.describe(path, before)
+    usable, identity = before.size - 4 * KIB, shell.chance(path).hex()
+    shell.write(f"Setting up swapspace version 1, size = {round(usable / KIB**2)} MiB ({usable} bytes)\n")
+    shell.write(f"no label, UUID={uuid_text(identity)}\n")
+    return 0
+
+
+def swap(shell: Shell, argv: Argv) -> int:
+    """`swapon` and `swapoff`: nothing is ever swapped out, but a kubelet minds that it could be."""
+    name, found = argv[0].rpartition("/")[2], swaps(shell.files)
+    options = parse(shell, argv, "asevp:d", {"all": "a", "show": "S", "summary": "s"})
+    paths = [shell.path(word) for word in options.words]
+    if name == "swapon" and not paths and "a" not in options:
+        rows = [("NAME", "TYPE", "SIZE", "USED", "PRIO")] * bool(found)
+        rows += [(path, "file", f"{round(size / KIB)}M", "0B", "-2") for path, size in found.items()]
+        wide = max((len(row[0]) for row in rows), default=0)
+        shell.write("".join(f"{row[0]:<{wide}} {row[1]} {row[2]:>5} {row[3]:>4} {row[4]:>4}\n" for row in rows))
+        return 0
+    if "a" in options:
+        listed = re.findall(r"^(/\S+)\s+\S+\s+swap\b", str(shell.files.get("/etc/fstab", "")), re.M)
+        paths = list(found) if name == "swapoff" else [path for path in listed if path not in found]
+    for path in paths:
+        if why := _refusal(shell, name, path, found):
+            shell.complain(f"{name}: {why}")
+            return 255 if name == "swapon" else 4
+        if found.pop(path, None) is None:
+            found[path] = shell.files.stat(path).size // KIB - 4
+        shell.change(SWAPS, HEAD + "".join(f"{each:<40}file\t\t{size}\t\t0\t\t-2\n" for each, size in found.items()))
+    return 0
+
+
+def _refusal(shell: Shell, name: str, path: str, found: Mapping[str, int]) -> str:
+    if name == "swapoff":
+        return "" if path in found else f"{path}: swapoff failed: Invalid argument"
+    if path not in shell.files:
+        return f"cannot open {path}: No such file or directory"
+    if path in found:
+        return f"{path}: swapon failed: Device or resource busy"
+    return "" if shell.files[path] == SIGNATURE else f"{path}: read swap header failed"

@@ -1,0 +1,1 @@
+"""`systemctl`, `service` and `journalctl`."""

@@ -1,0 +1,69 @@
+"""Starting and stopping of the `kubelet` and `containerd` services."""
+
+from __future__ import annotations
+
+import json
+from typing import TYPE_CHECKING
+
+from k8slab.machine import containerd_config, unit_command, units
+from k8slab.sim.clock import MILLISECOND
+
+if TYPE_CHECKING:
+    from k8slab.shell.run import Shell
+
+KEPT = 100
+"""So many lines of a service's earlier runs stay in the journal."""
+CHANGED = (
+    "Warning: The unit file, source configuration file or drop-ins of kubelet.service changed on disk. "
+    "Run 'systemctl daemon-reload' to reload units."
+)
+NOT_STARTED = "Failed to start containerd.service - containerd container runtime."
+
+
+def steer(shell: Shell, name: str, order: str) -> int:
+    """`start`, `stop` or `restart`; returns the exit code."""
+    if name == "kubelet" and (loaded := warn_of_changes(shell)):
+        shell.store(unit_command.LOADED, loaded)
+        shell.store(unit_command.STALE, "")
+    before = shell.ask("machine", ("service", name))
+    if order == "start" and before["state"] == "active":
+        return 0
+    shell.ask("machine", ("steer", name, "stop"))
+    stopping = shell.ask("machine", ("service", name))["log"] if before["state"] == "active" else []
+    failure = _configure(shell) if name == "containerd" and order != "stop" else []
+    # Most of a log is worked out from how the service stands, and would be gone with its next start.
+    log = list(dict.fromkeys([*before["log"], *stopping, *((shell.wall + shell.now, line) for line in failure)]))
+    shell.store(f"{units.RECORDS}/{name}.service", json.dumps({"log": log[-KEPT:], "failed": bool(failure)}))
+    if failure:
+        shell.complain(units.FAILED.format(name))
+        return 1
+    if order != "stop":
+        shell.ask("machine", ("steer", name, "start"))
+    shell.sleep(200 * MILLISECOND)
+    return 0
+
+
+def warn_of_changes(shell: Shell) -> str:
+    """Say that the kubelet's unit on the disk is not what systemd knows; returns that one then, else ""."""
+    loaded = str(shell.files.get(unit_command.LOADED) or shell.ask("machine", ("unit",)))
+    if loaded == unit_command.whole(shell.files, "kubelet") or units.is_masked(shell, "kubelet"):
+        return ""
+    shell.complain(CHANGED)
+    return loaded
+
+
+def reload(shell: Shell) -> None:
+    """`daemon-reload`."""
+    shell.store(unit_command.LOADED, unit_command.whole(shell.files, "kubelet"))
+    if unit_command.STALE in shell.files:
+        shell.store(unit_command.STALE, None)
+
+
+def _configure(shell: Shell) -> list[str]:
+    """Have containerd read its configuration; returns what the journal says where it ends at that."""
+    text = str(shell.files.get(containerd_config.CONFIGURATION, ""))
+    if said := containerd_config.complaint(text):
+        ended = ("Main process exited, code=exited, status=1/FAILURE", "Failed with result 'exit-code'.")
+        return [said, *(f"containerd.service: {line}" for line in ended), NOT_STARTED]
+    shell.store(containerd_config.LOADED, text)
+    return []

@@ -1,0 +1,60 @@
+"""`systemctl enable`, `disable`, `is-enabled` and `list-unit-files`.
+
+A service does so while there is a link in the folder of what the usual target wants, as with systemd.
+"""
+
+from __future__ import annotations
+
+from fnmatch import fnmatchcase
+from typing import TYPE_CHECKING
+
+from k8slab.machine import units
+
+if TYPE_CHECKING:
+    from k8slab.shell.run import Shell
+
+WANTED = "/etc/systemd/system/multi-user.target.wants"
+UNITS = "/usr/lib/systemd/system"
+SERVICES = ("containerd", "kubelet")
+
+
+def is_enabled(shell: Shell, name: str) -> bool:
+    """Whether a service starts with its machine."""
+    return shell.files.stat(f"{WANTED}/{name}.service").is_link
+
+
+def state(shell: Shell, name: str) -> str:
+    """`enabled`, `disabled`, `masked`, or `static` where nothing could enable it."""
+    if units.is_masked(shell, name):
+        return "masked"
+    if name in units.STATIC:
+        return "static"
+    return "enabled" if is_enabled(shell, name) else "disabled"
+
+
+def change(shell: Shell, action: str, name: str) -> None:
+    """`enable` and `disable`."""
+    link, unit = f"{WANTED}/{name}.service", units.path(shell, name) or f"{UNITS}/{name}.service"
+    if action == "enable" and not is_enabled(shell, name):
+        units.lead(shell, link, unit)
+        shell.complain(f"Created symlink {link} → {unit}.")
+    elif action == "disable" and is_enabled(shell, name):
+        shell.store(link, None)
+        shell.complain(f'Removed "{link}".')
+
+
+def listed(shell: Shell, kind: str = "", wanted: str = "", patterns: list[str] | None = None) -> None:
+    """`systemctl list-unit-files`: of one type or state, or whose names are like a pattern."""
+    states = {f"{name}.service": state(shell, name) for name in (*SERVICES, *units.names(shell))}
+    states |= {"getty@.service": "enabled", "multi-user.target": "static"}
+    rows = [
+        (name, found)
+        for name, found in sorted(states.items())
+        if name.endswith(kind) and wanted in ("", found)
+        and (not patterns or any(fnmatchcase(name, pattern) for pattern in patterns))
+    ]  # fmt: skip
+    wide = max([len("UNIT FILE"), *(len(name) for name, _ in rows)])
+    shell.write(f"{'UNIT FILE':<{wide}} {'STATE':<8} PRESET\n")
+    for name, found in rows:
+        shell.write(f"{name:<{wide}} {found:<8} {'-' if found == 'static' else 'enabled'}\n")
+    shell.write(f"\n{len(rows)} unit files listed.\n")

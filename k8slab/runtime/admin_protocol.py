@@ -1,0 +1,205 @@
+"""The protocol between servers and their command-line tools (`nodetool`, `rabbitmqctl`, `zkCli.sh`).
+
+A tool hands its command line to the server; a server keeps what it knows in files of its container. Servers that
+replicate keep the same data: each answers with the newest copy that it reaches, and a change goes to all of them.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
+from functools import partial
+from importlib import import_module
+from typing import TYPE_CHECKING, Any
+
+from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Site
+from k8slab.runtime.origin import Origin
+from k8slab.runtime.server_files import Disk
+from k8slab.sim.clock import MILLISECOND, SECOND
+
+if TYPE_CHECKING:
+    from k8slab.shell.run import Shell
+
+Argv = list[str]
+PEER = "-peer"
+"""The end of the protocol by which servers of a kind exchange their data."""
+UNREACHED = {-2: 127 * SECOND}
+"""How long a tool tries where nobody answers."""
+
+
+class Failed(Exception):
+    """A command that a server refuses: what its tool says, and its exit code."""
+
+    def __init__(self, text: str, code: int = 1) -> None:
+        super().__init__(text)
+        self.text, self.code = text, code
+
+
+class Task(Disk):
+    """One command line on its way through a server.
+
+    Attributes:
+        argv: the command line.
+        more: what else the tool sends.
+        out, err: what the tool will print.
+    """
+
+    def __init__(self, origin: Origin, request: HTTPRequest, site: Site) -> None:
+        self.origin, self.request, self.site = origin, request, site
+        asked = json.loads(request.body or "{}")
+        self.argv: Argv = asked.pop("argv", [])
+        self.more: dict[str, Any] = asked
+        super().__init__(site.files)
+        self.out = self.err = ""
+
+    def say(self, *lines: str) -> None:
+        """Lines that the tool prints."""
+        self.out += "".join(line + "\n" for line in lines)
+
+    def load(self, path: str) -> dict[str, Any]:
+        """Data that a file keeps; empty where there is none."""
+        return dict(json.loads(self.files.get(path) or "{}"))
+
+    def save(self, path: str, data: Mapping[str, Any]) -> None:
+        """Keep data in a file."""
+        self.write(path, json.dumps(data, ensure_ascii=False))
+
+
+@dataclass(frozen=True)
+class Administered:
+    """A server that `k8slab.containers.programs.<module>` describes: `serve(task)` does what a tool asks, `web(request,
+    site, origin)` answers HTTP, `kept(site)` names the file whose data it shares with others of its kind."""
+
+    module: str
+    origin: Origin
+
+    def answer(self, request: HTTPRequest, site: Site) -> Answer:
+        """Answer a tool, another server of the same kind, or a request over HTTP."""
+        part = import_module(f"k8slab.containers.programs.{self.module}")
+        if request.protocol == "http":
+            return part.web(request, site, self.origin) if hasattr(part, "web") else Answer(OTHER)
+        if request.protocol == self.module + PEER:
+            given, path = request.body, part.kept(site)
+            return Answer(200, site.files.get(path, ""), files=((path, given),) if given else ())
+        if request.protocol != self.module:
+            return part.wire(request, site, self.origin) if hasattr(part, "wire") else Answer(OTHER)
+        task = Task(self.origin, request, site)
+        try:
+            code = part.serve(task) or 0
+        except Failed as failure:
+            task.err += f"{failure.text}\n" if failure.text else ""
+            code = failure.code
+        body = json.dumps({"out": task.out, "err": task.err, "code": code}, ensure_ascii=False)
+        return Answer(200, body, files=tuple(task.writes.items()))
+
+
+class Ensemble:
+    """Servers of a kind that keep the same data.
+
+    Args:
+        task: what one of them does.
+        module: their kind.
+        members: names or addresses of all; the own one among them.
+        port: by which they reach each other.
+    """
+
+    def __init__(self, task: Task, module: str, members: Sequence[str], port: int) -> None:
+        self.task, self.kept = task, str(import_module(f"k8slab.containers.programs.{module}").kept(task.site))
+        self.module, self.port = module, port
+        self.copies = {member: self._exchange(member, "") for member in members if not self._is_own(member)}
+        self.size = max(len(members), 1)
+
+    def _is_own(self, member: str) -> bool:
+        return member.partition(".")[0] == self.task.site.hostname or member in addresses(self.task.site)
+
+    def _exchange(self, member: str, text: str) -> str | None:
+        """Another server's copy, after it took a new one; None where it does not answer."""
+        site, hops = self.task.site, self.task.request.hops + 1
+        if site.ask is None or hops > 2:
+            return None
+        request = HTTPRequest(protocol=self.module + PEER, body=text, host=member, port=self.port, hops=hops)
+        answer = site.ask("exchange", (member, self.port, request))
+        return answer.body if answer.status == 200 else None
+
+    @property
+    def present(self) -> int:
+        """How many answer, the own one included."""
+        return 1 + sum(copy is not None for copy in self.copies.values())
+
+    def load(self) -> dict[str, Any]:
+        """The newest data."""
+        texts = dict.fromkeys([self.task.files.get(self.kept), *self.copies.values()])  # mostly the same
+        return max(
+            ({"version": 0, **json.loads(text)} for text in texts if text),
+            key=lambda data: data["version"],
+            default={"version": 0},
+        )
+
+    def save(self, data: dict[str, Any]) -> None:
+        """Keep new data everywhere."""
+        data["version"] += 1
+        self.task.save(self.kept, data)
+        for member, copy in self.copies.items():
+            if copy is not None:
+                self._exchange(member, self.task.files[self.kept])
+
+
+def addresses(site: Site) -> set[str]:
+    """The own addresses, from the file that the kubelet writes."""
+    lines = [line.split() for line in site.files.get("/etc/hosts", "").splitlines()]
+    return {line[0] for line in lines if site.hostname in line[1:]}
+
+
+def domain(site: Site) -> str:
+    """The domain of a Pod that has one: that of its headless Service."""
+    for line in site.files.get("/etc/hosts", "").splitlines():
+        for name in line.split()[1:]:
+            if name.startswith(site.hostname + "."):
+                return name.partition(".")[2]
+    return ""
+
+
+def neighbours(site: Site, *names: str) -> list[str]:
+    """The addresses of the servers that these names and the own Service stand for, the own one included.
+
+    A Service's own address is no server's, but leads to one of them.
+    """
+    found = dict.fromkeys(sorted(addresses(site)))
+    pods = tuple(".".join(address.split(".")[:2]) + "." for address in found)
+    for name in filter(None, (*names, domain(site))):
+        if site.ask is not None:
+            there = site.ask("resolve", name).addresses
+            found.update(dict.fromkeys(there if len(there) > 1 or (there[:1] and there[0].startswith(pods)) else ()))
+    return sorted(found) or ["127.0.0.1"]
+
+
+def handed(shell: Shell, module: str, argv: Argv, host: str = "127.0.0.1", port: int = 0, **more: Any) -> int | None:
+    """Hand a command line to a server and print what it says; None where it cannot be reached.
+
+    Args:
+        shell: whose tool it is.
+        module: the server's kind.
+        argv: the command line.
+        host, port: where it is.
+        more: what else to send.
+    """
+    request = HTTPRequest(protocol=module, body=json.dumps({"argv": argv, **more}), host=host, port=port)
+    answer = Answer(*shell.ask("exchange", (host, port, request)))
+    shell.sleep(UNREACHED.get(answer.status, 5 * MILLISECOND))
+    if answer.status != 200:
+        return None
+    reply = json.loads(answer.body)
+    shell.write(reply["out"])
+    if reply["err"]:
+        shell.complain(reply["err"].removesuffix("\n"))
+    return int(reply["code"])
+
+
+def tools(module: str, names: str) -> dict[str, Callable[[Shell, Argv], int]]:
+    """Commands that `k8slab.containers.programs.<module>` has in a function `command(shell, argv)`."""
+    return dict.fromkeys(names.split(), partial(_command, module))
+
+
+def _command(module: str, shell: Shell, argv: Argv) -> int:
+    return int(import_module(f"k8slab.containers.programs.{module}").command(shell, argv))

@@ -1,0 +1,164 @@
+"""DNS questions and answers as data, without the wire format."""
+
+from __future__ import annotations
+
+from ipaddress import ip_address
+from typing import NamedTuple
+
+import msgspec
+
+from k8slab.runtime.exchange import Answer, HTTPRequest
+from k8slab.sim.clock import MILLISECOND
+
+PORT = 53
+NOERROR, SERVFAIL, NXDOMAIN, REFUSED = "NOERROR", "SERVFAIL", "NXDOMAIN", "REFUSED"
+CODES = {NOERROR: 0, SERVFAIL: 2, NXDOMAIN: 3, REFUSED: 5}
+"""Response codes by their names, as RFC 1035 numbers them."""
+OUTSIDE = "93.184.215.14"
+"""The address of everything that is not in the cluster."""
+OPTIONS = 23
+"""Bytes that EDNS and a client's cookie add to a message."""
+TRIP = 12 * MILLISECOND
+"""To a name server of the Internet and back."""
+TYPES = ("A", "AAAA", "ANY", "CNAME", "HINFO", "MX", "NS", "PTR", "SOA", "SRV", "TXT")
+
+
+class Question(NamedTuple):
+    """A name in full, with the dot at its end, and the type of records that are wanted."""
+
+    name: str
+    type: str = "A"
+
+
+class Record(NamedTuple):
+    """A record as a zone file has it: ``web.shop.svc.cluster.local. 30 IN A 10.96.4.7``; `ttl` in seconds."""
+
+    name: str
+    type: str
+    ttl: int
+    data: str
+
+    def __str__(self) -> str:
+        return f"{self.name} {self.ttl} IN {self.type} {self.data}"
+
+
+class Reply(NamedTuple):
+    """What a name server answers.
+
+    Attributes:
+        status: NOERROR also where the name exists but has no record of that type (`answers` is empty then).
+        authority: the zone's SOA record in negative answers.
+        authoritative: the server answers for the zone itself.
+        source: which part of the server has answered, for people.
+    """
+
+    status: str = NOERROR
+    answers: tuple[Record, ...] = ()
+    authority: tuple[Record, ...] = ()
+    additional: tuple[Record, ...] = ()
+    authoritative: bool = False
+    source: str = ""
+
+
+def request(question: Question, tcp: bool = False) -> HTTPRequest:
+    """A question as a request to a server's port 53."""
+    return HTTPRequest(question.name, question.type, port=PORT, protocol="dns-tcp" if tcp else "dns")
+
+
+def question_of(sent: HTTPRequest) -> Question:
+    """What a request asks for."""
+    return Question(sent.path, sent.method)
+
+
+def answer(reply: Reply, log: tuple[str, ...] = (), took: int = 0) -> Answer:
+    """A reply as the answer to a request."""
+    return Answer(200, msgspec.json.encode(reply).decode(), log=log, took=took)
+
+
+def reply_of(received: Answer) -> Reply | None:
+    """What an answer says; None: it is none of a name server."""
+    if received.status != 200:
+        return None
+    try:
+        return msgspec.json.decode(received.body, type=Reply)
+    except msgspec.DecodeError:
+        return None
+
+
+def size(question: Question, reply: Reply | None = None) -> int:
+    """Bytes of a question, or of a reply to it, as CoreDNS sends them: names in full each time.
+
+    >>> size(Question("kubernetes.default.svc.cluster.local."))
+    54
+    """
+    found = 12 + _length(question.name) + 4
+    for record in (*reply.answers, *reply.authority, *reply.additional) if reply is not None else ():
+        found += _length(record.name) + 10 + _data(record)
+    return found
+
+
+def _length(name: str) -> int:
+    return len(name) + 1 if name != "." else 1
+
+
+def _data(record: Record) -> int:
+    words = record.data.split()
+    if record.type in ("A", "AAAA"):
+        return 4 if record.type == "A" else 16
+    if record.type == "SOA":
+        return sum(map(_length, words[:2])) + 20
+    if record.type in ("SRV", "MX"):
+        return 2 * len(words[:-1]) + _length(words[-1])
+    return _length(record.data) if record.type != "TXT" else len(record.data) - 1
+
+
+def full(name: str) -> str:
+    """A name with the dot at its end, in lower case.
+
+    >>> full("Web.shop")
+    'web.shop.'
+    """
+    return name.lower().rstrip(".") + "."
+
+
+def reverse(address: str) -> str:
+    """The name below which an address is looked up, "" for what is no address.
+
+    >>> reverse("10.96.0.10")
+    '10.0.96.10.in-addr.arpa.'
+    """
+    try:
+        return ip_address(address).reverse_pointer + "."
+    except ValueError:
+        return ""
+
+
+def forward(name: str) -> str:
+    """The address that a name below `arpa.` stands for, "" where it is none.
+
+    >>> forward("10.0.96.10.in-addr.arpa.")
+    '10.96.0.10'
+    """
+    labels = name.rstrip(".").split(".")[:-2][::-1]
+    text = ".".join(labels)
+    if name.endswith(".ip6.arpa."):
+        digits = "".join(labels)
+        text = ":".join(digits[start : start + 4] for start in range(0, len(digits), 4))
+    try:
+        return str(ip_address(text))
+    except ValueError:
+        return ""
+
+
+def public(sent: HTTPRequest) -> Answer:
+    """What the name servers of the Internet answer: nearly all of its hosts have one and the same address."""
+    from k8slab.runtime.internet import DOMAINS, address_of
+
+    name, kind = question_of(sent)
+    name = full(name)
+    address = address_of(name.rstrip("."), OUTSIDE)
+    if not address and name.rstrip(".") not in DOMAINS:
+        soa = Record(".", "SOA", 86400, "a.root-servers.net. nstld.verisign-grs.com. 2026010100 1800 900 604800 86400")
+        return answer(Reply(NXDOMAIN, authority=(soa,), source="internet"), took=TRIP)
+    records = (Record(name, "A", 300, address),) if kind in ("A", "ANY") and address else ()
+    return answer(Reply(NOERROR, records, source="internet"), took=TRIP)

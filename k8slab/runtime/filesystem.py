@@ -1,0 +1,347 @@
+"""A container's files: text (bytes that are none as surrogates), owners, modes, links and directories.
+
+It is plain data, a mapping from full paths to texts, so that it travels through volumes and into what is kept. A path
+with a slash at its end is a directory that was made empty. Behind a path and `MARK` stand its mode, owner, group and
+when it was last written, where they are not the usual ones.
+"""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Callable, Collection, Iterator, Mapping
+from typing import Any, NamedTuple
+
+from k8slab.runtime.data_directories import store_of
+from k8slab.runtime.mounts import Mount, mount_of
+from k8slab.runtime.users import owner_of
+
+MARK = "\0"
+BINARY = "\x7fELF\x02\x01\x01" + "\0" * 9
+"""How the file of a program begins; its name follows, so that copies of it run, too."""
+COMPILED = "compiled"
+"""The name of what a compiler in a container has made: the program itself follows it."""
+TINY = tuple("/" + name for name in "bin dev etc home lib lib64 proc root run sys tmp usr var".split())
+"""What is in the root of an image that has nothing but busybox."""
+STANDARD = (
+    *("/bin", "/dev", "/dev/shm", "/etc", "/home", "/lib", "/mnt", "/opt", "/proc", "/root", "/run", "/sbin", "/srv"),
+    *("/sys", "/tmp", "/usr", "/usr/bin", "/usr/lib", "/usr/local", "/usr/local/bin", "/usr/sbin", "/usr/share"),
+    *("/var", "/var/lib", "/var/log", "/var/run", "/var/tmp", "/var/cache", "/media"),
+)
+"""Directories that every image has."""
+DEBIAN = ("/boot", "/lib64", *(f"/var/{name}" for name in ("backups", "local", "mail", "opt", "spool")))
+"""Those that Debian and its relatives have besides."""
+PROGRAMS = ("/bin", "/usr/bin", "/usr/local/bin", "/sbin", "/usr/sbin", "/usr/local/sbin")
+OPEN = frozenset(("/tmp", "/var/tmp", "/dev/shm", "/dev"))
+"""Directories in which everybody may write."""
+_MODES = {**dict.fromkeys(OPEN - {"/dev"}, 0o1777), "/root": 0o700, "/proc": 0o555, "/sys": 0o555}
+FURNISHED = ("/usr/", "/var/", "/etc/", "/lib/", "/sys/", "/proc/", "/dev/", "/opt/", "/run/")
+"""Where images have directories of which nothing is known here."""
+IMAGES_BUILT = 1_765_238_400_000_000
+"""When the files of images were written: December 2025, when those were built that the catalogue knows as newest."""
+YOUNG = ("/", "/etc", "/etc/hosts", "/etc/hostname", "/etc/resolv.conf", "/etc/mtab", "/run", "/dev", "/proc", "/sys")
+YOUNG_BELOW = ("/dev/", "/proc/", "/sys/", "/run/", "/etc/kubernetes", "/etc/cni", "/var/lib/kubelet", "/var/log/",
+               "/var/lib/mysql", "/var/lib/postgresql", "/data")  # fmt: skip
+"""What is there since the container or machine started."""
+LINK = 0o120000
+FIFO = 0o010000
+"""The kinds of files that are neither text nor a directory, as they stand in modes."""
+WHITEOUT = 0o020000
+"""The mode of what stands for an installed command that was removed, as in the kernel's overlay file system."""
+MAX_LINKS = 40
+
+
+BIN = "/usr/bin/"
+SETUID = frozenset("chfn chsh gpasswd mount newgrp passwd su sudo umount".split())
+"""Programs of Debian that run as root whoever starts them."""
+
+
+class Attributes(NamedTuple):
+    """Who may do what with a file: mode (with LINK where it is one, whose text is its target), owner, group.
+
+    `size` is that of a file which is too large to be written out (`dd`, `fallocate`), in bytes; `at` when it was last
+    written, in microseconds since 1970 (0: as old as usual, see `usual_age`); `capabilities` what a program may do
+    whoever starts it, as `getcap` shows it.
+    """
+
+    mode: int = 0o644
+    uid: int = 0
+    gid: int = 0
+    size: int = 0
+    at: int = 0
+    capabilities: str = ""
+
+    @classmethod
+    def parse(cls, text: str) -> Attributes:
+        """From the text behind MARK."""
+        mode, *rest = text.split(" ", 5)
+        return cls(int(mode, 8), *map(int, rest[:4]), *rest[4:])  # type: ignore[arg-type]
+
+    def __str__(self) -> str:
+        if self.capabilities:
+            return f"{self.mode:o} {self.uid} {self.gid} {self.size} {self.at} {self.capabilities}"
+        rest = f" {self.size} {self.at}" if self.at else f" {self.size}" if self.size else ""
+        return f"{self.mode:o} {self.uid} {self.gid}{rest}"
+
+    @property
+    def is_link(self) -> bool:
+        """Whether it is a symbolic link."""
+        return self.mode & 0o170000 == LINK
+
+
+def standard(programs: Collection[str]) -> tuple[str, ...]:
+    """The directories that an image with these commands has, apart from those of its files."""
+    if "busybox" in programs and "apk" not in programs and "bash" not in programs:
+        return (*TINY, *(each for each in STANDARD if each.count("/") > 1))
+    return (*STANDARD, *DEBIAN) if "dpkg" in programs else STANDARD
+
+
+def usual_age(path: str, mount: Mount | None, begun: int) -> int:
+    """When a file was written of which nothing else is known: with its image, or when its container started."""
+    if mount is not None:
+        return mount.written[-1] if mount.written else begun
+    young = path in YOUNG or path.startswith(YOUNG_BELOW)
+    return begun if young or not begun else min(begun, IMAGES_BUILT)
+
+
+def removed(files: Mapping[str, Any]) -> frozenset[str]:
+    """The names of installed commands that somebody removed from a container with these files."""
+    gone = (path for path, text in files.items() if path[-1:] == MARK and str(text).startswith(f"{WHITEOUT:o} "))
+    return frozenset(path[:-1].rpartition("/")[2] for path in gone)
+
+
+INSTALLED = "/var/lib/dpkg/installed"
+"""As `k8slab.runtime.packages` has it, which knows this module."""
+
+
+class FileSystem(dict[str, str]):
+    """Files by path. What is read is text, also where it is worked out only then (a token, /proc).
+
+    Args:
+        files: the plain data.
+        mounts: where volumes are.
+        programs: names of installed commands, which are in /bin and its relatives.
+        virtual: files that are worked out when they are read.
+        begun: when the container or machine started, in microseconds since 1970.
+    """
+
+    def __init__(
+        self,
+        files: Mapping[str, Any],
+        mounts: tuple[Mount, ...] = (),
+        programs: Mapping[str, Any] | None = None,
+        virtual: Mapping[str, Callable[[], str]] | None = None,
+        begun: int = 0,
+    ) -> None:
+        super().__init__(files)
+        self.begun = begun
+        self.mounts = mounts
+        self.programs = programs or {}
+        self.user: tuple[int, int] | None = None
+        """As whom the container runs where it is not root: whatever its program keeps belongs to them."""
+        self.virtual = virtual or {}
+        self.attributes: dict[str, Attributes] = {}
+        self.gone: set[str] = set()
+        self._tree: dict[str, dict[str, None]] | None = None
+        for path in [path for path in files if path[-1:] == MARK]:
+            self._attribute(path[:-1], Attributes.parse(str(self.pop(path))))
+        self.standard = standard(self.programs)
+        self.links = sum(each.is_link for each in self.attributes.values())
+
+    def __getitem__(self, path: str) -> str:
+        path = self.real(path) if self.links else path
+        if path in self.virtual and not super().__contains__(path):
+            return self.virtual[path]()
+        if not super().__contains__(path) and self.is_program(path):
+            return f"{BINARY}{path.rpartition('/')[2]}\0"
+        return str(super().__getitem__(path))
+
+    def __contains__(self, path: object) -> bool:
+        if self.links and isinstance(path, str):
+            path = self.real(path)
+        return super().__contains__(path) or path in self.virtual or self.is_program(str(path))
+
+    def get(self, path: str, default: Any = None) -> Any:
+        """The text of a file."""
+        return self[path] if path in self else default  # noqa: SIM401
+
+    def copy(self) -> FileSystem:
+        """Another one like this."""
+        return FileSystem(self.plain(), self.mounts, self.programs, self.virtual, self.begun)
+
+    def is_program(self, path: str) -> bool:
+        """Whether a path is that of an installed command."""
+        folder, _, name = path.rpartition("/")
+        own = folder.endswith("/bin") and folder.startswith(("/opt/", "/usr/", "/nodejs/"))
+        if name in self.gone or not (own or folder in PROGRAMS or (not folder and name.endswith(".sh"))):
+            return False
+        return name in self.programs or name in self._brought()
+
+    def _brought(self) -> Mapping[str, Any]:
+        """The commands of packages that were installed since."""
+        if not self.is_directory(INSTALLED):
+            return {}
+        from k8slab.runtime.packages import added
+
+        return added(self)
+
+    def put(self, path: str, text: Any) -> None:
+        """Change the plain data: a text, or None for what is removed."""
+        if path[-1:] == MARK:
+            old = self.attributes.pop(path[:-1], None)
+            if old is not None and old.mode == WHITEOUT:
+                self.gone.discard(path[:-1].rpartition("/")[2])
+            if text is not None:
+                self._attribute(path[:-1], Attributes.parse(str(text)))
+            new = self.attributes.get(path[:-1])
+            self.links += bool(new and new.is_link) - bool(old and old.is_link)
+            return
+        if text is None:
+            self.pop(path, None)
+            self._tree = None
+        else:
+            if self._tree is not None and not super().__contains__(path):
+                self._grow(path)
+            self[path] = text
+
+    def _attribute(self, path: str, given: Attributes) -> None:
+        self.attributes[path] = given
+        if given.mode == WHITEOUT:
+            self.gone.add(path.rpartition("/")[2])
+
+    def plain(self) -> dict[str, str]:
+        """The plain data, with attributes."""
+        return {**self, **{path + MARK: str(each) for path, each in self.attributes.items()}}
+
+    # -- directories ------------------------------------------------------------------------------------------------
+
+    @property
+    def tree(self) -> dict[str, dict[str, None]]:
+        """The names in each directory, by its path."""
+        if self._tree is None:
+            self._tree = {"": {}}
+            for path in (*(each + "/" for each in self.standard), *self.virtual, *self.keys()):
+                self._grow(path)
+            for mount in self.mounts:
+                self._grow(mount.path + "/" * mount.whole)
+        return self._tree
+
+    def _grow(self, path: str) -> None:
+        tree = self._tree
+        folder, _, name = path.rpartition("/")
+        while folder not in tree:
+            tree[folder] = {name: None} if name else {}
+            folder, _, name = folder.rpartition("/")
+        if name:
+            tree[folder][name] = None
+
+    def is_directory(self, path: str) -> bool:
+        """Whether there is a directory at a full path."""
+        path = (self.real(path) if self.links else path).rstrip("/")
+        return path in self.standard or path in self.tree
+
+    def exists(self, path: str) -> bool:
+        """Whether anything is at a full path."""
+        return path in self or self.is_directory(path)
+
+    def names(self, path: str) -> list[str]:
+        """What is in a directory, sorted."""
+        path = (self.real(path) if self.links else path).rstrip("/")
+        found = dict(self.tree.get(path, {}))
+        if self.programs and path == ("/usr/bin" if "bash" in self.programs else "/bin"):
+            found.update(dict.fromkeys((*self.programs, *self._brought())))
+        return sorted(found)
+
+    def walk(self, path: str) -> Iterator[str]:
+        """A path and all that is below it, directories first."""
+        yield path
+        if self.is_directory(path) and not self.stat(path).is_link:
+            for name in self.names(path):
+                yield from self.walk(path.rstrip("/") + "/" + name)
+
+    # -- attributes -------------------------------------------------------------------------------------------------
+
+    def real(self, path: str) -> str:
+        """A path with all links followed."""
+        tail = "/" if path.endswith("/") and len(path) > 1 else ""
+        for _ in range(MAX_LINKS):
+            parts = path.rstrip("/").split("/")
+            for end in range(2, len(parts) + 1):
+                here = "/".join(parts[:end])
+                if here in self.attributes and self.attributes[here].is_link:
+                    target = posixpath.join("/".join(parts[: end - 1]) or "/", str(super().get(here, "")))
+                    path = posixpath.normpath("/".join((target, *parts[end:])))
+                    break
+            else:
+                break
+        return path.rstrip("/") + tail if path != "/" else path
+
+    def stat(self, path: str) -> Attributes:
+        """Mode, owner and group of what is at a path; a link's own."""
+        path = path.rstrip("/") or "/"
+        if path in self.attributes:
+            return self.attributes[path]
+        mount = mount_of(self.mounts, path)
+        folder = self.is_directory(path)
+        if self.programs and (kept := store_of(path, self.programs, self)) is not None:
+            command, store = kept
+            uid, gid = self.user or owner_of(command, self.programs)
+            own = store.directory if folder else store.file
+            return Attributes(0o755 if path == store.folder else own, uid, mount.gid if mount and mount.gid else gid)
+        if mount is not None and (folder or not mount.whole):
+            own = mount.mode | (0o1000 if mount.kind == "tmpfs" else 0)  # as the kernel makes such file systems
+            return Attributes(own if mount.path == path and folder else 0o755 if folder else 0o644, 0, mount.gid)
+        if folder:
+            return Attributes(_MODES.get(path, 0o755))
+        if path.startswith("/dev/") and path in self.virtual:
+            return Attributes(0o060660, 0, 6) if path.startswith("/dev/sd") else Attributes(0o666)
+        if path == "/etc/shadow":
+            return Attributes(0o640, 0, 42)
+        # Scripts of an image can be executed; what is written later has attributes of its own.
+        given = mount is not None and mount.written  # by the kubelet, which notes other modes than 644
+        runs = not given and (self.is_program(path) or str(self.get(path, ""))[:2] == "#!")
+        usual = 0o4755 if runs and path.startswith(BIN) and path[len(BIN) :] in SETUID else 0o755
+        able = "cap_net_raw=ep" if path == f"{BIN}ping" and runs and not self._is_alpine() else ""
+        return Attributes(usual if runs else 0o644, 0, mount.gid if mount is not None else 0, capabilities=able)
+
+    def modified(self, path: str) -> int:
+        """When what is at a path was last written, in microseconds since 1970; a link's own time."""
+        path = path.rstrip("/") or "/"
+        return self.stat(path).at or usual_age(path, mount_of(self.mounts, path), self.begun)
+
+    def age(self, path: str) -> int:
+        """When what is at a path was last written, behind links; -1 where nothing is there."""
+        path = self.real(path) if self.links else path
+        return self.modified(path) if self.exists(path) else -1
+
+    def refusal(self, path: str, uid: int, groups: tuple[int, ...], read_only: bool, making: bool = False) -> str:
+        """Why somebody may not write at a path, in the kernel's words; "" where they may.
+
+        Args:
+            path: the full path.
+            uid, groups: who.
+            read_only: the root file system takes no writes.
+            making: it is made, moved or removed, which is up to its directory.
+        """
+        path = (self.real(path) if self.links else path).rstrip("/")
+        folder = path.rpartition("/")[0]
+        mount = mount_of(self.mounts, path)
+        if mount.read_only if mount is not None else read_only and not path.startswith(("/dev/", "/proc/")):
+            return "Read-only file system"
+        if folder and not self.is_directory(folder) and not self._may_be_there(folder):
+            return "Not a directory" if folder in self else "No such file or directory"
+        there = path in self and not making
+        return "" if not uid or self.allows(path if there else folder, uid, groups, 2) else "Permission denied"
+
+    def _may_be_there(self, folder: str) -> bool:
+        return not self._is_alpine() and "bash" in self.programs and (folder + "/").startswith(FURNISHED)
+
+    def _is_alpine(self) -> bool:
+        """Stand-ins have both package managers, and are Debian otherwise."""
+        return "apk" in self.programs and "busybox" in self.programs
+
+    def allows(self, path: str, uid: int, groups: tuple[int, ...], bit: int) -> bool:
+        """Whether somebody may read (4), write (2) or execute (1) what is at a path."""
+        mode, owner, group = self.stat(self.real(path) if self.links else path)[:3]
+        if not uid:
+            return bit != 1 or bool(mode & 0o111) or self.is_directory(path)
+        return bool((mode >> 6 if uid == owner else mode >> 3 if group in groups else mode) & bit)

@@ -1,0 +1,73 @@
+"""Reading of the files named on a command line, or of standard input."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from k8slab.sim.clock import MILLISECOND
+
+if TYPE_CHECKING:
+    from k8slab.shell.run import Shell
+
+AT_ONCE = 10 * MILLISECOND
+"""What comes in this time is read together."""
+CANNOT_OPEN = "{tool}: can't open '{name}': {reason}"
+PLAIN = "{tool}: {name}: {reason}"
+
+
+def text_of(shell: Shell, tool: str, name: str, busybox: str = PLAIN, gnu: str = PLAIN) -> str | None:
+    """The text of a file or, for `-`, of standard input; None, with a complaint, where it cannot be read."""
+    if name == "-":
+        return shell.slurp()
+    path = shell.path(name)
+    if path in ("/dev/stdin", "/proc/self/fd/0", "/dev/fd/0"):
+        return shell.slurp()
+    if path in shell.files and not path.endswith("/") and shell.readable(path):
+        return shell.content(path)
+    if path == "/dev/null":
+        return ""
+    reason = "No such file or directory"
+    if shell.files.is_directory(path):
+        reason = "Is a directory"
+        if busybox == CANNOT_OPEN:
+            busybox = "{tool}: read error: {reason}"
+    elif path in shell.files:
+        reason = "Permission denied"
+    elif any(path[:end] in shell.files for end, sign in enumerate(path) if sign == "/" and end):
+        reason = "Not a directory"
+    form = gnu if shell.gnu else busybox
+    shell.complain(form.format(tool=tool, name=name, reason=reason))
+    return None
+
+
+def lines_of(shell: Shell, text: str | None) -> Iterator[str]:
+    """The lines of a text with their ends; None: of standard input, each when it comes."""
+    if text is not None:
+        yield from split_lines(text)
+    elif shell.input.endless or ((known := shell.input.known_by()) is not None and known <= shell.now + AT_ONCE):
+        yield from split_lines(shell.slurp())
+    else:
+        yield from shell.lines()
+
+
+def split_lines(text: str) -> Iterator[str]:
+    """The lines of a text with their ends; only a newline ends a line."""
+    start = 0
+    while (end := text.find("\n", start)) >= 0:
+        yield text[start : end + 1]
+        start = end + 1
+    if start < len(text):
+        yield text[start:]
+
+
+def inputs(
+    shell: Shell, tool: str, names: list[str], busybox: str = PLAIN, gnu: str = PLAIN
+) -> Iterator[tuple[str, Iterator[str] | None]]:
+    """Each file with its lines, or standard input where none is named; None for one that cannot be read."""
+    for name in names or ["-"]:
+        if name == "-":
+            yield name, lines_of(shell, None)
+            continue
+        text = text_of(shell, tool, name, busybox, gnu)
+        yield name, None if text is None else lines_of(shell, text)

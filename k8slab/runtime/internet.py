@@ -1,0 +1,41 @@
+"""The simulated internet: which public host names resolve.
+
+Not found, as in reality, are names that were meant for the cluster, those of examples, and those that say so.
+"""
+
+from __future__ import annotations
+
+import re
+
+DOMAINS = frozenset(
+    "ai app biz ca ch cloud cn co com de dev edu es eu example fr gg gov in info int io it jp me mil net nl org ru sh "
+    "tech uk us xyz ar at au be br cz dk fi hk ie il kr ly mx no nz pl pt ro se sg tr tv tw ua vn za aws cern google "
+    "one".split()
+)
+"""Top-level domains."""
+NAMESPACES = {"app": "netlify run vercel", "dev": "cgr go knative pages pkg sigstore tekton workers"}
+"""Top-level domains that are also usual names of namespaces, with all that exists in them: `db.dev` is a Service."""
+MADE_UP = re.compile(
+    r"\.svc\.|\.cluster\.[a-z]+$|non-?exist|no-?such|not-?(exist|real|found)|doesnt-?exist|(^|[.-])(invalid|bogus|fake)"
+    r"|(?<!^www)\.example\.(com|net|org)$"
+)
+"""The domains that are kept for examples have no other host than `www`."""
+SPELT = re.compile(r"(?:.*[.-])?(\d{1,3})[.-](\d{1,3})[.-](\d{1,3})[.-](\d{1,3})\.(?:nip|sslip)\.io")
+LOCAL = ("localtest.me", "localdev.me", "lvh.me")
+"""Domains all of whose names lead to whoever asks."""
+
+
+def address_of(name: str, usual: str) -> str:
+    """The address of a name without the dot at its end: `usual` unless the name says another; "" where it has none.
+
+    >>> [address_of(name, "x") for name in ("dl.k8s.io", "shop.example.com", "db.dev", "shop.10.0.0.7.nip.io")]
+    ['x', '', '', '10.0.0.7']
+    """
+    if (found := SPELT.fullmatch(name)) and all(int(number) < 256 for number in found.groups()):
+        return ".".join(str(int(number)) for number in found.groups())
+    if f".{name}".endswith(tuple(f".{each}" for each in LOCAL)):
+        return "127.0.0.1"
+    rest, _, top = name.rpartition(".")
+    if top in NAMESPACES and rest.rpartition(".")[2] not in NAMESPACES[top].split():
+        return ""
+    return usual if rest and top in DOMAINS and not MADE_UP.search(name) else ""

@@ -1,0 +1,119 @@
+"""`Origin`: the image and command line of a program. Also the date formats of common logs."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping
+from typing import NamedTuple
+
+from k8slab.runtime.exchange import Answer, HTTPRequest
+from k8slab.sim.clock import MILLISECOND, SECOND
+from k8slab.sim.timestamps import rfc3339
+
+DAYS = "Sun Mon Tue Wed Thu Fri Sat".split()
+MONTHS = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split()
+
+
+class Origin(NamedTuple):
+    """The name of an image, as a Pod gives it, and the command line."""
+
+    image: str = ""
+    argv: tuple[str, ...] = ()
+
+    @property
+    def tag(self) -> str:
+        """The image's tag."""
+        return self.image.partition("@")[0].rpartition("/")[2].partition(":")[2] or "latest"
+
+    def option(self, *names: str) -> str:
+        """The value of an option: `-name value`, `--name=value`; "" where it was not given."""
+        for at, word in enumerate(self.argv):
+            found = re.fullmatch(r"--?([\w.-]+)(?:=(.*))?", word, re.DOTALL)
+            if found and found[1] in names:
+                following = self.argv[at + 1] if at + 1 < len(self.argv) else ""
+                return following if found[2] is None else found[2]
+        return ""
+
+
+def own_address(files: Mapping[str, str]) -> str:
+    """The Pod's address, from the file that the kubelet writes: it is on the last line that names the Pod."""
+    hostname = files.get("/etc/hostname", "").strip()
+    lines = [line.split() for line in files.get("/etc/hosts", "").splitlines()]
+    return next((line[0] for line in lines if hostname in line[1:]), "127.0.0.1")
+
+
+def weekday(wall: int) -> str:
+    """`Thu`."""
+    return DAYS[(wall // (86_400 * SECOND) + 4) % 7]
+
+
+def web_date(wall: int) -> str:
+    """A time in HTTP's headers: `Thu, 01 Jan 2026 00:00:49 GMT`."""
+    now = rfc3339(wall)
+    return f"{weekday(wall)}, {now[8:10]} {MONTHS[int(now[5:7]) - 1]} {now[:4]} {now[11:19]} GMT"
+
+
+def time_local(wall: int) -> str:
+    """A time in the access logs of web servers: `18/Dec/2026:02:52:30 +0000`."""
+    now = rfc3339(wall)
+    return f"{now[8:10]}/{MONTHS[int(now[5:7]) - 1]}/{now[:4]}:{now[11:19]} +0000"
+
+
+def common_log(request: HTTPRequest, answer: Answer, wall: int) -> str:
+    """A line of a web server's access log, in the Common Log Format."""
+    size = len(answer.body.encode()) if answer.body else "-"
+    asked = f"{request.method} {request.path} HTTP/1.1"
+    return f'{request.client} - - [{time_local(wall)}] "{asked}" {answer.status} {size}'
+
+
+def combined_log(request: HTTPRequest, answer: Answer, wall: int) -> str:
+    """The same with the page that led there and the client's name."""
+    return (
+        f'{common_log(request, answer, wall)} "{request.header("Referer", "-")}" "{request.header("User-Agent", "-")}"'
+    )
+
+
+def go_log(wall: int, text: str) -> str:
+    """A line of Go's `log`."""
+    now = rfc3339(wall)
+    return f"{now[:10].replace('-', '/')} {now[11:19]} {text}"
+
+
+def klog(wall: int, text: str, source: str = "log.go:245", severity: str = "I") -> str:
+    """A line of klog."""
+    now = rfc3339(wall)
+    return f"{severity}{now[5:7]}{now[8:10]} {now[11:19]}.{wall % SECOND:06d}       1 {source}] {text}"
+
+
+def klogged(lines: Iterable[str], started: int, until: int) -> list[tuple[int, str]]:
+    """What a program has written to klog: (Unix microseconds, line).
+
+    Args:
+        lines: `I100 main.go:9] text`: severity, milliseconds after the start, place in the source, text.
+        started, until: Unix microseconds.
+    """
+    found = []
+    for line in lines:
+        after, _, said = line.partition(" ")
+        source, _, text = said.partition("] ")
+        at = started + int(after[1:]) * MILLISECOND
+        if at <= until:
+            found.append((at, klog(at, text, source, after[0])))
+    return found
+
+
+def redis_date(wall: int) -> str:
+    """`18 Dec 2026 02:55:53.430`."""
+    now = rfc3339(wall)
+    return f"{now[8:10]} {MONTHS[int(now[5:7]) - 1]} {now[:4]} {now[11:19]}.{wall % SECOND // MILLISECOND:03d}"
+
+
+def apache_date(wall: int) -> str:
+    """`Fri Dec 18 02:55:53.430123 2026`."""
+    now = rfc3339(wall)
+    return f"{weekday(wall)} {MONTHS[int(now[5:7]) - 1]} {now[8:10]} {now[11:19]}.{wall % SECOND:06d} {now[:4]}"
+
+
+def javascript_date(wall: int) -> str:
+    """`2026-12-18T02:55:53.000Z`."""
+    return f"{rfc3339(wall)[:19]}.{wall % SECOND // MILLISECOND:03d}Z"

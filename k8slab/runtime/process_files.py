@@ -1,0 +1,298 @@
+"""The files of a running process: path resolution, and writes that other processes see."""
+
+from __future__ import annotations
+
+import posixpath
+from bisect import insort
+from collections.abc import Callable, Mapping
+from typing import Any
+
+from k8slab.runtime.appended_files import HOLE, LENGTH, Version
+from k8slab.runtime.atomic_writer import behind
+from k8slab.runtime.confinement import CHANGES
+from k8slab.runtime.filesystem import FIFO, MARK, WHITEOUT, Attributes, FileSystem
+from k8slab.runtime.identity import DAC_OVERRIDE, Identity
+from k8slab.runtime.mounts import Mount, mount_of, twin
+from k8slab.runtime.outcome import MAX_TEXT, Leave, Refused
+from k8slab.runtime.procfs import foreign, visit
+from k8slab.runtime.system_files import OWN_FILES
+from k8slab.sim.clock import MILLISECOND
+
+USUAL_MASK = 0o022
+
+
+SECRETS = "/run/secrets/kubernetes.io/"
+"""Images have /var/run as a link to /run, so that what the kubelet mounts is found below both."""
+
+
+SHARED = "/dev/shm/"
+"""Where a container's shared memory is, 64 MiB unless a volume stands there."""
+
+
+TAKEN = 9
+"""One part in so many of a machine's disk is in use before a container writes."""
+
+
+class Disk:
+    """What `Surroundings` knows of files; the attributes are described there."""
+
+    files: FileSystem
+    mounts: tuple[Mount, ...]
+    identity: Identity
+    cwd: str
+    umask: int
+    wall: int
+    now: int
+    coming: list[tuple[int, str, str | None]]
+    pid: int
+    seen: int
+    effects: list[tuple[int, str, Any, Any]]
+    grown: dict[str, Version]
+    outputs: dict[int, Any]
+    commands: Mapping[str, Any] | None
+    ask_outside: Callable[[str, Any], Any] | None
+    root = ""
+    """The directory of the container that `chroot` has made the root."""
+
+    @property
+    def is_machine(self) -> bool:
+        """Whether it runs on a machine of the cluster, not in a container."""
+        return self.commands is not None and "kubelet" in self.commands
+
+    @property
+    def title(self) -> str:
+        """The command line of the shell itself."""
+        raise NotImplementedError
+
+    def write(self, text: str, fd: int = 1) -> None:
+        """Standard output: to whoever reads it, a file, or the log."""
+        raise NotImplementedError
+
+    def complain(self, text: str) -> None:
+        """A line on standard error."""
+        raise NotImplementedError
+
+    def ask(self, kind: str, target: Any) -> Any:
+        """Learn something from outside the container."""
+        raise NotImplementedError
+
+    def path(self, name: str) -> str:
+        """The full path of a name as it was given on a command line."""
+        path = self.spelt(name)
+        if path.startswith("/proc/") or path == "/proc":
+            visit(self, path)
+        elif path.startswith(("/run", "/var/run")):
+            path = self._known_as(path)
+        return behind(self.mounts, path) if "/.." in path else path
+
+    def _known_as(self, path: str) -> str:
+        """Of the two names of what is below /run, the one by which it is mounted or was made."""
+        other = twin(path)
+        if not other or mount_of(self.mounts, path) is not None:
+            return path
+        if mount_of(self.mounts, other) is not None:
+            return other
+        return other if self.files.exists(other) and not self.files.exists(path) else path
+
+    def spelt(self, name: str) -> str:
+        """The full path of a name, with the directories that the kubelet makes in volumes."""
+        if name.startswith(SECRETS):
+            name = f"/var{name}"
+        if name.startswith("/") and "./" not in name and "//" not in name and not name.endswith(("/.", "/..")):
+            return name
+        path = posixpath.normpath(posixpath.join(self.cwd, name)) if name else self.cwd
+        path = "/" + path.lstrip("/")
+        return path + ("/" if name.endswith("/") and path != "/" else "")
+
+    def store(self, path: str, text: str | None) -> None:
+        """Write a file, or remove it (None). Raises Refused where that is not allowed."""
+        path = self.files.real(path) if self.files.links and text is not None else path
+        who = self.identity
+        if path.startswith("/proc/sys/"):
+            self._tune(path, text)
+            return
+        making = text is None or path not in self.files
+        program = text is None and self.files.is_program(path)
+        call = "mkdir" if making and path.endswith("/") else "open"
+        if text is None:
+            call = "rmdir" if path.endswith("/") else "remove"
+        # To remove a mount is up to the directory around it.
+        judged = path.rstrip("/") + "~" if text is None and self.is_mounted(path) else path
+        if reason := self.denial(judged, making) or who.confinement.refusal(path.rstrip("/"), *CHANGES.get(call, ())):
+            raise Refused(path.rstrip("/"), reason)
+        if text is None and self.is_mounted(path):
+            raise Refused(path.rstrip("/"), "Device or resource busy")
+        if text is not None and path[-1:] != "/" and self.files.is_directory(path):
+            raise Refused(path, "Is a directory")
+        name = path.rstrip("/")
+        freed = self.files.attributes[name].size if name in self.files.attributes else 0
+        if freed and self.memory_at(path) is not None:
+            self.effects.append((self.now, "memory", -freed, None))
+        if text is not None:
+            self.describe(name, self._written(path, making))
+        self.change(path, None if text is None else self.bounded(text))
+        if text is None and name in self.files.attributes:
+            self.change(name + MARK, None)
+        if program:
+            self.change(path + MARK, str(Attributes(WHITEOUT)))
+        folder = name.rpartition("/")[0] or "/"
+        if making and self.files.is_directory(folder):
+            self.describe(folder, self.files.stat(folder)._replace(at=self.tick_of_files))
+
+    def denial(self, path: str, making: bool = False) -> str:
+        """Why who runs this may not change what is at a path, or make or remove it (`making`); "" where they may."""
+        who = self.identity
+        if making and path.rstrip("/").rpartition("/")[0] == "/proc":
+            return "No such file or directory"
+        if not making and self.files.is_directory(path):
+            path, making = path.rstrip("/") + "/~", True  # to change a directory is to make something in it
+        reason = self.files.refusal(path, who.uid, (who.gid, *who.groups), who.read_only, making)
+        if reason or who.uid or who.capabilities & DAC_OVERRIDE:
+            return reason
+        return self._unprivileged(path, making)
+
+    def _unprivileged(self, path: str, making: bool) -> str:
+        """Why root may not write where it has no power over others' files."""
+        mode, owner, group = self.files.stat(path.rstrip("/").rpartition("/")[0] if making else path)[:3]
+        rights = mode >> 6 if not owner else mode >> 3 if group in self.identity.groups else mode
+        return "" if rights & 2 else "Permission denied"
+
+    def is_mounted(self, path: str) -> bool:
+        """Whether a volume or one of the kubelet's files stands at a path: it cannot be removed."""
+        if self.is_machine or self.root or not (self.mounts or "Kubernetes" in self.files.get("/etc/hosts", "")):
+            return False
+        return path in OWN_FILES or any(mount.path == path.rstrip("/") for mount in self.mounts)
+
+    def memory_at(self, path: str) -> int | None:
+        """How many bytes fit into the file system in memory where a path is; None: it is on a disk."""
+        mount = mount_of(self.mounts, path)
+        if self.is_machine or (mount is None and not path.startswith(SHARED)) or (mount and mount.kind != "tmpfs"):
+            return None
+        top, size = (mount.path + "/", mount.size) if mount else (SHARED, 64 << 20)
+        return max(0, size - self.held_below(top)) if size else 1 << 62
+
+    def held_below(self, top: str) -> int:
+        """Bytes of the large files below a directory, whose text nobody has written out."""
+        return sum(size for path, size in self._large() if path.startswith(top))
+
+    def held_on_disk(self) -> int:
+        """Bytes of those that are on the machine's disk."""
+        return sum(size for path, size in self._large() if self._own_room(path) is None)
+
+    def _large(self) -> list[tuple[str, int]]:
+        sizes = self.files.attributes.items()
+        return [(path, each.size) for path, each in sizes if each.size and dict.get(self.files, path) != HOLE]
+
+    def _own_room(self, path: str) -> Mount | None:
+        """The file system of a path where that is not the machine's disk."""
+        mount = mount_of(self.mounts, path) or (Mount(SHARED[:-1], "tmpfs") if path.startswith(SHARED) else None)
+        return mount if mount is not None and (mount.size or mount.kind == "tmpfs") else None
+
+    def room_at(self, path: str) -> int:
+        """How many more bytes fit where a path is; a machine's own commands leave that to its kubelet."""
+        mount, disk = self._own_room(path), self.identity.machine.disk
+        if self.is_machine:
+            return 1 << 62
+        if mount is None:
+            return max(0, disk - disk // TAKEN - self.held_on_disk())
+        room = self.memory_at(path)
+        return max(0, mount.size - self.held_below(mount.path + "/")) if room is None else room
+
+    def _tune(self, path: str, text: str | None) -> None:
+        """Change a setting of the kernel: the machine's, or one that the Pod has for itself. Raises Refused."""
+        if not (self.identity.privileged or self.is_machine):
+            raise Refused(path, "Read-only file system")
+        if text is None or path not in self.files:
+            raise Refused(path, "Operation not permitted" if text is None else "No such file or directory")
+        if path == "/proc/sys/kernel/hostname" and not self.is_machine:
+            self.change("/etc/hostname", text.strip() + "\n")
+        elif self.is_machine:
+            self.change(path, text.strip() + "\n")
+        else:
+            self.ask("setting", (path, text.strip() + "\n"))
+
+    def _written(self, path: str, new: bool) -> Attributes:
+        """What is to be known of a file that is written now, or of a directory that is made."""
+        held, now = self.files.stat(path), self.tick_of_files
+        if not new and held.mode != WHITEOUT:
+            return held._replace(size=0, at=now, capabilities="")
+        mount, who = mount_of(self.mounts, path), self.identity
+        mode = (0o777 if path.endswith("/") else 0o666) & ~self.umask
+        above = self.files.stat(path.rstrip("/").rpartition("/")[0] or "/")
+        if above.mode & 0o2000:  # what is made there belongs to its group, and so on below
+            return Attributes(mode | (0o2000 if path.endswith("/") else 0), who.uid, above.gid, at=now)
+        return Attributes(mode, who.uid, (mount.gid if mount is not None else 0) or who.gid, at=now)
+
+    @property
+    def tick_of_files(self) -> int:
+        """What is written now bears this time: the kernel looks at its clock for files every 10 ms."""
+        now = self.wall + self.now
+        return now - now % (10 * MILLISECOND)
+
+    def describe(self, path: str, attributes: Attributes) -> None:
+        """Have other attributes at a path."""
+        if self.files.attributes.get(path) != attributes:
+            self.change(path + MARK, str(attributes))
+
+    def change(self, path: str, text: str | None) -> None:
+        """Change the file system's plain data, and tell of it."""
+        self.files.put(path, text)
+        told: Any = text
+        if text is not None and len(text) >= LENGTH:
+            known = self.grown.get(path)
+            told = self.grown[path] = known.then(text) if known else Version([text], len(text))
+        self.effects.append((self.now, "file", self.root + path, told))
+        if path.startswith("/proc/") and not self.is_machine and (there := foreign(path)):
+            self.ask("put", (*there, text))
+        if self.root and self.is_machine and (mount := mount_of(self.mounts, self.root)) and not mount.read_only:
+            self.ask("machine", ("written", path, text))  # its kubelet sees it now, not when this container ends
+
+    def content(self, path: str) -> str:
+        """The text of a file; of a pipe what somebody writes into it, once that comes."""
+        if self.files.stat(path).mode & 0o170000 != FIFO:
+            size = self.files.stat(path).size
+            return "\0" * size if 0 < size <= MAX_TEXT else self.files[path]
+        while not self.files[path]:
+            following = next((at for at, name, text in self.coming[self.seen :] if name == path and text), None)
+            if following is None:
+                self.block()
+            self.sleep(max(0, (following or 0) - self.now))
+        text = self.files[path]
+        self.change(path, "")
+        return text
+
+    def sleep(self, delay: int) -> None:
+        """Let time pass."""
+        raise NotImplementedError
+
+    def block(self) -> None:
+        """Wait for ever."""
+        raise NotImplementedError
+
+    def expect(self, at: int, path: str, text: str | None) -> None:
+        """A file will change at a later time."""
+        insort(self.coming, (at, path, text), lo=self.seen, key=time_of)
+
+    def save(self, path: str, text: str, append: bool) -> None:
+        """What `>` and `>>` do. Raises Refused."""
+        if path in ("/dev/stdout", "/proc/1/fd/1", "/proc/self/fd/1", "/dev/fd/1"):
+            self.write(text)
+        elif path in ("/dev/stderr", "/proc/1/fd/2", "/proc/self/fd/2", "/dev/fd/2"):
+            self.write(text, 2)
+        elif path.startswith("/dev/fd/") and path[8:].isdigit() and int(path[8:]) in self.outputs:
+            self.write(text, int(path[8:]))
+        elif path not in ("/dev/null", "/dev/tty"):
+            path = self.path(path)
+            self.store(path, self.files.get(path, "") + text if append else text)
+
+    def bounded(self, text: str) -> str:
+        """Text of a bearable length: a script that doubles a variable must not eat the lab's memory."""
+        if len(text) > MAX_TEXT:
+            self.complain("sh: out of memory")
+            raise Leave(2)
+        return text
+
+
+def time_of(write: tuple[int, str, Any]) -> int:
+    """When something is written, to sort by."""
+    return write[0]

@@ -1,0 +1,111 @@
+"""`/proc/PID`: the kernel's files about each process."""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING
+from zlib import crc32
+
+from k8slab.runtime import titles
+from k8slab.runtime.filesystem import MARK, STANDARD, Attributes
+from k8slab.runtime.users import SERVICES
+
+if TYPE_CHECKING:
+    from k8slab.runtime.process_files import Disk
+
+_PROCESS = re.compile(r"/proc/(\d+)(/root)?(?=/|$)")
+_OWN = re.compile(r"/proc/(\d+|self)/(ns|fd)(?=/|$)")
+HOSTS = {"cgroup": 4026531835, "ipc": 4026531839, "mnt": 4026531841, "net": 4026531840, "pid": 4026531836,
+         "time": 4026531834, "user": 4026531837, "uts": 4026531838}  # fmt: skip
+"""The namespaces that a machine begins with. Pods have `time` and `user` in common with it."""
+SHARED = ("net", "uts")
+"""Those that a Pod with `hostNetwork` has in common with its machine."""
+STREAMS = {"0": "/dev/null", "1": "pipe:[48213]", "2": "pipe:[48214]"}
+"""What a container's program reads and writes."""
+LINK = str(Attributes(0o120777))
+
+
+def visit(shell: Disk, path: str) -> None:
+    """Somebody names a path below `/proc`: what is known of that process is there from now on."""
+    if path.rstrip("/") == "/proc" and shell.ask_outside and not shell.is_machine:
+        for number, _ in shell.ask("processes", ""):
+            visit(shell, f"/proc/{number}")
+    _link(shell, path)
+    found = _PROCESS.match(path)
+    if found is None:
+        return
+    pid, root = int(found[1]), found[2]
+    place = f"/proc/{pid}" + (root or "")
+    own_link = path in ("/proc/1/exe", "/proc/1/cwd") and path not in shell.files.attributes
+    if shell.files.is_directory(place) and (root or pid == 1) and not own_link:
+        return
+    if root:
+        files = shell.ask("root", pid)
+        folders = STANDARD if "/pause" not in files else ("/dev", "/etc", "/proc", "/sys")
+        files = {**dict.fromkeys((each + "/" for each in folders), ""), **files} if files else {}
+    else:
+        title = next((str(title) for number, title in shell.ask("processes", "") if number == pid), "")
+        title = title or (shell.title if pid == shell.pid else "")
+        files = _told(pid, title, shell.ask("environ", pid) or {}) if title else {}
+        if files and shell.is_machine:
+            files["/cgroup"] = f"0::{shell.ask('machine', ('cgroup', pid))}\n"
+        if files and not shell.is_machine and isinstance(tasks := shell.ask("tasks", ""), dict) and pid in tasks:
+            numbers = {each[0]: each[1] for each in SERVICES.values()}
+            uid = f"\t{tasks[pid].uid or numbers.get(titles.owner(pid, title), 0)}" * 4
+            files["/status"] = files["/status"].replace("PPid:\t0", f"PPid:\t{tasks[pid].parent}\nUid:{uid}")
+    if own_link:
+        files = {name: text for name, text in files.items() if name.startswith(("/exe", "/cwd"))}
+    for name, text in files.items():
+        shell.files.put(place + name, text)
+
+
+def foreign(path: str) -> tuple[int, str] | None:
+    """The process into whose files a path leads through `/proc/NUMBER/root`, and the path there."""
+    found = _PROCESS.match(path)
+    return (int(found[1]), path[found.end() :]) if found and found[2] and path[found.end() :] else None
+
+
+def _link(shell: Disk, path: str) -> None:
+    """`/proc/NUMBER/ns` and `fd` hold links that tell namespaces and open files."""
+    found = _OWN.match(path)
+    if found is None or shell.files.is_directory(found[0]):
+        return
+    links = STREAMS if found[2] == "fd" else {name: f"{name}:[{_number(shell, name, found[1])}]" for name in HOSTS}
+    for name, target in links.items():
+        shell.files.put(f"{found[0]}/{name}", target)
+        shell.files.put(f"{found[0]}/{name}{MARK}", LINK)
+
+
+def _number(shell: Disk, name: str, pid: str) -> int:
+    """The number of a namespace: those of a Pod differ from the machine's, and from other Pods'."""
+    if name == "user" and (mapped := dict.get(shell.files, "/proc/self/uid_map")):
+        return namespace("users", mapped)
+    if "kubeadm" not in (shell.commands or ()):
+        together = name == "pid" and shell.ask_outside and shell.ask("processes", "")[0][1] == "/pause"
+        own = str(shell.files.begun) if name in ("mnt", "pid", "cgroup") and not together else ""
+        return namespace(name, shell.files.get("/etc/hostname", "").strip() + own)
+    theirs = (shell.ask("environ", int(pid)) if pid.isdigit() else None) or {}
+    host = str(theirs.get("HOSTNAME", ""))
+    return namespace(name, "" if host == shell.files.get("/etc/hostname", "").strip() and name in SHARED else host)
+
+
+def namespace(name: str, host: str) -> int:
+    """The number of a Pod's namespace by its host name; "" is the machine itself."""
+    return HOSTS[name] if name in ("time", "user") or not host else 4026532000 + crc32(f"{host}{name}".encode()) % 1000
+
+
+def name_of(title: str) -> str:
+    """The short name of a process, as `comm` and `Name:` have it."""
+    return title.split()[0].rpartition("/")[2].rstrip(":")[:15] if title.split() else ""
+
+
+def _told(pid: int, title: str, environment: dict[str, str]) -> dict[str, str]:
+    name = name_of(title)
+    status = f"Name:\t{name}\nUmask:\t0022\nState:\tS (sleeping)\nTgid:\t{pid}\nNgid:\t0\nPid:\t{pid}\nPPid:\t0\n"
+    program, folder = title.split()[0], "sbin" if name == "nginx" else "bin"
+    links = {"/exe": program if "/" in program else f"/usr/{folder}/{program.rstrip(':')}", "/cwd": "/"}
+    return {
+        "/cmdline": title.replace(" ", "\0") + "\0", "/comm": name + "\n", "/status": status,
+        "/environ": "".join(f"{key}={value}\0" for key, value in environment.items()), "/cgroup": "0::/\n",
+        **links, **{path + MARK: LINK for path in links},
+    }  # fmt: skip

@@ -1,0 +1,102 @@
+"""Text conversations over `nc`, `telnet` and `/dev/tcp`: HTTP written by hand, or another line protocol."""
+
+from __future__ import annotations
+
+import json
+import re
+import shlex
+from typing import TYPE_CHECKING, Any
+
+from k8slab.runtime.console import EOF, TEXT, Arrival, Input
+from k8slab.runtime.exchange import Answer, HTTPRequest
+
+if TYPE_CHECKING:
+    from k8slab.shell.expansion import Expansion
+
+
+class Conversation(Input):
+    """Somebody who answers: `sent` is what was written to them and is not answered yet."""
+
+    __slots__ = ("sent", "shell")
+
+    def __init__(self, shell: Any) -> None:
+        super().__init__([], False)
+        self.shell, self.sent = shell, ""
+
+    def close(self) -> None:
+        """Nobody writes to them any more."""
+
+
+class Connection(Conversation):
+    """An open connection of a script: what is sent is answered when somebody reads."""
+
+    __slots__ = ("host", "port")
+
+    def __init__(self, shell: Expansion, host: str, port: int) -> None:
+        super().__init__(shell)
+        self.host, self.port = host, port
+
+    def following(self) -> Arrival | None:
+        """What comes next: the answer to what was sent."""
+        if self.sent and super().following() is None:
+            text, self.sent = self.sent, ""
+            answer = talk(self.shell, self.host, self.port, text)
+            self.arrivals.append(Arrival(self.shell.now, TEXT, answer))
+            if not answer or answer.startswith("HTTP/"):
+                self.arrivals.append(Arrival(self.shell.now, EOF))
+        return super().following()
+
+
+def talk(shell: Expansion, host: str, port: int, text: str) -> str:
+    """Send a text over an open connection, and return what comes back."""
+    lines = text.splitlines()
+    found = re.fullmatch(r"([A-Z]+) (\S+)(?: HTTP/(1\.[01]))?", lines[0].strip()) if lines else None
+    found = found if found and found[2].startswith("/") else None
+    if not found or (found[3] == "1.1" and "\nhost:" not in text.lower()):  # strict servers refuse that
+        request = HTTPRequest(protocol="text", body=text, host=host, port=port)
+        answer = Answer(*shell.ask("exchange", (host, port, request)))
+        if answer.status > 0:
+            return answer.body
+    if found:
+        return _http(shell, host, port, HTTPRequest(found[2], found[1], version=found[3] or "1.0"), lines[1:])
+    return "".join(_redis(shell, host, port, line) for line in lines if line.strip())
+
+
+def _http(shell: Expansion, host: str, port: int, asked: HTTPRequest, lines: list[str]) -> str:
+    from k8slab.commands.network.http_client import head_of
+
+    head, _, body = "\n".join(line.strip() for line in lines).partition("\n\n")
+    pairs = [line.partition(":") for line in head.splitlines() if ":" in line]
+    headers = tuple((name.strip(), value.strip()) for name, _, value in pairs)
+    named = next((value for name, value in headers if name.lower() == "host"), host)
+    request = asked._replace(headers=headers, body=body, host=named.partition(":")[0], port=port)
+    answer: Answer = shell.ask("exchange", (host, port, request))
+    if answer.status <= 0:
+        return ""
+    return "\r\n".join([*head_of(answer, shell), "", answer.body])
+
+
+def _redis(shell: Expansion, host: str, port: int, line: str) -> str:
+    try:
+        argv = shlex.split(line)
+    except ValueError:
+        return "-ERR Protocol error: unbalanced quotes in request\r\n"
+    request = HTTPRequest(protocol="redis", body=json.dumps({"argv": argv}), host=host, port=port)
+    answer: Answer = shell.ask("exchange", (host, port, request))
+    try:
+        return _encoded(json.loads(answer.body)) if answer.status > 0 else ""
+    except ValueError:
+        return ""  # it speaks something else
+
+
+def _encoded(reply: Any) -> str:
+    """A reply as redis puts it on the wire."""
+    if reply is None:
+        return "$-1\r\n"
+    if isinstance(reply, dict):
+        return f"-{reply['error']}\r\n" if "error" in reply else f"+{reply['status']}\r\n"
+    if isinstance(reply, list):
+        return f"*{len(reply)}\r\n" + "".join(map(_encoded, reply))
+    if isinstance(reply, int):
+        return f":{reply}\r\n"
+    return f"${len(str(reply).encode())}\r\n{reply}\r\n"

@@ -1,0 +1,31 @@
+"""The time zone that the variable TZ gives to a container's programs."""
+
+from __future__ import annotations
+
+import re
+from contextlib import suppress
+from datetime import UTC, timedelta, timezone, tzinfo
+from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
+
+from k8slab.runtime.options import is_musl
+
+if TYPE_CHECKING:
+    from k8slab.shell.run import Shell
+
+
+def zone_of(shell: Shell) -> tzinfo:
+    """A name such as Europe/Berlin counts only where the zones are installed, as in Debian; `CET-1` does anywhere."""
+    from k8slab.runtime.packages import INSTALLED
+
+    name = shell.vars.get("TZ", "").lstrip(":") if "TZ" in shell.exported else ""
+    if not name:
+        return UTC
+    if f"{INSTALLED}/tzdata" in shell.files or (shell.gnu and not shell.image.startswith("ubuntu")):
+        with suppress(KeyError, ValueError, OSError):
+            return ZoneInfo(name)
+    found = re.match(r"([A-Za-z]{3,})(?:([-+]?)(1?\d|2[0-3])(?::([0-5]\d))?)?", name)
+    if found is None or (not found[3] and is_musl(shell)):
+        return UTC
+    west = timedelta(hours=int(found[3] or 0), minutes=int(found[4] or 0))
+    return timezone(west if found[2] == "-" else -west, found[1])

@@ -1,0 +1,203 @@
+"""Process titles, as `ps` shows them."""
+
+from __future__ import annotations
+
+import re
+from itertools import pairwise
+from typing import Any, NamedTuple
+
+from k8slab.shell.words import ASH, DASH
+from k8slab.sim.clock import SECOND
+
+NGINX_WORKERS = (29, 30, 31, 32)
+"""nginx has one for each processor."""
+WORKER, RENEWAL = "nginx: worker process", 50
+"""Their title, and by how much the numbers of those are higher that take their place at a reload."""
+
+
+CHILD = 27
+"""The number of a program that a script started."""
+HOGS = ("--cpu", "-c", "--vm", "-m", "--io", "-i", "--hdd", "-d")
+"""The options by which `stress` is told numbers of workers."""
+JAVA = {
+    "start-zookeeper": "/usr/lib/jvm/java-8-openjdk-amd64/bin/java -Dzookeeper.log.dir=/var/log/zookeeper -Xmx512M "
+    "org.apache.zookeeper.server.quorum.QuorumPeerMain /opt/zookeeper/conf/zoo.cfg",
+    "zkServer.sh": "java -Dzookeeper.log.dir=/logs org.apache.zookeeper.server.quorum.QuorumPeerMain /conf/zoo.cfg",
+    "cassandra": "/opt/java/openjdk/bin/java -ea -Xms1024M -Xmx1024M org.apache.cassandra.service.CassandraDaemon",
+    "jenkins.sh": "java -Duser.home=/var/jenkins_home -Djenkins.model.Jenkins.slaveAgentPort=50000 -jar "
+    "/usr/share/jenkins/jenkins.war",
+    "catalina.sh": "/opt/java/openjdk/bin/java -Dcatalina.home=/usr/local/tomcat "
+    "org.apache.catalina.startup.Bootstrap start",
+    "/etc/kafka/docker/run": "java -Xmx1G -Xms1G kafka.Kafka /opt/kafka/config/server.properties",
+}
+"""What the start-up scripts of programs in Java run, by their names."""
+POSTGRES = ("checkpointer", "background writer", "walwriter", "autovacuum launcher", "logical replication launcher")
+
+
+OWNERS = {
+    "nginx: worker process": "nginx", "redis-server": "redis", "postgres": "postgres", "postgres:": "postgres",
+    "mysqld": "mysql", "mariadbd": "mysql", "mongod": "mongodb", "rabbitmq-server": "rabbitmq",
+    "memcached": "memcache",
+}  # fmt: skip
+"""As whom programs work that begin as root, by how they call themselves."""
+USUAL = {"redis": "redis-server", "postgres": "postgres", "mysql": "mysqld", "mariadb": "mariadbd", "mongo": "mongod"}
+"""The programs of images whose entrypoints take their options alone."""
+CHILDREN = ("httpd", "apache2")
+"""Whose children belong to www-data."""
+
+
+LASTING = (
+    *("sleep", "tail", "ping", "nc", "top", "crond", "cron", "httpd", "nginx", "python", "python3", "node", "java"),
+    *("redis-server", "mongod", "mysqld", "gunicorn", "flask", "uvicorn", "stress", "stress-ng", "yes", "watch"),
+    *("tcpdump", "iperf3", "socat", "inotifywait", "sshd", "apache2ctl", "php-fpm", "haproxy", "envoy"),
+)
+"""What scripts start that goes on beside them, or that they wait for."""
+
+
+class Task(NamedTuple):
+    """What the kernel knows of a process besides its title.
+
+    Attributes:
+        parent: the number of who started it; 0: the runtime, and it leads a session.
+        uid: as whom it was started.
+        terminal: the number of its terminal; below 0: it has none.
+        age: microseconds since its start.
+        cpu, memory: the millicores and bytes that it uses; 0: hardly any.
+        front: it is in the foreground of its terminal.
+        line: the command line with which the runtime has started it.
+        identity: of a container's first process: as whom it runs, and what it may do.
+    """
+
+    parent: int = 0
+    uid: int = 0
+    terminal: int = -1
+    age: int = 0
+    cpu: int = 0
+    memory: int = 0
+    front: bool = False
+    line: str = ""
+    identity: Any = None
+
+
+def owner(pid: int, title: str) -> str:
+    """The user as which a program works, where it is another one than it was started as; else "".
+
+    >>> owner(1, "redis-server *:6379"), owner(1, "nginx: master process nginx"), owner(30, "nginx: worker process")
+    ('redis', '', 'nginx')
+    """
+    name = title.split(" ")[0].rpartition("/")[2]
+    forked = name in CHILDREN and pid != 1 and not re.search(r" -\w*[ph]", title)  # those options are busybox'
+    return OWNERS.get(title) or OWNERS.get(name) or ("www-data" if forked else "")
+
+
+def titles(argv: tuple[str, ...], usual: str = "") -> list[list[object]]:
+    """Numbers and titles of a container's first processes; `usual` is the program to which an entrypoint gives options.
+
+    >>> titles(("/docker-entrypoint.sh", "redis-server"))
+    [[1, 'redis-server *:6379']]
+    """
+    words = list(argv)
+    # An image's start-up script ends with `exec "$@"`.
+    if len(words) > 1 and words[0].endswith("entrypoint.sh"):
+        words = [usual] * bool(usual and (words[1][:1] == "-" or words[1].endswith(".conf"))) + words[1:]
+    name = words[0].rpartition("/")[2] if words else ""
+    line = " ".join(words)
+    if name == "nginx":
+        return [[1, f"nginx: master process {line}"], *([pid, WORKER] for pid in NGINX_WORKERS)]
+    if name == "stress":  # it only waits for its workers
+        counts = (count for flag, count in pairwise(words) if flag in HOGS and count.isdecimal())
+        return [[pid, line] for pid in (1, *range(CHILD, CHILD + min(sum(map(int, counts)), 64)))]
+    if name == "redis-server":
+        port = words[words.index("--port") + 1] if "--port" in words[:-1] else "6379"
+        return [[1, f"redis-server *:{port}"]]
+    if name == "postgres":
+        return [[1, "postgres"], *([pid, f"postgres: {part} "] for pid, part in enumerate(POSTGRES, 62))]
+    if name in ("httpd-foreground", "apache2-foreground"):
+        server = "httpd -DFOREGROUND" if name.startswith("httpd") else "apache2 -DFOREGROUND"
+        return [[pid, server] for pid in (1, 8, 9, 10)]
+    started = next((key for each in words for key in (each, each.rpartition("/")[2]) if key in JAVA), "")
+    if started and name != "tini":
+        return [[1, JAVA[started]]]
+    script = words[-1].split()[0] if name in ("sh", "bash") and words[-1].strip() else ""
+    if started or script in JAVA:
+        return [[1, line], [7 if started else CHILD, JAVA[started or script]]]
+    return [[1, line]]
+
+
+def becomes(script: Any) -> tuple[str, ...] | None:
+    """The command line that a shell leaves itself for; None where it stays.
+
+    `exec` asks for that; busybox and bash do it by themselves with the last command of `-c`, dash does not.
+    """
+    if not script or script[0] != "script":
+        return None
+    *before, last = _steps(script[1])
+    words = _words(last) if last[0] == "cmd" else ()
+    kinds = {step[0] for step in before}
+    if not words or kinds & {"while", "until"}:
+        return None
+    if words[0] == "exec":
+        return words[1:] or None
+    trapped = any(step[0] == "cmd" and _words(step)[:1] == ("trap",) and _words(step)[1:2] != ("",) for step in before)
+    stays = script[2] == DASH or (script[2] != ASH and (last[3] or kinds - {"cmd", "pipe"}))
+    return None if trapped or stays or words[0] in ("wait", "read", "echo", "exit", "printf") else words
+
+
+def pausing(script: Any, elapsed: int) -> str:
+    """The `sleep` before its last command in which a script is so many microseconds after its start; else ""."""
+    for step in _steps(script[1])[:-1] if script and script[0] == "script" else ():
+        words = _words(step) if step[0] == "cmd" else ()
+        if len(words) == 2 and words[0] == "sleep" and words[1].isdecimal():
+            elapsed -= int(words[1]) * SECOND
+            if elapsed < 0:
+                return " ".join(words)
+    return ""
+
+
+def children(script: Any, waits: bool = True) -> list[list[object]]:
+    """Numbers and titles of what a shell's script keeps running: in the background, and what it waits for at its end.
+
+    In a loop that goes on for ever that is its `sleep`.
+    """
+    if not script or script[0] != "script":
+        return []
+    node = script[1]
+    steps = node[1] if node[0] == "seq" else (node,)
+    found = [_words(step[1]) for step in steps if step[0] == "bg" and step[1][0] == "cmd"]
+    last = steps[-1] if steps and waits else ()
+    if last and last[0] == "while":
+        body = last[2][1] if last[2][0] == "seq" else (last[2],)
+        last = next((each for each in body if each[0] == "cmd" and _words(each)[:1] == ("sleep",)), ())
+    if last and last[0] == "cmd":
+        found.append(_words(last))
+    lasting = [words for words in found if words and words[0].rpartition("/")[2] in LASTING]
+    return [[CHILD + number, " ".join(words)] for number, words in enumerate(lasting)]
+
+
+def awaited(script: Any) -> int:
+    """The number of the program with which a shell's script ends; 0 where it goes on without it."""
+    found = children(script)
+    last = script[1][1][-1] if found and script[1][0] == "seq" else script[1] if found else ("",)
+    return int(str(found[-1][0])) if last[0] == "cmd" and " ".join(_words(last)) == found[-1][1] else 0
+
+
+def ends_waiting(script: Any) -> bool:
+    """Whether a shell's script ends with `wait`, and so with what it runs in the background."""
+    if script is None or script[0] != "script":
+        return False
+    last = _steps(script[1])[-1]
+    return bool(last[0] == "cmd" and _words(last) == ("wait",))
+
+
+def _steps(node: Any) -> list[Any]:
+    """The commands of a list with `;` and `&&`."""
+    if node[0] in ("seq", "and"):
+        parts = node[1] if node[0] == "seq" else node[1:]
+        return [step for part in parts for step in _steps(part)] or [node]
+    return [node]
+
+
+def _words(command: Any) -> tuple[str, ...]:
+    """What a command consists of; nothing where only its run can tell."""
+    plain = all(part[0] == "text" for word in command[2] for part in word)
+    return tuple("".join(part[1] for part in word) for word in command[2]) if plain else ()

@@ -1,0 +1,8 @@
+"""A small POSIX shell on virtual time: the output, timing and exit code of `sh -c "..."` in a container."""
+
+from k8slab.runtime.outcome import Outcome
+from k8slab.shell.endless import endless
+from k8slab.shell.run import Shell
+from k8slab.shell.syntax import ShellSyntaxError, parse
+
+__all__ = ["Outcome", "Shell", "ShellSyntaxError", "endless", "parse"]

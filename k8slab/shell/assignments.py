@@ -1,0 +1,92 @@
+"""`name=value` and its relatives, and the words of `declare` and `local`."""
+
+from __future__ import annotations
+
+import re
+from itertools import zip_longest
+from typing import Any
+
+from k8slab.shell.pipelines import Pipelines
+from k8slab.shell.syntax import Word
+from k8slab.shell.tracing import traced
+
+
+class Assignments(Pipelines):
+    """A running script that gives its variables values."""
+
+    depth = 0
+    """How many functions have been called and go on."""
+    local: dict[str, tuple[str | None, dict[Any, str] | None]] = {}
+    """What variables were before a function made them its own."""
+
+    def shadow(self, name: str) -> None:
+        """From here on a variable belongs to the function that runs, if one does."""
+        if self.depth and name not in self.local:
+            self.local[name] = (self.vars.pop(name, None), self.arrays.pop(name, None))
+
+    def _declaration(self, words: tuple[Word, ...]) -> list[str]:
+        """The words of `local x=$y`, whose values are not split."""
+        found: list[str] = []
+        for word in words:
+            if word and word[0][0] == "array":
+                if found[0] not in ("export", "readonly") and not any(re.match(r"-\w*g", each) for each in found):
+                    self.shadow(word[0][1][0])
+                if any(each[:1] == "-" and "A" in each for each in found):
+                    self.arrays.setdefault(word[0][1][0], {"": ""})
+                self.assign(*word[0][1])
+                found.append(word[0][1][0])
+            elif word and word[0][0] == "text" and "=" in word[0][1]:
+                found.append(self.text(word))
+            else:
+                found.extend(self.field(word))
+        return found
+
+    def assign(self, name: str, subscript: Any, appends: bool, value: Any) -> None:
+        """`name=value`, `name[1]=value`, `name+=value`, `name=(...)`."""
+        if value and value[0] == "array":
+            self._elements(name, appends, value[1])
+            return
+        text = given = self.text(value)
+        place = name
+        if subscript is not None:
+            key = self.text(subscript)
+            place = f"{name}[{key}]"
+            if appends:
+                array = self.arrays.get(name, {})
+                text = array.get(self.key(array, key), "") + text
+            self.put_element(self.referred(name), key, text)
+        elif appends and "i" in self.kinds.get(name, ""):
+            self.put(name, f"{self.get(name) or 0}+({text})")
+        else:
+            self.put(name, (self.get(name) or "") + text if appends else text)
+        if "x" in self.options:
+            if self.dialect == "bash":
+                self.trace(f"{place}{'+' * appends}={traced(given, self.dialect) if given else ''}")
+            else:
+                self.trace(f"{name}={traced(text, self.dialect)}")
+
+    def _elements(self, name: str, appends: bool, elements: tuple[tuple[Any, Word], ...]) -> None:
+        name = self.referred(name)
+        if name in self.readonly:
+            self.put(name, "")  # which refuses
+        # What stands between the brackets may name the array itself.
+        parts = [
+            (subscript, [self.text(word)] if subscript is not None else self.fields((word,)))
+            for subscript, word in elements
+        ]
+        old = self.arrays.get(name, {})
+        if name in self.vars:
+            value = self.vars.pop(name)
+            old = {0: value} if appends else {}
+        named = {"": ""} if "" in old else {}
+        array = self.arrays[name] = dict(old) if appends else dict(named)
+        if named and all(subscript is None for subscript, _ in parts):  # `declare -A ages=(ann 31 bob 28)`
+            texts = [text for _, each in parts for text in each]
+            array.update(zip_longest(texts[::2], texts[1::2], fillvalue=""))
+            return
+        for subscript, texts in parts:
+            if subscript is not None:
+                array[self.key(array, self.text(subscript))] = texts[0]
+            else:
+                for value in texts:
+                    array[max((key for key in array if isinstance(key, int)), default=-1) + 1] = value

@@ -1,0 +1,95 @@
+"""`wait`, `jobs` and `fg`: what runs in the background of a shell."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import TYPE_CHECKING
+
+from k8slab.runtime.outcome import FOREVER, Job
+from k8slab.runtime.signals import SIGNALS
+from k8slab.shell.syntax import BASH
+
+if TYPE_CHECKING:
+    from k8slab.shell.run import Shell
+
+Argv = list[str]
+ENDED = {137: "Killed", 143: "Terminated"}
+"""What a shell says of a command that a signal has ended."""
+
+
+def named(shell: Shell, word: str) -> Job | None:
+    """The job that `%1`, `%%`, `%-`, `%name` or a process number stands for."""
+    running = [job for job in shell.children if job.end > shell.now]
+    if word in ("%%", "%+", "%"):
+        return running[-1] if running else None
+    if word == "%-":
+        return running[-2] if len(running) > 1 else running[-1] if running else None
+    if word[:1] == "%":
+        wanted = word[1:]
+        found = [job for job in shell.children if str(job.number) == wanted or job.command.startswith(wanted)]
+        return found[-1] if found else None
+    return next((job for job in shell.children if str(job.pid) == word), None)
+
+
+def wait(shell: Shell, argv: Argv) -> int:
+    """`wait`: until what runs in the background has ended, or until a signal that the script traps."""
+    wanted = [word for word in argv[1:] if not word.startswith("-")]
+    jobs = [job for job in map(partial(named, shell), wanted) if job is not None] if wanted else list(shell.jobs)
+    wrong = next((word for word in wanted if not word.isdigit() and word[:1] != "%"), "")
+    if wrong:
+        bash = f"`{wrong}': not a pid or valid job spec"
+        shell.fault(bash if shell.dialect == BASH else f"Illegal number: {wrong}", "wait")
+        return 1 if shell.dialect == BASH else 2
+    if wanted and not jobs:
+        if shell.dialect == BASH:
+            shell.fault(f"pid {wanted[0]} is not a child of this shell", "wait")
+        return 127
+    if "-n" in argv and not (jobs := [job for job in jobs if not job.reaped or wanted]):
+        return 127
+    ends = [job.end for job in jobs if job.end > shell.now or wanted or "-n" in argv]
+    end = (min if "-n" in argv else max)(ends, default=0)
+    for at, path, name in shell.coming[shell.seen :]:
+        if shell.notices(path, name) and at < min(end, shell.term_at or end):
+            shell.sleep(max(0, at - shell.now))
+            return 128 + SIGNALS[name]
+    if shell.term_at is not None and shell.handler() is not None and shell.term_at < end:
+        shell.sleep(max(0, shell.term_at - shell.now))
+        return 143
+    if end >= FOREVER:
+        horizons = [job.horizon for job in jobs if job.horizon is not None]
+        if horizons and shell.now < min(horizons):
+            shell.now = min(horizons)
+        shell.block()
+    shell.sleep(max(0, end - shell.now))
+    if "-n" in argv:
+        jobs = [job for job in jobs if job.end == end][:1]
+    for job in jobs:
+        job.reaped = True
+    if "-n" in argv:
+        return jobs[0].code
+    if wanted and jobs[-1].code in ENDED and shell.dialect != BASH:
+        shell.complain(ENDED[jobs[-1].code])
+    return jobs[-1].code if wanted else 0
+
+
+def jobs(shell: Shell, argv: Argv) -> int:
+    """`jobs`, and `jobs -p`."""
+    running = [job for job in shell.children or shell.inherited if job.end > shell.now]
+    for job in running:
+        mark = "+" if job is running[-1] else "-" if job is running[-2] else " "
+        pid = f"{job.pid} " if "-l" in argv else ""
+        command = (job.command or "( ... )") + " &" * (shell.dialect == BASH)
+        line = f"[{job.number}]{mark}  {pid}Running                 {command}\n"
+        shell.write(f"{job.pid}\n" if "-p" in argv else line)
+    return 0
+
+
+def foreground(shell: Shell, argv: Argv) -> int:
+    """`fg`: wait for a job; scripts of bash have no job control without `set -m`."""
+    if shell.dialect == BASH and not shell.is_terminal and "m" not in shell.options:
+        shell.fault("no job control", "fg")
+        return 1
+    job = named(shell, (*argv[1:], "%%")[0])
+    if job is not None and "m" in shell.options:
+        shell.write(job.command + "\n")
+    return wait(shell, ["wait", *[str(each.pid) for each in ([job] if job else shell.children[-1:])]])

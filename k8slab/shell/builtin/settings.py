@@ -1,0 +1,126 @@
+"""`shopt`, `alias`, `umask`, `ulimit` and `complete`: how a shell is set up."""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING
+
+from k8slab.commands.unix.fileops import changed_mode
+
+if TYPE_CHECKING:
+    from k8slab.shell.run import Shell
+
+Argv = list[str]
+USUAL = frozenset(
+    "checkwinsize cmdhist complete_fullquote extquote force_fignore globasciiranges globskipdots hostcomplete "
+    "interactive_comments patsub_replacement progcomp promptvars sourcepath".split()
+)
+"""Options of `shopt` that are on where a script begins."""
+KNOWN = USUAL | {
+    "autocd", "cdspell", "checkhash", "checkjobs", "direxpand", "dirspell", "dotglob", "execfail", "expand_aliases",
+    "extdebug", "extglob", "failglob", "globstar", "histappend", "huponexit", "inherit_errexit", "lastpipe",
+    "localvar_inherit", "login_shell", "mailwarn", "nocaseglob", "nocasematch", "nullglob", "xpg_echo",
+}  # fmt: skip
+
+
+def complete(shell: Shell, argv: Argv) -> int:
+    """`complete` and `compopt`: they say how words are completed, which a script has no use for."""
+    return 0
+
+
+compopt = complete
+
+
+def shopt(shell: Shell, argv: Argv) -> int:
+    """`shopt`, with -s, -u, -q and -p. `+name` among a shell's options is one that is no longer on."""
+    flags = "".join(word[1:] for word in argv[1:] if word.startswith("-"))
+    names = [word for word in argv[1:] if not word.startswith("-")]
+    status = 0
+    for name in names or sorted(KNOWN):
+        if name not in KNOWN:
+            shell.fault(f"{name}: invalid shell option name", "shopt")
+            status = 1
+            continue
+        if names and flags.strip("q") in ("s", "u"):
+            (shell.options.add if "s" in flags else shell.options.discard)(name)
+            shell.options.discard("+" + name)
+            if "u" in flags:
+                shell.options.add("+" + name)
+            continue
+        there = is_on(shell, name)
+        status = status or int(bool(names) and not there)
+        if "q" in flags or (not names and flags in ("s", "u") and there != (flags == "s")):
+            continue
+        shell.write(
+            f"shopt -{'s' if there else 'u'} {name}\n" if "p" in flags else f"{name:<15}\t{'on' if there else 'off'}\n"
+        )
+    return status
+
+
+def is_on(shell: Shell, name: str) -> bool:
+    """Whether an option of `shopt` is on."""
+    return name in shell.options or (name in USUAL and "+" + name not in shell.options)
+
+
+def alias(shell: Shell, argv: Argv) -> int:
+    """`alias`."""
+    status = 0
+    head = "alias " if shell.dialect == "bash" else ""
+    for word in argv[1:] or sorted(shell.aliases):
+        name, equals, value = word.partition("=")
+        if equals:
+            shell.aliases[name] = value
+        elif name in shell.aliases:
+            shell.write(f"{head}{name}='" + shell.aliases[name].replace("'", "'\\''") + "'\n")
+        elif name != "-p":
+            shell.fault(f"{name}: not found", "alias")
+            status = 1
+    return status
+
+
+def unalias(shell: Shell, argv: Argv) -> int:
+    """`unalias`, with -a."""
+    if "-a" in argv:
+        shell.aliases.clear()
+        return 0
+    missing = [name for name in argv[1:] if shell.aliases.pop(name, None) is None]
+    for name in missing:
+        shell.fault(f"{name}: not found", "unalias")
+    return int(bool(missing))
+
+
+def umask(shell: Shell, argv: Argv) -> int:
+    """`umask`, also with letters."""
+    words = [word for word in argv[1:] if word != "-S"]
+    if not words:
+        shown = [f"{who}=" + _letters(~shell.umask >> place & 7) for who, place in (("u", 6), ("g", 3), ("o", 0))]
+        shell.write(",".join(shown) + "\n" if "-S" in argv else f"{shell.umask:04o}\n")
+        return 0
+    if re.fullmatch(r"[0-7]+", words[0]):
+        shell.umask = int(words[0], 8) & 0o777
+        return 0
+    try:
+        shell.umask = ~changed_mode(words[0], ~shell.umask & 0o777) & 0o777
+    except ValueError:
+        shell.fault(f"`{words[0]}': invalid symbolic mode operator", "umask")
+        return 1
+    return 0
+
+
+def _letters(bits: int) -> str:
+    return "".join(letter for letter, bit in (("r", 4), ("w", 2), ("x", 1)) if bits & bit)
+
+
+def ulimit(shell: Shell, argv: Argv) -> int:
+    """`ulimit`: what is set is shown from then on; nothing is held to it."""
+    letter = re.sub("[-HS]", "", "".join(word for word in argv[1:] if word[:1] == "-")) or "f"
+    value = next((word for word in argv[1:] if word[:1] != "-"), "")
+    if value:
+        shell.limits = {**shell.limits, letter: value}
+    elif letter in shell.limits:
+        shell.write(shell.limits[letter] + "\n")
+    else:
+        from k8slab.commands.unix.system_info import limits
+
+        return limits(shell, argv)
+    return 0

@@ -1,0 +1,93 @@
+"""Checkpoints at the start of a loop iteration, from which a script continues instead of running again.
+
+Scripts that ask others again and again (`while true; do wget -qO- web; sleep 10; done`) are told up to the next
+question only, since its answer is not known before its time. They go on from their last turn.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from k8slab.runtime.outcome import Outcome
+from k8slab.shell.syntax import Node
+
+if TYPE_CHECKING:
+    from k8slab.shell.run import Shell
+
+ASKING = frozenset(
+    "ab curl dig getent hey host iperf3 kubectl mariadb mysql mysqladmin nc ncat nslookup pg_isready psql redis-cli "
+    "telnet wget wrk".split()
+)
+"""Commands that ask others."""
+_TABLES = ("vars", "kinds", "exported", "readonly", "functions", "options", "traps", "partial")
+_VALUES = (
+    *("pid", "cwd", "arguments", "dialect", "name", "scripted", "status", "now", "steps", "line"),
+    *("answered", "made", "started", "captured", "drawn"),
+)
+
+
+class Checkpoint(NamedTuple):
+    """A script at the beginning of a turn.
+
+    Attributes:
+        rest: what is still to be run: the loop, and what follows it.
+        state: the shell's, by the names of its attributes.
+        files: the file system.
+        effects: how many effects there were.
+        before: the last turn that had begun when this one still lay in the future, and `told`: how many effects there
+            were by then in all.
+    """
+
+    rest: Node
+    state: dict[str, Any]
+    files: dict[str, str]
+    effects: int
+    before: Checkpoint | None = None
+    told: int = 0
+
+
+def asks(node: Any) -> bool:
+    """Whether a script asks others for something."""
+    return any(map(asks, node)) if isinstance(node, tuple) else node in ASKING
+
+
+def main_loops(node: Node) -> dict[int, tuple[Node, ...]]:
+    """What follows each loop of a script around which nothing has to be remembered, by the identity of its body.
+
+    >>> from k8slab.shell.syntax import parse
+    >>> [[each[0] for each in rest] for rest in main_loops(parse("date; while true; do wget web; done; date")).values()]
+    [['cmd']]
+    """
+    if node[0] == "script":
+        return main_loops(node[1])
+    nodes = node[1] if node[0] == "seq" else (node,)
+    return {
+        id(each[2] if each[0] == "while" else each[-1]): nodes[at + 1 :]
+        for at, each in enumerate(nodes)
+        if each[0] in ("while", "for", "turns", "steps")
+    }
+
+
+def checkpoint(shell: Shell, rest: Node) -> Checkpoint | None:
+    """The state of a shell; None where it is known already what comes, or where something runs in the background."""
+    if shell.answered < len(shell.answers) or shell.jobs or any(map(callable, shell.outputs.values())):
+        return None
+    state = {name: getattr(shell, name).copy() for name in _TABLES}
+    state |= {name: getattr(shell, name) for name in _VALUES}
+    state["arrays"] = {name: array.copy() for name, array in shell.arrays.items()}
+    state["read"] = shell.input.place
+    return Checkpoint(rest, state, shell.files.plain(), len(shell.effects))
+
+
+def go_on(shell: Shell, point: Checkpoint) -> Outcome:
+    """Run what is left of a script in a new shell, which has the checkpoint's files."""
+    for name in _TABLES:
+        if name in point.state:
+            setattr(shell, name, point.state[name].copy())
+    for name in _VALUES:
+        setattr(shell, name, point.state[name])
+    shell.arrays = {name: array.copy() for name, array in point.state["arrays"].items()}
+    shell.input.place = point.state["read"]
+    shell.interrupts = [at for at in shell.interrupts if at >= shell.now]
+    shell.max_steps += shell.steps
+    return shell.run(point.rest)

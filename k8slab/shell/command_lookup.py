@@ -1,0 +1,130 @@
+"""Command lookup: installed programs, scripts and copies of them."""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+
+from k8slab.runtime.filesystem import BINARY, COMPILED, PROGRAMS
+from k8slab.shell.assignments import Assignments
+from k8slab.shell.builtin.table import COMMANDS, SHELL_BUILTINS
+
+
+class Programs(Assignments):
+    """A running script that finds programs."""
+
+    replaced = False
+    """`exec` starts the next command."""
+    looked_at = False
+    """It is run only to answer a question that the same script has asked."""
+
+    @property
+    def gnu(self) -> bool:
+        """Whether the tools are GNU's, not busybox's."""
+        return self.commands is not None and "dir" in self.commands
+
+    @property
+    def builtins(self) -> dict[str, Any]:
+        """What this shell does itself."""
+        return SHELL_BUILTINS[self.dialect]
+
+    def installed(self, name: str) -> Any:
+        """A command of the image, or one that was installed since; None where there is none."""
+        if self.commands is None:
+            return COMMANDS.get(name)
+        from k8slab.runtime.packages import INSTALLED, added
+
+        found = self.commands.get(name) if name not in self.files.gone else None
+        # What somebody installs takes the place of busybox's smaller command.
+        if found is None or (not self.gnu and self.files.is_directory(INSTALLED)):
+            return added(self.files).get(name, found)
+        return found
+
+    def install(self, package: str) -> None:
+        """Install a package of a distribution."""
+        from k8slab.runtime.packages import INSTALLED
+
+        self.change(f"{INSTALLED}/{package}", "")
+        if package.startswith(("nginx", "apache2", "httpd")):
+            from k8slab.apps.web.packages import arrive
+
+            arrive(self, package)
+
+    def command(self, argv: list[str]) -> int:
+        """Run one command with its arguments; returns and keeps its status."""
+        raise NotImplementedError
+
+    def perform(self, name: str, command: Any, argv: list[str]) -> int:
+        """Run a command that is known here."""
+        raise NotImplementedError
+
+    def script_in_path(self, name: str) -> str:
+        """The script or program file that PATH leads to, "" where nobody has put one there."""
+        if "/" in name:
+            return ""
+        who = self.identity
+        for folder in self.vars.get("PATH", "").split(":"):
+            found = f"{folder.rstrip('/') if folder != '/' else ''}/{name}" if folder else f"./{name}"
+            path = self.path(found)
+            if dict.__contains__(self.files, path) and self.files.allows(path, who.uid, (who.gid, *who.groups), 1):
+                return found
+        return ""
+
+    def in_path(self, name: str) -> bool:
+        """Whether PATH leads to a folder that has an image's programs, or the name has a folder itself."""
+        return "/" in name or not set(self.vars.get("PATH", PROGRAMS[0]).split(":")).isdisjoint(PROGRAMS)
+
+    def is_there(self, name: str, path: str) -> bool:
+        """Whether an installed command has this path; images have their own programs in the root directory."""
+        from k8slab.runtime.command_table import AT_ROOT
+
+        return name == path or self.files.is_program(self.path(path)) or (name in AT_ROOT and path == f"/{name}")
+
+    def script(self, path: str, argv: list[str]) -> int:
+        """Run a file as a program."""
+        who = self.identity
+        if not self.files.allows(path, who.uid, (who.gid, *who.groups), 1):
+            self.unstarted(argv[0], "Permission denied")
+            return 126
+        text = self.files[path]
+        if text.startswith(BINARY):
+            program = text[len(BINARY) :].partition("\0")[0]
+            return self._copied(program, [path, *argv[1:]] if program == COMPILED else argv)
+        first = text.partition("\n")[0]
+        words = (re.findall(r"[^ \t]+", first[2:]) if first.startswith("#!") else []) or [
+            "bash" if self.dialect == "bash" else "sh"
+        ]
+        if words[0].endswith("/env"):
+            words = [word for word in words[1:] if word != "-S"] or ["sh"]
+        name = words[0].rpartition("/")[2]
+        if self.installed(name) is None or not self.is_there(name, words[0]):
+            said = "cannot execute: required file not found" if self.dialect == "bash" else "not found"
+            self.unstarted(argv[0], said)
+            return 127
+        return self.command([*words, *argv])
+
+    def unstarted(self, name: str, reason: str) -> None:
+        """Say why a command cannot be started; `exec` says it in its own name."""
+        if not self.replaced:
+            self.fault(f"{name}: {reason}")
+        elif self.dialect != "bash":
+            self.fault(f"{name}: {reason}", "exec")
+        elif "/" not in name:
+            self.fault(f"{name}: not found", "exec")
+        else:
+            self.fault(f"{name}: {reason}")
+            if reason != "No such file or directory":
+                self.fault(f"{name}: cannot execute: {reason}", "exec")
+
+    def _copied(self, name: str, argv: list[str]) -> int:
+        """Run a copy of a program, also where its image has none: init containers bring them along."""
+        from k8slab.runtime.packages import anywhere
+
+        called = argv[0].rpartition("/")[2]
+        if name == "busybox" and called != name and called in COMMANDS:
+            name = called
+        command = self.installed(name) or anywhere(name)
+        if command is None:
+            self.fault(f"{argv[0]}: k8slab: there is no {name} in a lab, so that this copy of it does not run")
+            return 126
+        return self.perform(name, command, argv)

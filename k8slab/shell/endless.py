@@ -1,0 +1,141 @@
+"""Static analysis of whether a script ends."""
+
+from __future__ import annotations
+
+import re
+from functools import lru_cache
+from typing import Any
+
+from k8slab.shell.syntax import Node
+
+#: Commands that leave nothing behind but what they print.
+_HARMLESS = (
+    re.compile(r"(sleep|true|:|echo|date|false)( |$)"),
+    re.compile(r"wget .*-\w*O ?(-|/dev/null)( |$)"),
+    re.compile(r"curl (?!.*-\w*[oO](?! ?/dev/null))"),
+)
+#: Commands that others feel when they run, whether somebody looks or not.
+_FELT = ("kill", "pkill", "killall", "stress", "stress-ng")
+#: Commands that take room. A loop of them without a pause is there for the load, and too quick to be followed.
+_FILLING = ("dd", "fallocate")
+#: Commands that only let time pass.
+_WAITING = re.compile(r"true|:|sleep \d+(\.\d+)?[smhd]?")
+
+
+@lru_cache(maxsize=1024)
+def endless(node: Node) -> bool:
+    """Whether a script surely never ends by itself, so that nobody has to run it to know its exit.
+
+    >>> from k8slab.shell.syntax import parse
+    >>> endless(parse("while true; do date; sleep 1; done")), endless(parse("sleep 5; exit 1"))
+    (True, False)
+    """
+    node = node[1] if node[0] == "script" else node
+    return (
+        _loops(node) and not _mentions(node, ("exit", "break", "return", "set", "exec", "trap")) and not is_felt(node)
+    )
+
+
+@lru_cache(maxsize=1024)
+def is_felt(node: Node) -> bool:
+    """Whether a script loops for ever, and sends signals or takes memory, disk or processors meanwhile."""
+    node = node[1] if node[0] == "script" else node
+    fills = _mentions(node, _FILLING) and _mentions(node, ("sleep",))
+    return _loops(node) and (_mentions(node, _FELT) or fills or _swells(node))
+
+
+@lru_cache(maxsize=1024)
+def pours(node: Node) -> bool:
+    """Whether a script names something that makes large files quickly."""
+    return _mentions(node, (*_FILLING, "/dev/zero", "/dev/urandom"))
+
+
+def _swells(node: Any) -> bool:
+    """Whether a variable is doubled somewhere, or gets ever more of a device that never ends."""
+    if not isinstance(node, tuple):
+        return False
+    for name, _, appends, value in node[1] if node[:1] == ("cmd",) and len(node) > 4 else ():
+        own = appends + sum(piece[0] == "variable" and piece[1][0] == name for piece in value if piece)
+        if own > 1 or (own and _mentions(value, ("/dev/zero", "/dev/urandom", "dd", "yes", "seq"))):
+            return True
+    return any(map(_swells, node))
+
+
+def spins(node: Node) -> bool:
+    """Whether a loop does nothing, as fast as it can: `while true; do :; done`."""
+    return node[0] == "while" and only_waits(node[1]) and only_waits(node[2]) and not _mentions(node, ("sleep",))
+
+
+@lru_cache(maxsize=1024)
+def only_asks(node: Node) -> bool:
+    """Whether a script does nothing for ever but send requests: it changes no file and serves nobody.
+
+    Such loops make load. They may take thousands of turns a minute, which nobody has to play to know this much.
+
+    >>> from k8slab.shell.syntax import parse
+    >>> only_asks(parse("while sleep 0.01; do wget -q -O- http://web; done"))
+    True
+    >>> only_asks(parse("while sleep 1; do wget -q -O /tmp/page http://web || touch /tmp/lost; done"))
+    False
+    """
+    return endless(node) and _harmless(node)
+
+
+@lru_cache(maxsize=1024)
+def only_waits(node: Node) -> bool:
+    """Whether commands do nothing but let time pass: each turn of a loop of them is as long as the one before.
+
+    >>> from k8slab.shell.syntax import parse
+    >>> only_waits(parse("true; sleep 1")), only_waits(parse("sleep 1; date")), only_waits(parse("sleep 1 >/tmp/x"))
+    (True, False, False)
+    """
+    if node[0] == "script":
+        return only_waits(node[1])
+    if node[0] == "seq":
+        return all(map(only_waits, node[1]))
+    if node[0] != "cmd" or node[1] or node[3] or any(len(word) != 1 or word[0][0] != "text" for word in node[2]):
+        return False
+    return bool(_WAITING.fullmatch(" ".join(word[0][1] for word in node[2])))
+
+
+def _harmless(node: Any) -> bool:
+    if not isinstance(node, tuple):
+        return True
+    if node[:1] != ("cmd",):
+        return node[:1] not in (("redirect",), ("function",)) and all(map(_harmless, node))
+    words = [word[0][1] if len(word) == 1 and word[0][0] == "text" else "$" for word in node[2]]
+    line = " ".join(words)
+    targets = [target[0][1] for _, sign, target in node[3] if ">" in sign and sign != ">&"] if len(node) > 4 else []
+    quiet = all(str(target).startswith("/dev/") for target in targets)
+    return quiet and any(pattern.match(line) for pattern in _HARMLESS) and all(map(_harmless, node[1:]))
+
+
+def _loops(node: Node) -> bool:
+    if node[0] == "seq":
+        return any(_loops(part) for part in node[1])
+    if node[0] in ("group", "subshell", "redirect"):
+        return _loops(node[1])
+    if node[0] == "cmd":
+        return _stays(node)
+    return node[0] == "while" and node[3] and _always(node[1])
+
+
+def _stays(node: Node) -> bool:
+    """`tail -f`, which waits for more, and `sleep infinity`."""
+    words = [word[0][1] for word in node[2] if len(word) == 1 and word[0][0] == "text"]
+    if words[:1] == ["tail"]:
+        return any(re.match(r"-\w*[fF]|--follow", word) for word in words[1:])
+    return words[:2] == ["sleep", "infinity"]
+
+
+def _always(node: Node) -> bool:
+    if node[0] != "cmd" or not node[2] or len(node[2][0]) != 1:
+        return False
+    name = node[2][0][0]
+    return name[0] == "text" and name[1] in ("true", ":", "sleep", "date")
+
+
+def _mentions(node: Any, names: tuple[str, ...]) -> bool:
+    if isinstance(node, tuple):
+        return any(_mentions(part, names) for part in node)
+    return node in names

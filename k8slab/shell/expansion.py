@@ -1,0 +1,387 @@
+"""Word expansion: variables, `$(...)`, `$((...))` and globs."""
+
+from __future__ import annotations
+
+import hashlib
+import re
+from contextlib import suppress
+from typing import Any
+
+from k8slab.commands.unix.stress import CHUNK, HOARD
+from k8slab.runtime.appended_files import OMITTED, abridged, weight
+from k8slab.runtime.globs import glob, is_pattern, literal, unquoted
+from k8slab.runtime.outcome import MAX_TEXT, Leave
+from k8slab.runtime.users import users
+from k8slab.shell.arithmetic import DEPTH, Arithmetic, ArithmeticFault
+from k8slab.shell.braces import MAX_FIELDS, alternatives
+from k8slab.shell.parameters import KEPT, chosen, kept, substituted
+from k8slab.shell.process_state import Surroundings
+from k8slab.shell.syntax import Node, Parser, ShellSyntaxError, Word
+from k8slab.shell.tracing import spelt
+from k8slab.sim.clock import SECOND
+
+WEIGHTY = 1 << 20
+"""The steps in which the memory of variables is counted, in bytes."""
+BREAK = None
+"""Between the parts of a word: here a new field begins."""
+SOLID = "\0solid\0"
+"""Among the parts of a word: this field stays although it may be empty."""
+
+
+class Expansion(Surroundings):
+    """A running script that knows what its words stand for."""
+
+    counted_from = 0
+    """From where on SECONDS counts."""
+    drawn = 0
+    """How often RANDOM was read."""
+    job = 0
+    """The number of the process in the background in which one is."""
+    began = 0
+    """In how many subshells this shell itself was started."""
+    last_word = ""
+    """Of the last command: `$_`."""
+    current: tuple[Word, ...] = ()
+    """The words of the last simple command that was not a trap's."""
+
+    def capture(self, node: Node) -> str:
+        """Run a node in a subshell and return what it prints."""
+        raise NotImplementedError
+
+    def connect(self, direction: str, node: Node) -> str:
+        """Run a command whose output (or input) is a file, and return its path."""
+        raise NotImplementedError
+
+    # -- words ------------------------------------------------------------------------------------------------------
+
+    def fields(self, words: tuple[Word, ...]) -> list[str]:
+        """Expand words into arguments: unquoted expansions split at blanks, a pattern becomes the files it matches."""
+        found: list[str] = []
+        for word in words:
+            for one in self._braces(word) if self.dialect == "bash" else (word,):
+                found.extend(self.field(one))
+        return found
+
+    def field(self, word: Word) -> list[str]:
+        """Expand one word into fields."""
+        if len(word) == 1 and word[0][0] == "text" and (word[0][2] or not re.search(r"[*?\[~]|[+@!]\(", word[0][1])):
+            return [word[0][1]]
+        parts: list[str | None] = []
+        word = self._spliced(word)
+        for index, (kind, value, quoted) in enumerate(word):
+            if kind == "text" and not quoted:
+                parts += [SOLID, self._home(value) if not index else value]
+            elif kind == "variable" and self._many(value):
+                for number, each in enumerate(self.values(value)):
+                    parts.extend([BREAK] * bool(number))
+                    parts.extend([SOLID, literal(each)] if quoted else self._unquoted(each))
+            elif not quoted:
+                parts.extend(self._unquoted(self.piece(kind, value)))
+            elif kind != "text" or value or not self._empty_list(word):
+                parts += [SOLID, literal(self.piece(kind, value))]
+        return [path for field in _joined(parts) for path in self._files(field)]
+
+    def _spliced(self, word: Word) -> Word:
+        """A word with the operands of `${name:+--name "$name"}` and the like in their places: their quotes count."""
+        found: list[Any] = []
+        for piece in word:
+            kind, value, _ = piece
+            inner = chosen(self, *value) if kind == "variable" and value[2] in (":+", "+", ":-", "-") else None
+            if not inner:
+                found.append(piece)
+                continue
+            for kind, value, quoted in self._spliced(inner):
+                found.append(
+                    ("split", self._home(value), False) if kind == "text" and not quoted else (kind, value, quoted)
+                )
+        return tuple(found)
+
+    def _empty_list(self, word: Word) -> bool:
+        """`"$@"` with nothing in it is no word at all."""
+        return any(kind == "variable" and self._many(value) for kind, value, _ in word)
+
+    def _unquoted(self, text: str) -> list[str | None]:
+        """What an unquoted expansion adds: its wildcards count, its backslashes stand for themselves."""
+        parts = self._split(text)
+        return [part and part.replace("\\", "\\\\") for part in parts] if "\\" in text else parts
+
+    def _split(self, text: str) -> list[str | None]:
+        """Text of an unquoted expansion, with breaks at the characters of IFS."""
+        separators = self.vars.get("IFS", " \t\n")
+        if not separators or not text:
+            return [text]
+        blanks = "".join(each for each in separators if each in " \t\n")
+        others = "".join(each for each in separators if each not in " \t\n")
+        gap = f"[{re.escape(blanks)}]" if blanks else "(?!)"
+        sign = f"[{re.escape(others)}]" if others else "(?!)"
+        first, *pieces = re.split(f"(?:{gap})*+({sign})(?:{gap})*|(?:{gap})+", text)
+        found: list[str | None] = [first]
+        for separator, piece in zip(pieces[::2], pieces[1::2], strict=True):
+            found += [SOLID, BREAK, piece] if separator else [BREAK, piece]  # between two commas is a field
+        return found
+
+    def words_of(self, text: str) -> list[str]:
+        """Text split as `read` does it: blanks around it do not count, but what stands between two commas does."""
+        text = text.strip("".join(each for each in self.vars.get("IFS", " \t\n") if each in " \t\n"))
+        return _joined(self._split(text)) if text else []
+
+    def _files(self, field: str) -> list[str]:
+        """The names of files that a pattern matches, or the text itself."""
+        if is_pattern(field) and "f" not in self.options:
+            found = sorted(self._matching(field))
+            if found or "nullglob" in self.options:
+                return found
+        return [unquoted(field)]
+
+    def _matching(self, pattern: str) -> list[str]:
+        absolute = pattern.startswith("/")
+        found = [""] if not absolute else ["/"]
+        for part in [part for part in pattern.split("/") if part]:
+            following: list[str] = []
+            for base in found:
+                if part == "**" and "globstar" in self.options:
+                    top = self.path(base or ".").rstrip("/")
+                    following += [base + f"{path[len(top) :]}/"[1:] for path in self.files.walk(top or "/")]
+                    continue
+                if not is_pattern(part):
+                    following.append(base + unquoted(part) + "/")
+                    continue
+                wanted = glob(part)
+                own = [".", ".."] if part[0] == "." and self.dialect != "bash" else []
+                for name in [*own, *self.files.names(self.path(base) if base else self.cwd)]:
+                    if wanted.fullmatch(name) and (name[0] != "." or part[0] == "." or "dotglob" in self.options):
+                        following.append(base + name + "/")
+            found = following[:MAX_FIELDS]
+        tail = "/" if pattern.endswith("/") else ""
+        paths = [path.rstrip("/") + tail for path in found]
+        return [path for path in paths if path and self.files.exists(self.path(path))]
+
+    def _home(self, text: str) -> str:
+        """A word with its leading `~`; bash's words may have a variable's name and `=` before it."""
+        found = re.match(r"(\w+=)?~([-\w]*)(?=/|$)", text) if "~" in text else None
+        if found is None or (found[1] and self.dialect != "bash"):
+            return text
+        homes = {each.name: each.home for each in users(self)} if found[2] else {"": self.vars.get("HOME", "/root")}
+        return (found[1] or "") + homes.get(found[2], f"~{found[2]}") + text[found.end() :]
+
+    def _braces(self, word: Word) -> list[Word]:
+        """`a{1,2}` and `{1..3}`, as bash has them: also with variables beside them."""
+        if not any(kind == "text" and not quoted and "{" in value for kind, value, quoted in word):
+            return [word]
+        # What is not plain text goes through as its number between two zero bytes.
+        marked = "".join(
+            each[1] if each[0] == "text" and not each[2] and "\0" not in each[1] else f"\0{at}\0"
+            for at, each in enumerate(word)
+        )
+        return [
+            tuple(
+                word[int(part)] if at % 2 else ("text", part, False) for at, part in enumerate(text.split("\0")) if part
+            )
+            for text in alternatives(marked)
+        ]
+
+    def text(self, word: Word) -> str:
+        """A word as one text, without splitting."""
+        found = [self.piece(kind, value) for kind, value, _ in word]
+        if word and word[0][0] == "text" and not word[0][2]:
+            found[0] = self._home(found[0])
+        return "".join(found)
+
+    def pattern(self, word: Word) -> str:
+        """A word as a pattern: what was quoted stands for itself."""
+        return "".join(
+            literal(self.piece(kind, value)) if quoted else self.piece(kind, value) for kind, value, quoted in word
+        )
+
+    def piece(self, kind: str, value: Any) -> str:
+        """Expand one piece of a word."""
+        if kind in ("text", "split"):
+            return value
+        if kind == "command":
+            return self.capture(value).rstrip("\n")
+        if kind == "arithmetic":
+            return str(self.arithmetic(self.text(value)))
+        if kind == "unended":
+            self.fault(f"warning: here-document at line {self.line} delimited by end-of-file (wanted `{value}')")
+            return ""
+        if kind == "process":
+            return self.connect(*value)
+        return self.vars.get("IFS", " ")[:1].join(self.values(value))
+
+    def trace(self, text: str) -> None:
+        """What `set -x` shows, behind what PS4 stands for; bash repeats its first character in each `$(...)`."""
+        sign = self.vars.get("PS4", "+ ")
+        if "$" in sign:
+            held = self.options, self.status, self.line
+            self.options = self.options - {"x", "u"}
+            with suppress(ShellSyntaxError):
+                sign = self.text(tuple(Parser(sign, self.dialect).double("")))
+            self.options, self.status, self.line = held
+        self.complain(sign[:1] * (self.captures_within * (self.dialect == "bash")) + sign + text)
+
+    # -- variables --------------------------------------------------------------------------------------------------
+
+    @staticmethod
+    def _many(value: tuple[Any, ...]) -> bool:
+        """Whether `$@` or `${a[@]}` stands here, which is as many words as it has elements."""
+        name, subscript, operator, _ = value
+        return operator == "names" or (
+            operator != "length" and (name == "@" or (subscript is not None and subscript == (("text", "@", False),)))
+        )
+
+    def values(self, value: tuple[Any, ...]) -> list[str]:
+        """What a variable with its operator comes to: one text, or several for `$@`."""
+        return substituted(self, *value)
+
+    def get(self, name: str) -> str | None:
+        """The value of a variable or of a parameter of the shell; None: it is not set."""
+        name = self.referred(name)
+        if name in self.vars:
+            return self.vars[name]
+        if name.isdigit():
+            number = int(name)
+            if not number:
+                return self.name
+            return self.arguments[number - 1] if number <= len(self.arguments) else None
+        if name in self.arrays:
+            array = self.arrays[name]
+            return array.get(0, array.get("0"))
+        return self._special(name)
+
+    def referred(self, name: str) -> str:
+        """The variable that a name stands for: another one after `declare -n`."""
+        return self.vars.get(name, name) if "n" in self.kinds.get(name, "") else name
+
+    def _special(self, name: str) -> str | None:
+        if name in ("@", "*"):
+            return (self.vars.get("IFS", " ")[:1]).join(self.arguments)
+        if name == "!":
+            return next((str(job.pid) for job in reversed([*self.inherited, *self.jobs])), "")
+        if name == "RANDOM" and self.dialect != "dash":
+            self.drawn += 1
+            return str(int.from_bytes(self.chance(f"RANDOM{self.drawn}")[:2]) >> 1)
+        usual = "hB" * (self.dialect == "bash") + "c" * (not self.from_file and not self.is_terminal)
+        values = {
+            "?": str(self.status), "$": str(self.pid), "#": str(len(self.arguments)), "PWD": self.cwd,
+            "-": "".join(letter for letter in "aefhuvxBCEc" if letter in self.options or letter in usual),
+            "PPID": "0", "OPTIND": "1", "LINENO": str(self.line), "IFS": " \t\n",
+        }  # fmt: skip
+        if name in KEPT and self.dialect == "bash":
+            return next(iter(kept(self, name)), None)
+        if name == "BASH_COMMAND" and self.dialect == "bash":
+            return spelt(self.current)
+        if self.dialect == "bash":
+            now = self.wall + self.now
+            values.update(SECONDS=str((self.now - self.counted_from) // SECOND), BASHPID=str(self.job or self.pid))
+            values["_"] = self.last_word
+            values["EPOCHREALTIME"] = f"{now // SECOND}.{now % SECOND:06d}"
+            values["BASH_SUBSHELL"] = str(self.nesting)
+            uid = str(self.identity.uid)
+            values.update(
+                SHELL="/bin/bash",
+                TERM="dumb",
+                UID=uid,
+                EUID=uid,
+                BASH_VERSION="5.2.15(1)-release",
+                BASH="/bin/bash",
+                HOSTTYPE="x86_64",
+            )
+            values.update(
+                HOSTNAME=self.hostname, EPOCHSECONDS=str((self.wall + self.now) // SECOND), OSTYPE="linux-gnu"
+            )
+        return values.get(name)
+
+    @property
+    def hostname(self) -> str:
+        """What the container calls itself."""
+        return self.files.get("/etc/hostname", "").strip() or self.env.get("HOSTNAME", "localhost")
+
+    def chance(self, name: str) -> bytes:
+        """32 bytes that look random, the same at each run of this script."""
+        return hashlib.sha256(f"{self.env.get('HOSTNAME')}/{self.wall}/{self.pid}/{name}".encode()).digest()
+
+    def put(self, name: str, value: str) -> None:
+        """Set a variable, or an element: `a[1]`."""
+        name, _, subscript = self.referred(name).partition("[")
+        if name in self.readonly:
+            self.fault(f"{name}: " + ("readonly variable" if self.dialect == "bash" else "is read only"))
+            raise Leave(1 if self.dialect == "bash" else 2)
+        if name == "SECONDS" and self.dialect == "bash" and value.isdigit():
+            self.counted_from = self.now - int(value) * SECOND
+            return
+        value = self.of_kind(name, value)
+        value = self._weighed(self.vars.get(name, ""), value)
+        if subscript:
+            self.put_element(name, subscript.rstrip("]"), value)
+        elif name in self.arrays:
+            self.arrays[name][0] = value
+        else:
+            self.vars[name] = value
+            if "a" in self.options:
+                self.exported.add(name)
+
+    def _weighed(self, before: str, value: str) -> str:
+        """Large values count as memory; of one that outgrows what a lab holds, the length is kept."""
+        if more := (min(weight(value), HOARD) // WEIGHTY - weight(before) // WEIGHTY) * WEIGHTY:
+            self.sleep(max(0, more) // CHUNK * SECOND // 50)
+            self.effects.append((self.now, "memory", more, None))
+        if weight(value) >= HOARD:
+            self.block()  # until the kernel or the kubelet ends it
+        return abridged(value) if len(value) > MAX_TEXT or OMITTED in value else value
+
+    def of_kind(self, name: str, value: str) -> str:
+        """A value as `declare -i`, `-u` or `-l` makes it."""
+        kinds = self.kinds.get(name, "")
+        if "i" in kinds:
+            return str(self.arithmetic(value))
+        return value.upper() if "u" in kinds else value.lower() if "l" in kinds else value
+
+    def put_element(self, name: str, subscript: str, value: str) -> None:
+        """Set an element of an array."""
+        if name in self.vars:
+            self.arrays[name] = {0: self.vars.pop(name)}
+        array = self.arrays.setdefault(name, {})
+        array[self.key(array, subscript)] = value
+
+    def key(self, array: dict[Any, str], subscript: str) -> Any:
+        """What a subscript stands for: a number, or in an array by names (`declare -A`) a text."""
+        if "" in array or any(isinstance(each, str) for each in array):
+            return subscript
+        number = self.arithmetic(subscript)
+        return number if number >= 0 else max(array, default=-1) + 1 + number
+
+    def arithmetic(self, text: str, command: str = "") -> int:
+        """The value of `$((...))`; unknown names are 0. A mistake ends the script, but not in bash's `command`."""
+        if self.dialect == "dash" and re.search(r"\w(\+\+|--)\s*$", text):
+            self.fault(f'arithmetic expression: expecting primary: "{text}"')
+            raise Leave(2)
+        if self.dialect == "bash":
+            text = text.replace('"', "")
+        try:
+            return Arithmetic(text, self._operand, self.put).value()
+        except (ArithmeticFault, RecursionError) as error:
+            fault = error if isinstance(error, ArithmeticFault) else ArithmeticFault(DEPTH, text)
+            self.fault(fault.told(self.dialect, text), command if self.dialect == "bash" else "")
+            if command and self.dialect == "bash":
+                return 0
+            raise Leave(1 if self.dialect == "bash" else 2) from None
+
+    def _operand(self, name: str) -> str:
+        name, _, subscript = name.partition("[")
+        if subscript:
+            array = self.arrays.get(name, {})
+            return array.get(self.key(array, subscript.rstrip("]")), "")
+        return self.get(name) or ""
+
+
+def _joined(parts: list[str | None]) -> list[str]:
+    fields, text, stays = [], "", False
+    for part in (*parts, BREAK):
+        if part is BREAK:
+            fields += [text] * (stays or bool(text))
+            text, stays = "", False
+        elif part is SOLID:
+            stays = True
+        else:
+            text += part
+    return fields

@@ -1,0 +1,110 @@
+"""A shell that reads its commands from standard input: at a terminal with a prompt, else silently."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from k8slab.runtime.outcome import Interrupted, Jump
+from k8slab.runtime.users import users
+from k8slab.shell.checkpoint import asks, main_loops
+from k8slab.shell.syntax import Node, ShellSyntaxError, UnfinishedScript, parse
+from k8slab.shell.words import DASH
+
+if TYPE_CHECKING:
+    from k8slab.shell.run import Shell
+
+
+def interact(shell: Shell, name: str = "sh", begun: Node | None = None) -> int:
+    """Read commands and run them until the end of input or `exit`; returns the last status.
+
+    `begun`: what is left of a line that was read before.
+    """
+    prompting = shell.prompts = shell.input.terminal
+    shell.options.add("expand_aliases")
+    text = ""
+    if begun is None:
+        shell.status = 0
+        _introduce(shell)
+    else:
+        _run(shell, begun, prompting)
+    while (line := _read(shell, name, text, prompting)) != "":
+        if line is None:
+            text = ""
+            continue
+        text += line
+        try:
+            node = parse(text, shell.dialect, True)
+        except UnfinishedScript:
+            continue
+        except RecursionError:
+            shell.complain(f"{name}: out of memory")
+            shell.status = 2
+        except ShellSyntaxError as error:
+            shell.complain(f"{name}: {shell.worded(str(error))}")
+            shell.status = 2
+        else:
+            _run(shell, node, prompting)
+        text = ""
+    if text:
+        shell.complain(f"{name}: syntax error: unexpected end of file")
+        shell.status = 2
+    if prompting:
+        shell.write("exit\n" if name == "bash" else "\n")
+    return shell.status
+
+
+def _introduce(shell: Shell) -> None:
+    """What a shell puts into the environment: where it is, and (but for dash) how many shells deep."""
+    own, level = {"PWD": shell.cwd}, shell.vars.get("SHLVL", "")
+    if shell.dialect != DASH:
+        own["SHLVL"] = str(int(level) + 1 if level.isdecimal() and len(level) < 4 else 1)
+    shell.vars.update(own)
+    shell.exported.update(own)
+
+
+def _read(shell: Shell, name: str, text: str, prompting: bool) -> str | None:
+    """The next line, "" at the end of input, None where Ctrl-C took it back."""
+    if prompting:
+        shell.write("> " if text else _prompt(shell, name))
+    try:
+        return shell.readline()
+    except Interrupted:
+        shell.status = 130
+        shell.write("\n")
+        return None
+
+
+def _run(shell: Shell, node: Node, prompting: bool) -> None:
+    held = shell.status
+    if shell.first and asks(node):
+        shell.main = main_loops(node)
+    try:
+        if node == ("seq", ()):
+            shell.status = held
+        else:
+            shell.execute(node)
+    except Jump:
+        pass
+    except Interrupted:
+        if not prompting:
+            raise
+        shell.status = 130
+        shell.write("\n")
+
+
+def _prompt(shell: Shell, name: str) -> str:
+    uid = shell.identity.uid
+    own = next((user for user in users(shell) if user.uid == uid), None)
+    home = shell.vars.get("HOME") or (own.home if own else "/")
+    at_home = shell.cwd == home and (home != "/" or name != "bash")
+    place, sign = "~" if at_home else shell.cwd, "$" if uid else "#"
+    if name == "bash":
+        who = own.name if own else "I have no name!"
+        host = shell.vars.get("HOSTNAME", "localhost")
+        if "/etc/oracle-release" in shell.files and "mysqladmin" in (shell.commands or ()):
+            return f"bash-5.1{sign} "  # its image has no settings for bash
+        if "rpm" in (shell.commands or ()) and not shell.is_machine:  # Red Hat's own form
+            return f"[{who}@{host} {place.rpartition('/')[2] or '/'}]{sign} "
+        return f"{who}@{host}:{place}{sign} "
+    # dash does not tell where it is, busybox' shell does.
+    return f"{sign} " if shell.dialect == DASH else f"{place} {sign} "

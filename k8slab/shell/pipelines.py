@@ -1,0 +1,359 @@
+"""Subshells, pipelines, `$(...)` and background jobs."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
+from typing import Any
+
+from k8slab.runtime.console import EOF, TEXT, Arrival, Input
+from k8slab.runtime.filesystem import FIFO
+from k8slab.runtime.outcome import FOREVER, MAX_STEPS, STEP, Blocked, Horizon, Job, Pipe
+from k8slab.runtime.signals import NAMES, OWN
+from k8slab.shell.endless import endless, spins
+from k8slab.shell.process_state import text_input
+from k8slab.shell.redirections import PIPE_BYTES, Redirections
+from k8slab.shell.syntax import Node, script
+from k8slab.sim.clock import MILLISECOND, MINUTE
+
+AHEAD, SLOW_STEP = 2 * MINUTE, 20 * MILLISECOND
+"""How far a loop in the background is worked out at the least, and for how much of that time it gets one step."""
+SPARE, CORE = 1000, 1000
+"""Steps that a script has left after a job has used up all others, and the millicores of a job that never waits."""
+ONE_GO = 100 * MILLISECOND
+_APPEND = (("text", "-a", False),)
+_STATE = ("vars", "arrays", "kinds", "exported", "readonly", "functions", "options", "traps", "outputs", "inputs")
+
+
+class Pipelines(Redirections):
+    """A running script that runs others beside it."""
+
+    loops = 0
+    made = started = captured = 0
+    launcher = 0
+    """The number of the shell that has started the job in which one is."""
+    followers: tuple[tuple[int, str, Any], ...] = ()
+    """Each `tail -f` in the background: its job's number, its file and where it writes."""
+    armed: dict[str, Any] = {}
+    """The tables of the shell that has set a trap last."""
+    awaited = ""
+    """The named pipe that is read."""
+    listeners: tuple[tuple[Job, str, Node, dict[int, Any]], ...] = ()
+    """Jobs that wait for somebody to write into a named pipe: its path, their commands and outputs."""
+    limits: dict[str, str] = {}
+    """What `ulimit` has set, by letters."""
+    detached: tuple[int, ...] = ()
+    """The numbers of the jobs that `&` has started."""
+    readers: tuple[Node, ...] = ()
+    """The commands further on in the pipeline, which run already."""
+    outlived = False
+    """Whether these go on after it: they do beside a container's first process, and end with that."""
+
+    def leaving(self, node: Node) -> int:
+        """Run a script to its end; returns its code."""
+        raise NotImplementedError
+
+    def new_pid(self) -> int:
+        """The number of the next process."""
+        self.started += 1
+        return self.pid + 6 + self.started
+
+    @contextmanager
+    def apart(self) -> Iterator[None]:
+        """What happens inside changes nothing of this shell but files and time."""
+        held = {name: getattr(self, name) for name in _STATE}
+        place, arguments, loops, jobs = self.cwd, self.arguments, self.loops, self.jobs
+        sinks, self.sinks, limits, mask = self.sinks, [], self.limits, self.umask
+        inherited, self.inherited = self.inherited, jobs or self.inherited
+        for name, value in held.items():
+            setattr(self, name, value.copy())
+        self.traps = {"ERR": self.traps["ERR"]} if "E" in self.options and "ERR" in self.traps else {}
+        self.jobs = []
+        self.nesting += 1
+        self.loops = 0
+        try:
+            yield
+        finally:
+            for job in self.jobs:
+                jobs.append(job)
+            for name, value in held.items():
+                setattr(self, name, value)
+            self.cwd, self.arguments, self.loops, self.jobs = place, arguments, loops, jobs
+            self.sinks, self.inherited, self.limits, self.umask = sinks, inherited, limits, mask
+            self.nesting -= 1
+
+    def capture(self, node: Node) -> str:
+        """Run a node in a subshell and return what it prints; a variable has no room for zero bytes."""
+        return self.printed(node).replace("\0", "")
+
+    def printed(self, node: Node) -> str:
+        """Run a node in a subshell and return all that it prints."""
+        pipe, line = Pipe(), self.line
+        self.captured += 1
+        if node[0] == "cmd" and not node[1] and not node[2] and [each[1] for each in node[3]] == ["<"]:
+            node = ("cmd", (), ((("text", "cat", True),),), node[3], node[4])  # $(< file)
+        with self.apart():
+            self.outputs[1] = pipe
+            if self.dialect == "bash" and "inherit_errexit" not in self.options:
+                self.options.discard("e")
+            self.captures_within += 1
+            try:
+                self.status = self.leaving(node)
+            finally:
+                self.captures_within, self.line = self.captures_within - 1, line
+        return self.bounded(pipe.text)
+
+    def pipeline(self, nodes: tuple[Node, ...]) -> list[int]:
+        """Run commands side by side, each reading what the one before it writes, when it writes it."""
+        start, source, codes, end = self.now, self.input, [], self.now
+        ending: Exception | None = None
+        piped, readers = self.piped, self.readers
+        for number, node in enumerate(nodes):
+            pipe = Pipe() if number < len(nodes) - 1 else None
+            before, ending = ending, None
+            budget, self.now = self.max_steps - self.steps, start
+            with self._here() if pipe is None and "lastpipe" in self.options else self.apart():
+                self.inputs[0], self.readers = source, (*nodes[number + 1 :], *readers)
+                if pipe is not None:
+                    self.outputs[1] = pipe
+                    self.piped = self.repeats if piped is None else piped
+                try:
+                    codes.append(self.leaving(node))
+                except (Horizon, Blocked) as reason:
+                    ending = reason
+                    codes.append(141)
+                    if self.steps > self.max_steps:
+                        self.max_steps += max(budget, 1000)
+            self.piped, self.readers = piped, readers
+            if number and ending is None and len(source.buffer) - source.at > PIPE_BYTES:
+                codes[number - 1] = 141  # it still had more to write than a pipe holds
+            if before is not None and ending is None:
+                end = max(end, self._unread(source))
+            end = max(end, self.now)
+            source = _reader(pipe, ending, self.now) if pipe is not None else source
+        self.now = end
+        if ending is not None:
+            raise ending
+        return codes
+
+    @contextmanager
+    def _here(self) -> Iterator[None]:
+        """`shopt -s lastpipe`: the last command of a pipeline sets the shell's own variables."""
+        with self.apart():
+            variables, arrays = self.vars, self.arrays
+            yield
+        self.vars, self.arrays = variables, arrays
+
+    def _unread(self, source: Input) -> int:
+        """When a command that would go on notices that nobody reads any more: at its next write."""
+        following = source.following()
+        if following is not None or source.endless:
+            return max(self.now, following.at if following is not None else 0)
+        if isinstance(source.ending, Horizon):
+            raise Horizon
+        raise Blocked
+
+    def launch(self, node: Node) -> Job:
+        """Run a node in the background: what it does is known at once, and happens in its time."""
+        number = max((job.number for job in self.children if job.end > self.now), default=0) + 1
+        job = Job(self.new_pid(), written(node), self.now, number)
+        held, files, coming, seen = self.effects, self.files.copy(), list(self.coming), self.seen
+        background, self.background = self.background, True
+        outer, self.job = self.job, self.job or job.pid
+        launcher, self.launcher = self.launcher, self.pid
+        self.effects = job.effects
+        start = self.now
+        # What it learns from outside has a list of its own: it goes on while the script does.
+        if self.answered == len(self.answers):
+            self.answers.append([])
+        learned = self.answers, self.answered + 1
+        self.answers, self.answered = self.answers[self.answered], 0
+        armed, self.armed = self.armed, {}
+        self._foresee(job, node)
+        job.state, self.armed = self.armed, armed
+        self.answers, self.answered = learned
+        self.effects, self.files, self.coming, self.seen = held, files, coming, seen
+        self.background, self.now, self.job, self.launcher = background, start, outer, launcher
+        for at, kind, path, text in job.effects:
+            if kind == "file":
+                self.expect(at, path, text)
+        self.jobs.append(job)
+        return job
+
+    def _foresee(self, job: Job, node: Node) -> None:
+        """Work out what a job does; what never ends only for some time, and with steps of its own."""
+        limit, most, steps = self.limit, self.max_steps, self.steps
+        budget = most - steps
+        far = 2 * max(self.asking_until, self.now) + AHEAD
+        own = min(far // SLOW_STEP, 10 * MAX_STEPS)
+        if far < FOREVER and endless(node):
+            self.limit, self.max_steps = min(limit, far), steps + own
+        elif far < FOREVER:
+            self.max_steps = steps + min(budget, max(own, MAX_STEPS))
+        try:
+            with self.apart():
+                self.inputs[0] = text_input("")
+                job.code = self.leaving(node)
+            job.end = self.now
+        except Blocked:
+            if self.awaited and not job.effects:
+                self.listeners += ((job, self.awaited, node, dict(self.outputs)),)
+            self.awaited = ""
+        except Horizon:
+            spent = self.steps > self.max_steps and far < FOREVER
+            # To look again at once would use up the same steps again.
+            job.horizon, most = (max(self.now, far), self.steps + SPARE) if spent else (self.now, most)
+            if spins(node) or (spent and self.now - job.start <= (self.steps - steps) * STEP):
+                job.effects.append((job.start, "cpu", CORE, FOREVER))
+        self.limit, self.max_steps = limit, self.steps + budget if endless(node) else most
+        if job.horizon is not None and job.horizon > self.asking_until:  # all is worked out anew then
+            self.limit = min(limit, job.horizon + AHEAD)
+
+    def end_job(self, job: Job, number: int) -> None:
+        """A signal ends something in the background."""
+        self.effects.extend((self.now, "quit", value, None) for _, kind, value, _ in job.effects if kind == "serve")
+        for at, kind, path, text in job.kill(self.now, number):
+            if kind == "file" and (at, path, text) in self.coming[self.seen :]:
+                self.coming.remove((at, path, text))
+        start, background, self.background = self.now, self.background, True
+        held, self.effects = self.effects, job.effects
+        try:
+            job.code = self.last_words(job.state, number)
+            job.end = self.now
+        finally:
+            self.effects, self.now, self.background = held, start, background
+
+    def arm(self) -> None:
+        """A trap was set: who ends this shell from outside needs its tables."""
+        self.armed = {name: getattr(self, name) for name in _STATE}
+
+    def last_words(self, state: dict[str, Any], number: int) -> int:
+        """Run the trap that another shell has for the signal that ends it; returns its exit code."""
+        action = state.get("traps", {}).get(NAMES.get(number))
+        if not action or not isinstance(action, str):
+            return 128 + number
+        status = self.status
+        with self.apart(), suppress(Blocked):
+            for name, value in state.items():
+                setattr(self, name, value.copy())
+            self.jobs = list(self.inherited)  # its own were handed up
+            try:
+                return self.leaving(script(f"{action}\nexit {128 + number}", self.dialect))
+            finally:
+                self.jobs, self.status = [], status
+        return 128 + number
+
+    def settle(self, exit_at: int | None) -> list[Job]:
+        """What ran in the background happened as well, as long as the script ran; returns the jobs that outlive it."""
+        end = FOREVER if exit_at is None else exit_at
+        left = [job for job in self.jobs if self.outlived and job.pid in self.detached and job.end > end]
+        # A server that answers already is kept by its container.
+        left = [job for job in left if not any(kind == "serve" and at <= end for at, kind, _, _ in job.effects)]
+        self.effects = [effect for effect in self.effects if effect[0] <= end] if end < FOREVER else self.effects
+        for job in self.jobs:
+            self.effects.extend(each for each in job.effects if (each[0] <= end or job in left) and each[2] is not OWN)
+        if left:
+            self.effects.append((end, "job", left[0].pid, None))
+            self.effects.append((end, "left", left[0].command, max(job.end for job in left)))
+        self.effects.sort(key=_offset)
+        return left
+
+    def connect(self, direction: str, node: Node) -> str:
+        """The path through which one reads what a command writes, or writes what it reads."""
+        self.made += 1
+        path = f"/dev/fd/{63 - self.made % 50}"
+        if direction == "<":
+            text = self.printed(node)  # a job in there leaves other files behind
+            self.files.put(path, text)
+        else:
+            self.files.put(path, "")
+            self.sinks.append((path, node, dict(self.outputs)))
+        return path
+
+    def drain(self, held: int) -> None:
+        """Let the commands in `>(...)` read what was written for them."""
+        waiting, self.sinks = self.sinks[held:], self.sinks[:held]
+        for path, node, outputs in waiting:
+            self._feed(node, outputs, self.files[path])
+
+    def _feed(self, node: Node, outputs: dict[int, Any], text: str) -> None:
+        held = self.status, self.line
+        with self.apart():
+            self.inputs[0], self.outputs = text_input(text), dict(outputs)
+            self.options.discard("x")
+            self.leaving(node)
+        self.status, self.line = held
+
+    def keep(self, held: int) -> None:
+        """`exec > >(tee log)`: such a command gets each line when it is written, since the script may never end."""
+        waiting, self.sinks = self.sinks[held:], self.sinks[:held]
+        for path, node, outputs in waiting:
+            reader = self._line_by_line(node, outputs)
+            self.outputs = {fd: reader if each == ("file", path) else each for fd, each in self.outputs.items()}
+
+    def _line_by_line(self, node: Node, outputs: dict[int, Any]) -> Callable[[str], None]:
+        rest = ""
+
+        def read(text: str) -> None:
+            nonlocal node, rest
+            lines, end, rest = (rest + text).rpartition("\n")
+            if end:
+                self._feed(node, outputs, lines + end)
+                node = _appending(node)
+
+        return read
+
+    def change(self, path: str, text: str | None) -> None:
+        """Change the file system; jobs that wait for that were worked out before, and hear of it here."""
+        before = self.files.get(path, "") if self.followers else ""
+        super().change(path, text)
+        for pid, followed, target in self.followers:
+            alive = any(job.pid == pid and job.end > self.now for job in (*self.inherited, *self.jobs))
+            if followed == path and text and alive:
+                self.pass_on(text.removeprefix(before), target)
+        for job, pipe, node, outputs in self.listeners:
+            if pipe == path and text and job.code == 0:
+                with suppress(Blocked):
+                    self._feed(node, outputs, "")
+                    job.end = self.now
+
+    def content(self, path: str) -> str:
+        """The text of a file; a job that stays here is run again when somebody writes."""
+        self.awaited = path
+        if self.seen < len(self.coming) and self.files.stat(path).mode & 0o170000 == FIFO:
+            # What somebody writes into a named pipe in one go is read in one go.
+            times = [at - self.now for at, name, _ in self.coming[self.seen :] if name == path]
+            self.sleep(max((each for each in times if 0 < each < ONE_GO), default=0))
+        text = super().content(path)
+        self.awaited = ""
+        return text
+
+
+def _appending(node: Any) -> Any:
+    """A command that goes on with the files that it has begun, where it is run again."""
+    if not isinstance(node, tuple):
+        return node
+    if node[:1] == ("cmd",) and node[2][:1] == ((("text", "tee", False),),) and (_APPEND not in node[2]):
+        return (*node[:2], (node[2][0], _APPEND, *node[2][1:]), *node[3:])
+    return ("1", ">>", node[2]) if node[:2] == ("1", ">") else tuple(map(_appending, node))
+
+
+def written(node: Node) -> str:
+    """A simple command as text, as `ps` shows it; "" for others."""
+    if node[0] != "cmd":
+        return ""
+    return " ".join("".join(str(piece[1]) for piece in word if piece[0] == "text") for word in node[2])
+
+
+def _reader(pipe: Pipe, ending: Exception | None, end: int) -> Input:
+    """What a command reads from the one before it."""
+    arrivals = [Arrival(at, TEXT, text) for at, text in pipe.texts]
+    if ending is None and not pipe.endless:
+        arrivals.append(Arrival(end, EOF))
+    source = Input(arrivals, False)
+    source.ending, source.endless, source.bulk = ending, pipe.endless, pipe.bulk
+    return source
+
+
+def _offset(effect: tuple[int, str, Any, Any]) -> int:
+    return effect[0]

@@ -1,0 +1,496 @@
+"""Runs a parsed script on virtual time, from its beginning up to a limit, and notes what it does when.
+
+Nothing of a running script is kept: to know more, it is run again from the start with a later limit. That keeps
+containers copyable, and a script that nobody looks at costs nothing. What a script learns from outside (does the
+Service answer?) is remembered in `answers`, so that every run repeats the same story.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Mapping
+from typing import Any
+
+from k8slab.patterns import PatternError
+from k8slab.runtime import titles
+from k8slab.runtime.crash import CRASHED, crashed
+from k8slab.runtime.globs import glob, literal, regex, without_digits
+from k8slab.runtime.outcome import FOREVER, STEP, Blocked, Horizon, Interrupted, Jump, Leave, Outcome, Refused
+from k8slab.runtime.signals import SIGNALS
+from k8slab.shell.calls import Calls
+from k8slab.shell.checkpoint import Checkpoint, checkpoint
+from k8slab.shell.endless import endless, only_waits
+from k8slab.shell.error_messages import refusal_of, told_by_bash, worded
+from k8slab.shell.pipelines import CORE
+from k8slab.shell.syntax import BASH, Node, ShellSyntaxError, Word, parse
+from k8slab.shell.time_select import elapsed, menu
+from k8slab.shell.tracing import traced
+
+
+class Shell(Calls):
+    """One run of a script.
+
+    Attributes:
+        main: what follows the loops whose turns are checkpoints, by the identity of their bodies.
+        point: the last checkpoint.
+        first: it is the process' own shell, and reads what is typed: nothing is left to do when that ends.
+    """
+
+    main: Mapping[int, tuple[Node, ...]] = {}
+    point: Checkpoint | None = None
+    first = False
+    glance = FOREVER
+    """So long somebody watches a command in the foreground that surely never ends by itself."""
+    patience = FOREVER
+    """So long somebody waits for a loop that asks the world outside each time whether to go on."""
+    skips = True
+    """Whether turns that only wait pass in one; who counts the steps of a script has each of them played."""
+
+    def run(self, node: Node) -> Outcome:
+        """Run the script; never raises for what the script does."""
+        exit_at: int | None = None
+        again_at: int | None = None
+        code, spent = 0, False
+        try:
+            code = self.leaving(node)
+            exit_at = self.now
+        except Interrupted:
+            exit_at, code = self.now, 130
+        except Horizon:
+            again_at, spent = self.now, self.steps > self.max_steps
+        except Blocked:
+            pass
+        except Exception as error:
+            self.complain(crashed(self.name, error))
+            exit_at, code = self.now, CRASHED
+        self.flush()
+        if spent and self.now <= self.steps * STEP and not self.main:  # it never waits
+            self.effects.append((0, "cpu", CORE, FOREVER))
+        horizons = [job.horizon for job in self.jobs if job.horizon is not None]
+        if exit_at is not None and any(self.asking_until < each < exit_at for each in horizons):
+            self.settle(exit_at)
+            return Outcome(self.effects, None, 0, min(horizons), self.files.plain())  # its background is not known yet
+        left = self.settle(exit_at)
+        horizons = horizons if exit_at is None else [job.horizon for job in left if job.horizon is not None]
+        again_at = min([*horizons, *([again_at] if again_at is not None else [])], default=None)
+        return Outcome(self.effects, exit_at, code & 255, again_at, self.files.plain(), spent)
+
+    def leaving(self, node: Node) -> int:
+        """Run a script to its end, with what it does at its exit; returns its code."""
+        try:
+            self.execute(node)
+            code = self.status
+        except Leave as leave:
+            code = leave.args[0]
+        except Jump:
+            code = self.status
+        except RecursionError:
+            self.fault("out of memory")
+            code = 2
+        if self.sinks:
+            self.drain(0)
+        handler = self.traps.pop("EXIT", "")
+        if handler:
+            self.status = code
+            try:
+                self.trapped(handler)
+            except Leave as leave:
+                code = leave.args[0]
+        return code
+
+    def parsed(self, script: str | Node) -> Node:
+        """A script in this shell's dialect. Raises Leave where it is none."""
+        if not isinstance(script, str):
+            return script
+        try:
+            return parse(script, self.dialect)
+        except ShellSyntaxError as error:
+            self.fault(self.worded(str(error)))
+            raise Leave(2) from None
+
+    def worded(self, error: str) -> str:
+        """A syntax error as each shell says it."""
+        return worded(error, self.dialect)
+
+    def signal(self, name: str) -> None:
+        """Do what the script does at a signal."""
+        code = 128 + SIGNALS.get(name, 15)
+        handler = self.traps.get(name, self.traps.get("EXIT", f"exit {code}"))
+        if name not in self.traps:
+            self.traps.pop("EXIT", None)
+        status = self.status
+        self.execute(self.parsed(handler))
+        if name not in self.traps:
+            raise Leave(code)
+        self.status = status
+
+    def execute(self, node: Node) -> int:
+        """Run one node; returns and keeps its status."""
+        getattr(self, "_" + node[0])(*node[1:])
+        return self.status
+
+    def failed(self) -> None:
+        """A command has failed: under `set -e` the script ends."""
+        if "ERR" in self.traps and not self.tolerant and not self.trapping:
+            self.trapped(self.traps["ERR"])
+        if "e" in self.options and not self.tolerant:
+            raise Leave(self.status)
+
+    def trapped(self, action: str | Node) -> None:
+        """Run a trap's action; the status, the line and the command stay those of the script."""
+        held = self.status, self.trapping
+        self.trapping = True
+        try:
+            self.execute(self.parsed(action))
+        finally:
+            self.status, self.trapping = held
+
+    def _script(
+        self, node: Node, dialect: str, name: str, arguments: tuple[str, ...], options: tuple[str, ...]
+    ) -> None:
+        """What `sh -c` runs as the first process."""
+        self.dialect, self.name, self.arguments = dialect, name, list(arguments)
+        self.options.update(options)
+        self.scripted = True
+        self.successor = titles.becomes(("script", node, dialect)) or ()
+        # Other shells forget variables that they cannot name, such as those of a ConfigMap's files.
+        if dialect != "bash" and not (dialect == "ash" and "apk" in (self.commands or ())):
+            self.exported = {name for name in self.exported if name.isidentifier()}
+        for variable, value in (("SHLVL", "1"), ("PWD", self.cwd)) if dialect != "dash" else (("PWD", self.cwd),):
+            if variable not in self.vars:
+                self.vars[variable] = value
+                self.exported.add(variable)
+        self.execute(node)
+
+    def _typed(self, node: Node) -> None:
+        """What is left of a line that was typed, and what is typed after it."""
+        from k8slab.shell.interactive import interact
+
+        self.first = True
+        self.status = interact(self, self.name, node)
+
+    def _callback(self, action: Callable[..., Any], *values: Any) -> None:
+        """A program's own answer to a signal."""
+        action(*values)
+
+    # -- lists ------------------------------------------------------------------------------------------------------
+
+    def _seq(self, nodes: tuple[Node, ...]) -> None:
+        self.status = 0 if not nodes else self.status
+        for node in nodes:
+            self.execute(node)
+
+    def _and(self, left: Node, right: Node) -> None:
+        if self.tested(left) == 0:
+            self.execute(right)
+
+    def _or(self, left: Node, right: Node) -> None:
+        if self.tested(left) != 0:
+            self.execute(right)
+
+    def _not(self, node: Node) -> None:
+        self.status = 0 if self.tested(node) else 1
+
+    def tested(self, node: Node) -> int:
+        """Run a condition: its failure does not end the script under `set -e`."""
+        held, self.tolerant = self.tolerant, True
+        try:
+            self.execute(node)
+        finally:
+            self.tolerant = held
+        return self.status
+
+    def _group(self, node: Node) -> None:
+        self.execute(node)
+
+    def _subshell(self, node: Node) -> None:
+        with self.apart():
+            self.status = self.leaving(node)
+        if self.status:
+            self.failed()
+
+    def _function(self, name: str, body: Node, source: str = "") -> None:
+        self.functions[name] = body
+        self.sources[name] = source
+        self.homes[name] = self.sourced or (self.name if self.from_file else "environment")
+        self.status = 0
+
+    def _time(self, node: Node, posix: bool) -> None:
+        start = self.now
+        self.execute(node)
+        form = (
+            "real %2R\nuser %2U\nsys %2S"
+            if posix
+            else self.vars.get("TIMEFORMAT", "\nreal\t%3lR\nuser\t%3lU\nsys\t%3lS")
+        )
+        if form:
+            self.complain(elapsed(form, self.now - start))
+
+    def _bg(self, node: Node) -> None:
+        job = self.launch(node)
+        self.detached += (job.pid,)
+        self.status = 0
+
+    def _coproc(self, name: str, node: Node, source: str) -> None:
+        from k8slab.shell.coprocess import begin
+
+        begin(self, name, node, source)
+        self.status = 0
+
+    def _pipe(self, nodes: tuple[Node, ...]) -> None:
+        codes = self.pipeline(nodes)
+        self.arrays["PIPESTATUS"] = dict(enumerate(map(str, codes)))
+        failures = [code for code in codes if code]
+        self.status = failures[-1] if failures and "pipefail" in self.options else codes[-1]
+        if self.status:
+            self.failed()
+
+    # -- conditions and loops ---------------------------------------------------------------------------------------
+
+    def _if(self, branches: tuple[tuple[Node, Node], ...], otherwise: Node) -> None:
+        for condition, body in branches:
+            if self.tested(condition) == 0:
+                self.execute(body)
+                return
+        self.status = self.execute(otherwise) if otherwise != ("seq", ()) else 0
+
+    def _while(self, condition: Node, body: Node, wanted: bool) -> None:
+        status = 0
+        self.loops += 1
+        self.repeats += 1
+        loop = ("while", condition, body, wanted)
+        waits, before = self.skips and only_waits(condition) and only_waits(body), self._surroundings()
+        end = self.now + self.glance if self.glance < FOREVER and endless(loop) else FOREVER
+        last, asked = self.now + self.patience, self.answered
+        while self._begins(body, loop) and (self.tested(condition) == 0) == wanted:
+            end = min(end, last) if self.answered > asked else end
+            self.tick()
+            if self.turn(body):
+                status = self.status
+                break
+            status = self.status
+            self.watched(end)
+            asked = self.answered
+            if waits:
+                before = self._skip_turns(before)
+        self.loops -= 1
+        self.repeats -= 1
+        self.status = status
+
+    def watched(self, end: int) -> None:
+        """Something goes on that never ends by itself. Raises Horizon where somebody would press Ctrl-C by now."""
+        if self.now >= end and self.limit == FOREVER and not self.background:
+            raise Horizon
+
+    def _surroundings(self) -> tuple[int, ...]:
+        """The time, and how much has happened that commands which only wait can notice, or do."""
+        return self.now, self.seen, len(self.interrupts), self.term_at or -1, len(self.effects)
+
+    def _skip_turns(self, before: tuple[int, ...]) -> tuple[int, ...]:
+        """After a turn that only waited, pass all those in one that would do the same until something happens."""
+        period, after = self.now - before[0], self._surroundings()
+        known = self.functions.keys() | self.aliases.keys()
+        if period > 0 and after[1:] == before[1:] and "x" not in self.options and not known & {"true", ":", "sleep"}:
+            events = [self.limit, *self.interrupts[:1], *(each[0] for each in self.coming[self.seen : self.seen + 1])]
+            if self.term_at is not None:
+                events.append(self.term_at)
+            self.now += max(0, (min(events) - self.now) // period - 1) * period
+        return self._surroundings()
+
+    def _begins(self, body: Node, loop: Node) -> bool:
+        """A turn begins, from which on `loop` is what is left of it: that of a main loop is a checkpoint."""
+        if id(body) in self.main:
+            rest: Node = ("seq", (loop, *self.main[id(body)]))
+            point = checkpoint(self, ("typed", rest) if self.first else rest)
+            if point is not None and self.point is not None:
+                is_over = self.point.state["now"] <= self.asking_until
+                point = point._replace(before=self.point._replace(before=None) if is_over else self.point.before)
+            self.point = point or self.point
+        return True
+
+    def _for(self, name: str, words: tuple[Word, ...], body: Node) -> None:
+        values = tuple(self.fields(words))
+        self.status = self.status if values else 0
+        self._turns(name, values, 0, body)
+
+    def _turns(self, name: str, values: tuple[str, ...], first: int, body: Node) -> None:
+        """`for`, from one of its values on."""
+        self.loops += 1
+        for at in range(first, len(values)):
+            self._begins(body, ("turns", name, values, at, body))
+            if "x" in self.options and self.dialect == BASH:
+                self.trace(f"for {name} in {' '.join(values)}")
+            self.put(name, values[at])
+            self.tick()
+            if self.turn(body):
+                break
+        self.loops -= 1
+
+    def _select(self, name: str, words: tuple[Word, ...], body: Node) -> None:
+        values = self.fields(words)
+        self.status, shows = 0, True
+        self.loops += 1
+        while values:
+            self.tick()
+            if shows:
+                self.write(menu(values), 2)
+            self.write(self.vars.get("PS3", "#? "), 2)
+            line = self.readline()
+            if not line:
+                self.write("\n")
+                self.status = 1
+                break
+            reply = line.strip()
+            self.put("REPLY", line.removesuffix("\n"))
+            shows = not reply
+            if shows:
+                continue
+            chosen = int(reply) if reply.isdigit() else 0
+            self.put(name, values[chosen - 1] if 0 < chosen <= len(values) else "")
+            if self.turn(body):
+                break
+        self.loops -= 1
+
+    def _steps(self, start: Word, condition: Word, step: Word, body: Node) -> None:
+        self._calculated(start)
+        self.status = 0
+        self.loops += 1
+        loop = ("steps", (), condition, step, body)
+        while self._begins(body, loop) and (not condition or self._calculated(condition)):
+            self.tick()
+            if self.turn(body):
+                break
+            self._calculated(step)
+        self.loops -= 1
+
+    def turn(self, body: Node) -> bool:
+        """One turn of a loop; True where the loop must end."""
+        try:
+            self.execute(body)
+        except Jump as jump:
+            kind, levels = jump.args
+            if kind == "return":
+                raise
+            if levels > 1 and self.loops > 1:
+                self.loops -= 1
+                raise Jump(kind, levels - 1) from None
+            return kind == "break"
+        return False
+
+    def _case(self, subject: Word, arms: tuple[tuple[tuple[Word, ...], Node, str], ...]) -> None:
+        value = self.text(subject)
+        if "x" in self.options and self.dialect == BASH:
+            self.trace(f"case {traced(value, BASH)} in")
+        through, status = False, 0
+        for patterns, body, ending in arms:
+            if through or any(self._fits(value, self.pattern(pattern)) for pattern in patterns):
+                status = self.execute(body) if body != ("seq", ()) else 0
+                through = ending == ";&"
+                if ending not in (";&", ";;&"):
+                    break
+        self.status = status
+
+    def _fits(self, text: str, pattern: str) -> bool:
+        """Whether a pattern of `case` or `[[ ]]` matches."""
+        if "nocasematch" in self.options:
+            text, pattern = text.lower(), pattern.lower()
+        return bool(glob(pattern).fullmatch(text))
+
+    def _redirect(self, node: Node, redirections: tuple[Any, ...]) -> None:
+        held = len(self.sinks)
+        broken = self.redirected(redirections, self.execute, node)
+        if len(self.sinks) > held:
+            self.drain(held)
+        if broken:
+            self.failed()
+
+    def _count(self, word: Word) -> None:
+        self.sleep_step()
+        self.status = 0 if self._calculated(word) else 1
+        if self.status:
+            self.failed()
+
+    def _calculated(self, word: Word) -> int:
+        """What an expression in `(( ))` comes to; 1 where none stands there."""
+        text = self.text(word)
+        if not text.strip():
+            return 1
+        if "x" in self.options:
+            self.trace(f"(( {text} ))")
+        return self.arithmetic(text, "((")
+
+    # -- [[ ]] ------------------------------------------------------------------------------------------------------
+
+    def _holds(self, expression: Node, line: int) -> None:
+        self.line = line
+        self.sleep_step()
+        self.status = 0 if self.holds(expression) else 1
+        if self.status:
+            self.failed()
+
+    def holds(self, node: Node, sign: str = "") -> bool:
+        """Whether an expression in `[[ ]]` is true; `sign` is what stands before it, for `set -x`."""
+        kind = node[0]
+        if kind == "and":
+            return self.holds(node[1]) and self.holds(node[2])
+        if kind == "or":
+            return self.holds(node[1]) or self.holds(node[2])
+        if kind == "not":
+            return not self.holds(node[1], "! " if not sign and node[1][0] in ("unary", "binary") else "")
+        if kind == "unary":
+            value = self.text(node[2])
+            self._trace_test(sign, node[1], value or "''")
+            return self.check(node[1], value)
+        operator, left = node[1], self.text(node[2])
+        if operator in ("=", "==", "!="):
+            pieces = [(self.piece(kind, value), quoted) for kind, value, quoted in node[3]]
+            shown = "".join("\\" * quoted + letter for text, quoted in pieces for letter in text)
+            self._trace_test(sign, left or "''", operator, shown or "''")
+            pattern = "".join(literal(text) if quoted else text for text, quoted in pieces)
+            return self._fits(left, pattern) == (operator != "!=")
+        if operator == "=~":
+            return self._matches(left, node[3], sign)
+        right = self.text(node[3])
+        self._trace_test(sign, left or "''", operator, right or "''")
+        if operator.startswith("-") and operator not in ("-nt", "-ot", "-ef"):
+            try:
+                return self.compare(str(self.arithmetic(left)), operator, str(self.arithmetic(right)))
+            except Leave:  # what is no number has been complained of, and the script goes on
+                return False
+        return self.compare(left, operator, right)
+
+    def _trace_test(self, sign: str, *words: str) -> None:
+        """What `set -x` shows of one test in `[[ ]]`."""
+        if "x" in self.options:
+            self.trace(f"[[ {sign}{' '.join(words)} ]]")
+
+    def _matches(self, text: str, pattern: Word, sign: str = "") -> bool:
+        """`=~`, which leaves what it found in BASH_REMATCH."""
+        expression = self.expression(pattern)
+        self._trace_test(
+            sign, text or "''", "=~", re.sub(r"\\(.)", r"\1", expression) if " " in expression else expression or "''"
+        )
+        try:
+            found = regex(without_digits(expression), True, "nocasematch" in self.options).search(text)
+        except PatternError as error:
+            self.fault(f"[[: invalid regular expression: {error}")
+            return False
+        groups = [found[0], *(group or "" for group in found.groups())] if found else []
+        self.arrays["BASH_REMATCH"] = dict(enumerate(groups))
+        return found is not None
+
+    def _wrong(self, text: str, line: int, there: str, quote: str) -> None:
+        """A line that cannot be parsed: the shell says so and ends."""
+        self.line = line
+        if self.dialect == BASH:
+            place = self.name if self.from_file else f"{self.name}: -c"
+            for each in told_by_bash(text, there, quote):
+                self.complain(f"{place}: line {line}: {each}")
+        else:
+            self.fault(self.worded(text))
+        raise Leave(2)
+
+    def refused(self, name: str, refusal: Refused) -> None:
+        """A command could not write a file."""
+        self.complain(refusal_of(name, refusal, self.gnu))
+        self.status = 1

@@ -1,0 +1,28 @@
+"""Programs that pip or a package manager has installed, and that the lab does not simulate."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from k8slab.runtime.origin import Origin
+from k8slab.runtime.program import Program
+
+SERVERS = {
+    "jupyter lab": 8888, "jupyter notebook": 8888, "mlflow server": 5000, "mlflow ui": 5000, "streamlit run": 8501,
+}  # fmt: skip
+"""Commands that serve, with their usual ports."""
+
+
+def stood_in(shell: Any, argv: list[str]) -> int:
+    """A plain server runs in place of what is meant to serve; anything else fails, since its result is not known."""
+    said = f"k8slab: {argv[0]} is installed, but the lab does not simulate it"
+    given = Origin("", tuple(argv)).option("port", "server.port", "web-port", "http-port")
+    port = int(given) if given.isdecimal() and len(given) <= 5 else SERVERS.get(" ".join(argv[:2]), 0)
+    if not 0 < port < 1 << 16:
+        shell.complain(said)
+        return 1
+    shell.complain(f"{said}: a plain server stands in for it on port {port}")
+    body = f"{argv[0]}: a stand-in of k8slab answers in place of the real program\n"
+    shell.effects.append((shell.now, "serve", Program(ports=(port,), body=body, stop_code=None), argv))
+    shell.block()
+    return 0
