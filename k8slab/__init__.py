@@ -10,6 +10,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from k8slab import moved
 from k8slab.errors import K8sLabError
 
 if TYPE_CHECKING:
@@ -18,6 +19,8 @@ if TYPE_CHECKING:
 __version__ = "0.1.0"
 
 __all__ = ["K8sLabError", "Lab", "__version__", "load_ipython_extension"]
+
+moved.install()
 
 
 def __getattr__(name: str) -> Any:

@@ -2,8 +2,8 @@
 
     python tools/freeze_engine.py 13e72d4
 
-Writes `k8slab/cluster/keeping/frozen/<commit>.tar.gz` from the project's own history: the same commit always gives the
-same bytes. What no stored journal needs (pages, kernels, grading, the course) is left out.
+Writes `k8slab/cluster/persistence/frozen/<commit>.tar.gz` from the project's own history: the same commit always gives
+the same bytes. What no stored journal needs (pages, kernels, grading, the course) is left out.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ import sys
 import tarfile
 from pathlib import Path
 
-FOLDER = Path(__file__).parents[1] / "k8slab/cluster/keeping/frozen"
+FOLDER = Path(__file__).parents[1] / "k8slab/cluster/persistence/frozen"
 LEFT_OUT = ("k8slab/widgets/static/", "k8slab/kernel/", "k8slab/grader/", "k8slab/demo/", "k8slab/course/")
 
 

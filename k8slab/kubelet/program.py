@@ -1,3 +1,3 @@
 """Programs are described in `k8slab.runtime.program`."""
 
-from k8slab.runtime.program import Program
+from k8slab.runtime.program import Program as Program

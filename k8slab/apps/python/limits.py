@@ -7,6 +7,8 @@ import re
 from collections.abc import Callable
 from typing import Any
 
+from k8slab.runtime.outcome import Departure
+
 MAX_NODES = 400_000
 """Parts of a syntax tree that one run works out between two pauses; a program that needs more counts as computing."""
 MAX_LENGTH = 1 << 16
@@ -135,5 +137,4 @@ def bounded_format(form: str) -> str:
 
 def ordinary(error: Exception) -> bool:
     """Whether an exception is the script's, not the lab's way to stop it."""
-    own = isinstance(error, Unfollowed | Busy)
-    return not own and not type(error).__module__.startswith("k8slab.shell")
+    return not isinstance(error, Unfollowed | Busy | Departure)

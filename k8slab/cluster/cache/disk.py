@@ -85,7 +85,7 @@ def given() -> Shelf | None:
 def _program() -> str:
     """A name for this program as it is now, with its Python and the libraries beside it."""
     installed = Path(msgspec.__file__).parents[1]
-    files = sorted(_files(str(Path(__file__).parents[1])))
+    files = sorted(_files(str(Path(__file__).parents[2])))
     about = sys.version, str(installed), installed.stat().st_mtime_ns, files
     return hashlib.sha256(repr(about).encode()).hexdigest()[:32]
 

@@ -1,1 +1,5 @@
 """Learners' own scheduler plugins, schedulers, controllers and webhooks."""
+
+from k8slab.moved import forward
+
+__getattr__ = forward(__name__)

@@ -1,8 +1,8 @@
 """Traffic between Pods, for pictures. Reading it changes nothing in the cluster.
 
 Three things send requests. Programs that ask once are seen by the network (``runtime/recent_requests.py``) while
-somebody looks. Loops that ask all the time are not run turn by turn (``cluster/metrics/load.py``), and probes whose outcome is
-known are not sent: when they ask follows from their rates and periods.
+somebody looks. Loops that ask all the time are not run turn by turn (``cluster/metrics/load.py``), and probes whose
+outcome is known are not sent: when they ask follows from their rates and periods.
 """
 
 from __future__ import annotations

@@ -1,1 +1,5 @@
 """Stand-ins for webhooks and operators that are not simulated."""
+
+from k8slab.moved import forward
+
+__getattr__ = forward(__name__)

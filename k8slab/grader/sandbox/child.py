@@ -51,7 +51,7 @@ class Child:
         self.channel, theirs = socket.socketpair(socket.AF_UNIX, socket.SOCK_STREAM)
         self._module, self._is_ready = module, False
         self._log = tempfile.TemporaryFile()  # noqa: SIM115  # closed with the process
-        place = str(Path(__file__).parents[2])
+        place = str(Path(__file__).parents[3])
         with theirs:
             self.process = subprocess.Popen(
                 [sys.executable, *options, "-c", _START, place, module, str(theirs.fileno())],

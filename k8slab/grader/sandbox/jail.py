@@ -17,6 +17,7 @@ import sys
 import sysconfig
 from typing import NamedTuple
 
+import k8slab
 from k8slab.grader.sandbox import landlock, seccomp
 
 TIERS = ("full", "landlock", "process")
@@ -97,7 +98,7 @@ def _restrict_files(home: str) -> bool:
 @functools.cache
 def readable_paths() -> list[str]:
     """What the interpreter needs in order to import: its library folders, this package, and some of the system's."""
-    package = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
+    package = os.path.dirname(os.path.abspath(k8slab.__file__))
     paths = {sysconfig.get_path(name) for name in ("stdlib", "platstdlib", "purelib", "platlib")}
     paths |= {os.path.join(sys.base_prefix, "lib"), os.path.join(sys.prefix, "lib"), *site.getsitepackages(), package}
     paths |= {"/usr/lib", "/usr/lib64", "/lib", "/lib64", "/usr/share/zoneinfo", "/etc/ld.so.cache", "/etc/localtime"}

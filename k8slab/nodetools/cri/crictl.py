@@ -271,7 +271,8 @@ def _own(shell: Shell, words: Argv, options: Options) -> int:
 ACTIONS: dict[str, Callable[[Shell, Argv, Options], int]] = {
     **dict.fromkeys(("images", "image", "img"), list_commands.image_list),
     "ps": list_commands.container_list, "pods": list_commands.pod_list, "logs": list_commands.logs,
-    "inspect": inspect_commands.inspecting(inspect_commands.container), "inspectp": inspect_commands.inspecting(inspect_commands.pod),
+    "inspect": inspect_commands.inspecting(inspect_commands.container),
+    "inspectp": inspect_commands.inspecting(inspect_commands.pod),
     "inspecti": inspect_commands.inspecting(inspect_commands.image), "stats": list_commands.stats,
     "statsp": list_commands.pod_stats, "exec": _exec,
     "stop": _ordered("stop"), "rm": _ordered("rm"), "stopp": _ordered("stopp"), "rmp": _ordered("rmp"),

@@ -429,7 +429,8 @@ def _re(session: Session) -> Module:
 MODULES: dict[str, Callable[[Session], Module]] = {
     "os": _os, "os.path": _path, "sys": _sys, "time": _time, "datetime": _datetime, "random": _random, "json": _json,
     "math": _math, "signal": signal_module.module, "uuid": _uuid, "hashlib": _hashlib, "platform": _platform, "re": _re,
-    **pure_modules.MODULES, **urllib_module.MODULES, **subprocess_module.MODULES, **threading_module.MODULES, **asyncio_module.MODULES, **class_helpers.MODULES,
+    **pure_modules.MODULES, **urllib_module.MODULES, **subprocess_module.MODULES, **threading_module.MODULES,
+    **asyncio_module.MODULES, **class_helpers.MODULES,
     **pathlib_module.MODULES, **utility_modules.MODULES,
 }  # fmt: skip
 """By name: what makes a module for a session."""

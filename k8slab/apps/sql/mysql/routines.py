@@ -128,7 +128,8 @@ def status(talk: Talk, found: Found) -> Reply:
     heads = ["Db", "Name", "Type", "Definer", "Modified", "Created", "Security_type", "Comment", *PLACES]
     return table(heads, [
         [each["db"], name, found[1].upper(), "root@localhost", each["made"], each["made"], "DEFINER", "", *LETTERS]
-        for name, each in sorted(stored_routines.known(talk, found[1].lower()).items()) if each["db"] == (found[2] or each["db"])
+        for name, each in sorted(stored_routines.known(talk, found[1].lower()).items())
+        if each["db"] == (found[2] or each["db"])
     ])  # fmt: skip
 
 

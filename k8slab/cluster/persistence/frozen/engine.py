@@ -19,6 +19,7 @@ from typing import Any
 
 from k8slab import errors
 from k8slab.cluster.gate import all_shut
+from k8slab.moved import table
 
 PACKAGE = "k8slab"
 
@@ -109,13 +110,10 @@ def _counterpart(value: Any) -> Any:
         return None
     if module != PACKAGE and not module.startswith(f"{PACKAGE}."):
         return None
-    try:
-        found: Any = importlib.import_module(module)
-        for part in filter(None, name.split(".")):
-            found = getattr(found, part)
-    except (ImportError, AttributeError):
-        return None
-    return found
+    for place in (*(old for old, new in table().items() if module in new), module):
+        with contextlib.suppress(ImportError, AttributeError):
+            return functools.reduce(getattr, filter(None, name.split(".")), importlib.import_module(place))
+    return None
 
 
 def rebased(target: Any) -> Any:

@@ -1,0 +1,71 @@
+"""Aliases for moved modules, so that imports and pickles written against an earlier release keep working.
+
+`moved_modules.txt` is the table. A module that moved whole is the same object under both names. A module that was
+split, and a package, become a module that looks each attribute up in the new places.
+"""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Callable, Sequence
+from functools import cache
+from importlib import import_module
+from importlib.machinery import ModuleSpec
+from pathlib import Path
+from types import ModuleType
+from typing import Any
+
+PREFIX = "k8slab."
+
+
+@cache
+def table() -> dict[str, tuple[str, ...]]:
+    """Return the new module names by old name."""
+    lines = Path(__file__).with_name("moved_modules.txt").read_text(encoding="utf-8").splitlines()
+    rows = ([PREFIX + name for name in line.split()] for line in lines if not line.startswith("#"))
+    return {old: tuple(new) for old, *new in rows}
+
+
+def forward(old: str) -> Callable[[str], Any]:
+    """Return a module-level `__getattr__` that finds the names of the module `old` in their new places."""
+
+    def find(name: str) -> Any:
+        # `from package import module` asks for the attribute first, which must not import the old module's contents.
+        is_submodule = any(f"{old}.{name}" == new for news in table().values() for new in news)
+        for new in () if name.startswith("__") or is_submodule else table()[old]:
+            module = import_module(new)
+            if hasattr(module, name):
+                return getattr(module, name)
+        raise AttributeError(f"module {old!r} has no attribute {name!r}")
+
+    return find
+
+
+class AliasImporter:
+    """The finder and loader of old module names."""
+
+    def find_spec(self, name: str, path: Sequence[str] | None = None, target: object = None) -> ModuleSpec | None:
+        """Return a spec for an old name, and None for any other."""
+        # While a frozen engine replaces this package in `sys.modules`, the old names are its real modules.
+        if not name.startswith(PREFIX) or __name__ not in sys.modules or name not in table():
+            return None
+        news = table()[name]
+        if any(new.startswith(name + ".") or new == name for new in news):
+            return None  # the name is a real package now, which calls `forward` itself
+        return ModuleSpec(name, self, is_package=any(old.startswith(name + ".") for old in table()))  # type: ignore[arg-type]
+
+    def create_module(self, spec: ModuleSpec) -> None:
+        """Let Python create an empty module."""
+
+    def exec_module(self, module: ModuleType) -> None:
+        """Replace the empty module with the moved one, or make it forward its attributes."""
+        news = table()[module.__name__]
+        if len(news) == 1 and not hasattr(module, "__path__"):
+            sys.modules[module.__name__] = import_module(news[0])
+        else:
+            vars(module)["__getattr__"] = forward(module.__name__)
+
+
+def install() -> None:
+    """Put the importer first: a directory left behind with only `__pycache__` would pass for a namespace package."""
+    sys.meta_path.insert(0, AliasImporter())
