@@ -3,14 +3,12 @@
 from __future__ import annotations
 
 import json
-import re
-from collections.abc import Sequence
 from dataclasses import dataclass
 
+from k8slab.machine.proxy_mode import mode_of
 from k8slab.runtime.exchange import OTHER, REFUSED, Answer, HTTPRequest, Site
 from k8slab.runtime.origin import Origin, klogged
 
-IPTABLES, NFTABLES, IPVS = "iptables", "nftables", "ipvs"
 CONFIG = "/var/lib/kube-proxy/config.conf"
 LOG = """
 I0 server_linux.go:53] "Using {mode} proxy"
@@ -34,16 +32,6 @@ I340 shared_informer.go:356] "Caches are synced" controller="serviceCIDR config"
 I340 shared_informer.go:356] "Caches are synced" controller="service config"
 """
 """As `klogged` takes it."""
-
-
-def mode_of(argv: Sequence[str], config: str) -> str:
-    """In whose words it writes its rules: by its command line, or else its configuration.
-
-    >>> mode_of(["kube-proxy", "--config=/config.conf"], 'kind: KubeProxyConfiguration\\nmode: "nftables"')
-    'nftables'
-    """
-    chosen = re.search(r"--proxy-mode[= ](\w+)", " ".join(argv)) or re.search(r"^mode:\s*[\"']?(\w+)", config, re.M)
-    return chosen[1] if chosen is not None and chosen[1] in (NFTABLES, IPVS) else IPTABLES
 
 
 @dataclass(frozen=True)

@@ -6,9 +6,9 @@ import re
 from collections.abc import Collection, Iterator
 from typing import Any
 
-from k8slab.containers.commandline import SHELLS, command_node
 from k8slab.shell import ShellSyntaxError, parse
 from k8slab.shell.builtin.table import BUILTINS, COMMANDS
+from k8slab.shell.commandline import SHELLS, command_node
 
 PLAIN = frozenset(
     (

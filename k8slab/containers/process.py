@@ -12,24 +12,23 @@ from functools import partial
 from typing import Any
 
 from k8slab.containers.command_support import runs_here
-from k8slab.containers.commandline import command_node
 from k8slab.containers.execution import EXEC_LIMIT, LOOK_AHEAD, NAMED
 from k8slab.containers.resource_usage import SHELL_MEMORY, Consumption, grows_to
 from k8slab.containers.webserver import respond
 from k8slab.runtime.appended_files import whole
 from k8slab.runtime.console import INTERRUPT
 from k8slab.runtime.crash import crashed
-from k8slab.runtime.exchange import CHANGING, EMPTY, OTHER, OUT_OF_MEMORY, REFUSED, Answer, HTTPRequest
+from k8slab.runtime.exchange import CHANGING, EMPTY, LOOPBACK, OTHER, OUT_OF_MEMORY, REFUSED, Answer, HTTPRequest
 from k8slab.runtime.identity import EVERYTHING
 from k8slab.runtime.origin import Origin, own_address
 from k8slab.runtime.program import Program
 from k8slab.runtime.resolver import gateway_of
 from k8slab.runtime.servers import is_restless
 from k8slab.shell import Outcome, Shell, endless
+from k8slab.shell.commandline import command_node
 from k8slab.shell.process_state import MAIN
 from k8slab.sim.clock import MILLISECOND, SECOND
 
-LOOPBACK = ("localhost", "127.0.0.1", "::1")
 BESIDE = 7
 """The number of the process that a probe or a hook starts."""
 SELDOM = 16

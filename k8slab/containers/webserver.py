@@ -6,8 +6,8 @@ import posixpath
 from functools import partial
 from typing import TYPE_CHECKING
 
-from k8slab.apps.common.bitnami import settled
 from k8slab.containers.images.variables import versions
+from k8slab.runtime.bitnami import settled
 from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Site
 from k8slab.runtime.mounts import mount_of
 from k8slab.runtime.origin import Origin, own_address

@@ -13,8 +13,6 @@ from k8slab.cluster.controlplane.credentials import credentials
 from k8slab.cluster.controlplane.etcd_endpoint import changes
 from k8slab.cluster.controlplane.kubeadm_init import founding
 from k8slab.cluster.machine import MachineHandle
-from k8slab.containers.commandline import command_node
-from k8slab.containers.process import LOOPBACK
 from k8slab.kubectl import run
 from k8slab.kubectl.disk import InShell
 from k8slab.kubectl.invocation import FOREVER_US
@@ -34,11 +32,13 @@ from k8slab.lab.logins import prompted, with_logins
 from k8slab.lab.naming import CommandError
 from k8slab.lab.seat import Seat
 from k8slab.lab.session import Session
-from k8slab.nodetools.kubectl import HELD, is_followed, speaks_first
+from k8slab.machine.kubectl_session import HELD, is_followed, speaks_first
+from k8slab.runtime.exchange import LOOPBACK
 from k8slab.runtime.filesystem import MARK, Attributes
 from k8slab.runtime.outcome import FOREVER, Job
 from k8slab.runtime.packages import commands_of, packages_of
 from k8slab.shell import Shell
+from k8slab.shell.commandline import command_node
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:

@@ -26,6 +26,8 @@ FAILED = (
     "Job for {0}.service failed because the control process exited with error code.\n"
     'See "systemctl status {0}.service" and "journalctl -xeu {0}.service" for details.'
 )
+WANTED = "/etc/systemd/system/multi-user.target.wants"
+SERVICES = ("containerd", "kubelet")
 
 
 class Known(NamedTuple):
@@ -221,7 +223,7 @@ def _unstarted(name: str, program: str, now: int) -> list[tuple[int, str]]:
 
 def _runs(shell: Shell, program: str) -> bool:
     """Whether a program is on this machine."""
-    from k8slab.shell.builtin.control import found_in_path
+    from k8slab.runtime.path_lookup import found_in_path
 
     return bool(program) and (
         shell.path(program) in shell.files or bool(found_in_path(shell, program.rpartition("/")[2]))

@@ -7,7 +7,7 @@ from hashlib import sha256
 from ipaddress import ip_address, ip_network
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from k8slab.addons.kubeproxy import IPVS, NFTABLES
+from k8slab.machine.proxy_mode import IPVS, NFTABLES
 from k8slab.network.flows import listed
 from k8slab.network.plugins import VXLAN
 from k8slab.network.proxy import iptables, ipvs, nftables

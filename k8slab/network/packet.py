@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 from zlib import crc32
 
-from k8slab.addons.kubeproxy import IPTABLES, IPVS, NFTABLES
+from k8slab.machine.proxy_mode import IPTABLES, IPVS, NFTABLES
 from k8slab.network import ends
 from k8slab.network.ends import Reason
 from k8slab.network.hops import REACHED, End, Hop, Source, ended

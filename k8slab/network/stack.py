@@ -6,7 +6,7 @@ from collections import deque
 from collections.abc import Iterable
 from typing import TYPE_CHECKING, Any, Protocol
 
-from k8slab.addons.kubeproxy import mode_of
+from k8slab.machine.proxy_mode import mode_of
 from k8slab.network import console
 from k8slab.network.flows import MOST, Flow
 from k8slab.network.hops import REACHED, Source

@@ -6,25 +6,20 @@ import re
 from itertools import takewhile
 from typing import TYPE_CHECKING, NamedTuple
 
+from k8slab.machine.kubectl_session import _BEFORE, HELD, is_followed
 from k8slab.runtime.exchange import Answer, HTTPRequest, Site
 from k8slab.runtime.interaction import at_terminal
 from k8slab.runtime.origin import Origin
-from k8slab.runtime.outcome import Pipe
 from k8slab.runtime.program import Program
 from k8slab.sim.clock import MILLISECOND
 
 if TYPE_CHECKING:
     from k8slab.shell.run import Shell
 
-HELD = -1
-"""In place of the time after which a command is asked again: it goes on until somebody ends it."""
 TOKEN = "/var/run/secrets/kubernetes.io/serviceaccount/token"
-_BEFORE = r"((-n|--namespace) [^-\s]\S* |-\S+ )*"
 FOLLOWS = re.compile(rf"{_BEFORE}(attach|logs\b.* (-f|--follow)|(?P<watched>get|events)\b.* (-w|--watch))\b")
 """What goes on in the background until somebody ends it."""
 DELETES = re.compile(rf"{_BEFORE}delete\b(?!.* --wait=false)")
-AWAITS = re.compile(rf"{_BEFORE}(wait|rollout status|exec|attach|debug|run\b.* (-it?|-ti|--stdin|--attach))\b")
-"""What speaks when it has waited, or for as long as somebody types."""
 SO_FAR = (
     "k8slab: this shows what is there now, and no later changes. To see those, run it in a cell or on a machine, and "
     "in the background without a pipe."
@@ -100,16 +95,6 @@ def _follows(shell: Shell, argv: list[str]) -> bool:
     """Whether it goes on until somebody ends it. In a terminal's foreground it ends when nothing more comes."""
     found = FOLLOWS.match(" ".join(argv[1:]))
     return found is not None and (shell.background or (not shell.attended and found["watched"] is not None))
-
-
-def is_followed(shell: Shell) -> bool:
-    """Whether what a command in the background prints later can still reach its reader: a terminal's, or a file."""
-    return shell.background and shell.attended and not isinstance(shell.outputs.get(1), Pipe)
-
-
-def speaks_first(argv: list[str]) -> bool:
-    """Whether it is kubectl, which says what it has done before anything comes of it."""
-    return argv[0] == "kubectl" and AWAITS.match(" ".join(argv[1:])) is None
 
 
 def plugins(shell: Shell) -> list[str]:

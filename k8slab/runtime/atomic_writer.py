@@ -10,7 +10,7 @@ import posixpath
 import re
 from zlib import crc32
 
-from k8slab.commands.unix.date import strftime
+from k8slab.runtime.date_format import strftime
 from k8slab.runtime.mounts import Mount
 
 DATA = "..data"

@@ -14,6 +14,8 @@ _CONTROL_C, _CONTROL_D, _CONTROL_U, _CONTROL_W, _QUIT = "\x03", "\x04", "\x15", 
 _ERASE = ("\x7f", "\b")
 #: Characters that a line may have before the terminal takes no more of it.
 MAX_LINE = 4096
+OUT, ERR, NULL = "out", "err", "null"
+"""Where what is written goes: the container's outputs, or nowhere. Else to a `Pipe`, or to a file: ("file", path)."""
 
 
 class Arrival(NamedTuple):
@@ -180,3 +182,8 @@ class Input:
         sizes = [arrival.text for arrival in self.arrivals if arrival.kind == SIZE and arrival.at <= now]
         rows, _, columns = (sizes[-1] if sizes else "24 80").partition(" ")
         return int(rows), int(columns)
+
+
+def text_input(text: str) -> Input:
+    """Standard input that is all there."""
+    return Input([Arrival(0, TEXT, text), Arrival(0, EOF)], False)

@@ -21,6 +21,7 @@ MAX_HOPS = 8
 """Proxies that pass a request on; more are a circle."""
 responses = {status.value: status.phrase for status in HTTPStatus}
 """What each status is called (`http.client.responses`, with which Python's sockets would be loaded)."""
+LOOPBACK = ("localhost", "127.0.0.1", "::1")
 
 
 class HTTPRequest(NamedTuple):

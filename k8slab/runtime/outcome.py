@@ -11,6 +11,10 @@ STEP = MILLISECOND
 FOREVER = 1 << 62
 MAX_STEPS = 20_000
 MAX_TEXT = 1 << 25
+HOARD, CHUNK = 16 << 30, 64 << 20
+"""Bytes that a program asks for that keeps all it reads, and how many at once."""
+WRITTEN_OUT = 1 << 16
+"""Files up to this size have their bytes."""
 
 
 class Outcome(NamedTuple):

@@ -63,7 +63,7 @@ def talk(shell: Expansion, host: str, port: int, text: str) -> str:
 
 
 def _http(shell: Expansion, host: str, port: int, asked: HTTPRequest, lines: list[str]) -> str:
-    from k8slab.commands.network.http_client import head_of
+    from k8slab.runtime.http_wire import head_of
 
     head, _, body = "\n".join(line.strip() for line in lines).partition("\n\n")
     pairs = [line.partition(":") for line in head.splitlines() if ":" in line]

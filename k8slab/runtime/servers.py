@@ -13,11 +13,11 @@ from itertools import pairwise
 from typing import TYPE_CHECKING, Any
 
 from k8slab.apps.common import init_scripts
-from k8slab.apps.common.bitnami import FOLDERS, MAKER, NAMED
 from k8slab.apps.samples import agnhost
 from k8slab.apps.samples.hello_servers import GREETERS, echo_refusal
 from k8slab.apps.samples.kuard import prepared as keygen
 from k8slab.runtime.admin_protocol import Administered
+from k8slab.runtime.bitnami import FOLDERS, MAKER, NAMED
 from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Server, Site
 from k8slab.runtime.origin import Origin
 from k8slab.runtime.program import Program

@@ -325,15 +325,14 @@ _KERNEL = {f"/proc/sys/{name.replace('.', '/')}": value for name, value in SETTI
 
 def _card(what: str, shell: Any) -> str:
     """What the kernel says of the container's network card."""
-    from k8slab.commands.network.interfaces import hardware
-    from k8slab.commands.unix.system_info import address_of
+    from k8slab.runtime.network_cards import address_of, hardware
 
     address = address_of(shell)[0]
     return {"ifindex": "2\n", "iflink": f"{peer_of(address)}\n"}.get(what) or f"{hardware(address)}\n"
 
 
 def _mtu(device: str, shell: Any) -> str:
-    from k8slab.commands.network.interfaces import mtu_of
+    from k8slab.runtime.network_cards import mtu_of
 
     return f"{mtu_of(shell, device)}\n"
 
@@ -365,7 +364,7 @@ def _processor_use(shell: Surroundings) -> str:
 
 
 def _address(shell: Any) -> str:
-    from k8slab.commands.unix.system_info import address_of
+    from k8slab.runtime.network_cards import address_of
 
     return address_of(shell)[0]
 
@@ -384,7 +383,7 @@ def _routes(shell: Surroundings) -> str:
 
 def _neighbours(shell: Surroundings) -> str:
     """/proc/net/arp."""
-    from k8slab.commands.network.interfaces import hardware
+    from k8slab.runtime.network_cards import hardware
 
     gateway = gateway_of(_address(shell))
     head = "IP address       HW type     Flags       HW address            Mask     Device\n"

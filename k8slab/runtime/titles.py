@@ -6,7 +6,7 @@ import re
 from itertools import pairwise
 from typing import Any, NamedTuple
 
-from k8slab.shell.words import ASH, DASH
+from k8slab.runtime.dialects import ASH, DASH
 from k8slab.sim.clock import SECOND
 
 NGINX_WORKERS = (29, 30, 31, 32)

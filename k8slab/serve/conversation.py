@@ -10,8 +10,8 @@ from typing import Any
 
 import h11
 
-from k8slab.commands.network.http_client import reason
 from k8slab.runtime.exchange import Answer, HTTPRequest, responses
+from k8slab.runtime.http_wire import reason
 from k8slab.serve.certificates import Authority
 
 Ask = Callable[..., Awaitable[Any]]

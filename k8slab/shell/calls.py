@@ -10,12 +10,12 @@ from k8slab.apps.otherlang.compiled import brings_source
 from k8slab.runtime.crash import CRASHED, crashed
 from k8slab.runtime.options import GNU_VERSIONS, WrongOption
 from k8slab.runtime.outcome import STEP, Departure, Jump, Leave, Refused
+from k8slab.runtime.versions import version_told
 from k8slab.shell.builtin.test_command import check, compare
 from k8slab.shell.command_lookup import Programs
 from k8slab.shell.error_messages import unstarted
 from k8slab.shell.syntax import Word
 from k8slab.shell.tracing import traced
-from k8slab.shell.versions import version_told
 
 if TYPE_CHECKING:
     from k8slab.runtime.program import Program

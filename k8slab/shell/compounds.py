@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from k8slab.runtime.dialects import BASH
 from k8slab.shell.tokens import Tokens
-from k8slab.shell.words import BASH, Node, ShellSyntaxError, Word
+from k8slab.shell.words import Node, ShellSyntaxError, Word
 
 
 class Compounds(Tokens):

@@ -7,10 +7,9 @@ import re
 from contextlib import suppress
 from typing import Any
 
-from k8slab.commands.unix.stress import CHUNK, HOARD
 from k8slab.runtime.appended_files import OMITTED, abridged, weight
 from k8slab.runtime.globs import glob, is_pattern, literal, unquoted
-from k8slab.runtime.outcome import MAX_TEXT, Leave
+from k8slab.runtime.outcome import CHUNK, HOARD, MAX_TEXT, Leave
 from k8slab.runtime.users import users
 from k8slab.shell.arithmetic import DEPTH, Arithmetic, ArithmeticFault
 from k8slab.shell.braces import MAX_FIELDS, alternatives

@@ -5,8 +5,9 @@ from __future__ import annotations
 import re
 from typing import Any
 
+from k8slab.runtime.dialects import BASH
 from k8slab.shell.tokens import Tokens
-from k8slab.shell.words import BASH, ENDS, Node, Word
+from k8slab.shell.words import ENDS, Node, Word
 
 _BINARY = frozenset(["=", "==", "!=", "=~", "<", ">", "-eq", "-ne", "-lt", "-le", "-gt", "-ge", "-nt", "-ot", "-ef"])
 

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from typing import Any
 
+from k8slab.runtime.dialects import BASH
 from k8slab.shell.syntax import Parser
-from k8slab.shell.words import BASH, ENDS, Node, Word
+from k8slab.shell.words import ENDS, Node, Word
 
 INDENT = "    "
 

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from k8slab.runtime.dialects import DASH
 from k8slab.runtime.outcome import Interrupted, Jump
 from k8slab.runtime.users import users
 from k8slab.shell.checkpoint import asks, main_loops
 from k8slab.shell.syntax import Node, ShellSyntaxError, UnfinishedScript, parse
-from k8slab.shell.words import DASH
 
 if TYPE_CHECKING:
     from k8slab.shell.run import Shell

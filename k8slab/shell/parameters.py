@@ -7,10 +7,10 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
 from k8slab.runtime.appended_files import weight
+from k8slab.runtime.escapes import unescape
 from k8slab.runtime.globs import glob, trimmed
 from k8slab.runtime.outcome import Leave
 from k8slab.shell.syntax import BASH, Word
-from k8slab.shell.words import unescape
 
 if TYPE_CHECKING:
     from k8slab.shell.expansion import Expansion
@@ -208,12 +208,3 @@ def _replaced(shell: Expansion, value: str, operator: str, words: tuple[Word, ..
         if operator == "/":
             break
     return shell.bounded("".join(found) + value[at:])
-
-
-def quoted(text: str) -> str:
-    """Text as a shell reads it back as one word (`printf %q`)."""
-    if text and re.fullmatch(r"[\w@%+=:,./-]+", text):
-        return text
-    if re.search(r"[\n\r\t]", text):
-        return "$'" + text.translate({10: r"\n", 13: r"\r", 9: r"\t", 39: r"\'", 92: r"\\"}) + "'"
-    return re.sub(r"([^\w@%+=:,./-])", r"\\\1", text) or "''"

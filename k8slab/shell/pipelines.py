@@ -6,12 +6,12 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from typing import Any
 
-from k8slab.runtime.console import EOF, TEXT, Arrival, Input
+from k8slab.runtime.console import EOF, TEXT, Arrival, Input, text_input
 from k8slab.runtime.filesystem import FIFO
+from k8slab.runtime.jobs import written
 from k8slab.runtime.outcome import FOREVER, MAX_STEPS, STEP, Blocked, Horizon, Job, Pipe
 from k8slab.runtime.signals import NAMES, OWN
 from k8slab.shell.endless import endless, spins
-from k8slab.shell.process_state import text_input
 from k8slab.shell.redirections import PIPE_BYTES, Redirections
 from k8slab.shell.syntax import Node, script
 from k8slab.sim.clock import MILLISECOND, MINUTE
@@ -336,13 +336,6 @@ def _appending(node: Any) -> Any:
     if node[:1] == ("cmd",) and node[2][:1] == ((("text", "tee", False),),) and (_APPEND not in node[2]):
         return (*node[:2], (node[2][0], _APPEND, *node[2][1:]), *node[3:])
     return ("1", ">>", node[2]) if node[:2] == ("1", ">") else tuple(map(_appending, node))
-
-
-def written(node: Node) -> str:
-    """A simple command as text, as `ps` shows it; "" for others."""
-    if node[0] != "cmd":
-        return ""
-    return " ".join("".join(str(piece[1]) for piece in word if piece[0] == "text") for word in node[2])
 
 
 def _reader(pipe: Pipe, ending: Exception | None, end: int) -> Input:

@@ -6,8 +6,9 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
 from k8slab.runtime.appended_files import Version, whole
-from k8slab.runtime.console import EOF, TEXT, Arrival, Input
+from k8slab.runtime.console import ERR, NULL, OUT, Input, text_input
 from k8slab.runtime.crash import Unanswered, mistake
+from k8slab.runtime.dialects import ASH
 from k8slab.runtime.filesystem import MARK, Attributes, FileSystem
 from k8slab.runtime.identity import ROOT, Identity
 from k8slab.runtime.mounts import Mount
@@ -17,10 +18,7 @@ from k8slab.runtime.raw_tcp import Conversation
 from k8slab.runtime.signals import OWN, PENDING
 from k8slab.runtime.system_files import virtual_files
 from k8slab.runtime.users import is_furnished
-from k8slab.shell.words import ASH
 
-OUT, ERR, NULL = "out", "err", "null"
-"""Where what is written goes: the container's outputs, or nowhere. Else to a `Pipe`, or to a file: ("file", path)."""
 MAIN = "main"
 """The output of the container's own program, into which others write through `/proc/1/fd/1`: it is the log."""
 TERMINAL = -1
@@ -441,8 +439,3 @@ class Surroundings(Disk):
     def command(self, argv: list[str]) -> int:
         """Run one command with its arguments; returns and keeps its status."""
         raise NotImplementedError
-
-
-def text_input(text: str) -> Input:
-    """Standard input that is all there."""
-    return Input([Arrival(0, TEXT, text), Arrival(0, EOF)], False)

@@ -17,10 +17,11 @@ import re
 from functools import lru_cache
 from typing import Any
 
+from k8slab.runtime.dialects import ASH, BASH, DASH
 from k8slab.shell.compounds import Compounds
 from k8slab.shell.expressions import Expressions
 from k8slab.shell.tokens import CLOSING, RESERVED
-from k8slab.shell.words import ASH, BASH, DASH, Node, ShellSyntaxError, UnfinishedScript, Word
+from k8slab.shell.words import Node, ShellSyntaxError, UnfinishedScript, Word
 
 __all__ = ["ASH", "BASH", "DASH", "RESERVED", "Node", "ShellSyntaxError", "UnfinishedScript", "Word", "parse", "script"]
 

@@ -16,19 +16,17 @@ from __future__ import annotations
 import re
 from typing import Any
 
+from k8slab.runtime.dialects import ASH, BASH, DASH
+from k8slab.runtime.escapes import unescape
 from k8slab.runtime.globs import closing
 
 Node = tuple[Any, ...]
 Word = tuple[tuple[str, Any, bool], ...]
 
-ASH, DASH, BASH = "ash", "dash", "bash"
-"""Which shell it is: busybox's, Debian's `sh`, or bash. They differ in what they understand and say."""
 ENDS = frozenset(";&|()<> \t\n")
 _NAME = re.compile(r"[A-Za-z_]\w*")
 _PARAMETER = re.compile(r"[A-Za-z_]\w*|\d+|[?#@*!$-]")
 _OPERATOR = re.compile(r":?[-=+?]|%%?|##?|//?|:|\^\^?|,,?|@[A-Za-z]")
-_HEX, _OCTAL = re.compile(r"[0-9A-Fa-f]{1,8}"), re.compile(r"[0-7]{1,3}")
-LETTERS = {"n": "\n", "t": "\t", "r": "\r", "a": "\a", "b": "\b", "f": "\f", "v": "\v", "e": "\x1b", "E": "\x1b"}
 
 
 class ShellSyntaxError(ValueError):
@@ -331,53 +329,3 @@ class Words:
             lines.append(line + "\n")
         self.unended = True
         return "".join(lines), at
-
-
-def unescape(text: str, octal_zero: bool = False) -> tuple[str, bool]:
-    r"""Text with `\n`, `\t`, `\x41`, `\101` replaced, and whether `\c` ended it; `octal_zero`: octals begin with 0.
-
-    >>> unescape(r"a\tb\x41\c never")
-    ('a\tbA', True)
-    """
-    found: list[str] = []
-    at = 0
-    while at < len(text):
-        if text[at] != "\\" or at + 1 >= len(text):
-            end = text.find("\\", at + 1)
-            end = len(text) if end < 0 else end
-            found.append(text[at:end])
-            at = end
-            continue
-        letter = text[at + 1]
-        at += 2
-        digits = _HEX.match(text, at, at + {"x": 2, "u": 4, "U": 8}.get(letter, 0)) if letter in "xuU" else None
-        octal = _OCTAL.match(text, at if letter == "0" else at - 1) if letter in "01234567" else None
-        if letter == "c":
-            return _joined(found), True
-        if letter in LETTERS:
-            found.append(LETTERS[letter])
-        elif digits:
-            found.append(_byte(int(digits[0], 16)) if letter == "x" else _character(int(digits[0], 16)))
-            at = digits.end()
-        elif letter == "0" and not octal:
-            found.append("\0")
-        elif octal and (letter == "0" or not octal_zero):
-            found.append(_byte(int(octal[0], 8) & 255))
-            at = octal.end()
-        else:
-            found.append(letter if letter in "\\'\"?" else "\\" + letter)
-    return _joined(found), False
-
-
-def _character(number: int) -> str:
-    return "\ufffd" if 0xD800 <= number < 0xE000 else chr(min(number, 0x10FFFF))
-
-
-def _byte(number: int) -> str:
-    return bytes([number]).decode("ascii", "surrogateescape")
-
-
-def _joined(parts: list[str]) -> str:
-    """Bytes that were written one by one may be a character together."""
-    text = "".join(parts)
-    return text if text.isascii() else text.encode("utf-8", "surrogateescape").decode("utf-8", "surrogateescape")

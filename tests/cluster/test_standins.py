@@ -5,9 +5,8 @@ import base64
 import pytest
 
 from k8slab import Lab
-from k8slab.commands.network.openssl import certificates
 from k8slab.commands.network.openssl.issuing import is_signed
-from k8slab.pki import der
+from k8slab.pki import certificates, der
 from k8slab.pki.request import blocks
 
 CHART = """

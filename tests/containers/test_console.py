@@ -3,11 +3,11 @@
 import pytest
 
 from k8slab import Lab
-from k8slab.containers.commandline import command_node
 from k8slab.containers.process import Process
 from k8slab.runtime.console import EOF, INTERRUPT, TEXT, Terminal
 from k8slab.runtime.packages import packages_of
 from k8slab.runtime.program import Program
+from k8slab.shell.commandline import command_node
 from k8slab.sim.clock import SECOND, Clock
 
 

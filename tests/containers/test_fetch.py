@@ -3,10 +3,10 @@
 import pytest
 
 from k8slab.commands.network.http_client import parse, url_of
-from k8slab.containers.commandline import command_node
 from k8slab.containers.process import Process
 from k8slab.runtime.exchange import Answer
 from k8slab.runtime.program import Program
+from k8slab.shell.commandline import command_node
 from k8slab.sim.clock import SECOND, Clock
 
 REFUSED = "Failed to connect to shut port 80 after 1 ms: Could not connect to server"

@@ -5,9 +5,9 @@ import subprocess
 
 import pytest
 
-from k8slab.containers.commandline import command_node
 from k8slab.runtime.packages import BASES, commands_of
 from k8slab.shell import Shell
+from k8slab.shell.commandline import command_node
 from k8slab.sim.clock import SECOND
 
 NOW = 1_766_000_000

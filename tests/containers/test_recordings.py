@@ -5,9 +5,9 @@ from pathlib import Path
 
 import pytest
 
-from k8slab.containers.commandline import command_node
 from k8slab.runtime.packages import BASES, commands_of
 from k8slab.shell import Shell
+from k8slab.shell.commandline import command_node
 from k8slab.sim.clock import SECOND
 
 RECORDED = json.loads((Path(__file__).parent / "recordings" / "shells.json").read_text())

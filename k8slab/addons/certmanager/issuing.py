@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from typing import Any, NamedTuple
 
-from k8slab.commands.network.openssl import certificates, extensions, keyfiles
 from k8slab.commands.network.tls_verification import PUBLIC
-from k8slab.pki import ecdsa
+from k8slab.pki import certificates, ecdsa, extensions, keyfiles
 from k8slab.pki.serving import Served, private, serving
 from k8slab.pki.x509 import EARLIER, pem, subject
 

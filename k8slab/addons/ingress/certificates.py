@@ -7,9 +7,8 @@ from functools import lru_cache
 from typing import Any
 
 from k8slab.addons.ingress.routing import Known
-from k8slab.commands.network.openssl import certificates, extensions, keyfiles
 from k8slab.commands.network.tls_verification import misnamed
-from k8slab.pki import ecdsa
+from k8slab.pki import certificates, ecdsa, extensions, keyfiles
 from k8slab.pki.x509 import pem, subject
 
 NGINX = ("Kubernetes Ingress Controller Fake Certificate", ("Acme Co",), "ingress.local")

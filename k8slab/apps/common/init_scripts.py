@@ -8,11 +8,11 @@ import shlex
 from collections.abc import Mapping
 from typing import Any, NamedTuple, Protocol
 
-from k8slab.containers.commandline import command_node
 from k8slab.runtime.appended_files import whole
 from k8slab.runtime.exchange import REFUSED, Answer, HTTPRequest, Site
 from k8slab.runtime.program import Program
 from k8slab.runtime.server_files import Disk
+from k8slab.shell.commandline import command_node
 
 FOLDER = "/docker-entrypoint-initdb.d/"
 CERTAIN = re.compile(
@@ -140,9 +140,9 @@ def run(
         image: whose commands there are.
         env: the variables that the image's entrypoint sets.
     """
+    from k8slab.runtime.dialects import BASH
     from k8slab.runtime.packages import commands_of, packages_of
     from k8slab.shell.run import Shell
-    from k8slab.shell.words import BASH
 
     def ask(kind: str, target: Any) -> Any:
         if kind == "exchange" and target[0] in HERE:

@@ -10,7 +10,7 @@ import re
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
-from k8slab.apps.common.bitnami import MAKER
+from k8slab.runtime.bitnami import MAKER
 from k8slab.runtime.mounts import room
 
 if TYPE_CHECKING:

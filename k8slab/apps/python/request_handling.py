@@ -13,14 +13,13 @@ from k8slab.apps.common.cpu_bound import COMPUTED
 from k8slab.apps.common.resume import PROBES, Start, back_to, to_present
 from k8slab.apps.python.limits import Busy, Unfollowed
 from k8slab.apps.python.server_state import Heap
-from k8slab.containers.process import LOOPBACK
 from k8slab.runtime.appended_files import whole
-from k8slab.runtime.exchange import CHANGING, EMPTY, OTHER, OUT_OF_MEMORY, REFUSED, Answer, HTTPRequest, Site
+from k8slab.runtime.console import NULL
+from k8slab.runtime.exchange import CHANGING, EMPTY, LOOPBACK, OTHER, OUT_OF_MEMORY, REFUSED, Answer, HTTPRequest, Site
 from k8slab.runtime.identity import ROOT, Identity
 from k8slab.runtime.mounts import Mount
 from k8slab.runtime.origin import own_address
 from k8slab.runtime.outcome import FOREVER, Blocked, Horizon, Leave
-from k8slab.shell.process_state import NULL
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:

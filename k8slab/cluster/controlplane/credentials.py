@@ -13,8 +13,7 @@ from functools import lru_cache, partial
 from typing import Any, NamedTuple
 
 from k8slab.cluster.controlplane import etcd_endpoint
-from k8slab.nodetools.kubeadm.command import PKI, RENEWALS
-from k8slab.nodetools.kubeadm.phases import NAMES, parted
+from k8slab.machine.pki_paths import NAMES, PKI, RENEWALS, parted
 from k8slab.pki import der, ecdsa, keys
 from k8slab.pki.request import DNS, IP
 from k8slab.pki.serving import private

@@ -19,15 +19,14 @@ from k8slab.cluster.controlplane.encryption import Vault
 from k8slab.cluster.controlplane.etcd_backup import take
 from k8slab.cluster.controlplane.etcd_membership import NO_MEMBER, add_member, promote_member, remove_member
 from k8slab.cluster.parts import System
-from k8slab.commands.network.openssl import certificates
 from k8slab.errors import ApiError
 from k8slab.etcd.leases import NO_LEASE, Lessor
 from k8slab.etcd.members import Members
+from k8slab.etcd.requests import NO_KEY, facts, holds, leased, refusal, version, with_leases
 from k8slab.etcd.store import FutureRevisionError, KeyValue
+from k8slab.etcd.transactions import transact
 from k8slab.nodetools.etcd import auth
-from k8slab.nodetools.etcd.ranges import holds
-from k8slab.nodetools.etcd.server import NO_KEY, facts, leased, refusal, version, with_leases
-from k8slab.nodetools.etcd.txn import transact
+from k8slab.pki import certificates
 from k8slab.pki.serving import serving
 from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Site
 

@@ -23,7 +23,7 @@ from k8slab.apiserver.bootstrap import SECURE_PORT
 from k8slab.apiserver.registry.allocator import NODE_PORTS
 from k8slab.controllers.controller import Options
 from k8slab.errors import quote
-from k8slab.nodetools.kubeadm.command import PKI
+from k8slab.machine.pki_paths import PKI
 
 LOGS = (
     "log-flush-frequency log-json-info-buffer-size log-json-split-stream log-text-info-buffer-size "

@@ -11,12 +11,12 @@ from typing import Any, Protocol
 from k8slab.api.request import Request, Response
 from k8slab.apiserver.bootstrap import SECURE_PORT
 from k8slab.cluster.parts import System
-from k8slab.containers.process import LOOPBACK
 from k8slab.errors import ApiError, connection_refused, service_unavailable, unexpected
 from k8slab.etcd.members import TIMED_OUT
 from k8slab.kubelet import Kubelet
 from k8slab.kubelet.node import KUBELET_PORT
 from k8slab.network.network import Network
+from k8slab.runtime.exchange import LOOPBACK
 
 OUTSIDE = ""
 """Where people and their clients are."""

@@ -6,8 +6,8 @@ import re
 from typing import TYPE_CHECKING
 
 from k8slab.commands.network.interfaces import interfaces, shares_machine
-from k8slab.commands.unix.system_info import address_of
 from k8slab.runtime.identity import NET_RAW
+from k8slab.runtime.network_cards import address_of
 from k8slab.runtime.options import Options, is_musl, parse, usage
 from k8slab.runtime.outcome import Interrupted
 from k8slab.runtime.raw_tcp import talk

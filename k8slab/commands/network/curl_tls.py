@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from k8slab.commands.network.openssl import certificates, distinguished_names
+from k8slab.pki import certificates, distinguished_names
 from k8slab.runtime.exchange import OUTDATED, UNTRUSTED, HTTPRequest
 
 if TYPE_CHECKING:

@@ -3,111 +3,24 @@
 from __future__ import annotations
 
 import re
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING
 
-from k8slab.commands.unix.system_info import address_of
+from k8slab.runtime.network_cards import _ADDRESS, CHANGED, Card, _changed, _changes, address_of, hardware, mtu_of
 from k8slab.runtime.resolver import gateway_of, peer_of
 
 if TYPE_CHECKING:
     from k8slab.shell.run import Shell
 
 Argv = list[str]
-_ADDRESS = re.compile(r"\d+\.\d+\.\d+\.\d+")
 CHANGES = ("add", "del", "delete", "set", "replace", "change", "flush")
 NET_ADMIN = 1 << 12
 """The capability to change cards and routes."""
-CHANGED = "/proc/sys/net/changes"
-"""What somebody has told `ip` to change, a line each: a setting of the Pod that only its lists follow."""
 VALID = "valid_lft forever preferred_lft forever"
-
-
-class Card(NamedTuple):
-    """A network card; `inet` and `inet6` are its addresses with what `ip` says behind them, `more` added ones."""
-
-    number: int
-    name: str
-    flags: str
-    mtu: int
-    state: str
-    link: str
-    inet: str
-    inet6: str
-    more: tuple[str, ...] = ()
-
-    @property
-    def device(self) -> str:
-        """Its name without that of its other end."""
-        return self.name.partition("@")[0]
-
-
-def hardware(address: str) -> str:
-    """A card's own address, made of its IP address as kindnet's cards have it."""
-    if not _ADDRESS.fullmatch(address):
-        return "00:00:00:00:00:00"
-    return "0a:58:" + ":".join(f"{int(part):02x}" for part in address.split("."))
-
-
-def _local(address: str) -> str:
-    """The IPv6 address that a card gives itself.
-
-    >>> _local("10.244.2.3")
-    'fe80::858:aff:fef4:203'
-    """
-    parts = [int(part, 16) for part in hardware(address).split(":")]
-    groups = (parts[0] ^ 2) << 8 | parts[1], parts[2] << 8 | 0xFF, 0xFE00 | parts[3], parts[4] << 8 | parts[5]
-    return "fe80::" + ":".join(f"{group:x}" for group in groups)
 
 
 def may_change(shell: Shell) -> bool:
     """Whether somebody may change cards, routes and the rules for packets."""
     return shell.identity.uid == 0 and bool(shell.identity.capabilities & NET_ADMIN)
-
-
-def cards_of(address: str) -> tuple[Card, Card]:
-    """A container's cards: the loopback, and its end of the pair of cards that leads to the machine."""
-    none = "00:00:00:00:00:00"
-    inet = f"{address}/24 brd {address.rpartition('.')[0]}.255 scope global eth0"
-    flags = "BROADCAST,MULTICAST,UP,LOWER_UP"
-    return (
-        Card(1, "lo", "LOOPBACK,UP,LOWER_UP", 65536, "UNKNOWN", f"link/loopback {none} brd {none}",
-             "127.0.0.1/8 scope host lo", "::1/128 scope host"),
-        Card(2, f"eth0@if{peer_of(address)}", flags, 1500, "UP",
-             f"link/ether {hardware(address)} brd ff:ff:ff:ff:ff:ff", inet, f"{_local(address)}/64 scope link"),
-    )  # fmt: skip
-
-
-def _changes(shell: Shell) -> list[str]:
-    found = shell.ask("setting", (CHANGED,)) if shell.ask_outside else ""
-    return found.splitlines() if isinstance(found, str) else []
-
-
-def _changed(shell: Shell) -> list[Card]:
-    """The cards, with those that somebody has added, removed, set up or down, or given addresses."""
-    cards = {card.device: card for card in cards_of(address_of(shell)[0])}
-    for line in _changes(shell):
-        kind, verb, *words = line.split()
-        rest = [word for word in words if word not in ("dev", "name")] or [""]
-        card = next((cards[word] for word in rest if word in cards), None)
-        if kind == "l" and verb == "add":
-            link = f"link/ether 6e:1d:4b:07:c2:{len(cards):02x} brd ff:ff:ff:ff:ff:ff"
-            cards.setdefault(rest[0], Card(len(cards) + 1, rest[0], "BROADCAST,NOARP", 1500, "DOWN", link, "", ""))
-        elif card is not None and kind == "a":
-            more = tuple(each for each in card.more if each.split()[0] != rest[0])
-            cards[card.device] = card._replace(more=more + (f"{rest[0]} scope global {card.device}",) * (verb == "add"))
-        elif card is not None and kind == "l" and verb.startswith("del"):
-            del cards[card.device]
-        elif card is not None and kind == "l" and (size := re.search(r"\bmtu (\d{2,5})\b", line)):
-            cards[card.device] = card._replace(mtu=int(size[1]))
-        elif card is not None and kind == "l" and {"up", "down"} & set(rest):
-            flags, state = card.flags.removesuffix(",UP,LOWER_UP"), "UP" if "@" in card.name else "UNKNOWN"
-            up = "up" in rest
-            cards[card.device] = card._replace(flags=flags + ",UP,LOWER_UP" * up, state=state if up else "DOWN")
-    return list(cards.values())
-
-
-def mtu_of(shell: Shell, device: str) -> int:
-    """How many bytes a packet of a card may have."""
-    return next((card.mtu for card in _changed(shell) if card.device == device), 0)
 
 
 def shares_machine(shell: Shell) -> bool:

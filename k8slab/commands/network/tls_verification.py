@@ -5,9 +5,9 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
-from k8slab.commands.network.openssl import certificates, distinguished_names, extensions
-from k8slab.commands.network.openssl.certificates import Certificate
 from k8slab.commands.network.openssl.issuing import is_signed
+from k8slab.pki import certificates, distinguished_names, extensions
+from k8slab.pki.certificates import Certificate
 from k8slab.runtime.exchange import UNTRUSTED, Answer, HTTPRequest
 from k8slab.sim.clock import SECOND
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
+from k8slab.runtime.console import NULL
 from k8slab.runtime.filesystem import Attributes
-from k8slab.shell.process_state import NULL
 
 if TYPE_CHECKING:
     from k8slab.shell.run import Shell

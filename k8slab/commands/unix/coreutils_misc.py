@@ -5,7 +5,7 @@ from __future__ import annotations
 from graphlib import CycleError, TopologicalSorter
 from typing import TYPE_CHECKING
 
-from k8slab.commands.unix.date import strftime
+from k8slab.runtime.date_format import strftime
 from k8slab.runtime.input_files import text_of
 from k8slab.runtime.options import parse, usage
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from shlex import quote
 from typing import TYPE_CHECKING
 
-from k8slab.commands.unix.date import moment
+from k8slab.runtime.date_format import moment
 from k8slab.runtime.options import parse
 from k8slab.runtime.outcome import FOREVER, Horizon
 from k8slab.shell.syntax import parse as parsed

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import re
 from calendar import TextCalendar
-from collections.abc import Callable
-from datetime import UTC, datetime, timedelta, tzinfo
+from datetime import UTC, datetime
 from typing import TYPE_CHECKING
 
 from k8slab.commands.unix.date_parser import understood
+from k8slab.runtime.date_format import _SHORT, _UNIX, moment, strftime
 from k8slab.runtime.options import parse, usage
 from k8slab.runtime.time_zones import zone_of
 from k8slab.sim.clock import SECOND
@@ -17,7 +17,6 @@ if TYPE_CHECKING:
     from k8slab.shell.run import Shell
 
 Argv = list[str]
-_UNIX = datetime(1970, 1, 1, tzinfo=UTC)
 _FORMS = (
     "%Y-%m-%dT%H:%M:%S",
     "%Y-%m-%d %H:%M:%S",
@@ -28,54 +27,6 @@ _FORMS = (
     "%H:%M:%S",
     "%H:%M",
 )
-_SHORT = {
-    "F": "%Y-%m-%d",
-    "T": "%H:%M:%S",
-    "R": "%H:%M",
-    "D": "%m/%d/%y",
-    "c": "%a %b %e %H:%M:%S %Y",
-    "r": "%I:%M:%S %p",
-}
-_OWN: dict[str, Callable[[datetime], str]] = {
-    "e": lambda now: f"{now.day:2d}", "k": lambda now: f"{now.hour:2d}", "l": lambda now: f"{now.hour % 12 or 12:2d}",
-    "s": lambda now: str((now - _UNIX) // timedelta(seconds=1)), "N": lambda now: f"{now.microsecond * 1000:09d}",
-    "h": lambda now: f"{now:%b}", "P": lambda now: f"{now:%p}".lower(), "q": lambda now: str((now.month + 2) // 3),
-    "C": lambda now: f"{now.year // 100:02d}", "x": lambda now: f"{now:%m/%d/%y}", "X": lambda now: f"{now:%H:%M:%S}",
-    "%": lambda _: "%", "n": lambda _: "\n", "t": lambda _: "\t",
-}  # fmt: skip
-"""The letters that Python's own `strftime` does not know on every system."""
-
-
-def moment(unix_us: int) -> datetime:
-    """A time in microseconds since 1970 as a date in UTC."""
-    return _UNIX + timedelta(microseconds=unix_us)
-
-
-def strftime(form: str, unix_us: int, zone: tzinfo = UTC) -> str:
-    """A time as `date +FORMAT` prints it.
-
-    >>> strftime("%F %T %e %s", 0)
-    '1970-01-01 00:00:00  1 0'
-    """
-    now = moment(unix_us).astimezone(zone)
-    while _has_short(form):
-        form = re.sub(r"%([FTRDcr])", lambda found: _SHORT[found[1]], form)
-
-    def one(found: re.Match[str]) -> str:
-        flag, letter = found[1], found[2]
-        if flag + letter == ":z":
-            return f"{now:%z}"[:3] + ":" + f"{now:%z}"[3:]
-        if letter == "N" and flag.isdigit():
-            return _OWN["N"](now)[: int(flag)]
-        if letter in _OWN:
-            text = _OWN[letter](now)
-        else:
-            text = now.strftime("%" + letter) if letter in "aAbBdGgHIjmMpSuUVwWyYzZ" else found[0]
-        if flag == "_":
-            return (text.lstrip("0") or "0").rjust(len(text))
-        return text.lstrip("0 ") or "0" if flag == "-" else text.upper() if flag == "^" else text
-
-    return re.sub(r"%([-_0^:]?\d?)([A-Za-z%])", one, form)
 
 
 SYS_TIME = 1 << 25
@@ -88,10 +39,6 @@ def _ahead(shell: Shell) -> int:
     """By how many microseconds the clock was set forward."""
     text = str(dict.get(shell.files, AHEAD, ""))
     return int(text) if re.fullmatch(r"-?\d{1,16}", text) else 0
-
-
-def _has_short(form: str) -> bool:
-    return bool(re.search(r"(?<!%)%[FTRDcr]", form))
 
 
 def date(shell: Shell, argv: Argv) -> int:

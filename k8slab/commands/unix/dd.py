@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from k8slab.commands.unix.stress import DISK_SPEED, WRITTEN_OUT, amount_of, burn, is_file, pour, take
+from k8slab.commands.unix.stress import DISK_SPEED, amount_of, burn, is_file, pour, take
 from k8slab.runtime.input_files import text_of
-from k8slab.runtime.outcome import FOREVER, Refused
+from k8slab.runtime.outcome import FOREVER, WRITTEN_OUT, Refused
 
 if TYPE_CHECKING:
     from k8slab.shell.run import Shell

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from k8slab.commands.unix.fileops import changed_mode
+from k8slab.runtime.file_modes import changed_mode
 from k8slab.runtime.filesystem import FIFO, Attributes
 from k8slab.runtime.options import parse, usage
 from k8slab.runtime.system_files import MOUNTED

@@ -8,8 +8,8 @@ from functools import partial
 from itertools import pairwise
 from typing import TYPE_CHECKING, NamedTuple
 
-from k8slab.commands.unix.date import strftime
 from k8slab.commands.unix.myers_diff import Change, changes
+from k8slab.runtime.date_format import strftime
 from k8slab.runtime.input_files import text_of
 from k8slab.runtime.options import Options, parse, usage
 

@@ -8,12 +8,12 @@ from collections.abc import Callable, Iterator
 from typing import TYPE_CHECKING
 
 from k8slab.commands.unix.dd import DEVICES
-from k8slab.commands.unix.stress import FULL, WRITTEN_OUT, hoard, is_file, pour
+from k8slab.commands.unix.stress import FULL, hoard, is_file, pour
+from k8slab.runtime.console import NULL
 from k8slab.runtime.input_files import CANNOT_OPEN, PLAIN, inputs, split_lines, text_of
 from k8slab.runtime.numbers_text import encoded_length
 from k8slab.runtime.options import Options, parse
-from k8slab.runtime.outcome import FOREVER, MAX_TEXT, Pipe, Refused
-from k8slab.shell.process_state import NULL
+from k8slab.runtime.outcome import FOREVER, MAX_TEXT, WRITTEN_OUT, Pipe, Refused
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:

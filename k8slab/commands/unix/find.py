@@ -8,16 +8,17 @@ from functools import partial
 from math import ceil, floor
 from typing import TYPE_CHECKING
 
-from k8slab.commands.unix.date import read_date, strftime
-from k8slab.commands.unix.fileops import changed_mode
+from k8slab.commands.unix.date import read_date
 from k8slab.commands.unix.stat_command import inode, permissions, size_of
 from k8slab.runtime import atomic_writer
+from k8slab.runtime.date_format import strftime
+from k8slab.runtime.escapes import unescape
+from k8slab.runtime.file_modes import changed_mode
 from k8slab.runtime.globs import glob, regex
 from k8slab.runtime.input_files import text_of
 from k8slab.runtime.options import parse
 from k8slab.runtime.users import group_names, user_names
 from k8slab.shell.builtin.test_command import check
-from k8slab.shell.words import unescape
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:

@@ -6,9 +6,9 @@ import re
 from itertools import pairwise
 from typing import TYPE_CHECKING
 
+from k8slab.runtime.escapes import unescape
 from k8slab.runtime.input_files import text_of
 from k8slab.runtime.options import Options, parse
-from k8slab.shell.words import unescape
 
 if TYPE_CHECKING:
     from k8slab.shell.run import Shell

@@ -5,10 +5,10 @@ from __future__ import annotations
 import posixpath
 from typing import TYPE_CHECKING
 
-from k8slab.commands.unix.date import strftime
 from k8slab.commands.unix.stat_command import human, inode, permissions, size_of, stamp
 from k8slab.runtime import atomic_writer
 from k8slab.runtime.appended_files import HOLE
+from k8slab.runtime.date_format import strftime
 from k8slab.runtime.filesystem import FIFO
 from k8slab.runtime.options import Options, parse
 from k8slab.runtime.users import group_names, user_names

@@ -5,7 +5,8 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
-from k8slab.commands.unix.fileops import change_owner, changed_mode, copy, make_directory, set_attributes
+from k8slab.commands.unix.fileops import change_owner, copy, make_directory, set_attributes
+from k8slab.runtime.file_modes import changed_mode
 from k8slab.runtime.options import parse, usage
 from k8slab.runtime.outcome import Refused
 

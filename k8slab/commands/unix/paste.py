@@ -5,9 +5,9 @@ from __future__ import annotations
 from itertools import groupby
 from typing import TYPE_CHECKING
 
+from k8slab.runtime.escapes import unescape
 from k8slab.runtime.input_files import text_of
 from k8slab.runtime.options import Options, parse, usage
-from k8slab.shell.words import unescape
 
 if TYPE_CHECKING:
     from k8slab.shell.run import Shell

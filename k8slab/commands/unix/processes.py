@@ -14,13 +14,13 @@ from k8slab.patterns import PatternError
 from k8slab.runtime import identity
 from k8slab.runtime.appended_files import whole
 from k8slab.runtime.globs import posix_error, regex
+from k8slab.runtime.jobs import named
 from k8slab.runtime.numbers_text import duration
 from k8slab.runtime.options import parse, usage
 from k8slab.runtime.outcome import FOREVER, Blocked, Horizon, Leave
 from k8slab.runtime.procfs import name_of
 from k8slab.runtime.signals import EVERYBODY, NAMES, OWN, SIGNALS, is_fatal
 from k8slab.runtime.system_files import tasks_of
-from k8slab.shell.builtin.jobs import named
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:

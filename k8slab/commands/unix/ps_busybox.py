@@ -9,9 +9,9 @@ from typing import TYPE_CHECKING
 from k8slab.commands.unix import ps_procps
 from k8slab.commands.unix.processes import table
 from k8slab.commands.unix.ps_procps import Load, load_of, values_of
+from k8slab.runtime.jobs import written
 from k8slab.runtime.system_files import memory_of, tasks_of
 from k8slab.runtime.titles import Task
-from k8slab.shell.pipelines import written
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:

@@ -8,9 +8,9 @@ from itertools import pairwise
 from types import MappingProxyType
 from typing import TYPE_CHECKING, NamedTuple
 
-from k8slab.commands.unix.date import strftime
 from k8slab.commands.unix.system_info import standing
 from k8slab.runtime import titles
+from k8slab.runtime.date_format import strftime
 from k8slab.runtime.options import parse
 from k8slab.runtime.procfs import name_of
 from k8slab.runtime.system_files import CORES, USUAL_MEMORY, Memory

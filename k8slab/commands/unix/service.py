@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from k8slab.commands.unix.processes import kill, table
+from k8slab.runtime.console import NULL
 from k8slab.runtime.procfs import name_of
-from k8slab.shell.process_state import NULL
 
 if TYPE_CHECKING:
     from k8slab.shell.run import Shell

@@ -6,16 +6,16 @@ import re
 from typing import TYPE_CHECKING
 from zlib import crc32
 
-from k8slab.commands.unix.date import strftime
 from k8slab.runtime import atomic_writer
 from k8slab.runtime.data_directories import usual_size
+from k8slab.runtime.date_format import strftime
+from k8slab.runtime.escapes import unescape
 from k8slab.runtime.filesystem import FIFO, LINK
 from k8slab.runtime.mounts import mount_of
 from k8slab.runtime.numbers_text import encoded_length
 from k8slab.runtime.options import parse, usage
 from k8slab.runtime.system_files import kind_at
 from k8slab.runtime.users import group_names, user_names
-from k8slab.shell.words import unescape
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:

@@ -10,7 +10,7 @@ from k8slab.commands.unix.stat_command import size_of
 from k8slab.runtime.appended_files import HOLE
 from k8slab.runtime.numbers_text import duration, size
 from k8slab.runtime.options import usage
-from k8slab.runtime.outcome import MAX_TEXT, Pipe
+from k8slab.runtime.outcome import CHUNK, HOARD, MAX_TEXT, WRITTEN_OUT, Pipe
 from k8slab.runtime.process_files import SHARED
 from k8slab.sim.clock import MILLISECOND, SECOND
 
@@ -23,12 +23,8 @@ CORE = 1000
 DISK_SPEED = 400_000_000
 """Bytes per second that are written to a disk."""
 FOREVER = 1 << 62
-HOARD, CHUNK = 16 << 30, 64 << 20
-"""Bytes that a program asks for that keeps all it reads, and how many at once."""
 MEMORY_STEP = 8 << 20
 """Bytes of a file in memory after which is looked whether its container may have that much."""
-WRITTEN_OUT = 1 << 16
-"""Files up to this size have their bytes."""
 FULL = ": No space left on device"
 ALIASES = {
     "-c": "--cpu",

@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
-import json
 import re
 from typing import TYPE_CHECKING
 
-from k8slab.commands.unix.date import strftime
 from k8slab.commands.unix.stat_command import human
+from k8slab.runtime.date_format import strftime
+from k8slab.runtime.network_cards import address_of
 from k8slab.runtime.options import Options, parse, usage
 from k8slab.runtime.outcome import Refused
+from k8slab.runtime.path_lookup import found_in_path
 from k8slab.runtime.process_files import SHARED, TAKEN
 from k8slab.runtime.system_files import (
     BUILD,
@@ -24,13 +25,12 @@ from k8slab.runtime.system_files import (
     mount_table,
     place_of,
 )
-from k8slab.shell.builtin.control import found_in_path
+from k8slab.shell.builtin.settings import Argv
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
     from k8slab.shell.run import Shell
 
-Argv = list[str]
 SYS_ADMIN, SYSLOG = 1 << 21, 1 << 34
 """Capabilities that privileged containers have."""
 OF_KERNEL = ("tmpfs", "proc", "sysfs", "bpf", "cgroup2", "debugfs", "tracefs", "securityfs")
@@ -283,18 +283,6 @@ def hostname(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def address_of(shell: Shell) -> tuple[str, str]:
-    """The container's own address and full name, as /etc/hosts has them."""
-    name = shell.hostname
-    for line in shell.files.get("/etc/hosts", "").splitlines():
-        words = line.partition("#")[0].split()
-        if name in words[1:] or shell.env.get("HOSTNAME") in words[1:]:
-            return words[0], words[1]
-    if "(host network)" in shell.files.get("/etc/hosts", "").partition("\n")[0]:
-        return json.loads(shell.ask("machine", ("facts",)))["address"], name
-    return shell.env.get("POD_IP", "127.0.0.1"), name
-
-
 def which(shell: Shell, argv: Argv) -> int:
     """`which`."""
     status = 0
@@ -325,73 +313,6 @@ def terminal(shell: Shell, argv: Argv) -> int:
     """`tty`."""
     shell.write("/dev/pts/0\n" if shell.is_terminal else "not a tty\n")
     return 0 if shell.is_terminal else 1
-
-
-def limits(shell: Shell, argv: Argv) -> int:
-    """`ulimit`, which is only shown."""
-    letters = "".join(argv[1:]).replace("-", "").replace("H", "").replace("S", "")
-    rows = LIMITS[shell.dialect if shell.dialect in LIMITS else "bash"]
-    if letters[:1] == "a":
-        shell.write(rows)
-    elif len(argv) < 3:
-        found = re.search(rf"-{re.escape(letters or 'f')}\) (\S+)", LIMITS["bash"])
-        shell.write(f"{found[1] if found else 'unlimited'}\n")
-    return 0
-
-
-LIMITS = {
-    "bash": """\
-real-time non-blocking time  (microseconds, -R) unlimited
-core file size              (blocks, -c) unlimited
-data seg size               (kbytes, -d) unlimited
-scheduling priority                 (-e) 0
-file size                   (blocks, -f) unlimited
-pending signals                     (-i) 31680
-max locked memory           (kbytes, -l) 8192
-max memory size             (kbytes, -m) unlimited
-open files                          (-n) 1048576
-pipe size                (512 bytes, -p) 8
-POSIX message queues         (bytes, -q) 819200
-real-time priority                  (-r) 0
-stack size                  (kbytes, -s) 8192
-cpu time                   (seconds, -t) unlimited
-max user processes                  (-u) unlimited
-virtual memory              (kbytes, -v) unlimited
-file locks                          (-x) unlimited
-""",
-    "ash": """\
-core file size (blocks)         (-c) unlimited
-data seg size (kb)              (-d) unlimited
-scheduling priority             (-e) 0
-file size (blocks)              (-f) unlimited
-pending signals                 (-i) 31680
-max locked memory (kb)          (-l) 8192
-max memory size (kb)            (-m) unlimited
-open files                      (-n) 1048576
-POSIX message queues (bytes)    (-q) 819200
-real-time priority              (-r) 0
-stack size (kb)                 (-s) 8192
-cpu time (seconds)              (-t) unlimited
-max user processes              (-u) unlimited
-virtual memory (kb)             (-v) unlimited
-file locks                      (-x) unlimited
-""",
-    "dash": """\
-time(seconds)        unlimited
-file(blocks)         unlimited
-data(kbytes)         unlimited
-stack(kbytes)        8192
-coredump(blocks)     unlimited
-memory(kbytes)       unlimited
-locked memory(kbytes) 8192
-process              unlimited
-nofiles              1048576
-vmemory(kbytes)      unlimited
-locks                unlimited
-rtprio               0
-""",
-}
-"""What `ulimit -a` prints in each shell."""
 
 
 def _settings(shell: Shell, paths: Argv, everything: bool) -> Argv:

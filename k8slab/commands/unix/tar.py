@@ -9,8 +9,8 @@ from itertools import accumulate
 from typing import TYPE_CHECKING, Literal
 
 from k8slab.commands.unix.compression import kind_of, packed, unpacked
-from k8slab.commands.unix.date import strftime
 from k8slab.commands.unix.fileops import set_attributes
+from k8slab.runtime.date_format import strftime
 from k8slab.runtime.filesystem import Attributes
 from k8slab.runtime.globs import glob
 from k8slab.runtime.input_files import text_of

@@ -7,10 +7,10 @@ from functools import cmp_to_key
 from itertools import pairwise
 from typing import TYPE_CHECKING, Any
 
+from k8slab.runtime.escapes import unescape
 from k8slab.runtime.globs import CLASSES
 from k8slab.runtime.input_files import CANNOT_OPEN, PLAIN, inputs, lines_of, split_lines, text_of
 from k8slab.runtime.options import Options, parse, usage
-from k8slab.shell.words import unescape
 
 if TYPE_CHECKING:
     from k8slab.shell.run import Shell

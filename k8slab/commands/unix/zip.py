@@ -8,7 +8,7 @@ import zlib
 from typing import TYPE_CHECKING
 
 from k8slab.commands.unix.compression import MAX_UNPACKED
-from k8slab.commands.unix.date import moment
+from k8slab.runtime.date_format import moment
 from k8slab.runtime.globs import glob
 from k8slab.runtime.options import parse
 

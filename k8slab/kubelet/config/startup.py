@@ -20,9 +20,8 @@ from k8slab.kubelet.host.installed_files import CERTIFICATE, DROP_IN, UNIT
 from k8slab.kubelet.pod.etc_files import NODE_SERVER
 from k8slab.kubelet.volumes.hostpath import RUNTIME
 from k8slab.machine import containerd_config, unit_command
-from k8slab.machine.units import RECORDS
-from k8slab.nodetools.system.resources import SWAPS, swaps
-from k8slab.nodetools.systemd.unit_files import WANTED
+from k8slab.machine.memory import SWAPS, swaps
+from k8slab.machine.units import RECORDS, WANTED
 from k8slab.runtime.filesystem import MARK, WHITEOUT, Attributes
 
 PROGRAM = "/usr/bin/kubelet"

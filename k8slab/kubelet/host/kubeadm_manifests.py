@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from k8slab.kubelet.host.addon_manifests import ADDRESS, ETCD_VERSION, POD_CIDR, SERVICE_CIDR, VERSION
-from k8slab.nodetools.kubeadm.command import PKI
+from k8slab.machine.pki_paths import PKI
 
 _STATIC_POD = """apiVersion: v1
 kind: Pod

@@ -10,7 +10,7 @@ from k8slab.kubelet.host.queries import Host
 from k8slab.kubelet.host.seccomp_log import logged
 from k8slab.kubelet.pod.container import RUNNING
 from k8slab.kubelet.server.log_streams import streamed
-from k8slab.nodetools.systemd.status import journal_line
+from k8slab.machine.journal_format import journal_line
 from k8slab.runtime.filesystem import LINK, MARK, Attributes
 from k8slab.sim.timestamps import rfc3339_nano
 

@@ -12,7 +12,7 @@ from k8slab.kubelet.pod.container import RUNNING
 from k8slab.kubelet.processes.oci import PODS, source_of
 from k8slab.kubelet.volumes.hostpath import RUNTIME, SOCKETS
 from k8slab.kubelet.volumes.setup import written_back
-from k8slab.nodetools.system.resources import memory
+from k8slab.machine.memory import memory
 from k8slab.runtime.filesystem import MARK, Attributes
 from k8slab.runtime.system_files import DISK, machine_mounts, memory_table, mount_info, processor_list
 from k8slab.sim.clock import SECOND

@@ -9,7 +9,6 @@ from typing import Any
 from k8slab.api import core_v1 as core
 from k8slab.apps.otherlang.compiled import STARTERS, brings_source
 from k8slab.containers.command_support import runs_here
-from k8slab.containers.commandline import SHELLS, command_node
 from k8slab.containers.images import Image
 from k8slab.containers.process import Process
 from k8slab.kubelet.pod.environment import expand
@@ -25,9 +24,10 @@ from k8slab.runtime.packages import STAND_IN, commands_of, packages_of
 from k8slab.runtime.program import Program
 from k8slab.runtime.servers import prepared
 from k8slab.runtime.users import root_groups
+from k8slab.runtime.versions import version_told
 from k8slab.shell.builtin.control import options_of
 from k8slab.shell.builtin.table import COMMANDS
-from k8slab.shell.versions import version_told
+from k8slab.shell.commandline import SHELLS, command_node
 
 INTERPRETERS = frozenset(("python", "python3", "perl", "php", "ruby", "node", "sh", "bash", "ash"))
 HANDING_OVER = frozenset(("docker-entrypoint.sh", "docker-php-entrypoint", "entrypoint.sh", "tini"))

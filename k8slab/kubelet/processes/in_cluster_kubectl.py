@@ -13,10 +13,10 @@ from k8slab.api import core_v1 as core
 from k8slab.api.authentication_v1 import TokenReview, TokenReviewSpec
 from k8slab.api.request import Request, Response, UserInfo
 from k8slab.client import Client
-from k8slab.containers.process import LOOPBACK
 from k8slab.errors import connection_refused
 from k8slab.kubectl.disk import InShell
 from k8slab.kubelet.processes.api_clients import client_of
+from k8slab.runtime.exchange import LOOPBACK
 from k8slab.sim.clock import SECOND
 
 ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount"

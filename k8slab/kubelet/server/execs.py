@@ -10,7 +10,6 @@ from collections.abc import Sequence
 from itertools import count
 from typing import Any
 
-from k8slab.containers.commandline import command_node
 from k8slab.containers.process import Process
 from k8slab.kubelet.parts import Worker
 from k8slab.kubelet.pod.admission import bytes_of
@@ -27,10 +26,11 @@ from k8slab.runtime.packages import added
 from k8slab.runtime.program import Program
 from k8slab.runtime.system_files import VIRTUAL
 from k8slab.runtime.titles import Task
+from k8slab.runtime.versions import version_told
 from k8slab.shell.builtin.table import COMMANDS
+from k8slab.shell.commandline import command_node
 from k8slab.shell.endless import endless
 from k8slab.shell.process_state import MAIN
-from k8slab.shell.versions import version_told
 from k8slab.sim.clock import SECOND
 
 FIRST_PID, PID_STEP = 7, 6

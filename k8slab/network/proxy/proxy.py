@@ -7,7 +7,7 @@ from typing import Any
 
 import msgspec
 
-from k8slab.addons.kubeproxy import IPTABLES
+from k8slab.machine.proxy_mode import IPTABLES
 from k8slab.network.proxy.rulebook import Rulebook
 from k8slab.network.proxy.rules import Endpoint, Rules, ServicePort
 from k8slab.sim.clock import SECOND, Clock

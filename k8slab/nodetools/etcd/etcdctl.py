@@ -7,13 +7,13 @@ from operator import itemgetter
 from string import hexdigits
 from typing import TYPE_CHECKING, Any
 
+from k8slab.etcd.requests import version
 from k8slab.nodetools.etcd import auth, check, leases, members, snapshot, txn, watch
 from k8slab.nodetools.etcd.client import LATE, Argv, Client, compact_json, header
 from k8slab.nodetools.etcd.flags import FORMS, FlagError
 from k8slab.nodetools.etcd.help_text import GROUPS, command_help
 from k8slab.nodetools.etcd.output import answered, as_fields, as_json
 from k8slab.nodetools.etcd.ranges import complaint, meant
-from k8slab.nodetools.etcd.server import version
 from k8slab.runtime.origin import Origin
 
 if TYPE_CHECKING:

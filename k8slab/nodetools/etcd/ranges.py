@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-OPEN = "\0"
-"""The end of a range that has none."""
+from k8slab.etcd.requests import OPEN
 
 
 def meant(words: list[str], options: Mapping[str, str]) -> dict[str, Any]:
@@ -25,12 +24,3 @@ def complaint(words: list[str], options: Mapping[str, str], missing: str) -> str
     if both and len(words) > 1:
         return "too many arguments, only accept one argument when `--prefix` or `--from-key` is set"
     return ""
-
-
-def holds(key: str, asked: Mapping[str, Any]) -> bool:
-    """Whether a request means a key."""
-    if asked.get("prefix"):
-        return key.startswith(asked["key"])
-    if end := asked.get("end"):
-        return bool(asked["key"] <= key and (end == OPEN or key < end))
-    return bool(key == asked["key"])

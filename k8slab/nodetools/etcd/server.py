@@ -4,20 +4,17 @@ from __future__ import annotations
 
 import hashlib
 import json
-import re
 from collections.abc import Iterator
 from typing import Any
 
-from k8slab.etcd.leases import NO_LEASE, Leases, attach, expire
+from k8slab.etcd.leases import NO_LEASE, expire
 from k8slab.etcd.leases import serve as serve_lease
+from k8slab.etcd.requests import NO_KEY, facts, holds, leased, refusal, version, with_leases
+from k8slab.etcd.transactions import transact
 from k8slab.nodetools.etcd import auth
-from k8slab.nodetools.etcd.ranges import holds
-from k8slab.nodetools.etcd.txn import transact
 from k8slab.runtime.admin_protocol import Task
 from k8slab.runtime.exchange import Answer, HTTPRequest, Site
 from k8slab.runtime.origin import Origin
-
-NO_KEY = "Error: etcdserver: key not found"
 
 
 def kept(site: Site) -> str:
@@ -63,11 +60,6 @@ def _own(data: dict[str, Any], verb: str, asked: dict[str, Any]) -> dict[str, An
             data["revision"] += 1
             _write(data, key, None)
     return reply
-
-
-def leased(leases: Leases, asked: dict[str, Any]) -> bool:
-    """Whether a key that is written is under the lease that it should be; False where there is no such lease."""
-    return "lease" in asked.get("keeps", ()) or attach(leases, asked["key"], asked.get("lease", ""))
 
 
 def _answer(data: dict[str, Any], verb: str, asked: dict[str, Any]) -> dict[str, Any]:
@@ -124,12 +116,6 @@ def _events(log: list[Any], asked: dict[str, Any]) -> Iterator[dict[str, Any]]:
         before[name] = None if kind == "DELETE" else kv
 
 
-def with_leases(kvs: list[dict[str, Any]], leases: Leases) -> list[dict[str, Any]]:
-    """Pairs with the lease that each is under, as a number."""
-    owners = {key: int(name, 16) for name, lease in leases.items() for key in lease["keys"]}
-    return [{**kv, "lease": owners[kv["key"]]} if kv["key"] in owners else kv for kv in kvs]
-
-
 def _write(data: dict[str, Any], name: str, value: str | None) -> None:
     """Put or (None) remove a key at the newest revision, and remember it."""
     keys, revision = data["keys"], data["revision"]
@@ -150,25 +136,6 @@ def _keys_at(log: list[Any], revision: int) -> dict[str, Any]:
             if kind == "PUT":
                 keys[name] = {"create": create, "mod": at, "version": number, "value": value}
     return keys
-
-
-def refusal(why: str) -> str:
-    """What `etcdctl` says of a revision that cannot be read, which is `compacted` or `a future revision`."""
-    words = f"etcdserver: mvcc: required revision {'has been' if why == 'compacted' else 'is'} {why}"
-    return (
-        '{"level":"warn","logger":"etcd-client","msg":"retrying of unary invoker failed","attempt":0,'
-        f'"error":"rpc error: code = OutOfRange desc = {words}"}}\nError: {words}'
-    )
-
-
-def version(tag: str) -> str:
-    """The version that an image's tag tells."""
-    return tag.removeprefix("v").partition("-")[0] if re.match(r"v?\d", tag) else "3.6.6"
-
-
-def facts(name: str, address: str, revision: int, release: str, size: int) -> dict[str, Any]:
-    """What a member says of itself."""
-    return {"name": name, "address": address, "revision": revision, "release": release, "size": size}
 
 
 def chosen(names: list[str], asked: dict[str, Any]) -> list[str]:

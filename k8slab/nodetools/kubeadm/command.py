@@ -8,6 +8,7 @@ from datetime import UTC, datetime, timedelta
 from itertools import pairwise
 from typing import TYPE_CHECKING
 
+from k8slab.machine.pki_paths import PKI, RENEWALS
 from k8slab.nodetools.kubeadm import help_text, init, join, kubeconfig, tokens, upgrade
 from k8slab.nodetools.kubeadm.upgrade import kubectl
 from k8slab.nodetools.system.kubernetes_packages import installed
@@ -20,7 +21,6 @@ if TYPE_CHECKING:
     from k8slab.shell.run import Shell
 
 Argv = list[str]
-PKI = "/etc/kubernetes/pki"
 AUTHORITIES = ("ca", "etcd-ca", "front-proxy-ca")
 SIGNERS = {
     "admin.conf": "ca", "apiserver": "ca", "apiserver-etcd-client": "etcd-ca", "apiserver-kubelet-client": "ca",
@@ -42,8 +42,6 @@ SAID = {
     "scheduler.conf": "certificate embedded in the kubeconfig file for the scheduler manager to use",
     "super-admin.conf": "certificate embedded in the kubeconfig file for the super-admin",
 }
-RENEWALS = "/var/lib/kubelet/renewed"
-"""When certificates were renewed: names with Unix seconds."""
 YEAR = 365 * 24 * 3600
 VALUED = frozenset(
     "-o --output --ttl --kubeconfig --config --description --token --discovery-token-ca-cert-hash --node-name "

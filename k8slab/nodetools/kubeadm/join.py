@@ -6,8 +6,8 @@ import hashlib
 from typing import TYPE_CHECKING
 
 from k8slab.api.documents import DocumentError, load_all, map_at
+from k8slab.machine.memory import swaps
 from k8slab.nodetools.kubeadm.upgrade import MANIFESTS, READING, kubectl
-from k8slab.nodetools.system.resources import swaps
 from k8slab.pki import der
 from k8slab.pki.request import blocks
 from k8slab.runtime.filesystem import MARK

@@ -3,23 +3,20 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Iterable
+from collections.abc import Callable
 from contextlib import suppress
-from ipaddress import ip_address
 from typing import TYPE_CHECKING
 
 import yaml
 
 from k8slab.api.documents import map_at
+from k8slab.machine.pki_paths import NAMES, Argv, parted
 from k8slab.nodetools.kubeadm.upgrade import MANIFESTS, kubectl
 
 if TYPE_CHECKING:
     from k8slab.shell.run import Shell
 
-Argv = list[str]
 PKI = "/etc/kubernetes/pki"
-NAMES = "/run/kubeadm/certSANs"
-"""The further names and addresses with which the API server's certificate was made last."""
 COMPONENTS = {"apiserver": "kube-apiserver", "controller-manager": "kube-controller-manager",
               "scheduler": "kube-scheduler"}  # fmt: skip
 KUBECONFIGS = ("admin", "super-admin", "kubelet", "controller-manager", "scheduler")
@@ -108,21 +105,6 @@ def note_names(shell: Shell, flags: dict[str, str]) -> None:
             found += map(str, listed) if isinstance(listed, list) else []
     if f"{PKI}/apiserver.crt" not in shell.files:
         shell.store(NAMES, " ".join(found))
-
-
-def parted(given: Iterable[str]) -> tuple[Argv, Argv]:
-    """Names, and addresses.
-
-    >>> parted(["10.0.0.1", "k8s.example.com"])
-    (['k8s.example.com'], ['10.0.0.1'])
-    """
-    found: tuple[Argv, Argv] = ([], [])
-    for each in given:
-        try:
-            found[1].append(str(ip_address(each)))
-        except ValueError:
-            found[0].append(each)
-    return found
 
 
 def _make(shell: Shell, *paths: str) -> None:

@@ -7,8 +7,8 @@ import re
 from difflib import unified_diff
 from typing import TYPE_CHECKING, Any
 
-from k8slab.commands.unix.date import strftime
 from k8slab.nodetools.system.kubernetes_packages import NEWEST, installed, numbers
+from k8slab.runtime.date_format import strftime
 from k8slab.runtime.tabwriter import table
 from k8slab.sim.clock import SECOND
 

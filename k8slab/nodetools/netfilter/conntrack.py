@@ -9,10 +9,10 @@ from typing import TYPE_CHECKING
 
 from k8slab.commands.network.connections import sockets
 from k8slab.commands.network.interfaces import shares_machine
-from k8slab.commands.unix.date import strftime
 from k8slab.commands.unix.system_info import booted
 from k8slab.nodetools.netfilter import virtual_networks
 from k8slab.nodetools.netfilter.iptables import MINE, ask
+from k8slab.runtime.date_format import strftime
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:

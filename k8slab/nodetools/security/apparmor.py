@@ -7,9 +7,9 @@ expressions, one a line. Rules about reading, networks and capabilities are acce
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable
 from typing import TYPE_CHECKING
 
+from k8slab.machine.apparmor import INSTALLED, PROFILES, profiles
 from k8slab.runtime.options import parse
 
 if TYPE_CHECKING:
@@ -19,8 +19,6 @@ Argv = list[str]
 CACHE = "/var/cache/apparmor"
 WATCHED = "/var/cache/apparmor.complain"
 """What profiles deny that only complain for now."""
-PROFILES = "/sys/kernel/security/apparmor/profiles"
-INSTALLED = ("/usr/bin/man", "cri-containerd.apparmor.d", "lsb_release", "man_filter", "man_groff")
 HEAD = re.compile(
     r"^\s*(?:profile\s+)?(\"[^\"]+\"|[^\s{#]+)(?:\s+/[^\s{]*)?\s*(?:flags=\([^)]*\))?\s*\{\s*$", re.MULTILINE
 )
@@ -61,11 +59,6 @@ def load(shell: Shell, argv: Argv) -> int:
                 shell.store(f"{WATCHED}/{name}", None)
     _tell(shell)
     return status
-
-
-def profiles(names: Iterable[str], watched: Collection[str] = ()) -> str:
-    """The kernel's list of profiles, and what becomes of who breaks their rules."""
-    return "".join(f"{name} ({'complain' if name in watched else 'enforce'})\n" for name in sorted(names))
 
 
 def _loaded(shell: Shell, folder: str = CACHE) -> set[str]:

@@ -6,8 +6,8 @@ import re
 from typing import TYPE_CHECKING
 
 from k8slab.runtime.options import parse
+from k8slab.runtime.path_lookup import found_in_path
 from k8slab.runtime.users import group_names, user_names
-from k8slab.shell.builtin.control import found_in_path
 
 if TYPE_CHECKING:
     from k8slab.shell.run import Shell

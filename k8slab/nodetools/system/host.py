@@ -11,8 +11,8 @@ from k8slab.nodetools.system.kubernetes_packages import installed
 from k8slab.runtime.options import parse
 from k8slab.runtime.origin import klog
 from k8slab.runtime.outcome import Leave
+from k8slab.runtime.path_lookup import found_in_path
 from k8slab.runtime.system_files import KERNEL
-from k8slab.shell.builtin.control import found_in_path
 
 if TYPE_CHECKING:
     from k8slab.shell.run import Shell

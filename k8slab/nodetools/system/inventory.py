@@ -6,8 +6,9 @@ import json
 from typing import TYPE_CHECKING
 
 from k8slab.commands.unix.system_info import booted
-from k8slab.nodetools.system.resources import memory
-from k8slab.nodetools.systemd.status import MONTHS, moment
+from k8slab.machine.journal_format import MONTHS
+from k8slab.machine.memory import memory
+from k8slab.nodetools.systemd.status import moment
 from k8slab.runtime.options import parse
 from k8slab.runtime.procfs import HOSTS, SHARED, namespace
 from k8slab.runtime.system_files import mount_table

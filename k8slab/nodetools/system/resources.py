@@ -7,9 +7,10 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
 from k8slab.commands.unix import ps_procps, system_info
+from k8slab.machine.memory import KIB, SWAPS, memory, swaps
+from k8slab.runtime.jobs import written
 from k8slab.runtime.options import parse
-from k8slab.runtime.system_files import Memory, mount_table
-from k8slab.shell.pipelines import written
+from k8slab.runtime.system_files import mount_table
 from k8slab.sim.clock import SECOND
 from k8slab.sim.seed import uuid_text
 
@@ -17,17 +18,9 @@ if TYPE_CHECKING:
     from k8slab.shell.run import Shell
 
 Argv = list[str]
-SWAPS = "/proc/swaps"
 HEAD = "Filename\t\t\t\tType\t\tSize\t\tUsed\t\tPriority\n"
 SIGNATURE = "SWAPSPACE2"
 """What `mkswap` writes into a file."""
-KIB = 1024
-
-
-def memory(used: Mapping[str, Any], files: Mapping[str, Any]) -> Memory:
-    """A machine's memory, from what its kubelet sees of it; the kernel keeps files in a third of what is left."""
-    left = max(0, used["available"]) // KIB
-    return Memory(used["memory"] // KIB, left - left // 3, left // 3, sum(swaps(files).values()))
 
 
 def free(shell: Shell, argv: Argv) -> int:
@@ -94,12 +87,6 @@ def top(shell: Shell, argv: Argv) -> int:
 
 
 # -- swap -------------------------------------------------------------------------------------------------------------
-
-
-def swaps(files: Mapping[str, Any]) -> dict[str, int]:
-    """What a machine swaps to: KiB by path."""
-    rows = (line.split() for line in str(files.get(SWAPS, "")).splitlines()[1:])
-    return {row[0]: int(row[2]) for row in rows if len(row) > 2 and row[2].isdecimal()}
 
 
 def mkswap(shell: Shell, argv: Argv) -> int:

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from k8slab.runtime.filesystem import MARK
 from k8slab.runtime.options import Options, parse
-from k8slab.shell.builtin.control import found_in_path
+from k8slab.runtime.path_lookup import found_in_path
 
 if TYPE_CHECKING:
     from k8slab.shell.run import Shell

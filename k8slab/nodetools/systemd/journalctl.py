@@ -11,8 +11,9 @@ from k8slab.commands.unix.date import read_date
 from k8slab.commands.unix.filters import follow_lines
 from k8slab.commands.unix.system_info import booted
 from k8slab.machine import units
+from k8slab.machine.journal_format import KLOG, journal_line
 from k8slab.nodetools.netfilter import conntrack
-from k8slab.nodetools.systemd.status import KLOG, journal_line, moment
+from k8slab.nodetools.systemd.status import moment
 from k8slab.nodetools.systemd.systemctl import service_of
 from k8slab.runtime.options import Options, parse
 from k8slab.runtime.outcome import FOREVER

@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-import re
 from itertools import groupby
 from typing import Any
 
+from k8slab.machine.journal_format import DAYS, journal_line
 from k8slab.sim.clock import SECOND
 from k8slab.sim.timestamps import rfc3339
 
-MONTHS, DAYS = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(), "Thu Fri Sat Sun Mon Tue Wed".split()
 DOCUMENTATION = {"kubelet": "https://kubernetes.io/docs/", "containerd": "https://containerd.io"}
 STATES = {
     "active": "active (running)",
@@ -18,9 +17,6 @@ STATES = {
     "failed": "failed (Result: signal)",
 }
 SUBSTATES = {"active": "running", "activating": "auto-restart", "failed": "failed"}
-STEERED = ("Started ", "Stopping ", "Stopped ")
-"""How systemd's own lines of a service's log begin."""
-KLOG = re.compile(r"[IWEF]\d{4} \S+ +(\d+) ")
 LINES = 10
 """So many of the last ones does `systemctl status` show."""
 
@@ -91,11 +87,3 @@ def status(found: dict[str, Any], wall: int, host: str, loaded: str, parts: list
         lines.append(f"   Main PID: {found['pid']} ({result})")
     log = [journal_line(at, text, host, name, found["pid"]) for at, text in found["log"][-most:]] if most else []
     return "\n".join([*lines, *(["", *log] if log else [])]) + "\n"
-
-
-def journal_line(wall: int, text: str, host: str, name: str, pid: int) -> str:
-    """A line of the journal."""
-    now, own = rfc3339(wall), KLOG.match(text)
-    pid = int(own[1]) if own else pid  # an earlier run had another number
-    who = "systemd[1]" if text.startswith((*STEERED, f"{name}.service: ")) else f"{name}[{pid}]" if pid else name
-    return f"{MONTHS[int(now[5:7]) - 1]} {now[8:10]} {now[11:19]} {host} {who}: {text}"

@@ -9,13 +9,12 @@ from fnmatch import fnmatchcase
 from typing import TYPE_CHECKING
 
 from k8slab.machine import units
+from k8slab.machine.units import SERVICES, WANTED
 
 if TYPE_CHECKING:
     from k8slab.shell.run import Shell
 
-WANTED = "/etc/systemd/system/multi-user.target.wants"
 UNITS = "/usr/lib/systemd/system"
-SERVICES = ("containerd", "kubelet")
 
 
 def is_enabled(shell: Shell, name: str) -> bool:

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable
 from typing import TYPE_CHECKING
 
 from k8slab.runtime.options import parse
-from k8slab.shell.builtin.control import found_in_path
+from k8slab.runtime.path_lookup import found_in_path
 from k8slab.shell.syntax import BASH, DASH
 
 if TYPE_CHECKING:

@@ -5,7 +5,8 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING
 
-from k8slab.runtime.outcome import FOREVER, Job
+from k8slab.runtime.jobs import named
+from k8slab.runtime.outcome import FOREVER
 from k8slab.runtime.signals import SIGNALS
 from k8slab.shell.syntax import BASH
 
@@ -15,20 +16,6 @@ if TYPE_CHECKING:
 Argv = list[str]
 ENDED = {137: "Killed", 143: "Terminated"}
 """What a shell says of a command that a signal has ended."""
-
-
-def named(shell: Shell, word: str) -> Job | None:
-    """The job that `%1`, `%%`, `%-`, `%name` or a process number stands for."""
-    running = [job for job in shell.children if job.end > shell.now]
-    if word in ("%%", "%+", "%"):
-        return running[-1] if running else None
-    if word == "%-":
-        return running[-2] if len(running) > 1 else running[-1] if running else None
-    if word[:1] == "%":
-        wanted = word[1:]
-        found = [job for job in shell.children if str(job.number) == wanted or job.command.startswith(wanted)]
-        return found[-1] if found else None
-    return next((job for job in shell.children if str(job.pid) == word), None)
 
 
 def wait(shell: Shell, argv: Argv) -> int:

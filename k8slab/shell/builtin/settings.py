@@ -5,7 +5,8 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
-from k8slab.commands.unix.fileops import changed_mode
+from k8slab.runtime.file_modes import changed_mode
+from k8slab.shell.run import Shell
 
 if TYPE_CHECKING:
     from k8slab.shell.run import Shell
@@ -21,6 +22,60 @@ KNOWN = USUAL | {
     "extdebug", "extglob", "failglob", "globstar", "histappend", "huponexit", "inherit_errexit", "lastpipe",
     "localvar_inherit", "login_shell", "mailwarn", "nocaseglob", "nocasematch", "nullglob", "xpg_echo",
 }  # fmt: skip
+Argv = list[str]
+LIMITS = {
+    "bash": """\
+real-time non-blocking time  (microseconds, -R) unlimited
+core file size              (blocks, -c) unlimited
+data seg size               (kbytes, -d) unlimited
+scheduling priority                 (-e) 0
+file size                   (blocks, -f) unlimited
+pending signals                     (-i) 31680
+max locked memory           (kbytes, -l) 8192
+max memory size             (kbytes, -m) unlimited
+open files                          (-n) 1048576
+pipe size                (512 bytes, -p) 8
+POSIX message queues         (bytes, -q) 819200
+real-time priority                  (-r) 0
+stack size                  (kbytes, -s) 8192
+cpu time                   (seconds, -t) unlimited
+max user processes                  (-u) unlimited
+virtual memory              (kbytes, -v) unlimited
+file locks                          (-x) unlimited
+""",
+    "ash": """\
+core file size (blocks)         (-c) unlimited
+data seg size (kb)              (-d) unlimited
+scheduling priority             (-e) 0
+file size (blocks)              (-f) unlimited
+pending signals                 (-i) 31680
+max locked memory (kb)          (-l) 8192
+max memory size (kb)            (-m) unlimited
+open files                      (-n) 1048576
+POSIX message queues (bytes)    (-q) 819200
+real-time priority              (-r) 0
+stack size (kb)                 (-s) 8192
+cpu time (seconds)              (-t) unlimited
+max user processes              (-u) unlimited
+virtual memory (kb)             (-v) unlimited
+file locks                      (-x) unlimited
+""",
+    "dash": """\
+time(seconds)        unlimited
+file(blocks)         unlimited
+data(kbytes)         unlimited
+stack(kbytes)        8192
+coredump(blocks)     unlimited
+memory(kbytes)       unlimited
+locked memory(kbytes) 8192
+process              unlimited
+nofiles              1048576
+vmemory(kbytes)      unlimited
+locks                unlimited
+rtprio               0
+""",
+}
+"""What `ulimit -a` prints in each shell."""
 
 
 def complete(shell: Shell, argv: Argv) -> int:
@@ -120,7 +175,17 @@ def ulimit(shell: Shell, argv: Argv) -> int:
     elif letter in shell.limits:
         shell.write(shell.limits[letter] + "\n")
     else:
-        from k8slab.commands.unix.system_info import limits
-
         return limits(shell, argv)
+    return 0
+
+
+def limits(shell: Shell, argv: Argv) -> int:
+    """`ulimit`, which is only shown."""
+    letters = "".join(argv[1:]).replace("-", "").replace("H", "").replace("S", "")
+    rows = LIMITS[shell.dialect if shell.dialect in LIMITS else "bash"]
+    if letters[:1] == "a":
+        shell.write(rows)
+    elif len(argv) < 3:
+        found = re.search(rf"-{re.escape(letters or 'f')}\) (\S+)", LIMITS["bash"])
+        shell.write(f"{found[1] if found else 'unlimited'}\n")
     return 0

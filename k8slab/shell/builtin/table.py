@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from k8slab.runtime.dialects import ASH, BASH, DASH
 from k8slab.runtime.lazy_command import Argv, Command, commands_in
-from k8slab.shell.words import ASH, BASH, DASH
 
 if TYPE_CHECKING:
     from k8slab.shell.run import Shell

@@ -5,9 +5,9 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
+from k8slab.runtime.escapes import quoted
 from k8slab.runtime.options import parse
 from k8slab.shell.builtin.declare import elements
-from k8slab.shell.parameters import quoted
 from k8slab.shell.syntax import BASH, DASH
 from k8slab.sim.clock import SECOND
 

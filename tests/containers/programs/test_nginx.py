@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from k8slab.apps.web.nginx.command import nginx
-from k8slab.apps.web.nginx.passwords import apr1
+from k8slab.commands.network.openssl.apr1 import apr1
 from k8slab.runtime.exchange import Answer, HTTPRequest
 from tests.containers.programs.sandbox import Sandbox
 

@@ -7,10 +7,10 @@ import re
 from typing import Any
 
 from k8slab.apps.common import init_scripts
-from k8slab.apps.common.bitnami import NAMED
 from k8slab.apps.nosql.mongodb.operators import MISSING, at, change, matches, ordered, summed
 from k8slab.apps.sql.engine import identifier
 from k8slab.runtime.admin_protocol import Administered, Ensemble, Failed, Task
+from k8slab.runtime.bitnami import NAMED
 from k8slab.runtime.exchange import Site
 from k8slab.sim.clock import MILLISECOND, SECOND
 

@@ -11,7 +11,7 @@ from k8slab.apps.python.interpreter import run
 from k8slab.apps.python.limits import Unfollowed
 from k8slab.apps.python.session import Session
 from k8slab.runtime.filesystem import BINARY, COMPILED
-from k8slab.shell.versions import TOLD, version_told
+from k8slab.runtime.versions import TOLD, version_told
 from k8slab.sim.clock import MILLISECOND
 
 if TYPE_CHECKING:

@@ -13,8 +13,8 @@ from k8slab.apps.python.stdlib import socket_module
 from k8slab.apps.python.stdlib.http_server import Files, Handler, Server
 from k8slab.apps.python.stdlib.socket_module import failure
 from k8slab.apps.python.values import METHODS, Module, Walked
-from k8slab.commands.network.http_client import headers_of
 from k8slab.runtime.exchange import EMPTY, Answer, HTTPRequest, responses
+from k8slab.runtime.http_wire import headers_of
 from k8slab.sim.clock import MILLISECOND, SECOND
 
 if TYPE_CHECKING:

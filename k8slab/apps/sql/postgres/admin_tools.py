@@ -118,7 +118,7 @@ def pg_ctl(shell: Shell, argv: Argv) -> int:
         shell.complain("pg_ctl: another server might be running; trying to start server anyway")
         return 1
     elif verb in ("stop", "restart"):
-        from k8slab.containers.commandline import command_node
+        from k8slab.shell.commandline import command_node
 
         shell.write("waiting for server to shut down....")
         shell.run(command_node(["sh", "-c", "kill -INT 1"], {}))

@@ -6,12 +6,12 @@ import re
 from collections.abc import Callable, Iterable
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from k8slab.apps.common.bitnami import MAKER
 from k8slab.apps.sql.engine import Engine, Index
 from k8slab.apps.sql.postgres import archiving, psql_listings, roles, sequences, standby
 from k8slab.apps.sql.postgres.parameters import measured
 from k8slab.apps.sql.postgres.privileges import Privileges
 from k8slab.apps.sql.tables import shown_type
+from k8slab.runtime.bitnami import MAKER
 from k8slab.sim.timestamps import rfc3339_micro
 
 if TYPE_CHECKING:

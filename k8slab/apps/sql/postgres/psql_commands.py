@@ -50,7 +50,7 @@ def special(shell: Shell, options: Options, line: str) -> int:
     elif name == "copy":
         return _copy(shell, options, line)
     elif name == "!":
-        from k8slab.containers.commandline import command_node
+        from k8slab.shell.commandline import command_node
 
         shell.run(command_node(["sh", "-c", line[2:].strip()], {}))
     elif name == "echo":

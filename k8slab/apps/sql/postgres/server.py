@@ -9,7 +9,6 @@ from dataclasses import dataclass
 from typing import Any
 
 from k8slab.apps.common import init_scripts
-from k8slab.apps.common.bitnami import MAKER
 from k8slab.apps.sql import stored_routines
 from k8slab.apps.sql.columns import NUMBERS, Item, is_test, shown, typed
 from k8slab.apps.sql.engine import CHANGING, Engine, Result, SqlError, identifiers
@@ -24,6 +23,7 @@ from k8slab.apps.sql.routines import Raised
 from k8slab.apps.sql.statements import folded, masked, plain_quotes
 from k8slab.apps.sql.transactions import Session
 from k8slab.apps.sql.type_checks import misfit
+from k8slab.runtime.bitnami import MAKER
 from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Site
 from k8slab.sim.timestamps import rfc3339_micro
 

@@ -27,8 +27,8 @@ def certified(exchange: Exchange) -> str:
     wanted = exchange.value("ssl_verify_client", "off")
     if wanted == "off":
         return ""
-    from k8slab.commands.network.openssl import certificates, distinguished_names
     from k8slab.commands.network.tls_verification import doubt
+    from k8slab.pki import certificates, distinguished_names
 
     found, site = certificates.read(exchange.request.shows), exchange.site
     if found is None:

@@ -67,7 +67,8 @@ def authorized(exchange: Exchange, path: str) -> bool:
 
 def fits(password: str, kept: str) -> bool:
     """Whether a password is the one that a password file keeps; of hashes that `htpasswd` and `openssl` make."""
-    from k8slab.apps.web.nginx.passwords import apr1, sha1
+    from k8slab.apps.web.nginx.passwords import sha1
+    from k8slab.commands.network.openssl.apr1 import apr1
 
     if kept.startswith("$apr1$"):
         return apr1(password, kept.split("$")[2]) == kept

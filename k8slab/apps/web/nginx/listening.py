@@ -121,7 +121,7 @@ def certify(root: Entry, files: Mapping[str, str]) -> None:
 
 
 def _paired(certificate: str, key: str, files: Mapping[str, str]) -> None:
-    from k8slab.commands.network.openssl import certificates, keyfiles
+    from k8slab.pki import certificates, keyfiles
 
     shown, own = certificates.read(files[certificate]), keyfiles.read(files[key])
     if shown is not None and own is not None and shown.spki.raw != own.spki:

@@ -9,8 +9,9 @@ import hmac
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
-from k8slab.commands.network.openssl import certificates, distinguished_names, issuing, keygen
+from k8slab.commands.network.openssl import issuing, keygen
 from k8slab.commands.network.openssl.options import Given
+from k8slab.pki import certificates, distinguished_names
 from k8slab.runtime.exchange import OUTDATED, Answer, HTTPRequest
 from k8slab.runtime.input_files import text_of
 
@@ -91,7 +92,7 @@ def _encode(shell: Shell, given: Given) -> int:
 
 def _password(shell: Shell, given: Given) -> int:
     """`passwd -apr1`."""
-    from k8slab.apps.web.nginx.passwords import apr1
+    from k8slab.commands.network.openssl.apr1 import apr1
 
     text = given.words[0] if given.words else shell.readline().strip()
     salt = given.get("salt") or base64.b64encode(shell.chance(f"salt{shell.steps}"), b"./")[:8].decode()

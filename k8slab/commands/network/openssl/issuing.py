@@ -5,12 +5,11 @@ from __future__ import annotations
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
-from k8slab.commands.network.openssl import certificates, distinguished_names, extensions, keyfiles
-from k8slab.commands.network.openssl.certificates import Certificate
-from k8slab.commands.network.openssl.keyfiles import Key
 from k8slab.commands.network.openssl.keygen import modulus, rsa_key, seed
 from k8slab.commands.network.openssl.options import Given
-from k8slab.pki import der, ecdsa, keys
+from k8slab.pki import certificates, der, distinguished_names, ecdsa, extensions, keyfiles, keys
+from k8slab.pki.certificates import Certificate
+from k8slab.pki.keyfiles import Key
 from k8slab.pki.x509 import pem
 from k8slab.sim.clock import SECOND
 

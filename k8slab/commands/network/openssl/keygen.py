@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from k8slab.commands.network.openssl import keyfiles
-from k8slab.commands.network.openssl.keyfiles import Key
 from k8slab.commands.network.openssl.options import Given
-from k8slab.pki import der, ecdsa, keys, rsa
+from k8slab.pki import der, ecdsa, keyfiles, keys, rsa
+from k8slab.pki.keyfiles import Key
 from k8slab.pki.request import blocks
 from k8slab.pki.x509 import pem
 

@@ -10,8 +10,8 @@ from k8slab.commands.unix.awk.interpreter import Machine
 from k8slab.commands.unix.awk.tokens import AwkFault
 from k8slab.commands.unix.awk.values import Given
 from k8slab.patterns import PatternError
+from k8slab.runtime.escapes import unescape
 from k8slab.runtime.input_files import text_of
-from k8slab.shell.words import unescape
 
 if TYPE_CHECKING:
     from k8slab.shell.run import Shell

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from k8slab.commands.unix.awk.tokens import KEYWORDS, AwkFault, tokens
-from k8slab.shell.words import unescape
+from k8slab.runtime.escapes import unescape
 
 Node = tuple[Any, ...]
 _ASSIGNING = frozenset(("=", "+=", "-=", "*=", "/=", "%=", "^=", "**="))

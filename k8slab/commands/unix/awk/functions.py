@@ -6,8 +6,8 @@ import math
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
-from k8slab.commands.unix.date import strftime
 from k8slab.commands.unix.sed.editor import replacement
+from k8slab.runtime.date_format import strftime
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:

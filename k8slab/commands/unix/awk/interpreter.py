@@ -10,11 +10,11 @@ from k8slab.commands.unix.awk.expression_parser import Node
 from k8slab.commands.unix.awk.expressions import Expressions, Stop
 from k8slab.commands.unix.awk.tokens import AwkFault
 from k8slab.commands.unix.awk.values import Given
+from k8slab.runtime.console import text_input
 from k8slab.runtime.globs import regex
 from k8slab.runtime.input_files import lines_of, text_of
 from k8slab.runtime.outcome import Pipe
-from k8slab.shell.builtin.echo import Printer
-from k8slab.shell.process_state import text_input
+from k8slab.runtime.printf import Printer
 
 
 class Machine(Expressions):

@@ -6,8 +6,8 @@ import calendar
 from datetime import UTC, datetime
 from typing import Any
 
-from k8slab.commands.unix.date import strftime
 from k8slab.commands.unix.jq.values import JqFault, finite, kind, named
+from k8slab.runtime.date_format import strftime
 
 ISO = "%Y-%m-%dT%H:%M:%SZ"
 

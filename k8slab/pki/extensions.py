@@ -6,8 +6,7 @@ import hashlib
 import ipaddress
 import re
 
-from k8slab.commands.network.openssl import distinguished_names
-from k8slab.pki import der
+from k8slab.pki import der, distinguished_names
 from k8slab.pki.x509 import (
     ALTERNATIVE_NAMES,
     AUTHORITY_KEY,

@@ -5,9 +5,8 @@ from __future__ import annotations
 from datetime import UTC, datetime, timedelta
 from typing import NamedTuple
 
-from k8slab.commands.network.openssl import distinguished_names, extensions
-from k8slab.commands.network.openssl.keyfiles import Key
-from k8slab.pki import der, keys
+from k8slab.pki import der, distinguished_names, extensions, keys
+from k8slab.pki.keyfiles import Key
 from k8slab.pki.request import EXTENSION_REQUEST, blocks
 
 ALGORITHMS = {

@@ -1,0 +1,57 @@
+"""HTTP responses as they appear on the wire: status line and headers."""
+
+from __future__ import annotations
+
+from k8slab.runtime.exchange import TWO, Answer, responses
+from k8slab.runtime.numbers_text import encoded_length
+from k8slab.runtime.origin import web_date
+from k8slab.shell.process_state import Surroundings
+
+REASONS = {
+    302: "Moved Temporarily",
+    405: "Not Allowed",
+    413: "Request Entity Too Large",
+    503: "Service Temporarily Unavailable",
+    504: "Gateway Time-out",
+}
+"""What nginx says otherwise than others."""
+
+
+def head_of(answer: Answer, shell: Surroundings) -> list[str]:
+    """Status line and headers as they come over the wire."""
+    headers = headers_of(answer, shell.wall + shell.now)
+    if answer.header(TWO):
+        return [f"HTTP/2 {answer.status} ", *(f"{name.lower()}: {value}" for name, value in headers if name != TWO)]
+    if _is_old(answer):  # the connection's end is that of its pages
+        headers = answer.headers
+    elif answer.header("Content-Encoding") and not answer.header("Content-Length"):  # packed while it is sent
+        place = next((number for number, (name, _) in enumerate(headers) if name == "Connection"), -1)
+        headers = (*headers[:place], *(("Transfer-Encoding", "chunked"),) * bool(answer.body), *headers[place:-1])
+    return [status_line(answer), *(f"{name}: {value}" for name, value in headers)]
+
+
+def headers_of(answer: Answer, wall: int) -> tuple[tuple[str, str], ...]:
+    """An answer's headers with those that every web server adds; `wall`: Unix time in microseconds."""
+    names = {name.lower() for name, _ in answer.headers}
+    headers = [*([] if "date" in names else [("Date", web_date(wall))]), *answer.headers]
+    if "server" in names and "date" not in names:
+        headers = [headers[1], headers[0], *headers[2:]]
+    if "content-length" not in names and answer.status not in (204, 304):
+        headers.append(("Content-Length", str(encoded_length(answer.body))))
+    return tuple(headers)
+
+
+def status_line(answer: Answer) -> str:
+    """`HTTP/1.1 200 OK`."""
+    return f"HTTP/{'1.0' if _is_old(answer) else '1.1'} {answer.status} {reason(answer)}".rstrip()
+
+
+def _is_old(answer: Answer) -> bool:
+    """Whether it comes from a server of Python's library, which speaks HTTP/1.0."""
+    return answer.header("Server").startswith(("BaseHTTP/", "SimpleHTTP/"))
+
+
+def reason(answer: Answer) -> str:
+    """The words beside a status."""
+    own = REASONS.get(answer.status) if answer.header("Server").startswith("nginx") else None
+    return own or responses.get(answer.status, "")

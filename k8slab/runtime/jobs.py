@@ -1,0 +1,28 @@
+"""Names of background jobs, for `kill`, `wait` and `ps`."""
+
+from __future__ import annotations
+
+from k8slab.runtime.outcome import Job
+from k8slab.shell.run import Shell
+from k8slab.shell.syntax import Node
+
+
+def named(shell: Shell, word: str) -> Job | None:
+    """The job that `%1`, `%%`, `%-`, `%name` or a process number stands for."""
+    running = [job for job in shell.children if job.end > shell.now]
+    if word in ("%%", "%+", "%"):
+        return running[-1] if running else None
+    if word == "%-":
+        return running[-2] if len(running) > 1 else running[-1] if running else None
+    if word[:1] == "%":
+        wanted = word[1:]
+        found = [job for job in shell.children if str(job.number) == wanted or job.command.startswith(wanted)]
+        return found[-1] if found else None
+    return next((job for job in shell.children if str(job.pid) == word), None)
+
+
+def written(node: Node) -> str:
+    """A simple command as text, as `ps` shows it; "" for others."""
+    if node[0] != "cmd":
+        return ""
+    return " ".join("".join(str(piece[1]) for piece in word if piece[0] == "text") for word in node[2])
