@@ -8,7 +8,9 @@ from dataclasses import dataclass
 from typing import Any
 
 from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Site
-from k8slab.runtime.origin import klogged
+from k8slab.runtime.origin import Origin, klogged
+from k8slab.runtime.plugin import Env, Files
+from k8slab.runtime.program import Program
 
 KINDNET, FLANNEL = "kindnet", "flannel"
 ROUTE = "Adding route {{Ifindex: 0 Dst: {} Src: <nil> Gw: {} Flags: [] Table: 0 Realm: 0}}"
@@ -64,3 +66,8 @@ def _routed(site: Site, own: str) -> Iterator[str]:
         elif node.spec.podCIDR:
             yield f"I100 main.go:324] Node {node.metadata.name} has CIDR [{node.spec.podCIDR}]"
             yield f"I100 routes.go:62] {ROUTE.format(node.spec.podCIDR, address)}"
+
+
+def prepare(program: Program, origin: Origin, env: Env, files: Files) -> Program | None:
+    """Return the program with its server."""
+    return program.but(server=NetworkPlugin(program.server))

@@ -8,7 +8,10 @@ from typing import Any
 
 from k8slab.api.quantity import nano
 from k8slab.apiserver.exposition import sample
-from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Site
+from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Server, Site
+from k8slab.runtime.origin import Origin
+from k8slab.runtime.plugin import Env
+from k8slab.runtime.program import Program
 from k8slab.sim.clock import SECOND
 from k8slab.sim.timestamps import parse_rfc3339
 
@@ -204,3 +207,8 @@ def figures(known: Any) -> Iterator[str]:
                     own["uid"] = obj.metadata.uid
                 for labels, value in read(obj):
                     yield sample(full, {**own, **labels}, value) + "\n"
+
+
+def create(origin: Origin, env: Env, program: Program) -> Server:
+    """Return the server."""
+    return StateMetrics()

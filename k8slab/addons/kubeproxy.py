@@ -8,6 +8,8 @@ from dataclasses import dataclass
 from k8slab.machine.proxy_mode import mode_of
 from k8slab.runtime.exchange import OTHER, REFUSED, Answer, HTTPRequest, Site
 from k8slab.runtime.origin import Origin, klogged
+from k8slab.runtime.plugin import Env, Files
+from k8slab.runtime.program import Program
 
 CONFIG = "/var/lib/kube-proxy/config.conf"
 LOG = """
@@ -61,3 +63,8 @@ class KubeProxy:
             "version": self.origin.tag,
         }  # fmt: skip
         return klogged(LOG.strip().format(**values).splitlines(), site.started, site.wall)
+
+
+def prepare(program: Program, origin: Origin, env: Env, files: Files) -> Program | None:
+    """Return the program with its server."""
+    return program.but(server=KubeProxy(origin))

@@ -6,8 +6,9 @@ import re
 from collections.abc import Collection, Iterator
 from typing import Any
 
+from k8slab.runtime.registry import plugins
 from k8slab.shell import ShellSyntaxError, parse
-from k8slab.shell.builtin.table import BUILTINS, COMMANDS
+from k8slab.shell.builtin.table import BUILTINS
 from k8slab.shell.commandline import SHELLS, command_node
 
 PLAIN = frozenset(
@@ -55,7 +56,7 @@ def runs_here(
     if not argv or (not named and _name(argv[0]) not in PLAIN):
         return False
     try:
-        return _known(command_node(argv), files, (*PLACES, *places), {*commands} - COMMANDS.keys(), DEPTH)
+        return _known(command_node(argv), files, (*PLACES, *places), {*commands} - plugins().commands.keys(), DEPTH)
     except ShellSyntaxError:
         return True
 
@@ -97,7 +98,7 @@ def _command(
 ) -> bool:
     if line[0] in files:
         return _script(files, line[0], places, clients, depth)
-    if name in SEARCHES or (name not in COMMANDS and name not in BUILTINS):
+    if name in SEARCHES or (name not in plugins().commands and name not in BUILTINS):
         return False
     if name in INTERPRETERS:
         return len(line) > 2 and line[1] in ("-c", "-e")

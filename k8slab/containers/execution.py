@@ -18,12 +18,13 @@ from k8slab.runtime.identity import ROOT, Identity
 from k8slab.runtime.mounts import Mount
 from k8slab.runtime.outcome import MAX_STEPS
 from k8slab.runtime.packages import commands_of
+from k8slab.runtime.plugin import Command
 from k8slab.runtime.program import Program
+from k8slab.runtime.registry import process_spec
 from k8slab.runtime.resolver import CONFIGURATION, HOSTS
 from k8slab.runtime.sockets import ACCEPTED
-from k8slab.runtime.titles import CHILD, RENEWAL, USUAL, WORKER, becomes, children, pausing, titles
+from k8slab.runtime.titles import CHILD, RENEWAL, WORKER, becomes, children, pausing, started_by, titles
 from k8slab.shell import Outcome, Shell, endless
-from k8slab.shell.builtin.table import Command
 from k8slab.shell.checkpoint import Checkpoint, asks, go_on, main_loops
 from k8slab.shell.endless import is_felt, only_asks
 from k8slab.shell.loop_analysis import Turn
@@ -34,8 +35,6 @@ MAX_WRITES = 200
 """Writes of others that a process remembers one by one."""
 DAEMON = 40
 """The number of the first server that a script leaves in the background."""
-DAEMONS = frozenset(("apache2", "httpd", "mariadbd", "mongod", "mysqld", "nginx", "postgres", "redis-server"))
-"""Servers that scripts leave there."""
 EXEC_LIMIT = 3600 * SECOND
 YEAR = EXEC_LIMIT * 24 * 365
 NAMED = frozenset(("dns", "resolve", "http", "tcp", "exchange"))
@@ -527,7 +526,7 @@ class Execution:
         if alone and self.clock and not self.running and (pause := pausing(self.script, self.clock.now - self.started)):
             return [[1, " ".join(self.argv)], [CHILD, pause]]
         name = self.image.rpartition("/")[2].partition(":")[0]
-        found = titles(alone or self.argv or (f"/app/{name}",), USUAL.get(name, ""))
+        found = titles(alone or self.argv or (f"/app/{name}",), started_by(name))
         return found if len(found) > 1 else [*found, *children(self.script, waits=not alone)]
 
     def daemons(self) -> dict[int, tuple[str, ...]]:
@@ -540,7 +539,7 @@ class Execution:
         for at, kind, _, argv in effects:
             if kind == "serve" and argv and self.started + at <= self.clock.now and tuple(argv) not in self.felled:
                 name = _program(titles(tuple(argv))[0][1])
-                if name in DAEMONS and name not in known:
+                if process_spec(name).is_daemon and name not in known:
                     known.add(name)
                     found[DAEMON + 10 * len(found)] = tuple(argv)
         return found

@@ -4,16 +4,15 @@ from __future__ import annotations
 
 from typing import Any
 
-from k8slab.apps.common.startup_errors import unwritable
 from k8slab.containers.execution import Execution, when
-from k8slab.containers.images.variables import versions
 from k8slab.containers.webserver import site_of
 from k8slab.runtime.crash import crashed
 from k8slab.runtime.exchange import Answer, Talker
 from k8slab.runtime.mounts import room
-from k8slab.runtime.origin import Origin, apache_date, javascript_date, klog, own_address, redis_date
+from k8slab.runtime.origin import Origin, apache_date, javascript_date, klog, own_address, redis_date, versions
 from k8slab.runtime.outcome import FOREVER
 from k8slab.runtime.program import Program
+from k8slab.runtime.registry import server_spec
 from k8slab.shell.process_state import MAIN
 from k8slab.sim.clock import MILLISECOND, SECOND
 from k8slab.sim.timestamps import rfc3339, rfc3339_micro
@@ -21,27 +20,6 @@ from k8slab.sim.timestamps import rfc3339, rfc3339_micro
 MAX_SAID = 10_000
 """Lines about requests that a process keeps."""
 LOST = "k8slab: this script has run more commands than a lab follows. What it does from here on is not shown."
-
-LAST_WORDS = {
-    "nginx": (
-        "{date} {time} [notice] 1#1: signal 3 (SIGQUIT) received, shutting down",
-        "{date} {time} [notice] 29#29: gracefully shutting down",
-        "{date} {time} [notice] 29#29: exiting",
-        "{date} {time} [notice] 1#1: worker process 29 exited with code 0",
-        "{date} {time} [notice] 1#1: exit",
-    ),
-    "redis": (
-        "1:signal-handler ({unix}) Received SIGTERM scheduling shutdown...",
-        "1:M {redis} * User requested shutdown...",
-        "1:M {redis} # Redis is now ready to exit, bye bye...",
-    ),
-    "postgres": (
-        "{iso} UTC [1] LOG:  received fast shutdown request",
-        "{iso} UTC [1] LOG:  aborting any active transactions",
-        "{iso} UTC [1] LOG:  database system is shut down",
-    ),
-}
-"""What servers log at the signal that their images name for a stop."""
 
 
 class Speech(Execution):
@@ -71,7 +49,7 @@ class Speech(Execution):
     def take_leave(self, program: Program, now: int) -> None:
         """Its server says that it ends, as it was asked to."""
         server = program.server if isinstance(program.server, str) else type(program.server).__name__.lower()
-        if server in LAST_WORDS and (program.logs or self.script is not None):
+        if server_spec(server).shutdown_log and (program.logs or self.script is not None):
             self.farewell = self.farewell or (now, server)
 
     def logs(self, until: int) -> list[tuple[int, str]]:
@@ -80,7 +58,7 @@ class Speech(Execution):
         said = [line for line in self.said if line[0] <= until]
         if self.farewell is not None and self.farewell[0] <= until:
             at, server = self.farewell
-            said += [(at, self._dated(line, at)) for line in LAST_WORDS[server]]
+            said += [(at, self._dated(line, at)) for line in server_spec(server).shutdown_log]
         return sorted([*lines, *said], key=when) if said else lines
 
     def complaints(self, until: int) -> set[tuple[int, str]]:
@@ -162,7 +140,10 @@ class Speech(Execution):
             return ""
         if program.needs_root_log and self.identity.uid:
             return program.needs_root_log
-        return (program.needs_writable_log if self.identity.read_only else "") or unwritable(self, program)
+        if program.needs_writable_log and self.identity.read_only:
+            return program.needs_writable_log
+        startup_error = server_spec(program.server).startup_error
+        return startup_error(self, program) if startup_error else ""
 
     def _service_logs(self, program: Program, start: int, until: int) -> list[tuple[int, str]]:
         refusal = self.refusal(program)

@@ -6,11 +6,10 @@ import posixpath
 from functools import partial
 from typing import TYPE_CHECKING
 
-from k8slab.containers.images.variables import versions
 from k8slab.runtime.bitnami import settled
 from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Site
 from k8slab.runtime.mounts import mount_of
-from k8slab.runtime.origin import Origin, own_address
+from k8slab.runtime.origin import Origin, own_address, versions
 from k8slab.runtime.servers import server_of
 
 if TYPE_CHECKING:

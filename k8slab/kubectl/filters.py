@@ -10,8 +10,8 @@ import shlex
 from collections.abc import Sequence
 
 from k8slab.kubectl.failure import CommandError
+from k8slab.runtime.registry import plugins
 from k8slab.shell import Shell
-from k8slab.shell.builtin.table import COMMANDS
 from k8slab.shell.commandline import command_node
 
 _SHELL = {">": "redirection", ">>": "redirection", "<": "redirection", "&&": "chains", "||": "chains", ";": "chains"}
@@ -20,7 +20,7 @@ _ESCAPED = re.compile(r"\\(.)", re.DOTALL)
 FILTERS = frozenset(
     "awk base64 cat column cut diff egrep fgrep grep head jq less more nl paste rev sed sha256sum sort tac tail tee tr "
     "uniq wc xargs".split()
-) & set(COMMANDS)
+) & set(plugins().commands)
 """What makes one text out of another."""
 _COMMENT = re.compile(rf"({_QUOTED.pattern})|(?<!\S)#[^\n]*", re.DOTALL)
 """What is quoted, which stays, or a comment as a shell drops it."""

@@ -6,16 +6,14 @@ from typing import Any, Protocol
 
 from k8slab.kubectl.sessions import NO_TERMINAL, Conversation, Pod, open_session
 from k8slab.kubectl.watching import LONGEST
+from k8slab.runtime.registry import process_spec
 
 INTERRUPT, END = "\x03", "\x04"
 MOST_ENDS = 20
 """So often in a row a program is told that typing has ended; one that still goes on is left to itself."""
 SCREENFUL = 1000
 """Parts of output after which whoever types gets a turn, to end with Ctrl-C a loop that talks without a pause."""
-INTERACTIVE = frozenset(
-    "sh bash ash dash python python3 node irb mysql mariadb psql redis-cli mongosh mongo sqlite3 vi vim nano "
-    "top".split()
-)
+INTERACTIVE = frozenset("sh bash ash dash python python3 node irb sqlite3 vi vim nano top".split())
 """Commands that are of no use where nobody types."""
 NOBODY_TYPES = (
     "nobody can type here, so {0} ended at once. Name a command (kubectl exec POD -- {0} ...), or write lines for it "
@@ -137,7 +135,8 @@ def explain(inv: Any, command: list[str]) -> bool:
         inv.complain(OWN_PROMPT)
         return True
     name = command[0].rpartition("/")[2]
-    if name in INTERACTIVE and all(word in ("-i", "-l", "-il", "--login") for word in command[1:]):
+    is_interactive = name in INTERACTIVE or process_spec(name).is_interactive
+    if is_interactive and all(word in ("-i", "-l", "-il", "--login") for word in command[1:]):
         inv.complain(NOBODY_TYPES.format(name))
         return True
     return False

@@ -3,14 +3,17 @@
 from __future__ import annotations
 
 import re
+from typing import TYPE_CHECKING
 
 from k8slab.runtime.outcome import Pipe
-from k8slab.shell.run import Shell
+
+if TYPE_CHECKING:
+    from k8slab.shell.run import Shell
 
 HELD = -1
 """In place of the time after which a command is asked again: it goes on until somebody ends it."""
-_BEFORE = r"((-n|--namespace) [^-\s]\S* |-\S+ )*"
-AWAITS = re.compile(rf"{_BEFORE}(wait|rollout status|exec|attach|debug|run\b.* (-it?|-ti|--stdin|--attach))\b")
+BEFORE_VERB = r"((-n|--namespace) [^-\s]\S* |-\S+ )*"
+AWAITS = re.compile(rf"{BEFORE_VERB}(wait|rollout status|exec|attach|debug|run\b.* (-it?|-ti|--stdin|--attach))\b")
 """What speaks when it has waited, or for as long as somebody types."""
 
 

@@ -8,18 +8,17 @@ from ipaddress import ip_address
 PKI = "/etc/kubernetes/pki"
 RENEWALS = "/var/lib/kubelet/renewed"
 """When certificates were renewed: names with Unix seconds."""
-Argv = list[str]
 NAMES = "/run/kubeadm/certSANs"
 """The further names and addresses with which the API server's certificate was made last."""
 
 
-def parted(given: Iterable[str]) -> tuple[Argv, Argv]:
+def parted(given: Iterable[str]) -> tuple[list[str], list[str]]:
     """Names, and addresses.
 
     >>> parted(["10.0.0.1", "k8s.example.com"])
     (['k8s.example.com'], ['10.0.0.1'])
     """
-    found: tuple[Argv, Argv] = ([], [])
+    found: tuple[list[str], list[str]] = ([], [])
     for each in given:
         try:
             found[1].append(str(ip_address(each)))

@@ -6,12 +6,13 @@ from collections.abc import Mapping
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from k8slab.addons.coredns.server import CoreDNS
 from k8slab.api.core_v1 import Service
 from k8slab.network import ends
 from k8slab.network.hops import REACHED, Hop, Source, ended
 from k8slab.runtime import dns, resolver
 from k8slab.runtime.exchange import NO_ANSWER, Answer, HTTPRequest, Site
+from k8slab.runtime.origin import Origin
+from k8slab.runtime.registry import server_spec
 from k8slab.runtime.resolver import Lookup, Query
 
 if TYPE_CHECKING:
@@ -102,7 +103,8 @@ class Names:
         """What the machines answer where there is no CoreDNS."""
         self._asked += not request.unheard
         path = "/etc/coredns/Corefile"
-        return CoreDNS(path).answer(request, Site({}, {path: COREFILE}, served=self._asked, ask=self._help))
+        server = server_spec("coredns").create(Origin(argv=("-conf", path)), {}, None)
+        return server.answer(request, Site({}, {path: COREFILE}, served=self._asked, ask=self._help))
 
     def _help(self, kind: str, target: Any) -> Any:
         """What the built-in name server asks."""

@@ -7,7 +7,6 @@ from functools import lru_cache
 from ipaddress import ip_address, ip_network
 from typing import Any
 
-from k8slab.commands.network.downloads import published
 from k8slab.etcd.store import Store
 from k8slab.network.cni import CNI, POD_NETWORK
 from k8slab.network.flows import Flow
@@ -24,6 +23,7 @@ from k8slab.network.tap import PATIENCE, Tap
 from k8slab.runtime.dns import OUTSIDE
 from k8slab.runtime.exchange import NO_ANSWER, NO_NAME, OTHER, REFUSED, Answer, HTTPRequest
 from k8slab.runtime.recent_requests import Sightings
+from k8slab.runtime.registry import plugins
 from k8slab.sim.clock import Clock
 
 MOST_PAST = 100
@@ -278,14 +278,13 @@ def _page(request: HTTPRequest) -> Answer:
     """What the rest of the Internet answers: programs that somebody publishes, and pages that name their place."""
     if request.protocol != "http":
         return Answer(REFUSED)
-    if request.host.partition(":")[0].removeprefix("www.") == "httpbin.org":
-        from k8slab.apps.samples.httpbin import public
-
-        return public(request._replace(client=VISITOR))
+    if site := plugins().hosts.get(request.host.partition(":")[0].removeprefix("www.")):
+        return site(request._replace(client=VISITOR))
     if request.host.partition(":")[0] in MIRRORS or request.path == "/ip":
         return Answer(200, f"{VISITOR}\n", (("Content-Type", "text/plain"),))
-    if (file := published(request.path, request.host)) is not None:
-        return Answer(200, file, (("Content-Type", "application/octet-stream"),))
+    for published in plugins().downloads.values():
+        if (file := published(request.path, request.host)) is not None:
+            return Answer(200, file, (("Content-Type", "application/octet-stream"),))
     place = f"{'https' if request.tls else 'http'}://{request.host}{request.path}"
     text = f"<!doctype html>\n<html>\n<head><title>{place}</title></head>\n<body><h1>{place}</h1></body>\n</html>\n"
     return Answer(200, text, (("Content-Type", "text/html; charset=utf-8"),))

@@ -6,7 +6,7 @@ import re
 from itertools import takewhile
 from typing import TYPE_CHECKING, NamedTuple
 
-from k8slab.machine.kubectl_session import _BEFORE, HELD, is_followed
+from k8slab.machine.kubectl_session import BEFORE_VERB, HELD, is_followed
 from k8slab.runtime.exchange import Answer, HTTPRequest, Site
 from k8slab.runtime.interaction import at_terminal
 from k8slab.runtime.origin import Origin
@@ -17,9 +17,9 @@ if TYPE_CHECKING:
     from k8slab.shell.run import Shell
 
 TOKEN = "/var/run/secrets/kubernetes.io/serviceaccount/token"
-FOLLOWS = re.compile(rf"{_BEFORE}(attach|logs\b.* (-f|--follow)|(?P<watched>get|events)\b.* (-w|--watch))\b")
+FOLLOWS = re.compile(rf"{BEFORE_VERB}(attach|logs\b.* (-f|--follow)|(?P<watched>get|events)\b.* (-w|--watch))\b")
 """What goes on in the background until somebody ends it."""
-DELETES = re.compile(rf"{_BEFORE}delete\b(?!.* --wait=false)")
+DELETES = re.compile(rf"{BEFORE_VERB}delete\b(?!.* --wait=false)")
 SO_FAR = (
     "k8slab: this shows what is there now, and no later changes. To see those, run it in a cell or on a machine, and "
     "in the background without a pipe."

@@ -7,14 +7,14 @@ replicate keep the same data: each answers with the newest copy that it reaches,
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from functools import partial
 from importlib import import_module
 from typing import TYPE_CHECKING, Any
 
 from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Site
 from k8slab.runtime.origin import Origin
+from k8slab.runtime.registry import server_spec
 from k8slab.runtime.server_files import Disk
 from k8slab.sim.clock import MILLISECOND, SECOND
 
@@ -68,21 +68,24 @@ class Task(Disk):
 
 @dataclass(frozen=True)
 class Administered:
-    """A server that `k8slab.containers.programs.<module>` describes: `serve(task)` does what a tool asks, `web(request,
-    site, origin)` answers HTTP, `kept(site)` names the file whose data it shares with others of its kind."""
+    """A server whose code is the module `ServerSpec.administered`; its name is also the name of its protocol.
 
-    module: str
+    In that module `serve(task)` runs a tool's command, `web(request, site, origin)` answers HTTP, `wire` answers other
+    protocols, and `kept(site)` names the file that the server shares with its peers.
+    """
+
+    name: str
     origin: Origin
 
     def answer(self, request: HTTPRequest, site: Site) -> Answer:
         """Answer a tool, another server of the same kind, or a request over HTTP."""
-        part = import_module(f"k8slab.containers.programs.{self.module}")
+        part = import_module(server_spec(self.name).administered)
         if request.protocol == "http":
             return part.web(request, site, self.origin) if hasattr(part, "web") else Answer(OTHER)
-        if request.protocol == self.module + PEER:
+        if request.protocol == self.name + PEER:
             given, path = request.body, part.kept(site)
             return Answer(200, site.files.get(path, ""), files=((path, given),) if given else ())
-        if request.protocol != self.module:
+        if request.protocol != self.name:
             return part.wire(request, site, self.origin) if hasattr(part, "wire") else Answer(OTHER)
         task = Task(self.origin, request, site)
         try:
@@ -105,7 +108,7 @@ class Ensemble:
     """
 
     def __init__(self, task: Task, module: str, members: Sequence[str], port: int) -> None:
-        self.task, self.kept = task, str(import_module(f"k8slab.containers.programs.{module}").kept(task.site))
+        self.task, self.kept = task, str(import_module(server_spec(module).administered).kept(task.site))
         self.module, self.port = module, port
         self.copies = {member: self._exchange(member, "") for member in members if not self._is_own(member)}
         self.size = max(len(members), 1)
@@ -194,12 +197,3 @@ def handed(shell: Shell, module: str, argv: Argv, host: str = "127.0.0.1", port:
     if reply["err"]:
         shell.complain(reply["err"].removesuffix("\n"))
     return int(reply["code"])
-
-
-def tools(module: str, names: str) -> dict[str, Callable[[Shell, Argv], int]]:
-    """Commands that `k8slab.containers.programs.<module>` has in a function `command(shell, argv)`."""
-    return dict.fromkeys(names.split(), partial(_command, module))
-
-
-def _command(module: str, shell: Shell, argv: Argv) -> int:
-    return int(import_module(f"k8slab.containers.programs.{module}").command(shell, argv))

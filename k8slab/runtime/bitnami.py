@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from k8slab.runtime.registry import plugins
+
 MAKER = "bitnami"
 ALIASES = {
     "POSTGRES_USER": ("POSTGRESQL_USERNAME",),
@@ -21,13 +23,10 @@ USUAL = {"MONGO_INITDB_ROOT_PASSWORD": ("MONGO_INITDB_ROOT_USERNAME", "root")}
 """A user that is there as soon as it has a password."""
 
 
-FOLDERS = {"postgres": "/bitnami/postgresql/data", "mysql": "/bitnami/mysql/data", "redis": "/bitnami/redis/data",
-           "mariadb": "/bitnami/mariadb/data"}  # fmt: skip
+FOLDERS = {"postgres": "/bitnami/postgresql/data", "mysql": "/bitnami/mysql/data", "mariadb": "/bitnami/mariadb/data"}
 """Where its servers keep their data."""
 NAMED = "BITNAMI_APP_NAME"
 """A variable of its images; containers that labs have kept since before they had it keep their data elsewhere."""
-VERSIONS = {"redis": "REDIS_VERSION", "mongodb": "MONGO_VERSION"}
-"""The official images' variables with the server's version, by the name that `NAMED` tells."""
 NOBODY = "\0"
 """A password that nobody can give."""
 
@@ -39,7 +38,7 @@ def settled(env: Mapping[str, str], image: str) -> Mapping[str, str]:
     found = {name: env[other] for name, others in ALIASES.items() for other in others if env.get(other)}
     found = {user: value for name, (user, value) in USUAL.items() if name in found} | found
     known = {**found, **env}
-    if version := VERSIONS.get(env.get(NAMED, "")):
+    if version := plugins().version_variables.get(env.get(NAMED, "")):
         known[version] = env["APP_VERSION"]
     return {**known, **_with_superuser(known)} if env.get(NAMED) == "postgresql" else known
 

@@ -6,8 +6,8 @@ import re
 from collections.abc import Callable
 from datetime import UTC, datetime, timedelta, tzinfo
 
-_UNIX = datetime(1970, 1, 1, tzinfo=UTC)
-_SHORT = {
+UNIX = datetime(1970, 1, 1, tzinfo=UTC)
+SHORT = {
     "F": "%Y-%m-%d",
     "T": "%H:%M:%S",
     "R": "%H:%M",
@@ -17,7 +17,7 @@ _SHORT = {
 }
 _OWN: dict[str, Callable[[datetime], str]] = {
     "e": lambda now: f"{now.day:2d}", "k": lambda now: f"{now.hour:2d}", "l": lambda now: f"{now.hour % 12 or 12:2d}",
-    "s": lambda now: str((now - _UNIX) // timedelta(seconds=1)), "N": lambda now: f"{now.microsecond * 1000:09d}",
+    "s": lambda now: str((now - UNIX) // timedelta(seconds=1)), "N": lambda now: f"{now.microsecond * 1000:09d}",
     "h": lambda now: f"{now:%b}", "P": lambda now: f"{now:%p}".lower(), "q": lambda now: str((now.month + 2) // 3),
     "C": lambda now: f"{now.year // 100:02d}", "x": lambda now: f"{now:%m/%d/%y}", "X": lambda now: f"{now:%H:%M:%S}",
     "%": lambda _: "%", "n": lambda _: "\n", "t": lambda _: "\t",
@@ -27,7 +27,7 @@ _OWN: dict[str, Callable[[datetime], str]] = {
 
 def moment(unix_us: int) -> datetime:
     """A time in microseconds since 1970 as a date in UTC."""
-    return _UNIX + timedelta(microseconds=unix_us)
+    return UNIX + timedelta(microseconds=unix_us)
 
 
 def strftime(form: str, unix_us: int, zone: tzinfo = UTC) -> str:
@@ -38,7 +38,7 @@ def strftime(form: str, unix_us: int, zone: tzinfo = UTC) -> str:
     """
     now = moment(unix_us).astimezone(zone)
     while _has_short(form):
-        form = re.sub(r"%([FTRDcr])", lambda found: _SHORT[found[1]], form)
+        form = re.sub(r"%([FTRDcr])", lambda found: SHORT[found[1]], form)
 
     def one(found: re.Match[str]) -> str:
         flag, letter = found[1], found[2]

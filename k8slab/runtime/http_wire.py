@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
+from typing import TYPE_CHECKING
+
 from k8slab.runtime.exchange import TWO, Answer, responses
 from k8slab.runtime.numbers_text import encoded_length
 from k8slab.runtime.origin import web_date
-from k8slab.shell.process_state import Surroundings
+
+if TYPE_CHECKING:
+    from k8slab.shell.run import Shell
 
 REASONS = {
     302: "Moved Temporarily",
@@ -17,7 +21,7 @@ REASONS = {
 """What nginx says otherwise than others."""
 
 
-def head_of(answer: Answer, shell: Surroundings) -> list[str]:
+def head_of(answer: Answer, shell: Shell) -> list[str]:
     """Status line and headers as they come over the wire."""
     headers = headers_of(answer, shell.wall + shell.now)
     if answer.header(TWO):

@@ -52,7 +52,5 @@ def pause(shell: Shell, count: int, each: int = MILLISECOND) -> None:
 
 def on_end(shell: Shell, action: Callable[..., Any], *values: Any) -> None:
     """Call something when the container is asked to end."""
-    from k8slab.shell.builtin.table import BUILTINS
-
     shell.functions[HANDLER] = ("callback", action, *values)
-    BUILTINS["trap"](shell, ["trap", HANDLER, "TERM"])
+    shell.builtins["trap"](shell, ["trap", HANDLER, "TERM"])

@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+from typing import TYPE_CHECKING, Any
+
 from k8slab.runtime.outcome import Job
-from k8slab.shell.run import Shell
-from k8slab.shell.syntax import Node
+
+if TYPE_CHECKING:
+    from k8slab.shell.run import Shell
 
 
 def named(shell: Shell, word: str) -> Job | None:
@@ -21,7 +24,7 @@ def named(shell: Shell, word: str) -> Job | None:
     return next((job for job in shell.children if str(job.pid) == word), None)
 
 
-def written(node: Node) -> str:
+def written(node: tuple[Any, ...]) -> str:
     """A simple command as text, as `ps` shows it; "" for others."""
     if node[0] != "cmd":
         return ""

@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import json
 import re
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from k8slab.runtime.resolver import peer_of
-from k8slab.shell.run import Shell
 
-_ADDRESS = re.compile(r"\d+\.\d+\.\d+\.\d+")
+if TYPE_CHECKING:
+    from k8slab.shell.run import Shell
+
+ADDRESS = re.compile(r"\d+\.\d+\.\d+\.\d+")
 CHANGED = "/proc/sys/net/changes"
 """What somebody has told `ip` to change, a line each: a setting of the Pod that only its lists follow."""
 
@@ -47,7 +49,7 @@ class Card(NamedTuple):
 
 def hardware(address: str) -> str:
     """A card's own address, made of its IP address as kindnet's cards have it."""
-    if not _ADDRESS.fullmatch(address):
+    if not ADDRESS.fullmatch(address):
         return "00:00:00:00:00:00"
     return "0a:58:" + ":".join(f"{int(part):02x}" for part in address.split("."))
 
@@ -76,15 +78,16 @@ def cards_of(address: str) -> tuple[Card, Card]:
     )  # fmt: skip
 
 
-def _changes(shell: Shell) -> list[str]:
+def changes_of(shell: Shell) -> list[str]:
+    """Return the changes that `ip` has made, one per line."""
     found = shell.ask("setting", (CHANGED,)) if shell.ask_outside else ""
     return found.splitlines() if isinstance(found, str) else []
 
 
-def _changed(shell: Shell) -> list[Card]:
+def changed_cards(shell: Shell) -> list[Card]:
     """The cards, with those that somebody has added, removed, set up or down, or given addresses."""
     cards = {card.device: card for card in cards_of(address_of(shell)[0])}
-    for line in _changes(shell):
+    for line in changes_of(shell):
         kind, verb, *words = line.split()
         rest = [word for word in words if word not in ("dev", "name")] or [""]
         card = next((cards[word] for word in rest if word in cards), None)
@@ -107,4 +110,4 @@ def _changed(shell: Shell) -> list[Card]:
 
 def mtu_of(shell: Shell, device: str) -> int:
     """How many bytes a packet of a card may have."""
-    return next((card.mtu for card in _changed(shell) if card.device == device), 0)
+    return next((card.mtu for card in changed_cards(shell) if card.device == device), 0)

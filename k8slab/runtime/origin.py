@@ -117,3 +117,17 @@ def apache_date(wall: int) -> str:
 def javascript_date(wall: int) -> str:
     """`2026-12-18T02:55:53.000Z`."""
     return f"{rfc3339(wall)[:19]}.{wall % SECOND // MILLISECOND:03d}Z"
+
+
+def versions(tag: str, newest: str) -> dict[str, str]:
+    """The version of a tag in full, and its beginnings; `newest`: what moving tags stand for.
+
+    >>> versions("1.27-alpine", "1.29.4")["version"], versions("latest", "1.29.4")["minor"]
+    ('1.27.0', '1.29')
+    """
+    found = re.match(r"v?(\d+(?:\.\d+){0,2})", tag)
+    version = found[1] if found else newest
+    if newest == version or newest.startswith(version + "."):
+        version = newest
+    parts = [*version.split("."), "0", "0"][: max(3, version.count(".") + 1)]
+    return {"version": ".".join(parts), "minor": ".".join(parts[:2]), "major": parts[0]}

@@ -12,12 +12,14 @@ from collections.abc import Collection, Mapping
 from functools import lru_cache
 from types import MappingProxyType
 
-from k8slab.runtime.command_table import PROGRAMS
 from k8slab.runtime.distribution import is_oracle
-from k8slab.shell.builtin.table import COMMANDS, Command
+from k8slab.runtime.plugin import Command
+from k8slab.runtime.registry import plugins
 
 INSTALLED = "/var/lib/dpkg/installed"
 """A file there for each package that was installed in a running container."""
+AT_ROOT = frozenset(("agnhost", "hey", "docker-entrypoint.sh", "entrypoint.sh", "stress"))
+"""Commands that images have in their root directory."""
 PACKAGES: dict[str, str] = {
     "busybox": """
         busybox [ [[ arch arp arping ascii ash awk base32 base64 basename bc bunzip2 bzcat bzip2 cal cat chgrp
@@ -103,23 +105,18 @@ PACKAGES: dict[str, str] = {
     "stress": "stress",
     "stress-ng": "stress-ng",
 }
-"""The commands that each package brings, beside those of `k8slab.runtime.command_table`."""
+"""The commands that each package brings, beside those of the plug-ins' manifests."""
 
 _GNU = ("coreutils", "bash", "dash", "findutils", "grep", "sed", "awk", "gzip", "tar", "diffutils", "debian")
 _TOOLS = ("procps", "curl", "wget", "openssl", "perl", "python", "git", "bzip2", "xz-utils")
 PARTS = {
-    "iputils-ping": "ping", "iputils": "ping", "inetutils-ping": "ping",
-    "bind-tools": "dnsutils", "bind9-dnsutils": "dnsutils",
-    "bind9-host": "dnsutils", "netcat-openbsd": "netcat", "netcat-traditional": "netcat", "nmap-ncat": "netcat",
-    "gettext-base": "envsubst", "vim-tiny": "vim", "python3": "python", "ca-certificates": "", "tzdata": "",
-    "busybox-extras": "telnet", "nc": "netcat", "bind-utils": "dnsutils", "procps-ng": "procps", "iproute": "iproute2",
-    "vim-enhanced": "vim", "inetutils-telnet": "telnet", "apt-transport-https": "", "gnupg": "",
-    "postgresql-client": "postgres", "redis-tools": "redis", "default-mysql-client": "mysql", "mysql-client": "mysql",
-    "mariadb-client": "mysql", "nodejs": "node", "gawk": "awk", "lsb-release": "", "openssl-client": "openssl",
-    "apparmor-utils": "", "apparmor-profiles": "", "libcap2-bin": "libcap", "libcap-utils": "libcap",
-    "httpd": "apache2", "golang": "go", "golang-go": "go", "g++": "gcc", "make": "gcc", "build-essential": "gcc",
-    "build-base": "gcc", "default-jdk": "jdk", "default-jdk-headless": "jdk", "default-jre": "jre", "cargo": "rust",
-    "default-jre-headless": "jre", "rustc": "rust", "mtr-tiny": "mtr", "openssh-client": "openssh",
+    "iputils-ping": "ping", "iputils": "ping", "inetutils-ping": "ping", "bind-tools": "dnsutils",
+    "bind9-dnsutils": "dnsutils", "bind9-host": "dnsutils", "netcat-openbsd": "netcat", "netcat-traditional": "netcat",
+    "nmap-ncat": "netcat", "gettext-base": "envsubst", "vim-tiny": "vim", "python3": "python", "ca-certificates": "",
+    "tzdata": "", "busybox-extras": "telnet", "nc": "netcat", "bind-utils": "dnsutils", "procps-ng": "procps",
+    "iproute": "iproute2", "vim-enhanced": "vim", "inetutils-telnet": "telnet", "apt-transport-https": "", "gnupg": "",
+    "gawk": "awk", "lsb-release": "", "openssl-client": "openssl", "apparmor-utils": "", "apparmor-profiles": "",
+    "libcap2-bin": "libcap", "libcap-utils": "libcap", "mtr-tiny": "mtr", "openssh-client": "openssh",
     "openssh-clients": "openssh", "openssh-client-default": "openssh", "ssh": "openssh",
 }  # fmt: skip
 """What distributions call packages that have another name here; empty: it brings no command."""
@@ -254,67 +251,24 @@ EXTRAS: dict[str, tuple[str, ...]] = {
     "centos": ("redhat", "procps", "ping"),
     **dict.fromkeys(("rockylinux", "almalinux", "fedora", "amazonlinux"), ("redhat", "procps")),
     "bash": ("alpine", "bash"),
-    "httpd": ("apache2-utils", "apachectl"),
     "podinfo": ("alpine", "curl", "netcat"),
-    "hey": ("busybox", "hey"),
-    "wrk": ("alpine", "wrk"),
     "iperf3": ("debian", "iperf3"),
-    "nginx": ("nginx", "curl", "envsubst", "openssl"),
     "bitnami": ("debian", "curl", "procps"),
-    "nginx-slim": ("nginx", "curl"),
-    "nginx-unprivileged": ("nginx", "curl", "envsubst", "openssl"),
-    "redis": ("redis", "gosu"),
-    "mysql": ("mysql", "openssl", "gosu"),
-    "mariadb": ("mysql", "gosu"),
-    "xtrabackup": ("mysql", "netcat", "xtrabackup"),
-    "minio": (*_GNU, "minio", "curl"),
-    "mc": (*_GNU, "minio"),
-    "mongo": ("mongosh", "procps", "openssl", "jq", "gosu"),
-    "cassandra": ("cassandra", "procps"),
-    "rabbitmq": ("rabbitmq", "openssl"),
-    "jenkins": ("debian", "jenkins", "procps", "curl", "git"),
-    "kafka": ("kafka",),
-    **dict.fromkeys(("cp-kafka", "cp-enterprise-kafka", "cp-server"), ("kafka", "curl")),
-    "zookeeper": ("zookeeper", "netcat", "wget"),
-    "kubernetes-zookeeper": ("zookeeper-tutorial", "netcat", "procps", "curl"),
     "etcd": ("etcd",),
-    "elasticsearch": ("elasticsearch", "curl", "procps"),
     "influxdb": ("curl", "bash"),
-    "consul": ("alpine", "consul", "curl", "jq"),
-    "whalesay": ("debian", "whalesay"),
-    "vault": ("alpine", "vault"),
-    "tomcat": ("debian", "tomcat", "curl", "wget"),
     "traefik": ("alpine",),
     "caddy": ("alpine", "curl"),
     "registry": ("alpine",),
-    "prometheus": ("busybox", "prometheus"),
     "alertmanager": ("busybox",),
     "node-exporter": ("busybox",),
     "grafana": ("alpine", "curl", "bash"),
-    "haproxy": ("haproxy",),
     "haproxy-alpine": ("alpine",),
-    "postgres": ("postgres", "openssl", "gosu"),
-    "postgresql": ("postgres",),
-    "gb-redis-follower": ("redis",),
-    "gb-redisslave": ("redis",),
     "python": ("full", "python"),
-    "node": ("full", "node"),
-    "golang": ("full", "go", "gcc"),
-    **dict.fromkeys(("openjdk", "eclipse-temurin", "amazoncorretto"), ("debian", "jdk")),
-    "maven": ("debian", "jdk", "maven", "curl", "git"),
-    "gradle": ("debian", "jdk", "gradle", "curl", "git"),
-    "rust": ("full", "rust", "gcc"),
-    "gcc": ("full", "gcc"),
-    **dict.fromkeys(("kubernetes-bootcamp", "node-hello"), ("full", "node")),
     "perl": ("full", "perl"),
-    "php": ("debian", "php", "curl"),
-    "wordpress": ("debian", "php", "curl", "wordpress"),
-    "ruby": ("full", "ruby"),
     "curl": ("alpine", "curl", "curl-entrypoint"),
     "curlimages": ("alpine", "curl", "curl-entrypoint"),
     "radial": ("busybox", "curl"),
     "cirros": ("busybox", "curl"),
-    "nginxdemos": ("alpine", "nginx", "curl"),
     "jessie-dnsutils": (
         "debian",
         "dnsutils",
@@ -331,7 +285,6 @@ EXTRAS: dict[str, tuple[str, ...]] = {
     "busyboxplus": ("busybox", "busybox-1.28", "curl"),
     "kube-proxy": ("debian", "netfilter"),
     "kindnetd": ("debian", "netfilter"),
-    "agnhost": ("alpine", "agnhost", "curl", "dnsutils", "iproute2", "openssl"),
     "webapp-color": ("alpine", "python"),
     "netshoot": ("alpine", "bash", "zsh", "workbench"),
     "network-multitool": ("alpine", "bash", "workbench"),
@@ -401,7 +354,8 @@ def packages_of(name: str, named: tuple[str, ...] = ()) -> tuple[str, ...]:
     """
     repository, _, tag = name.partition("@")[0].rpartition("/")[2].partition(":")
     owner = name.rpartition("/")[0].rpartition("/")[2]
-    words = named or EXTRAS.get(repository) or EXTRAS.get(owner) or ()
+    known = {**EXTRAS, **plugins().image_packages}
+    words = named or known.get(repository) or known.get(owner) or ()
     if "alpine" in tag or "busybox" in tag:
         words = ("alpine", *(word for word in words if word not in BASES), *["bash"] * (repository in STARTED_BY_BASH))
     elif not any(word in BASES for word in words):
@@ -430,12 +384,14 @@ def added(files: Collection[str]) -> Mapping[str, Command]:
 
 def parts(name: str) -> tuple[str, ...]:
     """The packages here that one of a distribution stands for."""
-    return tuple(PARTS.get(name, name if name in PACKAGES or name in PROGRAMS else _family(name) or name).split())
+    own = name if name in PACKAGES or name in plugins().packages else _family(name) or name
+    return tuple(PARTS.get(name, plugins().package_aliases.get(name, own)).split())
 
 
 def exists(name: str) -> bool:
     """Whether a distribution has a package of this name."""
-    if name in PARTS or name in PACKAGES or name in PROGRAMS or name in OTHERS or _family(name) is not None:
+    tables = (PARTS, PACKAGES, OTHERS, plugins().packages, plugins().package_aliases)
+    if any(name in table for table in tables) or _family(name) is not None:
         return True
     split = _SPLIT.fullmatch(name)
     return split is not None and exists(split[1])
@@ -450,12 +406,15 @@ def _family(name: str) -> str | None:
 def commands_of(packages: tuple[str, ...]) -> Mapping[str, Command]:
     """The commands in an image with these packages, by name."""
     found: dict[str, Command] = {}
+    base = plugins().commands
     for package in packages:
-        found.update((name, COMMANDS[name]) for name in PACKAGES.get(package, "").split() if name in COMMANDS)
-        found.update(PROGRAMS.get(package, {}))
+        found.update((name, base[name]) for name in PACKAGES.get(package, "").split() if name in base)
+        found.update(plugins().packages.get(package, {}))
     return MappingProxyType(found)
 
 
 def anywhere(name: str) -> Command | None:
     """A command that some package brings; None where no package here has it."""
-    return next((found[name] for found in PROGRAMS.values() if name in found), COMMANDS.get(name))
+    # A node has its own versions of many commands, so its package comes last.
+    packages = sorted(plugins().packages.items(), key=lambda item: (item[0] == "machine", item[0]))
+    return next((found[name] for _, found in packages if name in found), plugins().commands.get(name))

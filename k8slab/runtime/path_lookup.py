@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
-from k8slab.runtime.options import is_musl
-from k8slab.shell.run import Shell
+from typing import TYPE_CHECKING
 
-_BUILT = {"PYTHON_VERSION": ("python", "pip"), "NODE_VERSION": ("node", "np"), "REDIS_VERSION": ("redis-",)}
-"""Programs that official images build themselves, by the variable that tells such an image."""
+from k8slab.runtime.options import is_musl
+from k8slab.runtime.registry import plugins
+
+if TYPE_CHECKING:
+    from k8slab.shell.run import Shell
+
 _IN_SBIN = frozenset("nginx nginx-debug mysqld iptables nft conntrack useradd groupadd usermod service".split())
 _IN_BIN = frozenset(
     [
@@ -89,7 +92,7 @@ def found_in_path(shell: Shell, name: str) -> str:
         return ""
     if shell.installed(name) is None and name not in shell.programs and name not in shell.checks:
         return ""
-    if any(variable in shell.env and name.startswith(names) for variable, names in _BUILT.items()):
+    if any(variable in shell.env and name.startswith(names) for variable, names in plugins().local_commands.items()):
         return f"/usr/local/bin/{name}"
     if name in _IN_SBIN:
         return f"/usr/sbin/{name}"

@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import math
 import re
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from k8slab.runtime.date_format import strftime
 from k8slab.runtime.dialects import BASH, DASH
 from k8slab.runtime.escapes import quoted, unescape
-from k8slab.shell.run import Shell
+
+if TYPE_CHECKING:
+    from k8slab.shell.run import Shell
 
 _FORM = re.compile(
     r"%(?P<flags>[-+ #0']*)(?P<width>\*|\d*)(?:\.(?P<precision>\*|\d*))?"

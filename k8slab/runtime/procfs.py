@@ -8,7 +8,7 @@ from zlib import crc32
 
 from k8slab.runtime import titles
 from k8slab.runtime.filesystem import MARK, STANDARD, Attributes
-from k8slab.runtime.users import SERVICES
+from k8slab.runtime.registry import plugins
 
 if TYPE_CHECKING:
     from k8slab.runtime.process_files import Disk
@@ -50,7 +50,7 @@ def visit(shell: Disk, path: str) -> None:
         if files and shell.is_machine:
             files["/cgroup"] = f"0::{shell.ask('machine', ('cgroup', pid))}\n"
         if files and not shell.is_machine and isinstance(tasks := shell.ask("tasks", ""), dict) and pid in tasks:
-            numbers = {each[0]: each[1] for each in SERVICES.values()}
+            numbers = {each[0]: each[1] for each in plugins().accounts.values()}
             uid = f"\t{tasks[pid].uid or numbers.get(titles.owner(pid, title), 0)}" * 4
             files["/status"] = files["/status"].replace("PPid:\t0", f"PPid:\t{tasks[pid].parent}\nUid:{uid}")
     if own_link:

@@ -62,9 +62,9 @@ class Program:
         stand_in: it stands in for a program that is not simulated. Its container declares on which ports it listens,
             and whatever else is asked of it succeeds: its probes, its commands, its work in an init container or a Job,
             and what it admits as a webhook.
-        server: what answers requests in place of `paths`, `status` and `body`: the name of a program in
-            `k8slab.runtime.servers`, or an `exchange.Server`.
-        client: which of `containers.clients` it is: it works with the API server as its Pod's ServiceAccount.
+        server: what answers requests in place of `paths`, `status` and `body`: the name of a server in
+            a plug-in's manifest, or an `exchange.Server`.
+        client: the name of a client in a plug-in's manifest: it works with the API server as its Pod's ServiceAccount.
     """
 
     ready_after: Duration = "500ms"

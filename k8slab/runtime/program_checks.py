@@ -7,6 +7,7 @@ from typing import Any
 
 from k8slab.errors import K8sLabError
 from k8slab.runtime.numbers_text import duration, size
+from k8slab.runtime.registry import plugins
 
 DURATIONS = (
     "ready_after",
@@ -65,10 +66,9 @@ def _ports(ports: Any) -> None:
 
 
 def _server(name: str) -> None:
-    from k8slab.runtime.servers import NAMES
-
-    if name not in NAMES:
-        raise ProgramError(f"Program(server={name!r}){suggestion(name, NAMES)}: there are {', '.join(NAMES)}")
+    if name not in plugins().servers:
+        names = tuple(sorted(plugins().servers))
+        raise ProgramError(f"Program(server={name!r}){suggestion(name, names)}: there are {', '.join(names)}")
 
 
 def _paths(paths: Any) -> None:

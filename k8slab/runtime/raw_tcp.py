@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
-import json
 import re
-import shlex
 from typing import TYPE_CHECKING, Any
 
 from k8slab.runtime.console import EOF, TEXT, Arrival, Input
 from k8slab.runtime.exchange import Answer, HTTPRequest
+from k8slab.runtime.http_wire import head_of
+from k8slab.runtime.registry import plugins
 
 if TYPE_CHECKING:
-    from k8slab.shell.expansion import Expansion
+    from k8slab.shell.run import Shell
 
 
 class Conversation(Input):
@@ -32,7 +32,7 @@ class Connection(Conversation):
 
     __slots__ = ("host", "port")
 
-    def __init__(self, shell: Expansion, host: str, port: int) -> None:
+    def __init__(self, shell: Shell, host: str, port: int) -> None:
         super().__init__(shell)
         self.host, self.port = host, port
 
@@ -47,7 +47,7 @@ class Connection(Conversation):
         return super().following()
 
 
-def talk(shell: Expansion, host: str, port: int, text: str) -> str:
+def talk(shell: Shell, host: str, port: int, text: str) -> str:
     """Send a text over an open connection, and return what comes back."""
     lines = text.splitlines()
     found = re.fullmatch(r"([A-Z]+) (\S+)(?: HTTP/(1\.[01]))?", lines[0].strip()) if lines else None
@@ -59,12 +59,10 @@ def talk(shell: Expansion, host: str, port: int, text: str) -> str:
             return answer.body
     if found:
         return _http(shell, host, port, HTTPRequest(found[2], found[1], version=found[3] or "1.0"), lines[1:])
-    return "".join(_redis(shell, host, port, line) for line in lines if line.strip())
+    return next(filter(None, (send(shell, host, port, lines) for send in plugins().line_protocols.values())), "")
 
 
-def _http(shell: Expansion, host: str, port: int, asked: HTTPRequest, lines: list[str]) -> str:
-    from k8slab.runtime.http_wire import head_of
-
+def _http(shell: Shell, host: str, port: int, asked: HTTPRequest, lines: list[str]) -> str:
     head, _, body = "\n".join(line.strip() for line in lines).partition("\n\n")
     pairs = [line.partition(":") for line in head.splitlines() if ":" in line]
     headers = tuple((name.strip(), value.strip()) for name, _, value in pairs)
@@ -74,29 +72,3 @@ def _http(shell: Expansion, host: str, port: int, asked: HTTPRequest, lines: lis
     if answer.status <= 0:
         return ""
     return "\r\n".join([*head_of(answer, shell), "", answer.body])
-
-
-def _redis(shell: Expansion, host: str, port: int, line: str) -> str:
-    try:
-        argv = shlex.split(line)
-    except ValueError:
-        return "-ERR Protocol error: unbalanced quotes in request\r\n"
-    request = HTTPRequest(protocol="redis", body=json.dumps({"argv": argv}), host=host, port=port)
-    answer: Answer = shell.ask("exchange", (host, port, request))
-    try:
-        return _encoded(json.loads(answer.body)) if answer.status > 0 else ""
-    except ValueError:
-        return ""  # it speaks something else
-
-
-def _encoded(reply: Any) -> str:
-    """A reply as redis puts it on the wire."""
-    if reply is None:
-        return "$-1\r\n"
-    if isinstance(reply, dict):
-        return f"-{reply['error']}\r\n" if "error" in reply else f"+{reply['status']}\r\n"
-    if isinstance(reply, list):
-        return f"*{len(reply)}\r\n" + "".join(map(_encoded, reply))
-    if isinstance(reply, int):
-        return f":{reply}\r\n"
-    return f"${len(str(reply).encode())}\r\n{reply}\r\n"

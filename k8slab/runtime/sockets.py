@@ -5,25 +5,26 @@ from __future__ import annotations
 from ipaddress import IPv4Address
 from typing import TYPE_CHECKING
 
+from k8slab.runtime.registry import process_spec
+
 if TYPE_CHECKING:
-    from k8slab.shell.process_state import Surroundings
+    from k8slab.shell.run import Shell
 
 EVERY = "0.0.0.0"
 SIX = "[::]"
 ACCEPTED = "/proc/1/accepted"
 """A server that takes one client only tells the script that waits for it by this file: its port, and what it heard."""
-_BOTH = ("nginx", "redis-server", "postgres", "sshd")
 _HEAD = "  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode\n"
 _LISTEN = "0A 00000000:00000000 00:00000000 00000000"
 
 
 def opened(address: str, port: int, program: str, pid: int) -> list[tuple[str, int, str, int]]:
     """The sockets that a program opens for a port: some open one for each family of addresses."""
-    both = address == "*" and program in _BOTH
+    both = address == "*" and _is_dual_stack(program)
     return [(each, port, program, pid) for each in ((EVERY, SIX) if both else (address,))]
 
 
-def table(shell: Surroundings, six: bool) -> str:
+def table(shell: Shell, six: bool) -> str:
     """`/proc/net/tcp`, or `tcp6` for the sockets that also take addresses of IPv6; numbers are hexadecimal.
 
     What a program opens whose code nobody has is in both, since it may be either.
@@ -32,7 +33,7 @@ def table(shell: Surroundings, six: bool) -> str:
     for each in shell.ask("ports", ""):
         for address, port, program, _ in opened(*each):
             is_six = address in ("*", SIX)
-            if is_six == six or (address == "*" and program not in _BOTH):
+            if is_six == six or (address == "*" and not _is_dual_stack(program)):
                 rows.append((_written("" if is_six else address, six), port))
     none = _written("", six)
     return _HEAD + "".join(
@@ -48,3 +49,7 @@ def _written(address: str, six: bool) -> str:
     if not six:
         return four
     return "0" * 16 + ("0000FFFF" + four if address else "0" * 16)
+
+
+def _is_dual_stack(program: str) -> bool:
+    return program == "sshd" or process_spec(program).is_dual_stack

@@ -7,6 +7,7 @@ from itertools import pairwise
 from typing import Any, NamedTuple
 
 from k8slab.runtime.dialects import ASH, DASH
+from k8slab.runtime.registry import plugins, process_spec
 from k8slab.sim.clock import SECOND
 
 NGINX_WORKERS = (29, 30, 31, 32)
@@ -31,24 +32,15 @@ JAVA = {
     "/etc/kafka/docker/run": "java -Xmx1G -Xms1G kafka.Kafka /opt/kafka/config/server.properties",
 }
 """What the start-up scripts of programs in Java run, by their names."""
-POSTGRES = ("checkpointer", "background writer", "walwriter", "autovacuum launcher", "logical replication launcher")
 
 
-OWNERS = {
-    "nginx: worker process": "nginx", "redis-server": "redis", "postgres": "postgres", "postgres:": "postgres",
-    "mysqld": "mysql", "mariadbd": "mysql", "mongod": "mongodb", "rabbitmq-server": "rabbitmq",
-    "memcached": "memcache",
-}  # fmt: skip
-"""As whom programs work that begin as root, by how they call themselves."""
-USUAL = {"redis": "redis-server", "postgres": "postgres", "mysql": "mysqld", "mariadb": "mariadbd", "mongo": "mongod"}
-"""The programs of images whose entrypoints take their options alone."""
 CHILDREN = ("httpd", "apache2")
 """Whose children belong to www-data."""
 
 
 LASTING = (
-    *("sleep", "tail", "ping", "nc", "top", "crond", "cron", "httpd", "nginx", "python", "python3", "node", "java"),
-    *("redis-server", "mongod", "mysqld", "gunicorn", "flask", "uvicorn", "stress", "stress-ng", "yes", "watch"),
+    *("sleep", "tail", "ping", "nc", "top", "crond", "cron", "httpd", "python", "python3", "node", "java"),
+    *("gunicorn", "flask", "uvicorn", "stress", "stress-ng", "yes", "watch"),
     *("tcpdump", "iperf3", "socat", "inotifywait", "sshd", "apache2ctl", "php-fpm", "haproxy", "envoy"),
 )
 """What scripts start that goes on beside them, or that they wait for."""
@@ -82,19 +74,19 @@ class Task(NamedTuple):
 def owner(pid: int, title: str) -> str:
     """The user as which a program works, where it is another one than it was started as; else "".
 
-    >>> owner(1, "redis-server *:6379"), owner(1, "nginx: master process nginx"), owner(30, "nginx: worker process")
-    ('redis', '', 'nginx')
+    >>> owner(1, "nginx: master process nginx"), owner(30, "nginx: worker process")
+    ('', 'nginx')
     """
     name = title.split(" ")[0].rpartition("/")[2]
     forked = name in CHILDREN and pid != 1 and not re.search(r" -\w*[ph]", title)  # those options are busybox'
-    return OWNERS.get(title) or OWNERS.get(name) or ("www-data" if forked else "")
+    return process_spec(title).user or process_spec(name).user or ("www-data" if forked else "")
 
 
 def titles(argv: tuple[str, ...], usual: str = "") -> list[list[object]]:
     """Numbers and titles of a container's first processes; `usual` is the program to which an entrypoint gives options.
 
-    >>> titles(("/docker-entrypoint.sh", "redis-server"))
-    [[1, 'redis-server *:6379']]
+    >>> titles(("/docker-entrypoint.sh", "sleep", "5"))
+    [[1, 'sleep 5']]
     """
     words = list(argv)
     # An image's start-up script ends with `exec "$@"`.
@@ -102,19 +94,11 @@ def titles(argv: tuple[str, ...], usual: str = "") -> list[list[object]]:
         words = [usual] * bool(usual and (words[1][:1] == "-" or words[1].endswith(".conf"))) + words[1:]
     name = words[0].rpartition("/")[2] if words else ""
     line = " ".join(words)
-    if name == "nginx":
-        return [[1, f"nginx: master process {line}"], *([pid, WORKER] for pid in NGINX_WORKERS)]
+    if (own := process_spec(name).titles) is not None:
+        return own(words)
     if name == "stress":  # it only waits for its workers
         counts = (count for flag, count in pairwise(words) if flag in HOGS and count.isdecimal())
         return [[pid, line] for pid in (1, *range(CHILD, CHILD + min(sum(map(int, counts)), 64)))]
-    if name == "redis-server":
-        port = words[words.index("--port") + 1] if "--port" in words[:-1] else "6379"
-        return [[1, f"redis-server *:{port}"]]
-    if name == "postgres":
-        return [[1, "postgres"], *([pid, f"postgres: {part} "] for pid, part in enumerate(POSTGRES, 62))]
-    if name in ("httpd-foreground", "apache2-foreground"):
-        server = "httpd -DFOREGROUND" if name.startswith("httpd") else "apache2 -DFOREGROUND"
-        return [[pid, server] for pid in (1, 8, 9, 10)]
     started = next((key for each in words for key in (each, each.rpartition("/")[2]) if key in JAVA), "")
     if started and name != "tini":
         return [[1, JAVA[started]]]
@@ -122,6 +106,15 @@ def titles(argv: tuple[str, ...], usual: str = "") -> list[list[object]]:
     if started or script in JAVA:
         return [[1, line], [7 if started else CHILD, JAVA[started or script]]]
     return [[1, line]]
+
+
+def started_by(image: str) -> str:
+    """Return the executable that an image's entrypoint starts when it is given only options, or ""."""
+    return next((name for name, spec in plugins().processes.items() if image in spec.images), "")
+
+
+def _is_lasting(name: str) -> bool:
+    return name in LASTING or process_spec(name).is_lasting
 
 
 def becomes(script: Any) -> tuple[str, ...] | None:
@@ -170,7 +163,7 @@ def children(script: Any, waits: bool = True) -> list[list[object]]:
         last = next((each for each in body if each[0] == "cmd" and _words(each)[:1] == ("sleep",)), ())
     if last and last[0] == "cmd":
         found.append(_words(last))
-    lasting = [words for words in found if words and words[0].rpartition("/")[2] in LASTING]
+    lasting = [words for words in found if words and _is_lasting(words[0].rpartition("/")[2])]
     return [[CHILD + number, " ".join(words)] for number, words in enumerate(lasting)]
 
 

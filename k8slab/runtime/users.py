@@ -5,10 +5,13 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 from functools import lru_cache
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING
+
+from k8slab.runtime.plugin import User
+from k8slab.runtime.registry import plugins
 
 if TYPE_CHECKING:
-    from k8slab.shell.process_state import Surroundings
+    from k8slab.shell.run import Shell
 
 _DEBIAN = (
     "root:0:0:root:/root:/bin/bash daemon:1:1:daemon:/usr/sbin bin:2:2:bin:/bin sys:3:3:sys:/dev "
@@ -51,34 +54,6 @@ _BUSYBOX_GROUPS = (
     "video:28 audio:29 tape:32 www-data:33 operator:37 utmp:43 plugdev:46 staff:50 lock:54 netdev:82 users:100 "
     "nobody:65534"
 )
-SERVICES = {
-    "nginx": ("nginx", 101, 101, "nginx user", "/nonexistent", "/bin/false"),
-    "redis-server": ("redis", 999, 999, "", "/home/redis", "/bin/sh"),
-    "pg_isready": ("postgres", 999, 999, "", "/var/lib/postgresql", "/bin/bash"),
-    "mysqladmin": ("mysql", 999, 999, "", "/var/lib/mysql", "/bin/bash"),
-    "mongosh": ("mongodb", 999, 999, "", "/data/db", "/bin/sh"),
-    "rabbitmqctl": ("rabbitmq", 999, 999, "", "/var/lib/rabbitmq", "/bin/bash"),
-    "elasticsearch-keystore": ("elasticsearch", 1000, 1000, "", "/usr/share/elasticsearch", "/bin/bash"),
-    "node": ("node", 1000, 1000, "", "/home/node", "/bin/bash"),
-    "zkServer.sh": ("zookeeper", 1000, 1000, "", "/home/zookeeper", "/bin/sh"),
-}
-"""Whom an image with a command has besides: the user as which its program works."""
-_ALPINE_SERVICES = {
-    "nginx": ("nginx", 101, 101, "nginx", "/var/cache/nginx", "/sbin/nologin"),
-    "redis-server": ("redis", 999, 1000, "", "/home/redis", "/bin/sh"),
-    "pg_isready": ("postgres", 70, 70, "", "/var/lib/postgresql", "/bin/sh"),
-}
-
-
-class User(NamedTuple):
-    """One line of /etc/passwd."""
-
-    name: str
-    uid: int
-    gid: int
-    about: str
-    home: str
-    login: str
 
 
 PEOPLE = {
@@ -151,15 +126,15 @@ def passwd(commands: Mapping[str, object] | None, release: str = "") -> str:
     return "".join(lines) + "ubuntu:x:1000:1000:Ubuntu:/home/ubuntu:/bin/bash\n" * _has_ubuntu(release)
 
 
-def _services(commands: Mapping[str, object] | None) -> list[tuple[str, int, int, str, str, str]]:
+def _services(commands: Mapping[str, object] | None) -> list[User]:
     there = {} if commands is None or "kubeadm" in commands else commands
-    alpine = _ALPINE_SERVICES if _kind(commands) == 1 else {}
-    return [alpine.get(command, each) for command, each in SERVICES.items() if command in there]
+    alpine = plugins().alpine_accounts if _kind(commands) == 1 else {}
+    return [alpine.get(command, each) for command, each in plugins().accounts.items() if command in there]
 
 
 def owner_of(command: str, commands: Mapping[str, object] | None) -> tuple[int, int]:
     """User and group that work for a service, by its command in an image."""
-    found = (_ALPINE_SERVICES if _kind(commands) == 1 else {}).get(command, SERVICES[command])
+    found = (plugins().alpine_accounts if _kind(commands) == 1 else {}).get(command, plugins().accounts[command])
     return found[1], found[2]
 
 
@@ -190,7 +165,7 @@ def _root_groups(kind: int) -> tuple[int, ...]:
     return tuple(int(gid) for _, _, gid, members in lines if "root" in members.split(","))
 
 
-def users(shell: Surroundings) -> tuple[User, ...]:
+def users(shell: Shell) -> tuple[User, ...]:
     """Everybody whom a container knows."""
     return _users(shell.files.get("/etc/passwd", ""))
 
@@ -205,13 +180,13 @@ def _users(text: str) -> tuple[User, ...]:
     return tuple(found)
 
 
-def shadow(shell: Surroundings) -> str:
+def shadow(shell: Shell) -> str:
     """/etc/shadow: nobody in an image has a password."""
     form = ("{}:*:20430:0:99999:7:::\n", "{}:!::0:::::\n", "{}:*:10933:0:99999:7:::\n")[_kind(shell.commands) % 3]
     return "".join(form.format(each.name) for each in users(shell))
 
 
-def groups(shell: Surroundings) -> dict[str, tuple[int, list[str]]]:
+def groups(shell: Shell) -> dict[str, tuple[int, list[str]]]:
     """The groups that a container knows: number and members by name."""
     found = {}
     for line in shell.files.get("/etc/group", "").splitlines():
@@ -221,21 +196,21 @@ def groups(shell: Surroundings) -> dict[str, tuple[int, list[str]]]:
     return found
 
 
-def user(shell: Surroundings, word: str) -> User | None:
+def user(shell: Shell, word: str) -> User | None:
     """A user by name or number."""
     return next((each for each in users(shell) if word in (each.name, str(each.uid))), None)
 
 
-def user_names(shell: Surroundings) -> dict[int, str]:
+def user_names(shell: Shell) -> dict[int, str]:
     """Names of users by their numbers."""
     return {each.uid: each.name for each in reversed(users(shell))}
 
 
-def group_names(shell: Surroundings) -> dict[int, str]:
+def group_names(shell: Shell) -> dict[int, str]:
     """Names of groups by their numbers."""
     return {number: name for name, (number, _) in reversed(groups(shell).items())}
 
 
-def memberships(shell: Surroundings, name: str, gid: int) -> tuple[int, ...]:
+def memberships(shell: Shell, name: str, gid: int) -> tuple[int, ...]:
     """The numbers of a user's groups, its own first."""
     return tuple(dict.fromkeys((gid, *(number for number, members in groups(shell).values() if name in members))))

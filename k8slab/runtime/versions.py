@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import NamedTuple
 
-from k8slab.nodetools.component_help import help_of
 from k8slab.runtime.origin import Origin
+from k8slab.runtime.registry import plugins
 
 
 class Told(NamedTuple):
@@ -106,8 +106,9 @@ def version_told(name: str, argv: list[str], env: Mapping[str, str], image: str 
         return _go_settings([word for word in argv[2:] if not word.startswith("-")], env), 1
     if len(argv) != 2:
         return None
-    if argv[1] in ("-h", "--help") and (text := help_of(name)):
-        return text, 1
+    for help_of in plugins().help_texts.values() if argv[1] in ("-h", "--help") else ():
+        if text := help_of(name):
+            return text, 1
     for told in TOLD.get(name, ()):
         tag = Origin(image).tag.removeprefix("v").partition("-")[0]
         version = env.get(told.variable) if told.variable else tag if tag[:1].isdigit() else ""

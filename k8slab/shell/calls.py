@@ -6,10 +6,11 @@ import re
 import shlex
 from typing import TYPE_CHECKING, Any
 
-from k8slab.apps.otherlang.compiled import brings_source
 from k8slab.runtime.crash import CRASHED, crashed
 from k8slab.runtime.options import GNU_VERSIONS, WrongOption
+from k8slab.runtime.origin import Origin
 from k8slab.runtime.outcome import STEP, Departure, Jump, Leave, Refused
+from k8slab.runtime.servers import prepared, runs_source
 from k8slab.runtime.versions import version_told
 from k8slab.shell.builtin.test_command import check, compare
 from k8slab.shell.command_lookup import Programs
@@ -169,7 +170,7 @@ class Calls(Programs):
         elif name in self.programs and argv[1:] in (["--help"], ["-h"], ["help"]):
             self.write(f"Usage: {name} [options]\n")  # more is not known of most programs
             self.status = 0
-        elif name in self.programs and brings_source(argv, self.files, self.cwd):
+        elif name in self.programs and runs_source(argv, self.files, self.cwd):
             return self.perform(name, self.installed(name), argv)
         elif name in self.programs and self.programs[name] is None and self._is_script(argv[0]):
             self.status = self.script(self.path(argv[0]), argv)
@@ -259,9 +260,6 @@ class Calls(Programs):
 
     def _started_so(self, program: Program, argv: list[str]) -> Program:
         """A program as its command line, the variables and the files make it."""
-        from k8slab.runtime.origin import Origin
-        from k8slab.runtime.servers import prepared
-
         return prepared(program, Origin(self.image, tuple(argv)), dict(self.vars), self.files) or program
 
     def _as_given(self, path: str, argv: list[str]) -> str:

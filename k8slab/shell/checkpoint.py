@@ -6,19 +6,18 @@ question only, since its answer is not known before its time. They go on from th
 
 from __future__ import annotations
 
+from functools import cache
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.runtime.outcome import Outcome
+from k8slab.runtime.registry import plugins
 from k8slab.shell.syntax import Node
 
 if TYPE_CHECKING:
     from k8slab.shell.run import Shell
 
-ASKING = frozenset(
-    "ab curl dig getent hey host iperf3 kubectl mariadb mysql mysqladmin nc ncat nslookup pg_isready psql redis-cli "
-    "telnet wget wrk".split()
-)
-"""Commands that ask others."""
+ASKING = frozenset("ab curl dig getent hey host iperf3 kubectl nc ncat nslookup telnet wget wrk".split())
+"""Network commands that send requests; plug-ins add their own clients."""
 _TABLES = ("vars", "kinds", "exported", "readonly", "functions", "options", "traps", "partial")
 _VALUES = (
     *("pid", "cwd", "arguments", "dialect", "name", "scripted", "status", "now", "steps", "line"),
@@ -46,9 +45,15 @@ class Checkpoint(NamedTuple):
     told: int = 0
 
 
+@cache
+def clients() -> frozenset[str]:
+    """Return the names of all commands that send requests to other programs."""
+    return ASKING | {name for name, spec in plugins().processes.items() if spec.is_client}
+
+
 def asks(node: Any) -> bool:
     """Whether a script asks others for something."""
-    return any(map(asks, node)) if isinstance(node, tuple) else node in ASKING
+    return any(map(asks, node)) if isinstance(node, tuple) else node in clients()
 
 
 def main_loops(node: Node) -> dict[int, tuple[Node, ...]]:

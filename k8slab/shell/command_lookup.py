@@ -6,8 +6,10 @@ import re
 from typing import Any
 
 from k8slab.runtime.filesystem import BINARY, COMPILED, PROGRAMS
+from k8slab.runtime.packages import AT_ROOT, INSTALLED, added, anywhere
+from k8slab.runtime.registry import plugins
 from k8slab.shell.assignments import Assignments
-from k8slab.shell.builtin.table import COMMANDS, SHELL_BUILTINS
+from k8slab.shell.builtin.table import SHELL_BUILTINS
 
 
 class Programs(Assignments):
@@ -31,9 +33,7 @@ class Programs(Assignments):
     def installed(self, name: str) -> Any:
         """A command of the image, or one that was installed since; None where there is none."""
         if self.commands is None:
-            return COMMANDS.get(name)
-        from k8slab.runtime.packages import INSTALLED, added
-
+            return plugins().commands.get(name)
         found = self.commands.get(name) if name not in self.files.gone else None
         # What somebody installs takes the place of busybox's smaller command.
         if found is None or (not self.gnu and self.files.is_directory(INSTALLED)):
@@ -42,13 +42,10 @@ class Programs(Assignments):
 
     def install(self, package: str) -> None:
         """Install a package of a distribution."""
-        from k8slab.runtime.packages import INSTALLED
-
         self.change(f"{INSTALLED}/{package}", "")
-        if package.startswith(("nginx", "apache2", "httpd")):
-            from k8slab.apps.web.packages import arrive
-
-            arrive(self, package)
+        for prefix, hook in plugins().install_hooks.items():
+            if package.startswith(prefix):
+                hook(self, package)
 
     def command(self, argv: list[str]) -> int:
         """Run one command with its arguments; returns and keeps its status."""
@@ -76,8 +73,6 @@ class Programs(Assignments):
 
     def is_there(self, name: str, path: str) -> bool:
         """Whether an installed command has this path; images have their own programs in the root directory."""
-        from k8slab.runtime.command_table import AT_ROOT
-
         return name == path or self.files.is_program(self.path(path)) or (name in AT_ROOT and path == f"/{name}")
 
     def script(self, path: str, argv: list[str]) -> int:
@@ -118,10 +113,8 @@ class Programs(Assignments):
 
     def _copied(self, name: str, argv: list[str]) -> int:
         """Run a copy of a program, also where its image has none: init containers bring them along."""
-        from k8slab.runtime.packages import anywhere
-
         called = argv[0].rpartition("/")[2]
-        if name == "busybox" and called != name and called in COMMANDS:
+        if name == "busybox" and called != name and called in plugins().commands:
             name = called
         command = self.installed(name) or anywhere(name)
         if command is None:

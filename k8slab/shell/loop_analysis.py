@@ -9,9 +9,9 @@ from k8slab.runtime.appended_files import sizes
 from k8slab.runtime.exchange import Answer
 from k8slab.runtime.mounts import Mount
 from k8slab.runtime.outcome import STEP
+from k8slab.runtime.registry import plugins
 from k8slab.runtime.resolver import Lookup
-from k8slab.shell.builtin.table import COMMANDS
-from k8slab.shell.checkpoint import ASKING
+from k8slab.shell.checkpoint import clients
 from k8slab.shell.run import Shell
 from k8slab.shell.syntax import Node
 from k8slab.sim.clock import MILLISECOND, SECOND
@@ -94,7 +94,7 @@ class _World:
 def turn_of(script: Node, env: dict[str, str], files: dict[str, str], mounts: tuple[Mount, ...] = ()) -> Turn:
     """Run a loop for ten seconds, or for some hundred commands, and see how often it does what."""
     world = _World()
-    commands = {**COMMANDS, **dict.fromkeys(ASKING.difference(COMMANDS), world.talk)}
+    commands = {**plugins().commands, **dict.fromkeys(clients().difference(plugins().commands), world.talk)}
     commands |= dict.fromkeys(("ab", "hey", "wrk"), world.press)
     shell = Shell(env, files, TRIAL, ask=world.ask, max_steps=TRIAL_STEPS, commands=commands, mounts=mounts)
     shell.skips = False

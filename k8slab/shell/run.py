@@ -19,6 +19,7 @@ from k8slab.runtime.outcome import FOREVER, STEP, Blocked, Horizon, Interrupted,
 from k8slab.runtime.signals import SIGNALS
 from k8slab.shell.calls import Calls
 from k8slab.shell.checkpoint import Checkpoint, checkpoint
+from k8slab.shell.commandline import command_node
 from k8slab.shell.endless import endless, only_waits
 from k8slab.shell.error_messages import refusal_of, told_by_bash, worded
 from k8slab.shell.pipelines import CORE
@@ -107,6 +108,14 @@ class Shell(Calls):
         except ShellSyntaxError as error:
             self.fault(self.worded(str(error)))
             raise Leave(2) from None
+
+    def parse_sh(self, line: str) -> Node:
+        """Parse a line as plain `sh` does, for `system()` and its relatives. Raises ShellSyntaxError."""
+        return parse(line)
+
+    def run_sh(self, line: str) -> Outcome:
+        """Run a line as `sh -c` does."""
+        return self.run(command_node(["sh", "-c", line], {}))
 
     def worded(self, error: str) -> str:
         """A syntax error as each shell says it."""

@@ -13,7 +13,7 @@ import pytest
 from k8slab import Lab
 from k8slab.runtime import crash
 from k8slab.runtime.exchange import HTTPRequest
-from k8slab.shell.builtin.table import COMMANDS
+from k8slab.runtime.registry import plugins
 
 IMAGES = (
     "busybox ubuntu nicolaka/netshoot redis:7 mysql:8 postgres:16 mongo:7 python:3.12 node:20 nginx rabbitmq:3 "
@@ -42,7 +42,7 @@ def mistaken(*_):
 
 
 def test_a_mistake_ends_the_command_and_nothing_else(released, monkeypatch):
-    monkeypatch.setattr(COMMANDS["tac"], "_found", mistaken)
+    monkeypatch.setattr(plugins().commands["tac"], "_found", mistaken)
     lab = Lab()
     lab.kubectl("run one --image=busybox -- sh -c 'echo a | tac; echo $?; sleep 1000'", echo=False)
     lab.kubectl("run two --image=busybox --restart=Never -- tac /etc/passwd", echo=False)
@@ -81,7 +81,7 @@ def test_a_question_that_went_wrong_keeps_its_place(released, monkeypatch):
 
 
 def test_tests_see_mistakes(monkeypatch):
-    monkeypatch.setattr(COMMANDS["tac"], "_found", mistaken)
+    monkeypatch.setattr(plugins().commands["tac"], "_found", mistaken)
     lab = Lab()
     lab.kubectl("run one --image=busybox -- sleep 1000", echo=False)
     lab.run("10s")

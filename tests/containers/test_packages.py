@@ -1,13 +1,8 @@
 """What is installed in which image."""
 
-from importlib import import_module
-
 import pytest
 
-from k8slab.runtime.command_table import PROGRAMS
-from k8slab.runtime.lazy_command import Later
 from k8slab.runtime.packages import commands_of, packages_of
-from k8slab.shell.builtin.table import COMMANDS
 from tests.containers.scenes import Scene, container
 
 
@@ -34,22 +29,6 @@ def test_images_have_their_own_tools(image, there, missing):
 
 def test_an_image_may_say_what_it_has():
     assert packages_of("registry.example.com/shop:v1", ("alpine", "curl")) == ("busybox", "apk", "curl")
-
-
-def test_every_command_is_there():
-    from k8slab.shell.builtin.table import BUILTINS, COMMANDS
-
-    for name, command in {**COMMANDS, **BUILTINS}.items():
-        assert callable(getattr(command, "command", command)), name
-
-
-def test_every_command_leads_to_a_function():
-    """Commands are read from their modules when somebody runs them."""
-    tables = [COMMANDS, *PROGRAMS.values()]
-    later = {name: each for table in tables for name, each in table.items() if isinstance(each, Later)}
-    lost = [name for name, each in later.items() if not hasattr(import_module(each.module), each.function)]
-    assert len(later) > 100
-    assert lost == []
 
 
 @pytest.mark.parametrize(("command", "port"), [("mlflow server", 5000), ("streamlit run a.py --server.port=80", 80)])

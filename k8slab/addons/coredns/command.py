@@ -9,7 +9,9 @@ from k8slab.addons.coredns.corefile import Mistake
 from k8slab.addons.coredns.digest import running_configuration
 from k8slab.addons.coredns.server import CoreDNS, circle
 from k8slab.runtime import resolver
+from k8slab.runtime.exchange import Server
 from k8slab.runtime.origin import Origin
+from k8slab.runtime.plugin import Env
 from k8slab.runtime.program import Program
 from k8slab.sim.clock import MILLISECOND, SECOND
 
@@ -54,3 +56,8 @@ def _gone(program: Program, text: str) -> Program:
         ports=(), ready_after=SECOND, logs=((20 * MILLISECOND, QUOTA), (20 * MILLISECOND, text)),
         runs_for=30 * MILLISECOND, exit_code=1, server=None,
     )  # fmt: skip
+
+
+def create(origin: Origin, env: Env, program: Program) -> Server:
+    """Return a CoreDNS that reads the Corefile named by `-conf`."""
+    return CoreDNS(origin.option("conf") or "Corefile")

@@ -7,8 +7,7 @@ from typing import Any
 
 from k8slab.addons.ingress.controller import NOTE, nginx
 from k8slab.addons.ingress.routing import Known, is_governed
-from k8slab.containers.images.variables import versions
-from k8slab.runtime.origin import Origin
+from k8slab.runtime.origin import Origin, versions
 
 CANARY = f"{NOTE}canary"
 STRICT = (1, 9)

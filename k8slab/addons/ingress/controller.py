@@ -9,9 +9,11 @@ from typing import Any
 from k8slab.addons.ingress import gateway, routing
 from k8slab.addons.ingress.routing import Known, Route
 from k8slab.apps.web.nginx.matching import matched
-from k8slab.runtime.exchange import MAX_HOPS, NO_ANSWER, OTHER, REFUSED, Answer, HTTPRequest, Site
+from k8slab.runtime.exchange import MAX_HOPS, NO_ANSWER, OTHER, REFUSED, Answer, HTTPRequest, Server, Site
 from k8slab.runtime.numbers_text import encoded_length
 from k8slab.runtime.origin import Origin
+from k8slab.runtime.plugin import Env
+from k8slab.runtime.program import Program
 from k8slab.sim.clock import SECOND
 from k8slab.sim.timestamps import rfc3339
 
@@ -198,3 +200,8 @@ def of_command(argv: Sequence[str]) -> Controller:
     """The controller that a command line starts."""
     origin = Origin("", tuple(argv))
     return traefik(origin) if argv and argv[0].rpartition("/")[2] == "traefik" else nginx(origin)
+
+
+def create(origin: Origin, env: Env, program: Program) -> Server:
+    """Return the controller that the command line describes."""
+    return of_command(origin.argv)

@@ -10,6 +10,8 @@ from typing import Any, NamedTuple, Protocol
 
 from k8slab.runtime.appended_files import whole
 from k8slab.runtime.exchange import REFUSED, Answer, HTTPRequest, Site
+from k8slab.runtime.origin import Origin
+from k8slab.runtime.plugin import Env, Files
 from k8slab.runtime.program import Program
 from k8slab.runtime.server_files import Disk
 from k8slab.shell.commandline import command_node
@@ -159,3 +161,8 @@ def run(
         if kind == "file":
             disk.write(path, whole(text))
     return outcome.code, "".join(text for _, kind, text, _ in outcome.effects if kind == "err")
+
+
+def prepare(program: Program, origin: Origin, env: Env, files: Files) -> Program | None:
+    """Return a database as its command line and its data directory make it start."""
+    return prepared(program, env, files, (*origin.argv, "")[0].endswith("entrypoint.sh"))

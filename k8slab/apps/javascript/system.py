@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING, Any
 from k8slab.apps.javascript.databases import unreached
 from k8slab.apps.javascript.values import UNDEFINED, Thing, module, native, number, text
 from k8slab.apps.javascript.web import Emitter
-from k8slab.shell.syntax import parse
 
 if TYPE_CHECKING:
     from k8slab.apps.javascript.node import Script
@@ -19,7 +18,7 @@ def _child(script: Script) -> Thing:
     shell = script.shell
 
     def run(line: str) -> str:
-        found = shell.capture(parse(line))
+        found = shell.capture(shell.parse_sh(line))
         if shell.status:
             thrown = script.walker.error("Error", f"Command failed: {line}\n")
             thrown.value.items.update(code=shell.status, status=shell.status, stdout=found)
@@ -54,7 +53,7 @@ def _child(script: Script) -> Thing:
         )
 
         def act() -> None:
-            said = shell.capture(parse(quoted(command, words)))
+            said = shell.capture(shell.parse_sh(quoted(command, words)))
             heard.emit("data", said)
             events.emit("exit", shell.status)
             events.emit("close", shell.status)
@@ -66,7 +65,7 @@ def _child(script: Script) -> Thing:
         execSync=lambda line, *_: run(text(line)), exec=execute, spawn=spawn,
         execFileSync=lambda command, words=UNDEFINED, *_: run(quoted(command, words)),
         spawnSync=lambda command, words=UNDEFINED, *_: Thing(
-            {"stdout": shell.capture(parse(quoted(command, words))), "status": shell.status, "stderr": ""}
+            {"stdout": shell.capture(shell.parse_sh(quoted(command, words))), "status": shell.status, "stderr": ""}
         ),
     )  # fmt: skip
 

@@ -1,9 +1,12 @@
-"""`jenkins-plugin-cli`: fetches the plugins that a list names into the image's reference directory."""
+"""The commands of the Jenkins image: its start-up script and `jenkins-plugin-cli`."""
 
 from __future__ import annotations
 
+import hashlib
 from typing import TYPE_CHECKING
 
+from k8slab.runtime.entrypoints import replaced
+from k8slab.runtime.plugin import Argv
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
@@ -38,3 +41,33 @@ def plugins(shell: Shell, argv: list[str]) -> int:
         shell.store(f"{target}/{plugin.partition(':')[0]}.jpi", "")
     shell.write("Done\n")
     return 0
+
+
+HOME_OF_JENKINS = (
+    "config.xml copy_reference_file.log hudson.model.UpdateCenter.xml identity.key.enc jobs/ logs/ nodeMonitors.xml "
+    "jenkins.telemetry.Correlator.xml plugins/ secret.key secret.key.not-so-secret secrets/ updates/ userContent/ "
+    "users/ war/"
+)
+"""What is in its directory after the first start."""
+
+
+def jenkins(shell: Shell, argv: Argv) -> int:
+    """Jenkins' start-up: it makes a first password, and says where it is."""
+    words = [word for word in argv[1:] if word != "--"]
+    if words[:1] and not words[0].endswith("jenkins.sh"):
+        return replaced(shell, words)
+    path, line = "/var/jenkins_home/secrets/initialAdminPassword", "*" * 61 + "\n"
+    if path not in shell.files:
+        secret = hashlib.md5(f"{shell.vars.get('HOSTNAME')} {shell.wall}".encode()).hexdigest()
+        shell.sleep(15 * SECOND)
+        home = path.partition("/secrets")[0]
+        for name in HOME_OF_JENKINS.split():
+            shell.store(f"{home}/{name}", "")
+        shell.store(path, secret + "\n")
+        shell.write(
+            f"\n{line * 3}\nJenkins initial setup is required. An admin user has been created and a password "
+            f"generated.\n"
+            f"Please use the following password to proceed to installation:\n\n{secret}\n\n"
+            f"This may also be found at: {path}\n\n{line * 3}\n"
+        )
+    return shell.command(["jenkins"])

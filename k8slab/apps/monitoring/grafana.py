@@ -8,8 +8,10 @@ from typing import Any
 
 import yaml
 
-from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Site
+from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Server, Site
 from k8slab.runtime.origin import Origin
+from k8slab.runtime.plugin import Env
+from k8slab.runtime.program import Program
 
 JSON = (("Content-Type", "application/json; charset=UTF-8"),)
 PAGE = '<!DOCTYPE html>\n<html lang="en">\n<head><title>Grafana</title></head>\n</html>\n'
@@ -69,3 +71,8 @@ def _answer(request: HTTPRequest, site: Site, origin: Origin) -> Answer:
     if request.route.startswith("/api/"):
         return Answer(404, '{"message":"Not found"}', JSON)
     return Answer(200, PAGE, (("Content-Type", "text/html; charset=UTF-8"),))
+
+
+def create(origin: Origin, env: Env, program: Program) -> Server:
+    """Return the server."""
+    return Grafana(origin)

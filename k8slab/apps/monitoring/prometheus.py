@@ -11,8 +11,10 @@ from urllib.parse import parse_qs
 import yaml
 
 from k8slab.apps.monitoring.service_discovery import discovered, relabelled
-from k8slab.runtime.exchange import Answer, HTTPRequest, Site
+from k8slab.runtime.exchange import Answer, HTTPRequest, Server, Site
 from k8slab.runtime.origin import Origin
+from k8slab.runtime.plugin import Env
+from k8slab.runtime.program import Program
 from k8slab.sim.clock import SECOND
 from k8slab.sim.timestamps import rfc3339
 
@@ -194,3 +196,8 @@ def command(shell: Shell, argv: Argv) -> int:
             shell.complain(f"  FAILED: parsing YAML file {name}: {error}\n")
             code = 1
     return code
+
+
+def create(origin: Origin, env: Env, program: Program) -> Server:
+    """Return the server."""
+    return Prometheus(origin)

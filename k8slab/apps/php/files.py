@@ -11,7 +11,6 @@ from k8slab.apps.php.state import Library, Machine
 from k8slab.apps.php.values import Array, Kind, Thing, listed, number, text
 from k8slab.runtime.exchange import Answer, HTTPRequest, responses
 from k8slab.runtime.outcome import Refused
-from k8slab.shell.syntax import parse
 from k8slab.sim.clock import MILLISECOND
 
 STREAMS = {"php://stdout": 1, "php://output": 0, "php://stderr": 2}
@@ -203,7 +202,7 @@ def _touch(machine: Machine, name: str, *_: Any) -> bool:
 def _process(prints: bool) -> Any:
     def run(machine: Machine, line: str, *_: Any) -> Any:
         machine.flush()
-        found = machine.shell.capture(parse(line))
+        found = machine.shell.capture(machine.shell.parse_sh(line))
         if prints:
             machine.say(found + "\n")
         return found if prints else found + "\n" if found else None

@@ -6,8 +6,10 @@ import posixpath
 from dataclasses import dataclass
 
 from k8slab.apps.web.apache import Apache
-from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Site
-from k8slab.runtime.origin import time_local
+from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Server, Site
+from k8slab.runtime.origin import Origin, time_local
+from k8slab.runtime.plugin import Env
+from k8slab.runtime.program import Program
 
 SCRIPT = "SCRIPT_FILENAME"
 """The parameter that names the script; a request without it does not speak FastCGI."""
@@ -31,3 +33,8 @@ class PHPFPM:
             found = Apache(posixpath.dirname(script), "PHP").script(script, str(text), asked, site)
         line = f'{request.client} -  {time_local(site.wall)} "{request.method} {posixpath.basename(script)}"'
         return found._replace(log=(*found.log, f"{line} {found.status}"))
+
+
+def create(origin: Origin, env: Env, program: Program) -> Server:
+    """Return the server."""
+    return PHPFPM()

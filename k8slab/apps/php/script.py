@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import random
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from k8slab.apps.common.cpu_bound import computed
 from k8slab.apps.php import databases, mysqli
@@ -18,8 +18,10 @@ from k8slab.apps.php.system import CONSTANTS
 from k8slab.apps.php.times import Moment
 from k8slab.apps.php.tokens import Wrong
 from k8slab.apps.php.values import Array, Kind, Thing, copied, equal, keyed, kind_of, listed, to_json, true
-from k8slab.shell.run import Shell
 from k8slab.sim.clock import SECOND
+
+if TYPE_CHECKING:
+    from k8slab.shell.run import Shell
 
 BUILTIN = (
     "Core date libxml pcre sqlite3 zlib ctype curl dom fileinfo filter hash iconv json mbstring SPL session openssl "

@@ -162,5 +162,3 @@ ECHOES = {
     "k8sbook": k8sbook,
 }  # fmt: skip
 """By the name that the catalogue gives them."""
-TELLS_ENVIRONMENT = frozenset(("environment", "echo-server", "kuard"))
-"""Servers that show their environment, the variables for Services among it."""

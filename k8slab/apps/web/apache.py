@@ -9,8 +9,11 @@ from typing import TYPE_CHECKING
 
 from k8slab.apps.sql.mysql.client import reaches
 from k8slab.commands.unix.fileops import copy
-from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Site
-from k8slab.runtime.origin import common_log, web_date
+from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Server, Site
+from k8slab.runtime.origin import Origin, common_log, web_date
+from k8slab.runtime.plugin import Env
+from k8slab.runtime.program import Program
+from k8slab.runtime.servers import IN_USE, giving_up
 from k8slab.sim.clock import MILLISECOND
 
 if TYPE_CHECKING:
@@ -148,3 +151,26 @@ def wordpress(shell: Shell, argv: Argv) -> int:
         )
         shell.store(here + "wp-config.php", str(shell.files[WORDPRESS + "wp-config-docker.php"]))
     return shell.command(words or ["apache2-foreground"])
+
+
+def create(origin: Origin, env: Env, program: Program) -> Server:
+    """Return the server for the image's document root."""
+    if "HTTPD_VERSION" in env:
+        return Apache(program.root, f"Apache/{env['HTTPD_VERSION']} (Unix)")
+    return Apache(env.get("WEB_DOCUMENT_ROOT") or program.root, "Apache/2.4.65 (Debian)")
+
+
+def titles(words: list[str]) -> list[list[object]]:
+    """Return the parent process and its children."""
+    server = "httpd" if words[0].rpartition("/")[2].startswith("httpd") else "apache2"
+    return [[pid, f"{server} -DFOREGROUND"] for pid in (1, 8, 9, 10)]
+
+
+def port_in_use(program: Program, port: int) -> Program:
+    """Return the program as it fails to bind the port."""
+    return giving_up(
+        program,
+        f"(98){IN_USE}: AH00072: make_sock: could not bind to address 0.0.0.0:{port}",
+        "no listening sockets available, shutting down",
+        "AH00015: Unable to open logs",
+    )

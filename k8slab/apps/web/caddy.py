@@ -8,7 +8,10 @@ import shlex
 from collections.abc import Mapping
 from typing import Any
 
-from k8slab.runtime.exchange import MAX_HOPS, OTHER, Answer, HTTPRequest, Site
+from k8slab.runtime.exchange import MAX_HOPS, OTHER, Answer, HTTPRequest, Server, Site
+from k8slab.runtime.origin import Origin
+from k8slab.runtime.plugin import Env, Files
+from k8slab.runtime.program import Program
 
 PATH = "/etc/caddy/Caddyfile"
 USUAL = ":80 {\nroot * /usr/share/caddy\nfile_server\n}\n"
@@ -124,3 +127,13 @@ def _filled(text: str, request: HTTPRequest, site: Site) -> str:
     for name, value in known.items():
         text = text.replace(name, value)
     return re.sub(r"\{\$(\w+)\}|\{env\.(\w+)\}", lambda found: site.env.get(found[1] or found[2], ""), text)
+
+
+def create(origin: Origin, env: Env, program: Program) -> Server:
+    """Return the server."""
+    return Caddy()
+
+
+def prepare(program: Program, origin: Origin, env: Env, files: Files) -> Program | None:
+    """Return the program on the ports of its Caddyfile."""
+    return program.but(ports=(*sites(files), 2019)) if "/etc/caddy/Caddyfile" in files else program

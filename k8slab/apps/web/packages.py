@@ -13,7 +13,6 @@ from k8slab.runtime.procfs import name_of
 from k8slab.runtime.program import Program
 
 if TYPE_CHECKING:
-    from k8slab.shell.command_lookup import Programs
     from k8slab.shell.run import Shell
 
 Argv = list[str]
@@ -87,7 +86,7 @@ RELEASES = {"ubuntu": "1.24.0 (Ubuntu)", "bookworm": "1.22.1", "trixie": "1.26.3
 """nginx' versions in the distributions."""
 
 
-def arrive(shell: Programs, package: str) -> None:
+def arrive(shell: Shell, package: str) -> None:
     """Put a package's files into the container, apart from those that are there already."""
     if re.fullmatch(r"nginx(-(light|full|core|extras))?", package):
         _nginx(shell)
@@ -95,7 +94,7 @@ def arrive(shell: Programs, package: str) -> None:
         _put(shell, {f"{_root(shell)}/index.html": WELCOME.format("It works!"), "/var/log/apache2/": ""})
 
 
-def _nginx(shell: Programs) -> None:
+def _nginx(shell: Shell) -> None:
     files = {"/etc/nginx/mime.types": TYPES, "/etc/nginx/conf.d/": "", "/var/log/nginx/": ""}
     if not shell.gnu:
         files |= {
@@ -120,7 +119,7 @@ def _nginx(shell: Programs) -> None:
         shell.command(["ln", "-s", "/etc/nginx/sites-available/default", "/etc/nginx/sites-enabled/default"])
 
 
-def _put(shell: Programs, files: dict[str, str]) -> None:
+def _put(shell: Shell, files: dict[str, str]) -> None:
     for path, text in files.items():
         if path not in shell.files:
             shell.change(path, text)
@@ -132,7 +131,7 @@ def release(shell: Shell) -> str:
     return next((version for name, version in RELEASES.items() if name in about), "")
 
 
-def _root(shell: Programs) -> str:
+def _root(shell: Shell) -> str:
     return "/var/www/html" if shell.gnu else "/var/www/localhost/htdocs"
 
 

@@ -20,12 +20,12 @@ from k8slab.cluster.controlplane.etcd_backup import take
 from k8slab.cluster.controlplane.etcd_membership import NO_MEMBER, add_member, promote_member, remove_member
 from k8slab.cluster.parts import System
 from k8slab.errors import ApiError
+from k8slab.etcd import accounts
 from k8slab.etcd.leases import NO_LEASE, Lessor
 from k8slab.etcd.members import Members
 from k8slab.etcd.requests import NO_KEY, facts, holds, leased, refusal, version, with_leases
 from k8slab.etcd.store import FutureRevisionError, KeyValue
 from k8slab.etcd.transactions import transact
-from k8slab.nodetools.etcd import auth
 from k8slab.pki import certificates
 from k8slab.pki.serving import serving
 from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Site
@@ -206,7 +206,7 @@ class Datastore:
         return self.cluster.lessor.serve(dict(asked))
 
     def _account(self, asked: Mapping[str, Any]) -> dict[str, Any]:
-        return auth.serve(self.cluster.lessor.accounts, dict(asked))
+        return accounts.serve(self.cluster.lessor.accounts, dict(asked))
 
     def _hash(self, asked: Mapping[str, Any]) -> dict[str, Any]:
         """A number that is the same for the same history."""

@@ -8,11 +8,11 @@ from __future__ import annotations
 
 from typing import Any, Protocol
 
-from k8slab.addons.ingress.admission import objection
 from k8slab.api.codec import from_dict
 from k8slab.cluster.parts import System
 from k8slab.containers.process import Process
 from k8slab.kubelet.pod.worker import PodWorker
+from k8slab.runtime.registry import server_spec
 
 WARNING = "{} is a stand-in of k8slab: it allows everything that the real webhook may refuse or change"
 
@@ -100,7 +100,7 @@ class IngressWebhook(StandInWebhook):
         verdict: dict[str, Any] = {"uid": request["uid"], "allowed": True}
         made = request.get("object")
         if made and made.get("kind") == "Ingress":
-            text = objection(from_dict(made), self._known, self._server.image, self._server.argv)
+            text = server_spec("ingress").admit(from_dict(made), self._known, self._server.image, self._server.argv)
             if text:
                 verdict |= {"allowed": False, "status": {"code": 400, "reason": "BadRequest", "message": text}}
         return {"apiVersion": review["apiVersion"], "kind": review["kind"], "response": verdict}

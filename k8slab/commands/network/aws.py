@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from k8slab.shell.builtin.table import COMMANDS
+from k8slab.runtime.registry import plugins
 
 if TYPE_CHECKING:
     from k8slab.shell.run import Shell
@@ -27,7 +27,7 @@ def aws(shell: Shell, argv: list[str]) -> int:
     if not command:
         shell.complain(f"{USAGE}the following arguments are required: command\n")
         return MISUSED
-    if "/" in command or command in COMMANDS:
+    if "/" in command or command in plugins().commands:
         shell.complain(f"{USAGE}argument command: Found invalid choice '{command}'\n")
         return MISUSED
     if not shell.vars.get("AWS_ACCESS_KEY_ID") and "/root/.aws/credentials" not in shell.files:

@@ -10,6 +10,7 @@ from k8slab.commands.network import curl_request, curl_tls, http_client
 from k8slab.commands.network.curl_progress import Meter
 from k8slab.commands.network.curl_request import VERSION, Failure
 from k8slab.commands.network.http_client import MOVED, Options, Url
+from k8slab.runtime.entrypoints import replaced
 from k8slab.runtime.exchange import (
     EMPTY,
     NO_ANSWER,
@@ -329,3 +330,10 @@ class Transfer:
         form = re.sub(r"%header\{([\w-]+)\}", lambda found: answer.header(found[1]), form)
         form = form.replace("\\n", "\n").replace("\\t", "\t").replace("\\r", "\r")
         shell.write(re.sub(r"%\{(\w+)\}", lambda found: str(values.get(found[1], "")), form))
+
+
+def entrypoint(shell: Shell, argv: Argv) -> int:
+    """Run the entrypoint of curlimages/curl: a command if one has that name, else curl with these arguments."""
+    words = argv[1:]
+    known = words and (shell.commands is None or words[0].rpartition("/")[2] in shell.commands)
+    return replaced(shell, words if known else ["curl", *words])

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
-from k8slab.runtime.network_cards import _ADDRESS, CHANGED, Card, _changed, _changes, address_of, hardware, mtu_of
+from k8slab.runtime.network_cards import ADDRESS, CHANGED, Card, address_of, changed_cards, changes_of, hardware, mtu_of
 from k8slab.runtime.resolver import gateway_of, peer_of
 
 if TYPE_CHECKING:
@@ -48,7 +48,7 @@ def ip(shell: Shell, argv: Argv) -> int:
             shell.complain("ip: " * (not _is_whole(shell)) + "RTNETLINK answers: Operation not permitted")
             return 2
         shell.ask(
-            "setting", (CHANGED, "".join(f"{line}\n" for line in (*_changes(shell), " ".join([kind[0], *words[1:]]))))
+            "setting", (CHANGED, "".join(f"{line}\n" for line in (*changes_of(shell), " ".join([kind[0], *words[1:]]))))
         )
         return 0
     if kind[:1] == "a" or kind[:1] == "l":
@@ -73,7 +73,7 @@ def _is_whole(shell: Shell) -> bool:
 
 def _show(shell: Shell, addresses: bool, flags: set[str], words: Argv) -> int:
     names = [word for word in words if word not in ("show", "list", "ls", "dev", "up")]
-    shown = [card for card in _changed(shell) if not names or card.device in names]
+    shown = [card for card in changed_cards(shell) if not names or card.device in names]
     if not shown:
         missing = f'Device "{names[0]}" does not exist.'
         shell.complain(missing if _is_whole(shell) else f"ip: can't find device '{names[0]}'")
@@ -124,7 +124,7 @@ def _route(shell: Shell, flags: set[str], words: Argv) -> int:
             first, _, rest = target.rpartition(".")
             parts = first.split(".") if found[2] else []
             target = ".".join([*parts, *["0"] * (3 - len(parts)), rest])
-        if not _ADDRESS.fullmatch(target):
+        if not ADDRESS.fullmatch(target):
             shell.complain(f'Error: any valid prefix is expected rather than "{target}".')
             return 1
         via = "" if target.startswith(f"{network}.") else f"via {network}.1 "
@@ -137,7 +137,7 @@ def _route(shell: Shell, flags: set[str], words: Argv) -> int:
     if words[:1] in ([], ["show"], ["list"], ["ls"], ["default"]):
         shell.write(f"default via {network}.1 dev eth0 \n" if whole else f"default via {network}.1 dev eth0\n")
     if "default" not in words:
-        added = (line.split()[2:] for line in _changes(shell) if line.startswith("r add "))
+        added = (line.split()[2:] for line in changes_of(shell) if line.startswith("r add "))
         for each in added:
             shell.write(" ".join(each) + " dev eth0" * ("via" in each and "dev" not in each) + "\n")
         near = f"{network}.0/24 dev eth0 "

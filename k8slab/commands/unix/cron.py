@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING
 from k8slab.runtime.date_format import moment
 from k8slab.runtime.options import parse
 from k8slab.runtime.outcome import FOREVER, Horizon
-from k8slab.shell.syntax import parse as parsed
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
@@ -32,7 +31,7 @@ def crond(shell: Shell, argv: Argv) -> int:
     options = parse(shell, argv, "fbSPnd:l:L:c:")
     folder = options.get("c") or _tables(shell)
     if "f" not in options:
-        shell.launch(parsed(" ".join([argv[0], "-f", *map(quote, argv[1:])])))
+        shell.launch(shell.parse_sh(" ".join([argv[0], "-f", *map(quote, argv[1:])])))
         return 0
     # In the background it is told in parts, each as long as all before it: nobody waits for its end.
     known = shell.now + max(AHEAD, 2 * (shell.asking_until - shell.now)) if shell.background else FOREVER

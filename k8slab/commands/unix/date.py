@@ -8,7 +8,7 @@ from datetime import UTC, datetime
 from typing import TYPE_CHECKING
 
 from k8slab.commands.unix.date_parser import understood
-from k8slab.runtime.date_format import _SHORT, _UNIX, moment, strftime
+from k8slab.runtime.date_format import SHORT, UNIX, moment, strftime
 from k8slab.runtime.options import parse, usage
 from k8slab.runtime.time_zones import zone_of
 from k8slab.sim.clock import SECOND
@@ -111,13 +111,13 @@ def read_date(text: str, now: int, gnu: bool = True, forms: tuple[str, ...] = _F
         return int(float(text[1:]) * SECOND)
     for form in forms:
         try:
-            found = datetime.strptime(text, re.sub("%([FTRD])", lambda hit: _SHORT[hit[1]], form)).replace(tzinfo=UTC)
+            found = datetime.strptime(text, re.sub("%([FTRD])", lambda hit: SHORT[hit[1]], form)).replace(tzinfo=UTC)
         except ValueError:
             continue
         if found.year == 1900:
             today = moment(now)
             found = found.replace(year=today.year, month=today.month, day=today.day)
-        return int((found - _UNIX).total_seconds()) * SECOND
+        return int((found - UNIX).total_seconds()) * SECOND
     return None
 
 
@@ -132,7 +132,7 @@ def compact_date(text: str, now: int) -> int | None:
         at = datetime.strptime(f"{year}{found[2]}{found[3] or '00'}", "%Y%m%d%H%M%S").replace(tzinfo=UTC)
     except ValueError:
         return None
-    return int((at - _UNIX).total_seconds()) * SECOND
+    return int((at - UNIX).total_seconds()) * SECOND
 
 
 def interval(text: str) -> int:

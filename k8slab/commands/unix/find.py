@@ -18,7 +18,6 @@ from k8slab.runtime.globs import glob, regex
 from k8slab.runtime.input_files import text_of
 from k8slab.runtime.options import parse
 from k8slab.runtime.users import group_names, user_names
-from k8slab.shell.builtin.test_command import check
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
@@ -128,7 +127,7 @@ class _Search:
                 return lambda path, name: not bits or bool(files.stat(path).mode & bits)
             return lambda path, name: files.stat(path).mode & (bits if mode[0] == "-" else 0o7777) == bits
         if word in ("-readable", "-writable", "-executable"):
-            return lambda path, name: check(shell, f"-{word[1].replace('e', 'x')}", path)
+            return lambda path, name: shell.check(f"-{word[1].replace('e', 'x')}", path)
         if word in ("-nouser", "-nogroup"):
             people = user_names(shell) if word == "-nouser" else group_names(shell)
             return lambda path, name: files.stat(path)[1 if word == "-nouser" else 2] not in people

@@ -15,7 +15,6 @@ from k8slab.runtime.process_files import SHARED
 from k8slab.sim.clock import MILLISECOND, SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.process_state import Surroundings
     from k8slab.shell.run import Shell
 
 Argv = list[str]
@@ -98,7 +97,7 @@ def _vish(shell: Shell, flags: dict[str, str], cpu: int) -> int:
     return 0
 
 
-def hoard(shell: Surroundings, amount: int = HOARD) -> None:
+def hoard(shell: Shell, amount: int = HOARD) -> None:
     """Keep so many bytes for a moment; all of what never ends, as `tail /dev/zero` does, until the kernel kills it."""
     for begun in range(0, min(amount, HOARD), CHUNK):
         shell.effects.append((shell.now, "memory", min(CHUNK, amount - begun), None))

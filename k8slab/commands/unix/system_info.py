@@ -11,6 +11,7 @@ from k8slab.runtime.network_cards import address_of
 from k8slab.runtime.options import Options, parse, usage
 from k8slab.runtime.outcome import Refused
 from k8slab.runtime.path_lookup import found_in_path
+from k8slab.runtime.plugin import Argv
 from k8slab.runtime.process_files import SHARED, TAKEN
 from k8slab.runtime.system_files import (
     BUILD,
@@ -25,7 +26,6 @@ from k8slab.runtime.system_files import (
     mount_table,
     place_of,
 )
-from k8slab.shell.builtin.settings import Argv
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:

@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING
 
 from k8slab.runtime.identity import SETUID
 from k8slab.runtime.options import parse, usage
-from k8slab.runtime.users import User, group_names, groups, memberships, user, user_names, users
+from k8slab.runtime.plugin import User
+from k8slab.runtime.users import group_names, groups, memberships, user, user_names, users
 
 if TYPE_CHECKING:
     from k8slab.shell.run import Shell

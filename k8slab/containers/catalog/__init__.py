@@ -6,6 +6,8 @@ than whether they exist. To add an image, write it down. Sizes are compressed
 bytes, rounded. Versions are ranges of minor versions that exist (`{1: 7-29}` has 1.7, 1.7.3, ..., 1.29.x). Below
 `editions` stands what is otherwise in the images whose tags have a word in them: `{rootless: {user: nobody}}`.
 
+An image whose server or client belongs to a plug-in is in that plug-in's `images.yaml`.
+
 A lab needs a handful of all these, and YAML is slow to read: files are cut at the names, which stand at the beginning
 of their lines, and an image is read when somebody first asks for it.
 """
@@ -24,6 +26,7 @@ import yaml
 from k8slab.containers.images.form import LIKE, load_image, load_repository, merged
 from k8slab.containers.images.repository import Image, Repository
 from k8slab.runtime.program_checks import ProgramError
+from k8slab.runtime.registry import manifests
 
 MIRRORS, NAMES = "mirrors.yaml", "names.yaml"
 EDITIONS = "editions"
@@ -78,8 +81,9 @@ def names() -> tuple[frozenset[str], frozenset[str]]:
 def _texts() -> dict[str, str]:
     """The part of a file that describes an image, by its name."""
     found: dict[str, str] = {}
-    for file in sorted(files(__name__).iterdir(), key=str):
-        if file.name.endswith(".yaml") and file.name not in (MIRRORS, NAMES):
+    own = sorted((file for file in files(__name__).iterdir() if file.name not in (MIRRORS, NAMES)), key=str)
+    for file in (*own, *(files(package) / "images.yaml" for package in manifests())):
+        if file.name.endswith(".yaml") and file.is_file():
             _, *parts = _NAME.split(file.read_text(encoding="utf-8"))
             found.update(zip(parts[::2], parts[1::2], strict=True))
     return found

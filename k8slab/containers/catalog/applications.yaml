@@ -1,62 +1,5 @@
 # Applications that people install whole.
 
-docker.io/library/wordpress:
-  version: "6.8.3"
-  env:
-    PHP_INI_DIR: /usr/local/etc/php
-    PHP_VERSION: 8.3.28
-    PHPIZE_DEPS: "autoconf dpkg-dev file g++ gcc libc-dev make pkg-config re2c"
-    APACHE_CONFDIR: /etc/apache2
-    APACHE_ENVVARS: /etc/apache2/envvars
-  workdir: /var/www/html
-  size: 256M
-  tags: [latest, apache, fpm]
-  versions: {4-5: 0-9, 6: 0-8}
-  variants: {apache: same, fpm: same, php: same, alpine: same, cli: same}
-  entrypoint: [docker-entrypoint.sh]
-  cmd: [apache2-foreground]
-  binaries: [apache2-foreground]
-  program:
-    ready_after: 600ms
-    ports: [80]
-    memory: 30Mi
-    server: apache
-    root: /var/www/html
-    logs:
-    - [400ms, "AH00558: apache2: Could not reliably determine the server's fully qualified domain name, using {address}. Set the 'ServerName' directive globally to suppress this message"]
-    - [500ms, "[{apache}] [mpm_prefork:notice] [pid 1:tid 1] AH00163: Apache/2.4.65 (Debian) PHP/8.3.28 configured -- resuming normal operations"]
-    - [500ms, "[{apache}] [core:notice] [pid 1:tid 1] AH00094: Command line: 'apache2 -D FOREGROUND'"]
-    files:
-      /var/www/html/: ""
-      /usr/local/etc/php/conf.d/docker-php-ext-mysqli.ini: "extension=mysqli\n"
-      /usr/src/wordpress/index.php: "<?php /* WordPress */\n"
-      /usr/src/wordpress/wp-activate.php: "<?php /* WordPress */\n"
-      /usr/src/wordpress/wp-blog-header.php: "<?php /* WordPress */\n"
-      /usr/src/wordpress/wp-comments-post.php: "<?php /* WordPress */\n"
-      /usr/src/wordpress/wp-config-sample.php: "<?php /* WordPress */\n"
-      /usr/src/wordpress/wp-cron.php: "<?php /* WordPress */\n"
-      /usr/src/wordpress/wp-links-opml.php: "<?php /* WordPress */\n"
-      /usr/src/wordpress/wp-load.php: "<?php /* WordPress */\n"
-      /usr/src/wordpress/wp-login.php: "<?php /* WordPress */\n"
-      /usr/src/wordpress/wp-mail.php: "<?php /* WordPress */\n"
-      /usr/src/wordpress/wp-settings.php: "<?php /* WordPress */\n"
-      /usr/src/wordpress/wp-signup.php: "<?php /* WordPress */\n"
-      /usr/src/wordpress/wp-trackback.php: "<?php /* WordPress */\n"
-      /usr/src/wordpress/xmlrpc.php: "<?php /* WordPress */\n"
-      /usr/src/wordpress/wp-admin/index.php: "<?php /* WordPress */\n"
-      /usr/src/wordpress/wp-admin/install.php: "<?php /* WordPress */\n"
-      /usr/src/wordpress/wp-admin/setup-config.php: "<?php /* WordPress */\n"
-      /usr/src/wordpress/wp-content/index.php: "<?php /* WordPress */\n"
-      /usr/src/wordpress/wp-includes/functions.php: "<?php /* WordPress */\n"
-      /usr/src/wordpress/license.txt: "WordPress - Web publishing software\n"
-      /usr/src/wordpress/readme.html: "<h1>WordPress</h1>\n"
-      /usr/src/wordpress/wp-content/themes/index.php: "<?php /* WordPress */\n"
-      /usr/src/wordpress/wp-content/plugins/index.php: "<?php /* WordPress */\n"
-      /usr/src/wordpress/wp-includes/version.php: "<?php $wp_version = '6.8.3'; /* WordPress */\n"
-      /usr/src/wordpress/wp-config-docker.php: |
-        <?php
-        /* WordPress: its settings come from the variables WORDPRESS_DB_HOST, _USER, _PASSWORD and _NAME */
-
 docker.io/library/registry:
   size: 17M
   versions: {2: 0-8, 3: 0}
@@ -306,23 +249,6 @@ quay.io/keycloak/keycloak:
     memory: 420Mi
     cpu: 5
     startup_cpu: 1800
-
-docker.io/library/joomla:
-  size: 180M
-  tags: [latest, slim, alpine]
-  versions: {3-6: 0-10}
-  variants: {slim: same, alpine: same, community: same, enterprise: same, bullseye: same, bookworm: same, apache: same, fpm: same, php: same}
-  entrypoint: [docker-entrypoint.sh]
-  binaries: [docker-entrypoint.sh]
-  program:
-    stand_in: true
-    ready_after: 2s
-    ports: [80]
-    memory: 300Mi
-    stop_code: 143
-    server: apache
-    root: /var/www/html
-    files: {/var/www/html/index.php: "<?php echo 'Joomla'; ?>"}
 
 docker.io/sonatype/nexus3:
   size: 330M

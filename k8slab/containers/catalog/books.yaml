@@ -115,25 +115,6 @@ docker.io/luksa/kiada:
           response.end(`Kiada version ${version}. Request processed by "${os.hostname()}". Client IP: ${client}\n`);
         }).listen(port);
 
-docker.io/kiamol/ch02-hello-kiamol:
-  like: docker.io/library/nginx
-  tags: [latest]
-  versions: {}
-  packages: [alpine, nginx, curl]
-  program:
-    files:
-      /usr/share/nginx/html/index.html: |
-        <html>
-          <body>
-            <h1>
-              Hello from Chapter 2!
-            </h1>
-            <h2>
-              This is Learn Kubernetes in a Month of Lunches.
-            </h2>
-          </body>
-        </html>
-
 docker.io/kiamol/ch02-whoami:
   size: 70M
   tags: [latest]
@@ -141,10 +122,6 @@ docker.io/kiamol/ch02-whoami:
   packages: [alpine]
   binaries: [dotnet]
   program: {ready_after: 1s, ports: [80], memory: 30Mi, pages: {/: "\"I'm {hostname} running on Linux 6.8.0-90-generic #91-Ubuntu SMP PREEMPT_DYNAMIC\""}}
-
-docker.io/sixeyed/whoami:
-  like: docker.io/traefik/whoami
-  tags: [latest, "20.10", "21.04", 21.04.01, 21.04-alpine, "24.07"]
 
 docker.io/kiamol/ch03-sleep:
   size: 5M
@@ -220,16 +197,3 @@ docker.io/kiamol/ch05-pi:
             print(pi(given.dp))
         else:
             HTTPServer(('', 80), Page).serve_forever()
-
-docker.io/nigelpoulton/getting-started-k8s:
-  like: docker.io/nigelpoulton/k8sbook
-  tags: [latest, "1.0", "2.0"]
-  program: {server: null, pages: {/: "<html><head>='PS FTW'</head><body><div class=\"container\"><div class=\"jumbotron\"><h1>Hello from Pluralsight</h1></div></div></body></html>"}}
-
-docker.io/nigelpoulton/gsd:
-  like: docker.io/nigelpoulton/getting-started-k8s
-  tags: [latest, crew2023, first-ctr]
-
-docker.io/nigelpoulton/qsk-book:
-  like: docker.io/nigelpoulton/getting-started-k8s
-  tags: [latest, "1.0", "1.1"]

@@ -1,53 +1,5 @@
 # Images of single courses and workshops.
 
-docker.io/jmalloc/echo-server:
-  size: 3M
-  tags: [latest]
-  versions: {0: 1-3}
-  entrypoint: [/bin/echo-server]
-  binaries: [/bin/echo-server]
-  program: {server: request-back, ready_after: 50ms, ports: [8080], memory: 4Mi, logs: [[10ms, "Echo server listening on port 8080."]]}
-
-docker.io/kicbase/echo-server:
-  like: docker.io/jmalloc/echo-server
-  versions: {1: 0}
-
-docker.io/inanimate/echo-server:
-  like: docker.io/jmalloc/echo-server
-
-docker.io/mendhak/http-https-echo:
-  size: 60M
-  versions: {1-40: 0}
-  entrypoint: [node, ./index.js]
-  binaries: [./index.js, node]
-  program: {server: http-https-echo, ports: [8080, 8443, 80], memory: 35Mi, logs: [[400ms, "Listening on ports 8080 for http, and 8443 for https."]]}
-
-docker.io/ealen/echo-server:
-  size: 45M
-  versions: {0: 4-9}
-  entrypoint: [node, webserver]
-  binaries: [webserver, node]
-  program: {server: echo-server, ports: [80], memory: 35Mi, logs: [[400ms, "Listening on port 80."]]}
-
-docker.io/jpetazzo/httpenv:
-  size: 3M
-  cmd: [/httpenv]
-  binaries: [/httpenv]
-  program: {server: environment, ready_after: 50ms, ports: [8888], memory: 4Mi}
-
-docker.io/bretfisher/httpenv:
-  like: docker.io/jpetazzo/httpenv
-
-docker.io/jpetazzo/color:
-  size: 3M
-  cmd: [/color]
-  binaries: [/color]
-  shell: false
-  program: {server: circle, ready_after: 50ms, ports: [80], memory: 4Mi}
-
-docker.io/jpetazzo/webcolor:
-  like: docker.io/jpetazzo/color
-
 docker.io/dockercoins/rng:
   size: 45M
   tags: [latest, v0.1, v0.2, v0.3]
@@ -93,32 +45,6 @@ docker.io/dockercoins/worker:
     cpu: 30
     logs: [[500ms, "INFO:__main__:0 units of work done, updating hash counter"]]
     log_every: [1s, "INFO:__main__:4 units of work done, updating hash counter"]
-
-quay.io/rhdevelopers/myboot:
-  size: 250M
-  tags: [latest, v1, v2, v3, v4]
-  cmd: [java, -jar, app.jar]
-  binaries: [java]
-  packages: [full]
-  env: {JAVA_VERSION: 1.8.0}
-  program: {server: myboot, ready_after: 3s, ports: [8080], memory: 180Mi, startup_cpu: 900, logs: [[3s, "{day} {time}.000  INFO 1 --- [main] c.b.HellobootApplication : Started HellobootApplication in 2.9 seconds"]]}
-
-quay.io/burrsutter/myboot:
-  like: quay.io/rhdevelopers/myboot
-
-gcr.io/kuar-demo/kuard-amd64:
-  size: 8M
-  tags: [latest, blue, green, purple, "1", "2", "3", v0.9-blue, v0.9-green, v0.9-purple, v0.10.0-blue, v0.10.0-green]
-  cmd: [/kuard]
-  binaries: [/kuard]
-  packages: [alpine]
-  user: nobody
-  program:
-    server: kuard
-    ready_after: 100ms
-    ports: [8080]
-    memory: 6Mi
-    logs: [[100ms, "{date} {time} Starting kuard version: v0.10.0"], [100ms, "{date} {time} Serving on HTTP on :8080"]]
 
 docker.io/bmuschko/nodejs-hello-world:
   size: 45M
@@ -199,67 +125,13 @@ docker.io/crccheck/hello-world:
   binaries: [httpd]
   program: {ready_after: 50ms, ports: [8000], memory: 1Mi, body: "<pre>\nHello World\n</pre>\n"}
 
-docker.io/karthequian/helloworld:
-  like: docker.io/library/nginx
-  tags: [latest, black, blue, lightbluev1]
-  packages: [nginx, curl]
-  program:
-    files: {/usr/share/nginx/html/index.html: "<!DOCTYPE html>\n<html>\n<head>\n<title>Hello World</title>\n</head>\n<body>\n<h1>Hello</h1>\n</body>\n</html>\n"}
-
-docker.io/docker/getting-started:
-  like: docker.io/library/nginx
-  packages: [alpine, nginx, curl]
-  program:
-    files: {/usr/share/nginx/html/index.html: "<!doctype html>\n<html lang=\"en\">\n<head>\n<title>Getting Started</title>\n</head>\n</html>\n"}
-
 docker.io/schoolofdevops/vote:
   like: docker.io/dockersamples/examplevotingapp_vote
   tags: [latest, v1, v2, v3, v4, v5, v6, v7, v8, v9]
 
-docker.io/mmumshad/simple-webapp-color:
-  like: docker.io/kodekloud/webapp-color
-
-gcr.io/google-samples/hello-frontend:
-  like: docker.io/library/nginx
-  tags: ["1.0"]
-  packages: [nginx, curl]
-  program:
-    files:
-      /etc/nginx/conf.d/default.conf: |
-        upstream Backend {
-            server hello;
-        }
-        server {
-            listen 80;
-            location / {
-                proxy_pass http://Backend;
-            }
-        }
-
-registry.k8s.io/liveness:
-  like: registry.k8s.io/e2e-test-images/agnhost
-  tags: [latest]
-  entrypoint: [/agnhost, liveness]
-
 registry.k8s.io/e2e-test-images/dnsutils:
   like: registry.k8s.io/e2e-test-images/jessie-dnsutils
   versions: {1: 1-3}
-
-docker.io/hashicorp/counting-service:
-  size: 8M
-  versions: {0: 0}
-  cmd: [/counting-service]
-  binaries: [/counting-service]
-  program: {server: counting, ports: [9001], memory: 5Mi}
-
-docker.io/redis/redis-stack:
-  like: docker.io/library/redis
-  tags: [latest]
-  versions: {6: 2, 7: 2-4}
-
-docker.io/redislabs/redismod:
-  like: docker.io/library/redis
-  tags: [latest, edge]
 
 docker.io/tutum/curl:
   like: docker.io/library/ubuntu
@@ -295,45 +167,3 @@ docker.io/wernight/kubectl:
   like: docker.io/bitnami/kubectl
   user: ""
   packages: [alpine, kubectl]
-
-docker.io/istio/examples-bookinfo-productpage-v1:
-  size: 80M
-  versions: {1: 12-20}
-  cmd: [python, productpage.py, "9080"]
-  binaries: [python]
-  packages: [full]
-  program: {server: bookshop, ready_after: 1s, ports: [9080], memory: 45Mi, logs: [[1s, " * Running on all addresses (::)"]]}
-
-docker.io/istio/examples-bookinfo-details-v1:
-  like: docker.io/istio/examples-bookinfo-productpage-v1
-  cmd: [ruby, details.rb, "9080"]
-  binaries: [ruby]
-
-docker.io/istio/examples-bookinfo-ratings-v1:
-  like: docker.io/istio/examples-bookinfo-productpage-v1
-  cmd: [node, /opt/microservices/ratings.js, "9080"]
-  binaries: [node]
-
-docker.io/istio/examples-bookinfo-reviews-v1:
-  like: docker.io/istio/examples-bookinfo-productpage-v1
-  cmd: [/opt/ibm/wlp/bin/server, run, defaultServer]
-  binaries: [/opt/ibm/wlp/bin/server]
-
-docker.io/istio/examples-bookinfo-reviews-v2:
-  like: docker.io/istio/examples-bookinfo-reviews-v1
-
-docker.io/istio/examples-bookinfo-reviews-v3:
-  like: docker.io/istio/examples-bookinfo-reviews-v1
-
-docker.io/kodekloud/simple-webapp:
-  like: docker.io/kodekloud/webapp-color
-  tags: [latest, red, blue, green, pink, darkblue, v1, v2, v3]
-
-docker.io/nigelpoulton/k8sbook:
-  size: 30M
-  tags: [latest, edge, text-dev, text-prod, shield-01, shield-ingress, hydra-ingress]
-  versions: {1-3: 0}
-  cmd: [node, ./app.js]
-  binaries: [node, ./app.js]
-  packages: [alpine, node]
-  program: {server: k8sbook, ports: [8080], stop_code: null, memory: 30Mi}

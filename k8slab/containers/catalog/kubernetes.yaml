@@ -1,30 +1,5 @@
 # The components of a cluster, as kubeadm runs them, and what every node has.
 
-docker.io/kindest/kindnetd:
-  size: 36M
-  tags: [v20250512-df8de77b]
-  entrypoint: [/bin/kindnetd]
-  binaries: [/bin/kindnetd]
-  program:
-    ready_after: 0s
-    ports: []
-    memory: 1Mi
-    cpu: 0
-    server: kindnet
-
-docker.io/flannel/flannel:
-  size: 33M
-  versions: {0: 20-27}
-  prefix: v
-  entrypoint: [/opt/bin/flanneld]
-  binaries: [/opt/bin/flanneld]
-  program:
-    ready_after: 0s
-    ports: []
-    memory: 1Mi
-    cpu: 0
-    server: flannel
-
 docker.io/rancher/mirrored-pause:
   size: 300000
   tags: ["3.6", "3.9"]
@@ -125,19 +100,6 @@ registry.k8s.io/kube-scheduler:
     logs:
     - [100ms, '"Starting Kubernetes Scheduler" version="v1.36.2"']
 
-registry.k8s.io/kube-proxy:
-  size: 27600000
-  tags: []
-  versions: {1: 24-36}
-  prefix: v
-  entrypoint: [kube-proxy]
-  binaries: [kube-proxy, /usr/local/bin/kube-proxy]
-  program:
-    ports: [10249, 10256]
-    memory: 18Mi
-    cpu: 1
-    server: kube-proxy
-
 registry.k8s.io/etcd:
   size: 23600000
   tags: ["3.5.24-0", "3.6.4-0", "3.6.5-0", "3.6.6-0", "3.6.8-0"]
@@ -154,19 +116,3 @@ registry.k8s.io/etcd:
     paths: {/health: 200, /readyz: 200, /livez: 200}
     logs:
     - [100ms, '{"level":"info","msg":"starting an etcd server","etcd-version":"3.6.6"}']
-
-docker.io/coredns/coredns:
-  like: registry.k8s.io/coredns/coredns
-  versions: {1: 0-14}
-
-registry.k8s.io/coredns/coredns:
-  size: 22800000
-  versions: {1: 8-14}
-  prefix: v
-  entrypoint: [/coredns]
-  binaries: [/coredns, coredns]
-  shell: false
-  program:
-    ready_after: 400ms
-    memory: 14Mi
-    server: coredns

@@ -93,65 +93,6 @@ docker.io/library/ruby:
     memory: 1Mi
     cpu: 0
 
-docker.io/library/php:
-  version: "8.5.0"
-  env:
-    PHP_INI_DIR: /usr/local/etc/php
-    PHP_VERSION: '{version}'
-    PHPIZE_DEPS: "autoconf dpkg-dev file g++ gcc libc-dev make pkg-config re2c"
-    APACHE_CONFDIR: /etc/apache2
-    APACHE_ENVVARS: /etc/apache2/envvars
-  workdir: /var/www/html
-  size: 178M
-  tags: [latest, apache, fpm, cli]
-  versions: {5: 3-6, 7-8: 0-4}
-  releases: [8.4.15, 8.3.28, 8.2.29, 8.1.33, 8.0.30, 7.4.33]
-  variants: {apache: same, fpm: same, cli: same, alpine: same, zts: same, bookworm: same, bullseye: same, trixie: same}
-  entrypoint: [docker-php-entrypoint]
-  cmd: [apache2-foreground]
-  binaries: [docker-php-entrypoint, apache2-foreground]
-  program:
-    ready_after: 600ms
-    ports: [80]
-    memory: 30Mi
-    server: apache
-    root: /var/www/html
-    logs:
-    - [400ms, "AH00558: apache2: Could not reliably determine the server's fully qualified domain name, using {address}. Set the 'ServerName' directive globally to suppress this message"]
-    - [500ms, "[{apache}] [mpm_prefork:notice] [pid 1:tid 1] AH00163: Apache/2.4.65 (Debian) PHP/{version} configured -- resuming normal operations"]
-    - [500ms, "[{apache}] [core:notice] [pid 1:tid 1] AH00094: Command line: 'apache2 -D FOREGROUND'"]
-    files:
-      /var/www/html/: ""
-
-docker.io/webdevops/php-apache:
-  version: "8.3.28"
-  env: {WEB_DOCUMENT_ROOT: /app, WEB_DOCUMENT_INDEX: index.php, PHP_VERSION: '{version}'}
-  size: 260M
-  tags: [latest, alpine, alpine-3-php7, ubuntu-16.04, ubuntu-18.04, debian-9]
-  versions: {5: 6, 7: 0-4, 8: 0-4}
-  releases: [8.4.15, 8.2.29, 8.1.33, 8.0.30, 7.4.33]
-  variants: {alpine: same}
-  entrypoint: [/entrypoint]
-  cmd: [supervisord]
-  binaries: [/entrypoint, supervisord, apache2]
-  packages: [debian, php, curl]
-  program:
-    ready_after: 1500ms
-    ports: [80, 443, 9000]
-    memory: 48Mi
-    server: apache
-    root: /app
-    logs:
-    - [100ms, "-> Executing /opt/docker/provision/entrypoint.d/05-permissions.sh"]
-    - [150ms, "-> Executing /opt/docker/provision/entrypoint.d/20-apache.sh"]
-    - [200ms, "-> Executing /opt/docker/provision/entrypoint.d/20-php-fpm.sh"]
-    - [250ms, "-> Executing /opt/docker/provision/entrypoint.d/20-php.sh"]
-    - [300ms, "-> Executing /opt/docker/bin/service.d/supervisor.d//10-init.sh"]
-    - [1s, "{date} {time},000 INFO supervisord started with pid 1"]
-    files:
-      /app/: ""
-      /opt/docker/etc/php/php.ini: ""
-
 docker.io/library/openjdk:
   version: "23.0.1"
   env:

@@ -10,71 +10,6 @@ docker.io/fluent/fluent-bit:
     ports: [2020]
     memory: 14Mi
 
-docker.io/prom/prometheus:
-  version: "3.7.3"
-  workdir: /prometheus
-  size: 110M
-  versions: {1: 0-8, 2: 0-55, 3: 0-7}
-  prefix: v
-  entrypoint: [/bin/prometheus]
-  binaries: [/bin/prometheus]
-  user: nobody
-  program:
-    server: prometheus
-    logs:
-    - [200ms, 'time={javascript} level=INFO source=main.go:1589 msg="updated GOGC" old=100 new=75']
-    - [300ms, 'time={javascript} level=INFO source=main.go:768 msg="Starting Prometheus Server" mode=server']
-    - [1s, 'time={javascript} level=INFO source=web.go:660 msg="Start listening for connections" component=web address=0.0.0.0:9090']
-    - [1500ms, 'time={javascript} level=INFO source=main.go:1550 msg="Completed loading of configuration file" filename=/etc/prometheus/prometheus.yml']
-    - [2s, 'time={javascript} level=INFO source=main.go:1290 msg="Server is ready to receive web requests."']
-    files:
-      /etc/prometheus/prometheus.yml: |
-        global:
-          scrape_interval: 15s
-          evaluation_interval: 15s
-        alerting:
-          alertmanagers:
-            - static_configs:
-                - targets:
-        rule_files:
-        scrape_configs:
-          - job_name: "prometheus"
-            static_configs:
-              - targets: ["localhost:9090"]
-                labels:
-                  app: "prometheus"
-    ready_after: 2s
-    ports: [9090]
-    memory: 90Mi
-    startup_cpu: 300
-
-docker.io/grafana/grafana:
-  version: "12.3.0"
-  env:
-    PATH: /usr/share/grafana/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-    GF_PATHS_CONFIG: /etc/grafana/grafana.ini
-    GF_PATHS_DATA: /var/lib/grafana
-    GF_PATHS_HOME: /usr/share/grafana
-    GF_PATHS_LOGS: /var/log/grafana
-    GF_PATHS_PLUGINS: /var/lib/grafana/plugins
-    GF_PATHS_PROVISIONING: /etc/grafana/provisioning
-  workdir: /usr/share/grafana
-  size: 180M
-  versions: {2-12: 0-7}
-  entrypoint: [/run.sh]
-  binaries: [/run.sh, grafana-server, grafana]
-  user: "472"
-  program:
-    server: grafana
-    logs:
-    - [1s, 'logger=settings t={javascript} level=info msg="Starting Grafana" commit=03f502a94d17 branch=HEAD']
-    - [3s, 'logger=migrator t={javascript} level=info msg="migrations completed" performed=626 skipped=0']
-    - [4s, 'logger=http.server t={javascript} level=info msg="HTTP Server Listen" address=[::]:3000 protocol=http subUrl= socket=']
-    ready_after: 4s
-    ports: [3000]
-    memory: 90Mi
-    startup_cpu: 300
-
 quay.io/fluentd_elasticsearch/fluentd:
   size: 60M
   versions: {2: 5-9, 4: 0-7, 5: 0-2}
@@ -86,39 +21,6 @@ quay.io/fluentd_elasticsearch/fluentd:
     ready_after: 2s
     ports: [24231]
     memory: 60Mi
-
-docker.io/confluentinc/cp-kafka:
-  size: 430M
-  versions: {3: 0-3, 4: 0-1, 5: 0-5, 6: 0-2, 7: 0-9, 8: 0-1}
-  cmd: [/etc/confluent/docker/run]
-  binaries: [/etc/confluent/docker/run]
-  user: appuser
-  program:
-    ready_after: 12s
-    ports: [9092, 9101]
-    stop_code: 143
-    memory: 420Mi
-    refuses_env: {KAFKA_PORT: "*"}
-    refuses_env_log: |-
-      ===> User
-      uid=1000(appuser) gid=1000(appuser) groups=1000(appuser)
-      ===> Configuring ...
-      port is deprecated. Please use KAFKA_ADVERTISED_LISTENERS instead.
-    cpu: 5
-    startup_cpu: 1400
-    server: kafka
-    logs:
-    - [1s, "===> Configuring ..."]
-    - [2s, "===> Launching kafka ... "]
-    - [12s, "[{iso}] INFO [KafkaServer id=1] started (kafka.server.KafkaServer)"]
-
-docker.io/confluentinc/cp-enterprise-kafka:
-  like: docker.io/confluentinc/cp-kafka
-  versions: {5: 0-5, 6: 0-2}
-
-docker.io/confluentinc/cp-server:
-  like: docker.io/confluentinc/cp-kafka
-  versions: {5: 4-5, 6: 0-2, 7: 0-9}
 
 docker.io/confluentinc/cp-schema-registry:
   size: 850M
@@ -236,23 +138,6 @@ docker.io/prom/alertmanager:
     ports: [9093, 9094]
     stop_code: 143
     memory: 18Mi
-    cpu: 5
-    startup_cpu: 200
-
-quay.io/prometheus-operator/prometheus-operator:
-  size: 24M
-  tags: []
-  versions: {0: 39-87}
-  prefix: v
-  entrypoint: [/bin/operator]
-  binaries: [/bin/operator]
-  user: nobody
-  program:
-    stand_in: true
-    client: prometheus-operator
-    ready_after: 1s
-    stop_code: 143
-    memory: 30Mi
     cpu: 5
     startup_cpu: 200
 

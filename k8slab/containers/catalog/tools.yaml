@@ -38,10 +38,6 @@ docker.io/rancher/kubectl:
   prefix: v
   packages: [kubectl]
 
-docker.io/emilevauge/whoami:
-  like: docker.io/traefik/whoami
-  tags: [latest]
-
 docker.io/ikulyk404/busyboxplus:
   like: docker.io/radial/busyboxplus
   tags: [latest, base, curl, git]

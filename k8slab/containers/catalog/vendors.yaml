@@ -327,7 +327,3 @@ ghcr.io/podtato-head/entry:
   entrypoint: [./entry]
   binaries: [./entry]
   program: {logs: [[100ms, "{day} going to serve on port 9000"]]}
-
-gcr.io/heptio-images/ks-guestbook-demo:
-  like: gcr.io/google-samples/gb-frontend
-  versions: {0: 1-2}

@@ -1,11 +1,5 @@
 # Images that workshops of clouds, vendors and teachers have built for their lessons.
 
-docker.io/bprashanth/nginxhttps:
-  like: docker.io/library/nginx
-  tags: [latest, "1.0"]
-  versions: {}
-  packages: [nginx, curl]
-
 docker.io/mhausenblas/simpleservice:
   like: docker.io/library/python
   tags: [latest, 0.2.0, 0.4.0, 0.5.0]
@@ -72,26 +66,6 @@ quay.io/openshifttest/hello-openshift:
   like: docker.io/openshift/hello-openshift
   tags: [latest, openshift, multiarch, 1.2.0]
 
-docker.io/stacksimplify/kubenginx:
-  like: docker.io/library/nginx
-  tags: [latest, 1.0.0, 2.0.0, 3.0.0, 4.0.0]
-  versions: {}
-  packages: [nginx, curl]
-  program:
-    server: null
-    files:
-      /usr/share/nginx/html/index.html: |
-        <!DOCTYPE html>
-        <html>
-           <body style="background-color:lightgoldenrodyellow;">
-              <h1>Welcome to Stack Simplify</h1>
-              <p>Kubernetes Fundamentals Demo</p>
-              <p>Application Version: V1</p>
-           </body>
-        </html>
-    pages:
-      /: "<!DOCTYPE html>\n<html>\n   <body style=\"background-color:lightgoldenrodyellow;\">\n      <h1>Welcome to Stack Simplify</h1>\n      <p>Kubernetes Fundamentals Demo</p>\n      <p>Application Version: V{major}</p>\n   </body>\n</html>\n"
-
 docker.io/stacksimplify/kube-helloworld:
   size: 90M
   tags: [latest, 1.0.0, 2.0.0]
@@ -109,97 +83,12 @@ docker.io/stacksimplify/kube-helloworld:
     - [1s, "{iso}  INFO 1 --- [           main] o.s.b.w.embedded.tomcat.TomcatWebServer  : Tomcat initialized with port(s): 8080 (http)"]
     - [4s, "{iso}  INFO 1 --- [           main] o.s.b.w.embedded.tomcat.TomcatWebServer  : Tomcat started on port(s): 8080 (http) with context path ''"]
 
-docker.io/stacksimplify/kube-frontend-nginx:
-  like: docker.io/library/nginx
-  tags: [latest, 1.0.0]
-  versions: {}
-  packages: [nginx, curl]
-  program:
-    files:
-      /etc/nginx/conf.d/default.conf: |
-        server {
-            listen 80;
-            location / {
-                proxy_pass http://my-backend-service:8080;
-            }
-        }
-
 docker.io/in28min/hello-world-rest-api:
   like: docker.io/stacksimplify/kube-helloworld
   tags: [latest, 0.0.1.RELEASE, 0.0.2.RELEASE, 0.0.3.RELEASE, 0.0.4-SNAPSHOT]
   program:
     paths: {}
     pages: {/: "{healthy:true}", /hello-world: "Hello World V1 {suffix}", /hello-world-bean: "{\"message\":\"Hello World\"}"}
-
-docker.io/kelseyhightower/monolith:
-  size: 6M
-  tags: [latest, 1.0.0]
-  entrypoint: [/monolith]
-  binaries: [/monolith]
-  program: {server: monolith, ready_after: 50ms, ports: [80, 81], memory: 5Mi, logs: [[10ms, "{date} {time} Starting server..."], [10ms, "{date} {time} Health service listening on 0.0.0.0:81"], [10ms, "{date} {time} HTTP service listening on 0.0.0.0:80"]]}
-
-docker.io/kelseyhightower/hello:
-  like: docker.io/kelseyhightower/monolith
-  tags: [latest, 1.0.0, 2.0.0]
-  entrypoint: [/hello]
-  binaries: [/hello]
-
-docker.io/kelseyhightower/auth:
-  like: docker.io/kelseyhightower/monolith
-  tags: [latest, 1.0.0, 2.0.0]
-  entrypoint: [/auth]
-  binaries: [/auth]
-
-docker.io/udacity/example-monolith:
-  like: docker.io/kelseyhightower/monolith
-
-docker.io/udacity/example-hello:
-  like: docker.io/kelseyhightower/hello
-
-docker.io/udacity/example-auth:
-  like: docker.io/kelseyhightower/auth
-
-docker.io/stenote/nginx-hostname:
-  like: docker.io/library/nginx
-  tags: [latest]
-  versions: {}
-  packages: [nginx, curl]
-  program:
-    files:
-      /etc/nginx/conf.d/default.conf: |
-        server {
-            listen 80;
-            location / {
-                default_type text/html;
-                return 200 "$hostname\n";
-            }
-        }
-
-docker.io/dockersamples/static-site:
-  like: docker.io/library/nginx
-  tags: [latest]
-  versions: {}
-  packages: [nginx, curl]
-  program:
-    files:
-      /usr/share/nginx/html/index.html: |
-        <!DOCTYPE html>
-        <html>
-        <head>
-            <meta charset="utf-8">
-            <title>Hello Docker!</title>
-        </head>
-        <body>
-          <h1>Hello Docker!</h1>
-          <p>A page from nginx in a container.</p>
-        </body>
-        </html>
-
-docker.io/seqvence/static-site:
-  like: docker.io/dockersamples/static-site
-
-docker.io/prakhar1989/static-site:
-  like: docker.io/dockersamples/static-site
 
 docker.io/training/webapp:
   size: 120M
@@ -287,25 +176,6 @@ mcr.microsoft.com/azuredocs/aci-helloworld:
 
 mcr.microsoft.com/dotnet/core/samples:
   like: mcr.microsoft.com/dotnet/samples
-
-docker.io/alexwhen/docker-2048:
-  like: docker.io/library/nginx
-  tags: [latest]
-  versions: {}
-  packages: [alpine, nginx]
-  program:
-    files:
-      /usr/share/nginx/html/index.html: |
-        <!DOCTYPE html>
-        <html>
-        <head>
-          <meta charset="utf-8">
-          <title>2048</title>
-        </head>
-        </html>
-
-public.ecr.aws/l6m2t8p7/docker-2048:
-  like: docker.io/alexwhen/docker-2048
 
 gcr.io/google-samples/env-show:
   size: 20M

@@ -14,6 +14,7 @@ from k8slab.containers.pull_secrets import Credential, refusal
 from k8slab.runtime.numbers_text import quoted, size
 from k8slab.runtime.program import EVERY_LIBRARY, Program
 from k8slab.runtime.program_checks import ProgramError, suggestion
+from k8slab.runtime.registry import plugins
 from k8slab.sim.clock import MILLISECOND, SECOND
 
 RESOLVE_TIME = 600 * MILLISECOND
@@ -24,8 +25,6 @@ UNPACK_SPEED = 150_000_000
 _PLAIN = Program(stand_in=True, grpc=True, memory="30Mi", cpu=2)
 MOST_NAMES = 1000
 """Of so many it is remembered whether they may exist: many Pods have the same image."""
-RELATED = {"mongo": ("mongo",), "redis": ("valkey",)}
-"""Packages that relatives of an official image have: MongoDB's first shell, Valkey's names for redis' programs."""
 STANDS_IN = "a plain server stands in for its program"
 UNKNOWN = Image(_PLAIN, 50_000_000, about=f"k8slab does not know this image: {STANDS_IN}.")
 """What runs in place of an image that somebody has published."""
@@ -188,7 +187,7 @@ class ImageRegistry:
         known = self.repositories[image.kin].expect("latest")
         assert known is not None
         name = image.kin.rpartition("/")[2]
-        tools = (*packages_of(image.kin, known.packages), *STAND_IN, *RELATED.get(name, ()))
+        tools = (*packages_of(image.kin, known.packages), *STAND_IN, *plugins().related_packages.get(name, ()))
         about = image.about.replace(STANDS_IN, f"by its name it is taken for {name}")
         known = replace(known, size=image.size, packages=tools, about=about)
         if whole:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass, field, replace
 
-from k8slab.containers.images.variables import versions
+from k8slab.runtime.origin import versions
 from k8slab.runtime.program import Program, unusual, written
 
 VERSION, MINOR = "{version}", "{minor}"

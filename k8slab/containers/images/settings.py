@@ -7,10 +7,10 @@ from collections.abc import Iterable
 
 from k8slab.containers.images.repository import Image
 from k8slab.runtime.program import Program
-from k8slab.runtime.servers import ADMINISTERED
+from k8slab.runtime.registry import server_spec
 
 DATABASES = ("mssql", "mysql", "postgres")
-SERVERS = frozenset((*ADMINISTERED, *DATABASES, "caddy", "grafana"))
+SERVERS = frozenset((*DATABASES, "caddy", "grafana"))
 NUMBER = re.compile(r"(?<![\w.])\d{2,5}(?![\w.])")
 OWN_PORT = re.compile(r"(?:PGPORT|TCP_PORT|PORT_NUMBER|\bport|^-p)\s*[=\s]\s*(\d{2,5})\b", re.M)
 """The few ways in which a database is told its port; its variables are often those of its clients, too."""
@@ -20,7 +20,8 @@ PREFIX = re.compile(r"--prefix=[\"']?(/[\w/-]*\w)")
 def has_settings(image: Image) -> bool:
     """Whether an image is one of them. nginx and samples are not: a wrong port there is a fault to be found."""
     server = image.program.server
-    return (isinstance(server, str) and server in SERVERS) or "jenkins" in image.binaries
+    is_named = isinstance(server, str) and server in SERVERS
+    return is_named or bool(server_spec(server).administered) or "jenkins" in image.binaries
 
 
 def adjusted(program: Program, expected: Iterable[int], settings: Iterable[str]) -> Program:

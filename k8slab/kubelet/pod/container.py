@@ -33,7 +33,7 @@ class Container:
         stopping: it is being killed.
         earlier: what this run logged before the lab was opened from a file, and until when.
         demand: what others have asked of its current run lately.
-        client: what works with the API server as long as it runs (`containers.clients`).
+        client: what works with the API server as long as it runs (`Plugin.clients`).
         sessions: what runs beside its own process or listens to it (exec, attach).
     """
 

@@ -13,7 +13,8 @@ from k8slab.kubelet.pod.environment import ConfigError
 from k8slab.runtime.distribution import files_of
 from k8slab.runtime.identity import CAPABILITIES, EVERYTHING, USUAL, Identity, Machine
 from k8slab.runtime.packages import commands_of, packages_of
-from k8slab.runtime.users import PEOPLE, User, listed
+from k8slab.runtime.plugin import User
+from k8slab.runtime.users import PEOPLE, listed
 
 
 def identity(pod: core.Pod, container: Any, user: str, image: Image | None = None) -> Identity:

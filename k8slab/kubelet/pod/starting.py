@@ -5,7 +5,6 @@ from __future__ import annotations
 from functools import partial
 from typing import Any, Protocol
 
-from k8slab.apps.common.init_scripts import opening
 from k8slab.containers.execution import EXEC_LIMIT
 from k8slab.containers.images import Image, InvalidReference, Pull, PullError, image_id, parse_reference
 from k8slab.containers.pull_secrets import Credential, read
@@ -22,6 +21,8 @@ from k8slab.kubelet.volumes.setup import with_subpaths
 from k8slab.runtime.exchange import Answer
 from k8slab.runtime.identity import Identity
 from k8slab.runtime.numbers_text import go_duration, quoted
+from k8slab.runtime.registry import plugins
+from k8slab.runtime.servers import first_request
 from k8slab.sim.clock import MILLISECOND, SECOND
 
 MOST_TOLD = 50
@@ -327,12 +328,10 @@ class Starter:
         worker.event("Normal", "Started", "Container started", container)
         worker.watch_end(container)
         worker.sharing.joined(container)
-        if "NGINX_VERSION" in env and (folders := tuple(f"{each.path}/" for each in process.mounts if each.whole)):
-            from k8slab.apps.web.nginx.logs import opened
-
-            made = opened(process, folders, now)
-            worker.callers.answered(container, Answer(200, files=made))
-        if opening(process.program) is not None:
+        for variable, start_hook in plugins().start_hooks.items():
+            if variable in env and (folders := tuple(f"{each.path}/" for each in process.mounts if each.whole)):
+                worker.callers.answered(container, Answer(200, files=start_hook(process, folders, now)))
+        if first_request(process.program) is not None:
             worker.later(process.program.ready_after, self._opened, container, container.starts)
         if container.probes:
             worker.begin_probes(container)
@@ -354,7 +353,7 @@ class Starter:
 
     def _opened(self, container: Container, run: int) -> None:
         """A database listens: it has filled its directory, whether somebody asks it or not."""
-        request = opening(container.process.program) if container.process is not None else None
+        request = first_request(container.process.program) if container.process is not None else None
         if request is None or container.starts != run or container.state != RUNNING:
             return
         answer = container.process.exchange(request, self.worker.clock.now, False)

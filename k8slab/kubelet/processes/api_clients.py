@@ -10,6 +10,7 @@ from k8slab.apiserver.tokens.validator import account_groups
 from k8slab.client import Client
 from k8slab.kubelet.pod.container import Container
 from k8slab.runtime.program import Program
+from k8slab.runtime.registry import plugins
 from k8slab.sim.clock import MILLISECOND
 
 SAID_AFTER, ENDS_AFTER = 100 * MILLISECOND, 200 * MILLISECOND
@@ -26,11 +27,11 @@ def worked(
         pod, container: where it runs; what goes on working is the container's `client` until it ends.
         argv, env: its command line and variables.
     """
-    from k8slab.containers.clients import CLIENTS, Task
+    from k8slab.runtime.api_client import Task
 
     own = client_of(client, pod, program.client)
     seed = int.from_bytes(hashlib.sha256(pod.metadata.uid.encode()).digest()[:8], "big")
-    work = CLIENTS[program.client](Task(own, pod.metadata.namespace, argv, env, seed))
+    work = plugins().clients[program.client](Task(own, pod.metadata.namespace, argv, env, seed))
     if work.stays is not None:
         container.client = work.stays
         work.stays.start()

@@ -7,13 +7,12 @@ import re
 from typing import Any
 
 from k8slab.api import core_v1 as core
-from k8slab.apps.otherlang.compiled import STARTERS, brings_source
 from k8slab.containers.command_support import runs_here
 from k8slab.containers.images import Image
 from k8slab.containers.process import Process
 from k8slab.kubelet.pod.environment import expand
 from k8slab.kubelet.pod.starting import StartError
-from k8slab.kubelet.processes.ports import clash, unable_to_bind
+from k8slab.kubelet.processes.ports import clash
 from k8slab.kubelet.volumes.setup import Files, mount_points, mounted
 from k8slab.kubelet.volumes.sharing import shares
 from k8slab.runtime.filesystem import MARK, PROGRAMS, STANDARD, Attributes
@@ -22,11 +21,11 @@ from k8slab.runtime.mounts import Mount, room
 from k8slab.runtime.origin import Origin
 from k8slab.runtime.packages import STAND_IN, commands_of, packages_of
 from k8slab.runtime.program import Program
-from k8slab.runtime.servers import prepared
+from k8slab.runtime.registry import plugins, process_spec
+from k8slab.runtime.servers import prepared, runs_source, unable_to_bind
 from k8slab.runtime.users import root_groups
 from k8slab.runtime.versions import version_told
 from k8slab.shell.builtin.control import options_of
-from k8slab.shell.builtin.table import COMMANDS
 from k8slab.shell.commandline import SHELLS, command_node
 
 INTERPRETERS = frozenset(("python", "python3", "perl", "php", "ruby", "node", "sh", "bash", "ash"))
@@ -157,7 +156,7 @@ def _check_path(command: str, env: dict[str, str], mounts: tuple[Mount, ...], fi
 
 def _installed(word: str, packages: tuple[str, ...]) -> bool:
     """Whether a program has a command of its own, which knows its options."""
-    if word in STARTERS:
+    if process_spec(word).runs_source:
         return False
     return word in INTERPRETERS or (bool(packages) and word.rpartition("/")[2] in commands_of(packages))
 
@@ -184,11 +183,11 @@ def _is_program(argv: list[str], name: str, spec: core.Container, image: Image, 
     if image.program.stand_in:
         volumes = tuple(mount.mountPath for mount in spec.volumeMounts or ())
         commands = commands_of(image.packages).keys() - {*image.binaries}
-        is_client = name in commands and name not in COMMANDS
+        is_client = name in commands and name not in plugins().commands
         return not runs_here(argv, bool(spec.command) or is_client, files, volumes, commands)
     if image.any_command:
         return not (spec.command and name in SHELLS)
-    if brings_source(argv, files, spec.workingDir or image.workdir or "/"):
+    if runs_source(argv, files, spec.workingDir or image.workdir or "/"):
         return False
     if name in INTERPRETERS and len(argv) == 1:
         # It reads its script from standard input, unless the image's own line leaves out which one it serves with.

@@ -7,7 +7,6 @@ from dataclasses import replace
 from typing import Any, Protocol
 
 from k8slab.api import core_v1 as core
-from k8slab.apps.samples.echo_servers import TELLS_ENVIRONMENT
 from k8slab.client import Client
 from k8slab.containers.images import Image
 from k8slab.containers.images.settings import has_settings
@@ -25,6 +24,7 @@ from k8slab.kubelet.processes.ports import taken_ports
 from k8slab.kubelet.processes.sampling import Sampler
 from k8slab.kubelet.processes.standin import chosen, fitted, set_up
 from k8slab.kubelet.volumes.setup import with_subpaths
+from k8slab.runtime.registry import server_spec
 
 
 class Launching(Host, Protocol):
@@ -169,7 +169,6 @@ def _is_scheduler(spec: core.Container, image: Image) -> bool:
 
 def _tells(image: Image) -> bool:
     """Whether what an image starts by itself may show its environment: a script that it brings, or such a server."""
-    server = image.program.server
-    return (isinstance(server, str) and server in TELLS_ENVIRONMENT) or (
+    return server_spec(image.program.server).shows_environment or (
         not image.binaries and bool(image.cmd) and image.cmd[0] in ("python", "python3", "node", "ruby")
     )

@@ -8,13 +8,10 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.kubelet.pod.container import RUNNING
 from k8slab.runtime.program import Program
-from k8slab.sim.clock import MILLISECOND
 
 if TYPE_CHECKING:
     from k8slab.kubelet.pod.container import Container
 
-NGINX_TRIES, PAUSE = 5, 500 * MILLISECOND
-NEVER = 1 << 60
 LISTENS = re.compile(r"(?:listen|bind|addr)[\w.-]*[= ](\[[^\]]+\]|[\w.$()-]+):(\d+)\b")
 """An option with one address and its port, such as `--web.listen-address=127.0.0.1:9100`."""
 URLS = re.compile(r"--listen-[\w-]+=(\S+)")
@@ -23,7 +20,6 @@ LOCAL = re.compile(
 )
 """Options that keep a server to its own machine or Pod, such as `--host 127.0.0.1` and `-b localhost:8000`."""
 EVERYWHERE = ("0.0.0.0", "[::]")
-APACHE = {"httpd", "httpd-foreground", "apache2-foreground"}
 
 
 def taken_ports(containers: list[Container], newcomer: Container) -> frozenset[int]:
@@ -66,31 +62,3 @@ def addresses(words: tuple[str, ...], port: int) -> frozenset[str]:
 def clash(program: Program, taken: frozenset[int]) -> int:
     """The first port of a program that somebody else has; 0: none."""
     return next((port for port in program.ports or () if port in taken), 0)
-
-
-def unable_to_bind(program: Program, name: str, argv: list[str], port: int) -> Program:
-    """A program that cannot have its port: it says so and ends."""
-    words = {name, *(word.rpartition("/")[2] for word in argv)}
-    where, used = f"0.0.0.0:{port}", "Address already in use"
-    ends, every = 200 * MILLISECOND, [f"bind: {used} ({where})"]
-    if "nginx" in words:
-        # It tries for a while.
-        line = f"bind() to {where} failed (98: {used})"
-        starts = ("{date} {time} [emerg] 1#1:", "nginx: [emerg]")  # its error log and standard error
-        logs = [(turn * PAUSE, f"{start} {line}") for turn in range(NGINX_TRIES) for start in starts]
-        ends = NGINX_TRIES * PAUSE
-        logs.append((ends, "nginx: [emerg] still could not bind()"))
-        return program.but(logs=tuple(logs), log_every=None, runs_for=ends, exit_code=1, ready_after=NEVER)
-    if words & APACHE:
-        every = [
-            f"(98){used}: AH00072: make_sock: could not bind to address {where}",
-            "no listening sockets available, shutting down",
-            "AH00015: Unable to open logs",
-        ]
-    elif "redis-server" in words:
-        every = [
-            f"1:M {{redis}} # Warning: Could not create server TCP listening socket *:{port}: bind: {used}",
-            f"1:M {{redis}} # Failed listening on port {port} (tcp), aborting.",
-        ]
-    logs = [(ends // 2, line) for line in every]
-    return program.but(logs=tuple(logs), log_every=None, runs_for=ends, exit_code=1, ready_after=NEVER)

@@ -24,10 +24,10 @@ from k8slab.runtime.filesystem import FileSystem, removed
 from k8slab.runtime.outcome import FOREVER
 from k8slab.runtime.packages import added
 from k8slab.runtime.program import Program
+from k8slab.runtime.registry import plugins
 from k8slab.runtime.system_files import VIRTUAL
 from k8slab.runtime.titles import Task
 from k8slab.runtime.versions import version_told
-from k8slab.shell.builtin.table import COMMANDS
 from k8slab.shell.commandline import command_node
 from k8slab.shell.endless import endless
 from k8slab.shell.process_state import MAIN
@@ -85,7 +85,7 @@ class Exec(Session):
         known = found in image.binaries or name in image.binaries or name in process.program.checks
         if image.shell:
             files = process.files_at(self.clock.now)
-            installed = name in (process.commands or COMMANDS) and name not in removed(files)
+            installed = name in (process.commands or plugins().commands) and name not in removed(files)
             known = known or installed or found in files or name in added(files)
             known = known or version_told(name, self.command, process.env, process.image) is not None
         if image.shell and "/" in found and (unfit := self._unfit(found)):
@@ -111,7 +111,7 @@ class Exec(Session):
         """The programs of the image, which the shell's own commands do not stand for."""
         image = self.kubelet.launcher.image_of(self.worker.pod, self.container.spec)
         names = [word.rsplit("/", 1)[-1] for word in (image.binaries if image is not None else ())]
-        return tuple(name for name in names if name not in (self.container.process.commands or COMMANDS))
+        return tuple(name for name in names if name not in (self.container.process.commands or plugins().commands))
 
     def _refuse(self, reason: str) -> None:
         if reason.startswith(NOT_SIMULATED):

@@ -1,7 +1,4 @@
-"""`etcdctl user`, `role` and `auth`: who may read and write which keys, once authentication is enabled.
-
-Accounts are plain data: ``{"users": {name: [roles]}, "roles": {name: [[type, key, end], ...]}}``.
-"""
+"""`etcdctl user`, `role` and `auth`; `k8slab.etcd.accounts` is the server side."""
 
 from __future__ import annotations
 

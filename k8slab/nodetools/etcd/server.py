@@ -7,11 +7,11 @@ import json
 from collections.abc import Iterator
 from typing import Any
 
+from k8slab.etcd.accounts import serve as serve_account
 from k8slab.etcd.leases import NO_LEASE, expire
 from k8slab.etcd.leases import serve as serve_lease
 from k8slab.etcd.requests import NO_KEY, facts, holds, leased, refusal, version, with_leases
 from k8slab.etcd.transactions import transact
-from k8slab.nodetools.etcd import auth
 from k8slab.runtime.admin_protocol import Task
 from k8slab.runtime.exchange import Answer, HTTPRequest, Site
 from k8slab.runtime.origin import Origin
@@ -52,7 +52,7 @@ def _own(data: dict[str, Any], verb: str, asked: dict[str, Any]) -> dict[str, An
     elif verb == "move_leader":
         reply = {"refused": "Error: etcdserver: bad leader transferee"}
     elif verb == "account":
-        reply = auth.serve(data.setdefault("accounts", {}), asked) or {"done": True}
+        reply = serve_account(data.setdefault("accounts", {}), asked) or {"done": True}
     elif verb == "put" and not leased(leases, asked):
         reply = {"refused": f"Error: {NO_LEASE}"}
     for key in dropped:

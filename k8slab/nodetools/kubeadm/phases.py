@@ -10,8 +10,9 @@ from typing import TYPE_CHECKING
 import yaml
 
 from k8slab.api.documents import map_at
-from k8slab.machine.pki_paths import NAMES, Argv, parted
+from k8slab.machine.pki_paths import NAMES, parted
 from k8slab.nodetools.kubeadm.upgrade import MANIFESTS, kubectl
+from k8slab.runtime.plugin import Argv
 
 if TYPE_CHECKING:
     from k8slab.shell.run import Shell

@@ -9,12 +9,10 @@ from fnmatch import fnmatchcase
 from typing import TYPE_CHECKING
 
 from k8slab.machine import units
-from k8slab.machine.units import SERVICES, WANTED
+from k8slab.machine.units import SERVICES, UNITS, WANTED
 
 if TYPE_CHECKING:
     from k8slab.shell.run import Shell
-
-UNITS = "/usr/lib/systemd/system"
 
 
 def is_enabled(shell: Shell, name: str) -> bool:

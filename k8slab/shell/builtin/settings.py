@@ -11,7 +11,6 @@ from k8slab.shell.run import Shell
 if TYPE_CHECKING:
     from k8slab.shell.run import Shell
 
-Argv = list[str]
 USUAL = frozenset(
     "checkwinsize cmdhist complete_fullquote extquote force_fignore globasciiranges globskipdots hostcomplete "
     "interactive_comments patsub_replacement progcomp promptvars sourcepath".split()

@@ -12,10 +12,9 @@ from urllib.parse import parse_qs, unquote
 
 from k8slab.apps.nosql.elasticsearch import security
 from k8slab.apps.nosql.elasticsearch.queries import aggregated, fits, mapping, ordered, unknown
-from k8slab.containers.images.variables import versions
 from k8slab.runtime.admin_protocol import Ensemble, Task, neighbours
 from k8slab.runtime.exchange import Answer, HTTPRequest, Site
-from k8slab.runtime.origin import Origin
+from k8slab.runtime.origin import Origin, versions
 from k8slab.sim.clock import MILLISECOND, SECOND
 
 Reply = tuple[int, Any]

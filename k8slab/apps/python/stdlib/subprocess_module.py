@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.apps.python.stdlib.threading_module import Task
 from k8slab.apps.python.values import Module
-from k8slab.shell.syntax import parse
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
@@ -76,7 +75,7 @@ def run(session: Session, line: Any, captured: bool, **options: Any) -> tuple[in
         words = ["env", "-i", f"PATH={shell.vars.get('PATH')}", *map("=".join, options["env"].items()), *words]
     if options.get("timeout") is not None:
         words = ["timeout", str(options["timeout"]), *words]
-    node, began = parse(shlex.join(words) + " 2>&1" * (options.get("stderr") == STDOUT)), shell.now
+    node, began = shell.parse_sh(shlex.join(words) + " 2>&1" * (options.get("stderr") == STDOUT)), shell.now
     with shell.apart():
         shell.cwd = shell.path(str(options.get("cwd") or "."))
         if (given := options.get("input")) is not None:

@@ -10,8 +10,10 @@ from typing import Any
 
 from k8slab.apps.sql.engine import CHANGING, Engine, SqlError, identifiers
 from k8slab.apps.sql.statements import outside_quotes, pieces, split
-from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Site
+from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Server, Site
 from k8slab.runtime.origin import Origin
+from k8slab.runtime.plugin import Env
+from k8slab.runtime.program import Program
 from k8slab.runtime.server_files import Disk
 from k8slab.sim.timestamps import rfc3339_micro
 
@@ -245,3 +247,8 @@ def explained(error: str, text: str) -> Refusal:
         return Refusal(102, f"Incorrect syntax near '{found[1]}'.", 15)
     verb = (text.split() or [""])[0]
     return Refusal(102, f"Incorrect syntax near '{verb}'. (k8slab: {error})", 15)
+
+
+def create(origin: Origin, env: Env, program: Program) -> Server:
+    """Return the server."""
+    return SqlServer(origin)

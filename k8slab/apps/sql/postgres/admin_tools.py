@@ -118,10 +118,8 @@ def pg_ctl(shell: Shell, argv: Argv) -> int:
         shell.complain("pg_ctl: another server might be running; trying to start server anyway")
         return 1
     elif verb in ("stop", "restart"):
-        from k8slab.shell.commandline import command_node
-
         shell.write("waiting for server to shut down....")
-        shell.run(command_node(["sh", "-c", "kill -INT 1"], {}))
+        shell.run_sh("kill -INT 1")
         shell.write(" done\nserver stopped\n")
     else:
         shell.complain('pg_ctl: no operation specified\nTry "pg_ctl --help" for more information.')

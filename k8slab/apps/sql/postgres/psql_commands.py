@@ -50,9 +50,7 @@ def special(shell: Shell, options: Options, line: str) -> int:
     elif name == "copy":
         return _copy(shell, options, line)
     elif name == "!":
-        from k8slab.shell.commandline import command_node
-
-        shell.run(command_node(["sh", "-c", line[2:].strip()], {}))
+        shell.run_sh(line[2:].strip())
     elif name == "echo":
         shell.write(" ".join(word.strip("'") for word in words) + "\n")
     elif name == "encoding":

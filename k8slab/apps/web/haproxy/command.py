@@ -11,6 +11,8 @@ from k8slab.apps.web.haproxy.configuration import Line, Mistake, Proxy, after
 from k8slab.apps.web.haproxy.server import HAProxy
 from k8slab.commands.network.httpd import STARTS
 from k8slab.runtime.entrypoints import replaced
+from k8slab.runtime.origin import Origin
+from k8slab.runtime.plugin import Env, Files
 from k8slab.runtime.program import Program
 from k8slab.runtime.resolver import is_address
 
@@ -116,3 +118,8 @@ def _start(shell: Shell, argv: Argv, server: HAProxy) -> int:
         shell.block()
     shell.sleep(STARTS)  # it listens before it leaves its caller
     return 0
+
+
+def prepare(program: Program, origin: Origin, env: Env, files: Files) -> Program | None:
+    """Return None: the command always runs, because it has to read haproxy.cfg."""
+    return None

@@ -14,7 +14,7 @@ from k8slab.sim.timestamps import rfc3339
 
 if TYPE_CHECKING:
     from k8slab.apps.web.nginx.server import Exchange
-    from k8slab.containers.process_output import Speech
+    from k8slab.runtime.plugin import ContainerProcess
 
 LOGS = "/var/log/nginx"
 ACCESS, ERROR = f"{LOGS}/access.log", f"{LOGS}/error.log"
@@ -80,7 +80,7 @@ def complained(exchange: Exchange) -> tuple[tuple[str, ...], tuple[tuple[str, st
     return (), ((path, exchange.site.files.get(path, "") + lines),)
 
 
-def opened(process: Speech, folders: tuple[str, ...], now: int) -> tuple[tuple[str, str], ...]:
+def opened(process: ContainerProcess, folders: tuple[str, ...], now: int) -> tuple[tuple[str, str], ...]:
     """The log files that nginx makes at its start in volumes, which hide the links of its image.
 
     What it says at its start goes there, not into the container's own log.

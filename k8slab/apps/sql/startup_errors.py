@@ -14,7 +14,7 @@ from k8slab.runtime.bitnami import MAKER
 from k8slab.runtime.mounts import room
 
 if TYPE_CHECKING:
-    from k8slab.containers.execution import Execution
+    from k8slab.runtime.plugin import ContainerProcess
     from k8slab.runtime.program import Program
 
 READ_ONLY = "Read-only file system"
@@ -31,7 +31,7 @@ REMOVED = {
 """Options of MySQL that older manifests have, and the first versions that no longer know them."""
 
 
-def unwritable(process: Execution, program: Program) -> str:
+def unwritable(process: ContainerProcess, program: Program) -> str:
     """The last words of a database that cannot start; empty where it starts, or is another program."""
     if program.server not in ("postgres", "mysql") or MAKER in process.image:
         return ""
@@ -44,7 +44,7 @@ def unwritable(process: Execution, program: Program) -> str:
     return (_outdated(process) if name == "mysql" else "") or (words(process) if process.identity.read_only else "")
 
 
-def _outdated(process: Execution) -> str:
+def _outdated(process: ContainerProcess) -> str:
     version = tuple(map(int, re.findall(r"\d+", process.env.get("MYSQL_VERSION", ""))[:2]))
     for name, since in REMOVED.items():
         if version >= since and (value := _setting(process, name.replace("-", "[-_]"), "")):
@@ -55,7 +55,7 @@ def _outdated(process: Execution) -> str:
     return ""
 
 
-def _setting(process: Execution, name: str, usual: str) -> str:
+def _setting(process: ContainerProcess, name: str, usual: str) -> str:
     """A place as the command line names it, or else the last file of settings that does."""
     files = [str(text) for path, text in process.files.items() if path.endswith((".cnf", ".conf"))]
     pattern = rf"(?:^[ \t]*|--|-c ?){name} *= *['\"]?([^\s'\",]*)"
@@ -63,7 +63,7 @@ def _setting(process: Execution, name: str, usual: str) -> str:
     return found[-1] if found else usual
 
 
-def _postgres(process: Execution) -> str:
+def _postgres(process: ContainerProcess) -> str:
     data = process.env.get("PGDATA", "")
     if data and not data.startswith("/var/lib/postgresql/") and not room(process.mounts, data):
         return f"mkdir: cannot create directory ‘{data}’: {READ_ONLY}"
@@ -77,7 +77,7 @@ def _postgres(process: Execution) -> str:
     )
 
 
-def _mysql(process: Execution) -> str:
+def _mysql(process: ContainerProcess) -> str:
     temporary = _setting(process, "tmpdir", process.env.get("TMPDIR") or "/tmp")
     socket = _setting(process, "socket", "/var/run/mysqld/mysqld.sock")
     if not room(process.mounts, temporary):
@@ -89,7 +89,7 @@ def _mysql(process: Execution) -> str:
     return why + "\n{micro} 0 [ERROR] [MY-010119] [Server] Aborting"
 
 
-def _mariadb(process: Execution) -> str:
+def _mariadb(process: ContainerProcess) -> str:
     temporary = _setting(process, "tmpdir", process.env.get("TMPDIR") or "/tmp")
     if not room(process.mounts, temporary):
         why = f"mariadbd: Can't create/write to file '{temporary}/ibXq3Tzk' (Errcode: 30 \"{READ_ONLY}\")"
@@ -100,7 +100,7 @@ def _mariadb(process: Execution) -> str:
     return f"{{day}} {{time}} 0 [ERROR] {why}\n{{day}} {{time}} 0 [ERROR] Aborting"
 
 
-IMAGES: dict[str, tuple[str, Callable[[Execution], str] | None]] = {
+IMAGES: dict[str, tuple[str, Callable[[ContainerProcess], str] | None]] = {
     **dict.fromkeys(("postgres", "postgis", "pgvector"), ("postgres", _postgres)),
     "mysql": ("mysql", _mysql),
     "mariadb": ("mysql", _mariadb),

@@ -1,1 +1,0 @@
-"""What the programs of well-known images do: one file a program."""

@@ -1,0 +1,36 @@
+"""Module names of earlier releases can still be imported."""
+
+import pickle
+from importlib import import_module
+
+from k8slab import moved
+
+
+def test_every_old_name_leads_to_its_contents():
+    assert len(moved.table()) > 700
+    for old, news in moved.table().items():
+        module = import_module(old)
+        for new in news:
+            own = [name for name, value in vars(import_module(new)).items() if getattr(value, "__module__", "") == new]
+            assert [name for name in own if not hasattr(module, name)] == [], old
+
+
+def test_a_module_that_moved_whole_is_the_same_object():
+    from k8slab.cluster.keeping import savedlab as old
+
+    from k8slab.cluster.persistence import savedlab as new
+
+    assert old is new
+    assert new.__name__ == new.__spec__.name == "k8slab.cluster.persistence.savedlab"
+
+
+def test_a_module_that_became_a_package_keeps_its_names():
+    from k8slab.cluster.faults import Faults, injection
+
+    assert Faults is injection.Faults
+
+
+def test_a_pickle_that_names_an_old_module_loads():
+    from k8slab.runtime.program import Program
+
+    assert pickle.loads(b"ck8slab.containers.program\nProgram\n.") is Program
