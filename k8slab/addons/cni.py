@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any
 
+from k8slab.runtime import node_queries, queries
 from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Site
 from k8slab.runtime.origin import Origin, klogged
 from k8slab.runtime.plugin import Env, Files
@@ -49,14 +50,14 @@ class NetworkPlugin:
         """What it has written since its start: (Unix microseconds, line)."""
         if site.ask is None:
             return []
-        facts = json.loads(site.ask("machine", ("facts",)))
+        facts = json.loads(site.ask(node_queries.NodeFacts()))
         lines = VXLAN.format(**facts).strip().splitlines() if self.name == FLANNEL else _routed(site, facts["name"])
         return klogged(lines, site.started, site.wall)
 
 
 def _routed(site: Site, own: str) -> Iterator[str]:
     """kindnetd goes through the nodes, and makes a route to the Pods of each other one."""
-    nodes: tuple[Any, ...] = site.ask("view", "").nodes() if site.ask is not None else ()
+    nodes: tuple[Any, ...] = site.ask(queries.ClusterView()).nodes() if site.ask is not None else ()
     for node in nodes:
         given = (node.status.addresses if node.status is not None else None) or ()
         address = next((each.address for each in given if each.type == "InternalIP"), "")

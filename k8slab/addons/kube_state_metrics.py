@@ -8,6 +8,7 @@ from typing import Any
 
 from k8slab.api.quantity import nano
 from k8slab.apiserver.exposition import sample
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Server, Site
 from k8slab.runtime.origin import Origin
 from k8slab.runtime.plugin import Env
@@ -188,7 +189,7 @@ class StateMetrics:
             return Answer(200, "OK", TEXT)
         if request.route != "/metrics":
             return Answer(200, INDEX, HTML) if request.route == "/" else Answer(404, "404 page not found\n", TEXT)
-        known = site.ask("view", "") if site.ask is not None else None
+        known = site.ask(queries.ClusterView()) if site.ask is not None else None
         return Answer(200, "".join(figures(known)) if known is not None else "", TEXT)
 
 

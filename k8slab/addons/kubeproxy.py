@@ -6,6 +6,7 @@ import json
 from dataclasses import dataclass
 
 from k8slab.machine.proxy_mode import mode_of
+from k8slab.runtime import node_queries, queries
 from k8slab.runtime.exchange import OTHER, REFUSED, Answer, HTTPRequest, Site
 from k8slab.runtime.origin import Origin, klogged
 from k8slab.runtime.plugin import Env, Files
@@ -50,14 +51,14 @@ class KubeProxy:
         """Answer a question about its node, which knows."""
         if request.protocol != "http":
             return Answer(OTHER)
-        answer: Answer = site.ask("proxy", request) if site.ask is not None else Answer(REFUSED)
+        answer: Answer = site.ask(queries.ProxyPage(request)) if site.ask is not None else Answer(REFUSED)
         return answer
 
     def told(self, site: Site) -> list[tuple[int, str]]:
         """What it has written since its start: (Unix microseconds, line)."""
         path = self.origin.option("config") or CONFIG
         text = site.versions(path)[0][1] if site.versions is not None else site.files.get(path)
-        facts = json.loads(site.ask("machine", ("facts",))) if site.ask is not None else {}
+        facts = json.loads(site.ask(node_queries.NodeFacts())) if site.ask is not None else {}
         values = {
             "mode": mode_of(self.origin.argv, text or ""), "address": facts.get("address", ""),
             "version": self.origin.tag,

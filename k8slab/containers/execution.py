@@ -8,8 +8,12 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
+from msgspec.structs import astuple
+from msgspec.structs import replace as replaced
+
 from k8slab.containers.response_samples import Samples
 from k8slab.containers.webserver import unhidden
+from k8slab.runtime import queries
 from k8slab.runtime.appended_files import Version, whole
 from k8slab.runtime.console import EOF, SIZE, TEXT, Arrival, Input, Terminal
 from k8slab.runtime.distribution import files_of
@@ -20,6 +24,7 @@ from k8slab.runtime.outcome import MAX_STEPS
 from k8slab.runtime.packages import commands_of
 from k8slab.runtime.plugin import Command
 from k8slab.runtime.program import Program
+from k8slab.runtime.queries import Ask, Query
 from k8slab.runtime.registry import process_spec
 from k8slab.runtime.resolver import CONFIGURATION, HOSTS
 from k8slab.runtime.sockets import ACCEPTED
@@ -37,10 +42,6 @@ DAEMON = 40
 """The number of the first server that a script leaves in the background."""
 EXEC_LIMIT = 3600 * SECOND
 YEAR = EXEC_LIMIT * 24 * 365
-NAMED = frozenset(("dns", "resolve", "http", "tcp", "exchange"))
-"""Questions in which hosts have names."""
-OWN = ("processes", "tasks", "ports")
-"""Questions whose answers depend on which process asks."""
 TOO_MANY = "Error from server (TooManyRequests): Too many requests, please try again later.\n"
 
 
@@ -56,7 +57,7 @@ class Execution:
         files: the container's file system at the start.
         serves: commands that start the image's program (`exec nginx -g "daemon off;"`).
         declared: container ports of the spec.
-        ask: bound function for questions to the world outside, `(kind, target) -> answer`.
+        ask: bound function that answers queries to the world outside.
         clock: for the present, when questions are asked.
         argv: the command line.
         stdin, tty: it has standard input, it runs at a terminal: what it writes is kept as it is, not by lines.
@@ -150,7 +151,7 @@ class Execution:
         files: dict[str, str] | None = None,
         serves: tuple[str, ...] = (),
         declared: tuple[int, ...] = (),
-        ask: Callable[[str, Any], Any] | None = None,
+        ask: Ask | None = None,
         clock: Any = None,
         argv: tuple[str, ...] = (),
         stdin: bool = False,
@@ -481,33 +482,32 @@ class Execution:
         self._asked = offset
         return True
 
-    def _question(self, kind: str, target: Any) -> Any:
-        if kind in ("exchange", "query", "kubectl") and self._unheard():
-            if kind == "kubectl":
-                return 1, "", TOO_MANY, 0
-            *place, request = target
-            target = (*place, request._replace(unheard=len(self.answers) + 1))
+    def _question(self, query: Query[Any]) -> Any:
+        if isinstance(query, queries.Kubectl) and self._unheard():
+            return 1, "", TOO_MANY, 0
+        if isinstance(query, queries.Exchange | queries.DnsQuery) and self._unheard():
+            query = replaced(query, request=query.request._replace(unheard=len(self.answers) + 1))
         if self.running is None:
-            return self.ask_with({}, kind, target)
-        answer = self.ask_with(self.running.files, kind, target)
-        if kind == "exchange" and self.samples is not None:
-            return self.samples.then(target, self.started + self.running.now, Answer(*answer))
+            return self.ask_with({}, query)
+        answer = self.ask_with(self.running.files, query)
+        if isinstance(query, queries.Exchange) and self.samples is not None:
+            return self.samples.then(astuple(query), self.started + self.running.now, Answer(*answer))
         return answer
 
-    def ask_with(self, files: Mapping[str, Any], kind: str, target: Any) -> Any:
-        """Ask the world outside; where somebody has edited the files that say who has a name, it is told these."""
-        if kind == "usage" and self.neighbour is None:
+    def ask_with(self, files: Mapping[str, Any], query: Query[Any]) -> Any:
+        """Ask the world outside, with /etc/hosts and /etc/resolv.conf from `files` if they were edited."""
+        if self.neighbour is None and isinstance(query, queries.MemoryUsage):
             return 1 << 20  # a script that asks what it uses itself
-        if self.neighbour is None and kind in (*OWN, "root", "environ", "signal", "put"):
-            return self.ask(kind, self if kind in OWN else (self, target))
+        if self.neighbour is None and isinstance(query, queries.ProcessQuery):
+            return self.ask(queries.FromProcess(self, query))
         main = self if self.neighbour is None else self.neighbour
-        if kind in NAMED and main.etc is not None:
+        if isinstance(query, queries.HostQuery) and main.etc is not None:
             if main.names is None:
                 main.names = {path: main.etc().get(path, "") for path in (HOSTS, CONFIGURATION)}
             found = {path: str(files.get(path, "")) for path in main.names}
             if found != main.names:
-                return self.ask("etc", (found, kind, target))
-        return self.ask(kind, target)
+                return self.ask(queries.WithEtcFiles(found, query))
+        return self.ask(query)
 
     def titles(self) -> list[list[object]]:
         """Numbers and titles of its first processes, as `ps` shows them."""

@@ -12,9 +12,10 @@ from functools import partial
 from typing import Any
 
 from k8slab.containers.command_support import runs_here
-from k8slab.containers.execution import EXEC_LIMIT, LOOK_AHEAD, NAMED
+from k8slab.containers.execution import EXEC_LIMIT, LOOK_AHEAD
 from k8slab.containers.resource_usage import SHELL_MEMORY, Consumption, grows_to
 from k8slab.containers.webserver import respond
+from k8slab.runtime import queries
 from k8slab.runtime.appended_files import whole
 from k8slab.runtime.console import INTERRUPT
 from k8slab.runtime.crash import crashed
@@ -22,6 +23,7 @@ from k8slab.runtime.exchange import CHANGING, EMPTY, LOOPBACK, OTHER, OUT_OF_MEM
 from k8slab.runtime.identity import EVERYTHING
 from k8slab.runtime.origin import Origin, own_address
 from k8slab.runtime.program import Program
+from k8slab.runtime.queries import Query
 from k8slab.runtime.resolver import gateway_of
 from k8slab.runtime.servers import is_restless
 from k8slab.shell import Outcome, Shell, endless
@@ -58,13 +60,13 @@ class Inquiry:
         self.hosts: set[str] = set()
         """Whom it has asked."""
 
-    def ask(self, further: Any, kind: str, target: Any) -> Any:
+    def ask(self, further: Any, query: Query[Any]) -> Any:
         """Pass a question on."""
-        self.asked = self.asked or (kind in ("exchange", "http", "tcp") and target[0] in LOOPBACK)
-        self.asked = self.asked or (kind == "ports" and self._ports is None)
-        if kind in NAMED:
-            self.hosts.add(str(target if isinstance(target, str) else target[0]))
-        return further(kind, target)
+        self.asked = self.asked or (isinstance(query, queries.PortQuery) and query.host in LOOPBACK)
+        self.asked = self.asked or (isinstance(query, queries.Ports) and self._ports is None)
+        if isinstance(query, queries.HostQuery):
+            self.hosts.add(query.host)
+        return further(query)
 
 
 class Process(Consumption):

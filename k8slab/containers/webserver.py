@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import posixpath
 from functools import partial
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
+from k8slab.runtime import queries
 from k8slab.runtime.bitnami import settled
 from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Site
 from k8slab.runtime.mounts import mount_of
 from k8slab.runtime.origin import Origin, own_address, versions
+from k8slab.runtime.queries import Ask
 from k8slab.runtime.servers import server_of
 
 if TYPE_CHECKING:
@@ -63,10 +65,15 @@ def site_of(process: Execution, now: int) -> Site:
         return mount.read_only if mount is not None else process.identity.read_only
 
     wall, files = process.wall + now - process.started, process.files_at(now)
-    ask = partial(process.ask_with, files) if process.ask else None
+    ask = partial(_ask, partial(process.ask_with, files)) if process.ask else None
     env = settled(process.env, process.image)
     volumes = tuple(mount.path.rstrip("/") + "/" for mount in process.mounts if mount.whole)
     return Site(env, files, wall, process.wall, process.served, ask, process.kept, versions, volumes, before, read_only)
+
+
+def _ask(ask: Ask, query: Any, target: Any = None) -> Any:
+    """Pass on a server's query; a user's own server may also give a kind and a target."""
+    return queries.ask_by_kind(ask, query, target) if isinstance(query, str) else ask(query)
 
 
 def _page(process: Execution, text: str, status: int) -> Answer:

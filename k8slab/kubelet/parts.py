@@ -15,6 +15,7 @@ from k8slab.containers.images import ImageStore
 from k8slab.kubelet.node import NodeSpec
 from k8slab.kubelet.pod.container import Container
 from k8slab.runtime.exchange import Answer, HTTPRequest
+from k8slab.runtime.queries import Query
 from k8slab.sim.clock import Clock
 
 
@@ -120,7 +121,7 @@ class Worker(Protocol):
     def exchange(self, request: HTTPRequest) -> Answer:
         """A request of another program."""
 
-    def ask(self, kind: str, target: Any) -> Any:
+    def ask(self, query: Query[Any]) -> Any:
         """A question of one of its programs to the world outside."""
 
     def watch_end(self, container: Container) -> None:

@@ -8,6 +8,9 @@ from functools import partial
 from operator import itemgetter
 from typing import TYPE_CHECKING, Any
 
+from msgspec.structs import astuple
+from msgspec.structs import replace as replaced
+
 from k8slab.cluster.controlplane import etcd_files
 from k8slab.cluster.controlplane.credentials import credentials
 from k8slab.cluster.controlplane.etcd_endpoint import changes
@@ -22,7 +25,7 @@ from k8slab.kubelet.host.installed_files import is_garbled
 from k8slab.kubelet.host.installed_files import network as network_files
 from k8slab.kubelet.host.journal import process_at
 from k8slab.kubelet.host.log_files import logs
-from k8slab.kubelet.host.queries import CONTAINERD, Host, numbered
+from k8slab.kubelet.host.node_answers import CONTAINERD, Host, numbered
 from k8slab.kubelet.host.runtime_files import live_files
 from k8slab.kubelet.processes.listeners import Listener
 from k8slab.kubelet.volumes.mounts import SECRET
@@ -33,10 +36,12 @@ from k8slab.lab.naming import CommandError
 from k8slab.lab.seat import Seat
 from k8slab.lab.session import Session
 from k8slab.machine.kubectl_session import HELD, is_followed, speaks_first
+from k8slab.runtime import node_queries, queries
 from k8slab.runtime.exchange import LOOPBACK
 from k8slab.runtime.filesystem import MARK, Attributes
 from k8slab.runtime.outcome import FOREVER, Job
 from k8slab.runtime.packages import commands_of, packages_of
+from k8slab.runtime.queries import Query
 from k8slab.shell import Shell
 from k8slab.shell.commandline import command_node
 from k8slab.sim.clock import SECOND
@@ -291,44 +296,53 @@ class _Login:
             if job.end <= until:
                 self.background.end(job.pid)
 
-    def _ask(self, kind: str, target: Any) -> Any:
+    def _ask(self, query: Query[Any]) -> Any:
         self._settle()
-        if kind == "machine" and target[0] in ("login", "reboot"):
-            return self._other(*target)
-        if kind == "machine" and target[0] == "typed":
-            return self._typed()
-        if kind == "machine" and target[0] == "founding":
-            return founding(self.lab.cluster, self.machine._kubelet)
-        if kind == "machine" and target[0] == "port":
-            faults = self.lab.cluster.faults
-            return (faults.close_port if target[1] == "close" else faults.open_port)(self.machine.name, target[2])
-        if kind == "processes" or (kind == "machine" and target[0] == "processes"):
-            return sorted([*self.host.answer(("processes",)), *self.background.processes()])
-        if kind == "machine":
-            return self.host.answer(target)
-        if kind == "ports":
-            return sorted([*self.host.answer((kind,)), *self._listeners()], key=itemgetter(1))
-        if kind == "usage":
-            return 1 << 30
-        if kind in ("root", "environ"):
-            theirs = numbered(self.machine._kubelet, target)
-            if theirs is None:
-                return {}
-            return dict(theirs.env) if kind == "environ" else dict(theirs.files_at(self.lab.cluster.clock.now))
-        if kind == "kubectl":
-            return self._kubectl(*target[:3])
-        if kind == "rehearsal":
-            return self._rehearse(*target)
-        if kind in ("http", "tcp", "exchange") and self._is_held(*target[:2]):
-            forward, port = self._open()[target[1]]
-            return forward.worker.ask(kind, ("127.0.0.1", port, *target[2:]))
+        cluster, kubelet = self.lab.cluster, self.machine._kubelet
+        match query:
+            case node_queries.Login(host, script, typed):
+                return self._other(host, script, typed)
+            case node_queries.Reboot():
+                return self.machine.reboot()
+            case node_queries.TypedLine():
+                return self._typed()
+            case node_queries.InitObjects():
+                return founding(cluster, kubelet)
+            case node_queries.SetPort(verb, port):
+                change = cluster.faults.close_port if verb == "close" else cluster.faults.open_port
+                return change(self.machine.name, port)
+            case queries.Processes() | node_queries.NodeProcesses():
+                return sorted([*self.host.answer(node_queries.NodeProcesses()), *self.background.processes()])
+            case node_queries.NodeQuery():
+                return self.host.answer(query)
+            case queries.Ports():
+                return sorted([*self.host.answer(node_queries.NodePorts()), *self._listeners()], key=itemgetter(1))
+            case queries.MemoryUsage():
+                return 1 << 30
+            case queries.Environment(pid):
+                return dict(theirs.env) if (theirs := numbered(kubelet, pid)) else {}
+            case queries.RootFiles(pid):
+                return dict(theirs.files_at(cluster.clock.now)) if (theirs := numbered(kubelet, pid)) else {}
+            case queries.Kubectl(words, shell, stdin):
+                return self._kubectl(words, shell, stdin)
+            case queries.KubectlDuration(words, stdin):
+                return self._rehearse(words, stdin)
+            case queries.PortQuery():
+                return self._connect(query)
+        return kubelet.world.ask(None, query)
+
+    def _connect(self, query: queries.PortQuery[Any]) -> Any:
+        """Answer a connection: to a forwarded port, to etcd as a journalled input, or over the network."""
+        if self._is_held(query.host, query.port):
+            forward, port = self._open()[query.port]
+            return forward.worker.ask(replaced(query, host="127.0.0.1", port=port))
         kubelet = self.machine._kubelet
-        if kind in ("http", "tcp", "exchange") and target[0] in ("localhost", self.machine.name):
-            target = ("127.0.0.1" if target[0] == "localhost" else kubelet.address, *target[1:])
-        if kind == "exchange" and target[2].protocol == "etcd" and changes(target[2].body):
-            host, port, request = target
+        if query.host in ("localhost", self.machine.name):
+            query = replaced(query, host="127.0.0.1" if query.host == "localhost" else kubelet.address)
+        if isinstance(query, queries.Exchange) and query.request.protocol == "etcd" and changes(query.request.body):
+            host, port, request = astuple(query)
             return self.lab.cluster.faults.tell_etcd(kubelet.node.name, host, str(port), request.body, str(request.tls))
-        return kubelet.world.ask(None, kind, target)
+        return kubelet.world.ask(None, query)
 
     def _kubectl(self, words: list[str], shell: Any, stdin: str) -> tuple[int, str, str, int]:
         """Run it: its exit code, what it prints, what it complains of, and HELD where it goes on."""
@@ -394,10 +408,8 @@ class _Login:
     def _is(self, job: Job, held: Held) -> bool:
         return held.command.split()[-1] in job.command and job.end > self.shell.now
 
-    def _other(self, verb: str, host: str = "", script: str = "", typed: str = "") -> Any:
-        """What concerns whole machines: log into another one, start this one anew."""
-        if verb == "reboot":
-            return self.machine.reboot()
+    def _other(self, host: str, script: str, typed: str) -> tuple[int, str, str]:
+        """Log into another node."""
         host = next((name for name, each in self.lab.cluster.kubelets.items() if each.address == host), host)
         if host not in self.lab.cluster.kubelets:
             return UNREACHABLE, "", f"ssh: Could not resolve hostname {host}: Name or service not known\n"
@@ -446,7 +458,7 @@ class _Login:
         name = {process_at(self.machine._kubelet.begun): "kubelet", CONTAINERD: "containerd"}.get(pid)
         if name is not None:
             self.machine.services[name].restart()
-        for each in self.host.answer(("containers",)) if number in ENDING else ():
+        for each in self.host.answer(node_queries.Containers()) if number in ENDING else ():
             # Servers such as nginx take SIGHUP for a reload; the cluster's own programs end at it.
             if each["pid"] == pid and (number != 1 or each["name"].startswith("kube-")):
                 self.host.order(ENDING[number], each["id"])

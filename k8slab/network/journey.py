@@ -10,6 +10,7 @@ from k8slab.network import ends, stack
 from k8slab.network.hops import REACHED, Hop, Source, ended
 from k8slab.network.names import MACHINE
 from k8slab.network.network import Network
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import NO_ANSWER, OTHER, REFUSED, UNTRUSTED, HTTPRequest
 
 PORTS = {"http": 80, "https": 443, "tcp": 0, "redis": 6379, "mysql": 3306, "postgres": 5432, "postgresql": 5432}
@@ -153,4 +154,6 @@ def _instead(network: Network, address: str) -> str:
 
 def _ports(network: Network, address: str) -> list[int]:
     """The ports that are taken by the programs at an address."""
-    return sorted({each.port for one in network.at(address) if hasattr(one, "ask") for each in one.ask("ports", "")})
+    return sorted(
+        {each.port for one in network.at(address) if hasattr(one, "ask") for each in one.ask(queries.Ports())}
+    )

@@ -6,10 +6,12 @@ from collections.abc import Mapping
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
+from msgspec.structs import astuple
+
 from k8slab.api.core_v1 import Service
 from k8slab.network import ends
 from k8slab.network.hops import REACHED, Hop, Source, ended
-from k8slab.runtime import dns, resolver
+from k8slab.runtime import dns, queries, resolver
 from k8slab.runtime.exchange import NO_ANSWER, Answer, HTTPRequest, Site
 from k8slab.runtime.origin import Origin
 from k8slab.runtime.registry import server_spec
@@ -106,9 +108,9 @@ class Names:
         server = server_spec("coredns").create(Origin(argv=("-conf", path)), {}, None)
         return server.answer(request, Site({}, {path: COREFILE}, served=self._asked, ask=self._help))
 
-    def _help(self, kind: str, target: Any) -> Any:
+    def _help(self, query: queries.Query[Any]) -> Any:
         """What the built-in name server asks."""
-        return self._network.view if kind == "view" else self._outside(*target)
+        return self._outside(*astuple(query)) if isinstance(query, queries.DnsQuery) else self._network.view
 
     def _outside(self, server: str, request: HTTPRequest) -> Answer:
         """What name servers outside of the cluster answer."""

@@ -20,6 +20,7 @@ from k8slab.network.routes import CARD, VXLAN_PORT, Route, to_pods
 from k8slab.network.stack import Machine, Stack
 from k8slab.network.storeview import PastView, StoreView
 from k8slab.network.tap import PATIENCE, Tap
+from k8slab.runtime import queries
 from k8slab.runtime.dns import OUTSIDE
 from k8slab.runtime.exchange import NO_ANSWER, NO_NAME, OTHER, REFUSED, Answer, HTTPRequest
 from k8slab.runtime.recent_requests import Sightings
@@ -163,7 +164,7 @@ class Network(CNI):
         if first is None:
             answer = self.exchange(address, request)
         else:
-            answer = first.ask(None, "exchange", (address, port, request))
+            answer = first.ask(None, queries.Exchange(address, port, request))
         return (-1 if answer.status == OTHER else answer.status), answer.body
 
     def answer_at(self, address: str, port: int, path: str = "/") -> tuple[int, str]:

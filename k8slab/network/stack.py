@@ -16,8 +16,10 @@ from k8slab.network.plugins import PLUGINS, of_image
 from k8slab.network.proxy import health
 from k8slab.network.proxy.proxy import Proxy
 from k8slab.network.proxy.rules import choice
+from k8slab.runtime import queries
 from k8slab.runtime.dns import OUTSIDE
-from k8slab.runtime.exchange import NO_NAME, OTHER, Answer, HTTPRequest
+from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest
+from k8slab.runtime.queries import Query
 from k8slab.runtime.resolver import Lookup, is_address
 
 if TYPE_CHECKING:
@@ -224,34 +226,28 @@ class Stack:
 
     # -- what programs ask --------------------------------------------------------------------------------------------
 
-    def ask(self, sender: Sender | None, kind: str, target: Any) -> Any:
-        """Answer a question of a program, in a Pod or on the machine itself (None).
-
-        `resolve`: how a name is looked up; `dns`: a name's address or ""; `query`: a name server's Answer to
-        `(address, HTTPRequest)`; `packets`: what has passed since a number (`Network.passed`); `view`: what those know
-        that watch the API; `proxy`: what kube-proxy's own pages say to an HTTPRequest; `exchange`: the Answer to
-        `(host, port, HTTPRequest)`; `http` and `tcp`: status and body for `(host, port, path)`. Status 0 means refused,
-        -1 no such name, -2 no answer; an open port that speaks no HTTP is 1 for `tcp`.
-        """
-        if kind in ("dns", "resolve"):
-            found = self.look_up(sender, target)
-            return found if kind == "resolve" else next(iter(found.addresses), "")
-        if kind == "query":
-            return self._network.names.query(self.source(sender), *target)
-        if kind == "view":
-            return self.knowledge.programs
-        if kind == "packets":
-            is_apart = sender is not None and not sender.pod.spec.hostNetwork
-            return self._network.passed(target, [sender.ip] if is_apart else self._seen())
-        if kind == "proxy":
-            return health.answer(self, target)
-        host, port, what = target
-        if kind == "exchange":
-            return self._request(sender, host, port, what)
-        answer = self._request(sender, host, port, HTTPRequest(what, host=host, port=port))
-        if answer.status == OTHER:
-            return (1, answer.body) if kind == "tcp" else (NO_NAME, "")  # the body: what the server says first
-        return answer.status, answer.body
+    def ask(self, sender: Sender | None, query: Query[Any]) -> Any:
+        """Answer a network query of a program, in a Pod or on the node itself (None)."""
+        match query:
+            case queries.Exchange(host, port, request):
+                return self._request(sender, host, port, request)
+            case queries.Connect(host, port, path):
+                answer = self._request(sender, host, port, HTTPRequest(path, host=host, port=port))
+                return (1 if answer.status == OTHER else answer.status), answer.body
+            case queries.AddressOf(host):
+                return next(iter(self.look_up(sender, host).addresses), "")
+            case queries.Resolve(host):
+                return self.look_up(sender, host)
+            case queries.DnsQuery(server, request):
+                return self._network.names.query(self.source(sender), server, request)
+            case queries.ClusterView():
+                return self.knowledge.programs
+            case queries.Packets(after):
+                is_apart = sender is not None and not sender.pod.spec.hostNetwork
+                return self._network.passed(after, [sender.ip] if is_apart else self._seen())
+            case queries.ProxyPage(request):
+                return health.answer(self, request)
+        raise TypeError(f"the network cannot answer {type(query).__name__}")
 
     def _seen(self) -> list[str]:
         """The addresses whose packets pass the machine."""

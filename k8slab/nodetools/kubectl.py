@@ -7,6 +7,7 @@ from itertools import takewhile
 from typing import TYPE_CHECKING, NamedTuple
 
 from k8slab.machine.kubectl_session import BEFORE_VERB, HELD, is_followed
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import Answer, HTTPRequest, Site
 from k8slab.runtime.interaction import at_terminal
 from k8slab.runtime.origin import Origin
@@ -61,7 +62,7 @@ def _delete_beside(shell: Shell, argv: list[str], stdin: str) -> int:
 
     To wait for its end would take the whole cluster along, past what the foreground wants to see meanwhile.
     """
-    lasts = shell.ask("rehearsal", (argv[1:], stdin))
+    lasts = shell.ask(queries.KubectlDuration(argv[1:], stdin))
     code = _run(shell, [*argv, "--wait=false"], stdin, follows=False)
     if lasts is None:
         shell.block()
@@ -72,7 +73,7 @@ def _delete_beside(shell: Shell, argv: list[str], stdin: str) -> int:
 def _run(shell: Shell, argv: list[str], stdin: str, follows: bool) -> int:
     began = shell.now
     while True:
-        code, out, err, again, *written = shell.ask("kubectl", (argv[1:], shell, stdin, shell.now - began))
+        code, out, err, again, *written = shell.ask(queries.Kubectl(argv[1:], shell, stdin, shell.now - began))
         if again in (0, HELD):
             break
         shell.sleep(again)
@@ -127,7 +128,7 @@ class Relay(NamedTuple):
         port = int(site.env.get("KUBERNETES_SERVICE_PORT", 443))
         headers = (*request.headers, ("Authorization", f"Bearer {site.files.get(TOKEN, '')}"))
         sent = request._replace(host=host, port=port, tls=True, trusts=None, headers=headers)
-        return Answer(*site.ask("exchange", (host, port, sent)))
+        return Answer(*site.ask(queries.Exchange(host, port, sent)))
 
 
 def _proxy(shell: Shell, argv: list[str]) -> int:

@@ -5,6 +5,8 @@ from __future__ import annotations
 import json
 from typing import TYPE_CHECKING
 
+from k8slab.runtime import queries
+
 if TYPE_CHECKING:
     from k8slab.shell.run import Shell
 
@@ -19,11 +21,11 @@ STEPS = (
 
 def chosen(shell: Shell, name: str) -> None:
     """Lead a context with this name to the cluster, and use it."""
-    _, text, *_ = shell.ask("kubectl", (["config", "view", "--minify", "-o", "json"], shell, "", 0))
+    _, text, *_ = shell.ask(queries.Kubectl(["config", "view", "--minify", "-o", "json"], shell, "", 0))
     now = json.loads(text)["contexts"][0]["context"]
     made = ["config", "set-context", name, f"--cluster={now['cluster']}", f"--user={now['user']}"]
     for words in (made, ["config", "use-context", name]):
-        shell.ask("kubectl", (words, shell, "", 0))
+        shell.ask(queries.Kubectl(words, shell, "", 0))
 
 
 def stays(shell: Shell, what: str) -> int:

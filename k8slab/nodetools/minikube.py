@@ -7,6 +7,7 @@ import re
 from typing import TYPE_CHECKING, Any
 
 from k8slab.nodetools.local_clusters import chosen, loaded, stays
+from k8slab.runtime import node_queries, queries
 
 if TYPE_CHECKING:
     from k8slab.shell.run import Shell
@@ -109,7 +110,7 @@ def _stop(shell: Shell, argv: Argv, rest: Argv) -> int:
 
 
 def _asked(shell: Shell, *words: str) -> dict[str, Any]:
-    code, out, *_ = shell.ask("kubectl", ([*words, "-o", "json"], shell, "", 0))
+    code, out, *_ = shell.ask(queries.Kubectl([*words, "-o", "json"], shell, "", 0))
     return json.loads(out) if code == 0 else {}
 
 
@@ -190,7 +191,7 @@ def _addons(shell: Shell, argv: Argv, rest: Argv) -> int:
     if rest[1] == "ingress":
         node = _nodes(shell)[0][0]
         manifests = INGRESS.replace("NODE", node).replace("ADDRESS", _address(shell))
-        shell.ask("kubectl", (["apply", "-f", "-"], shell, manifests, 0))
+        shell.ask(queries.Kubectl(["apply", "-f", "-"], shell, manifests, 0))
     shell.write(f"🌟  The '{rest[1]}' addon is enabled\n")
     return 0
 
@@ -203,7 +204,7 @@ def _tunnel(shell: Shell, argv: Argv, rest: Argv) -> int:
             continue
         status = json.dumps({"status": {"loadBalancer": {"ingress": [{"ip": spec["clusterIP"]}]}}})
         words = ["patch", "service", about["name"], "-n", about["namespace"], "--subresource=status", "--type=merge"]
-        shell.ask("kubectl", ([*words, "-p", status], shell, "", 0))
+        shell.ask(queries.Kubectl([*words, "-p", status], shell, "", 0))
         shell.write(f"🏃  Starting tunnel for service {about['name']}.\n")
     shell.write("✅  Tunnel successfully started\n")
     return 0
@@ -211,7 +212,7 @@ def _tunnel(shell: Shell, argv: Argv, rest: Argv) -> int:
 
 def _image(shell: Shell, argv: Argv, rest: Argv) -> int:
     if rest[:1] in (["ls"], ["list"]):
-        shell.write("".join(f"{each['name']}\n" for each in shell.ask("machine", ("images",))))
+        shell.write("".join(f"{each['name']}\n" for each in shell.ask(node_queries.Images())))
         return 0
     return loaded(shell, f"minikube {argv[1]} {' '.join(rest[:1])}".strip())
 

@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from importlib import import_module
 from typing import TYPE_CHECKING, Any
 
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Site
 from k8slab.runtime.origin import Origin
 from k8slab.runtime.registry import server_spec
@@ -122,7 +123,7 @@ class Ensemble:
         if site.ask is None or hops > 2:
             return None
         request = HTTPRequest(protocol=self.module + PEER, body=text, host=member, port=self.port, hops=hops)
-        answer = site.ask("exchange", (member, self.port, request))
+        answer = site.ask(queries.Exchange(member, self.port, request))
         return answer.body if answer.status == 200 else None
 
     @property
@@ -172,7 +173,7 @@ def neighbours(site: Site, *names: str) -> list[str]:
     pods = tuple(".".join(address.split(".")[:2]) + "." for address in found)
     for name in filter(None, (*names, domain(site))):
         if site.ask is not None:
-            there = site.ask("resolve", name).addresses
+            there = site.ask(queries.Resolve(name)).addresses
             found.update(dict.fromkeys(there if len(there) > 1 or (there[:1] and there[0].startswith(pods)) else ()))
     return sorted(found) or ["127.0.0.1"]
 
@@ -188,7 +189,7 @@ def handed(shell: Shell, module: str, argv: Argv, host: str = "127.0.0.1", port:
         more: what else to send.
     """
     request = HTTPRequest(protocol=module, body=json.dumps({"argv": argv, **more}), host=host, port=port)
-    answer = Answer(*shell.ask("exchange", (host, port, request)))
+    answer = Answer(*shell.ask(queries.Exchange(host, port, request)))
     shell.sleep(UNREACHED.get(answer.status, 5 * MILLISECOND))
     if answer.status != 200:
         return None

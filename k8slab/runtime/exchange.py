@@ -5,7 +5,10 @@ from __future__ import annotations
 from base64 import b64decode
 from collections.abc import Callable, Mapping
 from http import HTTPStatus
-from typing import Any, NamedTuple, Protocol, runtime_checkable
+from typing import TYPE_CHECKING, Any, NamedTuple, Protocol, runtime_checkable
+
+if TYPE_CHECKING:
+    from k8slab.runtime.queries import Ask
 
 OUT_OF_MEMORY = -9
 """In place of the code with which a request ends a program: the kernel does, for the memory that it took."""
@@ -120,7 +123,7 @@ class Site(NamedTuple):
         wall: Unix time in microseconds.
         started: Unix time in microseconds at which the program began.
         served: how many requests the program has answered so far.
-        ask: asks others on: `(kind, target) -> answer`; None where nobody can be asked.
+        ask: answers a record of `k8slab.runtime.queries`; None where nobody can be asked.
         memory: what the program keeps in mind between two requests, as plain data.
         versions: the texts that a file has had since the start, with their times (Unix microseconds); None: gone.
         volumes: directories in which volumes lie.
@@ -133,7 +136,7 @@ class Site(NamedTuple):
     wall: int = 0
     started: int = 0
     served: int = 0
-    ask: Callable[[str, Any], Any] | None = None
+    ask: Ask | None = None
     memory: dict[Any, Any] = {}
     versions: Callable[[str], list[tuple[int, str | None]]] | None = None
     volumes: tuple[str, ...] = ()

@@ -6,6 +6,7 @@ import json
 import re
 from typing import TYPE_CHECKING, NamedTuple
 
+from k8slab.runtime import node_queries, queries
 from k8slab.runtime.resolver import peer_of
 
 if TYPE_CHECKING:
@@ -24,7 +25,7 @@ def address_of(shell: Shell) -> tuple[str, str]:
         if name in words[1:] or shell.env.get("HOSTNAME") in words[1:]:
             return words[0], words[1]
     if "(host network)" in shell.files.get("/etc/hosts", "").partition("\n")[0]:
-        return json.loads(shell.ask("machine", ("facts",)))["address"], name
+        return json.loads(shell.ask(node_queries.NodeFacts()))["address"], name
     return shell.env.get("POD_IP", "127.0.0.1"), name
 
 
@@ -80,7 +81,7 @@ def cards_of(address: str) -> tuple[Card, Card]:
 
 def changes_of(shell: Shell) -> list[str]:
     """Return the changes that `ip` has made, one per line."""
-    found = shell.ask("setting", (CHANGED,)) if shell.ask_outside else ""
+    found = shell.ask(queries.Sysctl(CHANGED)) if shell.ask_outside else ""
     return found.splitlines() if isinstance(found, str) else []
 
 

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import posixpath
 from bisect import insort
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from typing import Any
 
+from k8slab.runtime import node_queries, queries
 from k8slab.runtime.appended_files import HOLE, LENGTH, Version
 from k8slab.runtime.atomic_writer import behind
 from k8slab.runtime.confinement import CHANGES
@@ -15,6 +16,7 @@ from k8slab.runtime.identity import DAC_OVERRIDE, Identity
 from k8slab.runtime.mounts import Mount, mount_of, twin
 from k8slab.runtime.outcome import MAX_TEXT, Leave, Refused
 from k8slab.runtime.procfs import foreign, visit
+from k8slab.runtime.queries import Ask, Query, T
 from k8slab.runtime.system_files import OWN_FILES
 from k8slab.sim.clock import MILLISECOND
 
@@ -50,7 +52,7 @@ class Disk:
     grown: dict[str, Version]
     outputs: dict[int, Any]
     commands: Mapping[str, Any] | None
-    ask_outside: Callable[[str, Any], Any] | None
+    ask_outside: Ask | None
     root = ""
     """The directory of the container that `chroot` has made the root."""
 
@@ -72,7 +74,7 @@ class Disk:
         """A line on standard error."""
         raise NotImplementedError
 
-    def ask(self, kind: str, target: Any) -> Any:
+    def ask(self, query: Query[T]) -> T:
         """Learn something from outside the container."""
         raise NotImplementedError
 
@@ -209,7 +211,7 @@ class Disk:
         elif self.is_machine:
             self.change(path, text.strip() + "\n")
         else:
-            self.ask("setting", (path, text.strip() + "\n"))
+            self.ask(queries.Sysctl(path, text.strip() + "\n"))
 
     def _written(self, path: str, new: bool) -> Attributes:
         """What is to be known of a file that is written now, or of a directory that is made."""
@@ -243,9 +245,9 @@ class Disk:
             told = self.grown[path] = known.then(text) if known else Version([text], len(text))
         self.effects.append((self.now, "file", self.root + path, told))
         if path.startswith("/proc/") and not self.is_machine and (there := foreign(path)):
-            self.ask("put", (*there, text))
+            self.ask(queries.WriteRootFile(*there, text))
         if self.root and self.is_machine and (mount := mount_of(self.mounts, self.root)) and not mount.read_only:
-            self.ask("machine", ("written", path, text))  # its kubelet sees it now, not when this container ends
+            self.ask(node_queries.WriteFile(path, text))  # its kubelet sees it now, not when this container ends
 
     def content(self, path: str) -> str:
         """The text of a file; of a pipe what somebody writes into it, once that comes."""

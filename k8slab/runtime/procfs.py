@@ -6,7 +6,7 @@ import re
 from typing import TYPE_CHECKING
 from zlib import crc32
 
-from k8slab.runtime import titles
+from k8slab.runtime import node_queries, queries, titles
 from k8slab.runtime.filesystem import MARK, STANDARD, Attributes
 from k8slab.runtime.registry import plugins
 
@@ -28,7 +28,7 @@ LINK = str(Attributes(0o120777))
 def visit(shell: Disk, path: str) -> None:
     """Somebody names a path below `/proc`: what is known of that process is there from now on."""
     if path.rstrip("/") == "/proc" and shell.ask_outside and not shell.is_machine:
-        for number, _ in shell.ask("processes", ""):
+        for number, _ in shell.ask(queries.Processes()):
             visit(shell, f"/proc/{number}")
     _link(shell, path)
     found = _PROCESS.match(path)
@@ -40,16 +40,16 @@ def visit(shell: Disk, path: str) -> None:
     if shell.files.is_directory(place) and (root or pid == 1) and not own_link:
         return
     if root:
-        files = shell.ask("root", pid)
+        files = shell.ask(queries.RootFiles(pid))
         folders = STANDARD if "/pause" not in files else ("/dev", "/etc", "/proc", "/sys")
         files = {**dict.fromkeys((each + "/" for each in folders), ""), **files} if files else {}
     else:
-        title = next((str(title) for number, title in shell.ask("processes", "") if number == pid), "")
+        title = next((str(title) for number, title in shell.ask(queries.Processes()) if number == pid), "")
         title = title or (shell.title if pid == shell.pid else "")
-        files = _told(pid, title, shell.ask("environ", pid) or {}) if title else {}
+        files = _told(pid, title, shell.ask(queries.Environment(pid)) or {}) if title else {}
         if files and shell.is_machine:
-            files["/cgroup"] = f"0::{shell.ask('machine', ('cgroup', pid))}\n"
-        if files and not shell.is_machine and isinstance(tasks := shell.ask("tasks", ""), dict) and pid in tasks:
+            files["/cgroup"] = f"0::{shell.ask(node_queries.Cgroup(pid))}\n"
+        if files and not shell.is_machine and isinstance(tasks := shell.ask(queries.Tasks()), dict) and pid in tasks:
             numbers = {each[0]: each[1] for each in plugins().accounts.values()}
             uid = f"\t{tasks[pid].uid or numbers.get(titles.owner(pid, title), 0)}" * 4
             files["/status"] = files["/status"].replace("PPid:\t0", f"PPid:\t{tasks[pid].parent}\nUid:{uid}")
@@ -81,10 +81,10 @@ def _number(shell: Disk, name: str, pid: str) -> int:
     if name == "user" and (mapped := dict.get(shell.files, "/proc/self/uid_map")):
         return namespace("users", mapped)
     if "kubeadm" not in (shell.commands or ()):
-        together = name == "pid" and shell.ask_outside and shell.ask("processes", "")[0][1] == "/pause"
+        together = name == "pid" and shell.ask_outside and shell.ask(queries.Processes())[0][1] == "/pause"
         own = str(shell.files.begun) if name in ("mnt", "pid", "cgroup") and not together else ""
         return namespace(name, shell.files.get("/etc/hostname", "").strip() + own)
-    theirs = (shell.ask("environ", int(pid)) if pid.isdigit() else None) or {}
+    theirs = (shell.ask(queries.Environment(int(pid))) if pid.isdigit() else None) or {}
     host = str(theirs.get("HOSTNAME", ""))
     return namespace(name, "" if host == shell.files.get("/etc/hostname", "").strip() and name in SHARED else host)
 

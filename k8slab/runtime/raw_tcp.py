@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING, Any
 
+from k8slab.runtime import queries
 from k8slab.runtime.console import EOF, TEXT, Arrival, Input
 from k8slab.runtime.exchange import Answer, HTTPRequest
 from k8slab.runtime.http_wire import head_of
@@ -54,7 +55,7 @@ def talk(shell: Shell, host: str, port: int, text: str) -> str:
     found = found if found and found[2].startswith("/") else None
     if not found or (found[3] == "1.1" and "\nhost:" not in text.lower()):  # strict servers refuse that
         request = HTTPRequest(protocol="text", body=text, host=host, port=port)
-        answer = Answer(*shell.ask("exchange", (host, port, request)))
+        answer = Answer(*shell.ask(queries.Exchange(host, port, request)))
         if answer.status > 0:
             return answer.body
     if found:
@@ -68,7 +69,7 @@ def _http(shell: Shell, host: str, port: int, asked: HTTPRequest, lines: list[st
     headers = tuple((name.strip(), value.strip()) for name, _, value in pairs)
     named = next((value for name, value in headers if name.lower() == "host"), host)
     request = asked._replace(headers=headers, body=body, host=named.partition(":")[0], port=port)
-    answer: Answer = shell.ask("exchange", (host, port, request))
+    answer: Answer = shell.ask(queries.Exchange(host, port, request))
     if answer.status <= 0:
         return ""
     return "\r\n".join([*head_of(answer, shell), "", answer.body])

@@ -5,6 +5,7 @@ from __future__ import annotations
 from ipaddress import IPv4Address
 from typing import TYPE_CHECKING
 
+from k8slab.runtime import queries
 from k8slab.runtime.registry import process_spec
 
 if TYPE_CHECKING:
@@ -30,7 +31,7 @@ def table(shell: Shell, six: bool) -> str:
     What a program opens whose code nobody has is in both, since it may be either.
     """
     rows = []
-    for each in shell.ask("ports", ""):
+    for each in shell.ask(queries.Ports()):
         for address, port, program, _ in opened(*each):
             is_six = address in ("*", SIX)
             if is_six == six or (address == "*" and not _is_dual_stack(program)):

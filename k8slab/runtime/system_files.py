@@ -7,7 +7,7 @@ from functools import partial
 from math import ceil, log2
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from k8slab.runtime import titles
+from k8slab.runtime import queries, titles
 from k8slab.runtime.procfs import name_of
 from k8slab.runtime.resolver import gateway_of, peer_of
 from k8slab.runtime.sockets import table
@@ -158,7 +158,7 @@ def mount_table(shell: Shell) -> str:
 
 def tasks_of(shell: Shell) -> Mapping[int, titles.Task]:
     """What is known of a container's processes besides their titles; a machine tells that otherwise."""
-    found = None if shell.is_machine else shell.ask("tasks", "")
+    found = None if shell.is_machine else shell.ask(queries.Tasks())
     return found if isinstance(found, dict) else {}
 
 
@@ -175,7 +175,7 @@ def _release(shell: Shell) -> str:
 
 def _first(shell: Shell) -> str:
     """What the container's first process is called."""
-    return str(shell.ask("processes", "")[0][1])
+    return str(shell.ask(queries.Processes())[0][1])
 
 
 _SIZES = {
@@ -237,7 +237,7 @@ def _environment(shell: Shell) -> str:
 
 def _first_environment(shell: Shell) -> str:
     """That of the first process, which is another container's for who debugs it."""
-    theirs = shell.ask("environ", 1) if shell.ask_outside and not shell.is_machine else None
+    theirs = shell.ask(queries.Environment(1)) if shell.ask_outside and not shell.is_machine else None
     if not isinstance(theirs, dict) or theirs.items() <= shell.env.items():
         return _environment(shell)
     return "".join(f"{name}={value}\0" for name, value in theirs.items())
@@ -265,7 +265,7 @@ def _cpu_limit(shell: Shell) -> str:
 
 def _memory_kinds(shell: Shell) -> str:
     """What the memory of a container is used for, in pages."""
-    used = int(shell.ask("usage", "")) // 4096 * 4096
+    used = int(shell.ask(queries.MemoryUsage())) // 4096 * 4096
     kernel = used // 16 // 4096 * 4096
     rest = {"kernel_stack": 16384, "pagetables": 45056, "percpu": 0, "sock": 0, "vmalloc": 0, "shmem": 0}
     kinds = {"anon": used - kernel, "file": 0, "kernel": kernel, **rest}
@@ -274,7 +274,7 @@ def _memory_kinds(shell: Shell) -> str:
 
 def _setting(path: str, value: str, shell: Shell) -> str:
     """A setting of the kernel; a machine has those that were changed among its files, a container asks for them."""
-    return (not shell.is_machine and shell.ask("setting", (path,))) or value + "\n"
+    return (not shell.is_machine and shell.ask(queries.Sysctl(path))) or value + "\n"
 
 
 def _limits(shell: Shell) -> str:
@@ -433,12 +433,15 @@ _READERS: dict[str, Callable[[Shell], str]] = {
     "/sys/fs/cgroup/cpu.weight": lambda shell: f"{cpu_weight(shell.identity.request)}\n",
     "/sys/fs/cgroup/memory.swap.max": lambda shell: "0\n",
     "/sys/fs/cgroup/memory.events": lambda shell: "low 0\nhigh 0\nmax 0\noom 0\noom_kill 0\noom_group_kill 0\n",
-    **{f"/sys/fs/cgroup/memory.{name}": lambda shell: f"{shell.ask('usage', '')}\n" for name in ("current", "peak")},
+    **{
+        f"/sys/fs/cgroup/memory.{name}": lambda shell: f"{shell.ask(queries.MemoryUsage())}\n"
+        for name in ("current", "peak")
+    },
     "/sys/fs/cgroup/memory.stat": _memory_kinds,
     "/sys/fs/cgroup/cpu.stat": _processor_time,
     "/sys/fs/cgroup/cgroup.controllers": lambda shell: "cpuset cpu io memory hugetlb pids rdma misc\n",
-    "/sys/fs/cgroup/cgroup.procs": lambda shell: "".join(f"{pid}\n" for pid, _ in shell.ask("processes", "")),
-    "/sys/fs/cgroup/pids.current": lambda shell: f"{len(shell.ask('processes', ''))}\n",
+    "/sys/fs/cgroup/cgroup.procs": lambda shell: "".join(f"{pid}\n" for pid, _ in shell.ask(queries.Processes())),
+    "/sys/fs/cgroup/pids.current": lambda shell: f"{len(shell.ask(queries.Processes()))}\n",
     **dict.fromkeys(("/sys/fs/cgroup/pids.max", "/sys/fs/cgroup/memory.high"), lambda shell: "max\n"),
     **dict.fromkeys(("/proc/1/limits", "/proc/self/limits"), _limits),
     "/proc/net/dev": _cards,

@@ -5,10 +5,12 @@ from __future__ import annotations
 from typing import Any, NamedTuple
 from urllib.parse import urlsplit
 
+from k8slab.runtime import queries
 from k8slab.runtime.appended_files import sizes
 from k8slab.runtime.exchange import Answer
 from k8slab.runtime.mounts import Mount
 from k8slab.runtime.outcome import STEP
+from k8slab.runtime.queries import Query
 from k8slab.runtime.registry import plugins
 from k8slab.runtime.resolver import Lookup
 from k8slab.shell.checkpoint import clients
@@ -22,11 +24,11 @@ FETCHERS = ("wget", "curl")
 CORE = 1000
 HASTE = 50
 """How many more turns a real shell takes than a lab's in a loop that never waits."""
-INNER = ("dns", "resolve", "processes", "tasks", "ports")
-"""Questions that nobody else notices."""
-AROUND: dict[str, Any] = {
-    "processes": ((1, "sh"),), "ports": (), "root": {}, "environ": {}, "usage": 1 << 20, "setting": "",
-    "tasks": {}, "put": None,
+INNER = (queries.AddressOf, queries.Resolve, queries.Processes, queries.Tasks, queries.Ports)
+"""Queries that no other program notices."""
+AROUND: dict[type, Any] = {
+    queries.Processes: ((1, "sh"),), queries.Ports: (), queries.RootFiles: {}, queries.Environment: {},
+    queries.MemoryUsage: 1 << 20, queries.Sysctl: "", queries.Tasks: {}, queries.WriteRootFile: None,
 }  # fmt: skip
 """What a loop on trial learns of its own container."""
 
@@ -57,22 +59,18 @@ class _World:
         self.asked: dict[Target, int] = {}
         self.questions = 0
 
-    def ask(self, kind: str, target: Any) -> Any:
+    def ask(self, query: Query[Any]) -> Any:
         """Every name exists, every server answers."""
-        self.questions += kind not in INNER
-        if kind in AROUND:
-            return AROUND[kind]
-        if kind == "dns":
-            return "10.96.0.1"
-        if kind == "resolve":
-            return Lookup(target, target, ("10.96.0.1",))
-        if kind == "exchange":
-            host, port, request = target
-            self.count((host, port, request.path))
-            return Answer(200)
-        if kind == "http":
-            self.count(target)
-        return 200, ""
+        self.questions += not isinstance(query, INNER)
+        match query:
+            case queries.AddressOf():
+                return "10.96.0.1"
+            case queries.Resolve(host):
+                return Lookup(host, host, ("10.96.0.1",))
+            case queries.Exchange(host, port, request):
+                self.count((host, port, request.path))
+                return Answer(200)
+        return AROUND.get(type(query), (200, ""))
 
     def talk(self, shell: Shell, argv: list[str]) -> int:
         """A client of another program than a web server: it has asked, and is content."""

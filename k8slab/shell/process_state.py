@@ -14,6 +14,7 @@ from k8slab.runtime.identity import ROOT, Identity
 from k8slab.runtime.mounts import Mount
 from k8slab.runtime.outcome import FOREVER, MAX_STEPS, MAX_TEXT, Blocked, Horizon, Interrupted, Job, Pipe
 from k8slab.runtime.process_files import USUAL_MASK, Disk, time_of
+from k8slab.runtime.queries import Ask, Query, T
 from k8slab.runtime.raw_tcp import Conversation
 from k8slab.runtime.signals import OWN, PENDING
 from k8slab.runtime.system_files import virtual_files
@@ -34,7 +35,7 @@ class Surroundings(Disk):
         limit: offset (microseconds) up to which to run.
         wall: Unix time in microseconds at offset 0.
         answers: what was learned from outside so far; grows.
-        ask: bound function `(kind, target) -> answer`, asked only for questions before `asking_until`.
+        ask: bound function that answers queries, called only for those before `asking_until`.
         asking_until: the present, as an offset: later questions cannot be answered yet.
         programs: name of a command to the program that it starts (a server in the foreground); None: one that cannot be
             started here.
@@ -97,7 +98,7 @@ class Surroundings(Disk):
         limit: int = FOREVER,
         wall: int = 0,
         answers: list[Any] | None = None,
-        ask: Callable[[str, Any], Any] | None = None,
+        ask: Ask | None = None,
         asking_until: int = FOREVER,
         programs: dict[str, Any] | None = None,
         checks: dict[str, tuple[int, str]] | None = None,
@@ -403,12 +404,12 @@ class Surroundings(Disk):
 
     # -- the world outside ------------------------------------------------------------------------------------------
 
-    def ask(self, kind: str, target: Any) -> Any:
+    def ask(self, query: Query[T]) -> T:
         """Learn something from outside the container. Raises Horizon where only the future can tell."""
         if self.answered == len(self.answers):
             if self.ask_outside is None or (self.now > self.asking_until and not self._glides()):
                 raise Horizon
-            learned = self._answer(kind, target)
+            learned = self._answer(query)
             if self.answered == len(self.answers):  # who was asked may have run this very script on, to look at it
                 self.answers.append(learned)
         answer = self.answers[self.answered]
@@ -425,10 +426,10 @@ class Surroundings(Disk):
         self.asking_until = self.now
         return True
 
-    def _answer(self, kind: str, target: Any) -> Any:
+    def _answer(self, query: Query[Any]) -> Any:
         """What the world outside says. A mistake there is kept, too: other runs find each answer in its place."""
         try:
-            return self.ask_outside(kind, target) if self.ask_outside else None
+            return self.ask_outside(query) if self.ask_outside else None
         except Exception as error:
             return Unanswered(mistake(error))
 

@@ -6,6 +6,7 @@ import re
 from collections.abc import Callable
 from typing import Any
 
+from k8slab.runtime import queries
 from k8slab.runtime.console import ERR, NULL, OUT, text_input
 from k8slab.runtime.outcome import Refused
 from k8slab.runtime.raw_tcp import Connection, Conversation
@@ -136,7 +137,7 @@ class Redirections(Expansion):
 
     def _connected(self, number: int, name: str, host: str, port: int) -> bool:
         """`/dev/tcp/HOST/PORT`, which bash opens itself."""
-        status = self.ask("tcp", (host, port, ""))[0]
+        status = self.ask(queries.Connect(host, port))[0]
         if status > 0:
             self.outputs[number] = self.inputs[number] = Connection(self, host, port)
             return True

@@ -10,6 +10,7 @@ from k8slab import Lab
 from k8slab.cluster.controlplane.encryption import complaint as misconfigured
 from k8slab.cluster.controlplane.flags import complaint
 from k8slab.errors import ConnectionRefused
+from k8slab.runtime import queries
 from tests.cluster.manifests import MANIFEST, READ, SEALED, audited, with_file
 
 REFUSED = "The connection to the server 192.168.0.10:6443 was refused - did you specify the right host or port?\n"
@@ -57,7 +58,7 @@ def test_without_an_api_server_nobody_decides_and_workloads_run_on(lab):
     assert lab.get("deployment/web").status.readyReplicas == 1 and "Deployment" in str(lab.why("deployment/web"))
     workers = lab.cluster.kubelets["worker-1"].workers.values()
     web = next(each for each in workers if each.pod.metadata.name.startswith("web-"))
-    assert web.ask("http", ("web", 80, "/"))[0] == 200
+    assert web.ask(queries.Connect("web", 80, "/"))[0] == 200
     # Without its Lease a component has to exit; started anew, it waits for one.
     assert not lab.cluster.scheduler.leading and static(lab, "kube-scheduler").starts == 2
     assert not lab.cluster.manager.leading and static(lab, "kube-controller-manager").starts == 2

@@ -4,6 +4,7 @@ import pytest
 
 from k8slab.commands.network.http_client import parse, url_of
 from k8slab.containers.process import Process
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import Answer
 from k8slab.runtime.program import Program
 from k8slab.shell.commandline import command_node
@@ -20,8 +21,8 @@ index.html           100% |********************************|     5  0:00:00 ETA
 """
 
 
-def ask(kind: str, target):
-    return "10.96.0.7" if kind == "dns" else Answer(*ANSWERS[target[0]])
+def ask(query):
+    return "10.96.0.7" if isinstance(query, queries.AddressOf) else Answer(*ANSWERS[query.host])
 
 
 def outcome(command: str) -> tuple[str, str, int, float]:

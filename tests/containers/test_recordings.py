@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 
+from k8slab.runtime import queries
 from k8slab.runtime.packages import BASES, commands_of
 from k8slab.shell import Shell
 from k8slab.shell.commandline import command_node
@@ -15,9 +16,9 @@ MORE = ("patch", "bc")
 TOOLS = {"ash": ("busybox",), "dash": (*BASES["ubuntu"], *MORE), "bash": (*BASES["workbench"], *MORE)}
 
 
-def answer(kind, target):
+def answer(query):
     """There is one process, a kernel that nobody has changed, and no network."""
-    return {"processes": [[1, "sh"]], "setting": ""}.get(kind, (0, ""))
+    return {queries.Processes: [[1, "sh"]], queries.Sysctl: ""}.get(type(query), (0, ""))
 
 
 @pytest.mark.parametrize(("shell", "script", "code", "output"), RECORDED)

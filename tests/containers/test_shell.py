@@ -1,6 +1,7 @@
 """The shell in containers: what scripts do, when, and how they end."""
 
 import pytest
+from msgspec.structs import astuple
 
 from k8slab.runtime.packages import commands_of
 from k8slab.shell import Shell, ShellSyntaxError, endless, parse
@@ -113,8 +114,8 @@ def test_background_and_wait():
 def test_questions_to_the_outside_are_remembered():
     asked = []
 
-    def ask(kind, target):
-        asked.append(target)
+    def ask(query):
+        asked.append(astuple(query))
         return (200, "hello\n") if len(asked) > 2 else (0, "")
 
     answers = []

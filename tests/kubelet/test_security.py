@@ -7,6 +7,7 @@ import pytest
 
 from k8slab.containers.catalog import REPOSITORIES
 from k8slab.kubelet import Image, Program
+from k8slab.runtime import queries
 from k8slab.runtime.program_checks import ProgramError
 
 
@@ -169,7 +170,7 @@ def test_files_in_etc(bench):
         "nameserver 10.96.0.10\nnameserver 1.1.1.1\noptions ndots:2\njob\n"
     )
     worker = bench.kubelet.find("default", "job")
-    assert worker.ask("dns", "foo.local") == "10.1.2.3"
+    assert worker.ask(queries.AddressOf("foo.local")) == "10.1.2.3"
 
 
 @pytest.mark.parametrize(

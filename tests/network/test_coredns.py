@@ -8,7 +8,7 @@ from k8slab.addons.coredns.configuration import configure
 from k8slab.addons.coredns.corefile import Mistake
 from k8slab.addons.coredns.digest import running_configuration
 from k8slab.addons.coredns.server import CoreDNS
-from k8slab.runtime import dns
+from k8slab.runtime import dns, queries
 from k8slab.runtime.dns import Question
 from k8slab.runtime.exchange import NO_ANSWER, REFUSED, Answer, Site
 from k8slab.runtime.origin import Origin
@@ -49,11 +49,11 @@ class Server:
         self.versions, self.memory, self.now, self.served = [(START, corefile)], {}, START + SECOND, 0
         self.asked = []
 
-    def ask(self, kind, target):
-        if kind == "view":
+    def ask(self, query):
+        if isinstance(query, queries.ClusterView):
             return self.cluster
-        self.asked.append((target[0], target[1].path))
-        return self.outside(target[1])
+        self.asked.append((query.server, query.request.path))
+        return self.outside(query.request)
 
     def site(self):
         files = {"/etc/resolv.conf": "nameserver 192.168.0.1\n", PATH: self.versions[-1][1]}

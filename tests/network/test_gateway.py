@@ -8,6 +8,7 @@ from k8slab.addons.ingress.controller import of_command
 from k8slab.api import codec
 from k8slab.api.meta_v1 import ObjectMeta
 from k8slab.api.unstructured import Unstructured
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import Answer, HTTPRequest, Site
 from tests.network.cluster import view
 from tests.network.test_ingress import CLUSTER, SERVICES
@@ -77,10 +78,10 @@ class Known:
 def ask(path, host="shop.test", route=ROUTE, served=0, gateway=GATEWAY, **headers):
     known = Known(gateway, route)
 
-    def world(kind, target):
-        if kind == "view":
+    def world(query):
+        if isinstance(query, queries.ClusterView):
             return known
-        return Answer(200, f"{SERVICES[int(target[0].rpartition('.')[2]) - 20]}{target[2].path}")
+        return Answer(200, f"{SERVICES[int(query.host.rpartition('.')[2]) - 20]}{query.request.path}")
 
     pairs = (("Host", host), *((name.replace("_", "-"), value) for name, value in headers.items()))
     return of_command(ARGUMENTS).answer(

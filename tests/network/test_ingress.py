@@ -5,6 +5,7 @@ import yaml
 
 from k8slab import Lab
 from k8slab.addons.ingress.controller import nginx, of_command
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import REFUSED, Answer, HTTPRequest, Site
 from k8slab.runtime.origin import Origin
 from tests.network.cluster import view
@@ -52,10 +53,10 @@ def ask(objects, host, path, answer=None, **more):
     """The controller's answer; Pods answer with their address and the path that they are asked for."""
     known = view(CLUSTER, *objects)
 
-    def world(kind, target):
-        if kind == "view":
+    def world(query):
+        if isinstance(query, queries.ClusterView):
             return known
-        return answer or Answer(200, f"{SERVICES[int(target[0].rpartition('.')[2]) - 20]}{target[2].path}")
+        return answer or Answer(200, f"{SERVICES[int(query.host.rpartition('.')[2]) - 20]}{query.request.path}")
 
     request = HTTPRequest(path, headers=(("Host", host),), port=80, **more)
     return nginx(Origin("", ())).answer(request, Site({}, {}, ask=world))
@@ -123,8 +124,8 @@ def test_traefik_serves_ingresses_without_a_class_too():
     assert (running.ports, running.service) == ((8000,), "a/b")
     known = view(CLUSTER, ingress(RULES[:1], ingressClassName=None))
 
-    def world(kind, target):
-        return known if kind == "view" else Answer(200, "page")
+    def world(query):
+        return known if isinstance(query, queries.ClusterView) else Answer(200, "page")
 
     def answer(host, port):
         return running.answer(HTTPRequest("/", headers=(("Host", host),), port=port), Site({}, {}, ask=world))

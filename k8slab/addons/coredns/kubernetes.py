@@ -11,7 +11,7 @@ from typing import Any, NamedTuple, Protocol
 
 from k8slab.addons.coredns.query import Follow, Turn
 from k8slab.addons.coredns.zones import REVERSE, closest, within
-from k8slab.runtime import dns
+from k8slab.runtime import dns, queries
 from k8slab.runtime.dns import Question, Record, Reply
 from k8slab.runtime.resolver import is_address
 from k8slab.sim.clock import SECOND
@@ -81,7 +81,7 @@ class Kubernetes:
         zone = closest(question.name, self.zones)
         if not zone:
             return follow(question)
-        known: Known | None = turn.ask("view", "")
+        known: Known | None = turn.ask(queries.ClusterView())
         if known is None:
             return Reply(dns.SERVFAIL, source="kubernetes: the API has not been reached yet")
         soa = Record(zone, "SOA", self.ttl, self._authority(zone, turn))

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any, Protocol
+from typing import Protocol
 
+from k8slab.runtime import queries
 from k8slab.runtime.dns import Question, Reply
 from k8slab.runtime.exchange import Answer, HTTPRequest, Site
+from k8slab.runtime.queries import Query, T
 from k8slab.sim.clock import SECOND
 
 MAX_DEPTH = 8
@@ -54,16 +56,16 @@ class Turn:
         self.depth -= 1
         return reply
 
-    def ask(self, kind: str, target: Any) -> Any:
+    def ask(self, query: Query[T]) -> T:
         """Ask somebody else. Raises Failure where nobody can be asked."""
         if self.site.ask is None:
             raise Failure("network is unreachable")
-        return self.site.ask(kind, target)
+        return self.site.ask(query)
 
     def send(self, server: str, question: HTTPRequest) -> Answer:
         """Pass a question on to another server."""
         passed = question._replace(unheard=self.sent.unheard, hops=self.sent.hops + 1)
-        answer: Answer = self.ask("query", (server, passed))
+        answer: Answer = self.ask(queries.DnsQuery(server, passed))
         self.took += answer.took
         return answer
 

@@ -9,6 +9,7 @@ from typing import Any
 from k8slab.addons.ingress import gateway, routing
 from k8slab.addons.ingress.routing import Known, Route
 from k8slab.apps.web.nginx.matching import matched
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import MAX_HOPS, NO_ANSWER, OTHER, REFUSED, Answer, HTTPRequest, Server, Site
 from k8slab.runtime.numbers_text import encoded_length
 from k8slab.runtime.origin import Origin
@@ -67,7 +68,7 @@ class Controller:
             return Answer(OTHER)
         if request.port not in self.ports:
             return Answer(200, "ok", TEXT)
-        known: Known | None = site.ask("view", "") if site.ask is not None else None
+        known: Known | None = site.ask(queries.ClusterView()) if site.ask is not None else None
         host = (request.header("Host") or request.host).partition(":")[0]
         turn = request.unheard or site.served
         found = gateway.find(known, self.gateways, request, host, turn) if known is not None and self.gateways else None
@@ -87,7 +88,7 @@ class Controller:
         """Shake hands, with the certificate for the name by which the client asks. Those of Gateways are not known."""
         from k8slab.addons.ingress import certificates
 
-        known: Known | None = site.ask("view", "") if site.ask is not None else None
+        known: Known | None = site.ask(queries.ClusterView()) if site.ask is not None else None
         found = certificates.of_host(known, self._mine(known), request.host.lower()) if known is not None else ""
         if not found and self.gateways:
             return Answer(OTHER)
@@ -129,7 +130,9 @@ class Controller:
         for number in range(min(TRIES, len(there))):
             host_address, port = there[(turn + number) % len(there)]
             address = f"{host_address}:{port}"
-            answer: Answer = site.ask("exchange", (host_address, port, onward._replace(host=host_address, port=port)))
+            answer: Answer = site.ask(
+                queries.Exchange(host_address, port, onward._replace(host=host_address, port=port))
+            )
             if answer.status > 0:
                 return answer._replace(took=answer.took + took), address
             failed, took = answer.status, took + answer.took

@@ -8,11 +8,13 @@ import shlex
 from collections.abc import Mapping
 from typing import Any, NamedTuple, Protocol
 
+from k8slab.runtime import queries
 from k8slab.runtime.appended_files import whole
 from k8slab.runtime.exchange import REFUSED, Answer, HTTPRequest, Site
 from k8slab.runtime.origin import Origin
 from k8slab.runtime.plugin import Env, Files
 from k8slab.runtime.program import Program
+from k8slab.runtime.queries import Query
 from k8slab.runtime.server_files import Disk
 from k8slab.shell.commandline import command_node
 
@@ -146,13 +148,13 @@ def run(
     from k8slab.runtime.packages import commands_of, packages_of
     from k8slab.shell.run import Shell
 
-    def ask(kind: str, target: Any) -> Any:
-        if kind == "exchange" and target[0] in HERE:
-            answer = server.answer(target[2], site._replace(files=disk.files))
+    def ask(query: Query[Any]) -> Any:
+        if isinstance(query, queries.Exchange) and query.host in HERE:
+            answer = server.answer(query.request, site._replace(files=disk.files))
             for path, text in answer.files:
                 disk.write(path, text)
             return answer
-        return site.ask(kind, target) if site.ask is not None else (0, "")
+        return site.ask(query) if site.ask is not None else (0, "")
 
     own, commands = {**site.env, **env}, commands_of(packages_of(image))
     shell = Shell(own, dict(disk.files), wall=site.wall, ask=ask, raw=True, dialect=BASH, commands=commands)

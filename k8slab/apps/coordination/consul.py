@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 from urllib.parse import quote
 
 from k8slab.apps.sql.engine import identifier
+from k8slab.runtime import queries
 from k8slab.runtime.admin_protocol import Ensemble, Failed, Task, handed, neighbours
 from k8slab.runtime.exchange import Answer, HTTPRequest, Site
 from k8slab.runtime.origin import Origin, own_address
@@ -69,7 +70,7 @@ def _by_label(task: Task, join: str) -> list[str]:
     path = f"/api/v1/namespaces/{namespace}/pods?labelSelector={quote(given.get('label_selector', ''))}"
     token = (("Authorization", f"Bearer {site.files.get(f'{folder}/token', '')}"),)
     host = "kubernetes.default.svc"
-    answer = site.ask("exchange", (host, 443, HTTPRequest(path, headers=token, host=host, port=443, tls=True)))
+    answer = site.ask(queries.Exchange(host, 443, HTTPRequest(path, headers=token, host=host, port=443, tls=True)))
     pods = json.loads(answer.body).get("items", ()) if answer.status == 200 else ()
     return [pod["status"]["podIP"] for pod in pods if pod["status"].get("podIP")]
 
@@ -77,7 +78,7 @@ def _by_label(task: Task, join: str) -> list[str]:
 def _name(site: Site, address: str) -> str:
     """What another agent calls itself."""
     request = HTTPRequest("/v1/agent/self", host=address, port=8500, hops=1)
-    answer = site.ask("exchange", (address, 8500, request)) if site.ask is not None else Answer(0)
+    answer = site.ask(queries.Exchange(address, 8500, request)) if site.ask is not None else Answer(0)
     return str(json.loads(answer.body)["Config"]["NodeName"]) if answer.status == 200 else address
 
 

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
 from k8slab.apps.coordination.vault import root_token
+from k8slab.runtime import queries
 from k8slab.runtime.admin_protocol import handed
 from k8slab.sim.clock import SECOND
 
@@ -43,7 +44,7 @@ def start(shell: Shell, config: str) -> int:
         missing = f"error loading configuration from {config}: stat {config}: no such file or directory"
         shell.complain("A storage backend must be specified" if paths else missing)
         return 1
-    if shell.ask("tcp", ("127.0.0.1", 8200, ""))[0] > 0:
+    if shell.ask(queries.Connect("127.0.0.1", 8200))[0] > 0:
         shell.complain(
             "Error initializing listener of type tcp: listen tcp4 0.0.0.0:8200: bind: address already in use"
         )

@@ -10,6 +10,7 @@ import re
 import shlex
 from typing import TYPE_CHECKING, Any
 
+from k8slab.runtime import queries
 from k8slab.runtime.admin_protocol import Administered, Ensemble, Failed, Task, domain, handed
 from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Site
 from k8slab.runtime.interaction import at_terminal
@@ -309,7 +310,7 @@ def _server(shell: Shell, argv: Argv) -> int:
         return _entrypoint(shell, ["docker-entrypoint.sh", *argv])
     shell.write("ZooKeeper JMX enabled by default\nUsing config: /conf/zoo.cfg\n")
     request = HTTPRequest(protocol="text", body="srvr", port=2181)
-    answer = Answer(*shell.ask("exchange", ("127.0.0.1", 2181, request)))
+    answer = Answer(*shell.ask(queries.Exchange("127.0.0.1", 2181, request)))
     mode = re.search(r"^Mode: .*$", answer.body, re.MULTILINE)
     shell.write("Client port found: 2181. Client address: localhost. Client SSL: false.\n")
     shell.write(f"{mode[0]}\n" if mode else "Error contacting service. It is probably not running.\n")

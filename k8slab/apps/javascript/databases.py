@@ -13,6 +13,7 @@ from k8slab.apps.javascript.streams import called_back, promised
 from k8slab.apps.javascript.values import UNDEFINED, Thing, Thrown, module, native, text
 from k8slab.apps.javascript.web import Emitter
 from k8slab.apps.sql.driver import Connection, Failure, Rows, converted
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import Answer, HTTPRequest
 from k8slab.sim.clock import MILLISECOND
 
@@ -53,7 +54,7 @@ def given_to(script: Script, options: Any, usual: dict[str, str]) -> dict[str, s
 def unreached(script: Script, host: str, port: int, status: int) -> Thrown:
     """The error where nobody was reached."""
     code = "ENOTFOUND" if status == -1 else "ECONNREFUSED" if status == 0 else "ETIMEDOUT"
-    address = host if status == -1 else f"{script.shell.ask('dns', host) or host}:{port}"
+    address = host if status == -1 else f"{script.shell.ask(queries.AddressOf(host)) or host}:{port}"
     thrown = script.walker.error("Error", f"{'getaddrinfo' if status == -1 else 'connect'} {code} {address}")
     thrown.value.items["code"] = code
     return thrown
@@ -219,7 +220,7 @@ def _redis(script: Script) -> Thing:
             body = json.dumps({"argv": [name.lower(), *words], "db": 0, "auth": told.get("password", "")})
             request = HTTPRequest(protocol="redis", body=body, host=host, port=port)
             script.shell.tick()
-            answer = Answer(*script.shell.ask("exchange", (host, port, request)))
+            answer = Answer(*script.shell.ask(queries.Exchange(host, port, request)))
             script.shell.sleep(MILLISECOND)
             if answer.status <= 0:
                 raise unreached(script, host, port, answer.status)
@@ -303,7 +304,7 @@ class Mongo:
         request = HTTPRequest(protocol="mongo", body=json.dumps(asked), host=self.host, port=self.port)
         shell = self.script.shell
         shell.tick()
-        answer = Answer(*shell.ask("exchange", (self.host, self.port, request)))
+        answer = Answer(*shell.ask(queries.Exchange(self.host, self.port, request)))
         shell.sleep(MILLISECOND)
         if answer.status != 200:
             raise unreached(self.script, self.host, self.port, answer.status)

@@ -9,6 +9,7 @@ from k8slab.apps.javascript.promises import DONE, FAILED, Promise
 from k8slab.apps.javascript.values import UNDEFINED, Thing, Thrown, module, native, text
 from k8slab.apps.javascript.web import Emitter, pipe
 from k8slab.commands.network.dns import common
+from k8slab.runtime import queries
 from k8slab.runtime.dns import Question
 
 if TYPE_CHECKING:
@@ -79,14 +80,14 @@ def names(script: Script) -> Thing:
         return thrown
 
     def address(host: Any, *_: Any) -> str:
-        found = shell.ask("dns", text(host))
+        found = shell.ask(queries.AddressOf(text(host)))
         if not found:
             raise missing("getaddrinfo", text(host))
         return str(found)
 
     def records(host: Any, kind: str) -> list[list[str]]:
-        queries = common.ask(shell, common.settings(shell), Question(text(host).rstrip(".") + ".", kind))
-        reply = queries[-1].reply if queries else None
+        lookups = common.ask(shell, common.settings(shell), Question(text(host).rstrip(".") + ".", kind))
+        reply = lookups[-1].reply if lookups else None
         found = [record.data.split() for record in reply.answers if record.type == kind] if reply is not None else []
         if not found:
             raise missing(f"query{kind.capitalize()}", text(host))

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 from k8slab.apps.javascript.databases import unreached
 from k8slab.apps.javascript.values import UNDEFINED, Thing, module, native, number, text
 from k8slab.apps.javascript.web import Emitter
+from k8slab.runtime import queries
 
 if TYPE_CHECKING:
     from k8slab.apps.javascript.node import Script
@@ -87,7 +88,7 @@ def _net(script: Script) -> Thing:
 
         def act() -> None:
             script.shell.tick()
-            status = script.shell.ask("tcp", (host, port, ""))[0]
+            status = script.shell.ask(queries.Connect(host, port))[0]
             if status > 0:
                 events.emit("connect")
             elif not events.emit("error", unreached(script, host, port, status).value):

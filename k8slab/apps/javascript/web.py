@@ -8,6 +8,7 @@ from urllib.parse import urlsplit
 from k8slab.apps.javascript import json_object
 from k8slab.apps.javascript.promises import DONE, FAILED, Promise
 from k8slab.apps.javascript.values import UNDEFINED, Thing, module, native, number, silent, text
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import Answer, HTTPRequest, responses
 from k8slab.runtime.numbers_text import encoded_length
 from k8slab.sim.clock import MILLISECOND
@@ -136,12 +137,12 @@ def asked(script: Script, url: str, method: str = "GET", headers: Any = None, bo
         given += (("Content-Length", str(encoded_length(body))),)
     request = HTTPRequest(path, method, given, body, host=host, port=port, tls=tls)
     script.shell.tick()
-    answer = Answer(*script.shell.ask("exchange", (host, port, request)))
+    answer = Answer(*script.shell.ask(queries.Exchange(host, port, request)))
     script.shell.sleep(2 * MILLISECOND)
     if answer.status > 0:
         return answer
     code, said = ("ENOTFOUND", f"getaddrinfo ENOTFOUND {host}") if answer.status == -1 else ("ECONNREFUSED", "")
-    address = "127.0.0.1" if host == "localhost" else script.shell.ask("dns", host)
+    address = "127.0.0.1" if host == "localhost" else script.shell.ask(queries.AddressOf(host))
     thrown = script.walker.error("Error", said or f"connect {code} {address}:{port}")
     thrown.value.items["code"] = code
     raise thrown

@@ -8,6 +8,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, NamedTuple
 
 from k8slab.commands.network.http_client import ROUND_TRIP, Url
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import NO_NAME, Answer, HTTPRequest
 from k8slab.runtime.numbers_text import encoded_length
 from k8slab.sim.clock import SECOND
@@ -56,7 +57,7 @@ def run(
     for number in range(min(count or SAMPLE, SAMPLE)):
         # The first one is as real as any other, the rest leaves no trace: their load is worked out below.
         sent = request._replace(unheard=number)
-        answers.append(Answer(*shell.ask("exchange", (url.host, url.port, sent))))
+        answers.append(Answer(*shell.ask(queries.Exchange(url.host, url.port, sent))))
         if answers[-1].status <= 0:
             return "no such host" if answers[-1].status == NO_NAME else "connection refused"
     mean = ROUND_TRIP + sum(each.took for each in answers) / len(answers)
@@ -65,7 +66,7 @@ def run(
     while (not count or total < count - 0.5) and (not period or shell.now < begun + period):
         span = min(SPELL, begun + period - shell.now) if period else SPELL
         left = count - total if count else float("inf")
-        answered = shell.ask("load", (url.host, url.port, rate, span, left))
+        answered = shell.ask(queries.SendLoad(url.host, url.port, rate, span, left))
         span = min(span, int(left / answered * SECOND) + 1 if count else span)
         total += min(left, answered * span / SECOND)
         shell.sleep(span)

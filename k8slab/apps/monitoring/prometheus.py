@@ -11,6 +11,7 @@ from urllib.parse import parse_qs
 import yaml
 
 from k8slab.apps.monitoring.service_discovery import discovered, relabelled
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import Answer, HTTPRequest, Server, Site
 from k8slab.runtime.origin import Origin
 from k8slab.runtime.plugin import Env
@@ -83,7 +84,7 @@ class Scrape:
             for target in group.get("targets") or ():
                 yield from self._kept(job, {**plain, "__address__": str(target), **given})
         for group in job.get("kubernetes_sd_configs") or ():
-            known = self.site.ask("view", "") if self.site.ask is not None else None
+            known = self.site.ask(queries.ClusterView()) if self.site.ask is not None else None
             for target in discovered(group, known) if known is not None else ():
                 yield from self._kept(job, {**plain, **target})
 
@@ -104,7 +105,7 @@ class Scrape:
             secure = scheme == "https"
             asked = HTTPRequest(path, headers=self._login(), host=host, port=int(port or (443 if secure else 80)),
                                 hops=self.request.hops + 1, tls=secure)  # fmt: skip
-            answer = Answer(*self.site.ask("exchange", (host, asked.port, asked)))
+            answer = Answer(*self.site.ask(queries.Exchange(host, asked.port, asked)))
         up, url = answer.status == 200, f"{scheme}://{target}{path}"
         why = "" if up else (f"server returned HTTP status {answer.status}" if answer.status > 0 else
                              f'Get "{url}": dial tcp: connect: connection refused')  # fmt: skip

@@ -9,6 +9,7 @@ from typing import Any
 from k8slab.apps.php.state import Library, Machine, Thrown, Unknown
 from k8slab.apps.php.values import Array, Kind, Thing, listed, number, text
 from k8slab.apps.sql.driver import Connection, Failure, Rows, converted, literal
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import Answer, HTTPRequest
 from k8slab.sim.clock import MILLISECOND
 
@@ -272,7 +273,7 @@ class Redis(Thing):
         request = HTTPRequest(protocol="redis", body=body, host=self.host, port=self.port)
         self.machine.flush()
         self.machine.shell.tick()
-        answer = Answer(*self.machine.shell.ask("exchange", (self.host, self.port, request)))
+        answer = Answer(*self.machine.shell.ask(queries.Exchange(self.host, self.port, request)))
         self.machine.sleep(MILLISECOND)
         if answer.status <= 0:
             gone = f"php_network_getaddresses: getaddrinfo for {self.host} failed: Name or service not known"

@@ -9,6 +9,7 @@ from urllib.parse import urlsplit
 
 from k8slab.apps.php.state import Library, Machine
 from k8slab.apps.php.values import Array, Kind, Thing, listed, number, text
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import Answer, HTTPRequest, responses
 from k8slab.runtime.outcome import Refused
 from k8slab.sim.clock import MILLISECOND
@@ -34,7 +35,7 @@ def fetched(machine: Machine, url: str, method: str = "GET", headers: Any = (), 
     machine.flush()
     machine.shell.tick()
     request = HTTPRequest(path, method, tuple(headers), body, host=host, port=port, tls=tls)
-    answer = Answer(*machine.shell.ask("exchange", (host, port, request)))
+    answer = Answer(*machine.shell.ask(queries.Exchange(host, port, request)))
     machine.sleep(2 * MILLISECOND)
     return answer
 
@@ -211,7 +212,7 @@ def _process(prints: bool) -> Any:
 
 
 def _lookup(machine: Machine, name: str) -> str:
-    return machine.shell.ask("dns", name) or name
+    return machine.shell.ask(queries.AddressOf(name)) or name
 
 
 def _curl(machine: Machine, url: Any = "") -> Thing:
@@ -256,7 +257,7 @@ def _about(machine: Machine, handle: Thing, option: Any = None) -> Any:
 
 
 def _socket(machine: Machine, host: str, port: Any = 80, *_: Any) -> Any:
-    status = machine.shell.ask("tcp", (host, int(number(port)), ""))[0]
+    status = machine.shell.ask(queries.Connect(host, int(number(port))))[0]
     if status <= 0:
         why = f"php_network_getaddresses: getaddrinfo for {host} failed" if status == -1 else "Connection refused"
         machine.warn(f"fsockopen(): Unable to connect to {host}:{text(port)} ({why})")

@@ -13,6 +13,7 @@ from k8slab.apps.common.cpu_bound import COMPUTED
 from k8slab.apps.common.resume import PROBES, Start, back_to, to_present
 from k8slab.apps.python.limits import Busy, Unfollowed
 from k8slab.apps.python.server_state import Heap
+from k8slab.runtime import queries
 from k8slab.runtime.appended_files import whole
 from k8slab.runtime.console import NULL
 from k8slab.runtime.exchange import CHANGING, EMPTY, LOOPBACK, OTHER, OUT_OF_MEMORY, REFUSED, Answer, HTTPRequest, Site
@@ -70,7 +71,7 @@ ANYWHERE = Place()
 
 def is_taken(shell: Shell, port: int) -> bool:
     """Whether somebody in the Pod listens on a port already."""
-    return shell.ask_outside is not None and bool(shell.ask("tcp", ("127.0.0.1", port, ""))[0] > 0)
+    return shell.ask_outside is not None and bool(shell.ask(queries.Connect("127.0.0.1", port))[0] > 0)
 
 
 @dataclass(frozen=True)

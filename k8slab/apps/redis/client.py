@@ -10,6 +10,7 @@ from urllib.parse import urlsplit
 
 from k8slab.apps.redis.monitor import Unreached, monitor, stat, subscribe
 from k8slab.apps.redis.scanning import biggest, pipe
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import HTTPRequest, Site
 from k8slab.runtime.interaction import at_terminal, pause
 from k8slab.runtime.numbers_text import leading
@@ -40,7 +41,7 @@ def reply_of(
     """A server's reply to a command, or Unreached."""
     body = json.dumps({"argv": argv, "db": db, "auth": password, "user": user})
     request = HTTPRequest(protocol="redis", body=body, host=host, port=port)
-    answer = shell.ask("exchange", (host, port, request))
+    answer = shell.ask(queries.Exchange(host, port, request))
     if answer.status == -2:
         shell.sleep(127 * SECOND)
     pause(shell, count)
@@ -153,7 +154,7 @@ class Session:
 def asked(site: Site, host: str, argv: Argv) -> Any:
     """A reply of redis to another server; None where there is none."""
     request = HTTPRequest(protocol="redis", body=json.dumps({"argv": argv}), host=host, port=6379)
-    answer = site.ask("exchange", (host, 6379, request)) if site.ask is not None else None
+    answer = site.ask(queries.Exchange(host, 6379, request)) if site.ask is not None else None
     return json.loads(answer.body) or "" if answer is not None and answer.status > 0 else None
 
 

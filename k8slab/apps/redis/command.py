@@ -12,6 +12,7 @@ from k8slab.apps.redis.sentinel import PORT, Sentinel, monitored
 from k8slab.apps.redis.server import UNKNOWN, Redis
 from k8slab.apps.redis.settings import DEFAULTS, BadSetting, read
 from k8slab.apps.redis.slots import identity
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import Answer, HTTPRequest
 from k8slab.runtime.mounts import room
 from k8slab.runtime.origin import redis_date
@@ -116,7 +117,7 @@ def _start(shell: Shell, argv: Argv, server: Redis) -> int:
             "config file use redis-server /path/to/redis.conf",
         )  # fmt: skip
     shell.sleep(50 * MILLISECOND)
-    if shell.ask("tcp", ("127.0.0.1", port, ""))[0] > 0:
+    if shell.ask(queries.Connect("127.0.0.1", port))[0] > 0:
         _log(
             shell,
             "M",
@@ -167,7 +168,7 @@ def _join(shell: Shell, given: dict[str, str], port: int, path: str) -> None:
     _log(shell, "S", "*", "MASTER <-> REPLICA sync started")
     asked = {"argv": ["replconf", "listening-port", str(port)], "auth": given.get("masterauth", "")}
     request = HTTPRequest(protocol="redis", body=json.dumps(asked), host=host, port=int(number))
-    status, said, *_ = shell.ask("exchange", (host, int(number), request))
+    status, said, *_ = shell.ask(queries.Exchange(host, int(number), request))
     if status > 0 and said.startswith(UNKNOWN):
         wrong = "Unable to AUTH to MASTER: -WRONGPASS invalid username-password pair or user is disabled."
         _log(
@@ -184,7 +185,7 @@ def _join(shell: Shell, given: dict[str, str], port: int, path: str) -> None:
     for text in SYNCHRONIZED:
         _log(shell, "S", "*", text)
     asked["argv"] = ["psync"]
-    answer = Answer(*shell.ask("exchange", (host, int(number), request._replace(body=json.dumps(asked)))))
+    answer = Answer(*shell.ask(queries.Exchange(host, int(number), request._replace(body=json.dumps(asked)))))
     data = json.loads(answer.body) if answer.status > 0 else ""
     if data and isinstance(data, str):
         shell.save(path, data, False)

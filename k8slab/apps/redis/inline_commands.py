@@ -6,6 +6,7 @@ import json
 import shlex
 from typing import TYPE_CHECKING, Any
 
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import Answer, HTTPRequest
 
 if TYPE_CHECKING:
@@ -23,7 +24,7 @@ def _reply(shell: Shell, host: str, port: int, line: str) -> str:
     except ValueError:
         return "-ERR Protocol error: unbalanced quotes in request\r\n"
     request = HTTPRequest(protocol="redis", body=json.dumps({"argv": argv}), host=host, port=port)
-    answer: Answer = shell.ask("exchange", (host, port, request))
+    answer: Answer = shell.ask(queries.Exchange(host, port, request))
     try:
         return _encoded(json.loads(answer.body)) if answer.status > 0 else ""
     except ValueError:

@@ -14,6 +14,7 @@ from typing import Any, NamedTuple
 from k8slab.apps.redis.server import Conversation, Redis
 from k8slab.apps.redis.slots import identity
 from k8slab.apps.redis.values import Failure, Reply, Status
+from k8slab.runtime import queries
 from k8slab.runtime.admin_protocol import neighbours
 from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Site
 from k8slab.runtime.origin import redis_date
@@ -91,7 +92,7 @@ class Watch(Conversation):
         """How a host is told to others."""
         if self.site.ask is None or self.option("announce-hostnames", "no") == "yes":
             return host
-        return next(iter(self.site.ask("resolve", host).addresses), host)
+        return next(iter(self.site.ask(queries.Resolve(host)).addresses), host)
 
     def _told(self, master: Master, place: tuple[str, str], *argv: str) -> Any:
         """What a redis server answers; None where it is away."""
@@ -129,7 +130,7 @@ class Watch(Conversation):
         """The servers that may follow a master: its replicas, and its neighbours under a headless Service."""
         own = self.known[master.name]
         domain = master.host.partition(".")[2]
-        found = self.site.ask("resolve", domain).addresses if domain and self.site.ask is not None else ()
+        found = self.site.ask(queries.Resolve(domain)).addresses if domain and self.site.ask is not None else ()
         places = [(host, port) for host, port in own["replicas"]] + [(host, master.port) for host in found]
         return [each for each in dict.fromkeys(places) if list(each) != own["at"]]
 

@@ -21,6 +21,7 @@ from k8slab.apps.redis.persistence import Persistence
 from k8slab.apps.redis.settings import DEFAULTS, FIXED, PROTECTED, BadSetting, normal
 from k8slab.apps.redis.slots import BUS, about, identity, keys_of, ranges, read, slot_of, written
 from k8slab.apps.redis.values import OK, Failure, Reply, Status, number
+from k8slab.runtime import queries
 from k8slab.runtime.admin_protocol import addresses, neighbours
 from k8slab.runtime.exchange import EMPTY, OTHER, REFUSED, Answer, HTTPRequest, Site
 from k8slab.runtime.numbers_text import leading
@@ -255,7 +256,7 @@ class Conversation(Administration, Persistence):
         asked = {"argv": argv, "db": self.db, "auth": self.settings["masterauth"]}
         hops = self.request.hops + 1
         onward = HTTPRequest(protocol="redis", body=json.dumps(asked), host=host, port=int(port), hops=hops)
-        return self.site.ask("exchange", (host, int(port), onward)) if self.site.ask and hops < 8 else Answer(0)
+        return self.site.ask(queries.Exchange(host, int(port), onward)) if self.site.ask and hops < 8 else Answer(0)
 
     # -- commands of the server itself ------------------------------------------------------------------------------
 

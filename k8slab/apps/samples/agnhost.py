@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from urllib.parse import parse_qs
 
 from k8slab.apps.web.directory_server import Folder
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import NO_ANSWER, NO_NAME, OTHER, REFUSED, Answer, HTTPRequest, Site
 from k8slab.runtime.numbers_text import duration
 from k8slab.runtime.origin import Origin, klog
@@ -154,7 +155,7 @@ def _dial(query: dict[str, str], site: Site) -> Answer:
     tries = min(_number(query.get("tries", ""), 1), 50)
     found: dict[str, list[str]] = {}
     for _ in range(tries if site.ask is not None else 0):
-        answer = site.ask("exchange", (host, port, HTTPRequest(path, host=host, port=port)))
+        answer = site.ask(queries.Exchange(host, port, HTTPRequest(path, host=host, port=port)))
         if answer.status > 0:
             found.setdefault("responses", []).append(answer.body)
         else:
@@ -187,7 +188,7 @@ def agnhost(shell: Shell, argv: list[str]) -> int:
         shell.write(_settings(str(shell.files.get("/etc/resolv.conf", "")), TOLD[action]) or shell.files["/etc/hosts"])
         return 0
     host, _, port = next((word for word in argv[2:] if ":" in word and not word.startswith("-")), ":0").rpartition(":")
-    status = shell.ask("tcp", (host, int(port) if port.isdigit() else 0, ""))[0]
+    status = shell.ask(queries.Connect(host, int(port) if port.isdigit() else 0))[0]
     if status == NO_ANSWER:
         given = origin.option("timeout")
         shell.sleep(duration(given) if given else 127 * SECOND)

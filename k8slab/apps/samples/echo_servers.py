@@ -6,6 +6,7 @@ import json
 import re
 from typing import Any
 
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import Answer, HTTPRequest, Site
 from k8slab.runtime.origin import Origin
 from k8slab.sim.clock import SECOND
@@ -130,7 +131,7 @@ def _book_page(site: Site, request: HTTPRequest) -> str:
     found = []
     for name in ("details", "reviews"):
         onward = HTTPRequest(f"/{name}/0", host=name, port=9080, hops=request.hops + 1)
-        answer = site.ask("exchange", (name, 9080, onward)) if site.ask is not None else Answer(0)
+        answer = site.ask(queries.Exchange(name, 9080, onward)) if site.ask is not None else Answer(0)
         missing = f"Error fetching product {name}!"
         found.append(answer.body if answer.status == 200 else missing)
     head = "<!DOCTYPE html>\n<html>\n  <head>\n    <title>Simple Bookstore App</title>\n  </head>\n  <body>\n"

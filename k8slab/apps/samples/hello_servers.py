@@ -13,6 +13,7 @@ from k8slab.apps.samples.httpbin import httpbin
 from k8slab.apps.samples.kuard import kuard
 from k8slab.apps.samples.monolith import monolith
 from k8slab.apps.samples.shops import SHOPS
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import Answer, HTTPRequest, Site
 from k8slab.runtime.numbers_text import duration
 from k8slab.runtime.origin import Origin, combined_log, go_log, javascript_date
@@ -293,7 +294,7 @@ def _guestbook_script(request: HTTPRequest, site: Site, origin: Origin) -> Answe
     host = site.env.get(f"REDIS_{role.upper()}_SERVICE_HOST", "") if by_variable else f"redis-{role}"
     reply = asked(site, host, ["set", key, query.get("value", "")] if writing else ["get", key])
     if reply is None:
-        known = site.ask is not None and site.ask("dns", host)
+        known = site.ask is not None and site.ask(queries.AddressOf(host))
         why = (
             "Connection refused" if known else "php_network_getaddresses: getaddrinfo failed: Name or service not known"
         )

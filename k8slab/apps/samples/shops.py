@@ -6,6 +6,7 @@ import json
 from typing import Any
 from urllib.parse import parse_qs, unquote
 
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import Answer, HTTPRequest, Site
 from k8slab.runtime.origin import Origin
 from k8slab.sim.timestamps import rfc3339
@@ -28,7 +29,7 @@ RESTAURANTS = ("outback", "bucadibeppo", "ihop", "chipotle")
 def _query(site: Site, protocol: str, place: tuple[str, int], login: dict[str, str], sql: str) -> list[Any] | None:
     """The rows that a database on another machine answers; None where there is no answer, or an error."""
     request = HTTPRequest(protocol=protocol, body=json.dumps({**login, "sql": sql, "local": False}), host=place[0])
-    answer = site.ask("exchange", (*place, request._replace(port=place[1]))) if site.ask is not None else Answer(0)
+    answer = site.ask(queries.Exchange(*place, request._replace(port=place[1]))) if site.ask is not None else Answer(0)
     reply = json.loads(answer.body) if answer.status == 200 else {"error": ""}
     return None if "error" in reply else list(reply.get("rows") or ())
 
@@ -44,7 +45,7 @@ def front_end(request: HTTPRequest, site: Site, origin: Origin) -> Answer:
         page = '<!DOCTYPE html>\n<html lang="en">\n<head>\n    <title>WeaveSocks</title>\n</head>\n</html>\n'
         return Answer(200, page, HTML) if request.route in ("/", "/index.html") else Answer(404, "", HTML)
     onward = request._replace(host=service, port=80, hops=request.hops + 1)
-    answer: Answer = site.ask("exchange", (service, 80, onward)) if site.ask is not None else Answer(0)
+    answer: Answer = site.ask(queries.Exchange(service, 80, onward)) if site.ask is not None else Answer(0)
     if answer.status > 0:
         return Answer(answer.status, answer.body, answer.headers)
     return _json({"message": f"connect ECONNREFUSED {service}:80", "error": {"code": "ECONNREFUSED"}}, 500)

@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterable, Mapping
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.apps.sql.statements import outside_quotes, split
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import Answer, HTTPRequest
 from k8slab.sim.clock import MILLISECOND, SECOND
 
@@ -68,7 +69,7 @@ class Connection:
         body = json.dumps({**self.known, "sql": sql, "local": local})
         request = HTTPRequest(protocol=self.kind, body=body, host=self.host, port=self.port)
         self.shell.tick()
-        answer = Answer(*self.shell.ask("exchange", (self.host, self.port, request)))
+        answer = Answer(*self.shell.ask(queries.Exchange(self.host, self.port, request)))
         self.shell.sleep(127 * SECOND if answer.status == -2 else MILLISECOND)
         if answer.status <= 0:
             raise Failure(self._unreached(answer.status), 2003 if self.kind == "mysql" else 0, "08006", answer.status)
@@ -86,7 +87,7 @@ class Connection:
         if status == -1:
             return f'could not translate host name "{self.host}" to address: Name or service not known'
         why = "Connection refused" if status == 0 else "Connection timed out"
-        address = self.shell.ask("dns", self.host) or self.host
+        address = self.shell.ask(queries.AddressOf(self.host)) or self.host
         place = f'"{self.host}"' + (f" ({address})" if address != self.host else "")
         asks = "\n\tIs the server running on that host and accepting TCP/IP connections?"
         return f"connection to server at {place}, port {self.port} failed: {why}{asks}"

@@ -7,6 +7,7 @@ import json
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import REFUSED, Answer, HTTPRequest
 
 if TYPE_CHECKING:
@@ -27,7 +28,7 @@ def exchange(talk: Talk, host: str, port: int, what: Mapping[str, Any]) -> Answe
     request = HTTPRequest(
         protocol=talk.request.protocol, body=json.dumps(what), host=host, port=port, hops=talk.request.hops + 1
     )
-    answer: Answer = talk.site.ask("exchange", (host, port, request))
+    answer: Answer = talk.site.ask(queries.Exchange(host, port, request))
     return answer
 
 

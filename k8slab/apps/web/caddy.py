@@ -8,6 +8,7 @@ import shlex
 from collections.abc import Mapping
 from typing import Any
 
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import MAX_HOPS, OTHER, Answer, HTTPRequest, Server, Site
 from k8slab.runtime.origin import Origin
 from k8slab.runtime.plugin import Env, Files
@@ -101,7 +102,7 @@ class Caddy:
         if site.ask is None or request.hops >= MAX_HOPS:
             return Answer(502)
         onward = request._replace(host=host, port=int(port or 80), hops=request.hops + 1)
-        answer = Answer(*site.ask("exchange", (host, onward.port, onward)))
+        answer = Answer(*site.ask(queries.Exchange(host, onward.port, onward)))
         return Answer(502) if answer.status <= 0 else answer._replace(log=(), files=())
 
     @staticmethod

@@ -18,6 +18,7 @@ from k8slab.cluster.controlplane.processes import ETCD
 from k8slab.errors import K8sLabError
 from k8slab.etcd.links import PERFECT, Link
 from k8slab.network.links import pair
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import HTTPRequest
 from k8slab.runtime.numbers_text import duration
 from k8slab.sim.clock import MILLISECOND
@@ -210,7 +211,7 @@ class ConnectionFaults:
     def _tell_etcd(self, machine: str, address: str, port: str, body: str, tls: str) -> None:
         request = HTTPRequest(protocol="etcd", body=body, host=address, port=int(port), tls=tls == "True")
         world = self._cluster.kubelets[machine].world
-        self._answer = world.ask(None, "exchange", (address, int(port), request))
+        self._answer = world.ask(None, queries.Exchange(address, int(port), request))
 
     def _restore_etcd(self, backup: str) -> None:
         cluster = self._cluster

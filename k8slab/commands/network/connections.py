@@ -6,6 +6,7 @@ import re
 from typing import TYPE_CHECKING
 
 from k8slab.commands.network.interfaces import interfaces, shares_machine
+from k8slab.runtime import node_queries, queries
 from k8slab.runtime.identity import NET_RAW
 from k8slab.runtime.network_cards import address_of
 from k8slab.runtime.options import Options, is_musl, parse, usage
@@ -69,7 +70,7 @@ def _dial(shell: Shell, name: str, options: Options, host: str, number: int, bsd
     """Connect to one port. `nc` says what came of it only with -v."""
     from k8slab.commands.network.http_client import patience
 
-    status, said = shell.ask("tcp", (host, number, ""))
+    status, said = shell.ask(queries.Connect(host, number))
     greeting = said if status == 1 else ""
     if status == -1:
         unknown = f'nc: getaddrinfo for host "{host}" port {number}: Name or service not known'
@@ -97,7 +98,10 @@ def _dial(shell: Shell, name: str, options: Options, host: str, number: int, bsd
 
 def _tell(shell: Shell, who: str, host: str, number: int, status: int, kind: str) -> None:
     """What came of a connection, in the words of `telnet`, of OpenBSD's `nc` or of busybox's."""
-    address, reason = shell.ask("dns", host) or host, "Connection timed out" if status else "Connection refused"
+    address, reason = (
+        shell.ask(queries.AddressOf(host)) or host,
+        "Connection timed out" if status else "Connection refused",
+    )
     place = host if address == host else f"{host} ({address})"
     if who == "telnet" and status > 0:
         shell.write(f"Connected to {host}\n")
@@ -122,7 +126,7 @@ def ping(shell: Shell, argv: Argv) -> int:
     more = "M:Q:S:l:m:p:T:F:aAbBdDfhLnOrRUvV"
     options = parse(shell, argv, "c:W:w:i:s:q46I:t:" + more * shell.gnu, {})
     host = options.words[0] if options.words else ""
-    found = shell.ask("resolve", host)
+    found = shell.ask(queries.Resolve(host))
     shell.sleep(found.took)
     if not found.addresses:
         shell.complain(f"ping: {host}: {found.error}" if shell.gnu else f"ping: bad address '{host}'")
@@ -205,7 +209,7 @@ def sockets(shell: Shell, argv: Argv) -> int:
     flags = set("".join(word.lstrip("-") for word in argv[1:] if word.startswith("-")))
     if "r" in flags and argv[0].endswith("netstat"):
         return interfaces(shell, ["route", "-n"])
-    listening = shell.ask("ports", "") if flags & set("la") and not ("u" in flags and "t" not in flags) else []
+    listening = shell.ask(queries.Ports()) if flags & set("la") and not ("u" in flags and "t" not in flags) else []
     listening = [row for each in listening for row in opened(*each)]
     if argv[0].endswith("ss"):
         wanted = re.findall(r"sport ?(?:==?|eq)? ?:(\d+)", " ".join(argv))
@@ -261,7 +265,7 @@ def socat(shell: Shell, argv: Argv) -> int:
         shell.complain("k8slab: socat knows `socat - TCP:HOST:PORT` and `socat TCP-LISTEN:PORT,fork TCP:HOST:PORT`")
         return 1
     host, port = found[1], int(found[2])
-    status, _ = shell.ask("tcp", (host, port, ""))
+    status, _ = shell.ask(queries.Connect(host, port))
     if status <= 0:
         why = {0: "Connection refused", -1: "Name or service not known"}.get(status, "Connection timed out")
         shell.complain(f"socat[{shell.pid}] E connect(, {host}:{port}): {why}")
@@ -274,7 +278,7 @@ def trace(shell: Shell, argv: Argv) -> int:
     """`traceroute`. No host has a Service's own address, so that beyond the gateway nobody answers."""
     options = parse(shell, argv, "FIlnrdvU46m:q:p:w:t:s:i:z:f:g:AeTN:")
     host = options.words[0] if options.words else ""
-    address, most = shell.ask("dns", host), options.number("m", 30)
+    address, most = shell.ask(queries.AddressOf(host)), options.number("m", 30)
     if not address:
         shell.complain(f"traceroute: bad address '{host}'")
         return 1
@@ -284,7 +288,7 @@ def trace(shell: Shell, argv: Argv) -> int:
     own = address_of(shell)[0]
     gateways = [] if address.startswith("127.") or address == own else [gateway_of(own)]
     if shell.is_machine or shares_machine(shell):
-        gateways = re.findall(r" via (\S+)", shell.ask("machine", ("network", "route", address)))
+        gateways = re.findall(r" via (\S+)", shell.ask(node_queries.NetworkInfo("route", address)))
     shell.write(f"traceroute to {host} ({address}), {most} hops max, 46 byte packets\n")
     last = [address] if answers_at_all(shell, address) else [""] * min(most, MOST_HOPS)
     for number, hop in enumerate([*gateways, *last][: max(most, 1)], 1):
@@ -299,4 +303,4 @@ def trace(shell: Shell, argv: Argv) -> int:
 
 def answers_at_all(shell: Shell, address: str) -> bool:
     """Whether there is a host at an address; whether one of its ports answers is another question."""
-    return bool(shell.ask("tcp", (address, 1, ""))[0] != -2)
+    return bool(shell.ask(queries.Connect(address, 1))[0] != -2)

@@ -10,6 +10,7 @@ from k8slab.commands.network import curl_request, curl_tls, http_client
 from k8slab.commands.network.curl_progress import Meter
 from k8slab.commands.network.curl_request import VERSION, Failure
 from k8slab.commands.network.http_client import MOVED, Options, Url
+from k8slab.runtime import http_wire, queries
 from k8slab.runtime.entrypoints import replaced
 from k8slab.runtime.exchange import (
     EMPTY,
@@ -139,7 +140,9 @@ class Transfer:
     def _telnet(self) -> int:
         """`telnet://HOST:PORT`: whether a port accepts connections; it goes on until the server or `-m` ends it."""
         shell, url = self.shell, self.url
-        status, said = shell.ask("tcp", (url.host, url.port, "")) if shell.ask("dns", url.host) else (NO_NAME, "")
+        status, said = (
+            shell.ask(queries.Connect(url.host, url.port)) if shell.ask(queries.AddressOf(url.host)) else (NO_NAME, "")
+        )
         shell.sleep(self.wait if status == NO_ANSWER else MILLISECOND)
         if self.options.has("v", "verbose"):
             self._tell(HTTPRequest(), Answer(status))
@@ -181,7 +184,7 @@ class Transfer:
             answer = http_client.send(shell, self._place(), request, self.wait, self.most, name=self.url.host)
             if options.has("v", "verbose"):
                 self._tell(request, answer)
-            self.heads += "\r\n".join([*http_client.head_of(answer, shell), "", ""]) if answer.status > 0 else ""
+            self.heads += "\r\n".join([*http_wire.head_of(answer, shell), "", ""]) if answer.status > 0 else ""
             if not self._follows(answer):
                 break
             request = self._redirected(request, answer)
@@ -207,12 +210,12 @@ class Transfer:
 
     def _is_open(self) -> bool:
         """Whether it got as far as a connection."""
-        return bool(self.shell.ask("tcp", (*self._place()[1:3], ""))[0] > 0)
+        return bool(self.shell.ask(queries.Connect(*self._place()[1:3]))[0] > 0)
 
     def _tell(self, request: HTTPRequest, answer: Answer) -> None:
         """What `-v` says."""
         shell, url, place = self.shell, self.url, self._place()
-        address = shell.ask("dns", place.host)
+        address = shell.ask(queries.AddressOf(place.host))
         if not address:
             shell.complain(f"* Could not resolve host: {place.host}")
             return
@@ -238,7 +241,7 @@ class Transfer:
             "* Request completely sent off",
         ]
         if answer.status > 0:
-            lines += [f"< {line}" for line in (*http_client.head_of(answer, self.shell), "")]
+            lines += [f"< {line}" for line in (*http_wire.head_of(answer, self.shell), "")]
             lines.append(f"* Connection #0 to host {self.url.host} left intact")
         return lines
 
@@ -317,7 +320,8 @@ class Transfer:
         location = answer.header("Location") * (answer.status in MOVED)
         values = {
             "http_code": status, "response_code": status, "size_download": size, "size_upload": len(request.body),
-            "content_type": answer.header("Content-Type"), "remote_ip": shell.ask("dns", place.host) if there else "",
+            "content_type": answer.header("Content-Type"),
+            "remote_ip": shell.ask(queries.AddressOf(place.host)) if there else "",
             "remote_port": place.port, "url": self.first.text, "url_effective": self.url.text, "method": request.method,
             "redirect_url": location and http_client.moved(self.url, location).text, "num_redirects": self.redirects,
             "exitcode": code, "errormsg": text.partition("\n")[0], "scheme": self.url.scheme,

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from k8slab.pki import certificates, distinguished_names
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import OUTDATED, UNTRUSTED, HTTPRequest
 
 if TYPE_CHECKING:
@@ -22,7 +23,7 @@ def told(shell: Shell, url: Url, request: HTTPRequest, status: int, why: str = "
     if status == OUTDATED:
         return [hello, f"* TLSv{version} (IN), TLS alert, protocol version (582):"]
     ask = request._replace(protocol="tls", host=request.host or url.host, port=url.port)
-    answer = shell.ask("exchange", (url.host, url.port, ask))
+    answer = shell.ask(queries.Exchange(url.host, url.port, ask))
     found = certificates.read(answer.body) if answer.status == 200 else None
     if found is None or found.issuer is None:
         return []

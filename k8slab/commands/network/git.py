@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import Answer, HTTPRequest
 from k8slab.sim.clock import SECOND
 
@@ -44,7 +45,7 @@ def git(shell: Shell, argv: Argv) -> int:
     host, _, path = words[0].partition("://")[2].partition("/")
     tls = words[0].startswith("https")
     port = 443 if tls else 80
-    answer: Answer = shell.ask("exchange", (host, port, HTTPRequest(f"/{path}", host=host, port=port, tls=tls)))
+    answer: Answer = shell.ask(queries.Exchange(host, port, HTTPRequest(f"/{path}", host=host, port=port, tls=tls)))
     if answer.status != 200:
         shell.complain(f"fatal: unable to access '{words[0]}/': Could not resolve host: {host}")
         return 128

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from urllib.parse import urljoin
 
 from k8slab.commands.unix.compression import kind_of, unpacked
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import NO_ANSWER, NO_NAME, REFUSED, Answer, HTTPRequest
 from k8slab.runtime.outcome import MAX_TEXT
 from k8slab.runtime.resolver import is_address
@@ -185,7 +186,7 @@ def send(
             shell.sleep(ROUND_TRIP)
             return doubt
     answer = Answer(
-        *shell.ask("exchange", (url.host, url.port, request._replace(host=name or url.host, port=url.port)))
+        *shell.ask(queries.Exchange(url.host, url.port, request._replace(host=name or url.host, port=url.port)))
     )
     if answer.status == NO_ANSWER:
         shell.sleep(wait)

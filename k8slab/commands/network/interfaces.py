@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
+from k8slab.runtime import queries
 from k8slab.runtime.network_cards import ADDRESS, CHANGED, Card, address_of, changed_cards, changes_of, hardware, mtu_of
 from k8slab.runtime.resolver import gateway_of, peer_of
 
@@ -48,7 +49,9 @@ def ip(shell: Shell, argv: Argv) -> int:
             shell.complain("ip: " * (not _is_whole(shell)) + "RTNETLINK answers: Operation not permitted")
             return 2
         shell.ask(
-            "setting", (CHANGED, "".join(f"{line}\n" for line in (*changes_of(shell), " ".join([kind[0], *words[1:]]))))
+            queries.Sysctl(
+                CHANGED, "".join(f"{line}\n" for line in (*changes_of(shell), " ".join([kind[0], *words[1:]])))
+            )
         )
         return 0
     if kind[:1] == "a" or kind[:1] == "l":

@@ -9,6 +9,7 @@ from ipaddress import ip_address
 from typing import TYPE_CHECKING
 
 from k8slab.commands.network.http_client import Options, parse
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import NO_NAME, OTHER, Answer, HTTPRequest, Site
 from k8slab.runtime.numbers_text import leading
 from k8slab.runtime.origin import own_address
@@ -97,7 +98,7 @@ class Measurement:
 
     def _ask(self, body: str = "") -> int:
         request = HTTPRequest(protocol=PROTOCOL, body=body, host=self.host, port=self.port)
-        return int(self.shell.ask("exchange", (self.host, self.port, request))[0])
+        return int(self.shell.ask(queries.Exchange(self.host, self.port, request))[0])
 
     def _rate(self, address: str, own: str) -> float:
         """Bits per second, of all streams."""
@@ -118,7 +119,7 @@ class Measurement:
             )
             shell.complain(f"iperf3: error - {lead}, etc.: {why}")
             return 1
-        address, own = str(shell.ask("dns", self.host)) or self.host, own_address(shell.files)
+        address, own = str(shell.ask(queries.AddressOf(self.host))) or self.host, own_address(shell.files)
         rate = self._rate(address, own) / self.streams
         shown = not self.options.has("J", "json")
         told = [f"Connecting to host {self.host}, port {self.port}"]

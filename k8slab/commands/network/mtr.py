@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from k8slab.commands.network.connections import answers_at_all
+from k8slab.runtime import queries
 from k8slab.runtime.network_cards import address_of
 from k8slab.runtime.options import parse
 from k8slab.runtime.resolver import gateway_of
@@ -37,7 +38,7 @@ def mtr(shell: Shell, argv: Argv) -> int:
         shell.complain("Usage: mtr [options] hostname")
         return 1
     host, count = options.words[0], max(1, options.number("c", 10))
-    address = shell.ask("dns", host)
+    address = shell.ask(queries.AddressOf(host))
     if not address:
         shell.complain(f"mtr: Failed to resolve host: {host}: Name does not resolve")
         return 1
@@ -67,7 +68,7 @@ def fping(shell: Shell, argv: Argv) -> int:
     count, status, summary = options.number("c", 0), 0, []
     width = max(map(len, options.words))
     for host in options.words:
-        address = shell.ask("dns", host)
+        address = shell.ask(queries.AddressOf(host))
         if not address:
             shell.complain(f"{host}: Name does not resolve")
             status = 2
@@ -112,7 +113,7 @@ def nping(shell: Shell, argv: Argv) -> int:
         return 1
     port, count, reached = options.number("p", 80), options.number("c", 5), 0
     host = options.words[0]
-    address = shell.ask("dns", host)
+    address = shell.ask(queries.AddressOf(host))
     now = rfc3339(shell.wall + shell.now)
     shell.write(f"\nStarting Nping 0.7.97 ( https://nmap.org/nping ) at {now[:10]} {now[11:16]} UTC\n")
     if not address:
@@ -121,7 +122,7 @@ def nping(shell: Shell, argv: Argv) -> int:
     begun = shell.now
     for number in range(count):
         shell.tick()
-        status = shell.ask("tcp", (address, port, ""))[0]
+        status = shell.ask(queries.Connect(address, port))[0]
         place = f"{address}:{port}" if host == address else f"{host}:{port} ({address}:{port})"
         at = (shell.now - begun) / SECOND
         shell.write(f"SENT ({at:.4f}s) Starting TCP Handshake > {place}\n")

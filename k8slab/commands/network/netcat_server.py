@@ -6,6 +6,7 @@ import re
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import EMPTY, OTHER, Answer, HTTPRequest, Site
 from k8slab.runtime.filesystem import MARK
 from k8slab.runtime.interaction import at_terminal
@@ -70,7 +71,7 @@ class Forwarding:
     def answer(self, request: HTTPRequest, site: Site) -> Answer:
         """Hand a request on."""
         sent = request._replace(host=self.host, port=self.port)
-        return Answer(*site.ask("exchange", (self.host, self.port, sent)))._replace(log=(), files=(), exits=None)
+        return Answer(*site.ask(queries.Exchange(self.host, self.port, sent)))._replace(log=(), files=(), exits=None)
 
 
 def forward(shell: Shell, argv: list[str], listening: str) -> int:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
+from k8slab.runtime import queries
 from k8slab.sim.clock import SECOND
 from k8slab.sim.timestamps import rfc3339
 
@@ -34,11 +35,11 @@ def nmap(shell: Shell, argv: list[str]) -> int:
     shell.write(f"Starting Nmap 7.97 ( https://nmap.org ) at {now[:10]} {now[11:16]} +0000\n")
     up = 0
     for host in words:
-        address = shell.ask("dns", host)
+        address = shell.ask(queries.AddressOf(host))
         if not address:
             shell.complain(f'Failed to resolve "{host}".')
             continue
-        found = {port: shell.ask("tcp", (host, port, ""))[0] for port in ports}
+        found = {port: shell.ask(queries.Connect(host, port))[0] for port in ports}
         up += 1
         name = host if address == host else f"{host} ({address})"
         shell.write(f"Nmap scan report for {name}\nHost is up (0.00012s latency).\n")

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
+from k8slab.runtime import queries
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
@@ -30,7 +31,7 @@ def ssh(shell: Shell, argv: list[str]) -> int:
         return FAILED if name == "ssh" else 1
     host = places[0].rpartition("@")[2].partition(":")[0]
     port = settings["P" if name == "scp" else "p"]
-    status, _ = shell.ask("tcp", (host, int(port) if port.isdigit() else 22, ""))
+    status, _ = shell.ask(queries.Connect(host, int(port) if port.isdigit() else 22))
     if status == -1:
         unknown = "Name or service not known" if shell.gnu else "Name does not resolve"
         shell.complain(f"ssh: Could not resolve hostname {host}: {unknown}")

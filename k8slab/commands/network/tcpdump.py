@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any
 from k8slab.commands.network import pcap
 from k8slab.commands.network.http_client import parse
 from k8slab.commands.network.pcap import COOKED, ETHERNET, LINKS, SNAPSHOT, Packet
+from k8slab.runtime import queries
 from k8slab.runtime.outcome import Interrupted
 from k8slab.sim.clock import MILLISECOND
 from k8slab.sim.timestamps import rfc3339_micro
@@ -243,7 +244,7 @@ class Shown:
         own = {line.split()[0] for line in str(shell.files.get("/etc/hosts", "")).splitlines() if line[:1].isdigit()}
         since = begun = shell.now
         while True:
-            last, passed = shell.ask("packets", last)
+            last, passed = shell.ask(queries.Packets(last))
             since = shell.now if passed else since
             for packet in (each for one in passed for each in packets(one) if passes(each)):
                 self.take(packet, packet.target in own)

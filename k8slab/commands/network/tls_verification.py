@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from k8slab.commands.network.openssl.issuing import is_signed
 from k8slab.pki import certificates, distinguished_names, extensions
 from k8slab.pki.certificates import Certificate
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import UNTRUSTED, Answer, HTTPRequest
 from k8slab.sim.clock import SECOND
 
@@ -28,7 +29,7 @@ def refused(shell: Shell, url: Url, request: HTTPRequest) -> Answer | None:
     The answer's body says why, its header `Issuer` who signed the certificate.
     """
     ask = request._replace(protocol="tls", port=url.port)
-    shown = Answer(*shell.ask("exchange", (url.host, url.port, ask)))
+    shown = Answer(*shell.ask(queries.Exchange(url.host, url.port, ask)))
     found = certificates.read(shown.body) if shown.status == 200 else None
     if found is None or found.issuer is None or OWN_JUDGE in distinguished_names.shown(found.subject):
         return None

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from k8slab.commands.network import http_client
 from k8slab.commands.network.http_client import MOVED, Options, Url, url_of
+from k8slab.runtime import http_wire, queries
 from k8slab.runtime.exchange import EMPTY, NO_NAME, OTHER, REFUSED, UNTRUSTED, Answer, HTTPRequest
 from k8slab.runtime.options import is_musl
 from k8slab.runtime.outcome import Refused
@@ -102,7 +103,7 @@ def _plain(shell: Shell, options: Options, url: Url) -> int:
         shell.complain("wget: too many redirections")
         return 1
     if answer.status >= 400:
-        shell.complain(f"wget: server returned error: {http_client.status_line(answer)}")
+        shell.complain(f"wget: server returned error: {http_wire.status_line(answer)}")
     if not 0 < answer.status < 400:
         return 1
     loud, folder = not options.has("q", "quiet"), options.value("P", "directory-prefix")
@@ -126,7 +127,7 @@ def _asked(shell: Shell, options: Options, url: Url) -> Answer:
     if answer.status == NO_NAME:
         shell.complain(f"wget: bad address '{url.shown}'")
         return answer
-    address = (shell.ask("dns", url.host) if loud or answer.status <= 0 else "") or url.host
+    address = (shell.ask(queries.AddressOf(url.host)) if loud or answer.status <= 0 else "") or url.host
     if loud:
         shell.complain(f"Connecting to {url.written} ({address}:{url.port})")
     careless = url.scheme == "https" and not _verifies(shell, "Wget")
@@ -138,14 +139,16 @@ def _asked(shell: Shell, options: Options, url: Url) -> Answer:
     elif answer.status <= 0:
         shell.complain(_unreached(options, address, answer))
     elif options.has("S", "server-response"):
-        head = http_client.head_of(answer, shell)
+        head = http_wire.head_of(answer, shell)
         shell.complain("\n".join(f"  {line}" for line in (head[:1] if answer.status >= 400 else [*head, ""])))
     return answer
 
 
 def _only_ipv4(shell: Shell, port: int) -> bool:
     """Whether nginx has a port open, and not for IPv6; of other programs that is not known."""
-    own = [address for address, number, program, _ in shell.ask("ports", "") if (number, program) == (port, "nginx")]
+    own = [
+        address for address, number, program, _ in shell.ask(queries.Ports()) if (number, program) == (port, "nginx")
+    ]
     return bool(own) and all(address[0].isdigit() for address in own)
 
 

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from k8slab.commands.network import http_client
 from k8slab.commands.network.http_client import MOVED, Options, Url, url_of
 from k8slab.commands.network.wget import MAX_REDIRECTS, parsed, request_of
+from k8slab.runtime import http_wire, queries
 from k8slab.runtime.exchange import NO_ANSWER, NO_NAME, OTHER, REFUSED, UNTRUSTED, Answer
 from k8slab.runtime.numbers_text import encoded_length
 from k8slab.runtime.outcome import Refused
@@ -81,7 +82,7 @@ class Download:
         if answer.status >= 400 and self.options.has("content-on-error"):
             self._kept(answer)
         if answer.status >= 400:
-            said = f"{self._stamp()} ERROR {answer.status}: {http_client.reason(answer)}." + "\n" * (not self.brief)
+            said = f"{self._stamp()} ERROR {answer.status}: {http_wire.reason(answer)}." + "\n" * (not self.brief)
             said = "Remote file does not exist -- broken link!!!\n" if self.options.has("spider") else said
             self._tell(f"{self.url.text}:\n" * self.brief + said, True)
             return 8
@@ -106,7 +107,7 @@ class Download:
     def _asked(self, first: bool) -> Answer:
         """Send one request, and say how far it came."""
         shell, options, url = self.shell, self.options, self.url
-        address = shell.ask("dns", url.host)
+        address = shell.ask(queries.AddressOf(url.host))
         if not address:
             self._tell(f"Resolving {url.host} ({url.host})... failed: Name or service not known.")
             self._tell(f"wget: unable to resolve host address ‘{url.host}’", True)
@@ -142,9 +143,9 @@ class Download:
             )
         elif self.options.has("S", "server-response"):
             self._tell(awaited)
-            self.shell.complain("\n".join(f"  {line}" for line in http_client.head_of(answer, self.shell)))
+            self.shell.complain("\n".join(f"  {line}" for line in http_wire.head_of(answer, self.shell)))
         else:
-            self._tell(f"{awaited}{answer.status} {http_client.reason(answer)}")
+            self._tell(f"{awaited}{answer.status} {http_wire.reason(answer)}")
 
     def _target(self) -> str:
         """Where the page goes: beside a file of the same name, with a number."""
@@ -159,7 +160,7 @@ class Download:
         self._tell(f"Length: {size}" + f" [{kind.partition(';')[0]}]" * bool(kind))
         if self.options.has("spider"):
             links = " and could contain further links,\nbut recursion is disabled -- not retrieving" * ("html" in kind)
-            found = f"{self._stamp()} URL: {self.url.text} {answer.status} {http_client.reason(answer)}"
+            found = f"{self._stamp()} URL: {self.url.text} {answer.status} {http_wire.reason(answer)}"
             self._tell(found if self.brief else f"Remote file exists{links}.\n", True)
             return 0
         target, named = self._target(), self.options.has("O", "output-document")

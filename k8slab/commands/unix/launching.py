@@ -6,6 +6,7 @@ import re
 from typing import TYPE_CHECKING
 
 from k8slab.commands.unix.processes import elsewhere
+from k8slab.runtime import node_queries, queries
 from k8slab.runtime.options import parse, usage
 
 if TYPE_CHECKING:
@@ -103,7 +104,7 @@ def nsenter(shell: Shell, argv: Argv) -> int:
         shell.complain(f"nsenter: {gnu}: Operation not permitted")
         return 1
     target = options.get("t")
-    if not any(str(number) == target for number, _ in shell.ask("processes", "")):
+    if not any(str(number) == target for number, _ in shell.ask(queries.Processes())):
         shell.complain(
             f"nsenter: cannot open /proc/{target}/ns/{_NAMES[(kinds or ['i'])[0]]}: No such file or directory"
         )
@@ -112,7 +113,7 @@ def nsenter(shell: Shell, argv: Argv) -> int:
     shell.path(root)
     if options.values.keys() & {"m", "a", "r"} and shell.files.is_directory(root):
         return elsewhere(shell, root, command)
-    inside = shell.ask("machine", ("enter", int(target), tuple(command))) if shell.is_machine else None
+    inside = shell.ask(node_queries.RunInNetworkOf(int(target), tuple(command))) if shell.is_machine else None
     if inside is not None and options.values.keys() & {"n", "a"}:
         code, text = inside
         shell.write(text)

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from k8slab.commands.unix.processes import table
 from k8slab.commands.unix.ps_procps import parent, user_of
+from k8slab.runtime import queries
 from k8slab.runtime.options import parse
 from k8slab.runtime.procfs import name_of
 from k8slab.runtime.sockets import opened
@@ -32,7 +33,7 @@ def open_files(shell: Shell, argv: Argv) -> int:
     wants_sockets = any(word.startswith("-i") for word in words)
     port = next((word.rpartition(":")[2] for word in words if word.startswith("-i") and ":" in word), "")
     options = parse(shell, ["lsof", *(word for word in words if not word.startswith("-i"))], "nPtlaUp:u:c:s:d:")
-    sockets = [each for row in shell.ask("ports", "") for each in opened(*row)]
+    sockets = [each for row in shell.ask(queries.Ports()) for each in opened(*row)]
     rows: list[tuple[int, str]] = []
     for pid, command in table(shell):
         name, user = name_of(command), user_of(shell, pid, command)

@@ -11,7 +11,7 @@ from k8slab.commands.unix.date import interval
 from k8slab.commands.unix.ps_procps import parent, uid_of, user_of
 from k8slab.commands.unix.user_management import as_user
 from k8slab.patterns import PatternError
-from k8slab.runtime import identity
+from k8slab.runtime import identity, queries
 from k8slab.runtime.appended_files import whole
 from k8slab.runtime.globs import posix_error, regex
 from k8slab.runtime.jobs import named
@@ -32,7 +32,7 @@ KILL = SIGNALS["KILL"]
 
 def table(shell: Shell) -> list[tuple[int, str]]:
     """The processes of the container: number and command line."""
-    rows = [(int(pid), command.replace("\n", " ")) for pid, command in shell.ask("processes", "")]
+    rows = [(int(pid), command.replace("\n", " ")) for pid, command in shell.ask(queries.Processes())]
     known, jobs = dict(rows), [*shell.inherited, *shell.jobs]
     rows.extend((job.pid, job.command) for job in jobs if job.end > shell.now and job.command and job.pid not in known)
     return rows
@@ -143,7 +143,7 @@ def _send(shell: Shell, word: str, number: int) -> int:
     if is_fatal(number) and not (pid == 1 and number == KILL):
         shell.effects.append((shell.now, "signal", (pid, number), None))
         if _sees_neighbours(shell):  # no session is there that would pass it on to them
-            shell.ask("signal", (pid, number))
+            shell.ask(queries.SendSignal(pid, number))
         for job in earlier:
             job.end = shell.now
     return 0

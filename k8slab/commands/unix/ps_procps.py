@@ -9,12 +9,13 @@ from types import MappingProxyType
 from typing import TYPE_CHECKING, NamedTuple
 
 from k8slab.commands.unix.system_info import standing
-from k8slab.runtime import titles
+from k8slab.runtime import node_queries, queries, titles
 from k8slab.runtime.date_format import strftime
 from k8slab.runtime.options import parse
 from k8slab.runtime.procfs import name_of
+from k8slab.runtime.registry import plugins
 from k8slab.runtime.system_files import CORES, USUAL_MEMORY, Memory
-from k8slab.runtime.users import SERVICES, group_names, user_names
+from k8slab.runtime.users import group_names, user_names
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
@@ -82,7 +83,7 @@ def load_of(task: titles.Task, total: int, runs: bool) -> Load:
 def uid_of(shell: Shell, pid: int, command: str, task: titles.Task | None = None) -> int:
     """As whom a process runs: servers that begin as root go on as users of their own."""
     name = titles.owner(pid, command)
-    numbers = {each[0]: each[1] for each in (*SERVICES.values(), ("www-data", 33))} | {
+    numbers = {each[0]: each[1] for each in (*plugins().accounts.values(), ("www-data", 33))} | {
         each: uid for uid, each in user_names(shell).items()
     }
     return (task or shell.identity).uid or int(numbers.get(name, 0))
@@ -96,8 +97,8 @@ def user_of(shell: Shell, pid: int, command: str, task: titles.Task | None = Non
 
 def parent(shell: Shell, pid: int) -> int:
     """Who started a process: the container's program, the runtime (0) or the shell that asks."""
-    if any(pid == number for number, _ in shell.ask("processes", "")):
-        parents = shell.ask("machine", ("parents",)) if shell.is_machine else {}
+    if any(pid == number for number, _ in shell.ask(queries.Processes())):
+        parents = shell.ask(node_queries.Parents()) if shell.is_machine else {}
         return int(parents.get(pid, pid > FIRST_OF_PROGRAM))
     return shell.pid if pid != shell.pid else 0
 

@@ -6,11 +6,14 @@ import re
 from typing import Any, NamedTuple
 from urllib.parse import urlsplit
 
+from msgspec.structs import replace as replaced
+
 from k8slab.kubectl.command import Command
 from k8slab.kubectl.failure import CommandError
 from k8slab.kubectl.flags import boolean, integer, text
 from k8slab.kubectl.identity import Identity
-from k8slab.runtime.exchange import Answer, HTTPRequest
+from k8slab.runtime import queries
+from k8slab.runtime.exchange import Answer
 
 USUAL, FREE, LAST = 8001, 36001, 65535
 HTTP, FORBIDDEN = 80, 403
@@ -84,12 +87,12 @@ class Proxy:
         """Who answers at its port (a forwarded port leads to a Pod's worker)."""
         return self
 
-    def ask(self, kind: str, target: Any) -> Any:
+    def ask(self, query: queries.PortQuery[Any]) -> Any:
         """Answer a program that comes to the port."""
         host, port = self.address.hostname, self.address.port or 443
-        if kind != "exchange":
-            return self.shell.ask(kind, (host, port, *target[2:]))
-        request: HTTPRequest = target[2]
+        if not isinstance(query, queries.Exchange):
+            return self.shell.ask(replaced(query, host=host, port=port))
+        request = query.request
         if request.tls or not request.path.startswith(self.prefix):
             return Answer(404, "404 page not found\n")
         path = "/" + request.path[len(self.prefix) :]
@@ -102,7 +105,7 @@ class Proxy:
         asked = request._replace(
             path=path, headers=headers, tls=True, trusts=None, shows=self.certificate, host=host, port=port
         )
-        return self.shell.ask("exchange", (host, port, asked))
+        return self.shell.ask(queries.Exchange(host, port, asked))
 
 
 def run(inv: Any) -> None:

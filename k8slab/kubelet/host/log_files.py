@@ -6,11 +6,12 @@ from operator import itemgetter
 from typing import Any
 
 from k8slab.kubelet.host.cri_actions import containers
-from k8slab.kubelet.host.queries import Host
+from k8slab.kubelet.host.node_answers import Host
 from k8slab.kubelet.host.seccomp_log import logged
 from k8slab.kubelet.pod.container import RUNNING
 from k8slab.kubelet.server.log_streams import streamed
 from k8slab.machine.journal_format import journal_line
+from k8slab.runtime import node_queries
 from k8slab.runtime.filesystem import LINK, MARK, Attributes
 from k8slab.sim.timestamps import rfc3339_nano
 
@@ -40,7 +41,7 @@ class SystemLog:
         found = [
             (at, unit, service["pid"], text)
             for unit in ("containerd", "kubelet")
-            if (service := host.answer(("service", unit))) is not None
+            if (service := host.answer(node_queries.ServiceStatus(unit))) is not None
             for at, text in service["log"]
         ]
         clock = self.kubelet.clock

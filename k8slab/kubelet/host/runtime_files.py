@@ -7,12 +7,13 @@ from typing import Any, NamedTuple
 from k8slab.kubelet.eviction.disk_usage import UNPACKED
 from k8slab.kubelet.host.cgroups import cgroup_files
 from k8slab.kubelet.host.cri_actions import sandbox_of
-from k8slab.kubelet.host.queries import Host
+from k8slab.kubelet.host.node_answers import Host
 from k8slab.kubelet.pod.container import RUNNING
 from k8slab.kubelet.processes.oci import PODS, source_of
 from k8slab.kubelet.volumes.hostpath import RUNTIME, SOCKETS
 from k8slab.kubelet.volumes.setup import written_back
 from k8slab.machine.memory import memory
+from k8slab.runtime import node_queries
 from k8slab.runtime.filesystem import MARK, Attributes
 from k8slab.runtime.system_files import DISK, machine_mounts, memory_table, mount_info, processor_list
 from k8slab.sim.clock import SECOND
@@ -35,7 +36,7 @@ class Table(NamedTuple):
         if self.name == "uptime":
             seconds = (self.kubelet.clock.now - self.kubelet.booted) / SECOND
             return f"{seconds:.2f} {seconds:.2f}\n"
-        used = Host(self.kubelet).answer(("resources",))
+        used = Host(self.kubelet).answer(node_queries.Resources())
         if self.name == "cpuinfo":
             return processor_list(used["cores"])
         return memory_table(memory(used, self.kubelet.files))
@@ -52,7 +53,7 @@ def live_files(kubelet: Any) -> dict[str, Any]:
     for path in SOCKETS:
         if kubelet.runtime.up or path not in RUNTIME:
             found |= {path: "", path + MARK: SOCKET}
-    for number, image in enumerate(Host(kubelet).answer(("images",)), 1):
+    for number, image in enumerate(Host(kubelet).answer(node_queries.Images()), 1):
         sizes = {f"{BLOBS}/{image['id']}": 1, f"{SNAPSHOTS}/{number}/fs.img": UNPACKED - 1}
         for path, times in sizes.items():
             found |= {path: "", path + MARK: str(Attributes(0o444, size=image["size"] * times))}

@@ -27,11 +27,12 @@ from k8slab.kubelet.pod.status_manager import SYNC_RETRY, Reporter
 from k8slab.kubelet.pod.stopping import Stopper
 from k8slab.kubelet.prober.probes import LIVENESS, READINESS, STARTUP, Probe, probes_of
 from k8slab.kubelet.processes.incoming_requests import Callers
-from k8slab.kubelet.processes.queries import ask, is_own
+from k8slab.kubelet.processes.pod_answers import ask, is_own
 from k8slab.kubelet.volumes.sharing import Sharing
 from k8slab.kubelet.volumes.writes import write_file
 from k8slab.runtime.exchange import Answer, HTTPRequest
 from k8slab.runtime.program import Program
+from k8slab.runtime.queries import Query
 from k8slab.runtime.resolver import HOSTS
 from k8slab.sim.clock import MILLISECOND, SECOND
 
@@ -581,9 +582,9 @@ class PodWorker:
         """What the scripts of other containers wrote into the volumes of a process since its start."""
         return self.sharing.writes(process, until)
 
-    def ask(self, kind: str, target: Any) -> Any:
-        """A question of one of its programs to the world outside (`questions.ask`)."""
-        return ask(self, kind, target)
+    def ask(self, query: Query[Any]) -> Any:
+        """Answer a query of one of the Pod's programs."""
+        return ask(self, query)
 
     def etc(self) -> dict[str, str]:
         """The files that the kubelet puts into /etc of each container."""

@@ -11,6 +11,7 @@ from k8slab.containers.process import PROBE
 from k8slab.kubelet.pod.container import Container
 from k8slab.kubelet.pod.etc_files import NODE_SERVER
 from k8slab.kubelet.processes.listeners import hears
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import NO_ANSWER, NO_NAME, OTHER, REFUSED, HTTPRequest
 from k8slab.runtime.numbers_text import quoted
 from k8slab.shell.commandline import SHELLS
@@ -84,7 +85,7 @@ def probe(spec: core.Probe, own: Container, worker: Any, now: int, asks: Contain
         if asks is not None:
             status = int(asks.process.listens(port, now) and hears(asks, port, _client(worker)))
         else:
-            status, _ = worker.kubelet.world.ask(None, "tcp", (host, port, "/"))
+            status, _ = worker.kubelet.world.ask(None, queries.Connect(host, port, "/"))
         if status > 0:
             return Outcome(True, "")
         late = f"dial tcp {host}:{port}: i/o timeout"
@@ -111,7 +112,7 @@ def fetch(get: core.HTTPGetAction, own: Container, worker: Any, now: int, asks: 
     secure = (get.scheme or "HTTP").upper() == "HTTPS"
     if asks is None:
         request = HTTPRequest(path, headers=PROBE, host=host, port=port, tls=secure)
-        status = worker.kubelet.world.ask(None, "exchange", (host, port, request)).status
+        status = worker.kubelet.world.ask(None, queries.Exchange(host, port, request)).status
         return status, PLAIN if secure and status == OTHER else _trouble(status, host, port)
     status = asks.process.answer(port, path, now) if hears(asks, port, _client(worker)) else REFUSED
     if status > 0 and secure and not speaks_tls(asks, port):

@@ -6,10 +6,11 @@ from itertools import groupby
 from operator import itemgetter
 from typing import Any
 
-from k8slab.kubelet.host.queries import Host, numbered
+from k8slab.kubelet.host.node_answers import Host, numbered
 from k8slab.kubelet.parts import Worker
 from k8slab.kubelet.pod.container import EPHEMERAL, RUNNING, Container
 from k8slab.kubelet.processes.listeners import Listener
+from k8slab.runtime import node_queries
 from k8slab.runtime.filesystem import BINARY, MARK, Attributes
 from k8slab.runtime.titles import Task
 
@@ -22,7 +23,7 @@ STEP = 7
 def seen(worker: Worker, process: Any) -> list[list[object]]:
     """Numbers and titles of the running processes that one of the Pod's processes sees, without what `exec` runs."""
     if worker.pod.spec.hostPID:
-        return [[pid, title] for pid, title in Host(worker.kubelet).answer(("processes",))]
+        return [[pid, title] for pid, title in Host(worker.kubelet).answer(node_queries.NodeProcesses())]
     pause = [PAUSE] if worker.pod.spec.shareProcessNamespace else []
     return [*pause, *([pid, title] for pid, title, _ in _numbered(worker, process))]
 

@@ -6,6 +6,7 @@ from k8slab.containers.process import Process
 from k8slab.containers.response_samples import Samples
 from k8slab.kubelet.parts import Worker
 from k8slab.kubelet.pod.container import RUNNING, Container
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import Answer, HTTPRequest
 from k8slab.sim.clock import SECOND
 
@@ -30,6 +31,6 @@ class Sampler:
         clock = self.worker.clock
         for host, port, path in list(self.process.sends())[:MOST_TARGETS]:
             request = HTTPRequest(path, host=host, port=port, tls=port == 443, unheard=1)
-            answer = Answer(*self.worker.ask("exchange", (host, port, request)))
+            answer = Answer(*self.worker.ask(queries.Exchange(host, port, request)))
             self.process.samples.take((host, port, path), clock.now, answer)
         clock.call_after(SECOND, self.look)

@@ -15,15 +15,17 @@ from k8slab.kubelet.parts import Worker
 from k8slab.kubelet.pod.admission import bytes_of
 from k8slab.kubelet.pod.container import Container
 from k8slab.kubelet.processes.cri import not_found
-from k8slab.kubelet.processes.process_list import environment_of, root_of, seen, tasks
+from k8slab.kubelet.processes.process_list import seen, tasks
 from k8slab.kubelet.processes.signals import send
 from k8slab.kubelet.server.sessions import LOOK_AHEAD, Session, exited, internal_error
 from k8slab.kubelet.volumes.writes import write_file
+from k8slab.runtime import queries
 from k8slab.runtime.appended_files import whole
 from k8slab.runtime.filesystem import FileSystem, removed
 from k8slab.runtime.outcome import FOREVER
 from k8slab.runtime.packages import added
 from k8slab.runtime.program import Program
+from k8slab.runtime.queries import Query
 from k8slab.runtime.registry import plugins
 from k8slab.runtime.system_files import VIRTUAL
 from k8slab.runtime.titles import Task
@@ -160,26 +162,24 @@ class Exec(Session):
             env.update((name, value) for name, value in services.items() if name not in env)
         return {**env, **({"TERM": "xterm"} if self.tty else {}), **home}
 
-    def ask(self, kind: str, target: Any) -> Any:
+    def ask(self, query: Query[Any]) -> Any:
         """A question of the process: about its neighbours, or to the world outside."""
         main = self.container.process
-        if kind == "root":
-            return root_of(self.worker, main, target)
-        if kind == "environ":
-            return environment_of(self.worker, main, target)
-        if kind == "put":
-            return self.worker.ask(kind, (main, target))
-        if kind == "usage":
+        if isinstance(query, queries.RootFiles | queries.Environment | queries.WriteRootFile):
+            return self.worker.ask(queries.FromProcess(main, query))
+        if isinstance(query, queries.MemoryUsage):
             return main.memory(self.clock.now)
-        if kind == "tasks":
+        if isinstance(query, queries.Tasks):
             return tasks(self.worker, main) | self._tasks()
-        if kind != "processes":
+        if not isinstance(query, queries.Processes):
             # Who writes a page and asks for it in the same breath gets the new one.
             written = self.process.written_so_far()
             for path, text in written[self.told :]:
                 main.touch(path, text, self.clock.now)
             self.told = len(written)
-            return self.worker.ask(kind, main if kind == "ports" else target)
+            return self.worker.ask(
+                queries.FromProcess(main, query) if isinstance(query, queries.ProcessQuery) else query
+            )
         others = [(each.pid, each) for each in self.container.sessions if isinstance(each, Exec)]
         there = [*others, *((number, each) for number, each in self._guests() if number != self._own(each))]
         return [*seen(self.worker, main), *([number, " ".join(title_of(each))] for number, each in there)]

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.machine.containerd_config import CONFIGURATION, USUAL
 from k8slab.nodetools.cri import crictl, list_commands
+from k8slab.runtime import node_queries
 from k8slab.runtime.tabwriter import table
 from k8slab.sim.clock import SECOND
 
@@ -73,7 +74,7 @@ def ctr(shell: Shell, argv: Argv) -> int:
     if kind not in ("containers", "container", "c", "tasks", "task", "t"):
         shell.complain(f'No help topic for "{kind}"')
         return 3
-    found = shell.ask("machine", ("containers",)) if space == KUBERNETES else []
+    found = shell.ask(node_queries.Containers()) if space == KUBERNETES else []
     if quiet:
         shell.write("".join(each["id"] + "\n" for each in found))
     elif kind[0] == "c":
@@ -88,7 +89,7 @@ def ctr(shell: Shell, argv: Argv) -> int:
 def _stored_in(shell: Shell, space: str) -> list[dict[str, Any]]:
     """The images of a namespace: the kubelet sees only those of its own."""
     if space == KUBERNETES:
-        return list(shell.ask("machine", ("images",)))
+        return list(shell.ask(node_queries.Images()))
     return [json.loads(line) for line in shell.files.get(f"{SPACES}/{space}", "").splitlines()]
 
 
@@ -101,7 +102,7 @@ def _keep(shell: Shell, space: str, images: list[dict[str, Any]]) -> None:
 def _images(shell: Shell, action: str, names: Argv, space: str, quiet: bool) -> int:
     if action == "pull" and names:
         before = list_commands.known_image(shell, names[0])
-        refused = shell.ask("machine", ("pull", names[0]))
+        refused = shell.ask(node_queries.PullImage(names[0]))
         if refused:
             shell.complain(f"ctr: {refused}")
             return 1
@@ -112,7 +113,7 @@ def _images(shell: Shell, action: str, names: Argv, space: str, quiet: bool) -> 
             others = [each for each in _stored_in(shell, space) if each["name"] != names[0]]
             _keep(shell, space, [*others, {**found, "name": names[0]}])
             if before is None:
-                shell.ask("machine", ("order", "rmi", found["name"], False))
+                shell.ask(node_queries.RuntimeAction("rmi", found["name"], False))
         shell.write(f"{names[0]}: resolved\nmanifest-sha256:{digest}: done\nelapsed: 2.0 s\n")
         return 0
     if action in ("rm", "remove", "delete"):
@@ -122,7 +123,7 @@ def _images(shell: Shell, action: str, names: Argv, space: str, quiet: bool) -> 
                 shell.complain(f'ctr: image "{name}": not found')
                 return 1
             if space == KUBERNETES:
-                shell.ask("machine", ("order", "rmi", name, False))
+                shell.ask(node_queries.RuntimeAction("rmi", name, False))
             there = [each for each in there if each["name"] != name]
             shell.write(name + "\n")
         if space != KUBERNETES:
@@ -160,7 +161,9 @@ def nerdctl(shell: Shell, argv: Argv) -> int:
             shell.complain(f'unknown subcommand "{action}" for "nerdctl"')
             return 1
         return crictl.crictl(shell, ["crictl", *argv[argv.index(action) :]])
-    found = shell.ask("machine", ("containers" if action == "ps" else "images",)) if space == KUBERNETES else []
+    found = (
+        shell.ask(node_queries.Containers() if action == "ps" else node_queries.Images()) if space == KUBERNETES else []
+    )
     if action == "ps" and not {"-a", "--all"} & set(argv):
         found = [each for each in found if each["running"]]
     if quiet:

@@ -11,6 +11,7 @@ from k8slab.machine.containerd_config import CONFIGURATION, NO_CRI, is_without_c
 from k8slab.machine.units import RECORDS
 from k8slab.nodetools.cri import inspect_commands, list_commands
 from k8slab.patterns import PatternError, compiled
+from k8slab.runtime import node_queries
 from k8slab.sim.clock import SECOND
 from k8slab.sim.timestamps import rfc3339
 
@@ -71,7 +72,7 @@ def _unreached(shell: Shell, options: Options) -> str:
     path = endpoint.removeprefix("unix://")
     if shell.identity.uid and path in SOCKETS:
         return UNREACHED.format(endpoint, DIALLING.format(path, "permission denied"))
-    if path not in SOCKETS or not shell.ask("machine", ("runtime",)):
+    if path not in SOCKETS or not shell.ask(node_queries.RuntimeAlive()):
         is_killed = path in SOCKETS and f"{RECORDS}/containerd.service" not in shell.files
         why = "connection refused" if is_killed else "no such file or directory"
         return UNREACHED.format(endpoint, DIALLING.format(path, why))
@@ -142,7 +143,7 @@ def _ordered(verb: str) -> Callable[[Shell, Argv, Options], int]:
 
     def order(shell: Shell, words: Argv, options: Options) -> int:
         pods = verb in _DONE
-        every = [each["id"] for each in shell.ask("machine", ("pods" if pods else "containers",))]
+        every = [each["id"] for each in shell.ask(node_queries.Sandboxes() if pods else node_queries.Containers())]
         wanted = every if "-a" in options or "--all" in options else words
         if not wanted:
             return list_commands.fatal(shell, "ID cannot be empty")
@@ -152,7 +153,7 @@ def _ordered(verb: str) -> Callable[[Shell, Argv, Options], int]:
             if found is None:
                 status = 1 if list_commands.found_container(shell, [word]) is None else 0
                 continue
-            refused = shell.ask("machine", ("order", verb, found, "-f" in options or "--force" in options))
+            refused = shell.ask(node_queries.RuntimeAction(verb, found, "-f" in options or "--force" in options))
             if refused:
                 shell.complain(f'time="{rfc3339(shell.wall + shell.now)}" level=error msg="{refused}"')
                 status = 1
@@ -170,7 +171,7 @@ _DONE = {"stopp": "Stopped", "rmp": "Removed"}
 def _pull(shell: Shell, words: Argv, options: Options) -> int:
     if not words:
         return list_commands.fatal(shell, "Image name cannot be empty")
-    refused = shell.ask("machine", ("pull", words[0]))
+    refused = shell.ask(node_queries.PullImage(words[0]))
     if refused:
         return list_commands.fatal(shell, f"pulling image: {refused}")
     shell.sleep(2 * SECOND)
@@ -182,13 +183,13 @@ def _pull(shell: Shell, words: Argv, options: Options) -> int:
 def _remove_image(shell: Shell, words: Argv, options: Options) -> int:
     status, prunes = 0, bool({"-q", "--prune"} & options.keys())
     if prunes or {"-a", "--all"} & options.keys():
-        words = [each["name"] for each in shell.ask("machine", ("images",)) if not (prunes and each["used"])]
+        words = [each["name"] for each in shell.ask(node_queries.Images()) if not (prunes and each["used"])]
     for word in words:
         found = list_commands.known_image(shell, word)
         if found is None:
             status = list_commands.fatal(shell, f'no such image \\"{word}\\" present')
             continue
-        shell.ask("machine", ("order", "rmi", found["name"], False))
+        shell.ask(node_queries.RuntimeAction("rmi", found["name"], False))
         shell.write(f"Deleted: {found['name']}\n")
     return status
 
@@ -202,7 +203,7 @@ def _exec(shell: Shell, words: Argv, options: Options) -> int:
         return list_commands.fatal(shell, "execing command in container: command is empty")
     typed = shell.slurp() if {"-i", "--interactive"} & options.keys() and shell.stdin else ""
     fed = ("sh", "-c", 'printf %s "$0" | "$@"', typed) if typed else ()
-    code, text = shell.ask("machine", ("execute", found["id"], (*fed, *words[1:])))
+    code, text = shell.ask(node_queries.ExecInContainer(found["id"], (*fed, *words[1:])))
     failed = f"execing command in container {words[0]}"
     if code == 127 and text.endswith(f" {words[1]}: not found\n"):
         why = f'exec: \\"{words[1]}\\": executable file not found in $PATH'
@@ -228,7 +229,7 @@ def _info(shell: Shell, words: Argv, options: Options) -> int:
     conditions = [
         {"message": "", "reason": "", "status": True, "type": kind} for kind in ("RuntimeReady", "NetworkReady")
     ]
-    if not json.loads(shell.ask("machine", ("facts",)))["plugin"]:
+    if not json.loads(shell.ask(node_queries.NodeFacts()))["plugin"]:
         said = "Network plugin returns error: cni plugin not initialized"
         conditions[1] |= {"message": said, "reason": "NetworkPluginNotReady", "status": False}
     runc = {"options": {"SystemdCgroup": "SystemdCgroup = true" in written}, "runtimeType": "io.containerd.runc.v2"}
@@ -244,7 +245,7 @@ def _info(shell: Shell, words: Argv, options: Options) -> int:
 
 def _disk(shell: Shell, words: Argv, options: Options) -> int:
     """`crictl imagefsinfo`."""
-    used = sum(each["size"] for each in shell.ask("machine", ("images",)))
+    used = sum(each["size"] for each in shell.ask(node_queries.Images()))
     place = {"mountpoint": "/var/lib/containerd/io.containerd.snapshotter.v1.overlayfs"}
     system = {"fsId": place, "inodesUsed": {"value": str(used // 65536)}, "usedBytes": {"value": str(used)}}
     return inspect_commands.shown(shell, options, {"status": {"imageFilesystems": [system]}})

@@ -8,6 +8,7 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
 from k8slab.nodetools.cri import list_commands
+from k8slab.runtime import node_queries
 from k8slab.sim.timestamps import rfc3339_nano
 
 if TYPE_CHECKING:
@@ -64,7 +65,7 @@ def container(shell: Shell, word: str) -> Data | None:
     found = list_commands.found_container(shell, [word])
     if found is None:
         return None
-    given = shell.ask("machine", ("specification", found["uid"], found["name"]))
+    given = shell.ask(node_queries.ContainerSpec(found["uid"], found["name"]))
     spec, status = given["spec"], _status(found, given["spec"])
     variables = (each.partition("=") for each in spec["process"].get("env", ()))
     config = {
@@ -102,14 +103,14 @@ def _status(found: Data, spec: Data) -> Data:
 
 def pod(shell: Shell, word: str) -> Data | None:
     """A sandbox; None, with a complaint, where there is none."""
-    found = next((each for each in shell.ask("machine", ("pods",)) if word and each["id"].startswith(word)), None)
+    found = next((each for each in shell.ask(node_queries.Sandboxes()) if word and each["id"].startswith(word)), None)
     if found is None:
         list_commands.fatal(shell, f'getting the status of the pod sandbox \\"{word}\\": not found')
         return None
     network: Data = {"additionalIps": [], "ip": "" if found["is_on_host"] else found["ip"]}
     status = {**list_commands.pod_data(found), "createdAt": rfc3339_nano(found["created"]), "network": network}
     spec = {"hostname": found["name"], "linux": {"namespaces": found["namespaces"]}}
-    image = next((each["name"] for each in shell.ask("machine", ("images",)) if "/pause:" in each["name"]), "")
+    image = next((each["name"] for each in shell.ask(node_queries.Images()) if "/pause:" in each["name"]), "")
     spec["annotations"] = {"io.kubernetes.cri.container-type": "sandbox", f"{SANDBOX}.image-name": image}
     return {"status": status, "info": {"pid": found["pid"], "image": image, "runtimeType": RUNC, "runtimeSpec": spec}}
 

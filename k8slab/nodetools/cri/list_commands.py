@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.nodetools.systemd.journalctl import moment_of
 from k8slab.patterns import compiled
+from k8slab.runtime import node_queries
 from k8slab.runtime.tabwriter import table
 from k8slab.sim.clock import SECOND
 from k8slab.sim.timestamps import rfc3339, rfc3339_nano
@@ -51,7 +52,7 @@ def fatal(shell: Shell, text: str) -> int:
 
 def chosen(shell: Shell, options: Options) -> list[dict[str, Any]]:
     """The containers that the options ask for."""
-    found = shell.ask("machine", ("containers",))
+    found = shell.ask(node_queries.Containers())
     state = (options.get("--state") or options.get("-s") or "").lower()
     if state:
         found = [each for each in found if state == ("running" if each["running"] else "exited")]
@@ -157,7 +158,7 @@ def pod_list(shell: Shell, words: Argv, options: Options) -> int:
     """`crictl pods`."""
     now = shell.wall + shell.now
     state = (options.get("--state") or options.get("-s") or "").lower()
-    found = [each for each in shell.ask("machine", ("pods",)) if not state or each["ready"] == (state == "ready")]
+    found = [each for each in shell.ask(node_queries.Sandboxes()) if not state or each["ready"] == (state == "ready")]
     found = _filtered(sorted(found, key=lambda each: -each["created"]), options, _pod_labels)
     if as_json(shell, options, "items", [pod_data(each) for each in found]):
         return 0
@@ -191,7 +192,7 @@ def pod_data(each: dict[str, Any]) -> dict[str, Any]:
 
 def image_list(shell: Shell, words: Argv, options: Options) -> int:
     """`crictl images`."""
-    every = [each for each in shell.ask("machine", ("images",)) if not words or words[0] in each["name"]]
+    every = [each for each in shell.ask(node_queries.Images()) if not words or words[0] in each["name"]]
     if as_json(shell, options, "images", [image_data(each) for each in every]):
         return 0
     if {"-q", "--quiet"} & options.keys():
@@ -220,7 +221,7 @@ def image_data(each: dict[str, Any]) -> dict[str, Any]:
 
 def stats(shell: Shell, words: Argv, options: Options) -> int:
     """`crictl stats`."""
-    loads = {each["id"]: each for each in shell.ask("machine", ("loads",))}
+    loads = {each["id"]: each for each in shell.ask(node_queries.ContainerLoads())}
     found = [each for each in chosen(shell, options) if not words or each["id"].startswith(words[0])]
     if as_json(shell, options, "stats", [_use(each, loads[each["id"]]) for each in found if each["id"] in loads]):
         return 0
@@ -246,12 +247,12 @@ def _use(each: dict[str, Any], load: dict[str, Any]) -> dict[str, Any]:
 def pod_stats(shell: Shell, words: Argv, options: Options) -> int:
     """`crictl statsp`."""
     totals: dict[str, list[int]] = {}
-    for each in shell.ask("machine", ("loads",)):
+    for each in shell.ask(node_queries.ContainerLoads()):
         total = totals.setdefault(each["pod_id"], [0, 0])
         total[0], total[1] = total[0] + each["cpu"], total[1] + each["memory"]
     rows = [
         [each["name"], each["id"][:SHORT], f"{totals[each['id']][0] / 10:.2f}", _size(totals[each["id"]][1])]
-        for each in shell.ask("machine", ("pods",))
+        for each in shell.ask(node_queries.Sandboxes())
         if each["id"] in totals
     ]
     shell.write(table(["POD", "POD ID", "CPU %", "MEM"], rows))
@@ -278,7 +279,7 @@ def complain(shell: Shell, text: str) -> None:
 def found_container(shell: Shell, words: Argv, asked: str = "ContainerStatus") -> dict[str, Any] | None:
     """The container that a word begins the ID of; None, with a complaint, where there is none."""
     wanted = words[0] if words else ""
-    found = [each for each in shell.ask("machine", ("containers",)) if wanted and each["id"].startswith(wanted)]
+    found = [each for each in shell.ask(node_queries.Containers()) if wanted and each["id"].startswith(wanted)]
     if not wanted:
         fatal(shell, "ID cannot be empty")
     elif not found:
@@ -295,7 +296,7 @@ def logs(shell: Shell, words: Argv, options: Options) -> int:
         return 1
     if {"-p", "--previous"} & options.keys():
         wanted = (found["uid"], found["name"], found["attempt"] - 1)
-        every = shell.ask("machine", ("containers",))
+        every = shell.ask(node_queries.Containers())
         earlier = [each for each in every if (each["uid"], each["name"], each["attempt"]) == wanted]
         if not earlier:
             return fatal(shell, f"previous terminated container {found['name']} not found")
@@ -303,7 +304,7 @@ def logs(shell: Shell, words: Argv, options: Options) -> int:
     first = moment_of(options["--since"], shell.wall + shell.now) if "--since" in options else 0
     if first is None:
         return fatal(shell, f'failed to parse value as time or duration: \\"{options["--since"]}\\"')
-    lines = [each for each in shell.ask("machine", ("output", found["id"])) if each[0] >= first]
+    lines = [each for each in shell.ask(node_queries.ContainerLog(found["id"])) if each[0] >= first]
     tail = options.get("--tail") or options.get("-n") or ""
     lines = lines[max(0, len(lines) - int(tail)) :] if tail.isdigit() else lines
     stamped = "--timestamps" in options or "-t" in options
@@ -318,7 +319,7 @@ def known_image(shell: Shell, wanted: str) -> dict[str, Any] | None:
     """An image by its name or the beginning of its ID; None where there is none."""
     plain = wanted.removeprefix("sha256:")
     full = wanted if ":" in wanted.rpartition("/")[2] else f"{wanted}:latest"
-    for each in shell.ask("machine", ("images",)):
+    for each in shell.ask(node_queries.Images()):
         if plain and (each["id"].startswith(plain) or each["name"] == full or each["name"].endswith("/" + full)):
             return dict(each)
     return None

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 from urllib.parse import urlsplit
 
 from k8slab.nodetools.etcd.flags import GLOBAL, UTILITY, Line
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import Answer, HTTPRequest
 from k8slab.runtime.outcome import FOREVER
 from k8slab.sim.clock import MILLISECOND, SECOND
@@ -57,7 +58,7 @@ class Client:
         now = self.shell.wall + self.shell.now
         sent = {"argv": [verb], "now": now, **more, "certificates": certificates}
         request = HTTPRequest(protocol="etcd", body=json.dumps(sent), host=host, port=port, tls=tls)
-        answer = Answer(*self.shell.ask("exchange", (host, port, request)))
+        answer = Answer(*self.shell.ask(queries.Exchange(host, port, request)))
         self.shell.sleep(3 * MILLISECOND if answer.status == 200 else 5 * SECOND)
         if answer.status == 200:
             reply = {**ALONE, **json.loads(json.loads(answer.body)["out"]), "endpoint": place}

@@ -14,6 +14,7 @@ from k8slab.nodetools.kubeadm.upgrade import kubectl
 from k8slab.nodetools.system.kubernetes_packages import installed
 from k8slab.pki import der
 from k8slab.pki.request import blocks
+from k8slab.runtime import node_queries
 from k8slab.runtime.tabwriter import table
 from k8slab.sim.clock import SECOND
 
@@ -187,7 +188,7 @@ def _images(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
         container["image"]: None for pod in json.loads(out)["items"] for container in pod["spec"]["containers"]
     }  # fmt: skip
     pulls = words[:1] == ["pull"]
-    found |= dict.fromkeys(each["name"] for each in shell.ask("machine", ("images",)))
+    found |= dict.fromkeys(each["name"] for each in shell.ask(node_queries.Images()))
     ordered = [name for part in IMAGES for name in sorted(found) if name.rpartition("/")[2].startswith(f"{part}:")]
     shell.write("".join(f"{'[config/images] Pulled ' if pulls else ''}{name}\n" for name in ordered))
     return 0

@@ -14,6 +14,7 @@ from k8slab.nodetools.kubeadm.join import CONFIGURATION, DATA, FLAGS, TRACE, in_
 from k8slab.nodetools.kubeadm.phases import note_names, phase
 from k8slab.nodetools.kubeadm.upgrade import MANIFESTS, kubectl
 from k8slab.nodetools.system.kubernetes_packages import numbers
+from k8slab.runtime import node_queries
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
@@ -63,11 +64,11 @@ def init(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
             f"{OLDEST[0]}.{OLDEST[1]}.0. Current version: v{asked}\n{TRACE}"
         )
         return 1
-    version = json.loads(shell.ask("machine", ("facts",))).get("version", "")
+    version = json.loads(shell.ask(node_queries.NodeFacts())).get("version", "")
     shell.write(f"[init] Using Kubernetes version: {version}\n[preflight] Running pre-flight checks\n")
     if not join.preflight(shell, flags, _leftovers(shell)):
         return 1
-    given = shell.ask("machine", ("founding",))
+    given = shell.ask(node_queries.InitObjects())
     if not given:
         shell.complain("k8slab: a lab has one cluster: let this machine join it (kubeadm join), or make another Lab()")
         return 1
@@ -104,7 +105,7 @@ def _bring_up(shell: Shell) -> bool:
     for step in ("certs all", "kubeconfig all", "etcd local", "control-plane all"):
         phase(shell, step.split())
     for path in (FLAGS, CONFIGURATION):
-        shell.store(path, shell.ask("machine", ("original", path)))
+        shell.store(path, shell.ask(node_queries.OriginalFile(path)))
     shell.write("[kubelet-start] Starting the kubelet\n")
     if not join.start_kubelet(shell):
         return False

@@ -10,6 +10,7 @@ from k8slab.machine.memory import swaps
 from k8slab.nodetools.kubeadm.upgrade import MANIFESTS, READING, kubectl
 from k8slab.pki import der
 from k8slab.pki.request import blocks
+from k8slab.runtime import node_queries
 from k8slab.runtime.filesystem import MARK
 from k8slab.sim.clock import MILLISECOND, SECOND
 
@@ -71,7 +72,7 @@ def taken(shell: Shell, path: str) -> Argv:
 def preflight(shell: Shell, flags: dict[str, str], errors: Argv) -> bool:
     """Whether a machine is fit to come into a cluster; it is said why not. `errors` are those found already."""
     forwards = "/proc/sys/net/ipv4/ip_forward"
-    if not shell.ask("machine", ("runtime",)):
+    if not shell.ask(node_queries.RuntimeAlive()):
         errors = ["CRI]: could not connect to the container runtime: failed to create new CRI runtime service", *errors]
     if str(shell.files.get(forwards, "1")).strip() != "1":
         errors = [*errors, f"FileContent-{forwards.replace('/', '-')}]: {forwards} contents are not set to 1"]
@@ -93,18 +94,18 @@ def preflight(shell: Shell, flags: dict[str, str], errors: Argv) -> bool:
 
 def in_use(shell: Shell, *ports: int) -> Argv:
     """The complaints about ports on which something listens."""
-    there = {each.port for each in shell.ask("machine", ("ports",))}
+    there = {each.port for each in shell.ask(node_queries.NodePorts())}
     return [f"Port-{port}]: Port {port} is in use" for port in ports if port in there]
 
 
 def start_kubelet(shell: Shell) -> bool:
     """Start the kubelet with its certificates; False, with kubeadm's complaint, where it ends at once."""
     for path in OWN:
-        shell.store(path, shell.ask("machine", ("original", path)))
+        shell.store(path, shell.ask(node_queries.OriginalFile(path)))
     for order in (["daemon-reload"], ["restart", "kubelet"]):
         shell.command(["systemctl", *order])
     shell.sleep(2 * SECOND)
-    if shell.ask("machine", ("service", "kubelet"))["state"] == "active":
+    if shell.ask(node_queries.ServiceStatus("kubelet"))["state"] == "active":
         return True
     shell.complain(
         "The kubelet is not running: see 'systemctl status kubelet' and 'journalctl -xeu kubelet'\n"
@@ -155,7 +156,7 @@ def join(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
         return 1
     shell.write(READING.format("preflight"))
     for path in (AUTHORITY, KUBECONFIG, CONFIGURATION, FLAGS):
-        shell.store(path, shell.ask("machine", ("original", path)))
+        shell.store(path, shell.ask(node_queries.OriginalFile(path)))
     if not start_kubelet(shell):
         return 1
     shell.write(JOINED)
@@ -171,7 +172,7 @@ def _distrust(shell: Shell, token: str, pinned: str) -> str:
     )
     if code or not found:
         return f'{lead}could not find a JWS signature in the cluster-info ConfigMap for token ID "{identity}"'
-    real = "sha256:" + authority_hash(shell.ask("machine", ("original", AUTHORITY)))
+    real = "sha256:" + authority_hash(shell.ask(node_queries.OriginalFile(AUTHORITY)))
     if pinned and pinned != real:
         return (
             f'{lead}cluster CA found in cluster-info ConfigMap is invalid: none of the public keys "{real}" are pinned'
@@ -194,7 +195,7 @@ def _namesake(shell: Shell) -> str:
 def reset(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
     """`reset`: the machine is as before `init` or `join`."""
     has_data = f"{MANIFESTS}/etcd.yaml" in shell.files
-    if f"{MANIFESTS}/kube-apiserver.yaml" in shell.files and not shell.ask("machine", ("founding",)):
+    if f"{MANIFESTS}/kube-apiserver.yaml" in shell.files and not shell.ask(node_queries.InitObjects()):
         shell.complain("k8slab: only the one control plane of a lab is reset, and from its own shell: %%node NAME")
         return 1
     shell.write(READING.format("reset") if KUBECONFIG in shell.files else "")
@@ -208,11 +209,11 @@ def reset(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
             return 1
     shell.write("[preflight] Running pre-flight checks\n")
     shell.command(["systemctl", "stop", "kubelet"])
-    for sandbox in shell.ask("machine", ("pods",)):
-        shell.ask("machine", ("order", "rmp", sandbox["id"], True))
+    for sandbox in shell.ask(node_queries.Sandboxes()):
+        shell.ask(node_queries.RuntimeAction("rmp", sandbox["id"], True))
     shell.sleep(500 * MILLISECOND)
     if has_data:  # the Pods of a worker are still wanted when it joins again
-        shell.ask("machine", ("order", "reset", "", True))
+        shell.ask(node_queries.RuntimeAction("reset", "", True))
     gone = (f"{MANIFESTS}/", "/var/lib/kubelet/", "/etc/kubernetes/pki/", *[f"{DATA}/"] * has_data)
     confs = {f"/etc/kubernetes/{name}.conf" for name in FILES}
     for path in [path for path in dict.keys(shell.files) if path.startswith(gone) or path in confs]:

@@ -12,6 +12,7 @@ import yaml
 from k8slab.api.documents import map_at
 from k8slab.machine.pki_paths import NAMES, parted
 from k8slab.nodetools.kubeadm.upgrade import MANIFESTS, kubectl
+from k8slab.runtime import node_queries
 from k8slab.runtime.plugin import Argv
 
 if TYPE_CHECKING:
@@ -65,7 +66,7 @@ def _chosen(shell: Shell, name: str, known: Argv, words: Argv) -> Argv:
 
 def _manifest(shell: Shell, name: str) -> None:
     path = f"{MANIFESTS}/{name}.yaml"
-    shell.store(path, shell.ask("machine", ("original", path)))
+    shell.store(path, shell.ask(node_queries.OriginalFile(path)))
 
 
 def _control_plane(shell: Shell, words: Argv) -> int:
@@ -111,7 +112,7 @@ def note_names(shell: Shell, flags: dict[str, str]) -> None:
 def _make(shell: Shell, *paths: str) -> None:
     """Write files as kubeadm writes them: what is secret, for root alone."""
     for path in paths:
-        shell.store(path, shell.ask("machine", ("original", path)))
+        shell.store(path, shell.ask(node_queries.OriginalFile(path)))
         if path.endswith((".key", ".conf")):
             shell.execute(shell.parsed(f"chmod 600 {path}"))
 
@@ -122,7 +123,7 @@ def _generated(shell: Shell, name: str) -> str:
         return '[certs] Generating "sa" key and public key\n'
     title = CERTIFICATES[name]
     said = f'[certs] Generating "{title}" certificate and key\n'
-    address, host = json.loads(shell.ask("machine", ("facts",)))["address"], shell.hostname
+    address, host = json.loads(shell.ask(node_queries.NodeFacts()))["address"], shell.hostname
     service = [f"kubernetes{end}" for end in ("", ".default", ".default.svc", ".default.svc.cluster.local")]
     named, numbered = parted(shell.files.get(NAMES, "").split())
     served = {
@@ -186,7 +187,7 @@ def _start(shell: Shell, words: Argv) -> int:
         what = "environment file with flags" if name.endswith("env") else "configuration"
         shell.write(f'[kubelet-start] Writing kubelet {what} to file "/var/lib/kubelet/{name}"\n')
         path = f"/var/lib/kubelet/{name}"
-        shell.store(path, shell.ask("machine", ("original", path)))
+        shell.store(path, shell.ask(node_queries.OriginalFile(path)))
     shell.write("[kubelet-start] Starting the kubelet\n")
     return shell.command(["systemctl", "restart", "kubelet"])
 

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 from k8slab.nodetools.kubeadm.join import AUTHORITY, authority_hash
 from k8slab.nodetools.kubeadm.upgrade import kubectl
+from k8slab.runtime import node_queries
 from k8slab.runtime.numbers_text import duration
 from k8slab.runtime.tabwriter import table
 from k8slab.sim.clock import SECOND
@@ -61,7 +62,7 @@ def create(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
     if "--print-join-command" not in flags:
         shell.write(token + "\n")
         return 0
-    address = json.loads(shell.ask("machine", ("facts",)))["address"]
+    address = json.loads(shell.ask(node_queries.NodeFacts()))["address"]
     digest = authority_hash(shell.files.get(AUTHORITY, ""))
     shell.write(f"kubeadm join {address}:6443 --token {token} --discovery-token-ca-cert-hash sha256:{digest} \n")
     return 0

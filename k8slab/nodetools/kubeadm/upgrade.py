@@ -8,6 +8,7 @@ from difflib import unified_diff
 from typing import TYPE_CHECKING, Any
 
 from k8slab.nodetools.system.kubernetes_packages import NEWEST, installed, numbers
+from k8slab.runtime import queries
 from k8slab.runtime.date_format import strftime
 from k8slab.runtime.tabwriter import table
 from k8slab.sim.clock import SECOND
@@ -42,7 +43,7 @@ def kubectl(shell: Shell, words: Argv, stdin: str = "") -> tuple[int, str, str]:
     """Exit code and outputs of a command of kubectl; like kubeadm, it finds `admin.conf` where root has no file."""
     if "/root/.kube/config" not in shell.files and ADMIN in shell.files and "--kubeconfig" not in words:
         words = ["--kubeconfig", ADMIN, *words]
-    code, out, err, _ = shell.ask("kubectl", (words, shell, stdin, 0))
+    code, out, err, _ = shell.ask(queries.Kubectl(words, shell, stdin, 0))
     return int(code), str(out), str(err)
 
 

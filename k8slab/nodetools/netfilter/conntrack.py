@@ -12,6 +12,7 @@ from k8slab.commands.network.interfaces import shares_machine
 from k8slab.commands.unix.system_info import booted
 from k8slab.nodetools.netfilter import virtual_networks
 from k8slab.nodetools.netfilter.iptables import MINE, ask
+from k8slab.runtime import node_queries, queries
 from k8slab.runtime.date_format import strftime
 from k8slab.sim.clock import SECOND
 
@@ -57,7 +58,7 @@ def conntrack(shell: Shell, argv: Argv) -> int:
 def _lasting(shell: Shell) -> list[str]:
     """The connections that the machine's own programs keep open, as `conntrack` lists them."""
     found: dict[frozenset[str], str] = {}
-    for own, peer, *_ in shell.ask("machine", ("connections",)):
+    for own, peer, *_ in shell.ask(node_queries.Connections()):
         (source, sport), (target, dport) = own.split(":"), peer.split(":")
         ways = f"src={source} dst={target} sport={sport} dport={dport} src={target} dst={source} sport={dport}"
         line = f"tcp      6 86399 ESTABLISHED {ways} dport={sport} [ASSURED] mark=0 use=1"
@@ -101,7 +102,7 @@ def arp(shell: Shell, argv: Argv) -> int:
     found = [each for each in ask(shell, "neighbours") if each[3] == "REACHABLE"]
     wanted = next((word for word in argv[1:] if not word.startswith("-")), "")
     if wanted:
-        addresses = [wanted] if wanted[0].isdigit() else shell.ask("resolve", wanted).addresses
+        addresses = [wanted] if wanted[0].isdigit() else shell.ask(queries.Resolve(wanted)).addresses
         found = [each for each in found if each[1] in addresses]
         if not addresses:
             shell.complain(f"{wanted}: Unknown host")
@@ -157,7 +158,7 @@ def netstat(shell: Shell, argv: Argv) -> int:
         or ("u" in flags and "t" not in flags)
     ):
         return code
-    for own, peer, program, pid in shell.ask("machine", ("connections",)):
+    for own, peer, program, pid in shell.ask(node_queries.Connections()):
         if is_old:
             line = f"{'tcp':<11}0      0 {own:<23} {peer:<23} ESTABLISHED " + f"{pid}/{program}"[:19] * ("p" in flags)
         else:
@@ -176,7 +177,7 @@ def said(shell: Shell) -> list[tuple[int, str]]:
         "systemd[1]: Detected virtualization kvm.", "br_netfilter: bridge firewalling registered",
         "IPv6: ADDRCONF(NETDEV_CHANGE): eth0: link becomes ready",
     )  # fmt: skip
-    kills = shell.ask("machine", ("kills",)) if shell.is_machine else ()
+    kills = shell.ask(node_queries.OomKills()) if shell.is_machine else ()
     return [*((begun + place * 731_000, line) for place, line in enumerate(lines)), *kills]
 
 
@@ -197,7 +198,7 @@ def fuser(shell: Shell, argv: Argv) -> int:
     if not ports:
         shell.complain("k8slab: fuser tells of ports here: fuser 6443/tcp")
         return 1
-    found = {pid: port for _, port, _, pid in shell.ask("ports", "") if str(port) in ports}
+    found = {pid: port for _, port, _, pid in shell.ask(queries.Ports()) if str(port) in ports}
     for pid, port in found.items():
         shell.write(f"{f'{port}/tcp:':<20}", 2)
         shell.write(f" {pid:>5}")

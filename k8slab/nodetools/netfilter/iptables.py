@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.commands.network.interfaces import is_show, may_change
 from k8slab.nodetools.netfilter import netns, user_rules, virtual_networks
+from k8slab.runtime import node_queries
 
 if TYPE_CHECKING:
     from k8slab.shell.run import Shell
@@ -35,7 +36,7 @@ KINDS = ("address", "link", "route", "neighbour")
 
 def ask(shell: Shell, what: str) -> Any:
     """Learn something of the machine's network."""
-    return shell.ask("machine", ("network", what))
+    return shell.ask(node_queries.NetworkInfo(what))
 
 
 def ip(shell: Shell, argv: Argv) -> int:
@@ -67,7 +68,7 @@ def ip(shell: Shell, argv: Argv) -> int:
         return 0
     tunnel = ""
     if "-d" in argv or "-details" in argv:
-        address = json.loads(shell.ask("machine", ("facts",)))["address"]
+        address = json.loads(shell.ask(node_queries.NodeFacts()))["address"]
         tunnel = f"    vxlan id 1 local {address} dev eth0 srcport 0 0 dstport 8472 nolearning ttl auto ageing 300\n"
     return _cards(shell, kind == "address", "-br" in argv or "-brief" in argv, wanted, tunnel, "-o" in argv)
 
@@ -82,7 +83,7 @@ def _route(shell: Shell, words: Argv) -> int:
     """The routing table, or with `get ADDRESS` the route that a packet takes."""
     routes = [*ask(shell, "routes"), *(virtual_networks.Networks(shell).routes("") if shell.is_machine else ())]
     if words[:1] == ["get"] and len(words) > 1:
-        answer = shell.ask("machine", ("network", "route", words[1]))
+        answer = shell.ask(node_queries.NetworkInfo("route", words[1]))
         if not answer:
             shell.complain(f'Error: any valid prefix is expected rather than "{words[1]}".')
             return 1

@@ -6,6 +6,8 @@ from ipaddress import ip_address, ip_interface, ip_network
 from typing import TYPE_CHECKING, Any
 
 from k8slab.nodetools.netfilter.virtual_networks import LOOPBACK, Link, Networks, hardware, parts, shown
+from k8slab.runtime import node_queries, queries
+from k8slab.runtime.queries import Query
 
 if TYPE_CHECKING:
     from k8slab.shell.run import Shell
@@ -26,7 +28,7 @@ def handled(shell: Shell, argv: Argv) -> int | None:
     if words and len(words[0]) > 1 and "netns".startswith(words[0]):
         return _namespaces(shell, networks, argv[argv.index(words[0]) + 1 :])
     if space in (pods := of_pods(shell)):
-        code, text = shell.ask("machine", ("enter", pods[space], ("ip", *words)))
+        code, text = shell.ask(node_queries.RunInNetworkOf(pods[space], ("ip", *words)))
         shell.write(text)
         return int(code)
     if space not in networks.spaces:
@@ -54,8 +56,8 @@ def of_pods(shell: Shell) -> dict[str, int]:
     """The networks of the machine's Pods by the names that the runtime gives them, and a process in each."""
     if not shell.is_machine:
         return {}
-    own = {each["id"] for each in shell.ask("machine", ("pods",)) if not each["is_on_host"]}
-    running = [each for each in shell.ask("machine", ("containers",)) if each["running"] and each["pod_id"] in own]
+    own = {each["id"] for each in shell.ask(node_queries.Sandboxes()) if not each["is_on_host"]}
+    running = [each for each in shell.ask(node_queries.Containers()) if each["running"] and each["pod_id"] in own]
     return {f"cni-{each['uid']}": each["pid"] for each in running}
 
 
@@ -131,8 +133,8 @@ def ping(shell: Shell, argv: Argv, space: str = "") -> int:
         return 2
     ask = shell.ask
 
-    def asked(kind: str, target: Any) -> Any:
-        return (0 if answers else -2, "") if kind == "tcp" else ask(kind, target)
+    def asked(query: Query[Any]) -> Any:
+        return (0 if answers else -2, "") if isinstance(query, queries.Connect) else ask(query)
 
     shell.ask = asked  # type: ignore[method-assign]
     try:
@@ -241,7 +243,7 @@ def _route(shell: Shell, networks: Networks, space: str, action: str, words: Arg
             return None if not space else _refused(shell, "No such process")
         networks.spaces[space]["routes"] = kept
         return networks.save()
-    own = shell.ask("machine", ("network", "routes")) if not space else []
+    own = shell.ask(node_queries.NetworkInfo("routes")) if not space else []
     if any(line.split()[0] == to for line in (*own, *networks.routes(space))) and action != "replace":
         return _refused(shell, "File exists")
     for line in (*networks.routes(space), *own):

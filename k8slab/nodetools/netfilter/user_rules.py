@@ -10,6 +10,8 @@ import json
 import re
 from typing import TYPE_CHECKING, Any
 
+from k8slab.runtime import node_queries
+
 if TYPE_CHECKING:
     from k8slab.shell.run import Shell
 
@@ -125,4 +127,4 @@ def close_ports(shell: Shell, before: set[int], after: set[int]) -> None:
     if shell.is_machine:
         for verb, ports in (("close", after - before), ("open", before - after)):
             for port in sorted(ports):
-                shell.ask("machine", ("port", verb, port))
+                shell.ask(node_queries.SetPort(verb, port))

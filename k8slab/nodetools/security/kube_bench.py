@@ -9,6 +9,7 @@ from fnmatch import fnmatchcase
 from typing import TYPE_CHECKING, Any
 
 from k8slab.nodetools.security.cis_checks import BENCHMARK, TARGETS, Check, Target
+from k8slab.runtime import queries
 from k8slab.runtime.users import group_names, user_names
 
 if TYPE_CHECKING:
@@ -37,7 +38,7 @@ def kube_bench(shell: Shell, argv: Argv) -> int:
     if words[:1] == ["version"] or argv[1:] == ["--version"]:
         shell.write(f"{VERSION}\n")
         return 0
-    lines = [line for _, line in shell.ask("processes", "")]
+    lines = [line for _, line in shell.ask(queries.Processes())]
     running = {line.split()[0].rpartition("/")[2]: line.split()[1:] for line in reversed(lines) if line.split()}
     named = options.get("--targets") or ",".join(word for word in words if word != "run")
     wanted = named.split(",") if named else [name for name, each in TARGETS.items() if each.programs[0] in running]

@@ -6,6 +6,7 @@ import json
 from typing import TYPE_CHECKING, Any
 
 from k8slab.nodetools.cri import list_commands
+from k8slab.runtime import node_queries
 from k8slab.runtime.options import parse
 from k8slab.runtime.packages import packages_of
 from k8slab.sim.timestamps import rfc3339
@@ -24,7 +25,7 @@ def refusal(shell: Shell, image: str) -> str:
     if not shell.is_machine:
         return ""
     there = list_commands.known_image(shell, image) is not None
-    return "" if there else str(shell.ask("machine", ("refusal", image)))
+    return "" if there else str(shell.ask(node_queries.PullError(image)))
 
 
 def bill(shell: Shell, image: str, form: str, tool: str) -> str:

@@ -8,6 +8,7 @@ from shlex import quote
 from typing import TYPE_CHECKING
 
 from k8slab.nodetools.system.kubernetes_packages import installed
+from k8slab.runtime import node_queries
 from k8slab.runtime.options import parse
 from k8slab.runtime.origin import klog
 from k8slab.runtime.outcome import Leave
@@ -27,7 +28,7 @@ def kubelet(shell: Shell, argv: Argv) -> int:
         return 127
     if "--version" not in argv:
         taken = "listen tcp 0.0.0.0:10250: bind: address already in use"
-        if shell.ask("machine", ("service", "kubelet"))["state"] == "active":
+        if shell.ask(node_queries.ServiceStatus("kubelet"))["state"] == "active":
             shell.complain(
                 klog(shell.wall + shell.now, f'"Failed to listen and serve" err="{taken}"', "server.go:182", "E")
             )
@@ -46,7 +47,7 @@ def hostname(shell: Shell, argv: Argv) -> int:
     if words:
         shell.store("/etc/hostname", f"{words[0]}\n")
         return 0
-    facts = json.loads(shell.ask("machine", ("facts",)))
+    facts = json.loads(shell.ask(node_queries.NodeFacts()))
     name = str(shell.files.get("/etc/hostname", "")).strip() or facts["name"]
     shell.write((facts["address"] if any("i" in word.lower() for word in argv[1:2]) else name) + "\n")
     return 0
@@ -77,10 +78,10 @@ def ssh(shell: Shell, argv: Argv) -> int:
     host, script = words[0].rpartition("@")[2], " ".join(words[2:] if words[1:2] == ["--"] else words[1:])
     script = script or ("" if shell.is_terminal else shell.slurp())  # without any, somebody types there
     user = words[0].rpartition("@")[0] or user
-    if script and user not in ("", "root") and not shell.ask("machine", ("login", host, f"id {quote(user)}", ""))[0]:
+    if script and user not in ("", "root") and not shell.ask(node_queries.Login(host, f"id {quote(user)}", ""))[0]:
         script = f"su - {quote(user)} -c {quote(script)}"
     typed = "" if shell.is_terminal or shell.stdin is None else shell.slurp()
-    code, out, err = shell.ask("machine", ("login", host, script, typed))
+    code, out, err = shell.ask(node_queries.Login(host, script, typed))
     shell.write(out)
     shell.write(err, 2)
     return int(code)
@@ -88,7 +89,7 @@ def ssh(shell: Shell, argv: Argv) -> int:
 
 def reboot(shell: Shell, argv: Argv) -> int:
     """`reboot`: the machine goes down, and comes up again."""
-    shell.ask("machine", ("reboot",))
+    shell.ask(node_queries.Reboot())
     raise Leave(0)
 
 

@@ -9,6 +9,7 @@ from k8slab.commands.unix.system_info import booted
 from k8slab.machine.journal_format import MONTHS
 from k8slab.machine.memory import memory
 from k8slab.nodetools.systemd.status import moment
+from k8slab.runtime import node_queries, queries
 from k8slab.runtime.options import parse
 from k8slab.runtime.procfs import HOSTS, SHARED, namespace
 from k8slab.runtime.system_files import mount_table
@@ -153,7 +154,7 @@ def last(shell: Shell, argv: Argv) -> int:
 
 def lsmem(shell: Shell, argv: Argv) -> int:
     """`lsmem`: the machine's memory, in blocks of 128 MiB."""
-    blocks = -(-shell.ask("machine", ("resources",))["memory"] // (128 << 20))
+    blocks = -(-shell.ask(node_queries.Resources())["memory"] // (128 << 20))
     size = f"{blocks / 8:.3g}G" if blocks >= 8 else f"{blocks * 128}M"
     row = [f"0x{0:016x}-0x{(blocks << 27) - 1:016x}", size, "online", "yes", f"0-{blocks - 1}"]
     shell.write(_columns([["RANGE", "SIZE", "STATE", "REMOVABLE", "BLOCK"], row]) + "\n")
@@ -170,7 +171,7 @@ def vmstat(shell: Shell, argv: Argv) -> int:
     for place in range(min(numbers[1], 60) if len(numbers) > 1 else 1):
         if place:
             shell.sleep(numbers[0] * SECOND)
-        seen = memory(shell.ask("machine", ("resources",)), shell.files)
+        seen = memory(shell.ask(node_queries.Resources()), shell.files)
         shell.write(
             f" 1  0      0 {seen.free:>7}      0 {seen.cached:>7}    0    0     2    11  214  402  1  1 98  0  0\n"
         )
@@ -183,7 +184,7 @@ def resolvectl(shell: Shell, argv: Argv) -> int:
     if words[:1] == ["query"]:
         code = 0
         for name in words[1:]:
-            found = shell.ask("resolve", name).addresses
+            found = shell.ask(queries.Resolve(name)).addresses
             if found:
                 shell.write(f"{name}: {found[0]}\n")
             else:
@@ -220,15 +221,15 @@ def lsns(shell: Shell, argv: Argv) -> int:
     """`lsns`: the machine's own namespaces and those of its Pods; -t chooses a kind, -p those of a process."""
     options = parse(shell, argv, "t:p:no:lru", {"type": "t", "task": "p", "noheadings": "n", "output": "o"})
     kinds = [options.get("t")] if "t" in options else [kind for kind in HOSTS if kind not in ("time", "user")]
-    inside = {each["pid"]: each["pod"] for each in shell.ask("machine", ("containers",)) if each["running"]}
-    pods = [each for each in shell.ask("machine", ("pods",)) if each["ready"]]
+    inside = {each["pid"]: each["pod"] for each in shell.ask(node_queries.Containers()) if each["running"]}
+    pods = [each for each in shell.ask(node_queries.Sandboxes()) if each["ready"]]
     on_host, pauses = (
         {each["name"] for each in pods if each["is_on_host"]},
         {each["pid"]: each["name"] for each in pods},
     )
     found: dict[tuple[int, str], list[tuple[int, str]]] = {}
     # The oldest process of a namespace stands for it: the machine's first, then a Pod's pause.
-    for pid, line in sorted(shell.ask("processes", ""), key=lambda each: (each[0] != 1, each[0] not in pauses)):
+    for pid, line in sorted(shell.ask(queries.Processes()), key=lambda each: (each[0] != 1, each[0] not in pauses)):
         pod = inside.get(pid) or pauses.get(pid, "")
         for kind in kinds if options.get("p", str(pid)) == str(pid) else ():
             host = "" if pod in on_host and kind in SHARED else pod

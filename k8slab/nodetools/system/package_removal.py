@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from k8slab.machine.units import UNITS
 from k8slab.nodetools.system.kubernetes_packages import REMOVED, REVISION, installed
 from k8slab.nodetools.systemd import start_stop
+from k8slab.runtime import node_queries
 from k8slab.runtime.filesystem import MARK
 
 if TYPE_CHECKING:
@@ -31,6 +32,6 @@ def restore(shell: Shell, package: str) -> None:
     if program not in shell.files or not shell.files.stat(program).mode & 0o111:
         shell.change(program + MARK, None)
     if package == "kubelet" and UNIT not in shell.files:
-        shell.store(UNIT, shell.ask("machine", ("original", UNIT)))
+        shell.store(UNIT, shell.ask(node_queries.OriginalFile(UNIT)))
     if f"{REMOVED}/{package}" in shell.files:
         shell.store(f"{REMOVED}/{package}", None)

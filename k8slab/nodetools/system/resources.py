@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.commands.unix import ps_procps, system_info
 from k8slab.machine.memory import KIB, SWAPS, memory, swaps
+from k8slab.runtime import node_queries
 from k8slab.runtime.jobs import written
 from k8slab.runtime.options import parse
 from k8slab.runtime.system_files import mount_table
@@ -25,19 +26,19 @@ SIGNATURE = "SWAPSPACE2"
 
 def free(shell: Shell, argv: Argv) -> int:
     """`free`."""
-    return system_info.free(shell, argv, memory(shell.ask("machine", ("resources",)), shell.files))
+    return system_info.free(shell, argv, memory(shell.ask(node_queries.Resources()), shell.files))
 
 
 def processors(shell: Shell, argv: Argv) -> int:
     """`nproc` and `lscpu`."""
     tool = system_info.processors if argv[0].endswith("nproc") else system_info.processor_table
-    return tool(shell, argv, shell.ask("machine", ("resources",))["cores"])
+    return tool(shell, argv, shell.ask(node_queries.Resources())["cores"])
 
 
 def df(shell: Shell, argv: Argv) -> int:
     """`df`, with -h, -T and a path."""
     options = parse(shell, argv, "hHkmTiaPt:x:B:", {"human-readable": "h", "print-type": "T", "inodes": "i"})
-    used = shell.ask("machine", ("resources",))
+    used = shell.ask(node_queries.Resources())
     size, disk = used["memory"] // KIB, used["disk"] // KIB
     rows = [
         ("tmpfs", "tmpfs", size // 10, 1_820, "/run"), ("/dev/sda1", "ext4", disk, disk - used["room"] // KIB, "/"),
@@ -63,12 +64,12 @@ def ps(shell: Shell, argv: Argv) -> int:
     Those that read what it prints are among them: `ps aux | grep kubelet` finds itself.
     """
     own = [" ".join(argv), *filter(None, map(written, shell.readers))]
-    rows = [*shell.ask("machine", ("processes",)), *enumerate(own, 2214)]
+    rows = [*shell.ask(node_queries.NodeProcesses()), *enumerate(own, 2214)]
     return ps_procps.ps(
         shell,
         rows if len(argv) > 1 else [(2190, "bash"), *rows[-len(own) :]],
         argv,
-        _loads(shell.ask("machine", ("resources",))),
+        _loads(shell.ask(node_queries.Resources())),
     )
 
 
@@ -79,9 +80,9 @@ def top(shell: Shell, argv: Argv) -> int:
     for turn in range(int(rounds[1]) if rounds else 1):
         shell.sleep(3 * SECOND if turn else 0)
         shell.tick()
-        used = shell.ask("machine", ("resources",))
+        used = shell.ask(node_queries.Resources())
         loads = _loads(used)
-        rows = ps_procps.ordered(shell.ask("machine", ("processes",)), f"-{order[1] if order else '%cpu'}", loads)
+        rows = ps_procps.ordered(shell.ask(node_queries.NodeProcesses()), f"-{order[1] if order else '%cpu'}", loads)
         ps_procps.top(shell, rows, loads, memory(used, shell.files))
     return 0
 

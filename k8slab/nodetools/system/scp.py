@@ -6,6 +6,8 @@ import posixpath
 import shlex
 from typing import TYPE_CHECKING
 
+from k8slab.runtime import node_queries
+
 if TYPE_CHECKING:
     from k8slab.shell.run import Shell
 
@@ -54,7 +56,7 @@ def _split(word: str) -> tuple[str, str]:
 
 def _there(shell: Shell, host: str, script: str) -> str:
     """What a script says on another machine. Raises NotCopied with what is wrong."""
-    code, out, err = shell.ask("machine", ("login", host, script))
+    code, out, err = shell.ask(node_queries.Login(host, script))
     if code:
         raise NotCopied(err.rstrip("\n") + ("\nscp: Connection closed" if code == 255 else ""))
     return str(out)

@@ -7,6 +7,8 @@ from base64 import b64encode
 from textwrap import wrap
 from typing import TYPE_CHECKING
 
+from k8slab.runtime import node_queries
+
 if TYPE_CHECKING:
     from k8slab.shell.run import Shell
 
@@ -97,7 +99,7 @@ def copy_id(shell: Shell, argv: list[str]) -> int:
     user, _, host = words[0].rpartition("@")
     folder = "/root/.ssh" if user in ("", "root") else f"/home/{user}/.ssh"
     script = f"mkdir -p {folder}; cat >> {folder}/authorized_keys"
-    code, _, complaint = shell.ask("machine", ("login", host, script, shell.files[f"{path}.pub"]))
+    code, _, complaint = shell.ask(node_queries.Login(host, script, shell.files[f"{path}.pub"]))
     if code:
         shell.complain(f"/usr/bin/ssh-copy-id: ERROR: {complaint.strip()}")
         return 1

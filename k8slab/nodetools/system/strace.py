@@ -12,6 +12,7 @@ from collections import Counter
 from signal import Signals
 from typing import TYPE_CHECKING, NamedTuple
 
+from k8slab.runtime import queries
 from k8slab.runtime.filesystem import MARK
 from k8slab.runtime.options import Options, parse
 from k8slab.runtime.path_lookup import found_in_path
@@ -188,7 +189,7 @@ def _row(share: float, spent: int, count: int, errors: int, name: str) -> str:
 
 def _attached(shell: Shell, number: str, counts: bool) -> int:
     """`-p PID`: what a process waits in; nobody can press Ctrl-C here, so that it ends at once."""
-    line = next((line for pid, line in shell.ask("processes", "") if str(pid) == number), None)
+    line = next((line for pid, line in shell.ask(queries.Processes()) if str(pid) == number), None)
     if line is None:
         shell.complain(f"strace: attach: ptrace(PTRACE_SEIZE, {number}): No such process")
         return 1

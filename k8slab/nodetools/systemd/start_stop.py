@@ -6,6 +6,7 @@ import json
 from typing import TYPE_CHECKING
 
 from k8slab.machine import containerd_config, unit_command, units
+from k8slab.runtime import node_queries
 from k8slab.sim.clock import MILLISECOND
 
 if TYPE_CHECKING:
@@ -25,11 +26,11 @@ def steer(shell: Shell, name: str, order: str) -> int:
     if name == "kubelet" and (loaded := warn_of_changes(shell)):
         shell.store(unit_command.LOADED, loaded)
         shell.store(unit_command.STALE, "")
-    before = shell.ask("machine", ("service", name))
+    before = shell.ask(node_queries.ServiceStatus(name))
     if order == "start" and before["state"] == "active":
         return 0
-    shell.ask("machine", ("steer", name, "stop"))
-    stopping = shell.ask("machine", ("service", name))["log"] if before["state"] == "active" else []
+    shell.ask(node_queries.ControlService(name, "stop"))
+    stopping = shell.ask(node_queries.ServiceStatus(name))["log"] if before["state"] == "active" else []
     failure = _configure(shell) if name == "containerd" and order != "stop" else []
     # Most of a log is worked out from how the service stands, and would be gone with its next start.
     log = list(dict.fromkeys([*before["log"], *stopping, *((shell.wall + shell.now, line) for line in failure)]))
@@ -38,14 +39,14 @@ def steer(shell: Shell, name: str, order: str) -> int:
         shell.complain(units.FAILED.format(name))
         return 1
     if order != "stop":
-        shell.ask("machine", ("steer", name, "start"))
+        shell.ask(node_queries.ControlService(name, "start"))
     shell.sleep(200 * MILLISECOND)
     return 0
 
 
 def warn_of_changes(shell: Shell) -> str:
     """Say that the kubelet's unit on the disk is not what systemd knows; returns that one then, else ""."""
-    loaded = str(shell.files.get(unit_command.LOADED) or shell.ask("machine", ("unit",)))
+    loaded = str(shell.files.get(unit_command.LOADED) or shell.ask(node_queries.InstalledUnit()))
     if loaded == unit_command.whole(shell.files, "kubelet") or units.is_masked(shell, "kubelet"):
         return ""
     shell.complain(CHANGED)

@@ -12,6 +12,7 @@ from k8slab.machine import unit_command, units
 from k8slab.nodetools.system.kubernetes_packages import REMOVED
 from k8slab.nodetools.systemd import start_stop, unit_files
 from k8slab.nodetools.systemd.status import LINES, ago, moment, status, substate
+from k8slab.runtime import node_queries
 
 if TYPE_CHECKING:
     from k8slab.shell.run import Shell
@@ -102,14 +103,14 @@ def service_of(shell: Shell, name: str) -> dict[str, Any] | None:
     """How a service stands; None where there is none of that name."""
     if f"{REMOVED}/{name}" in shell.files:
         return None
-    found: dict[str, Any] | None = shell.ask("machine", ("service", name)) or units.found(shell, name)
+    found: dict[str, Any] | None = shell.ask(node_queries.ServiceStatus(name)) or units.found(shell, name)
     return found
 
 
 def _matching(shell: Shell, pattern: str) -> list[str]:
     """The services that a pattern such as `kube*` or a process number means; a name is itself."""
     if pattern.isdecimal():
-        own = [name for name in unit_files.SERVICES if str(shell.ask("machine", ("service", name))["pid"]) == pattern]
+        own = [name for name in units.SERVICES if str(shell.ask(node_queries.ServiceStatus(name))["pid"]) == pattern]
         return own or [pattern]
     if not re.search(r"[*?[]", pattern):
         return [units.plain(pattern)]
@@ -134,7 +135,7 @@ def _unit(shell: Shell, action: str, name: str, options: Options) -> int:
             return 1
         if action.startswith(("try-", "cond")) and found and found["state"] != "active":
             return 0
-        if action == "reload" and name in unit_files.SERVICES:
+        if action == "reload" and name in units.SERVICES:
             why = f"Job type reload is not applicable for unit {name}.service."
             shell.complain(f"Failed to reload {name}.service: {why}")
             return INACTIVE
@@ -164,7 +165,7 @@ def _no_unit(shell: Shell, action: str, name: str, options: Options) -> int:
 
 
 def _steered(shell: Shell, name: str, order: str) -> int:
-    if shell.ask("machine", ("service", name)) is None:
+    if shell.ask(node_queries.ServiceStatus(name)) is None:
         return units.steer(shell, name, order)
     return start_stop.steer(shell, name, order)
 

@@ -1,5 +1,6 @@
 """A container for one command of a program, without a cluster around it."""
 
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import Answer, Site
 from k8slab.runtime.outcome import Blocked, Horizon, Leave
 from k8slab.runtime.resolver import Lookup
@@ -36,15 +37,15 @@ class Sandbox:
         self.served = next((value for _, kind, value, _ in shell.effects if kind == "serve"), self.served)
         return code, "".join(value for _, kind, value, _ in shell.effects if kind in ("out", "err"))
 
-    def ask(self, kind, target):
+    def ask(self, query):
         """Names are known, ports are free, and requests reach what was started last."""
-        if kind == "dns":
-            return "" if target.startswith("nowhere") else "10.0.0.1"
-        if kind == "resolve":
-            return Lookup(target, target, tuple(filter(None, [self.ask("dns", target)])))
-        if kind != "exchange":
+        if isinstance(query, queries.AddressOf):
+            return "" if query.host.startswith("nowhere") else "10.0.0.1"
+        if isinstance(query, queries.Resolve):
+            return Lookup(query.host, query.host, tuple(filter(None, [self.ask(queries.AddressOf(query.host))])))
+        if not isinstance(query, queries.Exchange):
             return 0, ""
-        return self.request(target[2]._replace(port=target[1], client=self.address))
+        return self.request(query.request._replace(port=query.port, client=self.address))
 
     def request(self, request):
         """Let the server that was started last answer."""

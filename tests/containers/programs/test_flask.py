@@ -8,6 +8,7 @@ from k8slab import Lab
 from k8slab.apps.python.interpreter import python
 from k8slab.apps.python.packages import pip
 from k8slab.apps.redis.server import Redis
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import Answer, HTTPRequest
 from tests.containers.programs.sandbox import Sandbox
 
@@ -73,8 +74,8 @@ def test_what_is_not_there_is_refused_and_logged(box):
 
 
 def test_a_counter_in_redis(box):
-    def world(kind, target):
-        answer = Redis().answer(target[2], site(box)) if kind == "exchange" else ""
+    def world(query):
+        answer = Redis().answer(query.request, site(box)) if isinstance(query, queries.Exchange) else ""
         box.keep(answer.files if isinstance(answer, Answer) else ())
         return answer
 
@@ -208,8 +209,8 @@ def test_scripts_run_in_whatever_image_names_their_language(lab, command, said):
 def test_redis_has_its_other_commands(box):
     sent = []
 
-    def world(kind, target):
-        argv = json.loads(target[2].body)["argv"]
+    def world(query):
+        argv = json.loads(query.request.body)["argv"]
         sent.append(" ".join(argv))
         return Answer(200, json.dumps({"brpop": ["q", "1"], "zrangebyscore": ["a", "1.5"]}.get(argv[0], 1)))
 

@@ -4,6 +4,7 @@ import pytest
 
 from k8slab import Lab
 from k8slab.apps.web.haproxy.command import haproxy
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import EMPTY, Answer, HTTPRequest, Site
 from tests.containers.programs.sandbox import WALL, Sandbox
 
@@ -58,19 +59,19 @@ listen raw
 """
 
 
-def world(kind, target):
+def world(query):
     """Ports 1 and 2 answer, the first of them is not healthy."""
-    if kind == "dns":
-        return "" if target == "nowhere" else "10.0.0.1"
-    if kind == "ports":
+    if isinstance(query, queries.AddressOf):
+        return "" if query.host == "nowhere" else "10.0.0.1"
+    if isinstance(query, queries.Ports):
         return [("*", 8080, "nginx", 1)]
-    if target[1] not in (1, 2):
+    if query.port not in (1, 2):
         return Answer(0)
-    if kind == "tcp":
+    if isinstance(query, queries.Connect):
         return 1, ""
-    request = target[2]
-    body = f"{target[1]} {request.path} {request.header('X-Forwarded-For')}"
-    return Answer(500 if (target[1], request.path) == (1, "/health") else 200, body.strip())
+    request = query.request
+    body = f"{query.port} {request.path} {request.header('X-Forwarded-For')}"
+    return Answer(500 if (query.port, request.path) == (1, "/health") else 200, body.strip())
 
 
 def start(text, *options, version="2.6.12"):

@@ -3,7 +3,7 @@
 import pytest
 
 from k8slab.commands.network.dns import dig, getent, host, nslookup
-from k8slab.runtime import dns, resolver
+from k8slab.runtime import dns, queries, resolver
 from k8slab.runtime.dns import Record, Reply
 from k8slab.runtime.exchange import NO_ANSWER, REFUSED, Answer
 from tests.containers.programs.sandbox import Sandbox
@@ -27,11 +27,11 @@ KNOWN = {
 }
 
 
-def world(kind, target):
-    if kind == "query":
-        return serve(*target)
-    found = resolver.look_up(target, FILES, serve)
-    return found if kind == "resolve" else next(iter(found.addresses), "")
+def world(query):
+    if isinstance(query, queries.DnsQuery):
+        return serve(query.server, query.request)
+    found = resolver.look_up(query.host, FILES, serve)
+    return found if isinstance(query, queries.Resolve) else next(iter(found.addresses), "")
 
 
 def serve(server, request):
@@ -49,8 +49,12 @@ def run(command, *argv, ask=world):
     return Sandbox(FILES, world=ask).run(command, *argv)
 
 
-def refusing(kind, target):
-    return Answer(REFUSED) if kind == "query" else resolver.look_up(target, FILES, lambda *_: Answer(REFUSED))
+def refusing(query):
+    return (
+        Answer(REFUSED)
+        if isinstance(query, queries.DnsQuery)
+        else resolver.look_up(query.host, FILES, lambda *_: Answer(REFUSED))
+    )
 
 
 @pytest.mark.parametrize(

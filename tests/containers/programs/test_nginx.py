@@ -160,7 +160,7 @@ def test_a_password_file_lets_in(running):
 
 
 def test_a_port_that_is_taken_stops_it():
-    taken = box("server { listen 80; }", world=lambda kind, target: (1, ""))
+    taken = box("server { listen 80; }", world=lambda query: (1, ""))
     code, output = taken.run(nginx, "nginx")
     assert code == 1 and output.count("bind() to 0.0.0.0:80 failed (98: Address already in use)") == 10
     assert output.endswith("nginx: [emerg] still could not bind()\n")

@@ -4,16 +4,17 @@ import pytest
 
 from k8slab.commands.network.curl import curl
 from k8slab.commands.network.mtr import fping, mtr, nping
+from k8slab.runtime import queries
 from k8slab.runtime.packages import commands_of, packages_of
 from tests.containers.programs.sandbox import Sandbox
 
 
-def world(kind, target):
+def world(query):
     """`web` listens on port 80, `lost` answers nothing."""
     names = {"web": "10.96.0.7", "lost": "10.96.0.8"}
-    if kind == "dns":
-        return names.get(target, target if target in names.values() else "")
-    host, port = target[:2]
+    if isinstance(query, queries.AddressOf):
+        return names.get(query.host, query.host if query.host in names.values() else "")
+    host, port = query.host, query.port
     return (-2 if host in ("lost", "10.96.0.8") else 200 if port == 80 else 0), ""
 
 

@@ -8,6 +8,7 @@ from itertools import pairwise
 from typing import TYPE_CHECKING, Any
 
 from k8slab.apps.messaging.kafka.broker import Broker, identity, kept
+from k8slab.runtime import queries
 from k8slab.runtime.admin_protocol import Failed, Task, handed
 from k8slab.runtime.exchange import Answer, HTTPRequest
 from k8slab.runtime.interaction import at_terminal
@@ -163,7 +164,9 @@ def _read(shell: Shell, name: str, options: dict[str, str], server: tuple[str, i
         more = {"since": since, "first": first, "most": most - count if most else 0}
         body, first = json.dumps({"argv": [name], "options": options, **more}), False
         answer = Answer(
-            *shell.ask("exchange", (*server, HTTPRequest(protocol="kafka", body=body, host=server[0], port=server[1])))
+            *shell.ask(
+                queries.Exchange(*server, HTTPRequest(protocol="kafka", body=body, host=server[0], port=server[1]))
+            )
         )
         if answer.status != 200:
             return _sent(shell, name, options, server, since=0)

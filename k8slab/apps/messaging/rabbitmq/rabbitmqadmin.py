@@ -8,6 +8,7 @@ from urllib.parse import quote
 
 from k8slab.apps.sql.mysql.client import boxed
 from k8slab.commands.network.http_client import basic
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import Answer, HTTPRequest
 from k8slab.sim.clock import MILLISECOND
 
@@ -75,7 +76,7 @@ def _asked(shell: Shell, options: dict[str, str], method: str, path: str, body: 
     host, port = options["host"], int(options["port"])
     headers = (basic(f"{options['user']}:{options['password']}"),)
     request = HTTPRequest(path, method, headers, json.dumps(body or {}), host=host, port=port)
-    answer = Answer(*shell.ask("exchange", (host, port, request)))
+    answer = Answer(*shell.ask(queries.Exchange(host, port, request)))
     if answer.status <= 0:
         shell.complain("*** Could not connect: [Errno 111] Connection refused")
         return 1

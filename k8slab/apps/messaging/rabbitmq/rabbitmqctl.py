@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
 from k8slab.apps.messaging.rabbitmq.plugins import FILE, change, chosen
+from k8slab.runtime import queries
 from k8slab.runtime.admin_protocol import handed
 from k8slab.runtime.exchange import Answer, HTTPRequest
 from k8slab.sim.clock import SECOND
@@ -86,7 +87,7 @@ def _consume(shell: Shell, queue: str, count: int, words: Argv, host: str, port:
         request = HTTPRequest(
             protocol="rabbitmq", body=json.dumps({"argv": ["amqp-consume", "consume", queue]}), host=host, port=port
         )
-        answer = Answer(*shell.ask("exchange", (host, port, request)))
+        answer = Answer(*shell.ask(queries.Exchange(host, port, request)))
         if answer.status != 200:
             return _lost(shell)
         reply = json.loads(answer.body)

@@ -8,6 +8,7 @@ import json
 import re
 from typing import TYPE_CHECKING
 
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import Answer, HTTPRequest
 
 if TYPE_CHECKING:
@@ -38,7 +39,7 @@ def run(shell: Shell, text: str, keyspace: str, server: tuple[str, int]) -> int:
     def ask(statement: str) -> tuple[int, str]:
         body = json.dumps({"argv": ["cql", statement], "keyspace": keyspace})
         request = HTTPRequest(protocol="cassandra", body=body, host=server[0], port=server[1])
-        answer = Answer(*shell.ask("exchange", (*server, request)))
+        answer = Answer(*shell.ask(queries.Exchange(*server, request)))
         if answer.status != 200:
             return 1, "Connection refused"
         reply = json.loads(answer.body)

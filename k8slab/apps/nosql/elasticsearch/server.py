@@ -12,6 +12,7 @@ from urllib.parse import parse_qs, unquote
 
 from k8slab.apps.nosql.elasticsearch import security
 from k8slab.apps.nosql.elasticsearch.queries import aggregated, fits, mapping, ordered, unknown
+from k8slab.runtime import queries
 from k8slab.runtime.admin_protocol import Ensemble, Task, neighbours
 from k8slab.runtime.exchange import Answer, HTTPRequest, Site
 from k8slab.runtime.origin import Origin, versions
@@ -175,7 +176,7 @@ class Node:
             return self.name
         ask = self.task.site.ask
         pods = [name for name in self.seeds if re.search(r"-\d+(\.|$)", name)]
-        named = (name for name in pods if ask is not None and address in ask("resolve", name).addresses)
+        named = (name for name in pods if ask is not None and address in ask(queries.Resolve(name)).addresses)
         return next(named, "").partition(".")[0] or address
 
     def _version(self) -> str:

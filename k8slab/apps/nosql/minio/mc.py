@@ -7,6 +7,7 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 from urllib.parse import urlsplit
 
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import Answer, HTTPRequest
 from k8slab.sim.clock import MILLISECOND
 from k8slab.sim.timestamps import rfc3339
@@ -91,11 +92,11 @@ class Client:
         url = urlsplit(known["url"])
         host, port = url.hostname or "", url.port or (443 if url.scheme == "https" else 80)
         body = json.dumps({"argv": argv, "user": known["accessKey"], "secret": known["secretKey"], **more})
-        answer = Answer(*self.shell.ask("exchange", (host, port, HTTPRequest(protocol="minio", body=body, host=host,
+        answer = Answer(*self.shell.ask(queries.Exchange(host, port, HTTPRequest(protocol="minio", body=body, host=host,
                                                                             port=port))))  # fmt: skip
         self.shell.sleep(20 * MILLISECOND)
         if answer.status != 200:
-            why = {0: f"dial tcp {self.shell.ask('dns', host) or host}:{port}: connect: connection refused",
+            why = {0: f"dial tcp {self.shell.ask(queries.AddressOf(host)) or host}:{port}: connect: connection refused",
                    -1: f"dial tcp: lookup {host}: no such host"}.get(answer.status, "i/o timeout")  # fmt: skip
             raise Refused(f'Get "{known["url"]}/probe-bsign/?location=": {why}')
         reply = json.loads(answer.body)

@@ -17,6 +17,7 @@ from k8slab.apps.javascript.tokens import ScriptError
 from k8slab.apps.javascript.values import UNDEFINED, Native, Thing, Thrown, module, native, text
 from k8slab.apps.nosql.mongodb.collection import Collection, Cursor, Helper, bson, thing
 from k8slab.apps.python.limits import Unfollowed
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import Answer, HTTPRequest
 from k8slab.runtime.interaction import at_terminal, pause, typed
 from k8slab.runtime.outcome import Leave
@@ -67,7 +68,7 @@ class Session:
         """Send a command; raises Thrown where it is refused."""
         asked = {"argv": [], "command": command, "db": db or self.db, "user": self.user, "password": self.password}
         request = HTTPRequest(protocol="mongo", body=json.dumps(asked), host=self.host, port=self.port)
-        answer = Answer(*self.shell.ask("exchange", (self.host, self.port, request)))
+        answer = Answer(*self.shell.ask(queries.Exchange(self.host, self.port, request)))
         if answer.status != 200:
             self.shell.sleep(2 * SECOND)
         pause(self.shell, self.count, 2 * MILLISECOND)

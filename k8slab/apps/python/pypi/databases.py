@@ -11,6 +11,7 @@ from urllib.parse import unquote, urlsplit
 
 from k8slab.apps.python.values import Module, Walked
 from k8slab.apps.sql.driver import Connection, Failure, Rows, converted
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import Answer, HTTPRequest
 from k8slab.sim.clock import MILLISECOND
 
@@ -394,7 +395,7 @@ class Mongo:
         }
         request = HTTPRequest(protocol="mongo", body=json.dumps(asked), host=self.host, port=self.port)
         shell.tick()
-        answer = Answer(*shell.ask("exchange", (self.host, self.port, request)))
+        answer = Answer(*shell.ask(queries.Exchange(self.host, self.port, request)))
         shell.sleep(MILLISECOND if answer.status == 200 else self.patience * MILLISECOND)
         if answer.status != 200:
             why = "Name or service not known" if answer.status == -1 else "Connection refused"

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 from urllib.parse import urlencode
 
 from k8slab.apps.python.values import Module, Walked
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import Answer, HTTPRequest, responses
 from k8slab.sim.clock import MILLISECOND
 
@@ -174,7 +175,7 @@ class Api:
         text = json.dumps(plain(body)) if body is not None else ""
         request = HTTPRequest(path, method, headers, text, host=host, port=port, tls=True)
         shell.tick()
-        answer = Answer(*shell.ask("exchange", (host, port, request)))
+        answer = Answer(*shell.ask(queries.Exchange(host, port, request)))
         self.session.spend(4 * MILLISECOND)
         if not 200 <= answer.status < 300:
             raise ApiException(max(answer.status, 0), responses.get(answer.status, "Connection refused"), answer.body)

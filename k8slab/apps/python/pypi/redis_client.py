@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 from urllib.parse import urlsplit
 
 from k8slab.apps.python.values import Module
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import HTTPRequest
 from k8slab.sim.clock import MILLISECOND, SECOND
 
@@ -119,7 +120,7 @@ class Redis:
         body = json.dumps({"argv": argv, "db": self.db, "auth": self.password})
         request = HTTPRequest(protocol="redis", body=body, host=self.host, port=self.port)
         shell.tick()
-        answer = shell.ask("exchange", (self.host, self.port, request))
+        answer = shell.ask(queries.Exchange(self.host, self.port, request))
         shell.sleep(MILLISECOND)
         if answer.status <= 0:
             why = "-2 connecting to {}:{}. Name or service not known." if answer.status == -1 else (

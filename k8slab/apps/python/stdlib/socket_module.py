@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 from k8slab.apps.python.limits import Unfollowed
 from k8slab.apps.python.values import Module
 from k8slab.commands.network.netcat_server import Netcat
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import Answer, HTTPRequest
 from k8slab.runtime.origin import own_address
 from k8slab.runtime.raw_tcp import talk
@@ -65,7 +66,7 @@ class Socket:
         """Connect. Raises OSError."""
         self.session.shell.tick()
         self.peer = address[0], operator.index(address[1])
-        status = self.session.shell.ask("tcp", (*self.peer, ""))[0] if self.is_stream else 1
+        status = self.session.shell.ask(queries.Connect(*self.peer))[0] if self.is_stream else 1
         if status <= 0:
             raise failure(self.session, status, self.timeout)
 
@@ -163,13 +164,13 @@ def module(session: Session) -> Module:
 
     def resolve(host: str) -> str:
         shell.tick()
-        found = shell.ask("dns", host)
+        found = shell.ask(queries.AddressOf(host))
         if not found:
             raise Gaierror(-2, "Name or service not known")
         return str(found)
 
     def resolve_all(host: str) -> tuple[str, list[str], list[str]]:
-        found = shell.ask("resolve", host)
+        found = shell.ask(queries.Resolve(host))
         if not found.addresses:
             resolve(host)
         return host, [], list(found.addresses)

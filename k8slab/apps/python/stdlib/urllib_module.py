@@ -13,6 +13,7 @@ from k8slab.apps.python.stdlib import socket_module
 from k8slab.apps.python.stdlib.http_server import Files, Handler, Server
 from k8slab.apps.python.stdlib.socket_module import failure
 from k8slab.apps.python.values import METHODS, Module, Walked
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import EMPTY, Answer, HTTPRequest, responses
 from k8slab.runtime.http_wire import headers_of
 from k8slab.sim.clock import MILLISECOND, SECOND
@@ -141,7 +142,7 @@ def _request(session: Session) -> Module:
             path, given.get_method(), tuple((name, str(value)) for name, value in headers.items()),
             bytes(body).decode("utf-8", "replace"), host=host, port=port, tls=parts.scheme == "https",
         )  # fmt: skip
-        answer = Answer(*session.shell.ask("exchange", (host, port, request)))
+        answer = Answer(*session.shell.ask(queries.Exchange(host, port, request)))
         if timeout is not None and answer.took > timeout * SECOND:
             session.shell.sleep(round(timeout * SECOND))
             raise TimeoutError("timed out")

@@ -7,6 +7,7 @@ import re
 from typing import TYPE_CHECKING, Any
 
 from k8slab.commands.network.http_client import Options, parse
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import HTTPRequest
 from k8slab.runtime.interaction import at_terminal
 from k8slab.runtime.outcome import Interrupted
@@ -108,7 +109,7 @@ class Session:
         password = options.value("P") or shell.vars.get("SQLCMDPASSWORD", "")
         asked = {"user": options.value("U"), "password": password, "db": self.db, "sql": text}
         request = HTTPRequest(protocol="mssql", body=json.dumps(asked), host=self.host, port=self.port)
-        status, body, *_ = shell.ask("exchange", (self.host, self.port, request))
+        status, body, *_ = shell.ask(queries.Exchange(self.host, self.port, request))
         if status <= 0:
             shell.sleep(8 * SECOND)
             code = {-1: "0x2AF9", -2: "0x102"}.get(status, "0x2749")

@@ -12,6 +12,7 @@ from k8slab.apps.sql.mysql.options import filed, options_of
 from k8slab.apps.sql.statements import pieces, split
 from k8slab.commands.network.http_client import patience
 from k8slab.commands.unix import processes
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import HTTPRequest, Site
 from k8slab.runtime.interaction import at_terminal, pause
 from k8slab.runtime.options import WrongOption
@@ -73,7 +74,7 @@ class Connection:
         local = self.host == "localhost"
         asked = {"user": self.user, "password": self.password, "db": self.db, "sql": sql, "local": local, **self.known}
         request = HTTPRequest(protocol="mysql", body=json.dumps(asked), host=self.host, port=self.port)
-        answer = self.shell.ask("exchange", (self.host, self.port, request))
+        answer = self.shell.ask(queries.Exchange(self.host, self.port, request))
         if answer.status == -2:
             self.shell.sleep(patience(self.options.get("connect-timeout") or self.options.get("connect_timeout", "")))
         pause(self.shell, self.count)
@@ -103,7 +104,7 @@ def reaches(site: Site, place: str, user: str, password: str) -> bool:
     host, _, port = place.partition(":")
     body = json.dumps({"user": user, "password": password, "db": "", "sql": "select 1", "local": False})
     request = HTTPRequest(protocol="mysql", body=body, host=host, port=int(port or 3306))
-    answer = site.ask("exchange", (host, int(port or 3306), request)) if site.ask is not None else None
+    answer = site.ask(queries.Exchange(host, int(port or 3306), request)) if site.ask is not None else None
     return answer is not None and answer.status > 0 and "error" not in json.loads(answer.body)
 
 

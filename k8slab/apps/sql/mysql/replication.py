@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, Any
 from k8slab.apps.sql import followers
 from k8slab.apps.sql.mysql.accounts import ACCOUNTS, RIGHTS, rights
 from k8slab.apps.sql.mysql.privileges import holds
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import REFUSED
 from k8slab.sim.clock import SECOND
 
@@ -90,7 +91,7 @@ def follow(talk: Talk) -> tuple[str, int, str]:
 
 def _unreached(talk: Talk, status: int) -> tuple[int, str, str]:
     to = _options(talk)
-    if talk.site.ask is not None and not talk.site.ask("resolve", to["host"]).addresses:
+    if talk.site.ask is not None and not talk.site.ask(queries.Resolve(to["host"])).addresses:
         return 2005, "", f"Unknown MySQL server host '{to['host']}' (-2)"
     return (
         2003,

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 from urllib.parse import unquote, urlsplit
 
 from k8slab.commands.network.http_client import patience
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import Answer, HTTPRequest
 from k8slab.runtime.interaction import pause
 from k8slab.runtime.options import WrongOption
@@ -174,7 +175,7 @@ def ask(shell: Shell, options: Options, **asked: Any) -> Answer:
     body = {"user": options.user, "password": options.password, "db": options.db, "local": local,
             "ssl": options.encrypted, "session": options.session, "set": options.settings, **asked}  # fmt: skip
     request = HTTPRequest(protocol="postgres", body=json.dumps(body), host=host, port=options.port)
-    answer: Answer = shell.ask("exchange", (host, options.port, request))
+    answer: Answer = shell.ask(queries.Exchange(host, options.port, request))
     if answer.status == -2:
         shell.sleep(options.patience)
     pause(shell, options.count)
@@ -201,7 +202,7 @@ def where(shell: Shell, options: Options) -> str:
     """How psql names its connection."""
     if not options.host or options.host.startswith("/"):
         return f'connection to server on socket "{options.host or SOCKET}/.s.PGSQL.{options.port}" failed: '
-    address = shell.ask("dns", options.host)
+    address = shell.ask(queries.AddressOf(options.host))
     shown = "" if address == options.host else f" ({address})"
     return f'connection to server at "{options.host}"{shown}, port {options.port} failed: '
 

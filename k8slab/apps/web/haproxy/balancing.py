@@ -8,6 +8,7 @@ from typing import NamedTuple
 from zlib import crc32
 
 from k8slab.apps.web.haproxy.configuration import Proxy, Words, after
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import HTTPRequest, Site
 
 HEAVIEST = 256
@@ -45,7 +46,7 @@ def members(proxy: Proxy, addresses: Mapping[str, str], site: Site) -> list[Memb
     ]
     for template in written(proxy, "server-template"):
         most = template.options[0].rpartition("-")[2]
-        known = sorted(site.ask("resolve", template.host).addresses) if site.ask and most.isdecimal() else []
+        known = sorted(site.ask(queries.Resolve(template.host)).addresses) if site.ask and most.isdecimal() else []
         numbered = enumerate(known[: int(most)] if known else (), 1)
         found += [template._replace(name=f"{template.name}{number}", host=host) for number, host in numbered]
     return found
@@ -60,13 +61,16 @@ def state(proxy: Proxy, member: Member, site: Site) -> str:
     given = after(member.options, "port")
     port = int(given) if given.isdecimal() else member.port
     if not proxy.has("httpchk"):
-        return "UP" if site.ask("tcp", (member.host, port, ""))[0] > 0 else "DOWN"
+        return "UP" if site.ask(queries.Connect(member.host, port))[0] > 0 else "DOWN"
     words, sent = proxy.all("option", "httpchk")[-1], tuple(chain(*proxy.all("http-check", "send")))
     method, path = words[:2] if len(words) > 1 else ("OPTIONS", "".join(words) or "/")
     request = HTTPRequest(
         after(sent, "uri", path), after(sent, "meth", method), host=member.host, port=port, tls="ssl" in member.options
     )
-    status, wanted = site.ask("exchange", (member.host, port, request))[0], proxy.get("http-check", "expect", "status")
+    status, wanted = (
+        site.ask(queries.Exchange(member.host, port, request))[0],
+        proxy.get("http-check", "expect", "status"),
+    )
     return "UP" if (status == int(wanted) if wanted.isdecimal() else 200 <= status < 400) else "DOWN"
 
 

@@ -10,6 +10,7 @@ from k8slab.apps.web.haproxy import balancing, configuration, rules
 from k8slab.apps.web.haproxy.configuration import Line, Mistake, Proxy, after
 from k8slab.apps.web.haproxy.server import HAProxy
 from k8slab.commands.network.httpd import STARTS
+from k8slab.runtime import queries
 from k8slab.runtime.entrypoints import replaced
 from k8slab.runtime.origin import Origin
 from k8slab.runtime.plugin import Env, Files
@@ -92,7 +93,7 @@ def _addresses(shell: Shell, proxies: tuple[Proxy, ...]) -> dict[str, str]:
     for proxy in proxies[1:]:
         places = [line.place for line in proxy.lines if line.words[0] == "server"]
         for place, (name, host, _, options) in zip(places, balancing.written(proxy), strict=True):
-            found[host] = host if is_address(host) else str(shell.ask("dns", host))
+            found[host] = host if is_address(host) else str(shell.ask(queries.AddressOf(host)))
             if not found[host] and "none" not in after(options, "init-addr"):
                 raise Mistake(f"[{place}] : 'server {proxy.name}/{name}' : could not resolve address '{host}'.")
     return found
@@ -103,7 +104,7 @@ def _start(shell: Shell, argv: Argv, server: HAProxy) -> int:
     if not ports:
         _say(shell, "ALERT", "[haproxy.main()] No enabled listener found (check for 'bind' directives) ! Exiting.")
         return 1
-    taken = {each[1] for each in shell.ask("ports", "") or ()}
+    taken = {each[1] for each in shell.ask(queries.Ports()) or ()}
     for port, proxy in ports.items():
         if port in taken:
             refusal = f"cannot bind socket (Address already in use) for [0.0.0.0:{port}]"

@@ -7,6 +7,7 @@ from html import escape
 
 from k8slab.apps.web.haproxy import balancing, rules
 from k8slab.apps.web.haproxy.configuration import Proxy, after, backend_of
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import EMPTY, MAX_HOPS, NO_ANSWER, NO_NAME, OTHER, REFUSED, Answer, HTTPRequest, Site
 from k8slab.runtime.origin import time_local
 from k8slab.sim.clock import SECOND
@@ -121,7 +122,7 @@ def _passed_on(front: Proxy, back: Proxy, member: balancing.Member, request: HTT
     if back.mode == "http" and (front.has("forwardfor") or back.has("forwardfor")):
         headers = (*headers, ("X-Forwarded-For", request.client))
     onward = request._replace(headers=headers, port=port, tls=tls, hops=request.hops + 1)
-    answer = Answer(*site.ask("exchange", (member.host, port, onward))) if site.ask else Answer(REFUSED)
+    answer = Answer(*site.ask(queries.Exchange(member.host, port, onward))) if site.ask else Answer(REFUSED)
     if answer.status in (REFUSED, NO_NAME, NO_ANSWER):
         return _unserved(back, request)._replace(took=RETRIES)
     if back.mode != "http":

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from zlib import crc32
 
 from k8slab.apps.web.nginx.listening import upstreams
+from k8slab.runtime import queries
 from k8slab.runtime.resolver import is_address
 from k8slab.sim.clock import SECOND
 
@@ -45,7 +46,7 @@ def _addresses(exchange: Exchange, name: str) -> tuple[str, ...]:
     if known or ask is None or (started is not None and exchange.setting("resolver") is None):
         return known
     # Its own resolver tries none of the domains of /etc/resolv.conf.
-    return tuple(ask("resolve", name if started is None else name.rstrip(".") + ".").addresses)
+    return tuple(ask(queries.Resolve(name if started is None else name.rstrip(".") + ".")).addresses)
 
 
 def in_turn(exchange: Exchange, host: str, known: list[Peer]) -> list[Peer]:

@@ -23,6 +23,7 @@ from k8slab.apps.web.nginx.variables import unknown
 from k8slab.commands.network import http_client
 from k8slab.commands.network.httpd import STARTS
 from k8slab.commands.unix.processes import table
+from k8slab.runtime import queries
 from k8slab.runtime.identity import CHOWN
 from k8slab.runtime.outcome import Refused
 from k8slab.runtime.program import Program
@@ -106,7 +107,7 @@ def _packaged(shell: Shell) -> str:
 
 def _checked(shell: Shell, root: Entry, version: str) -> Nginx:
     """Check a configuration as nginx does before it starts, and look its names up. Raises Mistake."""
-    addresses = resolve(root, lambda host: tuple(shell.ask("resolve", host).addresses))
+    addresses = resolve(root, lambda host: tuple(shell.ask(queries.Resolve(host)).addresses))
     unknown_to(root, version)
     defaults(root)
     examine(root)
@@ -204,7 +205,7 @@ def _signal(shell: Shell, name: str, reread: Program, file: str) -> int:
 
 def _start(shell: Shell, argv: Argv, server: Nginx) -> int:
     program, root, version = _program(server), server.root, server.version
-    taken = next((port for port in program.ports or () if shell.ask("tcp", ("127.0.0.1", port, ""))[0] > 0), None)
+    taken = next((port for port in program.ports or () if shell.ask(queries.Connect("127.0.0.1", port))[0] > 0), None)
     if taken is not None:
         return _in_use(shell, taken)
     if shell.identity.uid and root.all("user"):

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from k8slab.apps.web.nginx import balancing, cache, content
 from k8slab.apps.web.nginx.filters import Finished, seconds
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import EMPTY, MAX_HOPS, NO_ANSWER, REFUSED, Answer, HTTPRequest
 from k8slab.sim.clock import SECOND
 
@@ -130,7 +131,7 @@ def _sent(exchange: Exchange, peer: balancing.Peer, request: HTTPRequest) -> Ans
     ask, hops = exchange.site.ask, exchange.request.hops
     if ask is None or hops >= MAX_HOPS:
         return Answer(NO_ANSWER)
-    return Answer(*ask("exchange", (peer.address, peer.port, request._replace(port=peer.port, hops=hops + 1))))
+    return Answer(*ask(queries.Exchange(peer.address, peer.port, request._replace(port=peer.port, hops=hops + 1))))
 
 
 def _awaited(exchange: Exchange, answer: Answer, tls: bool) -> tuple[int, str]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from k8slab.runtime import dns, resolver
+from k8slab.runtime import dns, queries, resolver
 from k8slab.runtime.dns import Question, Record
 from k8slab.runtime.exchange import Answer, HTTPRequest
 from k8slab.runtime.resolver import Query, Settings
@@ -26,21 +26,21 @@ def ask(shell: Shell, found: Settings, question: Question, tcp: bool = False) ->
     """Ask the servers, and let the time pass; the last query has the answer, if there is one."""
 
     def send(server: str, request: HTTPRequest) -> Answer:
-        return Answer(*shell.ask("query", (server, request)))
+        return Answer(*shell.ask(queries.DnsQuery(server, request)))
 
-    queries = resolver.ask(found, question, send, tcp, stubborn=True)
-    shell.sleep(MILLISECOND + sum(query.took for query in queries))
-    return queries
+    lookups = resolver.ask(found, question, send, tcp, stubborn=True)
+    shell.sleep(MILLISECOND + sum(query.took for query in lookups))
+    return lookups
 
 
 def server_of(shell: Shell, name: str) -> str:
     """The address of a name server that the command line names; "" where it has none."""
-    return name if resolver.is_address(name) else str(shell.ask("dns", name))
+    return name if resolver.is_address(name) else str(shell.ask(queries.AddressOf(name)))
 
 
-def troubles(queries: list[Query]) -> list[str]:
+def troubles(lookups: list[Query]) -> list[str]:
     """Lines about servers that did not answer."""
-    what = (("connection refused" if query.refused else "timed out", query) for query in queries if query.reply is None)
+    what = (("connection refused" if query.refused else "timed out", query) for query in lookups if query.reply is None)
     return [f";; communications error to {query.server}#{dns.PORT}: {reason}" for reason, query in what]
 
 

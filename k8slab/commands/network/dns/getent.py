@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from k8slab.runtime import queries
+
 if TYPE_CHECKING:
     from k8slab.runtime.resolver import Lookup
     from k8slab.shell.run import Shell
@@ -19,7 +21,7 @@ def getent(shell: Shell, argv: Argv) -> int:
         if words == ["hosts", "localhost"]:  # it asks for IPv6 first
             shell.write(f"{'::1':<15} localhost ip6-localhost ip6-loopback\n")
             return 0
-        found: Lookup = shell.ask("resolve", words[1])
+        found: Lookup = shell.ask(queries.Resolve(words[1]))
         shell.sleep(found.took)
         for address in found.addresses:
             if words[0] == "hosts":

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from k8slab.commands.network.dns import common
 from k8slab.commands.network.dns.common import UNREACHED
-from k8slab.runtime import dns, resolver
+from k8slab.runtime import dns, queries, resolver
 from k8slab.runtime.dns import Question, Reply
 from k8slab.runtime.options import WrongOption, usage
 from k8slab.runtime.resolver import Query, Settings
@@ -72,10 +72,10 @@ def _bind(shell: Shell, argv: Argv, minds: bool) -> int:
     names = [reverse] if reverse else resolver.candidates(host, found)
     query = Query("", Question(names[0], kind), None)
     for name in names:
-        queries = common.ask(shell, found, Question(name, kind))
-        query = queries[-1]
+        lookups = common.ask(shell, found, Question(name, kind))
+        query = lookups[-1]
         if query.reply is None:
-            shell.write("".join(f"{line}\n" for line in (*common.troubles(queries), UNREACHED, "")))
+            shell.write("".join(f"{line}\n" for line in (*common.troubles(lookups), UNREACHED, "")))
             return 1
         shell.write(_unoffered(query, minds))
         if query.reply.status != dns.NXDOMAIN:
@@ -156,7 +156,7 @@ def busybox_1_28(shell: Shell, argv: Argv) -> int:
     found = _found(shell, words, options)
     server = found.servers[0]
     shell.write(f"Server:    {server}\nAddress 1: {server}{_name_of(shell, found, server)}\n\n")
-    looked_up = shell.ask("resolve", words[0])
+    looked_up = shell.ask(queries.Resolve(words[0]))
     shell.sleep(looked_up.took)
     if not looked_up.addresses:
         shell.complain(f"nslookup: can't resolve '{words[0]}'")

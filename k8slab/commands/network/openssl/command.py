@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 from k8slab.commands.network.openssl import issuing, keygen
 from k8slab.commands.network.openssl.options import Given
 from k8slab.pki import certificates, distinguished_names
+from k8slab.runtime import queries
 from k8slab.runtime.exchange import OUTDATED, Answer, HTTPRequest
 from k8slab.runtime.input_files import text_of
 
@@ -114,7 +115,7 @@ def _connect(shell: Shell, given: Given) -> int:
     if not host or not port.isdigit():
         shell.complain(f"s_client: -connect argument or target parameter malformed or ambiguous: {target}")
         return 1
-    status, _ = shell.ask("tcp", (host, int(port), ""))
+    status, _ = shell.ask(queries.Connect(host, int(port)))
     if status in (0, -1, -2):
         reason = {0: "Connection refused", -2: "Connection timed out"}.get(status)
         shell.complain(
@@ -127,7 +128,7 @@ def _connect(shell: Shell, given: Given) -> int:
     hello = HTTPRequest(protocol="tls", host=name, port=int(port), tls=True)
     version = next((number for flag, number in VERSIONS.items() if flag in given), "")
     hello = hello._replace(oldest_tls=version, newest_tls=version) if version else hello
-    answer = shell.ask("exchange", (host, int(port), hello))
+    answer = shell.ask(queries.Exchange(host, int(port), hello))
     if answer.status == OUTDATED:
         shell.complain("error:0A00042E:SSL routines:ssl3_read_bytes:tlsv1 alert protocol version:SSL alert number 70")
     return _greeted(shell, given, answer, version or "1.3")

@@ -11,6 +11,7 @@ from k8slab.pki import certificates, der, distinguished_names, ecdsa, extensions
 from k8slab.pki.certificates import Certificate
 from k8slab.pki.keyfiles import Key
 from k8slab.pki.x509 import pem
+from k8slab.runtime import node_queries
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
@@ -108,7 +109,7 @@ def _distinguished(shell: Shell, config: Config, section: dict[str, str]) -> lis
     found = []
     for question, kind, default in QUESTIONS:
         shell.write(f"{question} [{default}]:", 2)
-        answer = shell.readline() or (shell.ask("machine", ("typed",)) if shell.is_machine else "")
+        answer = shell.readline() or (shell.ask(node_queries.TypedLine()) if shell.is_machine else "")
         if not answer:
             raise ValueError('no answer: name the subject with -subj "/CN=..."')
         text = answer.strip() or default

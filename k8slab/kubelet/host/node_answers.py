@@ -6,7 +6,9 @@ import json
 from collections.abc import Callable
 from functools import partial
 from itertools import pairwise
-from typing import Any
+from typing import Any, ClassVar
+
+from msgspec.structs import astuple
 
 from k8slab.api import quantity
 from k8slab.containers.images import image_id
@@ -23,7 +25,9 @@ from k8slab.kubelet.processes.listeners import Listener, connections, of_machine
 from k8slab.kubelet.server.log_streams import streamed
 from k8slab.machine import unit_command, units
 from k8slab.machine.units import RECORDS
+from k8slab.runtime import node_queries
 from k8slab.runtime.packages import commands_of, packages_of
+from k8slab.runtime.queries import T
 
 EXEC_FAILED = "OCI runtime exec failed: exec failed: unable to start container process: "
 CONTAINERD = 655
@@ -39,7 +43,7 @@ FAILURE = "kubelet.service: Failed with result 'exit-code'."
 
 
 class Host:
-    """Answers the questions of a machine's commands, which are data: `(verb, argument, ...)`.
+    """The answers of a node to `node_queries`.
 
     Args:
         kubelet: the machine's.
@@ -52,10 +56,9 @@ class Host:
         self.order = order or partial(cri_actions.carry_out, kubelet)
         self.steward = kubelet.services if steward is None else steward
 
-    def answer(self, question: tuple[Any, ...]) -> Any:
-        """Answer one question."""
-        verb, *values = question
-        return getattr(self, f"_{verb}")(*values)
+    def answer(self, query: node_queries.NodeQuery[T]) -> T:
+        """Answer one query."""
+        return self._HANDLERS[type(query)](self, *astuple(query))
 
     def _service(self, name: str) -> dict[str, Any] | None:
         """A service's state; `since` and the lines of its log bear Unix times in microseconds."""
@@ -350,7 +353,7 @@ class Host:
         """A line from the keyboard; who is on a machine only through a Pod types into that."""
         return ""
 
-    def _login(self, host: str, script: str) -> tuple[int, str, str]:
+    def _login(self, host: str, script: str, typed: str = "") -> tuple[int, str, str]:
         """Log into another machine; who is on this one only through a Pod has no key for that."""
         return 255, "", f"root@{host}: Permission denied (publickey).\n"
 
@@ -363,9 +366,9 @@ class Host:
     def _founding(self) -> None:
         """What `kubeadm init` leaves in a cluster; a Pod that asks would end with the old one."""
 
-    def _network(self, what: str, *details: str) -> Any:
+    def _network(self, what: str, address: str = "") -> Any:
         """What there is of its network: addresses, routes, rules."""
-        return self.kubelet.world.shown(what, *details)
+        return self.kubelet.world.shown(what, address)
 
     def _original(self, path: str) -> str:
         """A file as it was when the machine was set up."""
@@ -384,6 +387,40 @@ class Host:
             "pods": kubelet.pod_cidr() or "10.244.0.0/24",
         }
         return json.dumps(facts)
+
+    _HANDLERS: ClassVar[dict[type, Callable[..., Any]]] = {
+        node_queries.ServiceStatus: _service,
+        node_queries.InstalledUnit: _unit,
+        node_queries.ControlService: _steer,
+        node_queries.WriteFile: _written,
+        node_queries.RuntimeAlive: _runtime,
+        node_queries.Containers: _containers,
+        node_queries.ContainerSpec: _specification,
+        node_queries.NodeProcesses: _processes,
+        node_queries.Cgroup: _cgroup,
+        node_queries.Parents: _parents,
+        node_queries.Sandboxes: _pods,
+        node_queries.Connections: _connections,
+        node_queries.OomKills: _kills,
+        node_queries.NodePorts: _ports,
+        node_queries.Images: _images,
+        node_queries.ContainerLog: _output,
+        node_queries.ContainerLoads: _loads,
+        node_queries.Resources: _resources,
+        node_queries.RuntimeAction: _order,
+        node_queries.PullImage: _pull,
+        node_queries.PullError: _refusal,
+        node_queries.ExecInContainer: _execute,
+        node_queries.RunInNetworkOf: _enter,
+        node_queries.TypedLine: _typed,
+        node_queries.Login: _login,
+        node_queries.SetPort: _port,
+        node_queries.Reboot: _reboot,
+        node_queries.InitObjects: _founding,
+        node_queries.NetworkInfo: _network,
+        node_queries.OriginalFile: _original,
+        node_queries.NodeFacts: _facts,
+    }
 
 
 def numbered(kubelet: Any, pid: int) -> Any:

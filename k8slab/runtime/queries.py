@@ -1,0 +1,212 @@
+"""Queries: everything that a program can ask of the world outside its process, as typed records.
+
+`ask` is a program's only way out. Scripts are run again against the answers that they recorded, so a direct call to the
+network or the kubelet would break replay. `node_queries` has the queries that concern a node.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import TYPE_CHECKING, Any, Generic, Protocol, TypeVar
+
+from msgspec import Struct
+
+from k8slab.runtime.exchange import NO_NAME, OTHER, Answer, HTTPRequest
+
+if TYPE_CHECKING:
+    from k8slab.runtime.resolver import Lookup  # noqa: F401 (named in a quoted base class)
+
+T = TypeVar("T", covariant=True)
+
+
+class Query(Struct, Generic[T], frozen=True):
+    """A query whose answer has the type T."""
+
+
+class Ask(Protocol):
+    """A function that answers queries."""
+
+    def __call__(self, query: Query[T], /) -> T:
+        """Return the answer."""
+
+
+# -- the network -------------------------------------------------------------------------------------------------------
+
+
+class HostQuery(Query[T], frozen=True):
+    """A query that names a host, which is looked up in /etc/hosts and in the DNS."""
+
+    host: str
+
+
+class AddressOf(HostQuery[str], frozen=True):
+    """The first address of a host, or ""."""
+
+
+class Resolve(HostQuery["Lookup"], frozen=True):
+    """All addresses of a host, and how they were found."""
+
+
+class PortQuery(HostQuery[T], frozen=True):
+    """A connection to a port of a host. `exchange` lists the statuses that stand for a failed connection."""
+
+    port: int
+
+
+class Connect(PortQuery[tuple[int, str]], frozen=True):
+    """The status and body of a TCP connection; the status is 1 for an open port that does not speak HTTP."""
+
+    path: str = ""
+
+
+class Exchange(PortQuery[Answer], frozen=True):
+    """The response to a request, in any protocol."""
+
+    request: HTTPRequest
+
+
+class DnsQuery(Query[Answer], frozen=True):
+    """The response of one name server."""
+
+    server: str
+    request: HTTPRequest
+
+
+class SendLoad(Query[float], frozen=True):
+    """Send up to `count` requests, at `rate` per second for `span` microseconds; the answer is the rate served."""
+
+    host: str
+    port: int
+    rate: float
+    span: int
+    count: float
+
+
+class Packets(Query[tuple[int, list[tuple[Any, ...]]]], frozen=True):
+    """The number of the latest packet, and the packets seen after an earlier number."""
+
+    after: int
+
+
+class ProxyPage(Query[Answer], frozen=True):
+    """The response of kube-proxy's own health and metrics endpoints."""
+
+    request: HTTPRequest
+
+
+# -- the cluster -------------------------------------------------------------------------------------------------------
+
+
+class ClusterView(Query[Any], frozen=True):
+    """The objects that a program which watches the API server knows."""
+
+
+class Kubectl(Query[tuple[Any, ...]], frozen=True):
+    """Run kubectl; the answer is its exit code, output, errors, when to run it again, and the files that it wrote."""
+
+    words: list[str]
+    shell: Any
+    stdin: str
+    elapsed: int
+
+
+class KubectlDuration(Query[int | None], frozen=True):
+    """The microseconds that a kubectl command would take, found on a fork; None if it never ends."""
+
+    words: list[str]
+    stdin: str
+
+
+# -- the container -----------------------------------------------------------------------------------------------------
+
+
+class ProcessQuery(Query[T], frozen=True):
+    """A query whose answer depends on which process asks."""
+
+
+class Processes(ProcessQuery[Sequence[Sequence[Any]]], frozen=True):
+    """The IDs and titles of the visible processes."""
+
+
+class Tasks(ProcessQuery[Any], frozen=True):
+    """A `titles.Task` for each visible process, by its ID."""
+
+
+class Ports(ProcessQuery[Sequence[Any]], frozen=True):
+    """The listening sockets: address, port, program and process ID."""
+
+
+class RootFiles(ProcessQuery[dict[str, str]], frozen=True):
+    """The file system of another process."""
+
+    pid: int
+
+
+class Environment(ProcessQuery[dict[str, str]], frozen=True):
+    """The environment of another process."""
+
+    pid: int
+
+
+class SendSignal(ProcessQuery[bool], frozen=True):
+    """Send a signal; the answer tells whether a process of the Pod received it."""
+
+    pid: int
+    number: int
+
+
+class WriteRootFile(ProcessQuery[None], frozen=True):
+    """Write or remove (None) a file of another process, through /proc/PID/root."""
+
+    pid: int
+    path: str
+    text: str | None
+
+
+class MemoryUsage(Query[int], frozen=True):
+    """The bytes that the container uses."""
+
+
+class Sysctl(Query[str], frozen=True):
+    """The Pod's value of a file below /proc/sys, or "" if it is unchanged. With `text`, change it."""
+
+    path: str
+    text: str | None = None
+
+
+# -- added by the runtime on the way to the kubelet --------------------------------------------------------------------
+
+
+class FromProcess(Query[T], frozen=True):
+    """A query, with the main process of the container that asks."""
+
+    process: Any
+    query: ProcessQuery[T]
+
+
+class WithEtcFiles(Query[T], frozen=True):
+    """A query, with the /etc/hosts and /etc/resolv.conf of a container in which they were edited."""
+
+    files: Mapping[str, str]
+    query: HostQuery[T]
+
+
+def ask_by_kind(ask: Ask, kind: str, target: Any) -> Any:
+    """Answer `site.ask(kind, target)`, the form in which users' own servers may ask the network."""
+    if kind == "http":
+        host, port, path = target
+        answer = ask(Exchange(host, port, HTTPRequest(path, host=host, port=port)))
+        return (NO_NAME, "") if answer.status == OTHER else (answer.status, answer.body)
+    forms: dict[str, Any] = {
+        "dns": AddressOf,
+        "resolve": Resolve,
+        "tcp": Connect,
+        "exchange": Exchange,
+        "query": DnsQuery,
+    }
+    if kind == "view":
+        return ask(ClusterView())
+    if kind not in forms:
+        kinds = ", ".join(("http", "view", *forms))
+        raise ValueError(f"site.ask({kind!r}, ...): pass a record of k8slab.runtime.queries, or one of: {kinds}")
+    return ask(forms[kind](target) if isinstance(target, str) else forms[kind](*target))
