@@ -20,7 +20,7 @@ HERE = Path(__file__).parent
 LIBRARY = "python_stdlib.zip"
 LOCK = "pyodide-lock.json"
 #: A learner may type any command, but runs few of the servers that containers can be.
-RARE = "k8slab.containers.programs."
+RARE = ("k8slab.apps.", "k8slab.addons.", "k8slab.nodetools.", "k8slab.commands.network.")
 
 
 def fetch(into: Path) -> Path:
