@@ -10,6 +10,25 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any
 
+_GENERIC = {
+    400: ("BadRequest", "the server rejected our request for an unknown reason"),
+    401: ("Unauthorized", "the server has asked for the client to provide credentials"),
+    403: ("Forbidden", ""),
+    404: ("NotFound", "the server could not find the requested resource"),
+    405: ("MethodNotAllowed", "the server does not allow this method on the requested resource"),
+    406: ("NotAcceptable", ""),
+    409: ("Conflict", "the server reported a conflict"),
+    415: ("UnsupportedMediaType", ""),
+    422: ("Invalid", "the server rejected our request due to an error in our request"),
+    429: ("TooManyRequests", "the server has received too many requests and has asked us to try again later"),
+    503: ("ServiceUnavailable", "the server is currently unable to handle the request"),
+    504: (
+        "Timeout",
+        "the server was unable to return a response in the time allotted, but may still be processing the request",
+    ),
+}
+"""Reason and message by status code, for a response that is not a Status. An empty message means the response body."""
+
 
 class K8sLabError(Exception):
     """Base of all errors which k8slab raises on purpose: one line for the user, no traceback."""
@@ -104,15 +123,15 @@ class ApiError(K8sLabError):
         if isinstance(body, dict):
             return cls.from_status(body)
         text = str(body or "").strip()
-        if code == 404:
-            return cls(404, "NotFound", "the server could not find the requested resource", {})
-        if code == 503:
-            return cls(503, "ServiceUnavailable", "the server is currently unable to handle the request", {})
-        if code == 500:
+        if code in _GENERIC:
+            reason, message = _GENERIC[code]
+            causes = [{"reason": "UnexpectedServerResponse", "message": text}] if code == 422 else []
+            return cls(code, reason, message or text, {}, causes)
+        if code >= 500:
             why = f"an error on the server ({quote(text)}) has prevented the request from succeeding"
-            return cls(500, "InternalError", why, {})
+            return cls(code, "InternalError", why, {})
         why = f"the server responded with the status code {code} but did not return more information"
-        return cls(code, "Unknown", why, {})
+        return cls(code, "", why, {})
 
     def line(self) -> str:
         """The line (or lines) which kubectl prints."""
