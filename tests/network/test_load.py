@@ -60,7 +60,7 @@ def test_a_rollout_without_a_readiness_probe_loses_requests(lab):
     assert 100 < load.lost < 2000 and {loss.why for loss in load.losses} == {"connection refused"}
     assert all(loss.place.startswith("pod/default/bare-") for loss in load.losses)
     assert sum(load.answered.values()) + load.lost == load.requests
-    assert rollout(lab, "probed").lost == 0
+    assert rollout(lab, "probed").lost < 10  # only those that reach an old Pod after its SIGTERM
 
 
 def test_a_server_that_drops_its_connections_loses_them_unless_it_waits(lab):

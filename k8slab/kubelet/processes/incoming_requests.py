@@ -6,10 +6,21 @@ from typing import Any
 
 from k8slab.kubelet.parts import Worker
 from k8slab.kubelet.pod.container import RUNNING, Container
+from k8slab.kubelet.pod.stopping import KILLED
 from k8slab.kubelet.processes.cpu_shares import service_time
 from k8slab.kubelet.processes.listeners import hears
 from k8slab.kubelet.volumes.writes import write_file
 from k8slab.runtime.exchange import OTHER, REFUSED, Answer, HTTPRequest
+from k8slab.sim.clock import MILLISECOND
+
+DRAIN = 100 * MILLISECOND
+"""A server closes its ports this long before it exits on SIGTERM. For most images that is the moment of the signal."""
+
+
+def _is_draining(container: Container, now: int) -> bool:
+    """Tell whether a terminating server only finishes its open requests, and refuses new connections."""
+    ending = container.ending
+    return container.stopping and ending is not None and ending.code != KILLED and now >= ending.at - DRAIN
 
 
 class Callers:
@@ -22,7 +33,8 @@ class Callers:
     def listener(self, port: int) -> Any:
         """The container that listens on a port; a stand-in that listens on all comes after those that name it."""
         now = self.worker.clock.now
-        found = (each for each in self.worker.containers if each.state == RUNNING and each.process.listens(port, now))
+        accepting = (each for each in self.worker.containers if each.state == RUNNING and not _is_draining(each, now))
+        found = (each for each in accepting if each.process.listens(port, now))
         first = next(found, None)
         if first is not None and first.process.program.stand_in and first.process.program.ports is None:
             return next((each for each in found if port in each.process.bound(now)), first)
