@@ -30,6 +30,8 @@ from k8slab.shell.loop_analysis import Turn
 from k8slab.sim.clock import SECOND
 
 LOOK_AHEAD = 60 * SECOND
+SHARED_WRITE = "shared write"
+"""The key in `kept` for the time of another Pod's last write. More may follow, so the script runs less far ahead."""
 MAX_WRITES = 200
 """Writes of others that a process remembers one by one."""
 DAEMON = 40
@@ -400,7 +402,8 @@ class Execution:
 
     def _foreseen(self, limit: int) -> int:
         """How far its story can be told: what others write into its files is known for the near future only."""
-        if self.clock is None or (self.shared is None and self.neighbour is None):
+        is_written = SHARED_WRITE in self.kept and self.kept[SHARED_WRITE] == self.clock.now
+        if self.clock is None or (self.shared is None and self.neighbour is None and not is_written):
             return limit
         return min(limit, self.clock.now + LOOK_AHEAD - self.started)
 

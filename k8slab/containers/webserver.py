@@ -37,7 +37,7 @@ def respond(process: Process, program: Program, request: HTTPRequest, now: int) 
     server = server_of(program, Origin(process.image, process.line(now, request.port)), process.env)
     if server is not None:
         return server.answer(request, site_of(process, now))
-    files = process.files_at(now)
+    files = current_files(process, now)
     if request.protocol != "http":
         return Answer(OTHER)
     status = _declared(program, request.route)
@@ -48,6 +48,13 @@ def respond(process: Process, program: Program, request: HTTPRequest, now: int) 
     status = status or program.status or OTHER
     line = f'{request.client} "{request.method} {request.path}" {status}'
     return Answer(status, program.body if status == 200 else "", log=(line,) if program.stand_in else ())
+
+
+def current_files(process: Execution, now: int) -> Files:
+    """Return a process's files, with what other Pods have written to its volumes by now."""
+    files, main = process.files_at(now), process.neighbour or process
+    foreign = main.ask("volumes", main) if main.mounts and main.ask and now == main.clock.now else None
+    return {path: text for path, text in {**files, **foreign}.items() if text is not None} if foreign else files
 
 
 def site_of(process: Execution, now: int) -> Site:
@@ -63,7 +70,7 @@ def site_of(process: Execution, now: int) -> Site:
         mount = mount_of(process.mounts, path)
         return mount.read_only if mount is not None else process.identity.read_only
 
-    wall, files = process.wall + now - process.started, process.files_at(now)
+    wall, files = process.wall + now - process.started, current_files(process, now)
     ask = partial(process.ask_with, files) if process.ask else None
     env = settled(process.env, process.image)
     volumes = tuple(mount.path.rstrip("/") + "/" for mount in process.mounts if mount.whole)

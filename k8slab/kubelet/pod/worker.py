@@ -373,6 +373,7 @@ class PodWorker:
             container.timer = self.at(again, self._look, container, container.starts)
         else:
             container.timer = None
+        self.sandbox.mounts.plan_flush()
 
     def _look(self, container: Container, run: int) -> None:
         if container.starts == run and container.state == RUNNING and not container.stopping:

@@ -81,6 +81,7 @@ _ANSWERS: dict[str, Callable[[Any, Any], Any]] = {
     "signal": lambda worker, target: send(worker, target[0], *target[1]),
     "put": lambda worker, target: put(worker, target[0], *target[1]),
     "machine": _ask_machine,
+    "volumes": lambda worker, process: worker.sandbox.mounts.foreign(process),
     "setting": lambda worker, target: setting(worker, *target),
     "ports": lambda worker, process: owned(worker, process, of_pod(worker)) if process else of_pod(worker),
     "load": lambda worker, target: press(worker, *target),

@@ -12,6 +12,7 @@ from typing import Any
 
 from k8slab.containers.commandline import command_node
 from k8slab.containers.process import Process
+from k8slab.containers.webserver import current_files
 from k8slab.kubelet.parts import Worker
 from k8slab.kubelet.pod.admission import bytes_of
 from k8slab.kubelet.pod.container import Container
@@ -54,7 +55,6 @@ class Exec(Session):
         if worker.pod.spec.shareProcessNamespace or worker.pod.spec.hostPID:
             pids.extend(int(str(pid)) for pid, _ in seen(worker, container.process))
         self.pid = max(pids) + PID_STEP if pids else FIRST_PID
-        worker.sandbox.mounts.catch_up()
         container.sessions.append(self)
         missing = self._missing()
         if missing:
@@ -84,7 +84,7 @@ class Exec(Session):
         process = self.container.process
         known = found in image.binaries or name in image.binaries or name in process.program.checks
         if image.shell:
-            files = process.files_at(self.clock.now)
+            files = current_files(process, self.clock.now)
             installed = name in (process.commands or COMMANDS) and name not in removed(files)
             known = known or installed or found in files or name in added(files)
             known = known or version_told(name, self.command, process.env, process.image) is not None
@@ -132,7 +132,7 @@ class Exec(Session):
             self.clock.unix_us,
             node,
             env=self._environment(),
-            files=main.files_at(now),
+            files=current_files(main, now),
             ask=self.ask,
             clock=self.clock,
             argv=tuple(self.command),

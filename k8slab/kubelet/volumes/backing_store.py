@@ -21,6 +21,12 @@ class User(Protocol):
     def seen(self, storage: Storage, key: str, files: Files) -> Files:
         """The files of a place with what its running containers have written so far."""
 
+    def unsaved(self, storage: Storage, key: str) -> dict[str, str | None]:
+        """Return what its scripts have written to a place since the last flush."""
+
+    def plan_flush(self) -> None:
+        """Set a timer for the next write of its scripts."""
+
     def flush(self) -> None:
         """Bring what they have written to where it is kept."""
 
@@ -48,6 +54,20 @@ class Storage:
         for mounts in self.users.get(key, {}).values():
             files = mounts.seen(self, key, files)
         return files
+
+    def others(self, key: str, user: User) -> list[tuple[str, User]]:
+        """List the other Pods that mount a place or a directory that overlaps it, each with the place it mounts."""
+        places = (key, *self.around(key))
+        return [(each, other) for each in places for other in self.users.get(each, {}).values() if other is not user]
+
+    def unsaved(self, key: str, reader: User) -> dict[str, str | None]:
+        """Return what the scripts of other Pods have written to a place since their last flush. Changes nothing."""
+        return {
+            inside: text
+            for theirs, writer in self.others(key, reader)
+            for path, text in writer.unsaved(self, theirs).items()
+            if (inside := path if theirs == key else _moved(path, theirs, key)) is not None
+        }
 
     def write(self, key: str, path: str, text: str | None) -> None:
         """Somebody on the machine writes a file of a place, or removes it (None); the Pods that use it see that."""

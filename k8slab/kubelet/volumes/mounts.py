@@ -9,15 +9,18 @@ from typing import TYPE_CHECKING, Any
 from k8slab.api import core_v1 as core
 from k8slab.api import quantity
 from k8slab.api.volumes import PROVISIONED_BY
+from k8slab.containers.execution import SHARED_WRITE
 from k8slab.containers.process import Process
 from k8slab.errors import ApiError
 from k8slab.kubelet.host.log_files import logs
 from k8slab.kubelet.host.runtime_files import live_files
 from k8slab.kubelet.pod.container import RUNNING, Container
 from k8slab.kubelet.volumes.backing_store import FOLDER, ROOT, Storage, updated
+from k8slab.kubelet.volumes.flushing import Flusher
 from k8slab.kubelet.volumes.hostpath import HostPaths
 from k8slab.kubelet.volumes.setup import ITSELF, Files, inside_of, mounted, written_back
 from k8slab.kubelet.volumes.writes import deliver
+from k8slab.runtime.appended_files import whole
 from k8slab.runtime.filesystem import MARK, Attributes
 from k8slab.runtime.mounts import on_disks
 
@@ -48,7 +51,7 @@ class Mounts:
         bound: the directories of `local` PersistentVolumes by their names; the kubelet mounts each anew for the Pod.
     """
 
-    __slots__ = ("bound", "disks", "places", "saved", "worker")
+    __slots__ = ("bound", "disks", "flusher", "places", "saved", "worker")
 
     def __init__(self, worker: Worker) -> None:
         self.worker = worker
@@ -56,18 +59,41 @@ class Mounts:
         self.saved: dict[str, Files] = {}
         self.disks: dict[str, int] = {}
         self.bound: dict[str, str] = {}
+        self.flusher = Flusher(worker)
 
     def seen(self, storage: Storage, key: str, files: Files) -> Files:
         """The files of a place with what this Pod's running containers have written so far; nothing changes."""
-        worker = self.worker
-        volumes = dict(worker.sandbox.volumes)
-        for container in worker.containers:
-            if container.state == RUNNING and container.process is not None and container.spec.volumeMounts:
-                written_back(container.spec, volumes, container.process.files_at(worker.clock.now))
+        return updated(files, self._changed(storage, key))
+
+    def unsaved(self, storage: Storage, key: str) -> dict[str, str | None]:
+        """Return what this Pod's scripts have written to a place since the last flush. Changes nothing."""
+        writes = any(each.sessions or each.process.script is not None for each in self._running())
+        return self._changed(storage, key) if writes else {}
+
+    def foreign(self, process: Process) -> dict[str, str | None]:
+        """Return what other Pods have written to a process's volumes and not flushed yet, by its own paths."""
+        container = next((each for each in self.worker.containers if each.process is process), None)
+        return {
+            path: text
+            for name, (storage, key) in (self.places.items() if container is not None else ())
+            for inside, text in storage.unsaved(key, self).items()
+            for path in inside_of(container.spec, name, inside)
+        }
+
+    def _running(self) -> list[Container]:
+        """List the running containers that mount a volume."""
+        running = (each for each in self.worker.containers if each.state == RUNNING)
+        return [each for each in running if each.process is not None and each.spec.volumeMounts]
+
+    def _changed(self, storage: Storage, key: str) -> dict[str, str | None]:
+        volumes = dict(self.worker.sandbox.volumes)
+        for container in self._running():
+            written_back(container.spec, volumes, _files_now(container.process))
+        changed: dict[str, str | None] = {}
         for name, place in self.places.items():
             if place[0] is storage and place[1] == key and name in self.saved:
-                files = updated(files, _changes(self.saved[name], volumes.get(name) or {}))
-        return files
+                changed |= _changes(self.saved[name], volumes.get(name) or {})
+        return changed
 
     def set_up(self, volumes: dict[str, Files]) -> None:
         """Mount: fill in what is there. Raises MountError where a hostPath's type does not fit."""
@@ -82,9 +108,12 @@ class Mounts:
                 volumes[volume.name] = self.saved[volume.name] = self._there(storage, key)
                 self.places[volume.name] = place
                 storage.users.setdefault(key, {})[worker.uid] = self
+                for _, other in storage.others(key, self):
+                    other.plan_flush()
 
     def drop(self) -> None:
         """Unmount everything."""
+        self.flusher.stop()
         for storage, key in self.places.values():
             users = storage.users.get(key, {})
             users.pop(self.worker.uid, None)
@@ -125,13 +154,10 @@ class Mounts:
             PROVISIONED_BY not in (found.metadata.annotations or {}) and found.spec.hostPath.path.rstrip("/") != "/tmp"
         )
 
-    def catch_up(self) -> None:
-        """What other Pods' scripts have written into its places by now is there."""
-        for storage, key in self.places.values():
-            for each in (key, *storage.around(key)):
-                for other in list(storage.users.get(each, {}).values()):
-                    if other is not self:
-                        other.flush()
+    def plan_flush(self) -> None:
+        """Have the next write of this Pod's scripts reach the other Pods that mount the same volume."""
+        if any(storage.others(key, self) for storage, key in self.places.values()):
+            self.flusher.wake()
 
     def grow(self) -> None:
         """File systems have become as large as their disks."""
@@ -145,9 +171,8 @@ class Mounts:
     def flush(self) -> None:
         """What running containers have written so far is on the disk."""
         if self.places:
-            for container in self.worker.containers:
-                if container.state == RUNNING and container.process is not None and container.spec.volumeMounts:
-                    take(self.worker, container)
+            for container in self._running():
+                take(self.worker, container)
             self.save()
 
     def save(self) -> None:
@@ -222,6 +247,8 @@ class Mounts:
                 for container in worker.containers:
                     for inside, text in changed.items():
                         for path in inside_of(container.spec, name, inside):
+                            if container.process is not None:
+                                container.process.kept[SHARED_WRITE] = worker.clock.now
                             deliver(worker, container, path, text)
 
     def _place(self, volume: core.Volume) -> tuple[Storage, str] | None:
@@ -279,6 +306,13 @@ def take(worker: Worker, container: Container) -> None:
     files = container.process.files_at(worker.clock.now)
     if files != mounted(container.spec, worker.sandbox.volumes):
         written_back(container.spec, worker.sandbox.volumes, files)
+
+
+def _files_now(process: Process) -> Files:
+    """Return a process's files. A script that waits for a response must not be run again, so its shell is read."""
+    if process.running is None:
+        return process.files_at(process.clock.now)
+    return {path: whole(text) for path, text in dict.items(process.running.files)}
 
 
 def _changes(before: Files, now: Files) -> dict[str, str | None]:
