@@ -33,7 +33,7 @@ def bootstrap_user(server: Surroundings, token: str) -> UserInfo | None:
     given, wanted = parts[2].encode(), data.get("token-secret", "").encode()
     if data.get("token-id") != parts[1] or not hmac.compare_digest(wanted, given):
         return None
-    if data.get("usage-bootstrap-authentication") != "true" or _is_over(server, data):
+    if data.get("usage-bootstrap-authentication") != "true" or has_expired(data, server.clock.unix_us):
         return None
     groups = [each for each in data.get("auth-extra-groups", "").split(",") if each]
     if not all(EXTRA_GROUP.fullmatch(each) for each in groups):
@@ -41,11 +41,12 @@ def bootstrap_user(server: Surroundings, token: str) -> UserInfo | None:
     return UserInfo(name=PREFIX + parts[1], groups=(GROUP, *groups, "system:authenticated"))
 
 
-def _is_over(server: Surroundings, data: dict[str, Any]) -> bool:
+def has_expired(data: dict[str, Any], unix_us: int) -> bool:
+    """Tell whether a token has expired at a time, by the decoded data of its Secret."""
     if not data.get("expiration"):
         return False
     try:
-        return parse(data["expiration"]) <= server.clock.unix_us
+        return parse(data["expiration"]) <= unix_us
     except TimeError:
         return True
 

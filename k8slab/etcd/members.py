@@ -108,14 +108,15 @@ class Members(Talk):
         self.catch_up()
         leader, nodes = self.leader, self.group.nodes
         logs = [node.log for node in self._nodes()]
+        kept = [disk.hard_state for disk in self.group.disks.values()]  # all there is while no member runs
+        committed = max((log.committed for log in logs), default=max((each.commit for each in kept), default=0))
         return {
             "members": [*self.group.disks],
             "running": [*nodes],
             "leader": leader,
-            "term": max((node.term for node in self._nodes()), default=1),
+            "term": max((node.term for node in self._nodes()), default=max([1, *(each.term for each in kept)])),
             # Beside the newest revision, so that this stays the same while nothing but writes happens.
-            "ahead": (nodes[leader].log.last if leader else max((log.committed for log in logs), default=0))
-            - self.known,
+            "ahead": (nodes[leader].log.last if leader else committed) - self.known,
             "full": dict(self.full),
             "alarms": [*self.alarms],
             "lost": [*self.lost],
@@ -139,6 +140,19 @@ class Members(Talk):
         """The store was restored from a backup: a new cluster of the same members, whose logs begin with that."""
         self._found([*self.group.disks], [*self.group.nodes], Snapshot(1, 1, data=self.store.revision), "")
         self.disturb()
+
+    def force_new_cluster(self, name: str) -> list[str]:
+        """Make one member the only one, with the data as they are (`--force-new-cluster`); returns the others."""
+        record = self.dump()
+        others = [each for each in (*record["members"], *record["lost"]) if each != name]
+        own = {
+            "full": {each: state for each, state in self.full.items() if each == name},
+            "alarms": [each for each in self.alarms if each == name],
+            "gone": [each for each in (*self.gone, *others) if each != name],
+        }
+        self.joining.clear()
+        self.resume(record | own | {"members": [name], "running": [], "lost": [], "leader": ""})
+        return others
 
     def _found(self, members: Iterable[str], running: Iterable[str], start: Snapshot, leader: str) -> None:
         """Have members whose logs all begin in the same place, of which only some run."""
@@ -352,6 +366,7 @@ class Members(Talk):
         self.joining[name] = None
         self.group.add(name, leader.term if leader else 0, leader.name if leader else "")
         self.group.crash(name)
+        self._guard()
         self.disturb()
 
     def promote(self, name: str) -> None:

@@ -15,7 +15,7 @@ from k8slab.apiserver.authentication import certified, credential
 from k8slab.kubectl.failure import CommandError, system_reason
 from k8slab.kubectl.kubeconfig import FILES, OWN, Entry, decoded
 from k8slab.kubectl.places import CLUSTER, SERVER, InFiles, InLab, content, own
-from k8slab.pki.holder import certificate_in, is_signed
+from k8slab.pki.holder import certificate_in, has_expired, is_signed
 
 CLUSTERS = (CLUSTER, "kubernetes", "minikube", "kind-kind")
 """Names that lead to the lab's cluster also where no kubeconfig has them: those of other tools' clusters."""
@@ -77,7 +77,7 @@ class Identity:
         if not server:
             return Way(obstacle=NO_SERVER)
         troubles: list[str] = []
-        refusal = self._distrust(cluster, troubles)
+        refusal = self._distrust(cluster, server, troubles)
         found, other = self._holder(user, troubles)
         return Way(found, "" if server == self.usual else server, server, _joined(troubles), refusal or other)
 
@@ -106,10 +106,12 @@ class Identity:
             given = {key: self.flags.get(key) or "" for key in ("client-certificate", "client-key")}
         return given or self.config.users.get(name) or {}
 
-    def _distrust(self, cluster: Entry, troubles: list[str]) -> str:
+    def _distrust(self, cluster: Entry, server: str, troubles: list[str]) -> str:
         """Why the client does not believe that the server is who it says, if so."""
         if self.flags.get("insecure-skip-tls-verify") or cluster.get("insecure-skip-tls-verify"):
             return ""
+        if hasattr(self.session, "expiry_error") and (expired := self.session.expiry_error(server)):
+            return f"Unable to connect to the server: tls: failed to verify certificate: {expired}"
         if path := self.flags.get("certificate-authority"):
             cluster = {"certificate-authority": path}
         text = self._text(cluster, "certificate-authority", troubles)
@@ -173,7 +175,7 @@ def of_certificate(session: Any, text: str) -> tuple[UserInfo | None, str]:
         user = certified(certificate_in(text))
     except ValueError as error:
         return None, f"error: tls: {error}"
-    if not is_signed(session.trusted, text):
+    if not is_signed(session.trusted, text) or has_expired(text, session.clock.unix_us):
         return None, UNAUTHORIZED
     return user, ""
 

@@ -223,7 +223,7 @@ class Kubelet:
             self.node = replace(self.node, version=f"v{release}")
             self.spec_with_address = replace(self.node, address=self.address)
         try:
-            written = begin(self.files, self.runtime.up)
+            written = begin(self.files, self.runtime.up, self.journal.add)
             if written is not None and written != self._configuration:
                 self.names = names(written)
                 self.node, folder = configured(self.node, written)

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 from k8slab import textfile
 from k8slab.api.request import Response, UserInfo
 from k8slab.apiserver.tokens.issuer import TokenError
+from k8slab.cluster.controlplane.expiry import server_expiry_error
 from k8slab.pki.x509 import Authority
 
 if TYPE_CHECKING:
@@ -68,6 +69,10 @@ class Session:
     def trusted(self) -> str:
         """The certificate (PEM) by which the API server is known."""
         return self.authority.certificate
+
+    def expiry_error(self, server: str) -> str:
+        """Return the TLS error if the certificate of the API server at a URL has expired; otherwise ""."""
+        return server_expiry_error(self._cluster, (self.server or server).split("://")[-1].partition(":")[0])
 
     def user_of(self, token: str) -> UserInfo | None:
         """Whose a bearer token is; None where nobody's."""

@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+import base64
+import re
+from datetime import UTC, datetime
 from functools import lru_cache
 
 from k8slab.pki import der, keys
@@ -25,6 +28,25 @@ def holder(certificate: bytes) -> tuple[str, tuple[str, ...]]:
     parts = der.read(certificate).parts[0].parts
     subject = parts[4 + (parts[0].tag == VERSION)]
     return "".join(attributes(subject, COMMON_NAME)[-1:]), tuple(attributes(subject, ORGANIZATION))
+
+
+@lru_cache(maxsize=64)
+def expires_at(text: str) -> int | None:
+    """Return when the certificate in a PEM text or a kubeconfig expires, in Unix seconds; None if there is none."""
+    try:
+        embedded = re.search(r"client-certificate-data: *(\S+)", text)
+        parts = der.read(certificate_in(base64.b64decode(embedded[1]).decode() if embedded else text)).parts[0].parts
+        end = parts[3 + (parts[0].tag == VERSION)].parts[1].content.decode()
+        form = "%y%m%d%H%M%SZ" if len(end) == 13 else "%Y%m%d%H%M%SZ"
+        return int(datetime.strptime(end, form).replace(tzinfo=UTC).timestamp())
+    except (ValueError, IndexError):
+        return None
+
+
+def has_expired(text: str, unix_us: int) -> bool:
+    """Tell whether the certificate in a PEM text has expired at a time."""
+    end = expires_at(text)
+    return end is not None and unix_us > end * 1_000_000
 
 
 def credential_id(certificate: bytes) -> str:

@@ -45,6 +45,7 @@ I190 leaderelection.go:257] attempting to acquire leader lease kube-system/kube-
 """,
 }
 ELECTED = "I leaderelection.go:271] successfully acquired lease kube-system/{}"
+UNAUTHORIZED = "E leaderelection.go:448] error retrieving resource lock kube-system/{}: Unauthorized"
 Log = tuple[tuple[int, str], ...]
 """Lines with the microseconds after a program's start."""
 

@@ -14,6 +14,7 @@ from collections.abc import Sequence
 from typing import Any, Protocol
 
 from k8slab.api.codec import encode_json
+from k8slab.api.documents import map_at
 from k8slab.apiserver.meta import stamp
 from k8slab.apiserver.watchcache import BOOKMARK_PERIOD
 from k8slab.cluster.controlplane.apiserver_files import on_machine
@@ -106,11 +107,13 @@ def _as_renewed(now: Any, value: Any) -> Any:
 class Folders:
     """The data directories from which etcd's members run: who starts from another one has what is in that.
 
-    With several masters a majority has to be restored; who begins alone belongs to a cluster that is not there yet.
+    With several masters a majority has to be restored; who begins alone belongs to a cluster that is not there yet,
+    unless the backup was restored for one member (`starts_alone`).
 
     Attributes:
         current: where the data are that the API serves.
         apart: masters whose etcd runs from another directory.
+        joined: the directories of members that joined later, where these differ from `current`.
         is_empty: a directory without any data was chosen: the API server has to make everything anew.
     """
 
@@ -118,29 +121,61 @@ class Folders:
         self._cluster = cluster
         self.current = DATA
         self.apart: dict[str, str] = {}
+        self.joined: dict[str, str] = {}
         self.is_empty = False
+        self._resumed: set[str] = set()
+
+    def starts_alone(self, host: str, folder: str, is_forced: bool) -> bool:
+        """Tell whether an etcd that starts from a directory founds a new cluster with itself as the only member."""
+        etcd, kubelets = self._cluster.etcd, self._cluster.kubelets
+        others = {*etcd.group.disks, *etcd.lost} - {host}
+        if host in self._resumed or not others:
+            self._resumed.discard(host)  # its process only goes on in a lab that was opened from its state
+            return False
+        named = self._restored(host, folder).get("members")
+        if named is None:
+            return is_forced and host in etcd.group.disks
+        # A restore that names no members may be one of several, as long as the other nodes can still be restored.
+        are_others_down = all(each in etcd.lost or not kubelets[each].powered for each in others)
+        return is_forced or named == 1 or (not named and are_others_down)
+
+    def _restored(self, host: str, folder: str) -> dict[str, Any]:
+        """Return the database in a directory that the API does not serve yet; empty if there is none."""
+        try:
+            return map_at(json.loads(self._cluster.kubelets[host].files.get(f"{folder}/{FILE}") or "{}"))
+        except ValueError:
+            return {}
 
     def open(self, host: str, folder: str) -> None:
         """A master's etcd begins with what is in a directory of its machine."""
         files, etcd = self._cluster.kubelets[host].files, self._cluster.etcd
         members = [*etcd.group.disks, *etcd.lost]
-        is_replaced = len(members) == 1 and bool(files.get(f"{folder}/{FILE}"))
-        if folder == self.current and not is_replaced:
+        if host in etcd.joining:
+            self.joined[host] = folder
+        usual, found = self.joined.get(host, self.current), self._restored(host, folder)
+        waits_at = folder if folder != usual else f"{folder}/{FILE}"
+        # A member that is restored after the majority, or that is added, gets its data from the leader.
+        follows = self.apart.get(host, waits_at) != waits_at or host in etcd.joining
+        is_replaced = bool(found) and (len(members) == 1 or ("members" in found and not follows))
+        if folder == usual and not is_replaced:
             self.apart.pop(host, None)
+            if found:
+                files[f"{folder}/{FILE}"] = IN_USE
             return
-        self.apart[host] = folder
+        self.apart[host] = waits_at
         etcd.crash(host)
-        together = [each for each, where in self.apart.items() if where == folder]
+        together = [each for each in members if self.apart.get(each) == waits_at]
         if len(together) < majority(len(members)):
             return
         store = self._cluster.store
-        if folder != self.current:
-            files[f"{self.current}/{FILE}"] = json.dumps({"db": take(store), "revision": store.number()})
-        self.apart = {each: self.apart.get(each, self.current) for each in members if each not in together}
-        self.current = folder
-        found = json.loads(files.get(f"{folder}/{FILE}") or "{}")
-        if found:
-            files[f"{folder}/{FILE}"] = IN_USE
+        if folder != usual:
+            files[f"{usual}/{FILE}"] = json.dumps({"db": take(store), "revision": store.number()})
+        others = (each for each in members if each not in together)
+        self.apart = {each: self.apart.get(each, self.joined.get(each, self.current)) for each in others}
+        self.current, self.joined = folder, {}
+        for each in together:
+            if self._restored(each, folder):
+                self._cluster.kubelets[each].files[f"{folder}/{FILE}"] = IN_USE
         self.is_empty = "db" not in found
         if self._cluster.masters is not None:
             self._cluster.server.hang_up()  # the watches of API servers that went on meanwhile
@@ -164,11 +199,12 @@ class Folders:
 
     def dump(self) -> dict[str, Any]:
         """As plain data."""
-        return {"folder": self.current, "apart": self.apart}
+        return {"folder": self.current, "apart": self.apart, **({"joined": self.joined} if self.joined else {})}
 
     def resume(self, record: dict[str, Any]) -> None:
         """Stand where `dump` says."""
         self.current, self.apart = record.get("folder", DATA), dict(record.get("apart", {}))
+        self.joined, self._resumed = dict(record.get("joined", {})), set(record.get("running", ()))
 
 
 def data_folder(pod: Any, argv: Sequence[str]) -> str:

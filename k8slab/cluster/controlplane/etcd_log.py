@@ -20,6 +20,11 @@ REMOVED = (
     '{"level":"warn","msg":"data-dir used by this member must be removed"}',
 )
 """What one says that is no member any more."""
+SPLIT = "k8slab: the etcd on {} has started a new cluster, and two clusters are not simulated: this member stops"
+WAITING = (
+    "k8slab: this member waits until a majority of the members start from such a data directory. To start it alone, "
+    "name only this member in --initial-cluster of the restore, or start it with --force-new-cluster"
+)
 
 
 def started(argv: Sequence[str], image: str, wall: int) -> tuple[tuple[int, str], ...]:

@@ -15,7 +15,9 @@ from k8slab.client import Client
 from k8slab.cluster.controlplane.component_log import said, stamped
 from k8slab.cluster.controlplane.flags import complaint, values_of
 from k8slab.cluster.controlplane.processes import SCHEDULER
+from k8slab.cluster.controlplane.unsimulated_flags import fields
 from k8slab.errors import ApiError, quote
+from k8slab.kubelet.config.flag_support import EXTRA_SCHEDULER, unsimulated
 from k8slab.kubelet.processes.api_clients import account_of
 from k8slab.runtime.program import Program
 from k8slab.scheduler import Scheduler
@@ -104,6 +106,9 @@ class FurtherScheduler:
                 return
             self._say(f"k8slab: the default plugins stand in for those of this configuration ({error})")
             self._scheduler = make(_names_alone(document))
+        honored = [f"leaderElection.{name}" for name in ("leaderElect", "resourceName", "resourceNamespace")]
+        settings = {name: value for name, value in fields(KIND, text or "").items() if name not in honored}
+        self._say(*unsimulated(EXTRA_SCHEDULER, self._flags, {}), *unsimulated(KIND, settings, {}))
         self._synchronize(self._scheduler)
 
     def _client(self, document: dict[str, Any]) -> Client:

@@ -23,6 +23,7 @@ from k8slab.apiserver.bootstrap import SECURE_PORT
 from k8slab.apiserver.registry.allocator import NODE_PORTS
 from k8slab.controllers.controller import Options
 from k8slab.errors import quote
+from k8slab.kubelet.config.flag_support import INERT_PLUGINS
 from k8slab.nodetools.kubeadm.command import PKI
 
 LOGS = (
@@ -137,7 +138,8 @@ FLAGS = {
     ),
 }
 SWITCHES = {"leader-elect", "allocate-node-cidrs", "use-service-account-credentials", "allow-privileged", "profiling",
-            "anonymous-auth", "enable-bootstrap-token-auth", "client-cert-auth", "configure-cloud-routes"}  # fmt: skip
+            "anonymous-auth", "enable-bootstrap-token-auth", "client-cert-auth", "configure-cloud-routes",
+            "force-new-cluster"}  # fmt: skip
 """Flags that are true or false."""
 LENGTHS = ("-period", "-duration", "-deadline", "-timeout", "-delay", "-stabilization", "-interval", "-ttl")
 """How flags end that are lengths of time."""
@@ -160,17 +162,14 @@ UNREAD = {
 """What a program says before the system's words, where it cannot read the file of a flag."""
 WHOLE = ("-port", "-maxage", "-maxbackup", "-maxsize", "-inflight", "-syncs", "-seconds", "-burst", "-mask-size")
 """How flags end that are whole numbers."""
+NUMBERS = ("-qps", "-rate", "-threshold", "-tolerance")
+"""The endings of flags that are other numbers."""
 PAIRS = (("cert-file", "key-file"), ("peer-cert-file", "peer-key-file"), ("tls-cert-file", "tls-private-key-file"),
          ("etcd-certfile", "etcd-keyfile"), ("kubelet-client-certificate", "kubelet-client-key"))  # fmt: skip
 """Flags that name a certificate and its key."""
 MODES = ("AlwaysAllow", "AlwaysDeny", "ABAC", "Webhook", "RBAC", "Node")
 """What `--authorization-mode` may name."""
-PLAIN_PLUGINS = frozenset(
-    "AlwaysAdmit AlwaysDeny DenyServiceExternalIPs EventRateLimit ExtendedResourceToleration "
-    "LimitPodHardAntiAffinityTopology NamespaceExists OwnerReferencesPermissionEnforcement PodNodeSelector "
-    "PodTolerationRestriction".split()
-)
-"""Admission plugins of a real API server that may be named, but change nothing in a lab."""
+PLAIN_PLUGINS = frozenset(INERT_PLUGINS)
 
 
 EVERYTHING = "Everything is forbidden."
@@ -203,6 +202,17 @@ def values_of(words: list[str]) -> dict[str, str]:
         if word.startswith("-") and "=" not in word and name not in SWITCHES and not following.startswith("-"):
             found[name] = following
     return found
+
+
+def normalized(argv: list[str]) -> list[str]:
+    """Rewrite each flag of a valid command line as `--name=value`, and each switch with `true` or `false`.
+
+    >>> normalized(["etcd", "--data-dir", "/data", "--force-new-cluster", "--client-cert-auth=0"])
+    ['etcd', '--data-dir=/data', '--force-new-cluster=true', '--client-cert-auth=false']
+    """
+    values = values_of(argv[1:])
+    values |= {name: "false" if values[name] in FALSE else "true" for name in SWITCHES & values.keys()}
+    return [*argv[:1], *(f"--{name}={value}" for name, value in values.items())]
 
 
 def guards(words: list[str]) -> Guards:
@@ -294,10 +304,10 @@ def complaint(program: str, words: list[str], found_at: Callable[[str], str | bo
         name, equals, value = word.lstrip("-").partition("=")
         if name not in known and not any("*" in pattern and fnmatchcase(name, pattern) for pattern in known):
             return _usage(program, f"unknown flag: --{name}")
-        if equals and (problem := _unparsed(program, name, value)):
-            return _usage(program, f'invalid argument "{value}" for "--{name}" flag: {problem}')
         if not equals and name not in SWITCHES and rest and not rest[0].startswith("-"):
             value = rest.pop(0)
+        if (equals or name not in SWITCHES) and (problem := _unparsed(program, name, value)):
+            return _usage(program, f'invalid argument "{value}" for "--{name}" flag: {problem}')
         values[name] = value
     if program == "kube-apiserver" and (problem := _unknown_guard(words) or _invalid(values)):
         return _failed(program, problem)
@@ -313,6 +323,8 @@ def _unparsed(program: str, name: str, value: str) -> str:
         return f'strconv.ParseBool: parsing "{value}": invalid syntax'
     if name.endswith(WHOLE) and program != "etcd" and not re.fullmatch(r"-?\d{1,18}", value):
         return f'strconv.ParseInt: parsing "{value}": invalid syntax'
+    if name.endswith(NUMBERS) and program != "etcd" and not re.fullmatch(r"-?(\d{1,18}\.?|\d{0,18}\.\d+)", value):
+        return f'strconv.ParseFloat: parsing "{value}": invalid syntax'
     if name in ("advertise-address", "bind-address") and value and not _is(ip_address, value):
         return f'failed to parse IP: "{value}"'
     if name == "service-node-port-range":
@@ -401,7 +413,7 @@ def changed_options(usual: Options, words: list[str]) -> Options:
         if isinstance(known, bool):
             values[field] = value in TRUE
         elif isinstance(known, int | float):
-            values[field] = parse(value) if name.endswith(LENGTHS) else type(known)(value)
+            values[field] = parse(value) if name.endswith(LENGTHS) else type(known)(float(value))
         elif isinstance(known, str):
             values[field] = value
     return structs.replace(usual, **values)

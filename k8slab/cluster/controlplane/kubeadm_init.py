@@ -11,9 +11,14 @@ from k8slab.network.plugins import PLUGINS, plugin_manifest
 
 
 def founding(cluster: Any, kubelet: Any) -> dict[str, str] | None:
-    """`objects` and the network `plugin` as manifests, and the range of `pods`; None but on the only control plane."""
-    if kubelet.node.role != "control-plane" or cluster.masters is not None:
+    """`objects` and the network `plugin` as manifests, and the range of `pods`.
+
+    Empty on one of several control plane nodes, which join instead; None on a worker.
+    """
+    if kubelet.node.role != "control-plane":
         return None
+    if cluster.masters is not None:
+        return {}
     pods, authority, network = cluster.cni.pods, cluster.authority.certificate, cluster.setup.get("network")
     objects = [
         configmaps.authentication(authority),

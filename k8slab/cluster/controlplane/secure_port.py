@@ -28,7 +28,7 @@ from k8slab.apiserver.routes import locate, request_for
 from k8slab.apiserver.tokens import TokenError
 from k8slab.apiserver.tokens.legacy import note_use
 from k8slab.errors import ApiError, bad_request, too_many_requests, unauthorized
-from k8slab.pki.holder import certificate_in, is_signed
+from k8slab.pki.holder import certificate_in, has_expired, is_signed
 from k8slab.runtime import exchange
 from k8slab.runtime.exchange import OTHER, OUTDATED, REFUSED, UNTRUSTED, Answer, Site
 
@@ -114,7 +114,7 @@ class Frontend:
 
     def _holder(self, certificate: str) -> UserInfo:
         """Whose a client's certificate is. Raises ApiError (401)."""
-        if not is_signed(self.authority, certificate):
+        if not is_signed(self.authority, certificate) or has_expired(certificate, self.server.clock.unix_us):
             raise unauthorized()
         return certified(certificate_in(certificate))
 

@@ -17,14 +17,23 @@ from k8slab.apiserver.admission.imagepolicy import ImagePolicy
 from k8slab.client.candidate import Candidate
 from k8slab.cluster.controlplane import audit_log, encryption, image_policy
 from k8slab.cluster.controlplane.apiserver_files import complaint as unauthenticated
-from k8slab.cluster.controlplane.apiserver_files import file_of, open_paths
+from k8slab.cluster.controlplane.apiserver_files import file_of, on_machine, open_paths
 from k8slab.cluster.controlplane.component_files import file_at, text_of
-from k8slab.cluster.controlplane.component_log import ELECTED, beginning, said, stamped, unanswered, unreachable
-from k8slab.cluster.controlplane.credentials import HOLDERS, originals
+from k8slab.cluster.controlplane.component_log import (
+    ELECTED,
+    UNAUTHORIZED,
+    beginning,
+    said,
+    stamped,
+    unanswered,
+    unreachable,
+)
 from k8slab.cluster.controlplane.credentials import credentials as credentials_of
+from k8slab.cluster.controlplane.credentials import originals
 from k8slab.cluster.controlplane.etcd_backup import Folders, data_folder
 from k8slab.cluster.controlplane.etcd_endpoint import Datastore, credentials
-from k8slab.cluster.controlplane.etcd_log import LOST, REMOVED, slow_write, started
+from k8slab.cluster.controlplane.etcd_log import LOST, REMOVED, SPLIT, WAITING, slow_write, started
+from k8slab.cluster.controlplane.expiry import ServingCertificate, expiry_error
 from k8slab.cluster.controlplane.extra_scheduler import FurtherScheduler, is_further
 from k8slab.cluster.controlplane.flags import (
     Guards,
@@ -35,12 +44,15 @@ from k8slab.cluster.controlplane.flags import (
     guards,
     hears_others,
     node_ports,
+    normalized,
     offers_profiles,
     oldest_tls,
     secure_port,
 )
 from k8slab.cluster.controlplane.processes import API_SERVER, ETCD, SCHEDULER
+from k8slab.cluster.controlplane.quorum_log import QuorumLog
 from k8slab.cluster.controlplane.secure_port import Companion, Frontend
+from k8slab.cluster.controlplane.unsimulated_flags import of_static_pod
 from k8slab.cluster.parts import System
 from k8slab.controllers import ControllerManager
 from k8slab.controllers.controller import Options
@@ -131,6 +143,7 @@ class ControlPlane:
         self.vault = encryption.Vault()
         self.audited: tuple[str, audit_log.Wanted] | None = None
         self._resumed: set[Place] = set()
+        self._quorum = QuorumLog(cluster)
 
     def original(self, kubelet: Kubelet, path: str) -> str:
         """A file as kubeadm has made it; "" where it has made none."""
@@ -156,6 +169,7 @@ class ControlPlane:
             return own
         place = (kubelet.node.name, name)
         wrong = complaint(name, argv[1:], partial(file_at, kubelet, worker.pod))
+        typed, argv = argv, normalized(argv)
         audit = audit_log.wanted(kubelet, worker.pod, argv)
         sealing = file_of(kubelet, worker.pod, argv, "encryption-provider-config")
         running = Running(worker, container, argv, audit, sealing)
@@ -171,37 +185,49 @@ class ControlPlane:
         if name == API_SERVER and (lost := self._lost_store(kubelet, argv)):
             return self._failing(own, STORE_PATIENCE, unreachable(lost))
         store = self.containers.get((kubelet.node.name, ETCD))
-        if name == API_SERVER and store is not None and (why := distrust(flags_of(argv), flags_of(store.argv))):
+        if name == API_SERVER and store is not None and (why := _handshake_error(running, store)):
             return self._failing(own, STORE_PATIENCE, unreachable(STORE.partition("://")[2], why))
         if port := secure_port(argv):
             own = own.but(ports=(port,))
-        if name == ETCD and kubelet.node.name in self._cluster.etcd.lost:
-            return self._failing(own, 100 * MILLISECOND, (LOST,))
-        if name == ETCD and kubelet.node.name in self._cluster.etcd.gone:
-            return self._failing(own, 100 * MILLISECOND, REMOVED)
-        if name == ETCD:
-            self._cluster.folders.open(kubelet.node.name, data_folder(worker.pod, argv))
+        if name == ETCD and (refusal := self._open_data(kubelet.node.name, running)):
+            return self._failing(own, 100 * MILLISECOND, refusal)
         self.containers[place] = running
         clock = self._cluster.clock
         self._starting[place] = clock.call_after(own.ready_after, self._ready, place)
         begun = beginning(name, container.spec.image or "", kubelet.address, clock.unix_us)
-        own = own if begun is None else own.but(logs=begun + self._earlier(place))
+        manifest = self.installed.get(kubelet.node.name, {}).get(f"{name}.yaml", "")
+        lines = of_static_pod(name, worker.pod, argv, manifest, partial(file_at, kubelet, worker.pod))
+        lines += [WAITING] if name == ETCD and kubelet.node.name in self._cluster.folders.apart else []
+        notes = tuple((0, line) for line in lines)
+        own = own.but(logs=notes + (own.logs if begun is None else begun + self._earlier(place)))
         if name == ETCD:
             image = container.spec.image or ""
             files = credentials(kubelet.node.name, self._cluster.clock.epoch // SECOND)
             masters = [each for each in self._cluster.kubelets.values() if each.node.role == "control-plane"]
             addresses = {each.node.name: each.address for each in (*masters, kubelet)}
             served = Datastore(self._cluster, kubelet.node.name, own.paths, image, addresses)
-            return own.but(server=served, files={**own.files, **files}, logs=started(argv, image, clock.unix_us))
+            logs = notes + started(typed, image, clock.unix_us)
+            return own.but(server=served, files={**own.files, **files}, logs=logs)
         if name != API_SERVER:
             return own.but(server=Companion(self._cluster.server, offers_profiles(argv[1:])))
-        files = self.credentials(kubelet)
-        certificate = files.get(HOLDERS["apiserver"].path, "")
+        certificate = ServingCertificate(self._cluster, kubelet)
         allowed = open_paths(kubelet, worker.pod, argv)
         oldest = oldest_tls(argv)
         front = Frontend(self._cluster.server, self._cluster.authority.certificate, certificate, allowed, oldest)
         shut = {} if allowed is None else {path: 401 for path in own.paths if path not in allowed}
         return own.but(server=front, paths={**own.paths, **shut})
+
+    def _open_data(self, host: str, running: Running) -> tuple[str, ...]:
+        """Let an etcd start from its data directory; returns its last lines if it cannot."""
+        etcd, folders = self._cluster.etcd, self._cluster.folders
+        folder = data_folder(running.worker.pod, running.argv)
+        if folders.starts_alone(host, folder, flags_of(running.argv).get("force-new-cluster") == "true"):
+            for other in etcd.force_new_cluster(host):
+                self.ask_to_end((other, ETCD), SPLIT.format(host))
+        if host in etcd.lost or host in etcd.gone:
+            return (LOST,) if host in etcd.lost else REMOVED
+        folders.open(host, folder)
+        return ()
 
     def is_at(self, kubelet: Kubelet, host: str) -> bool:
         """Whether a name or an address leads to an API server from a kubelet's machine."""
@@ -304,10 +330,14 @@ class ControlPlane:
             return
         elif name not in (API_SERVER, ETCD) and (lost := self._lost_server(place)):
             self._say(place, unanswered(name, lost, dialled(lost)))
+        elif name not in (API_SERVER, ETCD) and _expiry(self.containers[place], "kubeconfig"):
+            self._say(place, UNAUTHORIZED.format(name))
         else:  # without an API server it does not get its Lease, and tries on
             for component in self._free(place):
                 self._configure(component, place)
                 cluster.components[component].start()
+            if name == ETCD:
+                self._quorum.check(place[0])
 
     def _lost_server(self, place: Place) -> str:
         """Where a program looks for the API server in vain; "" where it finds it."""
@@ -464,6 +494,7 @@ class ControlPlane:
                 process = running.container.process
                 process.program = process.program.but(paths={} if host in serving else {"/readyz": 503})
                 running.container.probe_again()
+                self._quorum.check(host)
 
     def warn_of(self, key: str, took: int) -> None:
         """A write takes etcd so many microseconds: its leader says so in its log, at most once a second."""
@@ -511,6 +542,20 @@ class ControlPlane:
         timed = ((after * (turn + 1) // (len(lines) + 1), line) for turn, line in enumerate(lines))
         logs = stamped(timed, self._cluster.clock.unix_us)
         return program.but(ready_after=2 * after, runs_for=after, exit_code=code, logs=logs)
+
+
+def _expiry(running: Running, flag: str) -> str:
+    """Return the error for the file that a flag names, if its certificate has expired."""
+    return expiry_error(running.worker.kubelet, on_machine(running.worker.pod, flags_of(running.argv).get(flag, "")))
+
+
+def _handshake_error(server: Running, store: Running) -> str:
+    """Tell why an API server that starts cannot connect to its etcd with TLS; "" if it can."""
+    if expired := _expiry(store, "cert-file"):
+        return f"transport: authentication handshake failed: tls: failed to verify certificate: {expired}"
+    if _expiry(server, "etcd-certfile"):
+        return "error reading server preface: remote error: tls: expired certificate"
+    return distrust(flags_of(server.argv), flags_of(store.argv))
 
 
 def _is_there(kubelet: Kubelet, name: str) -> bool:

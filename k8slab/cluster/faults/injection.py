@@ -32,6 +32,8 @@ class Breakable(System, Protocol):
     """A cluster whose control plane can be mended."""
 
     control_plane: Any
+    etcd: Any
+    masters: Any
 
 
 __all__ = ["VERBS", "Faults", "NoSuchTargetError"]
@@ -212,6 +214,8 @@ class Faults(ConnectionFaults, Outages):
     def _order_runtime(self, node: str, verb: str, target: str) -> None:
         if verb == "reset":
             recovery.forget(self._cluster.kubelets[node])
+            if self._cluster.masters is not None and node in self._cluster.etcd.group.disks:
+                self._wipe_disk(node)  # the member could not be removed, and its data are deleted all the same
         else:
             cri_actions.carry_out(self._cluster.kubelets[node], verb, target)
 

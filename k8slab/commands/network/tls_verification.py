@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from k8slab.commands.network.openssl import certificates, distinguished_names, extensions
 from k8slab.commands.network.openssl.certificates import Certificate
 from k8slab.commands.network.openssl.issuing import is_signed
+from k8slab.pki.holder import has_expired
 from k8slab.runtime.exchange import UNTRUSTED, Answer, HTTPRequest
 from k8slab.sim.clock import SECOND
 
@@ -30,9 +31,12 @@ def refused(shell: Shell, url: Url, request: HTTPRequest) -> Answer | None:
     ask = request._replace(protocol="tls", port=url.port)
     shown = Answer(*shell.ask("exchange", (url.host, url.port, ask)))
     found = certificates.read(shown.body) if shown.status == 200 else None
-    if found is None or found.issuer is None or OWN_JUDGE in distinguished_names.shown(found.subject):
+    if found is None or found.issuer is None:
         return None
-    why = doubt(found, request.trusts or "", shell.wall + shell.now) or misnamed(found, request.host)
+    if OWN_JUDGE in distinguished_names.shown(found.subject):
+        why = "certificate has expired" if has_expired(shown.body, shell.wall + shell.now) else ""
+    else:
+        why = doubt(found, request.trusts or "", shell.wall + shell.now) or misnamed(found, request.host)
     return Answer(UNTRUSTED, why, (("Issuer", distinguished_names.shown(found.issuer, "{}={}", ",")),)) if why else None
 
 

@@ -83,6 +83,13 @@ def unknown(found: Mapping[str, Any]) -> list[str]:
     return [path for path, _ in _fields(found) if path not in TYPES]
 
 
+def settings(found: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the values of the known fields by their dotted paths."""
+    return {
+        path: value for path, value in _fields(found) if path in TYPES and path not in STRUCTS and value is not None
+    }
+
+
 def undecoded(found: Mapping[str, Any]) -> str:
     """What Go says of the first value of a wrong type; "" where there is none."""
     return next(filter(None, (_misfit(path, TYPES.get(path, ""), value) for path, value in _fields(found))), "")

@@ -14,14 +14,17 @@ import yaml
 from k8slab.api.documents import map_at
 from k8slab.errors import quote
 from k8slab.kubelet.config import flags
-from k8slab.kubelet.config.configuration import AUTHORITY, PATH, ConfigurationError, read
+from k8slab.kubelet.config.configuration import AUTHORITY, KIND, LENGTHS, PATH, ConfigurationError, data, read
+from k8slab.kubelet.config.field_types import settings
+from k8slab.kubelet.config.flag_support import unsimulated
 from k8slab.kubelet.host.addon_manifests import ADDRESS
 from k8slab.kubelet.host.installed_files import CERTIFICATE, DROP_IN, UNIT
+from k8slab.kubelet.node import NodeSpec
 from k8slab.kubelet.pod.etc_files import NODE_SERVER
 from k8slab.kubelet.volumes.hostpath import RUNTIME
 from k8slab.machine import containerd_config, unit_command
 from k8slab.machine.units import RECORDS
-from k8slab.nodetools.system.resources import SWAPS, swaps
+from k8slab.nodetools.system.resources import SWAPS, swaps, swaps_at_boot
 from k8slab.nodetools.systemd.unit_files import WANTED
 from k8slab.runtime.filesystem import MARK, WHITEOUT, Attributes
 
@@ -83,13 +86,16 @@ def boot(disk: Disk) -> bool:
     for path in (unit_command.STALE, SWAPS):
         if disk.written(path) is not None:
             del disk[path]
+    if disk.is_touched and (active := swaps_at_boot(disk.everything())):
+        disk[SWAPS] = active
     return f"{WANTED}/kubelet.service" not in disk.gone
 
 
-def begin(disk: Disk, has_runtime: bool) -> str | None:
+def begin(disk: Disk, has_runtime: bool, log: Callable[[str], None]) -> str | None:
     """The configuration with which a kubelet starts; None where that is as it was installed.
 
-    Raises ConfigurationError where a changed file keeps it from starting.
+    `log` gets a line for each setting that is not simulated. Raises ConfigurationError where a changed file
+    keeps it from starting.
     """
     if not disk.is_touched:
         return None
@@ -110,12 +116,21 @@ def begin(disk: Disk, has_runtime: bool) -> str | None:
     _check_server(files, found)
     _check_runtime(files, found, has_runtime)
     _check_machine(files, found)
+    for line in _unsimulated(disk, given, read(files[path])):
+        log(line)
     disk[STARTED] = " ".join([program, *words])
     if not own and path == PATH and files[PATH] == disk.original(PATH) and disk.written(PATH) is None:
         return None
     if PATH in files:
         disk[PATH] = files[PATH]  # a file that nobody wrote follows the node's shape, which changes now
     return yaml.safe_dump(found) if own else files[path]
+
+
+def _unsimulated(disk: Disk, given: Mapping[str, str], configuration: Mapping[str, Any]) -> list[str]:
+    """Return a log line for each flag and field that differs from the default and has no effect in a lab."""
+    installed = flags.read(unit_command.command(installed_unit(disk), {FLAGS: disk.original(FLAGS)})[1:])
+    fields = {name: value for name, value in settings(configuration).items() if LENGTHS.get(name) != value}
+    return unsimulated("kubelet", given, installed) + unsimulated(KIND, fields, settings(data(NodeSpec(""))))
 
 
 def _load(disk: Disk, files: Mapping[str, str]) -> None:

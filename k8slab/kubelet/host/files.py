@@ -173,6 +173,13 @@ class Files(MutableMapping[str, str]):
         """What somebody wrote into a file since the machine was set up; None where nobody did."""
         return self._changed.get(path)
 
+    def stored(self, path: str) -> str | None:
+        """Return the same as `written`, also for a file in a hostPath. Unlike a read, this runs no Pod's script."""
+        place = self._place(path)
+        if place is None:
+            return self.written(path)
+        return self._machine.directories.kept[place].get(path[len(place) :].lstrip("/"))
+
     def original(self, path: str) -> str:
         """A file as it was when the machine was set up."""
         return self._installed()[path]

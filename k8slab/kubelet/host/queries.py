@@ -141,9 +141,10 @@ class Host:
         if not (last["running"] and before and before.containerID and container.history):
             return [last]
         process, finished = container.history
+        started = getattr(process, "started", finished)  # a lab that was opened from its state has only the run's log
         ended = {
             "id": before.containerID.rpartition("/")[2], "running": False, "attempt": max(last["attempt"] - 1, 0),
-            "created": self._wall(process.started), "finished": self._wall(finished), "exit_code": before.exitCode,
+            "created": self._wall(started), "finished": self._wall(finished), "exit_code": before.exitCode,
             "reason": before.reason or "", "message": before.message or "", "pid": 0,
         }  # fmt: skip
         return [last, last | ended]

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import json
+import re
 from typing import TYPE_CHECKING, Any
 
 from k8slab.nodetools.etcd.client import LATE, Argv, Client, compact_json, table
@@ -98,6 +99,7 @@ def restore(client: Client, words: Argv) -> int:
     if found is None:
         return 1
     found["bump"] = int(bump)
+    found["members"] = len(set(re.findall(r"([^,=]+)=", client.options.get("initial-cluster", ""))))
     root = shell.path(folder).rstrip("/")
     if shell.files.names(root):
         shell.complain(f'Error: data-dir "{folder}" not empty or could not be read')

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, datetime
 from itertools import pairwise
 from typing import TYPE_CHECKING
 
 from k8slab.nodetools.kubeadm import help_text, init, join, kubeconfig, tokens, upgrade
+from k8slab.nodetools.kubeadm.phases import CERTIFICATES
 from k8slab.nodetools.kubeadm.upgrade import kubectl
 from k8slab.nodetools.system.kubernetes_packages import installed
-from k8slab.pki import der
-from k8slab.pki.request import blocks
+from k8slab.pki.holder import expires_at
 from k8slab.runtime.tabwriter import table
 from k8slab.sim.clock import SECOND
 
@@ -117,13 +117,9 @@ def _version(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
 # -- certificates -----------------------------------------------------------------------------------------------------
 
 
-def _begun(shell: Shell) -> datetime | None:
-    """When the cluster was made, as its authority's certificate says."""
-    found = blocks(shell.files.get(f"{PKI}/ca.crt", ""))
-    if not found:
-        return None
-    text = der.read(found[0][1]).parts[0].parts[4].parts[0].content.decode()
-    return datetime.strptime(text, "%y%m%d%H%M%SZ").replace(tzinfo=UTC) + timedelta(hours=1)
+def _path(name: str) -> str:
+    """Return the file of one of kubeadm's certificates."""
+    return f"/etc/kubernetes/{name}" if name.endswith(".conf") else f"{PKI}/{CERTIFICATES[name]}.crt"
 
 
 def _renewed(shell: Shell) -> dict[str, int]:
@@ -131,34 +127,32 @@ def _renewed(shell: Shell) -> dict[str, int]:
 
 
 def _expiration(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
-    begun = _begun(shell)
-    if begun is None or f"{PKI}/apiserver.crt" not in shell.files:
+    if not any(_path(name) in shell.files for name in SIGNERS):
         shell.complain("the control plane is not on this machine: run it on a control plane's")
         return 1
-    now, renewed = datetime.fromtimestamp((shell.wall + shell.now) / SECOND, UTC), _renewed(shell)
     head = (
         '[check-expiration] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...\n'
     )
     head += "[check-expiration] Use 'kubeadm init phase upload-config kubeadm --config your-config-file' to "
     head += "re-upload it.\n\n"
-    rows = []
-    for name, signer in SIGNERS.items():
-        start = datetime.fromtimestamp(renewed[name], UTC) if name in renewed else begun
-        rows.append([name, *_ending(start + timedelta(seconds=YEAR), now), signer, "no"])
+    rows = [_expiry_row(shell, name, signer) for name, signer in SIGNERS.items()]
     text = head + table(
         ["CERTIFICATE", "EXPIRES", "RESIDUAL TIME", "CERTIFICATE AUTHORITY", "EXTERNALLY MANAGED"], rows, True
     )
-    rows = [[name, *_ending(begun + timedelta(days=3650), now), "no"] for name in AUTHORITIES]
+    rows = [_expiry_row(shell, name) for name in AUTHORITIES]
     shell.write(
         text + "\n" + table(["CERTIFICATE AUTHORITY", "EXPIRES", "RESIDUAL TIME", "EXTERNALLY MANAGED"], rows, True)
     )
     return 0
 
 
-def _ending(end: datetime, now: datetime) -> tuple[str, str]:
-    days = (end - now).days
-    left = f"{days // 365}y" if days >= 730 else f"{days}d" if days >= 0 else "<invalid>"
-    return f"{end:%b %d, %Y %H:%M} UTC", left
+def _expiry_row(shell: Shell, name: str, *signer: str) -> Argv:
+    end = expires_at(str(shell.files.get(_path(name), "")))
+    if end is None:
+        return [f"!MISSING! {name}", *[""] * (3 + len(signer))]
+    seconds = (end * SECOND - shell.wall - shell.now - 1) // SECOND
+    left = "<invalid>" if seconds < 0 else f"{seconds // YEAR}y" if seconds >= YEAR else tokens.time_left(seconds)
+    return [name, f"{datetime.fromtimestamp(end, UTC):%b %d, %Y %H:%M} UTC", left, *signer, "no"]
 
 
 def _renew(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
@@ -171,6 +165,10 @@ def _renew(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
     now = (shell.wall + shell.now) // SECOND
     shell.store(RENEWALS, json.dumps({**_renewed(shell), **dict.fromkeys(names, now)}))
     shell.sleep(SECOND // 4)  # after which the script sees the new files
+    for path in filter(shell.files.__contains__, map(_path, names)):
+        renewed = shell.ask("machine", ("original", path))
+        if renewed != str(shell.files[path]):  # a file that was written hides the one that the lab generates
+            shell.store(path, renewed)
     shell.write("".join(f"{SAID[name]} renewed\n" for name in names))
     if len(names) > 1:
         shell.write(

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 
 from k8slab.nodetools.kubeadm import join, tokens
 from k8slab.nodetools.kubeadm.join import CONFIGURATION, DATA, FLAGS, TRACE, in_use, taken
+from k8slab.nodetools.kubeadm.join_control_plane import upload_certs
 from k8slab.nodetools.kubeadm.phases import note_names, phase
 from k8slab.nodetools.kubeadm.upgrade import MANIFESTS, kubectl
 from k8slab.nodetools.system.kubernetes_packages import numbers
@@ -54,6 +55,8 @@ def init(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
     """`init`, and `init phase NAME`."""
     if words[:2] == ["phase", "certs"] or not words:
         note_names(shell, flags)
+    if words[:2] == ["phase", "upload-certs"]:
+        return upload_certs(shell, flags)
     if words[:1] == ["phase"] and words[1:2] != ["preflight"]:
         return phase(shell, words[1:])
     asked = flags.get("--kubernetes-version", "").removeprefix("v")

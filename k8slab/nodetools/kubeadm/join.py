@@ -2,10 +2,15 @@
 
 from __future__ import annotations
 
+import base64
 import hashlib
+import json
 from typing import TYPE_CHECKING
 
 from k8slab.api.documents import DocumentError, load_all, map_at
+from k8slab.apiserver.bootstraptokens import has_expired
+from k8slab.nodetools.kubeadm.join_control_plane import PATIENCE, Etcd, missing_certs
+from k8slab.nodetools.kubeadm.phases import phase
 from k8slab.nodetools.kubeadm.upgrade import MANIFESTS, READING, kubectl
 from k8slab.nodetools.system.resources import swaps
 from k8slab.pki import der
@@ -122,6 +127,8 @@ def _configured(text: str, flags: dict[str, str]) -> tuple[Argv, dict[str, str]]
         "--token": said.get("token"),
         "--discovery-token-ca-cert-hash": hashes[0] if isinstance(hashes, list) and hashes else None,
         "--discovery-token-unsafe-skip-ca-verification": said.get("unsafeSkipCAVerification"),
+        "--control-plane": "controlPlane" in map_at(own),
+        "--certificate-key": map_at(own, "controlPlane").get("certificateKey"),
     }
     words = [str(said["apiServerEndpoint"])] if "apiServerEndpoint" in said else []
     return words, flags | {flag: str(value) for flag, value in found.items() if value}
@@ -148,12 +155,26 @@ def join(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
         )
         return 3
     shell.write("[preflight] Running pre-flight checks\n")
-    if not preflight(shell, flags, [*taken(shell, KUBECONFIG), *in_use(shell, 10250), *taken(shell, AUTHORITY)]):
+    is_one_of_several, as_control_plane = shell.ask("machine", ("founding",)) == {}, "--control-plane" in flags
+    leftover = f"{MANIFESTS}/kube-apiserver.yaml" if as_control_plane else AUTHORITY
+    if not preflight(shell, flags, [*taken(shell, KUBECONFIG), *in_use(shell, 10250), *taken(shell, leftover)]):
         return 1
-    if why := _distrust(shell, token, pinned) or _namesake(shell):
-        shell.complain(f"error execution phase {why}\n{TRACE}")
+    if as_control_plane != is_one_of_several:
+        shell.complain(
+            "k8slab: changing the role of a node is not simulated: the control plane nodes of Lab(control_planes=3) "
+            "join with --control-plane, and workers without it"
+        )
         return 1
+    # The kubeconfig that a reset leaves in /root names the node's own API server, which is gone.
+    server = ["--server", f"https://{words[0]}"] if as_control_plane else []
+    why = _distrust(shell, server, token, pinned) or _namesake(shell, server)
+    if as_control_plane and not why:
+        why = missing_certs(shell, server, flags.get("--certificate-key", ""))
+    if why:
+        return _failed(shell, why)
     shell.write(READING.format("preflight"))
+    if as_control_plane:
+        return _join_control_plane(shell, server)
     for path in (AUTHORITY, KUBECONFIG, CONFIGURATION, FLAGS):
         shell.store(path, shell.ask("machine", ("original", path)))
     if not start_kubelet(shell):
@@ -162,15 +183,56 @@ def join(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
     return 0
 
 
-def _distrust(shell: Shell, token: str, pinned: str) -> str:
-    """Why the machine and the API server do not trust each other; "" where they do."""
-    lead, identity = "preflight: couldn't validate the identity of the API Server: ", token.partition(".")[0]
-    code, found, _ = kubectl(
-        shell,
-        ["get", "secret", "-n", "kube-system", f"bootstrap-token-{identity}", "-o", "jsonpath={.data.token-secret}"],
+def _failed(shell: Shell, why: str) -> int:
+    shell.complain(f"error execution phase {why}\n{TRACE}")
+    return 1
+
+
+def _join_control_plane(shell: Shell, server: Argv) -> int:
+    """Write the files of a control plane node, and add its etcd member."""
+    for step in ("certs all", "kubeconfig admin", "kubeconfig controller-manager", "kubeconfig scheduler"):
+        phase(shell, step.split())
+    phase(shell, ["control-plane", "all"])
+    shell.write("[check-etcd] Checking that the etcd cluster is healthy\n")
+    form = "jsonpath={.items[0].endpoints[*].addresses[0]}"
+    slices = ["get", "endpointslices", "-n", "default", "-l", "kubernetes.io/service-name=kubernetes", "-o", form]
+    address = json.loads(shell.ask("machine", ("facts",)))["address"]
+    etcd = Etcd(
+        shell, next((each for each in kubectl(shell, [*server, *slices])[1].split() if each != address), address)
     )
-    if code or not found:
+    if why := etcd.unhealthy():
+        return _failed(shell, f"check-etcd: etcd cluster is not healthy: {why}")
+    for path in (KUBECONFIG, CONFIGURATION, FLAGS):
+        shell.store(path, shell.ask("machine", ("original", path)))
+    phase(shell, ["etcd", "local"])
+    if not start_kubelet(shell):
+        return 1
+    if why := etcd.join(address):
+        return _failed(shell, f"etcd-join: error creating local etcd static pod manifest file: {why}")
+    shell.write("[etcd] Announced new etcd member joining to the existing etcd cluster\n")
+    for _ in range(PATIENCE):
+        if not kubectl(shell, ["get", "node", shell.hostname])[0]:
+            break
+        shell.sleep(SECOND)
+    if phase(shell, ["mark-control-plane"]):
+        return 1
+    shell.write("\nThis node has joined the cluster and a new control plane instance was created.\n\n")
+    return 0
+
+
+def _distrust(shell: Shell, server: Argv, token: str, pinned: str) -> str:
+    """Why the machine and the API server do not trust each other; "" where they do."""
+    lead, (identity, _, secret) = "preflight: couldn't validate the identity of the API Server: ", token.partition(".")
+    asked = [*server, "get", "secret", "-n", "kube-system", f"bootstrap-token-{identity}", "-o", "json"]
+    code, out, error = kubectl(shell, asked)
+    if code and "(NotFound)" not in error:
+        return f"{lead}failed to request the cluster-info ConfigMap: {error.strip()}"
+    stored = {} if code else json.loads(out).get("data", {})
+    data = {name: base64.b64decode(value).decode(errors="replace") for name, value in stored.items()}
+    if data.get("usage-bootstrap-signing") != "true" or has_expired(data, shell.wall + shell.now):
         return f'{lead}could not find a JWS signature in the cluster-info ConfigMap for token ID "{identity}"'
+    if data.get("token-secret") != secret:
+        return f"{lead}failed to verify JWS signature of received cluster info object, can't trust this API Server"
     real = "sha256:" + authority_hash(shell.ask("machine", ("original", AUTHORITY)))
     if pinned and pinned != real:
         return (
@@ -179,10 +241,10 @@ def _distrust(shell: Shell, token: str, pinned: str) -> str:
     return ""
 
 
-def _namesake(shell: Shell) -> str:
+def _namesake(shell: Shell, server: Argv) -> str:
     """Why the name of the machine is taken; "" where it is free."""
     form = 'jsonpath={.status.conditions[?(@.type=="Ready")].status}'
-    _, ready, _ = kubectl(shell, ["get", "node", shell.hostname, "-o", form, "--ignore-not-found"])
+    _, ready, _ = kubectl(shell, [*server, "get", "node", shell.hostname, "-o", form, "--ignore-not-found"])
     if ready != "True":
         return ""
     return (
@@ -194,8 +256,14 @@ def _namesake(shell: Shell) -> str:
 def reset(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
     """`reset`: the machine is as before `init` or `join`."""
     has_data = f"{MANIFESTS}/etcd.yaml" in shell.files
-    if f"{MANIFESTS}/kube-apiserver.yaml" in shell.files and not shell.ask("machine", ("founding",)):
-        shell.complain("k8slab: only the one control plane of a lab is reset, and from its own shell: %%node NAME")
+    founding = shell.ask("machine", ("founding",))
+    if founding is None and f"{MANIFESTS}/kube-apiserver.yaml" in shell.files:
+        shell.complain("k8slab: a control plane node is reset only from its own shell, not from a Pod: %%node NAME")
+        return 1
+    etcd = Etcd(shell, "127.0.0.1") if has_data and founding == {} else None
+    members = etcd.member_count() if etcd is not None else 0
+    if members == 1:
+        shell.complain("k8slab: resetting the last of several control plane nodes is not simulated: make another Lab()")
         return 1
     shell.write(READING.format("reset") if KUBECONFIG in shell.files else "")
     if not {"-f", "--force"} & flags.keys():
@@ -207,6 +275,10 @@ def reset(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
             shell.complain(f"error execution phase preflight: aborted reset operation\n{TRACE}")
             return 1
     shell.write("[preflight] Running pre-flight checks\n")
+    if etcd is not None and (why := etcd.leave() if members else "context deadline exceeded"):
+        shell.complain(
+            f"[reset] Failed to remove etcd member: {why}, please manually remove this etcd member using etcdctl"
+        )
     shell.command(["systemctl", "stop", "kubelet"])
     for sandbox in shell.ask("machine", ("pods",)):
         shell.ask("machine", ("order", "rmp", sandbox["id"], True))

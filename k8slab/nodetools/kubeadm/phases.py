@@ -177,13 +177,6 @@ def _upload(shell: Shell, words: Argv) -> int:
     return int(not chosen)
 
 
-def _certificates(shell: Shell, words: Argv) -> int:
-    key = shell.chance(f"certificates{shell.steps}").hex()
-    place = 'Secret "kubeadm-certs" in the "kube-system" Namespace'
-    shell.write(f"[upload-certs] Storing the certificates in {place}\n[upload-certs] Using certificate key:\n{key}\n")
-    return 0
-
-
 def _mark(shell: Shell, words: Argv) -> int:
     role = "node-role.kubernetes.io/control-plane"
     unbalanced = "node.kubernetes.io/exclude-from-external-load-balancers"
@@ -222,6 +215,6 @@ def _addon(shell: Shell, words: Argv) -> int:
 _TITLES = {"coredns": "CoreDNS", "kube-proxy": "kube-proxy"}
 PHASES: dict[str, Callable[[Shell, Argv], int]] = {
     "control-plane": _control_plane, "etcd": _etcd, "certs": _certs, "kubeconfig": _kubeconfig,
-    "upload-config": _upload, "upload-certs": _certificates, "mark-control-plane": _mark, "kubelet-start": _start,
+    "upload-config": _upload, "mark-control-plane": _mark, "kubelet-start": _start,
     "bootstrap-token": _token, "addon": _addon,
 }  # fmt: skip

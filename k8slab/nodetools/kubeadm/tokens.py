@@ -48,7 +48,7 @@ def create(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
     }  # fmt: skip
     if flags.get("--description"):
         data["description"] = flags["--description"]
-    if flags.get("--ttl") != "0":
+    if duration(flags.get("--ttl") or "24h"):
         data["expiration"] = expires
     manifest = {
         "apiVersion": "v1", "kind": "Secret", "type": "bootstrap.kubernetes.io/token", "stringData": data,
@@ -63,7 +63,8 @@ def create(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
         return 0
     address = json.loads(shell.ask("machine", ("facts",)))["address"]
     digest = authority_hash(shell.files.get(AUTHORITY, ""))
-    shell.write(f"kubeadm join {address}:6443 --token {token} --discovery-token-ca-cert-hash sha256:{digest} \n")
+    more = f"--control-plane --certificate-key {flags['--certificate-key']}" if "--certificate-key" in flags else ""
+    shell.write(f"kubeadm join {address}:6443 --token {token} --discovery-token-ca-cert-hash sha256:{digest} {more}\n")
     return 0
 
 
@@ -88,7 +89,7 @@ def listed(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
         left = "<forever>"
         if end:
             seconds = datetime.fromisoformat(end.replace("Z", "+00:00")).timestamp() - (shell.wall + shell.now) / SECOND
-            left = _left(int(seconds)) if seconds > 0 else "<invalid>"
+            left = time_left(int(seconds)) if seconds > 0 else "<invalid>"
         groups = data.get("auth-extra-groups", "")
         rows.append([f"{data['token-id']}.{data['token-secret']}", left, end or "<never>", "authentication,signing",
                      data.get("description", "<none>"), groups])  # fmt: skip
@@ -114,10 +115,10 @@ def _token_object(data: dict[str, str], form: str) -> str:
     return f"---\n{yaml.safe_dump(told)}"
 
 
-def _left(seconds: int) -> str:
+def time_left(seconds: int) -> str:
     """How long something goes on, in its largest unit.
 
-    >>> _left(59), _left(3599), _left(86_399)
+    >>> time_left(59), time_left(3599), time_left(86_399)
     ('59s', '59m', '23h')
     """
     for unit, letter in ((86_400, "d"), (3600, "h"), (60, "m")):

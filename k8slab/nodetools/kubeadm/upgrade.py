@@ -244,6 +244,7 @@ def _replace(shell: Shell, name: str, now: str, target: str, folder: str) -> Non
     shell.store(f"{folder}/{name}.yaml", text)
     shell.store(path, text.replace(image, f"{image.rpartition(':')[0]}:v{target}"))
     shell.write("".join(f"[upgrade/staticpods] Renewing {each} certificate\n" for each in CERTIFICATES[name]))
+    shell.execute(shell.parsed(f"kubeadm certs renew {' '.join(CERTIFICATES[name])} >/dev/null"))
     shell.write(
         f'[upgrade/staticpods] Moving new manifest to "{path}" and backing up old manifest to "{folder}/{name}.yaml"\n'
         "[upgrade/staticpods] Waiting for the kubelet to restart the component\n"

@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
 from k8slab.commands.unix import ps_procps, system_info
+from k8slab.runtime.filesystem import MARK, Attributes
 from k8slab.runtime.options import parse
 from k8slab.runtime.system_files import Memory, mount_table
 from k8slab.shell.pipelines import written
@@ -17,7 +18,7 @@ if TYPE_CHECKING:
     from k8slab.shell.run import Shell
 
 Argv = list[str]
-SWAPS = "/proc/swaps"
+SWAPS, FSTAB = "/proc/swaps", "/etc/fstab"
 HEAD = "Filename\t\t\t\tType\t\tSize\t\tUsed\t\tPriority\n"
 SIGNATURE = "SWAPSPACE2"
 """What `mkswap` writes into a file."""
@@ -102,6 +103,23 @@ def swaps(files: Mapping[str, Any]) -> dict[str, int]:
     return {row[0]: int(row[2]) for row in rows if len(row) > 2 and row[2].isdecimal()}
 
 
+def swaps_at_boot(files: Mapping[str, str]) -> str:
+    """Return the text of /proc/swaps after systemd has activated the swap files in /etc/fstab; "" without any."""
+    usable = [path for path in _in_fstab(files) if files.get(path) == SIGNATURE]
+    sizes = {path: Attributes.parse(files.get(path + MARK, "600")).size // KIB for path in usable}
+    return _listed({path: max(size - 4, 0) for path, size in sizes.items()}) if sizes else ""
+
+
+def _in_fstab(files: Mapping[str, Any]) -> list[str]:
+    """List the swap files in /etc/fstab that are activated automatically."""
+    rows = re.findall(r"^[ \t]*(/\S+)[ \t]+\S+[ \t]+swap\b[ \t]*(\S*)", str(files.get(FSTAB, "")), re.M)
+    return [path for path, options in rows if "noauto" not in options.split(",")]
+
+
+def _listed(sizes: Mapping[str, int]) -> str:
+    return HEAD + "".join(f"{path:<40}file\t\t{size}\t\t0\t\t-2\n" for path, size in sizes.items())
+
+
 def mkswap(shell: Shell, argv: Argv) -> int:
     """`mkswap FILE`."""
     name = next((word for word in reversed(argv[1:]) if not word.startswith("-")), "")
@@ -133,7 +151,7 @@ def swap(shell: Shell, argv: Argv) -> int:
         shell.write("".join(f"{row[0]:<{wide}} {row[1]} {row[2]:>5} {row[3]:>4} {row[4]:>4}\n" for row in rows))
         return 0
     if "a" in options:
-        listed = re.findall(r"^(/\S+)\s+\S+\s+swap\b", str(shell.files.get("/etc/fstab", "")), re.M)
+        listed = _in_fstab(shell.files)
         paths = list(found) if name == "swapoff" else [path for path in listed if path not in found]
     for path in paths:
         if why := _refusal(shell, name, path, found):
@@ -141,7 +159,7 @@ def swap(shell: Shell, argv: Argv) -> int:
             return 255 if name == "swapon" else 4
         if found.pop(path, None) is None:
             found[path] = shell.files.stat(path).size // KIB - 4
-        shell.change(SWAPS, HEAD + "".join(f"{each:<40}file\t\t{size}\t\t0\t\t-2\n" for each, size in found.items()))
+        shell.change(SWAPS, _listed(found))
     return 0
 
 
