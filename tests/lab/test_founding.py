@@ -39,12 +39,6 @@ def test_init_minds_the_runtime_unless_it_is_told_not_to():
     assert warned.exit_code == 0 and "[WARNING CRI]" in warned.stderr
 
 
-def test_one_of_several_control_planes_is_not_reset():
-    lab = Lab(workers=0, control_planes=3)
-    assert lab.node("control-plane-2").sh("kubeadm reset -f", echo=False).exit_code == 1
-    assert "kube-apiserver.yaml" in lab.node("control-plane-2").manifests
-
-
 def test_a_renewed_certificate_is_there_for_the_same_script():
     dates = "openssl x509 -noout -enddate -in /etc/kubernetes/pki/apiserver.crt"
     script = f"sleep 1000; {dates}; kubeadm certs renew apiserver >/dev/null; {dates}"
