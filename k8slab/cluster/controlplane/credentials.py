@@ -212,6 +212,12 @@ def originals(cluster: Any, kubelet: Any) -> dict[str, Any]:
     return {**own, **store, **found, "/root/.kube/config": found["/etc/kubernetes/admin.conf"]}
 
 
+def valid_until(kubelet: Any, name: str) -> int:
+    """Return when one of kubeadm's own certificates on a node expires, in Unix seconds, without signing it."""
+    renewed = json.loads(kubelet.files.stored(RENEWALS) or "{}")
+    return int(renewed.get(name, kubelet.clock.epoch // SECOND)) + YEAR
+
+
 def _of_kubelet(cluster: Any, kubelet: Any) -> dict[str, Any]:
     """A kubelet's own certificates: the first file is for what it asks, the others are for what it is asked."""
     name, start = kubelet.node.name, cluster.clock.epoch // SECOND

@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-import json
 from typing import Any
 
-from k8slab.cluster.controlplane.credentials import HOLDERS, RENEWALS, YEAR, credentials
+from k8slab.cluster.controlplane.credentials import HOLDERS, credentials, valid_until
 from k8slab.cluster.controlplane.processes import API_SERVER
 from k8slab.pki.holder import expires_at
 from k8slab.sim.clock import SECOND
@@ -20,7 +19,7 @@ def expiry_error(kubelet: Any, path: str) -> str:
     name = next((name for name, holder in HOLDERS.items() if holder.path == path), "")
     end = expires_at(text) if text else None
     if name and not text:  # kubeadm's own file is signed only when it is read, which takes too long here
-        end = json.loads(kubelet.files.stored(RENEWALS) or "{}").get(name, clock.epoch // SECOND) + YEAR
+        end = valid_until(kubelet, name)
     if end is None or clock.unix_us <= end * SECOND:
         return ""
     times = f"current time {rfc3339(clock.unix_us)} is after {rfc3339(end * SECOND)}"
