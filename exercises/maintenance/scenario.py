@@ -1,7 +1,7 @@
 """A shop that loses customers whenever something is done to it: an update, or a machine that is emptied."""
 
 from k8slab import Lab
-from k8slab.kubelet.program import Program
+from k8slab.runtime.program import Program
 
 SHOP = """
 apiVersion: apps/v1

@@ -1,7 +1,7 @@
 """The public checks of this exercise: what you can try as often as you like."""
 
 from k8slab.course import check, observe
-from k8slab.kubelet.program import Program
+from k8slab.runtime.program import Program
 
 
 def ran(case, exit_code, time):

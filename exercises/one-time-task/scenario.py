@@ -1,7 +1,7 @@
 """A program that ends, run as if it were a server."""
 
 from k8slab import Lab
-from k8slab.kubelet.program import Program
+from k8slab.runtime.program import Program
 
 
 def scenario(seed):

@@ -1,7 +1,7 @@
 """Hidden checks of the exercise "It never gets up": other machines, quicker and slower."""
 
 from k8slab.course import check, observe
-from k8slab.kubelet.program import Program
+from k8slab.runtime.program import Program
 
 
 def started(case, ready_after, hangs_after=None):

@@ -163,6 +163,10 @@ class WriteRootFile(ProcessQuery[None], frozen=True):
     text: str | None
 
 
+class SharedFiles(ProcessQuery[dict[str, str | None]], frozen=True):
+    """The files that other Pods have written to the process's volumes or removed (None), and that it has not seen."""
+
+
 class MemoryUsage(Query[int], frozen=True):
     """The bytes that the container uses."""
 

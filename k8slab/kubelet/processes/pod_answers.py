@@ -90,6 +90,7 @@ _OF_PROCESS: dict[type, Callable[..., Any]] = {
     queries.Environment: environment_of,
     queries.SendSignal: send,
     queries.WriteRootFile: put,
+    queries.SharedFiles: lambda worker, process: worker.sandbox.mounts.foreign(process),
 }
 _OF_POD: dict[type, Callable[..., Any]] = {
     queries.Ports: of_pod,

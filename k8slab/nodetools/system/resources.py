@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
 from k8slab.commands.unix import ps_procps, system_info
-from k8slab.machine.memory import KIB, SWAPS, memory, swaps
+from k8slab.machine.memory import KIB, SIGNATURE, SWAPS, fstab_swaps, memory, swap_table, swaps
 from k8slab.runtime import node_queries
 from k8slab.runtime.jobs import written
 from k8slab.runtime.options import parse
@@ -19,9 +19,6 @@ if TYPE_CHECKING:
     from k8slab.shell.run import Shell
 
 Argv = list[str]
-HEAD = "Filename\t\t\t\tType\t\tSize\t\tUsed\t\tPriority\n"
-SIGNATURE = "SWAPSPACE2"
-"""What `mkswap` writes into a file."""
 
 
 def free(shell: Shell, argv: Argv) -> int:
@@ -121,7 +118,7 @@ def swap(shell: Shell, argv: Argv) -> int:
         shell.write("".join(f"{row[0]:<{wide}} {row[1]} {row[2]:>5} {row[3]:>4} {row[4]:>4}\n" for row in rows))
         return 0
     if "a" in options:
-        listed = re.findall(r"^(/\S+)\s+\S+\s+swap\b", str(shell.files.get("/etc/fstab", "")), re.M)
+        listed = fstab_swaps(shell.files)
         paths = list(found) if name == "swapoff" else [path for path in listed if path not in found]
     for path in paths:
         if why := _refusal(shell, name, path, found):
@@ -129,7 +126,7 @@ def swap(shell: Shell, argv: Argv) -> int:
             return 255 if name == "swapon" else 4
         if found.pop(path, None) is None:
             found[path] = shell.files.stat(path).size // KIB - 4
-        shell.change(SWAPS, HEAD + "".join(f"{each:<40}file\t\t{size}\t\t0\t\t-2\n" for each, size in found.items()))
+        shell.change(SWAPS, swap_table(found))
     return 0
 
 
