@@ -10,6 +10,7 @@ from k8slab.containers.images.variables import versions
 from k8slab.containers.webserver import site_of
 from k8slab.runtime.crash import crashed
 from k8slab.runtime.exchange import Answer, Talker
+from k8slab.runtime.host_barrier import as_server
 from k8slab.runtime.mounts import room
 from k8slab.runtime.origin import Origin, apache_date, javascript_date, klog, own_address, redis_date
 from k8slab.runtime.outcome import FOREVER
@@ -116,7 +117,7 @@ class Speech(Execution):
         if not isinstance(server, Talker):
             return []
         try:
-            lines = server.told(site_of(self, until))
+            lines = as_server(server, server.told, site_of(self, until))
         except Exception as error:
             return [(self.started, crashed(self.image, error))]
         return [(self.started + at - self.wall, line) for at, line in lines]

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from k8slab.apps.common.bitnami import settled
 from k8slab.containers.images.variables import versions
 from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Site
+from k8slab.runtime.host_barrier import as_server
 from k8slab.runtime.mounts import mount_of
 from k8slab.runtime.origin import Origin, own_address
 from k8slab.runtime.servers import server_of
@@ -36,7 +37,7 @@ def respond(process: Process, program: Program, request: HTTPRequest, now: int) 
         return Answer(OTHER)
     server = server_of(program, Origin(process.image, process.line(now, request.port)), process.env)
     if server is not None:
-        return server.answer(request, site_of(process, now))
+        return as_server(server, server.answer, request, site_of(process, now))
     files = process.files_at(now)
     if request.protocol != "http":
         return Answer(OTHER)

@@ -36,6 +36,7 @@ from k8slab.lab.seat import Seat
 from k8slab.lab.session import Session
 from k8slab.nodetools.kubectl import HELD, is_followed, speaks_first
 from k8slab.runtime.filesystem import MARK, Attributes
+from k8slab.runtime.host_barrier import unconfined
 from k8slab.runtime.outcome import FOREVER, Job
 from k8slab.runtime.packages import commands_of, packages_of
 from k8slab.shell import Shell
@@ -259,6 +260,7 @@ class _Login:
         secret = [path for path in {**found, **changed} if SECRET.fullmatch(path)]
         return {**found, **{path + MARK: str(Attributes(0o600)) for path in secret}, **changed}
 
+    @unconfined
     def look(self) -> None:
         """Take over what others have changed on the disk."""
         self._settle()
@@ -267,6 +269,7 @@ class _Login:
             if before.get(path) != self.disk.get(path):
                 self.shell.files.put(path, self.disk.get(path))
 
+    @unconfined
     def listen(self) -> None:
         """Let those who follow changes in the background print what has come."""
         shell = self.shell
@@ -451,6 +454,7 @@ class _Login:
             if each["pid"] == pid and (number != 1 or each["name"].startswith("kube-")):
                 self.host.order(ENDING[number], each["id"])
 
+    @unconfined
     def _settle(self) -> None:
         """Let the cluster reach the script's moment, with the files that were written."""
         # What a job in the background does reaches the machine through the script, when its time has come.

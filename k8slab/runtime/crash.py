@@ -5,6 +5,8 @@ from __future__ import annotations
 import os
 from pathlib import Path
 
+from k8slab.runtime.host_barrier import HostAccessError
+
 CRASHED = 139
 """The exit code of a program that the kernel ends with SIGSEGV."""
 SWITCH = "K8SLAB_RAISE"
@@ -19,7 +21,7 @@ def mistake(error: Exception) -> str:
     """What went wrong, and where: `KeyError, jq.py:34`. Raises the error itself where `K8SLAB_RAISE` is set."""
     if os.environ.get(SWITCH):
         raise error
-    if isinstance(error, Unanswered):
+    if isinstance(error, Unanswered | HostAccessError):
         return str(error)
     where, trace = "", error.__traceback__
     while trace is not None:
@@ -35,6 +37,8 @@ def crashed(name: str, error: Exception) -> str:
         name: the program's.
         error: what went wrong in the lab's version of it.
     """
+    if isinstance(error, HostAccessError):
+        return f"k8slab: {name} was stopped: {mistake(error)}. Programs in containers stay inside the simulation."
     return (
         f"k8slab: {name} crashed: the mistake is in this lab's version of it ({mistake(error)}), not in what you did. "
         "The lab goes on; try it written another way."

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.apps.otherlang.compiled import brings_source
 from k8slab.runtime.crash import CRASHED, crashed
+from k8slab.runtime.host_barrier import confined
 from k8slab.runtime.options import GNU_VERSIONS, WrongOption
 from k8slab.runtime.outcome import STEP, Departure, Jump, Leave, Refused
 from k8slab.shell.builtin.test_command import check, compare
@@ -242,6 +243,7 @@ class Calls(Programs):
         self.unstarted(name, said)
         self.status = 127
 
+    @confined
     def perform(self, name: str, command: Any, argv: list[str]) -> int:
         """Run a command that is known here."""
         try:

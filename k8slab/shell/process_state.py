@@ -9,6 +9,7 @@ from k8slab.runtime.appended_files import Version, whole
 from k8slab.runtime.console import EOF, TEXT, Arrival, Input
 from k8slab.runtime.crash import Unanswered, mistake
 from k8slab.runtime.filesystem import MARK, Attributes, FileSystem
+from k8slab.runtime.host_barrier import unconfined
 from k8slab.runtime.identity import ROOT, Identity
 from k8slab.runtime.mounts import Mount
 from k8slab.runtime.outcome import FOREVER, MAX_STEPS, MAX_TEXT, Blocked, Horizon, Interrupted, Job, Pipe
@@ -427,6 +428,7 @@ class Surroundings(Disk):
         self.asking_until = self.now
         return True
 
+    @unconfined
     def _answer(self, kind: str, target: Any) -> Any:
         """What the world outside says. A mistake there is kept, too: other runs find each answer in its place."""
         try:

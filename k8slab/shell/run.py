@@ -15,6 +15,7 @@ from k8slab.patterns import PatternError
 from k8slab.runtime import titles
 from k8slab.runtime.crash import CRASHED, crashed
 from k8slab.runtime.globs import glob, literal, regex, without_digits
+from k8slab.runtime.host_barrier import confined
 from k8slab.runtime.outcome import FOREVER, STEP, Blocked, Horizon, Interrupted, Jump, Leave, Outcome, Refused
 from k8slab.runtime.signals import SIGNALS
 from k8slab.shell.calls import Calls
@@ -46,6 +47,7 @@ class Shell(Calls):
     skips = True
     """Whether turns that only wait pass in one; who counts the steps of a script has each of them played."""
 
+    @confined
     def run(self, node: Node) -> Outcome:
         """Run the script; never raises for what the script does."""
         exit_at: int | None = None

@@ -13,6 +13,7 @@ from contextlib import contextmanager
 from itertools import count
 from typing import Any, NamedTuple
 
+from k8slab.apps.common.sqlite_guard import GuardedConnection
 from k8slab.apps.sql.alter_table import ALTER, RULE, Absent, altered
 from k8slab.apps.sql.statements import parts, pieces, placed
 from k8slab.apps.sql.tables import ALONE, NO_COLUMN, bare, prepared
@@ -122,7 +123,7 @@ class Engine:
         self.names, self.mysql = list(kept), mysql
         self.failure: Exception | None = None
         self.own, self.turns = False, 0
-        self.link = sqlite3.connect(":memory:", isolation_level=None)
+        self.link = GuardedConnection()
         try:
             self._attach(kept)
         except (sqlite3.Error, UnicodeError) as error:
@@ -141,9 +142,7 @@ class Engine:
                 self.link.execute("attach ':memory:' as ?", (name,))
             if text:
                 self.link.deserialize(text.encode("latin-1"), name=place)
-            else:
-                self.link.execute(f'pragma "{place}".page_size = {PAGE}')
-            self.link.execute(f'pragma "{place}".max_page_count = {MAX_SIZE // PAGE}')
+            self.link.limit_size(place, PAGE, MAX_SIZE)
         self.link.execute("pragma foreign_keys = on")
 
     def _define(self, wall: int, functions: Mapping[str, Callable[..., Any]]) -> None:

@@ -31,6 +31,7 @@ from k8slab.errors import ApiError, bad_request, too_many_requests, unauthorized
 from k8slab.pki.holder import certificate_in, is_signed
 from k8slab.runtime import exchange
 from k8slab.runtime.exchange import OTHER, OUTDATED, REFUSED, UNTRUSTED, Answer, Site
+from k8slab.runtime.host_barrier import unconfined
 
 SESSIONS = ("exec", "attach", "portforward")
 BODY_METHODS = ("POST", "PUT", "PATCH", "DELETE")
@@ -63,6 +64,7 @@ class Frontend:
         self.authority, self.oldest_tls = authority.strip(), oldest_tls
         self.health = Health({})
 
+    @unconfined
     def answer(self, request: exchange.HTTPRequest, site: Site) -> Answer:
         """Answer a request."""
         if request.protocol == "tls" and self.server.running:

@@ -17,6 +17,7 @@ from k8slab.containers.process import LOOPBACK
 from k8slab.errors import connection_refused
 from k8slab.kubectl.disk import InShell
 from k8slab.kubelet.processes.api_clients import client_of
+from k8slab.runtime.host_barrier import confined, unconfined
 from k8slab.sim.clock import SECOND
 
 ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount"
@@ -79,6 +80,7 @@ class Session:
         self.address = f"https://{f'[{host}]' if ':' in host else host}:{port}"
         """Where clients in a Pod find the API server."""
 
+    @unconfined
     def _send(self, request: Request) -> Response:
         host = urlsplit(request.server).hostname or ""
         if host in LOOPBACK and not self.on_host:  # nothing of the Pod's own listens there
@@ -108,6 +110,7 @@ class Session:
         """The certificate (PEM) by which the API server is known."""
         return self.disk.read(f"{ACCOUNT}/ca.crt")
 
+    @unconfined
     def user_of(self, token: str) -> UserInfo | None:
         """Whose a bearer token is; None where nobody's."""
         review = self._reviewer.create(TokenReview(spec=TokenReviewSpec(token=token)))
@@ -138,7 +141,7 @@ def kubectl(client: Client, pod: core.Pod, words: list[str], shell: Any, stdin: 
     session = Session(client_of(client, pod, "kubectl"), namespace, shell, elapsed, client)
     session.in_cluster, session.on_host = TOKEN in shell.files, bool(pod.spec.hostNetwork)
     try:
-        result = run(words, session, stdin)
+        result = confined(run)(words, session, stdin)
     except Waits as wait:
         return Said(0, again=wait.args[0])
     return Said(result.exit_code, result.stdout, told + result.stderr, written=tuple(session.disk.written))

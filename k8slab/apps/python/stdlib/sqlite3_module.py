@@ -12,9 +12,10 @@ import sqlite3
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any
 
+from k8slab.apps.common.sqlite_guard import GuardedConnection
 from k8slab.apps.python.limits import Busy
 from k8slab.apps.python.values import METHODS, Module
-from k8slab.apps.sql.engine import FORBIDDEN, MAX_SIZE, MAX_TURNS, PAGE, STEPS
+from k8slab.apps.sql.engine import MAX_SIZE, MAX_TURNS, PAGE, STEPS
 
 if TYPE_CHECKING:
     from k8slab.apps.python.session import Session
@@ -39,17 +40,15 @@ class Connection:
         self, session: Session, path: Any, timeout: float = 5.0, isolation_level: Any = "DEFERRED", **more: Any
     ) -> None:
         self.session, self.path, self.isolation_level, self.row_factory = session, str(path), isolation_level, None
-        self.text, self.turns, self.own = "", 0, True
-        self.link = sqlite3.connect(":memory:", isolation_level=isolation_level)
-        self.link.execute(f"pragma page_size = {PAGE}")
-        self.link.execute(f"pragma max_page_count = {MAX_SIZE // PAGE}")
-        self.link.setlimit(sqlite3.SQLITE_LIMIT_LENGTH, MAX_SIZE)
+        self.text, self.turns = "", 0
+        self.link = GuardedConnection(isolation_level)
+        self.link.limit_size("main", PAGE, MAX_SIZE)
+        self.link.limit_size("temp", PAGE, MAX_SIZE)
         self.link.setlimit(sqlite3.SQLITE_LIMIT_EXPR_DEPTH, 200)
         self.link.set_authorizer(self._allowed)
         self.link.set_progress_handler(self._tired, STEPS)
         if self.kept and not session.exists(self.path):
             self._write("")
-        self.own = False
         self.refresh()
 
     @property
@@ -67,10 +66,10 @@ class Connection:
         """Rows that were changed."""
         return self.link.total_changes
 
-    def _allowed(self, action: int, first: Any, second: Any, *more: Any) -> int:
-        # A journal in another mode makes no difference here.
-        refused = (action in FORBIDDEN and action != sqlite3.SQLITE_PRAGMA) or second == "load_extension"
-        return sqlite3.SQLITE_DENY if refused and not self.own else sqlite3.SQLITE_OK
+    @staticmethod
+    def _allowed(action: int, *_: Any) -> int:
+        # An attached database would have no size limit and no file in the container.
+        return sqlite3.SQLITE_DENY if action == sqlite3.SQLITE_ATTACH else sqlite3.SQLITE_OK
 
     def _tired(self) -> bool:
         self.turns += 1
@@ -92,16 +91,14 @@ class Connection:
         if text != self.text:
             if not text.startswith("SQLite format 3"):
                 raise sqlite3.DatabaseError("file is not a database")
-            self.own = True
             self.link.deserialize(text.encode("latin-1"))
-            self.own, self.text = False, text
+            self.link.limit_size("main", PAGE, MAX_SIZE)
+            self.text = text
 
     def keep(self) -> None:
         """Write what is committed."""
         if self.kept and not self.link.in_transaction:
-            self.own = True
             text = self.link.serialize().decode("latin-1")
-            self.own = False
             if text != self.text:
                 self._write(text)
                 self.text = text
