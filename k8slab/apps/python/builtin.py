@@ -6,23 +6,20 @@ import builtins
 import operator
 from typing import TYPE_CHECKING, Any
 
+from k8slab.apps.python.allowlist import class_of, from_host
+from k8slab.apps.python.attributes import attribute, parent, set_attribute
 from k8slab.apps.python.eval_exec import SCOPED
 from k8slab.apps.python.limits import Bulk, Unfollowed, bearable, binary
-from k8slab.apps.python.values import Walked, attribute
+from k8slab.apps.python.values import ScriptInterrupt
 
 if TYPE_CHECKING:
     from k8slab.apps.python.session import Session
 
-_PLAIN = (
-    "abs all any ascii bin bool bytearray bytes callable chr classmethod complex dict divmod enumerate filter float "
-    "format frozenset hash hex int isinstance issubclass iter len list map max min next object oct ord property "
-    "range repr reversed round set slice sorted staticmethod str sum super tuple zip"
-)
 EXCEPTIONS: dict[str, Any] = {
     name: value
     for name, value in vars(builtins).items()
     if isinstance(value, type) and issubclass(value, BaseException)
-}
+} | {"KeyboardInterrupt": ScriptInterrupt}
 
 
 class Buffer:
@@ -121,15 +118,10 @@ def functions(session: Session) -> dict[str, Any]:
                 return default[0]
             raise
 
-    def put(value: Any, name: str, item: Any) -> None:
-        if not isinstance(value, Walked) or name.startswith("__"):
-            raise Unfollowed("setattr() here")
-        setattr(value, name, item)
-
     def kind(value: Any, *more: Any) -> Any:
         if more:
             raise Unfollowed("type() with three arguments")
-        return value.kind if isinstance(value, Bulk) else type(value)
+        return class_of(value)
 
     def power(base: Any, exponent: Any, modulus: Any = None) -> Any:
         if modulus is not None and max(abs(exponent), abs(modulus)) >> 1024:
@@ -140,11 +132,11 @@ def functions(session: Session) -> dict[str, Any]:
         session.load(name)
         return session.load(name.partition(".")[0])
 
-    plain = {name: getattr(builtins, name) for name in _PLAIN.split()}
     return {
-        **plain, **EXCEPTIONS, "print": output, "input": ask, "open": session.open, "exit": leave, "quit": leave,
-        "hasattr": has, "getattr": get, "setattr": put, "type": kind, "pow": power, "__import__": imported,
-        "vars": lambda value: attribute(value, "__dict__"), **SCOPED,
+        **from_host(builtins), **EXCEPTIONS, "print": output, "input": ask, "open": session.open, "super": parent,
+        "exit": leave, "quit": leave,
+        "hasattr": has, "getattr": get, "setattr": set_attribute, "type": kind, "pow": power,
+        "__import__": imported, "vars": lambda value: attribute(value, "__dict__"), **SCOPED,
         "__name__": "__main__", "__file__": session.name, "id": lambda value: 0x7F0000000000,
     }  # fmt: skip
 

@@ -30,6 +30,8 @@ def parsed(source: str, mode: str = "exec") -> Any:
 class Scoped:
     """A built-in function that needs the walker and the names of who calls it."""
 
+    ATTRIBUTES = ()
+
     action: Callable[..., Any]
 
     def __call__(self, *args: Any) -> None:

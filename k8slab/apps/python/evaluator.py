@@ -7,6 +7,8 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from typing import Any
 
+from k8slab.apps.python.allowlist import admit
+from k8slab.apps.python.attributes import set_attribute
 from k8slab.apps.python.expressions import Expressions
 from k8slab.apps.python.generators import steps, yields
 from k8slab.apps.python.limits import Bulk, Busy, Unfollowed, UnknownPackage
@@ -14,12 +16,13 @@ from k8slab.apps.python.loop_shortcuts import hurried, hurry, total
 from k8slab.apps.python.recursion import recalled, recursive
 from k8slab.apps.python.stdlib.asyncio_module import Coroutine
 from k8slab.apps.python.stdlib.class_helpers import FIELDS, Enum, Record, StrEnum, record
-from k8slab.apps.python.values import Function, Scope, Walked
+from k8slab.apps.python.values import OWN, Function, Scope, Walked
+from k8slab.runtime.host_barrier import HostAccessError
 from k8slab.runtime.outcome import Blocked, Horizon, Interrupted, Jump, Leave
 
 MAX_DEPTH = 60
 """Calls within calls; Python itself allows a thousand, but each of them takes several here."""
-NOT_THEIRS = (Horizon, Blocked, Leave, Interrupted, Jump, Unfollowed, Busy)
+NOT_THEIRS = (Horizon, Blocked, Leave, Interrupted, Jump, Unfollowed, Busy, HostAccessError, KeyboardInterrupt)
 """What a script's `except` does not catch."""
 _DUNDERS = frozenset(
     "__init__ __str__ __repr__ __len__ __iter__ __next__ __getitem__ __setitem__ __contains__ __call__ __enter__ "
@@ -95,6 +98,8 @@ class Walker(Expressions):
         node = function.node
         if len(self.frames) > MAX_DEPTH:
             raise RecursionError("maximum recursion depth exceeded")
+        for each in (*args, *named.values()):
+            admit(each)
         names = bound(function, args, named)
         scope = Scope(names, function.scope, function.own - function.shared.keys())
         scope.shared = {name: _declared(function.scope, name, kind) for name, kind in function.shared.items()}
@@ -154,7 +159,7 @@ class Walker(Expressions):
             if not isinstance(owner, Bulk):  # who only touches its pages changes nothing that one could read
                 owner[key] = value
         elif isinstance(target, ast.Attribute):
-            self._set_attribute(self.value(target.value, scope), target.attr, value)
+            set_attribute(self.value(target.value, scope), target.attr, value)
         else:
             raise Unfollowed("this assignment")
 
@@ -172,14 +177,6 @@ class Walker(Expressions):
             raise ValueError(f"not enough values to unpack (expected {len(parts)}, got {len(values)})")
         for part, value in zip(parts, values, strict=True):
             self.assign(part, value, scope)
-
-    @staticmethod
-    def _set_attribute(owner: Any, name: str, value: Any) -> None:
-        walked = isinstance(owner, Walked | BaseException) or (isinstance(owner, type) and issubclass(owner, Walked))
-        known = name in getattr(owner, "ATTRIBUTES", ()) and name in getattr(owner, "__dict__", ())
-        if not (walked or known) or name.startswith("__"):
-            raise Unfollowed(f"setting the attribute {name}")
-        setattr(owner, name, value)
 
     def _do_Assign(self, node: ast.Assign, scope: Scope) -> None:
         value = self.value(node.value, scope)
@@ -340,13 +337,15 @@ class Walker(Expressions):
             raise Unfollowed(f"the method {strange}")
         declared = [each for each in node.body if isinstance(each, ast.AnnAssign)]
         fields = {
-            each.target.id: ast.unparse(each.annotation) for each in declared if isinstance(each.target, ast.Name)
+            each.target.id: ast.unparse(each.annotation)
+            for each in declared
+            if isinstance(each.target, ast.Name) and not each.target.id.startswith("__")
         }
         if Record in bases:
             scope.set(node.name, record(node.name, list(fields), inner.names))
             return
         inner.names.pop("__slots__", None)
-        names = {**inner.names, "__module__": "__main__", FIELDS: fields}
+        names = {**inner.names, "__module__": "__main__", FIELDS: fields, OWN: True}
         made: Any = type(node.name, bases, names)
         for value in inner.names.values():
             function = value.__func__ if isinstance(value, staticmethod | classmethod) else value

@@ -7,6 +7,8 @@ import operator
 from collections.abc import Callable, Iterator
 from typing import Any
 
+from k8slab.apps.python.allowlist import INSTANCES, admit
+from k8slab.apps.python.attributes import attribute, parent
 from k8slab.apps.python.eval_exec import Scoped
 from k8slab.apps.python.limits import (
     MAX_LENGTH,
@@ -19,7 +21,7 @@ from k8slab.apps.python.limits import (
     bounded_format,
     joined,
 )
-from k8slab.apps.python.values import Function, Scope, attribute, meant
+from k8slab.apps.python.values import Function, Scope, meant
 
 OPERATORS: dict[type, Callable[[Any, Any], Any]] = {
     ast.Add: operator.add, ast.Sub: operator.sub, ast.Mult: operator.mul, ast.Div: operator.truediv,
@@ -69,7 +71,8 @@ class Expressions:
         handler = self.known[kind]
         if handler is None:
             raise Unfollowed(f"'{kind.__name__.lower()}' expressions")
-        return handler(node, scope)
+        found = handler(node, scope)
+        return found if type(found) in INSTANCES else admit(found)
 
     def _Constant(self, node: ast.Constant, scope: Scope) -> Any:
         return node.value
@@ -137,9 +140,11 @@ class Expressions:
         named: dict[str, Any] = {}
         for keyword in node.keywords:
             value = self.value(keyword.value, scope)
-            named.update({keyword.arg: value} if keyword.arg else value)
+            named.update(
+                {keyword.arg: value} if keyword.arg else {key: admit(each) for key, each in dict(value).items()}
+            )
         self.at = node
-        if function is super and not args:
+        if function is parent and not args:
             args = [scope.find("__class__"), next(iter(scope.names.values()))]
         if function in (bytes, bytearray) and args and isinstance(args[0], int) and args[0] > MAX_LENGTH:
             return Bulk(function, args[0], self.weigh)
@@ -273,4 +278,4 @@ class Expressions:
             self.nodes += 1
             if self.nodes > MAX_NODES:
                 self.tired()
-            yield item
+            yield admit(item)

@@ -11,11 +11,11 @@ from typing import TYPE_CHECKING, Any
 from k8slab.apps.common.cpu_bound import computed
 from k8slab.apps.python.builtin import functions
 from k8slab.apps.python.eval_exec import parsed
-from k8slab.apps.python.evaluator import MAX_DEPTH, Return, Walker
-from k8slab.apps.python.limits import Busy, Unfollowed, ordinary
+from k8slab.apps.python.evaluator import MAX_DEPTH, NOT_THEIRS, Return, Walker
+from k8slab.apps.python.limits import Busy, Unfollowed, ordinary, own_precision
 from k8slab.apps.python.session import OWN_MEMORY, Session
 from k8slab.apps.python.tracebacks import summary, told
-from k8slab.apps.python.values import Scope
+from k8slab.apps.python.values import Scope, ScriptInterrupt
 from k8slab.runtime.interaction import at_terminal
 from k8slab.runtime.outcome import Blocked, Horizon, Interrupted, Leave
 from k8slab.runtime.program import Program
@@ -30,6 +30,11 @@ START = 20 * MILLISECOND
 
 def python(shell: Shell, argv: Argv) -> int:
     """`python -c CODE`, `python FILE`, `python -m MODULE`, `python` at a terminal."""
+    with own_precision():
+        return _python(shell, argv)
+
+
+def _python(shell: Shell, argv: Argv) -> int:
     from k8slab.apps.python.prompt import converse
     from k8slab.apps.python.run_module import run_module
 
@@ -154,13 +159,15 @@ def _told(session: Session, walker: Walker, action: Callable[[], None]) -> int:
         if grows and session.shell.identity.memory:
             session.weigh(session.shell.identity.memory)
         code = computed(session.shell, walker.endless)
-    except (Interrupted, KeyboardInterrupt):
-        _uncaught(session, KeyboardInterrupt())
+    except (Interrupted, ScriptInterrupt):
+        _uncaught(session, ScriptInterrupt())
         return 130
     except SyntaxError as error:  # of a module, or of what `exec` was given
         session.stderr.write(misspelt(error, session.sources.get(getattr(error, "source", ""), "<string>")))
         code = 1
-    except Exception as error:
+    except (*NOT_THEIRS, SystemExit):
+        raise
+    except BaseException as error:
         if not ordinary(error):
             raise
         code = _uncaught(session, error)

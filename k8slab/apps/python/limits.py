@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+import decimal
 import operator
 import re
 from collections.abc import Callable
 from typing import Any
+
+from k8slab.runtime.host_barrier import HostAccessError
 
 MAX_NODES = 400_000
 """Parts of a syntax tree that one run works out between two pauses; a program that needs more counts as computing."""
@@ -133,7 +136,12 @@ def bounded_format(form: str) -> str:
     return form
 
 
-def ordinary(error: Exception) -> bool:
+def own_precision() -> Any:
+    """Return a context manager that gives a script its own `decimal` settings, which otherwise belong to the thread."""
+    return decimal.localcontext(decimal.Context())
+
+
+def ordinary(error: BaseException) -> bool:
     """Whether an exception is the script's, not the lab's way to stop it."""
-    own = isinstance(error, Unfollowed | Busy)
+    own = isinstance(error, Unfollowed | Busy | HostAccessError)
     return not own and not type(error).__module__.startswith("k8slab.shell")

@@ -40,6 +40,8 @@ EXPRESSIONS = (
 class Open:
     """A number that a long loop has left, and that nobody has worked out."""
 
+    ATTRIBUTES = ()
+
     def _also(self, *other: Any) -> Open:
         return self
 

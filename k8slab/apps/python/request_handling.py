@@ -11,8 +11,9 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.apps.common.cpu_bound import COMPUTED
 from k8slab.apps.common.resume import PROBES, Start, back_to, to_present
-from k8slab.apps.python.limits import Busy, Unfollowed
+from k8slab.apps.python.limits import Busy, Unfollowed, own_precision
 from k8slab.apps.python.server_state import Heap
+from k8slab.apps.python.tracebacks import summary
 from k8slab.containers.process import LOOPBACK
 from k8slab.runtime.appended_files import whole
 from k8slab.runtime.exchange import CHANGING, EMPTY, OTHER, OUT_OF_MEMORY, REFUSED, Answer, HTTPRequest, Site
@@ -110,6 +111,10 @@ class Script:
         """Let the script's server answer; what was said before is no matter of the request."""
         if self.place.refuses(request, site):
             return Answer(REFUSED)
+        with own_precision():
+            return self._answer(request, site)
+
+    def _answer(self, request: HTTPRequest, site: Site) -> Answer:
         session = self._again(request, site)
         server, shell = session.servers.get(request.port), session.shell
         if server is None:
@@ -163,4 +168,8 @@ def _attempt(server: Any, request: HTTPRequest) -> Answer:
         return Answer(500, said + "\n", log=(said,)) if str(reason) else Answer(200, COMPUTED, took=SECOND)
     except (Blocked, Horizon):
         return Answer(0, took=PATIENCE)
+    except (Exception, KeyboardInterrupt):
+        raise
+    except BaseException as error:  # the script has raised it, for example its own `KeyboardInterrupt`
+        return Answer(EMPTY, log=(summary(error).rstrip("\n"),), exits=1)
     return answer

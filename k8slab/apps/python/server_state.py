@@ -93,7 +93,7 @@ def _object(parts: list[Any], held: Any, classes: dict[str, Any]) -> Any:
     is_own = classes.get(name) is type(held)
     kept = vars(held) if isinstance(held, Server) else getattr(type(held), "HELD", ())
     for each, value in attributes:
-        if is_own or each in kept:
+        if (is_own or each in kept) and not each.startswith("__"):
             setattr(held, each, again(value, getattr(held, each, None), classes))
     return held
 
@@ -137,7 +137,7 @@ class Heap:
             owner, _, name = place.rpartition(".")
             if place == STDOUT:
                 session.stdout.text = value
-            elif owner in classes:
+            elif owner in self.classes and not name.startswith("__"):
                 setattr(classes[owner], name, again(value, getattr(classes[owner], name, None), classes))
             elif owner[-1:] == ":" and owner[:-1] in session.spaces:
                 names = session.spaces[owner[:-1]]

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.apps.common.cpu_bound import CORE, Watch
 from k8slab.apps.common.resume import started
+from k8slab.apps.python.allowlist import admit_module
 from k8slab.apps.python.builtin import Buffer
 from k8slab.apps.python.eval_exec import parsed
 from k8slab.apps.python.limits import MAX_TEXT, Busy, Unfollowed, bytes_of
@@ -339,9 +340,9 @@ class Session:
             if (own := self._own(name)) is not None:
                 self.modules[name] = own
             elif name in MODULES:
-                self.modules[name] = MODULES[name](self)
+                self.modules[name] = admit_module(MODULES[name](self))
             elif (found := installed(self, name)) is not None:
-                self.modules[name] = found
+                self.modules[name] = admit_module(found)
             elif name.partition(".")[0] in sys.stdlib_module_names:
                 raise Unfollowed(f"the module {name}")
             else:

@@ -238,6 +238,8 @@ def _sent(value: Any) -> Any:
 class ObjectId(str):
     """The identifier of a document."""
 
+    ATTRIBUTES = STATIC = ()
+
     def __repr__(self) -> str:
         return f"ObjectId('{self}')"
 

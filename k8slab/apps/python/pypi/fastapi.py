@@ -9,11 +9,12 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 from urllib.parse import parse_qsl, unquote
 
+from k8slab.apps.python.attributes import attribute, set_attribute
 from k8slab.apps.python.limits import ordinary
 from k8slab.apps.python.stdlib.asyncio_module import done
 from k8slab.apps.python.stdlib.class_helpers import FIELDS
 from k8slab.apps.python.tracebacks import told
-from k8slab.apps.python.values import Function, Module, Walked
+from k8slab.apps.python.values import Function, Module, Walked, private_class
 from k8slab.runtime.exchange import Answer, HTTPRequest, responses
 from k8slab.runtime.outcome import FOREVER
 
@@ -61,10 +62,10 @@ class BaseModel(Walked):
             for name, wanted in vars(kind).get(FIELDS, {}).items():
                 if name not in given and not hasattr(type(self), name):
                     raise Invalid({"type": "missing", "loc": ["body", name], "msg": "Field required", "input": given})
-                value = given.get(name, getattr(type(self), name, None))
+                value = given[name] if name in given else attribute(type(self), name)
                 if isinstance(value, str) or (type(value) is int and "float" in wanted):
                     value = _typed(value, wanted, "body", name)
-                setattr(self, name, value)
+                set_attribute(self, name, value)
 
     def model_dump(self, **options: Any) -> dict[str, Any]:
         """Its values by name."""
@@ -94,6 +95,7 @@ def plain(value: Any) -> Any:
 class Reply:
     """`Response` and its relatives."""
 
+    STATIC = ()
     ATTRIBUTES = frozenset("status_code headers body".split())
 
     def __init__(self, content: Any = "", status_code: int = 200, headers: Any = None, media_type: str = TEXT) -> None:
@@ -108,6 +110,7 @@ def _reply(kind: str) -> Callable[..., Reply]:
 class Request:
     """`fastapi.Request`."""
 
+    STATIC = ()
     ATTRIBUTES = frozenset("method url headers query_params path_params client json body".split())
 
     def __init__(self, request: HTTPRequest) -> None:
@@ -140,7 +143,7 @@ class FastAPI:
         self.session, self.title, self.prefix, self.lifespan = session, title, prefix, lifespan
         self.routes: list[tuple[str, re.Pattern[str], Any, int]] = []
         self.starts: list[Any] = []
-        self.state = Walked()
+        self.state = private_class("State", Walked)()
         for method in METHODS:
             setattr(self, method, self._adder(method.upper()))
 
@@ -274,12 +277,16 @@ def _typed(text: Any, kind: str, place: str, name: str) -> Any:
 class Depends:
     """`Depends(function)`."""
 
+    ATTRIBUTES = STATIC = ()
+
     def __init__(self, action: Any = None) -> None:
         self.action = action
 
 
 class Body:
     """`Body(...)`."""
+
+    ATTRIBUTES = STATIC = ()
 
     def __init__(self, *given: Any, **options: Any) -> None:
         self.given = given

@@ -5,15 +5,16 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Callable
-from contextlib import nullcontext, suppress
+from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 from urllib.parse import parse_qsl, unquote
 
 from k8slab.apps.python.limits import ordinary
 from k8slab.apps.python.pypi.jinja import Template
+from k8slab.apps.python.stdlib.class_helpers import Managed
 from k8slab.apps.python.stdlib.http_server import access_line
 from k8slab.apps.python.tracebacks import told
-from k8slab.apps.python.values import Module, Walked
+from k8slab.apps.python.values import Module, ScriptInterrupt, Walked
 from k8slab.runtime.exchange import Answer, HTTPRequest, responses
 from k8slab.runtime.origin import own_address
 
@@ -64,6 +65,7 @@ class Space(Walked):
 class Response:
     """`Response(body, status, headers)`."""
 
+    STATIC = ()
     ATTRIBUTES = frozenset(("status_code", "headers", "data", "get_data"))
 
     def __init__(self, body: Any = "", status: int = 200, headers: Any = None, mimetype: str = "",
@@ -241,7 +243,7 @@ class Flask:
 
     def app_context(self) -> Any:
         """`with app.app_context():`."""
-        return nullcontext(self)
+        return Managed(iter([self]))
 
     def _only(self, method: str) -> Callable[..., Any]:
         return lambda path, **options: self.route(path, (method,), **options)
@@ -267,7 +269,7 @@ class Flask:
                              "WSGI server instead.\n" + " * Running on all addresses (0.0.0.0)\n" * everywhere
                              + "".join(f" * Running on http://{place}:{port}\n" for place in places)
                              + "Press CTRL+C to quit\n")  # fmt: skip
-        with suppress(KeyboardInterrupt):
+        with suppress(ScriptInterrupt):
             session.listen(int(port), self, memory=28, host=host)
 
     def serve(self, host: str, port: int, logs: bool) -> None:

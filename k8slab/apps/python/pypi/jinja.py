@@ -9,6 +9,7 @@ import re
 from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING, Any
 
+from k8slab.apps.python.attributes import attribute
 from k8slab.apps.python.limits import Unfollowed
 from k8slab.apps.python.values import Scope
 
@@ -29,6 +30,8 @@ Values = Mapping[str, Any]
 
 class Safe(str):
     """A text that is HTML already."""
+
+    ATTRIBUTES = STATIC = ()
 
 
 FILTERS["safe"] = Safe
@@ -57,7 +60,10 @@ class _Members(ast.NodeTransformer):
 def _member(owner: Any, name: str) -> Any:
     if isinstance(owner, Mapping) and name in owner:
         return owner[name]
-    return getattr(owner, name, "")
+    try:
+        return attribute(owner, name)
+    except AttributeError:
+        return ""
 
 
 class Template:

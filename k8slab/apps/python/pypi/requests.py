@@ -21,6 +21,8 @@ METHODS = ("get", "post", "put", "delete", "patch", "head", "options")
 class Fields(Message):
     """Headers as this package shows them."""
 
+    ATTRIBUTES = ()
+
     def __repr__(self) -> str:
         return repr(dict(self.items()))
 
@@ -66,6 +68,7 @@ for kind in FAILURES:
 class Response:
     """What `requests.get` gives."""
 
+    STATIC = ()
     ATTRIBUTES = frozenset(
         "status_code text content ok json headers raise_for_status url reason elapsed encoding iter_lines "
         "iter_content close".split()

@@ -7,7 +7,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from k8slab.apps.python.stdlib.threading_module import Event, Lock, Queue, Task
-from k8slab.apps.python.values import Module
+from k8slab.apps.python.values import Module, ScriptInterrupt
 
 if TYPE_CHECKING:
     from k8slab.apps.python.session import Session
@@ -123,7 +123,7 @@ def _asyncio(session: Session) -> Module:
         set_event_loop=lambda _: None, Lock=Lock, Semaphore=lambda *_: Lock(),
         Queue=lambda *_, **__: awaiting(Queue(session), "get put join"), Future=later(for_ever),
         Event=lambda: awaiting(Event(session), "wait"),
-        TimeoutError=TimeoutError, CancelledError=KeyboardInterrupt,
+        TimeoutError=TimeoutError, CancelledError=ScriptInterrupt,
     )  # fmt: skip
 
 

@@ -6,7 +6,10 @@ import collections
 from collections.abc import Callable, Iterator
 from typing import TYPE_CHECKING, Any
 
-from k8slab.apps.python.values import Module, Walked
+from k8slab.apps.python.allowlist import class_of, is_own
+from k8slab.apps.python.attributes import attribute, set_attribute
+from k8slab.apps.python.limits import Unfollowed
+from k8slab.apps.python.values import OWN, Module, Walked
 
 if TYPE_CHECKING:
     from k8slab.apps.python.session import Session
@@ -38,7 +41,6 @@ class Members(type):
 class Enum(Walked, metaclass=Members):
     """`enum.Enum`."""
 
-    STATIC = ("__members__",)
     _mixed = False
 
     def __init_subclass__(cls) -> None:
@@ -69,6 +71,8 @@ class Enum(Walked, metaclass=Members):
 class Auto:
     """`enum.auto()`."""
 
+    ATTRIBUTES = STATIC = ()
+
 
 class StrEnum(Enum):
     """`class Color(str, Enum)` and its relatives: members equal their values."""
@@ -78,6 +82,8 @@ class StrEnum(Enum):
 
 def _made(cls: Any) -> Any:
     """A class with what `@dataclass` adds."""
+    if not isinstance(cls, type) or not is_own(cls):
+        raise Unfollowed("@dataclass for a class that the script has not defined")
     names: dict[str, Any] = {}
     for kind in reversed(cls.__mro__):
         names |= {name: vars(kind).get(name, Field) for name in vars(kind).get(FIELDS, ())}
@@ -90,15 +96,15 @@ def _made(cls: Any) -> Any:
             raise TypeError(f"{cls.__name__}.__init__() {what + ' and '.join(missing) if missing else 'got others'}")
         for name, usual in names.items():
             made = usual.usual() if isinstance(usual, Field) else usual
-            setattr(self, name, given.get(name, made))
+            set_attribute(self, name, given.get(name, made))
         if hasattr(self, "__post_init__"):
             self.__post_init__()
 
     def shown(self: Any) -> str:
-        return f"{cls.__name__}({', '.join(f'{name}={getattr(self, name)!r}' for name in names)})"
+        return f"{cls.__name__}({', '.join(f'{name}={attribute(self, name)!r}' for name in names)})"
 
     def equals(self: Any, other: Any) -> bool:
-        return type(self) is type(other) and all(getattr(self, name) == getattr(other, name) for name in names)
+        return type(self) is type(other) and all(attribute(self, name) == attribute(other, name) for name in names)
 
     for name, method in (("__init__", begin), ("__repr__", shown), ("__eq__", equals)):
         if name not in vars(cls):
@@ -110,6 +116,8 @@ def _made(cls: Any) -> Any:
 class Field:
     """`dataclasses.field(...)`."""
 
+    ATTRIBUTES = STATIC = ()
+
     def __init__(self, default: Any = None, default_factory: Any = None, **options: Any) -> None:
         self.usual = default_factory or (lambda: default)
 
@@ -120,7 +128,7 @@ def _dataclass(cls: Any = None, **options: Any) -> Any:
 
 def _plainly(value: Any) -> Any:
     if vars(type(value)).get(FIELDS):
-        return {name: _plainly(getattr(value, name)) for name in vars(type(value))[FIELDS]}
+        return {name: _plainly(attribute(value, name)) for name in vars(type(value))[FIELDS]}
     if isinstance(value, (list, tuple)):
         return type(value)(_plainly(each) for each in value)
     return {key: _plainly(each) for key, each in value.items()} if isinstance(value, dict) else value
@@ -133,7 +141,15 @@ class Record(Walked):
 def record(name: str, fields: list[str], body: dict[str, Any]) -> Any:
     """The class of `class NAME(NamedTuple)`."""
     usual = [body[each] for each in fields if each in body]
-    return collections.namedtuple(name, fields, defaults=usual)
+    return named_tuple(name, fields, defaults=usual)
+
+
+def named_tuple(typename: str, field_names: Any, *, rename: bool = False, defaults: Any = None, **_: Any) -> Any:
+    """`collections.namedtuple`, which accepts only identifiers as names."""
+    create: Any = collections.namedtuple
+    made = create(typename, field_names, rename=rename, defaults=defaults, module="__main__")
+    setattr(made, OWN, True)
+    return made
 
 
 class ABC(Walked):
@@ -142,6 +158,8 @@ class ABC(Walked):
 
 class Managed:
     """What a function with `@contextmanager` gives."""
+
+    ATTRIBUTES = ()
 
     def __init__(self, steps: Iterator[Any]) -> None:
         self.steps = steps
@@ -165,6 +183,8 @@ def _managed(action: Any) -> Any:
 class Closing:
     """`contextlib.closing(thing)`."""
 
+    ATTRIBUTES = STATIC = ()
+
     def __init__(self, thing: Any) -> None:
         self.thing = thing
 
@@ -177,6 +197,8 @@ class Closing:
 
 class Suppress:
     """`contextlib.suppress(...)` and `nullcontext()`."""
+
+    ATTRIBUTES = STATIC = ()
 
     def __init__(self, *kinds: Any) -> None:
         self.kinds = tuple(each for each in kinds if isinstance(each, type))
@@ -197,9 +219,9 @@ MODULES: dict[str, Callable[[Session], Module]] = {
     "dataclasses": lambda _: Module(
         "dataclasses", dataclass=_dataclass, field=Field, asdict=_plainly,
         astuple=lambda value: tuple(_plainly(value).values()),
-        replace=lambda value, **named: type(value)(**{**vars(value), **named}),
+        replace=lambda value, **named: type(value)(**{**attribute(value, "__dict__"), **named}),
     ),
-    "abc": lambda _: Module("abc", ABC=ABC, ABCMeta=type, abstractmethod=_same),
+    "abc": lambda _: Module("abc", ABC=ABC, ABCMeta=class_of(object), abstractmethod=_same),
     "contextlib": lambda _: Module(
         "contextlib", contextmanager=_managed, asynccontextmanager=_managed, suppress=Suppress, nullcontext=Suppress,
         closing=Closing,

@@ -8,11 +8,12 @@ from email.message import Message
 from html import escape
 from http import HTTPStatus
 from http.server import BaseHTTPRequestHandler
+from types import MappingProxyType
 from typing import TYPE_CHECKING, Any
 
 from k8slab.apps.python.limits import ordinary
 from k8slab.apps.python.tracebacks import told
-from k8slab.apps.python.values import METHODS, Walked
+from k8slab.apps.python.values import Walked
 from k8slab.apps.web.directory_server import Folder
 from k8slab.runtime.exchange import EMPTY, Answer, HTTPRequest, Site
 from k8slab.runtime.numbers_text import encoded_length
@@ -35,10 +36,19 @@ def access_line(request: HTTPRequest, status: int, wall: int, size: str = "-") -
 class Stream(io.BytesIO):
     """`self.wfile`, which is still there when it was closed."""
 
+    ATTRIBUTES = ("writelines", "flush", "closed")
+
     @property
     def text(self) -> str:
         """What was written."""
         return self.getvalue().decode("utf-8", "replace")
+
+    def writelines(self, lines: Any) -> None:
+        """Write several pieces."""
+        super().writelines(lines)
+
+    def flush(self) -> None:
+        """Nothing is held back."""
 
     def close(self) -> None:
         """Nothing more comes."""
@@ -49,7 +59,7 @@ class Handler(Walked):
 
     server_version, protocol_version = "BaseHTTP/0.6", "HTTP/1.0"
     default_request_version, close_connection = "HTTP/0.9", True
-    responses = {status: (status.phrase, status.description) for status in HTTPStatus}
+    responses = MappingProxyType({status: (status.phrase, status.description) for status in HTTPStatus})
     error_message_format = BaseHTTPRequestHandler.error_message_format
     error_content_type = BaseHTTPRequestHandler.error_content_type
 
@@ -159,12 +169,6 @@ class Files(Handler):
         self.wfile.write(body.encode("utf-8", "surrogateescape"))
 
     do_HEAD = do_GET
-
-
-METHODS.update({
-    Message: frozenset("get get_all items keys values get_content_type get_param as_string".split()),
-    Stream: frozenset("write writelines flush close closed".split()),
-})  # fmt: skip
 
 
 class Server(Walked):

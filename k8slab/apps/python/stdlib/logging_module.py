@@ -1,13 +1,16 @@
-"""Python's `logging`, with the lab's time: the records are formatted by Python's own module."""
+"""Python's `logging`, with the lab's time."""
 
 from __future__ import annotations
 
-import logging
+import posixpath
+import string
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING, Any
 
-from k8slab.apps.python.tracebacks import told
-from k8slab.apps.python.values import Module, Walked
+from k8slab.apps.python.attributes import attribute, formatted, set_attribute
+from k8slab.apps.python.limits import bounded_format
+from k8slab.apps.python.tracebacks import summary, told
+from k8slab.apps.python.values import Module, Walked, private_class
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
@@ -18,17 +21,76 @@ PLAIN = "%(levelname)s:%(name)s:%(message)s"
 """As `basicConfig()` has it."""
 
 
-class Record(logging.LogRecord, Walked):
-    """A message on its way; `extra` are further attributes."""
+NAMES = {number: name for name, number in reversed(LEVELS.items())}
+STYLES = {"%": "%(message)s", "{": "{message}", "$": "${message}"}
 
 
-class Form(logging.Formatter, Walked):
-    """`logging.Formatter`, which scripts extend for lines of their own."""
+def level_name(level: Any) -> Any:
+    """`logging.getLevelName`."""
+    return NAMES.get(level, LEVELS.get(level, f"Level {level}"))
 
-    def formatTime(self, record: logging.LogRecord, datefmt: str | None = None) -> str:
-        """The record's time, which is the lab's."""
+
+class Record(Walked):
+    """`logging.LogRecord`. Python's own adds facts about the host's process and threads."""
+
+    msg: Any
+    args: Any
+    levelno: int
+    created: float
+    msecs: int
+    exc_info: Any
+    exc_text: str | None
+
+    def getMessage(self) -> str:
+        """Return the message with its arguments."""
+        return bounded_format(str(self.msg)) % self.args if self.args else str(self.msg)
+
+
+class Form(Walked):
+    """`logging.Formatter`. Python's own resolves the `{}` fields of a format on host objects."""
+
+    _fmt, _sign, _defaults, datefmt = STYLES["%"], "%", None, None
+    default_time_format, default_msec_format = "%Y-%m-%d %H:%M:%S", "%s,%03d"
+
+    def __init__(
+        self, fmt: Any = None, datefmt: Any = None, style: str = "%", validate: bool = True, *, defaults: Any = None
+    ) -> None:
+        if style not in STYLES:
+            raise ValueError("Style must be one of: %,{,$")
+        if fmt and validate and ("%(" if style == "%" else style) not in fmt:
+            raise ValueError(f"Invalid format '{fmt}' for '{style}' style")
+        self._fmt, self._sign, self._defaults, self.datefmt = fmt or STYLES[style], style, defaults, datefmt
+
+    def formatTime(self, record: Record, datefmt: str | None = None) -> str:
+        """Return the record's time, which is the lab's."""
         moment = datetime.fromtimestamp(record.created, UTC)
         return moment.strftime(datefmt) if datefmt else f"{moment:%Y-%m-%d %H:%M:%S},{int(record.msecs):03d}"
+
+    def formatException(self, ei: Any) -> str:
+        """Return the last line of a traceback."""
+        return summary(ei[1]).rstrip("\n")
+
+    def usesTime(self) -> bool:
+        """Return whether the format shows the time."""
+        return "asctime" in self._fmt
+
+    def formatMessage(self, record: Record) -> str:
+        """Fill the format with the record's attributes."""
+        values, form = {**(self._defaults or {}), **attribute(record, "__dict__")}, bounded_format(self._fmt)
+        try:
+            if self._sign == "{":
+                return formatted(form, **values)
+            return form % values if self._sign == "%" else string.Template(form).substitute(values)
+        except KeyError as error:
+            raise ValueError(f"Formatting field not found in record: {error}") from None
+
+    def format(self, record: Any) -> str:
+        """Return the text of a record."""
+        set_attribute(record, "message", record.getMessage())
+        if self.usesTime():
+            set_attribute(record, "asctime", self.formatTime(record, self.datefmt))
+        text = self.formatMessage(record)
+        return text.removesuffix("\n") + "\n" + record.exc_text if record.exc_text else text
 
 
 class Handler:
@@ -57,12 +119,12 @@ class Handler:
 
     close = flush
 
-    def emit(self, record: logging.LogRecord) -> None:
+    def emit(self, record: Record) -> None:
         """Write a record."""
         if record.levelno < self.level:
             return
         try:
-            line = self.formatter.format(record)
+            line = attribute(self.formatter, "format")(record)
         except (TypeError, ValueError, KeyError) as error:  # as in Python, the script goes on
             about = f"Message: {record.msg!r}\nArguments: {record.args!r}"
             self.session.stderr.write(f"--- Logging error ---\n{type(error).__name__}: {error}\n{about}\n")
@@ -74,6 +136,7 @@ class Handler:
 class Logger:
     """`logging.getLogger(name)`."""
 
+    STATIC = ()
     ATTRIBUTES = frozenset(
         "debug info warning warn error critical fatal exception log setLevel addHandler removeHandler handlers level "
         "handle name disabled propagate isEnabledFor getEffectiveLevel hasHandlers getChild".split()
@@ -205,13 +268,18 @@ class Book:
         walker = self.session.walker
         line = getattr(walker.at, "lineno", 1) if walker is not None else 1
         error = walker.handled[-1] if exc_info and walker is not None and walker.handled else exc_info
-        record = Record(
-            name, level, self.session.name, line, message, args, None, walker.frames[-1][0] if walker else ""
-        )
-        record.threadName = getattr(self.session.thread, "name", "MainThread")
-        record.created = self.session.wall / SECOND
-        record.msecs = int(record.created % 1 * 1000)
-        record.process, record.relativeCreated = self.session.shell.pid, self.session.shell.now / 1000
+        if isinstance(args, tuple) and len(args) == 1 and isinstance(args[0], dict) and args[0]:
+            args = args[0]
+        session, record = self.session, Record()
+        file, created = posixpath.basename(session.name), session.wall / SECOND
+        vars(record).update(
+            name=name, msg=message, args=args, levelname=level_name(level), levelno=level, pathname=session.name,
+            filename=file, module=posixpath.splitext(file)[0], exc_info=None, exc_text=None, stack_info=None,
+            lineno=line, funcName=walker.frames[-1][0] if walker else "", created=created,
+            msecs=int(created % 1 * 1000), relativeCreated=session.shell.now / 1000, thread=0x7F0000000000,
+            threadName=getattr(session.thread, "name", "MainThread"), processName="MainProcess",
+            process=session.shell.pid, taskName=None,
+        )  # fmt: skip
         if isinstance(error, BaseException):
             record.exc_info = (type(error), error, None)
             record.exc_text = told(self.session, error, caught=True).rstrip("\n")
@@ -254,8 +322,9 @@ def module(session: Session) -> Module:
     book = Book(session)
     methods = "debug info warning warn error critical fatal exception log".split()
     return Module(
-        "logging", basicConfig=book.configure, getLogger=book.logger, Formatter=Form, FileHandler=book.file,
-        StreamHandler=lambda stream=None: Handler(session, stream), getLevelName=logging.getLevelName,
+        "logging", basicConfig=book.configure, getLogger=book.logger, Formatter=private_class("Formatter", Form),
+        FileHandler=book.file,
+        StreamHandler=lambda stream=None: Handler(session, stream), getLevelName=level_name,
         LogRecord=lambda name, level, pathname="", lineno=0, msg="", args=(), exc_info=None, *_, **__: book.record(
             name, level, msg, args, exc_info),
         disable=lambda level=50: book.root.setLevel(level + 1), root=book.root, Logger=Logger,

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import calendar
 import datetime
-import hashlib
 import io
 import json
 import math
@@ -14,9 +13,9 @@ import string
 import time
 import uuid
 from collections.abc import Callable, Iterator, MutableMapping
-from functools import partial
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from k8slab.apps.python.allowlist import METHODS, from_host
 from k8slab.apps.python.limits import MAX_LENGTH, Bulk, Unfollowed, bearable
 from k8slab.apps.python.loop_shortcuts import Open
 from k8slab.apps.python.stdlib import (
@@ -30,7 +29,7 @@ from k8slab.apps.python.stdlib import (
     urllib_module,
     utility_modules,
 )
-from k8slab.apps.python.values import METHODS, Module
+from k8slab.apps.python.values import Module
 from k8slab.runtime.numbers_text import encoded_length
 from k8slab.runtime.outcome import Leave
 from k8slab.runtime.system_files import BUILD, KERNEL
@@ -41,10 +40,6 @@ if TYPE_CHECKING:
     from k8slab.shell.run import Shell
 
 
-METHODS.update({
-    time.struct_time: frozenset("tm_year tm_mon tm_mday tm_hour tm_min tm_sec tm_wday tm_yday tm_isdst".split()),
-    uuid.UUID: frozenset(("hex", "int", "version")),
-})  # fmt: skip
 FROZEN = {11: 679, 12: 685}
 """The line of Python's `os` that a traceback names for a variable that is not there."""
 
@@ -57,6 +52,7 @@ class Version(NamedTuple):
     micro: int
     releaselevel: str = "final"
     serial: int = 0
+    ATTRIBUTES = ()  # type: ignore[misc]
 
 
 class Machine(NamedTuple):
@@ -67,6 +63,7 @@ class Machine(NamedTuple):
     release: str
     version: str
     machine: str
+    ATTRIBUTES = ()  # type: ignore[misc]
 
     def __repr__(self) -> str:
         return "posix.uname_result(" + ", ".join(f"{name}={value!r}" for name, value in self._asdict().items()) + ")"
@@ -81,11 +78,13 @@ class Status(NamedTuple):
     st_size: int
     st_mtime: float
     st_ctime: float
+    ATTRIBUTES = ()  # type: ignore[misc]
 
 
 class Environment(dict[str, str]):
     """`os.environ`; what is set there is seen by the commands that the script starts."""
 
+    ATTRIBUTES = ()
     shell: Shell
 
     def __missing__(self, name: str) -> Any:
@@ -242,11 +241,11 @@ def _path(session: Session) -> Module:
         return session.load("os").names["stat"](path)
 
     return Module(
-        "posixpath", exists=session.exists, isfile=is_file, join=posixpath.join, basename=posixpath.basename,
-        isdir=lambda path: session.exists(path) and not is_file(path), dirname=posixpath.dirname,
+        "posixpath", exists=session.exists, isfile=is_file, **from_host(posixpath),
+        isdir=lambda path: session.exists(path) and not is_file(path),
         getsize=lambda path: status(path).st_size,
-        splitext=posixpath.splitext, split=posixpath.split, abspath=files.path,
-        normpath=posixpath.normpath, isabs=posixpath.isabs, relpath=posixpath.relpath,
+        abspath=lambda path: files.path(str(path)),
+        relpath=lambda path, start=".": posixpath.relpath(files.path(str(path)), files.path(str(start))),
         realpath=lambda path: files.files.real(files.path(str(path))),
         islink=lambda path: files.files.stat(files.path(str(path))).is_link,
         getmtime=lambda path: status(path).st_mtime,
@@ -324,14 +323,20 @@ def _time(session: Session) -> Module:
         ctime=lambda seconds=None: form("%a %b %e %H:%M:%S %Y", parts(seconds)), perf_counter=since, monotonic=since,
         asctime=lambda moment=None: form("%a %b %e %H:%M:%S %Y", moment), process_time=since,
         mktime=calendar.timegm, timezone=0, tzname=("UTC", "UTC"), tzset=lambda: None,
-        strptime=time.strptime,
+        **from_host(time),
         time_ns=lambda: (session.shell.wall + session.shell.now) * 1000,
     )  # fmt: skip
 
 
 def _datetime(session: Session) -> Module:
     class Moment(datetime.datetime):
+        ATTRIBUTES = ()
         STATIC = ("now", "utcnow", "today", "fromtimestamp", "fromisoformat", "strptime", "min", "max", "combine")
+
+        @classmethod
+        def fromtimestamp(cls, timestamp: float, tz: Any = None) -> Moment:
+            found = super().fromtimestamp(timestamp, tz or datetime.UTC)  # a container does not have the host's zone
+            return found if tz else found.replace(tzinfo=None)
 
         @classmethod
         def now(cls, tz: Any = None) -> Moment:
@@ -348,6 +353,7 @@ def _datetime(session: Session) -> Module:
             return f"datetime.{super().__repr__()}"
 
     class Day(datetime.date):
+        ATTRIBUTES = ()
         STATIC = ("today", "fromisoformat", "fromordinal")
 
         @classmethod
@@ -359,18 +365,21 @@ def _datetime(session: Session) -> Module:
         "datetime",
         datetime=Moment,
         date=Day,
-        time=datetime.time,
-        timedelta=datetime.timedelta,
-        timezone=datetime.timezone,
-        UTC=datetime.UTC,
+        **from_host(datetime),
     )
 
 
 def _random(session: Session) -> Module:
     source = session.random
-    names = "random randint choice uniform shuffle sample choices gauss randrange seed getrandbits expovariate"
-    drawn = {name: getattr(source, name) for name in names.split()}
-    return Module("random", Random=random.Random, SystemRandom=lambda: Module("random", **drawn), **drawn)
+
+    def seed(a: Any = None) -> None:
+        source.seed(source.random() if a is None else a)  # the host's entropy would differ in a replay
+
+    drawn = {"seed": seed, **{name: getattr(source, name) for name in sorted(METHODS[random.Random])}}
+    return Module(
+        "random", Random=lambda x=None: random.Random(source.random() if x is None else x),
+        SystemRandom=lambda: Module("random", **drawn), **drawn,
+    )  # fmt: skip
 
 
 def _json(session: Session) -> Module:
@@ -379,14 +388,14 @@ def _json(session: Session) -> Module:
         return json.dumps(value, **options)
 
     return Module(
-        "json", dumps=dumps, loads=json.loads, load=lambda file: json.loads(file.read()),
-        JSONDecodeError=json.JSONDecodeError, decoder=Module("json.decoder", JSONDecodeError=json.JSONDecodeError),
+        "json", dumps=dumps, **from_host(json), load=lambda file: json.loads(file.read()),
+        decoder=Module("json.decoder", JSONDecodeError=json.JSONDecodeError),
         dump=lambda value, file, **options: file.write(dumps(value, **options)),
     )  # fmt: skip
 
 
-def _unless_open(action: Callable[..., Any], value: Any, *more: Any) -> Any:
-    return value if isinstance(value, Open) else action(value, *more)
+def _unless_open(action: Callable[..., Any]) -> Callable[..., Any]:
+    return lambda value, *more: value if isinstance(value, Open) else action(value, *more)
 
 
 def _math(session: Session) -> Module:
@@ -398,17 +407,13 @@ def _math(session: Session) -> Module:
 
         return call
 
-    names = {name: value for name, value in vars(math).items() if not name.startswith("_")}
-    names |= {name: partial(_unless_open, names[name]) for name in ("sqrt", "sin", "cos", "log")}
+    names = from_host(math)
+    names |= {name: _unless_open(names[name]) for name in ("sqrt", "sin", "cos", "log")}
     return Module("math", **{**names, **{name: bounded(getattr(math, name)) for name in ("factorial", "comb", "perm")}})
 
 
 def _uuid(session: Session) -> Module:
-    return Module("uuid", UUID=uuid.UUID, uuid4=lambda: uuid.UUID(int=session.random.getrandbits(128), version=4))
-
-
-def _hashlib(session: Session) -> Module:
-    return Module("hashlib", **{name: getattr(hashlib, name) for name in ("md5", "sha1", "sha256", "sha384", "sha512")})
+    return Module("uuid", **from_host(uuid), uuid4=lambda: uuid.UUID(int=session.random.getrandbits(128), version=4))
 
 
 def _platform(session: Session) -> Module:
@@ -428,7 +433,7 @@ def _re(session: Session) -> Module:
 
 MODULES: dict[str, Callable[[Session], Module]] = {
     "os": _os, "os.path": _path, "sys": _sys, "time": _time, "datetime": _datetime, "random": _random, "json": _json,
-    "math": _math, "signal": signal_module.module, "uuid": _uuid, "hashlib": _hashlib, "platform": _platform, "re": _re,
+    "math": _math, "signal": signal_module.module, "uuid": _uuid, "platform": _platform, "re": _re,
     **pure_modules.MODULES, **urllib_module.MODULES, **subprocess_module.MODULES, **threading_module.MODULES, **asyncio_module.MODULES, **class_helpers.MODULES,
     **pathlib_module.MODULES, **utility_modules.MODULES,
 }  # fmt: skip

@@ -159,7 +159,7 @@ class Path:
 
     def relative_to(self, other: Any) -> Path:
         """The way from another path."""
-        return self._with(posixpath.relpath(self.text, str(other)))
+        return self._with(posixpath.relpath(self._full, self.session.shell.path(str(other))))
 
 
 def _pathlib(session: Session) -> Module:

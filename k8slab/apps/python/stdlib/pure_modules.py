@@ -3,45 +3,68 @@
 from __future__ import annotations
 
 import base64
-import collections
-import copy
+import binascii
+import bisect
+import calendar
+import csv
+import difflib
 import fnmatch
+import fractions
 import functools
+import hashlib
+import heapq
+import hmac
+import html
+import io
+import ipaddress
 import itertools
-import operator
 import posixpath
+import stat
 import statistics
 import string
+import struct
 import textwrap
-import typing
+import urllib.parse
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Any
+from types import ModuleType
+from typing import TYPE_CHECKING, Any, NamedTuple
 
+from k8slab.apps.python import substitutes
+from k8slab.apps.python.allowlist import from_host
 from k8slab.apps.python.stdlib import argparse_module, logging_module, subprocess_module
-from k8slab.apps.python.stdlib.class_helpers import Record
-from k8slab.apps.python.values import Module
+from k8slab.apps.python.values import Function, Module, Walked
 
 if TYPE_CHECKING:
     from k8slab.apps.python.session import Session
 
 
-Usage = collections.namedtuple("usage", "total used free")  # type: ignore[name-match]
+class Usage(NamedTuple):
+    """`shutil.disk_usage(path)`."""
+
+    total: int
+    used: int
+    free: int
+    ATTRIBUTES = ()  # type: ignore[misc]
 
 
-def _plain(name: str, source: Any, names: str) -> Callable[[Session], Module]:
-    def make(session: Session) -> Module:
-        return Module(name, **{each: getattr(source, each) for each in names.split()})
-
-    return make
+Usage.__name__ = "usage"
 
 
 def _functools(session: Session) -> Module:
     def wraps(wrapped: Any) -> Callable[[Any], Any]:
-        # Python's copies all that a function holds, which here is what it does.
-        return lambda wrapper: functools.update_wrapper(wrapper, wrapped, ("__name__",), ())
+        # Python's copies all that a function holds, and changes any object that it is given.
+        def rename(wrapper: Any) -> Any:
+            if isinstance(wrapper, Function | Walked):
+                vars(wrapper)["__name__"] = str(getattr(wrapped, "__name__", "wrapper"))
+            return wrapper
 
-    names = "partial reduce lru_cache cache"
-    return Module("functools", wraps=wraps, **{each: getattr(functools, each) for each in names.split()})
+        return rename
+
+    def cached(*given: Any, **options: Any) -> Any:
+        made = functools.lru_cache(*given, **options)
+        return made if given and callable(given[0]) else functools.partial(made)
+
+    return Module("functools", **from_host(functools), lru_cache=cached, wraps=wraps)
 
 
 def _fcntl(session: Session) -> Module:
@@ -104,23 +127,19 @@ def _glob(session: Session) -> Module:
     return Module("glob", glob=found, iglob=found)
 
 
-TYPES = (
-    "Any Dict List Optional Tuple Union Set Callable Iterator Iterable Sequence Type Generator Awaitable NoReturn "
-    "Literal ClassVar Final Mapping TypeVar cast Annotated DefaultDict FrozenSet"
-)
-LETTERS = "ascii_letters ascii_lowercase ascii_uppercase"
-STEPS = "chain count cycle islice product permutations combinations repeat zip_longest groupby accumulate"
+_UNCHANGED = (
+    base64, binascii, bisect, calendar, csv, difflib, fnmatch, fractions, hashlib, heapq, hmac, html, io, ipaddress,
+    itertools, stat, statistics, string, struct, textwrap, urllib.parse,
+)  # fmt: skip
+
+
+def _unchanged(source: ModuleType) -> Callable[[Session], Module]:
+    return lambda _: Module(source.__name__, **from_host(source))
+
+
 MODULES: dict[str, Callable[[Session], Module]] = {
     "logging": logging_module.module, "argparse": argparse_module.module, "shutil": _shutil, "glob": _glob,
-    "functools": _functools, "fcntl": _fcntl,
-    "operator": _plain("operator", operator, "itemgetter attrgetter add mul sub truediv"),
-    "statistics": _plain("statistics", statistics, "mean median stdev pstdev mode variance quantiles"),
-    "textwrap": _plain("textwrap", textwrap, "dedent indent fill wrap shorten"),
-    "copy": _plain("copy", copy, "copy deepcopy"),
-    "typing": lambda _: Module("typing", NamedTuple=Record, **{each: getattr(typing, each) for each in TYPES.split()}),
-    "string": _plain("string", string, f"{LETTERS} digits punctuation printable Template"),
-    "base64": _plain("base64", base64, "b64encode b64decode urlsafe_b64encode urlsafe_b64decode encodebytes"),
-    "collections": _plain("collections", collections, "Counter OrderedDict defaultdict deque namedtuple"),
-    "itertools": _plain("itertools", itertools, STEPS),
+    "functools": _functools, "fcntl": _fcntl, **substitutes.MODULES,
+    **{source.__name__: _unchanged(source) for source in _UNCHANGED},
 }  # fmt: skip
 """By name: what makes a module for a session."""

@@ -6,8 +6,9 @@ import re
 from typing import Any
 
 from k8slab import patterns
+from k8slab.apps.python.allowlist import from_host
 from k8slab.apps.python.limits import Unfollowed
-from k8slab.apps.python.values import METHODS, Module
+from k8slab.apps.python.values import Module
 
 
 def compiled(pattern: Any, flags: int = 0) -> Any:
@@ -35,10 +36,4 @@ def module() -> Module:
     names = "search match fullmatch findall finditer sub subn split"
     made = {name: function(name) for name in names.split()}
     flags = {"I": 2, "IGNORECASE": 2, "M": 8, "MULTILINE": 8, "S": 16, "DOTALL": 16}
-    return Module("re", compile=compiled, escape=re.escape, **flags, **made)
-
-
-METHODS[type(patterns.compiled("a"))] = frozenset(
-    "search match fullmatch findall finditer sub subn split pattern".split()
-)
-METHODS[type(patterns.compiled("a").match("a"))] = frozenset("group groups groupdict start end span string".split())
+    return Module("re", compile=compiled, **from_host(re), **flags, **made)

@@ -7,8 +7,9 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
 from k8slab.apps.common.cpu_bound import CORE
+from k8slab.apps.python.allowlist import from_host
 from k8slab.apps.python.server_state import Heap
-from k8slab.apps.python.values import Module
+from k8slab.apps.python.values import Module, ScriptInterrupt
 from k8slab.runtime.outcome import FOREVER, Interrupted, Leave
 from k8slab.runtime.signals import NAMES, PENDING, SIGNALS, is_fatal
 from k8slab.sim.clock import SECOND
@@ -68,7 +69,7 @@ class Signals:
             action(int(number), None)
             self.share()
         elif action is None and number == INT:
-            raise KeyboardInterrupt
+            raise ScriptInterrupt
         elif action != signal.SIG_IGN and is_fatal(number) and not (self.first and self.shell.pid == 1):
             raise Leave(128 + number)
 
@@ -141,8 +142,8 @@ def module(session: Session) -> Module:
     """`import signal`."""
     own = session.signals
     return Module(
-        "signal", SIG_DFL=signal.SIG_DFL, SIG_IGN=signal.SIG_IGN, Signals=signal.Signals, signal=own.handle,
-        pause=own.pause, alarm=own.alarm, raise_signal=own.deliver, strsignal=signal.strsignal,
+        "signal", **from_host(signal), signal=own.handle,
+        pause=own.pause, alarm=own.alarm, raise_signal=own.deliver,
         getsignal=lambda number: own.actions.get(number, signal.SIG_DFL),
         # Not every machine that a lab runs on has all of Linux's signals.
         **{f"SIG{name}": getattr(signal, f"SIG{name}", number) for name, number in SIGNALS.items()},

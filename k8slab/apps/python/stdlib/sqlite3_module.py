@@ -13,14 +13,15 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any
 
 from k8slab.apps.common.sqlite_guard import GuardedConnection
+from k8slab.apps.python.allowlist import offer
 from k8slab.apps.python.limits import Busy
-from k8slab.apps.python.values import METHODS, Module
+from k8slab.apps.python.values import Module
 from k8slab.apps.sql.engine import MAX_SIZE, MAX_TURNS, PAGE, STEPS
 
 if TYPE_CHECKING:
     from k8slab.apps.python.session import Session
 
-METHODS[sqlite3.Row] = frozenset(("keys",))
+offer(sqlite3.Row, "keys")
 READS = re.compile(r"\s*(select|pragma|explain|values|with\b(?!.*\b(insert|update|delete)\b))", re.I | re.S)
 ERRORS = (
     "Error Warning DatabaseError OperationalError IntegrityError ProgrammingError InterfaceError DataError "

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.apps.python.limits import Busy, Unfollowed, ordinary
 from k8slab.apps.python.tracebacks import told
-from k8slab.apps.python.values import Module, Walked
+from k8slab.apps.python.values import Module, Walked, private_class
 from k8slab.runtime.outcome import FOREVER, Job, Leave
 from k8slab.sim.clock import SECOND
 
@@ -144,7 +144,7 @@ class Thread(Walked):
         self._task: Task | None = None
 
     session: Any = None
-    made = [0]
+    made: list[int]
     kind = "Thread"
 
     def run(self) -> None:
@@ -197,6 +197,7 @@ class Thread(Walked):
 class Lock:
     """`Lock`, `RLock`, `Semaphore` and `Condition`: nobody else is there while one holds them."""
 
+    STATIC = ()
     ATTRIBUTES = frozenset("acquire release locked notify notify_all wait".split())
 
     def acquire(self, blocking: bool = True, timeout: float = -1) -> bool:
@@ -429,7 +430,7 @@ def _wait(futures: Any, *more: Any, **options: Any) -> tuple[set[Any], set[Any]]
 
 
 def _thread_of(session: Session, name: str, kind: str) -> Any:
-    return type(name, (Thread,), {"session": session, "made": [0], "kind": kind, "__module__": "threading"})
+    return private_class(name, Thread, session=session, made=[0], kind=kind, __module__="threading")
 
 
 def _threading(session: Session) -> Module:

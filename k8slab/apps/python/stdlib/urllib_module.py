@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any
 from k8slab.apps.python.stdlib import socket_module
 from k8slab.apps.python.stdlib.http_server import Files, Handler, Server
 from k8slab.apps.python.stdlib.socket_module import failure
-from k8slab.apps.python.values import METHODS, Module, Walked
+from k8slab.apps.python.values import Module, Walked, private_class
 from k8slab.commands.network.http_client import headers_of
 from k8slab.runtime.exchange import EMPTY, Answer, HTTPRequest, responses
 from k8slab.sim.clock import MILLISECOND, SECOND
@@ -21,10 +21,6 @@ if TYPE_CHECKING:
     from k8slab.apps.python.session import Session
 
 MOVED = (301, 302, 303, 307, 308)
-METHODS.update({
-    HTTPStatus: frozenset(("name", "value", "phrase")),
-    urllib.parse.ParseResult: frozenset(("hostname", "port", "username", "password", "geturl")),
-})  # fmt: skip
 
 
 class URLError(OSError):
@@ -102,6 +98,7 @@ class HTTPError(URLError):
 class Asked:
     """`urllib.request.Request`."""
 
+    STATIC = ()
     ATTRIBUTES = frozenset(("full_url", "data", "headers", "get_method", "add_header"))
 
     def __init__(
@@ -167,21 +164,18 @@ def _error(session: Session) -> Module:
     return Module("urllib.error", URLError=URLError, HTTPError=HTTPError)
 
 
-def _parse(session: Session) -> Module:
-    names = "quote unquote urlencode urljoin urlparse urlsplit parse_qs parse_qsl quote_plus unquote_plus urlunparse"
-    return Module("urllib.parse", **{name: getattr(urllib.parse, name) for name in names.split()})
-
-
 def _urllib(session: Session) -> Module:
-    return Module("urllib", request=_request(session), error=_error(session), parse=_parse(session))
+    return Module("urllib", request=_request(session), error=_error(session), parse=session.load("urllib.parse"))
 
 
 def _server(session: Session) -> Module:
-    kind = type("HTTPServer", (Server,), {"session": session})
+    kind = private_class("HTTPServer", Server, session=session)
+    handler = private_class("BaseHTTPRequestHandler", Handler, responses=dict(Handler.responses))
+    files = private_class("SimpleHTTPRequestHandler", Files, handler)
     return Module(
-        "http.server", BaseHTTPRequestHandler=Handler, SimpleHTTPRequestHandler=Files, HTTPStatus=HTTPStatus,
+        "http.server", BaseHTTPRequestHandler=handler, SimpleHTTPRequestHandler=files, HTTPStatus=HTTPStatus,
         **dict.fromkeys(("HTTPServer", "ThreadingHTTPServer", "TCPServer", "ThreadingTCPServer"), kind),
-        ThreadingMixIn=type("ThreadingMixIn", (Walked,), {}),
+        ThreadingMixIn=private_class("ThreadingMixIn", Walked),
     )  # fmt: skip
 
 
@@ -223,13 +217,13 @@ def _client(session: Session) -> Module:
         return lambda *given, **options: Connection(session, scheme, *given, **options)
 
     return Module(
-        "http.client", HTTPConnection=made("http"), HTTPSConnection=made("https"), responses=responses,
+        "http.client", HTTPConnection=made("http"), HTTPSConnection=made("https"), responses=dict(responses),
         RemoteDisconnected=RemoteDisconnected, HTTPException=RemoteDisconnected,
     )  # fmt: skip
 
 
 MODULES: dict[str, Callable[[Session], Module]] = {
-    "urllib": _urllib, "urllib.request": _request, "urllib.error": _error, "urllib.parse": _parse,
+    "urllib": _urllib, "urllib.request": _request, "urllib.error": _error,
     "socket": socket_module.module,
     "http": _http, "http.client": _client, "http.server": _server, "socketserver": _server,
 }  # fmt: skip

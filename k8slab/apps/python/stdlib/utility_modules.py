@@ -3,35 +3,20 @@
 from __future__ import annotations
 
 import base64
-import binascii
-import bisect
-import calendar
 import configparser
-import csv
 import decimal
-import difflib
-import errno
-import fnmatch
-import fractions
 import gzip
-import heapq
-import hmac
-import html
-import io
-import ipaddress
 import pprint
 import shlex
-import stat
-import string
-import struct
 import tomllib
 import zlib
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
+from k8slab.apps.python.allowlist import from_host
 from k8slab.apps.python.limits import MAX_LENGTH, MAX_TEXT, Unfollowed
 from k8slab.apps.python.tracebacks import summary, told
-from k8slab.apps.python.values import METHODS, Module, Walked
+from k8slab.apps.python.values import Module, Walked
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
@@ -41,27 +26,6 @@ Maker = Callable[["Session"], Module]
 MAX_DIGITS = 2000
 SHARED_KIB = 5600
 """Of Python's own files, which are in its memory as well."""
-METHODS.update({
-    io.StringIO: frozenset("getvalue write read readline readlines seek close tell truncate".split()),
-    io.BytesIO: frozenset("getvalue write read readline readlines seek close tell truncate".split()),
-    decimal.Decimal: frozenset("quantize sqrt as_integer_ratio normalize ln exp to_integral_value".split()),
-    fractions.Fraction: frozenset(("numerator", "denominator", "limit_denominator")),
-    type(csv.writer(io.StringIO())): frozenset(("writerow", "writerows")),
-    csv.DictWriter: frozenset(("writerow", "writerows", "writeheader")),
-    csv.DictReader: frozenset(("fieldnames",)),
-    configparser.ConfigParser: frozenset(
-        "read read_string sections get getint getfloat getboolean has_option has_section items".split()
-    ),
-    string.Template: frozenset(("substitute", "safe_substitute")),
-    configparser.SectionProxy: frozenset("get getint getboolean items keys".split()),
-    type(hmac.new(b"", digestmod="md5")): frozenset(("hexdigest", "digest", "update")),
-    ipaddress.IPv4Address: frozenset("is_private is_loopback version".split()),
-    ipaddress.IPv4Network: frozenset("hosts num_addresses netmask network_address broadcast_address prefixlen".split()),
-})  # fmt: skip
-
-
-def _plain(name: str, source: Any, names: str, **more: Any) -> Maker:
-    return lambda _: Module(name, **{each: getattr(source, each) for each in names.split()}, **more)
 
 
 class Context(Walked):
@@ -80,10 +44,7 @@ class Context(Walked):
 
 
 def _decimal(session: Session) -> Module:
-    held = decimal.getcontext().copy()
-    session.undo.append(lambda: decimal.setcontext(held))
-    names = "Decimal ROUND_HALF_UP ROUND_DOWN ROUND_UP ROUND_HALF_EVEN InvalidOperation"
-    return _plain("decimal", decimal, names, getcontext=Context)(session)
+    return Module("decimal", **from_host(decimal), getcontext=Context)
 
 
 def _traceback(session: Session) -> Module:
@@ -137,7 +98,7 @@ def _unpacked(packed: bytes) -> bytes:
 
 
 def _zlib(session: Session) -> Module:
-    return _plain("zlib", zlib, "crc32 adler32 compress error", decompress=_unpacked)(session)
+    return Module("zlib", **from_host(zlib), decompress=_unpacked)
 
 
 def _gzip(session: Session) -> Module:
@@ -181,6 +142,14 @@ def _resource(session: Session) -> Module:
 
 def _settings(session: Session) -> Module:
     class Parser(configparser.ConfigParser):
+        ATTRIBUTES, STATIC = ("read",), ()
+
+        def __init__(self, *args: Any, **named: Any) -> None:
+            # These options name attributes of the parser, or receive its internal objects.
+            if len(args) > 1 or {"converters", "dict_type"} & named.keys() or named.get("interpolation") is not None:
+                raise Unfollowed("this option of ConfigParser")
+            super().__init__(*args, **named)
+
         def read(self, filenames: Any, encoding: Any = None) -> list[str]:  # type: ignore[override]
             """Read those of the container's files that are there."""
             names = [str(each) for each in (filenames if isinstance(filenames, list) else [filenames])]
@@ -188,7 +157,15 @@ def _settings(session: Session) -> Module:
                 self.read_string(session.read(name), name)
             return list(filter(session.exists, names))
 
-    return _plain("configparser", configparser, "Error NoSectionError NoOptionError", ConfigParser=Parser)(session)
+    errors = (configparser.Error, configparser.NoSectionError, configparser.NoOptionError)
+    return Module("configparser", ConfigParser=Parser, **{each.__name__: each for each in errors})
+
+
+def _split(text: str, comments: bool = False, posix: bool = True) -> list[str]:
+    """`shlex.split`. Up to Python 3.11 the real one reads the host's standard input when it is given None."""
+    if not isinstance(text, str):
+        raise ValueError("s argument must be a string")
+    return shlex.split(text, comments, posix)
 
 
 def _nothing(name: str, **names: Any) -> Maker:
@@ -200,7 +177,7 @@ def _pretty(session: Session) -> Module:
     def shown(value: Any, *more: Any, **options: Any) -> None:
         session.stdout.write(pprint.pformat(value, *more, **options) + "\n")
 
-    return Module("pprint", pprint=shown, pformat=pprint.pformat)
+    return Module("pprint", pprint=shown, **from_host(pprint))
 
 
 def _done(*_: Any, **__: Any) -> None:
@@ -208,28 +185,17 @@ def _done(*_: Any, **__: Any) -> None:
 
 
 MODULES: dict[str, Maker] = {
-    "io": _plain("io", io, "StringIO BytesIO"), "html": _plain("html", html, "escape unescape"),
-    "csv": _plain("csv", csv, "reader writer DictReader DictWriter QUOTE_ALL QUOTE_MINIMAL"),
-    "hmac": _plain("hmac", hmac, "new compare_digest"), "struct": _plain("struct", struct, "pack unpack calcsize"),
-    "heapq": _plain("heapq", heapq, "heappush heappop heapify nlargest nsmallest heappushpop"),
-    "bisect": _plain("bisect", bisect, "bisect bisect_left bisect_right insort"),
-    "fnmatch": _plain("fnmatch", fnmatch, "fnmatch fnmatchcase filter"),
-    "shlex": _plain("shlex", shlex, "split quote join"), "zlib": _zlib, "gzip": _gzip,
-    "binascii": _plain("binascii", binascii, "hexlify unhexlify"),
-    "difflib": _plain("difflib", difflib, "get_close_matches unified_diff"),
-    "calendar": _plain("calendar", calendar, "month isleap monthrange day_name month_name"),
-    "fractions": _plain("fractions", fractions, "Fraction"),
-    "ipaddress": _plain("ipaddress", ipaddress, "ip_address ip_network IPv4Address IPv4Network"),
+    "shlex": lambda _: Module("shlex", **from_host(shlex), split=_split), "zlib": _zlib, "gzip": _gzip,
     "configparser": _settings, "pwd": _accounts,
-    "errno": _plain("errno", errno, "ENOENT EACCES EEXIST ECONNREFUSED EPERM EADDRINUSE"),
+    "errno": _nothing("errno", EPERM=1, ENOENT=2, EACCES=13, EEXIST=17, EADDRINUSE=98, ECONNREFUSED=111),
     "decimal": _decimal, "sqlite3": _sqlite,
     "traceback": _traceback, "secrets": _secrets, "atexit": _atexit, "getpass": _people,
     "pprint": _pretty, "types": _nothing("types", SimpleNamespace=Namespace),
     "gc": _nothing("gc", collect=lambda *_: 0, enable=_done, disable=_done),
     "warnings": _nothing("warnings", filterwarnings=_done, simplefilter=_done, warn=_done),
     "ssl": _nothing("ssl", create_default_context=Namespace, _create_unverified_context=Namespace, CERT_NONE=0),
-    "resource": _resource, "stat": _plain("stat", stat, "S_IMODE S_ISDIR S_ISREG filemode"),
-    "tomllib": _plain("tomllib", tomllib, "loads", load=lambda file: tomllib.loads(file.read().decode())),
+    "resource": _resource,
+    "tomllib": _nothing("tomllib", **from_host(tomllib), load=lambda file: tomllib.loads(file.read().decode())),
     "__future__": _nothing("__future__", annotations=None, print_function=None, division=None),
     "collections.abc": _nothing(
         "collections.abc", **dict.fromkeys(("Mapping", "Iterable", "Callable", "Sequence"), object)
