@@ -396,7 +396,8 @@ class Execution:
 
     def is_lost(self, outcome: Outcome, now: int) -> bool:
         """Whether a run has used up its steps before `now`, with no turn of a loop from which another could go on."""
-        return outcome.spent and self._point is None and self.started + (outcome.again_at or 0) <= now
+        stopped = outcome.spent and outcome.again_at is not None
+        return stopped and self._point is None and self.started + outcome.again_at <= now
 
     def _foreseen(self, limit: int) -> int:
         """How far its story can be told: what others write into its files is known for the near future only."""

@@ -17,6 +17,7 @@ from k8slab.containers.execution import EXEC_LIMIT, LOOK_AHEAD, NAMED
 from k8slab.containers.resource_usage import SHELL_MEMORY, Consumption, grows_to
 from k8slab.containers.webserver import respond
 from k8slab.runtime.appended_files import whole
+from k8slab.runtime.budget import REQUEST_STEPS, Budget, OutOfMemory, OutOfSteps
 from k8slab.runtime.console import INTERRUPT
 from k8slab.runtime.crash import crashed
 from k8slab.runtime.exchange import CHANGING, EMPTY, OTHER, OUT_OF_MEMORY, REFUSED, Answer, HTTPRequest
@@ -89,7 +90,7 @@ class Process(Consumption):
         if fatal is not None and (outcome.exit_at is None or fatal <= outcome.exit_at):
             return Ending(self.started + fatal, 137, "OOMKilled"), None
         if outcome.exit_at is not None:
-            return _ending(self.started + outcome.exit_at, outcome.code), None
+            return _ending(self.started + outcome.exit_at, OUT_OF_MEMORY if outcome.killed else outcome.code), None
         if outcome.again_at is not None:
             return None, self._again(outcome)
         return self._served_ending(outcome, memory_limit), None
@@ -217,14 +218,19 @@ class Process(Consumption):
             return Answer(200)
         if self._unhealthy(program, now):
             return Answer(500)
+        budget = Budget(REQUEST_STEPS)
         try:
-            answer = respond(self, program, request, now)
+            answer = respond(self, program, request, now, budget)
+        except OutOfMemory as error:
+            answer = Answer(EMPTY, log=(str(error),), exits=OUT_OF_MEMORY)
+        except OutOfSteps as error:
+            answer = Answer(500 if request.protocol == "http" else OTHER, f"{error}\n", log=(str(error),))
         except Exception as error:
             said = crashed(self.image or "the server", error)
             answer = Answer(500 if request.protocol == "http" else OTHER, said + "\n", log=(said,))
         if noted:
             self.note(answer, now)
-        return answer
+        return answer._replace(steps=answer.steps + budget.steps) if budget.steps else answer
 
     def places(self, port: int, now: int) -> list[str]:
         """The addresses at which its server has a port open, where a configuration that it has read says so."""

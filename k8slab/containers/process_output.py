@@ -8,6 +8,7 @@ from k8slab.apps.common.startup_errors import unwritable
 from k8slab.containers.execution import Execution, when
 from k8slab.containers.images.variables import versions
 from k8slab.containers.webserver import site_of
+from k8slab.runtime.budget import OverBudget
 from k8slab.runtime.crash import crashed
 from k8slab.runtime.exchange import Answer, Talker
 from k8slab.runtime.mounts import room
@@ -117,6 +118,8 @@ class Speech(Execution):
             return []
         try:
             lines = server.told(site_of(self, until))
+        except OverBudget as error:
+            return [(self.started, str(error))]
         except Exception as error:
             return [(self.started, crashed(self.image, error))]
         return [(self.started + at - self.wall, line) for at, line in lines]

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from k8slab.apps.common.bitnami import settled
 from k8slab.containers.images.variables import versions
+from k8slab.runtime.budget import Budget
 from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Site
 from k8slab.runtime.mounts import mount_of
 from k8slab.runtime.origin import Origin, own_address
@@ -28,7 +29,7 @@ CLEAR = (
 """Servers that speak no TLS, unless on a port that is meant for it."""
 
 
-def respond(process: Process, program: Program, request: HTTPRequest, now: int) -> Answer:
+def respond(process: Process, program: Program, request: HTTPRequest, now: int, budget: Budget) -> Answer:
     """What a program that is up answers."""
     if program.tls and not request.tls and request.protocol == "http":
         return Answer(400, PLAIN, (("Content-Type", "text/plain; charset=utf-8"),))
@@ -36,7 +37,7 @@ def respond(process: Process, program: Program, request: HTTPRequest, now: int) 
         return Answer(OTHER)
     server = server_of(program, Origin(process.image, process.line(now, request.port)), process.env)
     if server is not None:
-        return server.answer(request, site_of(process, now))
+        return server.answer(request, site_of(process, now, budget))
     files = process.files_at(now)
     if request.protocol != "http":
         return Answer(OTHER)
@@ -50,7 +51,7 @@ def respond(process: Process, program: Program, request: HTTPRequest, now: int) 
     return Answer(status, program.body if status == 200 else "", log=(line,) if program.stand_in else ())
 
 
-def site_of(process: Execution, now: int) -> Site:
+def site_of(process: Execution, now: int, budget: Budget | None = None) -> Site:
     """What a server has around it."""
 
     def versions(path: str) -> list[tuple[int, str | None]]:
@@ -67,7 +68,9 @@ def site_of(process: Execution, now: int) -> Site:
     ask = partial(process.ask_with, files) if process.ask else None
     env = settled(process.env, process.image)
     volumes = tuple(mount.path.rstrip("/") + "/" for mount in process.mounts if mount.whole)
-    return Site(env, files, wall, process.wall, process.served, ask, process.kept, versions, volumes, before, read_only)
+    return Site(
+        env, files, wall, process.wall, process.served, ask, process.kept, versions, volumes, before, read_only, budget
+    )
 
 
 def _page(process: Execution, text: str, status: int) -> Answer:

@@ -7,6 +7,8 @@ from collections.abc import Callable, Mapping
 from http import HTTPStatus
 from typing import Any, NamedTuple, Protocol, runtime_checkable
 
+from k8slab.runtime.budget import REQUEST_STEPS, Budget
+
 OUT_OF_MEMORY = -9
 """In place of the code with which a request ends a program: the kernel does, for the memory that it took."""
 REFUSED, NO_NAME, NO_ANSWER, OTHER, UNTRUSTED, OUTDATED, EMPTY = 0, -1, -2, -3, -4, -5, -6
@@ -95,6 +97,7 @@ class Answer(NamedTuple):
         files: `(path, text or None)`: what it writes to its file system.
         exits: the program ends with this code.
         took: microseconds that it took.
+        steps: what the server spent of its budget.
     """
 
     status: int
@@ -104,6 +107,7 @@ class Answer(NamedTuple):
     files: tuple[tuple[str, str | None], ...] = ()
     exits: int | None = None
     took: int = 0
+    steps: int = 0
 
     def header(self, name: str, default: str = "") -> str:
         """The value of a header."""
@@ -125,6 +129,7 @@ class Site(NamedTuple):
         volumes: directories in which volumes lie.
         before: the file system at an earlier time (Unix microseconds).
         read_only: whether a path lies in a file system that takes no writes.
+        request_budget: the budget of the request that is being answered.
     """
 
     env: Mapping[str, str]
@@ -138,6 +143,12 @@ class Site(NamedTuple):
     volumes: tuple[str, ...] = ()
     before: Callable[[int], Mapping[str, str]] | None = None
     read_only: Callable[[str], bool] | None = None
+    request_budget: Budget | None = None
+
+    @property
+    def budget(self) -> Budget:
+        """The request's budget; a new one outside a request."""
+        return self.request_budget or Budget(REQUEST_STEPS)
 
     @property
     def hostname(self) -> str:

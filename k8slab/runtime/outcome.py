@@ -10,6 +10,9 @@ STEP = MILLISECOND
 """What one command costs: loops without `sleep` move time as well."""
 FOREVER = 1 << 62
 MAX_STEPS = 20_000
+COMMAND_STEPS = 10
+"""What one command or one turn of a loop costs of the budget."""
+KILLED = 137
 MAX_TEXT = 1 << 25
 
 
@@ -26,7 +29,8 @@ class Outcome(NamedTuple):
         again_at: offset at which to look again: an answer from outside is needed, or the limit or budget was reached;
             None where nothing more will come by itself.
         files: the file system at the end.
-        spent: it has used up its steps at `again_at`.
+        spent: it has used up its steps at `again_at`; without that time, its budget, so that no run gets further.
+        killed: it ended because its budget had no more memory.
     """
 
     effects: list[tuple[int, str, Any, Any]]
@@ -35,6 +39,7 @@ class Outcome(NamedTuple):
     again_at: int | None
     files: dict[str, str]
     spent: bool = False
+    killed: bool = False
 
 
 class Departure(Exception):

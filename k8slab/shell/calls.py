@@ -244,6 +244,7 @@ class Calls(Programs):
 
     def perform(self, name: str, command: Any, argv: list[str]) -> int:
         """Run a command that is known here."""
+        held = self.budget.held
         try:
             self.status = command(self, argv)
         except WrongOption as wrong:
@@ -255,6 +256,8 @@ class Calls(Programs):
         except Exception as error:
             self.complain(crashed(name, error))
             self.status = CRASHED
+        finally:
+            self.budget.held = held
         return self.status
 
     def _started_so(self, program: Program, argv: list[str]) -> Program:

@@ -6,9 +6,10 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from typing import Any
 
+from k8slab.runtime.budget import OutOfMemory, OutOfSteps
 from k8slab.runtime.console import EOF, TEXT, Arrival, Input
 from k8slab.runtime.filesystem import FIFO
-from k8slab.runtime.outcome import FOREVER, MAX_STEPS, STEP, Blocked, Horizon, Job, Pipe
+from k8slab.runtime.outcome import FOREVER, KILLED, MAX_STEPS, STEP, Blocked, Horizon, Job, Pipe
 from k8slab.runtime.signals import NAMES, OWN
 from k8slab.shell.endless import endless, spins
 from k8slab.shell.process_state import text_input
@@ -191,10 +192,16 @@ class Pipelines(Redirections):
         elif far < FOREVER:
             self.max_steps = steps + min(budget, max(own, MAX_STEPS))
         try:
-            with self.apart():
+            with self.apart(), self._share():
                 self.inputs[0] = text_input("")
                 job.code = self.leaving(node)
             job.end = self.now
+        except OutOfMemory as error:
+            self.report(error)
+            job.code, job.end = KILLED, self.now
+        except OutOfSteps as error:
+            self.report(error)
+            job.effects.append((self.now, "cpu", CORE, FOREVER))
         except Blocked:
             if self.awaited and not job.effects:
                 self.listeners += ((job, self.awaited, node, dict(self.outputs)),)
@@ -208,6 +215,17 @@ class Pipelines(Redirections):
         self.limit, self.max_steps = limit, self.steps + budget if endless(node) else most
         if job.horizon is not None and job.horizon > self.asking_until:  # all is worked out anew then
             self.limit = min(limit, job.horizon + AHEAD)
+
+    @contextmanager
+    def _share(self) -> Iterator[None]:
+        """Keep some steps back from a command that runs ahead, so that the rest of the script can still run."""
+        budget = self.budget
+        reserve = max(0, budget.max_steps - budget.steps) // 4
+        budget.max_steps -= reserve
+        try:
+            yield
+        finally:
+            budget.max_steps += reserve
 
     def end_job(self, job: Job, number: int) -> None:
         """A signal ends something in the background."""

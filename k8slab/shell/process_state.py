@@ -6,12 +6,14 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
 from k8slab.runtime.appended_files import Version, whole
+from k8slab.runtime.budget import Budget, OverBudget
 from k8slab.runtime.console import EOF, TEXT, Arrival, Input
 from k8slab.runtime.crash import Unanswered, mistake
+from k8slab.runtime.exchange import Answer
 from k8slab.runtime.filesystem import MARK, Attributes, FileSystem
 from k8slab.runtime.identity import ROOT, Identity
 from k8slab.runtime.mounts import Mount
-from k8slab.runtime.outcome import FOREVER, MAX_STEPS, MAX_TEXT, Blocked, Horizon, Interrupted, Job, Pipe
+from k8slab.runtime.outcome import COMMAND_STEPS, FOREVER, MAX_STEPS, MAX_TEXT, Blocked, Horizon, Interrupted, Job, Pipe
 from k8slab.runtime.process_files import USUAL_MASK, Disk, time_of
 from k8slab.runtime.raw_tcp import Conversation
 from k8slab.runtime.signals import OWN, PENDING
@@ -56,6 +58,7 @@ class Surroundings(Disk):
         begun: when its container or machine started, in microseconds since 1970; 0: with it.
 
     Attributes:
+        budget: the steps and memory that all commands of the process share.
         kinds: what `declare` said of variables, by its letters.
         sources: the text of functions.
         sinks: files that commands in `>(...)` will read, with these and their outputs.
@@ -130,6 +133,7 @@ class Surroundings(Disk):
         self.programs, self.checks = programs or {}, checks or {}
         self.term_at, self.max_steps = term_at, max_steps
         self.now = self.status = self.steps = 0
+        self.budget = Budget()
         self.options: set[str] = set()
         self.traps: dict[str, Any] = {}
         self.effects: list[tuple[int, str, Any, Any]] = []
@@ -267,7 +271,8 @@ class Surroundings(Disk):
         raise NotImplementedError
 
     def tick(self) -> None:
-        """Count a step. Raises Horizon when the budget of this run is used up."""
+        """Count a step. Raises Horizon after `max_steps` of them, and OutOfSteps."""
+        self.budget.spend(COMMAND_STEPS)
         self.steps += 1
         if self.steps > self.max_steps:
             raise Horizon
@@ -299,6 +304,11 @@ class Surroundings(Disk):
     def complain(self, text: str) -> None:
         """A line on standard error."""
         self.write(text + "\n", 2)
+
+    def report(self, error: OverBudget) -> None:
+        """Write why the process was stopped to the container's standard error, whatever is redirected."""
+        self.flush()
+        self.effects.append((self.now, ERR, f"{error}\n", None) if self.raw else (self.now, "log", str(error), ERR))
 
     prompts = False
     """It reads its commands at a prompt, where lines have no numbers."""
@@ -417,6 +427,8 @@ class Surroundings(Disk):
         self.answered += 1
         if isinstance(answer, Unanswered):
             raise Unanswered(*answer.args)
+        if isinstance(answer, Answer):
+            self.budget.spend(answer.steps // 2)  # Half, because a replay of the script does not ask again.
         return answer
 
     def _glides(self) -> bool:

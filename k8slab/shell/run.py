@@ -13,9 +13,10 @@ from typing import Any
 
 from k8slab.patterns import PatternError
 from k8slab.runtime import titles
+from k8slab.runtime.budget import OutOfMemory, OutOfSteps
 from k8slab.runtime.crash import CRASHED, crashed
 from k8slab.runtime.globs import glob, literal, regex, without_digits
-from k8slab.runtime.outcome import FOREVER, STEP, Blocked, Horizon, Interrupted, Jump, Leave, Outcome, Refused
+from k8slab.runtime.outcome import FOREVER, KILLED, STEP, Blocked, Horizon, Interrupted, Jump, Leave, Outcome, Refused
 from k8slab.runtime.signals import SIGNALS
 from k8slab.shell.calls import Calls
 from k8slab.shell.checkpoint import Checkpoint, checkpoint
@@ -50,7 +51,7 @@ class Shell(Calls):
         """Run the script; never raises for what the script does."""
         exit_at: int | None = None
         again_at: int | None = None
-        code, spent = 0, False
+        code, spent, killed = 0, False, False
         try:
             code = self.leaving(node)
             exit_at = self.now
@@ -60,11 +61,18 @@ class Shell(Calls):
             again_at, spent = self.now, self.steps > self.max_steps
         except Blocked:
             pass
+        except OutOfSteps as error:
+            self.report(error)
+            self.effects.append((self.now, "cpu", CORE, FOREVER))
+            spent = True
+        except OutOfMemory as error:
+            self.report(error)
+            exit_at, code, killed = self.now, KILLED, True
         except Exception as error:
             self.complain(crashed(self.name, error))
             exit_at, code = self.now, CRASHED
         self.flush()
-        if spent and self.now <= self.steps * STEP and not self.main:  # it never waits
+        if spent and again_at is not None and self.now <= self.steps * STEP and not self.main:  # it never waits
             self.effects.append((0, "cpu", CORE, FOREVER))
         horizons = [job.horizon for job in self.jobs if job.horizon is not None]
         if exit_at is not None and any(self.asking_until < each < exit_at for each in horizons):
@@ -72,8 +80,9 @@ class Shell(Calls):
             return Outcome(self.effects, None, 0, min(horizons), self.files.plain())  # its background is not known yet
         left = self.settle(exit_at)
         horizons = horizons if exit_at is None else [job.horizon for job in left if job.horizon is not None]
+        horizons = [] if spent and again_at is None else horizons
         again_at = min([*horizons, *([again_at] if again_at is not None else [])], default=None)
-        return Outcome(self.effects, exit_at, code & 255, again_at, self.files.plain(), spent)
+        return Outcome(self.effects, exit_at, code & 255, again_at, self.files.plain(), spent, killed)
 
     def leaving(self, node: Node) -> int:
         """Run a script to its end, with what it does at its exit; returns its code."""

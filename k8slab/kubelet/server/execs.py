@@ -253,12 +253,13 @@ class Exec(Session):
         """Is it over, or has it done more than a lab can bear?"""
         now = self.clock.now
         story = self.process.story(now)
+        unfinished = story.again_at is not None or story.spent
         if story.exit_at is not None and self.process.started + story.exit_at <= now:
             for _, kind, command, end in story.effects:
                 if kind == "left":
                     Leftover(self, command.removeprefix("nohup ").split() or self.command, self.process.started + end)
             self.finish(exited(self.command, story.code))
-        elif story.again_at is not None and self.next_look(now) is None and self.position >= len(self._events):
+        elif unfinished and self.next_look(now) is None and self.position >= len(self._events):
             self.finish(exited(self.command, KILLED))
 
     def detach(self) -> None:

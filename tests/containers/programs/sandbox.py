@@ -1,5 +1,6 @@
 """A container for one command of a program, without a cluster around it."""
 
+from k8slab.runtime.budget import REQUEST_STEPS, Budget
 from k8slab.runtime.exchange import Answer, Site
 from k8slab.runtime.outcome import Blocked, Horizon, Leave
 from k8slab.runtime.resolver import Lookup
@@ -51,7 +52,10 @@ class Sandbox:
         if self.served is None or request.port not in self.served.ports:
             return Answer(0)
         answer = self.served.server.answer(
-            request, Site(self.env, self.files, WALL, WALL, 0, self.ask, memory=self.memory)
+            request,
+            Site(
+                self.env, self.files, WALL, WALL, 0, self.ask, memory=self.memory, request_budget=Budget(REQUEST_STEPS)
+            ),
         )
         self.keep(answer.files)
         return answer
