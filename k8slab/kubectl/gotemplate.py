@@ -17,6 +17,11 @@ from k8slab.kubectl.columns import go_sprint
 _ACTION = re.compile(r"\{\{(- )?(.*?)( -)?\}\}", re.DOTALL)
 _TOKEN = re.compile(r"""\s*("(?:[^"\\]|\\.)*"|`[^`]*`|\(|\)|\||:=|=|,|[^\s()|,"`=:]+)""")
 _MISSING = object()
+MAX_TEXT = 1 << 26
+"""Characters that one run may produce, in its output and in the values of its pipelines."""
+MAX_STEPS = 1_000_000
+MAX_WIDTH = 1_000_000
+"""Of a field of `printf`, as in Go."""
 
 
 class TemplateError(ValueError):
@@ -36,6 +41,7 @@ class GoTemplate:
 
     def __init__(self, text: str, allow_missing: bool = True) -> None:
         self.allow_missing, self.source = allow_missing, text
+        self.steps = self.size = 0
         pieces = list(_pieces(text))
         for kind, source in pieces:
             if kind == "action":
@@ -47,6 +53,7 @@ class GoTemplate:
     def text(self, data: Any) -> str:
         """The template filled in. Raises TemplateError."""
         out: list[str] = []
+        self.steps = self.size = 0
         try:
             self._run(self.body, data, {"$": data}, out)
         except _Fault as fault:
@@ -63,11 +70,19 @@ class GoTemplate:
         line, column = before.count("\n") + 1, at - before.rfind("\n") - 1
         return f"{line}:{column}"
 
+    def _charge(self, value: Any) -> Any:
+        """Count a step and the text that it produces, and return the value. Raises TemplateError."""
+        self.steps, self.size = self.steps + 1, self.size + (len(value) if isinstance(value, str) else 0)
+        if self.steps > MAX_STEPS or self.size > MAX_TEXT:
+            raise TemplateError("k8slab: this template computes more than a lab simulates; look for nested ranges")
+        return value
+
     def _run(self, body: list[Any], dot: Any, names: dict[str, Any], out: list[str]) -> None:
+        self._charge("")
         for node in body:
             kind = node[0]
             if kind == "text":
-                out.append(node[1])
+                out.append(self._charge(node[1]))
             elif kind == "action":
                 self._action(node[1], dot, names, out)
             else:
@@ -79,7 +94,7 @@ class GoTemplate:
             names[match.group(1)] = self._value(match.group(2), dot, names)
             return
         value = self._value(source, dot, names)
-        out.append("<no value>" if value is _MISSING or value is None else go_sprint(value))
+        out.append("<no value>" if value is _MISSING or value is None else self._charge(go_sprint(value)))
 
     def _if(self, node: Any, dot: Any, names: dict[str, Any], out: list[str]) -> None:
         branch = node[2] if _truth(self._value(node[1], dot, names)) else node[3]
@@ -121,6 +136,8 @@ class GoTemplate:
                 operands.append(value)
             node = " ".join(before[: len(before) - len(tokens)]).replace("( ", "(").replace(" )", ")")
             value = _call(function, operands, node) if function else (operands[0] if operands else _MISSING)
+            if function:
+                self._charge(value)
             first = False
             if not tokens or tokens[0] != "|":
                 return value, tokens
@@ -247,6 +264,10 @@ def _index(value: Any, *keys: Any) -> Any:
 
 
 def _format(pattern: str, *values: Any) -> str:
+    flags = " ".join(re.findall(r"%(?:%|[-+ #0-9.*]*)", pattern))
+    widths = [*map(int, re.findall(r"\d+", flags)), *(each for each in values if "*" in flags and type(each) is int)]
+    if sum(map(abs, widths)) > MAX_WIDTH:
+        raise ValueError(f"k8slab: fields wider than {MAX_WIDTH} characters are not simulated")
     parts = [
         value if isinstance(value, (str, int, float)) and not isinstance(value, bool) else go_sprint(value)
         for value in values

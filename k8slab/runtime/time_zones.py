@@ -14,6 +14,14 @@ if TYPE_CHECKING:
     from k8slab.shell.run import Shell
 
 
+def named_zone(name: str) -> tzinfo | None:
+    """Return the zone with an IANA name, or None. Other files of the host, such as `localtime`, are never opened."""
+    if re.fullmatch(r"[A-Z][\w+-]*(/[A-Z][\w+-]*){0,2}", name, re.ASCII):
+        with suppress(KeyError, ValueError, OSError):
+            return ZoneInfo(name)
+    return None
+
+
 def zone_of(shell: Shell) -> tzinfo:
     """A name such as Europe/Berlin counts only where the zones are installed, as in Debian; `CET-1` does anywhere."""
     from k8slab.runtime.packages import INSTALLED
@@ -21,9 +29,9 @@ def zone_of(shell: Shell) -> tzinfo:
     name = shell.vars.get("TZ", "").lstrip(":") if "TZ" in shell.exported else ""
     if not name:
         return UTC
-    if f"{INSTALLED}/tzdata" in shell.files or (shell.gnu and not shell.image.startswith("ubuntu")):
-        with suppress(KeyError, ValueError, OSError):
-            return ZoneInfo(name)
+    installed = f"{INSTALLED}/tzdata" in shell.files or (shell.gnu and not shell.image.startswith("ubuntu"))
+    if installed and (named := named_zone(name)) is not None:
+        return named
     found = re.match(r"([A-Za-z]{3,})(?:([-+]?)(1?\d|2[0-3])(?::([0-5]\d))?)?", name)
     if found is None or (not found[3] and is_musl(shell)):
         return UTC

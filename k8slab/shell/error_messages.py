@@ -82,8 +82,8 @@ _GNU = {
 
 def refusal_of(name: str, refusal: Refused, gnu: bool) -> str:
     """What a command says where it may not write."""
-    form = (_GNU if gnu else _BUSYBOX).get(name, name + ": can't create '{}'")
-    return f"{form.format(refusal.path)}: {refusal.reason}"
+    form = (_GNU if gnu else _BUSYBOX).get(name, "{name}: can't create '{}'")
+    return f"{form.format(refusal.path, name=name)}: {refusal.reason}"
 
 
 _UNSTARTED = {
@@ -101,7 +101,7 @@ def unstarted(starter: str, name: str, gnu: bool) -> str:
         return f"sudo: {name}: command not found"
     if "exec" in starter:
         return f"{starter}: {name}: not found"
-    form = _UNSTARTED.get(starter, starter + ": failed to run command '{}'")
+    form = _UNSTARTED.get(starter, "{starter}: failed to run command '{}'")
     if not gnu and starter != "xargs":
-        form = starter + ": can't execute '{}'"
+        form = "{starter}: can't execute '{}'"
     return f"{form.format(name, starter=starter)}: No such file or directory"

@@ -26,7 +26,7 @@ def irb(shell: Shell, argv: list[str]) -> int:
     if not at_terminal(shell):
         return ruby(shell, ["ruby", *argv[1:]])
     session = Session(shell, "(irb)", [""], True)
-    session.walker = walker = Walker(functions(session), session.load, session.turn, session.weigh)
+    session.walker = walker = Walker(functions(session), session.load, session.turn, session.weigh, session.meter)
     scope, count = Scope(session.names), 1
     walker.run(ast.parse(PRELUDE).body, scope)
     while True:

@@ -98,6 +98,7 @@ def _unshift(machine: Machine, cell: list[Any], *values: Any) -> int:
 def _distinct(machine: Machine, values: Array, *_: Any) -> Array:
     found = Array()
     for key, value in values.items():
+        machine.meter.budget.spend(len(found))
         if not any(equal(value, each) for each in found.values()):
             found.put(key, value)
     return found
@@ -143,7 +144,13 @@ def _span(machine: Machine, start: Any, end: Any, step: Any = 1) -> Array:
         return listed(map(chr, letters))
     low, high, by = number(start), number(end), abs(number(step)) or 1
     count = int(abs(high - low) / by + 1e-9) + 1
-    return listed(low + at * by * (1 if high >= low else -1) for at in range(min(count, 200_000)))
+    machine.meter.reserve(count * 128)
+    machine.meter.budget.spend(count // 2)
+    return listed(low + at * by * (1 if high >= low else -1) for at in range(count))
+
+
+def _chunks(values: list[Any], size: int) -> Array:
+    return listed(listed(values[at : at + size]) for at in range(0, len(values), size))
 
 
 def _walked(machine: Machine, cell: list[Any], function: Any, *more: Any) -> bool:
@@ -183,8 +190,7 @@ LISTS: Library = {
         {start + at: value for at in range(bearable(count, 16))}),
     "array_fill_keys": lambda machine, keys, value: Array(dict.fromkeys(keys.values(), value)),
     "array_rand": lambda machine, values, *_: machine.state["random"].choice(list(values)),
-    "array_chunk": lambda machine, values, size, *_: listed(
-        listed(list(values.values())[at : at + size]) for at in range(0, len(values), size)),
+    "array_chunk": lambda machine, values, size, *_: _chunks(list(values.values()), size),
     "array_diff": _minus(False, False), "array_diff_key": _minus(True, False), "array_intersect": _minus(False, True),
     "array_intersect_key": _minus(True, True), "is_array": lambda machine, value: isinstance(value, Array),
     "is_string": lambda machine, value: isinstance(value, str), "is_null": lambda machine, value: value is None,

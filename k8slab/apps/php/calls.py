@@ -8,9 +8,16 @@ from k8slab.apps.php.assignment import Places
 from k8slab.apps.php.library import library
 from k8slab.apps.php.state import Cell, Closure, Unknown
 from k8slab.apps.php.syntax import Function, Node
-from k8slab.apps.php.values import Array, Kind, Thing, copied, listed
+from k8slab.apps.php.values import Array, Kind, Thing, listed
 
 DEEPEST = 120
+CONSTANT = frozenset("array_key_exists array_push count is_array key_exists sizeof".split())
+"""Functions that neither visit nor keep an array, which therefore is not copied for them."""
+SLOW = frozenset(
+    "explode json_decode preg_match_all preg_replace preg_replace_callback preg_split rawurldecode rawurlencode "
+    "str_split strtr ucwords urldecode urlencode".split()
+)
+"""Functions that take a step for every few characters."""
 
 
 class Return(Exception):
@@ -34,11 +41,11 @@ class Calls(Places):
             if spread:
                 found += list(self.value(node).values())
             elif key is not None:
-                named[key[1]] = copied(self.value(node))
+                named[key[1]] = self.copied(self.value(node))
             elif at < len(parameters) and parameters[at].shared:
                 found.append(self.cell(node))
             else:
-                found.append(copied(self.value(node)))
+                found.append(self.copied(self.value(node)))
         return found, named
 
     def on_call(self, called: Node, items: list[Any], line: int) -> Any:
@@ -72,13 +79,30 @@ class Calls(Places):
             cell = self.cell(items[place][1])
             given.insert(place, cell)
             self.line = line
-            found = functions[name](self, *given)
+            found = self._charged(name, functions[name], given)
             if items[place][1][0] != "var":
                 self.assign(items[place][1], cell[0])
             return found
-        given, named = self.given(items)
+        shared = name in CONSTANT and not any(spread for *_, spread in items)
+        given, named = ([self.value(each[1]) for each in items], {}) if shared else self.given(items)
         self.line = line
-        return functions[name](self, *given, *named.values())
+        return self._charged(name, functions[name], [*given, *named.values()])
+
+    def _charged(self, name: str, function: Any, given: list[Any]) -> Any:
+        """Call a function of PHP's own, and charge its arguments and its result."""
+        meter = self.meter
+        meter.budget.spend(2)
+        if name in CONSTANT:
+            return function(self, *given)
+        for each in given:
+            if isinstance(each, str):
+                meter.budget.spend(len(each) // (8 if name in SLOW else 2048))
+            elif isinstance(each, Array | list):
+                meter.reserve(meter.visit(each, 0.125 if "sort" in name else 4))
+        found = function(self, *given)
+        if isinstance(found, Array):
+            meter.budget.spend(len(found) // 2)
+        return meter.made(found)
 
     def apply(self, function: Any, given: list[Any]) -> Any:
         """Call a function that was given as a value."""
@@ -116,6 +140,7 @@ class Calls(Places):
                 raise self.error("ArgumentCountError", said)
             if each.promoted and this is not None:
                 this.items[each.name] = scope[each.name][0]
+        self.meter.budget.spend(4)
         if self.depth > DEEPEST:
             raise Unknown("functions that call themselves so often")
         before = self.scope, self.this, self.kind

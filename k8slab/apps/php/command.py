@@ -113,6 +113,7 @@ def page(path: str, text: str, request: HTTPRequest, site: Site, root: str, name
     from k8slab.shell.run import Shell
 
     shell = Shell(dict(site.env), dict(site.files), wall=site.wall, ask=site.ask, cwd=posixpath.dirname(path), raw=True)
+    shell.budget = site.budget
     shell.vars.setdefault("PHP_VERSION", "8.3.28")
     kind = "FPM/FastCGI" if name == "PHP" else "Apache 2.0 Handler"
     script, code = run(shell, text, path, [], asked(path, request, site, root, name), server=kind)

@@ -10,7 +10,8 @@ from k8slab.apps.php.classes import Kinds
 from k8slab.apps.php.state import Closure, Exit, Thrown, bearable, undefined
 from k8slab.apps.php.strings import power
 from k8slab.apps.php.syntax import Node
-from k8slab.apps.php.values import Array, Thing, compared, copied, equal, keyed, kind_of, number, numeric, same, true
+from k8slab.apps.php.values import Array, Thing, compared, equal, keyed, kind_of, number, numeric, same, true
+from k8slab.runtime.meter import LARGE
 
 COMPARED = {
     "==": equal, "!=": lambda a, b: not equal(a, b), "<>": lambda a, b: not equal(a, b), "===": same,
@@ -29,7 +30,9 @@ class Walker(Kinds):
 
     def value(self, node: Node) -> Any:
         """What an expression gives."""
-        return getattr(self, f"on_{node[0]}")(*node[1:])
+        self.meter.budget.spend()
+        found = getattr(self, f"on_{node[0]}")(*node[1:])
+        return self.meter.made(found) if type(found) is str and len(found) >= LARGE else found
 
     def on_value(self, value: Any) -> Any:
         """A plain value."""
@@ -41,7 +44,9 @@ class Walker(Kinds):
 
     def on_join(self, pieces: list[Node]) -> str:
         """A text with values in it."""
-        return "".join(self.text(self.value(each)) for each in pieces)
+        parts = [self.text(self.value(each)) for each in pieces]
+        self.meter.reserve(sum(map(len, parts)))
+        return "".join(parts)
 
     def on_var(self, name: str, line: int = 0) -> Any:
         """A variable."""
@@ -107,7 +112,7 @@ class Walker(Kinds):
         """`[1, 'a' => 2]`."""
         found = Array()
         for key, value, _, spread in items:
-            given = copied(self.value(value))
+            given = self.copied(self.value(value))
             if spread:
                 for each, inner in given.items():
                     found.add(inner) if isinstance(each, int) else found.put(each, inner)
@@ -121,10 +126,10 @@ class Walker(Kinds):
         """`$a = 1`, `$a .= "x"`."""
         if sign == "??":
             found = self.quietly(place)
-            return found if found is not None else self.assign(place, copied(self.value(source)))
+            return found if found is not None else self.assign(place, self.copied(self.value(source)))
         if sign:
             return self.assign(place, self.calculated(sign, self.value(place), self.value(source)))
-        return self.assign(place, copied(self.value(source)))
+        return self.assign(place, self.copied(self.value(source)))
 
     def on_share(self, place: Node, source: Node) -> Any:
         """`$a = &$b`."""
@@ -166,6 +171,8 @@ class Walker(Kinds):
         one, other = self.value(left), self.value(right)
         self.line = line
         if sign in COMPARED:
+            if type(one) is Array and type(other) is Array:
+                self.meter.visit((one, other), 2)
             return COMPARED[sign](one, other)
         return true(one) != true(other) if sign == "xor" else self.calculated(sign, one, other)
 
@@ -176,7 +183,8 @@ class Walker(Kinds):
             bearable(sum(map(len, parts)))
             return "".join(parts)
         if isinstance(one, Array) and isinstance(other, Array) and sign == "+":
-            return Array({**one, **{key: value for key, value in other.items() if key not in one}})
+            self.meter.budget.spend((len(one) + len(other)) // 4)
+            return self.meter.made(Array({**one, **{key: value for key, value in other.items() if key not in one}}))
         for value in (one, other):
             if isinstance(value, (Array, Thing)) or (isinstance(value, str) and not numeric(value)):
                 if not isinstance(value, str) or not value[:1].isdigit():
@@ -190,7 +198,7 @@ class Walker(Kinds):
                 left // right if isinstance(left, int) and isinstance(right, int) and not left % right else left / right
             )
         if sign in WHOLE:
-            return WHOLE[sign](int(left), int(right))
+            return self.meter.made(WHOLE[sign](int(left), int(right)))
         found = ARITHMETIC[sign](left, right)
         return float(found) if isinstance(found, int) and abs(found) >= 2**63 else found
 
@@ -235,15 +243,15 @@ class Walker(Kinds):
     def on_clone(self, inner: Node) -> Any:
         """`clone $a`."""
         found = self.value(inner)
-        return Thing(found.kind, {name: copied(each) for name, each in found.items.items()})
+        return Thing(found.kind, {name: self.copied(each) for name, each in found.items.items()})
 
     def on_closure(self, function: Any) -> Closure:
         """`function () use ($a) { }`, `fn($a) => $a`."""
         if function.arrow:
-            variables = {name: [copied(cell[0])] for name, cell in self.scope.items()}
+            variables = {name: [self.copied(cell[0])] for name, cell in self.scope.items()}
         else:
             variables = {
-                name: self.scope.setdefault(name, [None]) if shared else [copied(self.on_var(name))]
+                name: self.scope.setdefault(name, [None]) if shared else [self.copied(self.on_var(name))]
                 for name, shared in function.uses
             }
         return Closure(function, variables, self.this, self.kind)

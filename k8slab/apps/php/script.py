@@ -17,7 +17,8 @@ from k8slab.apps.php.syntax import Function, Node
 from k8slab.apps.php.system import CONSTANTS
 from k8slab.apps.php.times import Moment
 from k8slab.apps.php.tokens import Wrong
-from k8slab.apps.php.values import Array, Kind, Thing, copied, equal, keyed, kind_of, listed, to_json, true
+from k8slab.apps.php.values import Array, Kind, Thing, equal, keyed, kind_of, listed, to_json, true
+from k8slab.runtime.budget import OverBudget
 from k8slab.shell.run import Shell
 from k8slab.sim.clock import SECOND
 
@@ -90,6 +91,7 @@ class Script(Walker):
         for _, node in body:
             if node[0] == "function":
                 self.functions.setdefault(node[1].name.lower(), node[1])
+        self.meter.budget.spend(1 + len(body) // 2)
         for line, node in body:
             self.line = line
             getattr(self, f"do_{node[0]}")(*node[1:])
@@ -152,10 +154,11 @@ class Script(Walker):
         if not isinstance(found, Array):
             self.warn(f"foreach() argument must be of type array|object, {kind_of(found)} given")
             return
+        self.meter.budget.spend(len(found) // 16)
         for name, item in list(found.items()):
             if key:
                 self.assign(key, name)
-            self.assign(value, item if shared else copied(item))
+            self.assign(value, item if shared else self.copied(item))
             goes_on = self._round(body)
             if shared:
                 found[keyed(name)] = self.value(value)
@@ -220,6 +223,14 @@ class Script(Walker):
     def do_try(self, body: Body, catches: list[Any], last: Body) -> None:
         """`try`."""
         try:
+            self._caught(body, catches)
+        except (Thrown, Return, Break):  # `exit`, a used-up budget and Ctrl-C run no `finally`
+            self.run(last)
+            raise
+        self.run(last)
+
+    def _caught(self, body: Body, catches: list[Any]) -> None:
+        try:
             self.run(body)
         except Thrown as thrown:
             names = thrown.value.kind.above
@@ -229,8 +240,6 @@ class Script(Walker):
             if arm[1]:
                 self.scope[arm[1]] = [thrown.value]
             self.run(arm[2])
-        finally:
-            self.run(last)
 
     def on_include(self, sign: str, inner: Node, line: int) -> Any:
         """`include`, `require`: another file's statements, here."""
@@ -300,6 +309,9 @@ def _ended(script: Script, action: Any) -> int:
         if script.page is None:
             script.shell.complain(said)
         return 1
+    except OverBudget:
+        script.flush()
+        raise
     except Lengthy:
         script.flush()
         return computed(script.shell, False)

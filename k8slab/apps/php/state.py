@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from k8slab.apps.php.settings import extensions, settings
 from k8slab.apps.php.syntax import Function, Node
 from k8slab.apps.php.values import Array, Kind, Thing, text
+from k8slab.runtime.meter import Meter
 
 if TYPE_CHECKING:
     from k8slab.shell.run import Shell
@@ -76,6 +77,7 @@ class Machine:
 
     def __init__(self, shell: Shell, file: str, page: Page | None = None) -> None:
         self.shell, self.file, self.page = shell, file, page
+        self.meter = Meter(shell.budget)
         self.line = self.silent = self.turns = 0
         self.globals: dict[str, Cell] = {}
         self.scope = self.globals
@@ -121,13 +123,27 @@ class Machine:
         """Walk statements."""
         raise NotImplementedError
 
+    def copied(self, value: Any) -> Any:
+        """Return what an assignment gives, and charge it: arrays are values, objects are not."""
+        if type(value) is not Array:
+            return value
+        self.meter.budget.spend(2 + len(value) // 16)
+        found = Array()
+        found.update(value)
+        found.next = value.next
+        if Array in set(map(type, value.values())):
+            found.update({key: self.copied(each) for key, each in value.items()})
+        return self.meter.made(found)
+
     def say(self, said: str) -> None:
         """Print."""
+        self.meter.budget.hold(len(said))
         (self.buffers[-1] if self.buffers else self.said).append(said)
 
     def flush(self) -> None:
         """Let out what was printed."""
         if self.said and not self.page:
+            self.meter.budget.release(sum(map(len, self.said)))
             self.shell.write("".join(self.said))
             self.said = []
 
@@ -140,7 +156,9 @@ class Machine:
     def turn(self) -> None:
         """A loop goes round. Raises Lengthy where it does so for too long."""
         self.turns += 1
-        if self.turns > TURNS:
+        budget = self.meter.budget
+        # A long computation, as on the page of the autoscaling walkthrough, ends normally before the budget does.
+        if self.turns > TURNS or (self.turns > TURNS // 10 and budget.steps > budget.max_steps * 0.9):
             raise Lengthy
 
     def warn(self, said: str, kind: str = "Warning") -> None:
@@ -164,6 +182,7 @@ class Machine:
     def log(self, said: str) -> None:
         """Write a line to the log: that of the server, or standard error."""
         if self.page:
+            self.meter.budget.hold(len(said))
             self.logged.append(said)
         else:
             self.flush()

@@ -36,6 +36,7 @@ def formatted(machine: Machine, form: str, *values: Any) -> str:
 
     def value(found: re.Match[str]) -> str:
         kind = found[6]
+        machine.meter.reserve((int(found[4] or 0) + int(found[5] or 0)) * form.count("%"))
         if kind == "%":
             return "%"
         given = values[int(found[1]) - 1] if found[1] else next(left, None)
@@ -96,6 +97,7 @@ def _substituted(machine: Machine, form: Any, new: Any, subject: Any, limit: int
     for at, each in enumerate(forms):
         given = list(new.values())[at] if isinstance(new, Array) else new
         way = re.sub(r"\\(\d)|\$(\d)|\$\{(\d+)\}", lambda hit: f"\\g<{hit[1] or hit[2] or hit[3]}>", text(given))
+        machine.meter.reserve(len(text(subject)) * len(way) // 16)
         subject = pattern(each).sub(way, text(subject), max(limit, 0))
     return subject
 
@@ -111,7 +113,9 @@ def _replaced(machine: Machine, old: Any, new: Any, subject: Any, *_: Any) -> An
     news = list(new.values()) if isinstance(new, Array) else [new] * len(olds)
     found = machine.text(subject)
     for at, each in enumerate(olds):
-        found = found.replace(text(each), text(news[at]) if at < len(news) else "") if text(each) else found
+        way = text(news[at]) if at < len(news) else ""
+        machine.meter.reserve(len(found) + found.count(text(each)) * len(way) * bool(text(each)))
+        found = found.replace(text(each), way) if text(each) else found
     return found
 
 
@@ -146,6 +150,8 @@ def _from(machine: Machine, value: Any, part: Any, before: Any = False) -> Any:
 def _padded(machine: Machine, value: Any, length: int, fill: str = " ", side: int = 1) -> str:
     said = machine.text(value)
     missing = bearable(max(length - len(said), 0))
+    fill = fill[: missing or 1]
+    machine.meter.reserve(missing * len(fill))
     left = {0: missing, 1: 0}.get(side, missing // 2)
     return (fill * left)[:left] + said + (fill * missing)[: missing - left]
 
@@ -267,7 +273,7 @@ WORDS: Library = {
     "str_split": lambda machine, value, size=1: listed(value[at : at + size] for at in range(0, len(value), size)),
     "max": _best(1), "min": _best(-1), "rand": _drawn, "mt_rand": _drawn,
     "random_int": _drawn, "mt_srand": lambda machine, *_: None, "srand": lambda machine, *_: None,
-    "random_bytes": lambda machine, size: "".join(chr(_drawn(machine, 0, 255)) for _ in range(size)),
+    "random_bytes": lambda machine, size: "".join(chr(_drawn(machine, 0, 255)) for _ in range(bearable(size, 8))),
     "lcg_value": lambda machine: machine.state["random"].random(), "boolval": lambda machine, value: true(value),
     "uniqid": lambda machine, prefix="", *_: f"{prefix}{machine.state['random'].getrandbits(52):013x}",
     "is_numeric": lambda machine, value: numeric(value), "strval": lambda machine, value: machine.text(value),
@@ -281,4 +287,5 @@ WORDS: Library = {
 def _joined(machine: Machine, between: Any, values: Any) -> str:
     if values is None or isinstance(between, Array):
         between, values = values or "", between
+    machine.meter.reserve(len(str(between)) * len(values))
     return str(between).join(machine.text(each) for each in values.values())

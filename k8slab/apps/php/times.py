@@ -6,10 +6,11 @@ import re
 from calendar import isleap, monthrange
 from datetime import UTC, datetime, timedelta, tzinfo
 from typing import Any
-from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
+from zoneinfo import ZoneInfo
 
 from k8slab.apps.php.state import Library, Machine
 from k8slab.apps.php.values import Kind, Thing, listed, number, text
+from k8slab.runtime.time_zones import named_zone
 from k8slab.sim.clock import SECOND
 
 FORMS = {
@@ -27,10 +28,7 @@ def now(machine: Machine) -> float:
 
 def zone(machine: Machine) -> tzinfo:
     """The script's time zone; UTC where there is no such one."""
-    try:
-        return ZoneInfo(machine.settings["date.timezone"] or "UTC")
-    except (ValueError, ZoneInfoNotFoundError):
-        return ZoneInfo("UTC")
+    return named_zone(machine.settings["date.timezone"]) or ZoneInfo("UTC")
 
 
 def _choose(machine: Machine, name: Any) -> bool:

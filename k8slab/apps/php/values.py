@@ -59,16 +59,6 @@ def listed(values: Iterable[Any]) -> Array:
     return Array(enumerate(values))
 
 
-def copied(value: Any) -> Any:
-    """What an assignment gives: arrays are values, objects are not."""
-    if type(value) is not Array:
-        return value
-    found = Array()
-    found.update({key: copied(each) for key, each in value.items()})
-    found.next = value.next
-    return found
-
-
 def keyed(key: Any) -> Any:
     """A value as a key of an array."""
     if isinstance(key, str):

@@ -212,4 +212,5 @@ def _method(value: Any, name: str) -> Any:
             raise Unfollowed("a text of many megabytes")
         return method(*args, **named)
 
+    vars(call)["__self__"], call.__name__ = value, name  # the costs of a call depend on both
     return call

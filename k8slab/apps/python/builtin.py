@@ -126,6 +126,8 @@ def functions(session: Session) -> dict[str, Any]:
     def power(base: Any, exponent: Any, modulus: Any = None) -> Any:
         if modulus is not None and max(abs(exponent), abs(modulus)) >> 1024:
             raise Unfollowed("numbers of many hundred digits in pow()")
+        if modulus is not None:
+            session.meter.budget.spend(exponent.bit_length() * modulus.bit_length() >> 8)
         return binary(operator.pow, base, exponent, session.weigh) if modulus is None else pow(base, exponent, modulus)
 
     def imported(name: str, *_: Any) -> Any:

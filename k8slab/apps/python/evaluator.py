@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from typing import Any
 
+from k8slab.apps.python import costs
 from k8slab.apps.python.allowlist import admit
 from k8slab.apps.python.attributes import set_attribute
 from k8slab.apps.python.expressions import Expressions
@@ -17,12 +18,26 @@ from k8slab.apps.python.recursion import recalled, recursive
 from k8slab.apps.python.stdlib.asyncio_module import Coroutine
 from k8slab.apps.python.stdlib.class_helpers import FIELDS, Enum, Record, StrEnum, record
 from k8slab.apps.python.values import OWN, Function, Scope, Walked
+from k8slab.runtime.budget import OverBudget
 from k8slab.runtime.host_barrier import HostAccessError
+from k8slab.runtime.meter import Meter
 from k8slab.runtime.outcome import Blocked, Horizon, Interrupted, Jump, Leave
 
+CALL_STEPS, CLASS_STEPS = 4, 100
 MAX_DEPTH = 60
 """Calls within calls; Python itself allows a thousand, but each of them takes several here."""
-NOT_THEIRS = (Horizon, Blocked, Leave, Interrupted, Jump, Unfollowed, Busy, HostAccessError, KeyboardInterrupt)
+NOT_THEIRS = (
+    Horizon,
+    Blocked,
+    Leave,
+    Interrupted,
+    Jump,
+    Unfollowed,
+    Busy,
+    HostAccessError,
+    KeyboardInterrupt,
+    OverBudget,
+)
 """What a script's `except` does not catch."""
 _DUNDERS = frozenset(
     "__init__ __str__ __repr__ __len__ __iter__ __next__ __getitem__ __setitem__ __contains__ __call__ __enter__ "
@@ -52,6 +67,7 @@ class Walker(Expressions):
         load: gives a module by name; raises ModuleNotFoundError, Unfollowed.
         tick: called at each turn of a loop.
         weigh: called with the bytes that large values take.
+        meter: charges steps and real memory to the budget.
 
     Attributes:
         frames: the calls under way: name, and the node that called.
@@ -64,8 +80,9 @@ class Walker(Expressions):
         load: Callable[[str], Any],
         tick: Callable[[], None],
         weigh: Callable[[int], None],
+        meter: Meter,
     ) -> None:
-        super().__init__(builtin, weigh)
+        super().__init__(builtin, weigh, meter)
         self.load, self.tick = load, tick
         self.whiles: list[tuple[ast.While, Scope]] = []
         """The `while` loops in which one is, or was when the script was stopped."""
@@ -73,6 +90,8 @@ class Walker(Expressions):
         self.frames: list[tuple[str, Any]] = [("<module>", None)]
         self.trace: tuple[BaseException, list[tuple[str, Any]]] | None = None
         self.handled: list[BaseException] = []
+        self.ended = False
+        """The process has exited, so no `finally` of a generator that is collected later may run."""
         self.compute: Callable[[int], None] = lambda _: None
         """Called with the microseconds that a loop has computed whose turns were not walked."""
 
@@ -80,6 +99,7 @@ class Walker(Expressions):
         """Run statements one after another."""
         for statement in body:
             self.nodes += 1
+            self.meter.budget.spend()
             handler = getattr(self, "_do_" + type(statement).__name__, None)
             self.at = statement
             if handler is None:
@@ -98,6 +118,7 @@ class Walker(Expressions):
         node = function.node
         if len(self.frames) > MAX_DEPTH:
             raise RecursionError("maximum recursion depth exceeded")
+        self.meter.budget.spend(CALL_STEPS)
         for each in (*args, *named.values()):
             admit(each)
         names = bound(function, args, named)
@@ -157,11 +178,17 @@ class Walker(Expressions):
         elif isinstance(target, ast.Subscript):
             owner, key = self.value(target.value, scope), self.value(target.slice, scope)
             if not isinstance(owner, Bulk):  # who only touches its pages changes nothing that one could read
-                owner[key] = value
+                owner[self.hashed(key)] = value if type(key) is not slice else self._spliced(owner, value)
         elif isinstance(target, ast.Attribute):
             set_attribute(self.value(target.value, scope), target.attr, value)
         else:
             raise Unfollowed("this assignment")
+
+    def _spliced(self, owner: Any, values: Any) -> list[Any]:
+        """Charge `owner[a:b] = values`, and return the values."""
+        found = list(self.items(values))
+        self.meter.budget.spend(len(self.meter.made(owner)) // 1024)
+        return found
 
     def _unpack(self, target: Any, values: list[Any], scope: Scope) -> None:
         parts = target.elts
@@ -195,7 +222,7 @@ class Walker(Expressions):
         held = self.value(reading, scope)
         self.at = node
         if isinstance(held, list) and isinstance(node.op, ast.Add) and not hasattr(value, "weigh"):
-            held.extend(value)
+            costs.call(self.meter, held.extend, value)
         else:
             held = self.binary(node.op, held, value)
         self.assign(target, held, scope)
@@ -330,6 +357,7 @@ class Walker(Expressions):
         bases = tuple(base for base in bases if base is not object) or (Walked,)
         if not all(issubclass(base, Walked | BaseException) for base in bases):
             raise Unfollowed(f"a class that extends {bases[0].__name__}")
+        self.meter.budget.spend(CLASS_STEPS)
         inner = Scope({}, scope)
         self.run(node.body, inner)
         strange = next((each for each in inner.names if each.startswith("__") and each not in _DUNDERS), None)

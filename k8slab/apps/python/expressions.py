@@ -7,7 +7,8 @@ import operator
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from k8slab.apps.python.allowlist import INSTANCES, admit
+from k8slab.apps.python import costs
+from k8slab.apps.python.allowlist import INSTANCES, ITERATORS, admit
 from k8slab.apps.python.attributes import attribute, parent
 from k8slab.apps.python.eval_exec import Scoped
 from k8slab.apps.python.limits import (
@@ -21,7 +22,8 @@ from k8slab.apps.python.limits import (
     bounded_format,
     joined,
 )
-from k8slab.apps.python.values import Function, Scope, meant
+from k8slab.apps.python.values import Bound, Function, Scope, meant
+from k8slab.runtime.meter import Meter
 
 OPERATORS: dict[type, Callable[[Any, Any], Any]] = {
     ast.Add: operator.add, ast.Sub: operator.sub, ast.Mult: operator.mul, ast.Div: operator.truediv,
@@ -54,8 +56,8 @@ class Expressions:
         spared: how many were not, since a function's result was known.
     """
 
-    def __init__(self, builtin: dict[str, Any], weigh: Callable[[int], None]) -> None:
-        self.builtin, self.weigh = builtin, weigh
+    def __init__(self, builtin: dict[str, Any], weigh: Callable[[int], None], meter: Meter) -> None:
+        self.builtin, self.weigh, self.meter = builtin, weigh, meter
         self.at: Any = None
         self.nodes = self.spared = 0
         self.known: dict[type, Any] = {}
@@ -63,6 +65,7 @@ class Expressions:
     def value(self, node: Any, scope: Scope) -> Any:
         """The value of an expression."""
         self.nodes += 1
+        self.meter.budget.spend()
         if self.nodes > MAX_NODES:
             self.tired()
         kind = type(node)
@@ -101,7 +104,11 @@ class Expressions:
         """`left sign right`; large numbers cost more."""
         if isinstance(left, int) and left.bit_length() > 2000:
             self.nodes += left.bit_length() // 200
-        return binary(OPERATORS[type(sign)], left, right, self.weigh)
+        action = OPERATORS[type(sign)]
+        if type(left) is float:
+            return action(left, right)
+        costs.before_operator(self.meter, action, left, right)
+        return costs.made(self.meter, binary(action, left, right, self.weigh))
 
     def _UnaryOp(self, node: ast.UnaryOp, scope: Scope) -> Any:
         value = self.value(node.operand, scope)
@@ -122,8 +129,10 @@ class Expressions:
         for sign, part in zip(node.ops, node.comparators, strict=True):
             right = self.value(part, scope)
             self.at = node
-            bearable(left, None if isinstance(right, dict | set) and isinstance(sign, ast.In | ast.NotIn) else right)
-            result = COMPARISONS[type(sign)](left, right)
+            other = right
+            if type(right) is not int and not isinstance(sign, ast.Is | ast.IsNot):
+                other = costs.before_comparison(self.meter, left, right, isinstance(sign, ast.In | ast.NotIn))
+            result = COMPARISONS[type(sign)](left, other)
             if not result:
                 return result
             left = right
@@ -152,8 +161,11 @@ class Expressions:
             args[0] = [(args[0][0] + args[0][-1]) * len(args[0]) // 2]
         if function in GOES_THROUGH:
             args = [self.items(each) if isinstance(each, range | Bulk) else each for each in args]
-            bearable(*args)
-        return function.action(self, scope, *args) if type(function) is Scoped else function(*args, **named)
+        if type(function) is Scoped:
+            return function.action(self, scope, *args)
+        # A direct call keeps the depth of a script's recursion within the host's limit.
+        is_own = type(function) in (Function, Bound)
+        return function(*args, **named) if is_own else costs.call(self.meter, function, *args, **named)
 
     def _items(self, nodes: list[ast.expr], scope: Scope) -> Iterator[Any]:
         for part in nodes:
@@ -170,10 +182,16 @@ class Expressions:
     def _Subscript(self, node: ast.Subscript, scope: Scope) -> Any:
         value, key = self.value(node.value, scope), self.value(node.slice, scope)
         self.at = node
-        bearable(key)
+        self.hashed(key)
         if isinstance(value, Bulk):
             raise Unfollowed("a part of a value of many megabytes")
-        return value[key]
+        return costs.made(self.meter, value[key]) if type(key) is slice else value[key]
+
+    def hashed(self, key: Any) -> Any:
+        """Charge the hash of a key, and return the key."""
+        if isinstance(key, tuple):
+            self.meter.visit(key)
+        return key
 
     def _Slice(self, node: ast.Slice, scope: Scope) -> slice:
         return slice(
@@ -181,13 +199,13 @@ class Expressions:
         )
 
     def _List(self, node: ast.List, scope: Scope) -> list[Any]:
-        return list(self._items(node.elts, scope))
+        return costs.made(self.meter, list(self._items(node.elts, scope)))
 
     def _Tuple(self, node: ast.Tuple, scope: Scope) -> tuple[Any, ...]:
-        return tuple(self._items(node.elts, scope))
+        return costs.made(self.meter, tuple(self._items(node.elts, scope)))
 
     def _Set(self, node: ast.Set, scope: Scope) -> set[Any]:
-        return set(self._items(node.elts, scope))
+        return self.meter.made(set(map(self.hashed, self._items(node.elts, scope))))
 
     def _Dict(self, node: ast.Dict, scope: Scope) -> dict[Any, Any]:
         found: dict[Any, Any] = {}
@@ -195,19 +213,22 @@ class Expressions:
             if key is None:
                 found.update(self.value(part, scope))
             else:
-                found[self.value(key, scope)] = self.value(part, scope)
-        return found
+                found[self.hashed(self.value(key, scope))] = self.value(part, scope)
+        return costs.made(self.meter, found)
 
     def _JoinedStr(self, node: ast.JoinedStr, scope: Scope) -> str:
         parts = [str(self.value(part, scope)) for part in node.values]
         joined(parts)
-        return "".join(parts)
+        return self.meter.made("".join(parts))
 
     def _FormattedValue(self, node: ast.FormattedValue, scope: Scope) -> str:
-        value = CONVERSIONS[node.conversion](self.value(node.value, scope))
+        value = self.value(node.value, scope)
+        if type(value) not in (str, int, float):
+            bearable(value)
+            self.meter.reserve(self.meter.visit(value, 4))
+        value = CONVERSIONS[node.conversion](value)
         form = self.value(node.format_spec, scope) if node.format_spec else ""
         self.at = node
-        bearable(value)
         return format(value, bounded_format(":" + form)[1:])
 
     def _NamedExpr(self, node: ast.NamedExpr, scope: Scope) -> Any:
@@ -229,6 +250,7 @@ class Expressions:
         """A function object of a `def` or `lambda`."""
         defaults = [self.value(part, scope) for part in node.args.defaults]
         named = [None if part is None else self.value(part, scope) for part in node.args.kw_defaults]
+        self.meter.budget.spend(8)
         return Function(name, node, scope, (defaults, named), self.call)
 
     def call(self, function: Function, args: tuple[Any, ...], named: dict[str, Any]) -> Any:
@@ -254,11 +276,11 @@ class Expressions:
         return (self.value(node.elt, inner) for inner in self._turns(node.generators, Scope({}, scope)))
 
     def _SetComp(self, node: ast.SetComp, scope: Scope) -> set[Any]:
-        return {self.value(node.elt, inner) for inner in self._turns(node.generators, Scope({}, scope))}
+        return {self.hashed(self.value(node.elt, inner)) for inner in self._turns(node.generators, Scope({}, scope))}
 
     def _DictComp(self, node: ast.DictComp, scope: Scope) -> dict[Any, Any]:
         turns = self._turns(node.generators, Scope({}, scope))
-        return {self.value(node.key, inner): self.value(node.value, inner) for inner in turns}
+        return {self.hashed(self.value(node.key, inner)): self.value(node.value, inner) for inner in turns}
 
     def _turns(self, loops: list[ast.comprehension], scope: Scope) -> Iterator[Scope]:
         if not loops:
@@ -274,8 +296,10 @@ class Expressions:
         """What a loop goes through; each item counts."""
         if isinstance(value, Bulk):
             raise Unfollowed("a loop over a value of many megabytes")
+        fresh = type(value) in ITERATORS
         for item in value:
             self.nodes += 1
+            self.meter.budget.spend()
             if self.nodes > MAX_NODES:
                 self.tired()
-            yield admit(item)
+            yield admit(costs.made(self.meter, item) if fresh else item)

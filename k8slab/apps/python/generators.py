@@ -8,6 +8,7 @@ from functools import lru_cache
 from typing import TYPE_CHECKING, Any
 
 from k8slab.apps.python.limits import Unfollowed
+from k8slab.runtime.host_barrier import confined
 
 if TYPE_CHECKING:
     from k8slab.apps.python.evaluator import Walker
@@ -76,7 +77,8 @@ def _guarded(walker: Walker, statement: ast.Try, scope: Scope) -> Iterator[Any]:
     except NOT_THEIRS:
         raise
     except (Break, Continue, Return, GeneratorExit):
-        walker.run(statement.finalbody, scope)
+        if not walker.ended:
+            confined(walker.run)(statement.finalbody, scope)  # the garbage collector can get here at any time
         raise
     except BaseException as error:
         handler = next(

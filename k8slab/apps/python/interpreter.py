@@ -16,6 +16,7 @@ from k8slab.apps.python.limits import Busy, Unfollowed, ordinary, own_precision
 from k8slab.apps.python.session import OWN_MEMORY, Session
 from k8slab.apps.python.tracebacks import summary, told
 from k8slab.apps.python.values import Scope, ScriptInterrupt
+from k8slab.runtime.budget import OverBudget
 from k8slab.runtime.interaction import at_terminal
 from k8slab.runtime.outcome import Blocked, Horizon, Interrupted, Leave
 from k8slab.runtime.program import Program
@@ -103,7 +104,7 @@ def run(session: Session, source: str) -> int:
     except (SyntaxError, ValueError, RecursionError, MemoryError) as error:
         session.stderr.write(misspelt(error, session.name))
         return 1
-    walker = Walker(functions(session), session.load, session.turn, session.weigh)
+    walker = Walker(functions(session), session.load, session.turn, session.weigh, session.meter)
     session.walker, session.source, walker.compute = walker, source, session.compute
     session.names["__doc__"] = ast.get_docstring(tree, clean=False)
     walker.spin = session.signals.spin
@@ -113,7 +114,7 @@ def run(session: Session, source: str) -> int:
         code = _walked(session, walker, tree, scope)
         session.gone()
     finally:
-        session.over = True
+        session.over, walker.ended = True, not session.answers
         for action in session.undo:
             action()
     return code
@@ -165,6 +166,9 @@ def _told(session: Session, walker: Walker, action: Callable[[], None]) -> int:
     except SyntaxError as error:  # of a module, or of what `exec` was given
         session.stderr.write(misspelt(error, session.sources.get(getattr(error, "source", ""), "<string>")))
         code = 1
+    except OverBudget:
+        session.stdout.flush()
+        raise
     except (*NOT_THEIRS, SystemExit):
         raise
     except BaseException as error:

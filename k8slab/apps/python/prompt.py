@@ -32,7 +32,7 @@ def converse(session: Session) -> int:
             session.stdout.write(known["repr"](value) + "\n")
 
     known[SHOW] = shown
-    session.walker = walker = Walker(known, session.load, session.turn, session.weigh)
+    session.walker = walker = Walker(known, session.load, session.turn, session.weigh, session.meter)
     shell.write(BANNER.format(session.version))
     typed, count = "", 0
     while True:

@@ -16,6 +16,7 @@ from k8slab.apps.python.server_state import Heap
 from k8slab.apps.python.tracebacks import summary
 from k8slab.containers.process import LOOPBACK
 from k8slab.runtime.appended_files import whole
+from k8slab.runtime.budget import OverBudget
 from k8slab.runtime.exchange import CHANGING, EMPTY, OTHER, OUT_OF_MEMORY, REFUSED, Answer, HTTPRequest, Site
 from k8slab.runtime.identity import ROOT, Identity
 from k8slab.runtime.mounts import Mount
@@ -122,13 +123,14 @@ class Script:
         if request.protocol not in getattr(server, "PROTOCOLS", ("http",)):
             return Answer(OTHER)
         to_present(shell, site)
+        shell.budget = session.meter.budget = site.budget
         session.timely, session.walker.nodes, session.signals.ends = False, 0, (FOREVER, 0)
         session.random.seed(f"{site.hostname} {site.wall} {site.served}")
         start, session.begun, heap = shell.now, len(shell.effects), Heap(session)
         heap.load()
         answer = _attempt(server, request)
         heap.save()
-        session.over = True
+        session.over = session.walker.ended = True
         if session.signals.ends[0] < FOREVER:  # a thread that it has started ends it; here that is at once
             answer = answer._replace(exits=session.signals.ends[1])
         if 0 < self.place.who.memory < self.memory + session.most:
@@ -168,7 +170,7 @@ def _attempt(server: Any, request: HTTPRequest) -> Answer:
         return Answer(500, said + "\n", log=(said,)) if str(reason) else Answer(200, COMPUTED, took=SECOND)
     except (Blocked, Horizon):
         return Answer(0, took=PATIENCE)
-    except (Exception, KeyboardInterrupt):
+    except (Exception, KeyboardInterrupt, OverBudget):
         raise
     except BaseException as error:  # the script has raised it, for example its own `KeyboardInterrupt`
         return Answer(EMPTY, log=(summary(error).rstrip("\n"),), exits=1)

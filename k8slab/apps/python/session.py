@@ -21,6 +21,7 @@ from k8slab.apps.python.stdlib.file_objects import File, refused
 from k8slab.apps.python.stdlib.signal_module import Signals
 from k8slab.apps.python.values import Module, Scope
 from k8slab.runtime.interaction import at_terminal
+from k8slab.runtime.meter import Meter
 from k8slab.runtime.outcome import FOREVER, Refused
 from k8slab.runtime.program import Program
 from k8slab.sim.clock import MILLISECOND, SECOND
@@ -63,6 +64,7 @@ class Session:
         self.stderr = Buffer(self._complain, 0, self._now, terminal)
         self.random = random.Random(f"{shell.vars.get('HOSTNAME')} {shell.wall} {shell.pid}")
         self.walker: Walker | None = None
+        self.meter = Meter(shell.budget)
         self.source = ""
         self.line: list[str] = []
         self.answers = False

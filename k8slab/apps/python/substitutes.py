@@ -58,6 +58,10 @@ def _deep(value: Any, copies: dict[int, Any]) -> Any:
     return made
 
 
+def _deepcopy(value: Any, memo: Any = None) -> Any:
+    return _deep(value, {})
+
+
 def _attribute_getter(*paths: str) -> Callable[[Any], Any]:
     """`operator.attrgetter`."""
 
@@ -110,7 +114,7 @@ def _typing(session: Session) -> Module:
 
 
 MODULES: dict[str, Callable[[Session], Module]] = {
-    "copy": lambda _: Module("copy", copy=_shallow, deepcopy=lambda value, memo=None: _deep(value, {})),
+    "copy": lambda _: Module("copy", copy=_shallow, deepcopy=_deepcopy),
     "collections": lambda _: Module("collections", **from_host(collections), namedtuple=named_tuple),
     "operator": _operator, "typing": _typing,
 }  # fmt: skip

@@ -127,7 +127,8 @@ def part(field: Any, when: Any) -> float | int | None:
         "doy": lambda: full.timetuple().tm_yday, "week": lambda: full.isocalendar()[1],
         "quarter": lambda: (full.month + 2) // 3, "second": lambda: full.second + full.microsecond / 1e6,
     }  # fmt: skip
-    return others[name]() if name in others else int(getattr(full, name))
+    plain = {each: int(getattr(full, each)) for each in (*_FIELDS, "microsecond")}
+    return others[name]() if name in others else plain[name]
 
 
 def shaped(value: Any, form: Any) -> str | None:

@@ -64,7 +64,7 @@ def _texts(program: Any, source: str, as_json: bool, shell: Shell) -> list[str]:
     """What the expression makes of each document."""
     found = []
     for document in _documents(source):
-        machine = Machine({"ENV": dict(shell.env)}, iter(()), shell.complain)
+        machine = Machine({"ENV": dict(shell.env)}, iter(()), shell.complain, shell.budget)
         found.append("".join(_text(value, as_json) for value in machine.run(program, document)))
     return [text for text in found if text]
 

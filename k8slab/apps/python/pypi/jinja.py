@@ -99,6 +99,8 @@ class Template:
         while self.at < len(self.pieces):
             kind, text = self.pieces[self.at]
             self.at += 1
+            self.session.meter.budget.spend(20 if kind != "text" else 1)
+            self.session.meter.reserve(len(result))
             word = text.partition(" ")[0] if kind == "tag" else ""
             if kind == "text":
                 result += text

@@ -15,22 +15,23 @@ if TYPE_CHECKING:
 
 
 def _yaml(session: Session) -> Module:
-    def load(source: Any, *more: Any, **options: Any) -> Any:
+    def load_yaml(source: Any, *more: Any, **options: Any) -> Any:
         found = yaml.safe_load(source if isinstance(source, (str, bytes)) else source.read())
         bearable(found)
         return found
 
-    def load_all(source: Any, *more: Any) -> list[Any]:
+    def load_all_yaml(source: Any, *more: Any) -> list[Any]:
         found = list(yaml.safe_load_all(source if isinstance(source, (str, bytes)) else source.read()))
         bearable(found)
         return found
 
-    def dump(value: Any, stream: Any = None, *more: Any, **options: Any) -> Any:
+    def dump_yaml(value: Any, stream: Any = None, *more: Any, **options: Any) -> Any:
         text = yaml.safe_dump(value, **{name: each for name, each in options.items() if name != "Dumper"})
         return text if stream is None else stream.write(text)
 
     return Module(
-        "yaml", safe_load=load, load=load, full_load=load, safe_load_all=load_all, dump=dump, safe_dump=dump,
+        "yaml", safe_load=load_yaml, load=load_yaml, full_load=load_yaml, safe_load_all=load_all_yaml,
+        dump=dump_yaml, safe_dump=dump_yaml,
         YAMLError=yaml.YAMLError, SafeLoader=None, FullLoader=None, Loader=None,
     )  # fmt: skip
 

@@ -100,6 +100,7 @@ class File:
             self._fill(len(text))
         else:
             self._data.write(text if isinstance(text, str) else text.decode("utf-8", "surrogateescape"))
+            self.session.meter.made(self._data)
             self._unsaved = True
             if self.at_once:
                 self.flush()

@@ -7,6 +7,7 @@ import datetime
 import io
 import json
 import math
+import operator
 import posixpath
 import random
 import string
@@ -15,8 +16,9 @@ import uuid
 from collections.abc import Callable, Iterator, MutableMapping
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from k8slab.apps.python import costs
 from k8slab.apps.python.allowlist import METHODS, from_host
-from k8slab.apps.python.limits import MAX_LENGTH, Bulk, Unfollowed, bearable
+from k8slab.apps.python.limits import MAX_LENGTH, Bulk, Unfollowed, bearable, binary
 from k8slab.apps.python.loop_shortcuts import Open
 from k8slab.apps.python.stdlib import (
     asyncio_module,
@@ -407,7 +409,12 @@ def _math(session: Session) -> Module:
 
         return call
 
+    def times(left: Any, right: Any) -> Any:
+        return binary(operator.mul, left, right, session.weigh)
+
     names = from_host(math)
+    names["prod"] = lambda values, start=1: costs.folding(session.meter, times, values, start)
+    names["lcm"] = lambda *values: costs.folding(session.meter, math.lcm, values, 1)
     names |= {name: _unless_open(names[name]) for name in ("sqrt", "sin", "cos", "log")}
     return Module("math", **{**names, **{name: bounded(getattr(math, name)) for name in ("factorial", "comb", "perm")}})
 

@@ -31,6 +31,7 @@ def module() -> Module:
                 args, flags = args[:most], args[most]
             return getattr(compiled(pattern, flags), name)(*args, **named)
 
+        call.__name__ = "finditer" if name == "split" else name  # the costs of a call depend on its name
         return call
 
     names = "search match fullmatch findall finditer sub subn split"

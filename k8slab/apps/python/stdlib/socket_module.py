@@ -93,7 +93,7 @@ class Socket:
             raise Unfollowed("sending datagrams")
         if isinstance(data, str):
             raise TypeError("a bytes-like object is required, not 'str'")
-        self.sent += data.decode("utf-8", "replace")
+        self.sent = self.session.meter.made(self.sent + data.decode("utf-8", "replace"))
         return len(data)
 
     sendall = send

@@ -9,7 +9,10 @@ from __future__ import annotations
 import datetime
 import re
 import sqlite3
+import sys
 from collections.abc import Iterator
+from contextlib import contextmanager
+from itertools import islice
 from typing import TYPE_CHECKING, Any
 
 from k8slab.apps.common.sqlite_guard import GuardedConnection
@@ -22,6 +25,7 @@ if TYPE_CHECKING:
     from k8slab.apps.python.session import Session
 
 offer(sqlite3.Row, "keys")
+INSTRUCTIONS_PER_STEP = 32
 READS = re.compile(r"\s*(select|pragma|explain|values|with\b(?!.*\b(insert|update|delete)\b))", re.I | re.S)
 ERRORS = (
     "Error Warning DatabaseError OperationalError IntegrityError ProgrammingError InterfaceError DataError "
@@ -41,7 +45,7 @@ class Connection:
         self, session: Session, path: Any, timeout: float = 5.0, isolation_level: Any = "DEFERRED", **more: Any
     ) -> None:
         self.session, self.path, self.isolation_level, self.row_factory = session, str(path), isolation_level, None
-        self.text, self.turns = "", 0
+        self.text, self.turns, self.stopped = "", 0, False
         self.link = GuardedConnection(isolation_level)
         self.link.limit_size("main", PAGE, MAX_SIZE)
         self.link.limit_size("temp", PAGE, MAX_SIZE)
@@ -74,7 +78,22 @@ class Connection:
 
     def _tired(self) -> bool:
         self.turns += 1
-        return self.turns > MAX_TURNS
+        budget = self.session.meter.budget
+        budget.steps += STEPS // INSTRUCTIONS_PER_STEP
+        self.stopped = self.turns > MAX_TURNS or budget.steps > budget.max_steps
+        return self.stopped
+
+    @contextmanager
+    def running(self) -> Iterator[None]:
+        """Raise the real reason if a statement is interrupted: SQLite swallows the exceptions of callbacks."""
+        self.turns, self.stopped = 0, False
+        try:
+            yield
+        except sqlite3.OperationalError as error:
+            if getattr(error, "sqlite_errorcode", 0) != sqlite3.SQLITE_INTERRUPT:
+                raise
+            self.session.meter.budget.spend(0)
+            raise (Busy if self.stopped else KeyboardInterrupt) from None
 
     def _write(self, text: str) -> None:
         try:
@@ -100,6 +119,7 @@ class Connection:
         """Write what is committed."""
         if self.kept and not self.link.in_transaction:
             text = self.link.serialize().decode("latin-1")
+            self.session.meter.visit(text)
             if text != self.text:
                 self._write(text)
                 self.text = text
@@ -172,13 +192,8 @@ class Cursor:
     def _run(self, action: Any, line: str, *given: Any) -> Cursor:
         own = self.connection
         own.refresh()
-        own.turns = 0
-        try:
+        with own.running():
             action(line, *given)
-        except sqlite3.OperationalError:
-            if own.turns > MAX_TURNS:
-                raise Busy from None
-            raise
         if not READS.match(line):
             own.keep()
         return self
@@ -203,15 +218,20 @@ class Cursor:
 
     def fetchone(self) -> Any:
         """A row; None at the end."""
-        return self._row(self.real.fetchone())
+        return next(iter(self.fetchmany()), None)
 
     def fetchall(self) -> list[Any]:
         """All rows."""
-        return [self._row(values) for values in self.real.fetchall()]
+        return self.fetchmany(sys.maxsize)
 
     def fetchmany(self, size: int = 1) -> list[Any]:
         """Some rows."""
-        return [self._row(values) for values in self.real.fetchmany(size)]
+        meter, rows = self.connection.session.meter, []
+        with self.connection.running():
+            for values in islice(self.real, size if size > 0 else None):
+                meter.budget.spend(1 + len(values) // 2)
+                rows.append(self._row(tuple(map(meter.made, values))))
+        return rows
 
     def __iter__(self) -> Iterator[Any]:
         return iter(self.fetchall())

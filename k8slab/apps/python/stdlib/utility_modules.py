@@ -161,7 +161,7 @@ def _settings(session: Session) -> Module:
     return Module("configparser", ConfigParser=Parser, **{each.__name__: each for each in errors})
 
 
-def _split(text: str, comments: bool = False, posix: bool = True) -> list[str]:
+def split_words(text: str, comments: bool = False, posix: bool = True) -> list[str]:
     """`shlex.split`. Up to Python 3.11 the real one reads the host's standard input when it is given None."""
     if not isinstance(text, str):
         raise ValueError("s argument must be a string")
@@ -185,7 +185,7 @@ def _done(*_: Any, **__: Any) -> None:
 
 
 MODULES: dict[str, Maker] = {
-    "shlex": lambda _: Module("shlex", **from_host(shlex), split=_split), "zlib": _zlib, "gzip": _gzip,
+    "shlex": lambda _: Module("shlex", **from_host(shlex), split=split_words), "zlib": _zlib, "gzip": _gzip,
     "configparser": _settings, "pwd": _accounts,
     "errno": _nothing("errno", EPERM=1, ENOENT=2, EACCES=13, EEXIST=17, EADDRINUSE=98, ECONNREFUSED=111),
     "decimal": _decimal, "sqlite3": _sqlite,

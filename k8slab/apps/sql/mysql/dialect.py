@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable
-from datetime import datetime
+from datetime import UTC, datetime
 from typing import Any
 
 from k8slab.apps.sql.functions import COMMON, matches, moment, part, shifted, told
@@ -157,7 +157,7 @@ FUNCTIONS: dict[str, Callable[..., Any]] = {
     **{name: _field(name) for name in ("year", "month", "hour", "minute", "second", "quarter")},
     "dayofmonth": _field("day"), "day": _field("day"), "dayofweek": lambda when: int(part("dow", when) or 0) + 1,
     "datediff": lambda later, earlier: difference("day", str(earlier)[:10], str(later)[:10]),
-    "from_unixtime": lambda seconds: told(datetime.fromtimestamp(float(seconds))), "sleep": lambda _: 0,
+    "from_unixtime": lambda seconds: told(datetime.fromtimestamp(float(seconds), UTC)), "sleep": lambda _: 0,
     "benchmark": lambda *_: 0, "field": lambda word, *words: words.index(word) + 1 if word in words else 0,
     "dayname": lambda when: formatted(when, "%W"), "monthname": lambda when: formatted(when, "%M"),
     "concat_ws": lambda mark, *values: str(mark).join(str(each) for each in values if each is not None),

@@ -189,10 +189,11 @@ class Talk(Session):
         others = "host replication all all md5\n" if "POSTGRESQL_REPLICATION_MODE" in env else ""
         places = {file: self.settings[name].value for file, name in CONFIGURED.items()}
         usual = hba.BITNAMI if MAKER in self.server.image else hba.USUAL
-        for file, text in {"pg_hba.conf": usual.format(way) + others, **LAYOUT}.items():
+        layout = {file: text.format(self.server.version.partition(".")[0]) for file, text in LAYOUT.items()}
+        for file, text in {"pg_hba.conf": usual.format(way) + others, **layout}.items():
             path = places.get(file, f"{self.folder}/{file}")
             if path not in self.files:
-                self.write(path, text.format(self.server.version.partition(".")[0]))
+                self.write(path, text)
         for name in dict.fromkeys(("postgres", "template0", "template1", env.get("POSTGRES_DB") or self.owner)):
             self.write(self.path(name), "")
         if second := env.get("SECOND_USER"):

@@ -12,6 +12,7 @@ from k8slab.commands.unix.awk.tokens import AwkFault
 from k8slab.commands.unix.awk.values import Given, Values, _is_array, _is_number
 from k8slab.runtime.globs import regex
 from k8slab.runtime.input_files import lines_of
+from k8slab.runtime.meter import SMALL_BYTES_PER_STEP
 
 MAX_CALLS = 200
 
@@ -43,7 +44,7 @@ class Expressions(Values):
 
     def key(self, subscripts: list[Node]) -> str:
         """What stands in square brackets, as text."""
-        return self.text(self.variables["SUBSEP"]).join(self.text(self.value(each)) for each in subscripts)
+        return self.joined("SUBSEP", [self.text(self.value(each)) for each in subscripts])
 
     def pattern(self, node: Node) -> Any:
         """A regular expression: as it is written, or what a value says."""
@@ -53,7 +54,12 @@ class Expressions(Values):
 
     def value(self, node: Node) -> Any:
         """Work out an expression."""
-        return getattr(self, "_" + node[0])(*node[1:])
+        self.meter.budget.spend()
+        found = getattr(self, "_" + node[0])(*node[1:])
+        if isinstance(found, str) and len(found) >= SMALL_BYTES_PER_STEP:
+            self.meter.budget.spend(len(found) // 2048)  # whoever uses it may scan it
+            self.meter.made(found)
+        return found
 
     def _constant(self, value: Any) -> Any:
         return value
@@ -74,6 +80,7 @@ class Expressions(Values):
         return fields[index - 1] if index <= len(fields) else None
 
     def _regex(self, text: str) -> float:
+        self.searched(self.line)
         return float(regex(text).search(self.line) is not None)
 
     def _brackets(self, node: Node) -> Any:
@@ -101,7 +108,9 @@ class Expressions(Values):
         return float(self.key(subscripts) in self.array(name))
 
     def _match(self, operator: str, left: Node, right: Node) -> float:
-        found = self.pattern(right).search(self.text(self.value(left))) is not None
+        wanted, text = self.pattern(right), self.text(self.value(left))
+        self.searched(text)
+        found = wanted.search(text) is not None
         return float(found == (operator == "~"))
 
     def _compare(self, operator: str, left: Node, right: Node) -> float:
@@ -189,6 +198,7 @@ class Expressions(Values):
         names, body = self.program.functions[name]
         if len(self.frames) > MAX_CALLS:
             raise AwkFault("function call nesting too deep")
+        self.meter.budget.spend(4)
         frame = {}
         for parameter, node in zip(names, arguments, strict=False):
             value = self.value(node)

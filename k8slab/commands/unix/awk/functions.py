@@ -42,6 +42,7 @@ def _split(machine: Machine, nodes: list[Node]) -> float:
     if len(nodes) > 2:
         separator = nodes[2][1] if nodes[2][0] == "regex" else machine.text(machine.value(nodes[2]))
     parts = machine.split(text, separator)
+    machine.meter.budget.spend(2 * len(parts))
     array = machine.array(nodes[1][1])
     array.clear()
     array.update((str(number), Given(part)) for number, part in enumerate(parts, 1))
@@ -54,6 +55,8 @@ def _replace(machine: Machine, nodes: list[Node], every: bool) -> float:
     text = machine.text(machine.value(target))
     found, at, count, last = "", 0, 0, -1
     while at <= len(text) and (hit := wanted.search(text, at)):
+        machine.searched(text)
+        machine.meter.reserve(len(found) + len(new) + new.count("&") * len(hit[0]))
         if hit.start() and at and wanted.text.startswith("^"):
             break
         if hit.start() == hit.end() == last:
@@ -95,6 +98,8 @@ def _gensub(machine: Machine, nodes: list[Node]) -> str:
     text = machine.text(machine.value(nodes[3])) if len(nodes) > 3 else machine.line
     found, at, count = "", 0, 0
     while at < len(text) and (hit := wanted.search(text, at)) and hit.end() > hit.start():
+        machine.searched(text)
+        machine.meter.reserve(len(found) + len(new) + (new.count("&") + new.count("\\")) * len(hit[0]))
         count += 1
         chosen = how[:1] in "gG" or str(count) == how
         found += text[at : hit.start()] + (replacement(new, hit) if chosen else hit[0])

@@ -105,6 +105,7 @@ class Machine(Expressions):
     def execute(self, node: Node) -> None:
         """Run a statement."""
         self.shell.steps += 1
+        self.meter.budget.spend()
         kind = node[0]
         if kind == "block":
             for each in node[1]:
@@ -132,6 +133,7 @@ class Machine(Expressions):
     def _loop(self, node: Node) -> None:
         kind = node[0]
         if kind == "in":
+            self.meter.budget.spend(len(self.array(node[2])) // 32)
             for key in list(self.array(node[2])):
                 self.put(("variable", node[1]), Given(key))
                 if self._turn(node[3]):
@@ -168,12 +170,13 @@ class Machine(Expressions):
             text = self.formatted([self.value(node) for node in nodes])
         else:
             values = [self.text(self.value(node)) for node in nodes] if nodes else [self.line]
-            text = self.text(self.variables["OFS"]).join(values) + self.text(self.variables["ORS"])
+            text = self.joined("OFS", values) + self.text(self.variables["ORS"])
         if target is None:
             self.shell.write(text)
             return
         name = self.text(self.value(target[1]))
         if target[0] == "|":
+            self.meter.made(text)
             self.pipes.setdefault(name, Pipe()).texts.append((self.shell.now, text))
             return
         self.shell.save(name, text, target[0] == ">>" or name in self.written)
@@ -181,6 +184,7 @@ class Machine(Expressions):
 
     def formatted(self, values: list[Any]) -> str:
         """`sprintf`."""
+        self.meter.reserve(self.meter.visit(values))
         return (
             Printer(None, [value if isinstance(value, float) else self.text(value) for value in values[1:]]).once(
                 self.text(values[0])

@@ -10,11 +10,14 @@ from k8slab.commands.unix.awk.expression_parser import Node
 from k8slab.commands.unix.awk.grammar import Program
 from k8slab.commands.unix.awk.tokens import AwkFault
 from k8slab.runtime.globs import regex
+from k8slab.runtime.meter import Meter
 from k8slab.runtime.outcome import Pipe
 
 if TYPE_CHECKING:
     from k8slab.shell.run import Shell
 
+PART_BYTES = 32
+"""The most that a character takes after a text is split: every second one may become a string."""
 _NUMBER = re.compile(r"\s*[-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?")
 
 
@@ -35,7 +38,7 @@ class Values:
 
     def __init__(self, shell: Shell, program: Program, variables: dict[str, Any]) -> None:
         self.shell: Shell = shell
-        self.program = program
+        self.program, self.meter = program, Meter(shell.budget)
         self.variables: dict[str, Any] = {
             "FS": " ", "OFS": " ", "ORS": "\n", "RS": "\n", "SUBSEP": "\x1c", "NR": 0.0, "FNR": 0.0, "NF": 0.0,
             "RSTART": 0.0, "RLENGTH": -1.0, "OFMT": "%.6g", "CONVFMT": "%.6g", "FILENAME": "", **variables,
@@ -72,11 +75,14 @@ class Values:
         """The fields of the record."""
         if self.parts is None:
             self.parts = [Given(part) for part in self.split(self.line, self.text(self.variables["FS"]))]
+            self.meter.budget.spend(len(self.parts) // 4)
             self.variables["NF"] = float(len(self.parts))
         return self.parts
 
     def split(self, text: str, separator: str) -> list[str]:
         """Text cut as FS says."""
+        self.meter.budget.spend(len(text) // 32)
+        self.meter.reserve(len(text) * PART_BYTES if len(text) > 1 << 16 else 0)
         if separator == " ":
             return re.findall(r"[^ \t\n]+", text)
         if not text:
@@ -88,12 +94,17 @@ class Values:
         found, at, wanted = [], 0, regex(separator)
         place = 0
         while place <= len(text) and (hit := wanted.search(text, place)):
+            self.searched(text)
             if hit.end() == hit.start():
                 place = hit.end() + 1
                 continue
             found.append(text[at : hit.start()])
             at = place = hit.end()
         return [*found, text[at:]]
+
+    def searched(self, text: str) -> None:
+        """Charge one search of a regular expression in a text."""
+        self.meter.budget.spend(4 + len(text) // 256)
 
     def set_field(self, index: int, value: Any) -> None:
         """Change a field; the record follows."""
@@ -107,7 +118,14 @@ class Values:
         self._rejoin()
 
     def _rejoin(self) -> None:
-        self.line = self.text(self.variables["OFS"]).join(map(self.text, self.parts or []))
+        self.line = self.joined("OFS", list(map(self.text, self.parts or [])))
+
+    def joined(self, separator: str, parts: list[str]) -> str:
+        """Join texts with the value of a variable, if the result fits into the budget."""
+        between = self.text(self.variables[separator])
+        self.meter.budget.spend(len(parts) // 4)
+        self.meter.reserve(sum(map(len, parts)) + len(between) * len(parts))
+        return str(self.meter.made(between.join(parts)))
 
     def text(self, value: Any) -> str:
         """A value as text."""

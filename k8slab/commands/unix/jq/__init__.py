@@ -69,12 +69,13 @@ def _run(shell: Shell, program: Node, variables: dict[str, Any], settings: Setti
     )
     status, last, some = UNUSABLE if None in texts else 0, None, False
     given = _inputs("".join(text or "" for text in texts), flags)
-    machine = Machine(variables, (value for _, value in given), shell.complain)
+    machine = Machine(variables, (value for _, value in given), shell.complain, shell.budget)
     try:
         for line, value in [(0, None)] if "n" in flags else given:
             try:
                 for last in machine.run(program, value):
                     some = True
+                    machine.meter.reserve(machine.visit(last, 8))
                     _show(shell, last, settings)
             except (JqFault, Jump, RecursionError) as fault:
                 place = "<unknown>" if "n" in flags else f"<stdin>:{line}"

@@ -8,14 +8,26 @@ from typing import Any
 
 from k8slab.commands.unix.jq.forms import Node
 from k8slab.commands.unix.jq.functions import text
+from k8slab.commands.unix.jq.operators import item
 from k8slab.commands.unix.jq.paths import becomes, changed, changed_at, removed
 from k8slab.commands.unix.jq.regex import matches
 from k8slab.commands.unix.jq.scope import Path, Results, Scope
 from k8slab.commands.unix.jq.values import JqFault, named, true
+from k8slab.runtime.meter import Meter, size_of
 
 
 class Changes:
     """The part of a machine that needs to know where things are."""
+
+    meter: Meter
+
+    def _changed(self, value: Any, place: tuple[Any, ...], change: Any) -> Any:
+        """Return a copy with a change at a path, and charge the arrays and objects on that path."""
+        found = inner = changed(value, place, change)
+        for key in place:
+            self.meter.budget.spend(len(self.meter.made(inner)) // 256)
+            inner = item(inner, key)
+        return found
 
     def _run(self, node: Node, scope: Scope, path: Path, value: Any) -> Results:
         raise NotImplementedError
@@ -37,7 +49,9 @@ class Changes:
             yield None, list(place)
 
     def _delete(self, scope: Scope, path: Path, value: Any, node: Node) -> Results:
-        yield None, removed(value, list(self._paths(node, scope, value)))
+        places = list(self._paths(node, scope, value))
+        self.meter.budget.spend(len(places) * size_of(value) // 4096)  # each removal copies the value
+        yield None, self.meter.made(removed(value, places))
 
     def _update(self, scope: Scope, path: Path, value: Any, operator: str, node: Node, new: Node) -> Results:
         places = list(self._paths(node, scope, value))
@@ -49,13 +63,13 @@ class Changes:
                 if found is None:
                     gone.append(place)
                 else:
-                    value = changed(value, place, partial(becomes, found[1]))
+                    value = self._changed(value, place, partial(becomes, found[1]))
             yield None, removed(value, gone)
             return
         for right in self._values(new, scope, value):
             result = value
             for place in places:
-                result = changed(result, place, partial(self._renewed, operator[:-1], right))
+                result = self._changed(result, place, partial(self._renewed, operator[:-1], right))
             yield None, result
 
     def _renewed(self, operator: str, right: Any, old: Any) -> Any:
@@ -66,6 +80,7 @@ class Changes:
     def _walk(self, scope: Scope, path: Path, value: Any, change: Node) -> Results:
         """`walk`: all that is inside first, then the value itself."""
         made = value
+        self.meter.budget.spend()
         if isinstance(value, dict):
             made = {}
             for key, each in value.items():
@@ -85,5 +100,8 @@ class Changes:
                     groups = {each["name"]: each["string"] for each in hit["captures"] if each["name"]}
                     before, at = value[at : hit["offset"]], hit["offset"] + hit["length"]
                     made = [text(each) for each in self._values(new, scope, groups)]
+                    self.meter.budget.spend(8 + len(value) // 256)
+                    self.meter.reserve(len(made) * sum(map(len, texts)) + len(texts) * len("".join(made)))
+                    self.meter.budget.spend(len(made) * len(texts))
                     texts = [start + before + each for each in made for start in texts]
                 yield from ((None, start + value[at:]) for start in texts)

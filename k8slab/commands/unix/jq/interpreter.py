@@ -6,6 +6,7 @@ found: `del(...)` and `|=` need to know where things are.
 
 from __future__ import annotations
 
+import math
 from collections import deque
 from collections.abc import Callable, Iterator
 from itertools import islice, product
@@ -16,9 +17,18 @@ from k8slab.commands.unix.jq.forms import Node
 from k8slab.commands.unix.jq.functions import FORMATS, FUNCTIONS, add, items
 from k8slab.commands.unix.jq.operators import arithmetic, item
 from k8slab.commands.unix.jq.scope import Function, Halt, Jump, Path, Results, Scope
-from k8slab.commands.unix.jq.values import JqFault, kind, named, order, true
+from k8slab.commands.unix.jq.values import MAX_PIECES, JqFault, kind, named, order, true
+from k8slab.runtime.budget import Budget
+from k8slab.runtime.meter import Meter, extent
 
 MAX_STEPS = 2_000_000
+_DEEP = frozenset(
+    "add contains flatten index indices inside join max min rindex sort tojson tostring transpose unique _among "
+    "_group_by _max_by _min_by _sort_by _streamed _unique_by".split()
+)
+"""Functions that visit all of a nested value."""
+_PER_ITEM = frozenset("explode fromjson split to_entries _match _scan".split())
+"""Functions that may create a value for each item or character of their input."""
 _COMPARE: dict[str, Callable[[Any, Any], bool]] = {
     "==": lambda left, right: left == right,
     "!=": lambda left, right: left != right,
@@ -36,11 +46,17 @@ class Machine(Changes):
         variables: what `$name` stands for.
         inputs: what `input` and `inputs` read.
         tell: hears what `debug` says.
+        budget: the process's; a new one by default.
     """
 
     def __init__(
-        self, variables: dict[str, Any], inputs: Iterator[Any] | None = None, tell: Callable[[str], None] | None = None
+        self,
+        variables: dict[str, Any],
+        inputs: Iterator[Any] | None = None,
+        tell: Callable[[str], None] | None = None,
+        budget: Budget | None = None,
     ) -> None:
+        self.meter = Meter(budget or Budget())
         self.scope = Scope(variables, {})
         self.inputs, self.tell = inputs or iter(()), tell
         self.steps = 0
@@ -52,8 +68,15 @@ class Machine(Changes):
 
     def _count(self, steps: int = 1) -> None:
         self.steps += steps
+        self.meter.budget.spend(min(steps, MAX_STEPS))
         if self.steps > MAX_STEPS:
             raise JqFault("this takes more steps than a container of the lab has for jq")
+
+    def visit(self, value: Any, per_step: int, excess: str = "text") -> int:
+        """Charge a visit of all of a value, and return its characters. Raises JqFault for a value without end."""
+        if extent(value, {})[0] > 16 * MAX_PIECES:
+            raise JqFault(f"this is more {excess} than a container of the lab has room for")
+        return self.meter.visit(value, per_step)
 
     def _run(self, node: Node, scope: Scope, path: Path, value: Any) -> Results:
         self._count()
@@ -82,7 +105,7 @@ class Machine(Changes):
         for last, first in ends:
             part = {"start": first, "end": last}
             for place, found in self._run(node, scope, path, value):
-                yield beyond(place, part), item(found, part)
+                yield beyond(place, part), self.meter.made(item(found, part))
 
     def _each(self, scope: Scope, path: Path, value: Any, node: Node) -> Results:
         for place, found in self._run(node, scope, path, value):
@@ -269,29 +292,32 @@ class Machine(Changes):
                 first += by
 
     def _array(self, scope: Scope, path: Path, value: Any, node: Node) -> Results:
-        yield None, list(self._values(node, scope, value))
+        yield None, self.meter.made(list(self._values(node, scope, value)))
 
     def _object(self, scope: Scope, path: Path, value: Any, pairs: tuple[tuple[Node, Node], ...]) -> Results:
         choices = []
         for key, node in pairs:
-            keys, found = self._values(key, scope, value), list(self._values(node, scope, value))
+            found, keys = list(self._values(node, scope, value)), list(self._values(key, scope, value))
+            self._count(len(keys) * len(found) - 1 if keys and found else 0)
             choices.append([(k, v) for k in keys for v in found])
             for name, _ in choices[-1]:
                 if not isinstance(name, str):
                     raise JqFault(f"Object keys must be strings, not {named(name)}")
         for chosen in product(*choices):
             self._count()
-            yield None, dict(chosen)
+            yield None, self.meter.made(dict(chosen))
 
     def _string(self, scope: Scope, path: Path, value: Any, parts: tuple[Any, ...]) -> Results:
         choices = [[part] if isinstance(part, str) else list(self._values(part, scope, value)) for part in parts]
         for chosen in product(*choices):
             self._count()
-            yield None, "".join(chosen)
+            self.meter.reserve(sum(map(len, chosen)))
+            yield None, self.meter.made("".join(chosen))
 
     def _format(self, scope: Scope, path: Path, value: Any, name: str, node: Node) -> Results:
         for found in self._values(node, scope, value):
-            yield None, FORMATS[name](found)
+            self.meter.reserve(self.visit(found, 4))
+            yield None, self.meter.made(FORMATS[name](found))
 
     def _and(self, scope: Scope, path: Path, value: Any, left: Node, right: Node) -> Results:
         for found in self._values(left, scope, value):
@@ -310,18 +336,37 @@ class Machine(Changes):
 
     def _calculated(self, operator: str, left: Any, right: Any) -> Any:
         if operator in _COMPARE:
+            if isinstance(left, list | dict) or isinstance(right, list | dict):
+                self.meter.visit((left, right), 4)
             return _COMPARE[operator](order(left), order(right))
         self._count(sum(len(each) // 100 for each in (left, right) if isinstance(each, str | list | dict)))
-        return add(left, right) if operator == "+" else arithmetic(operator, left, right)
+        if operator == "-" and isinstance(left, list) and isinstance(right, list):
+            self.meter.visit((left, right), 4)
+            self.meter.budget.spend(len(left) * len(right) // 64)
+        elif operator == "/" and isinstance(left, str):
+            self.meter.budget.spend(len(left) // 4)
+        return self.meter.made(add(left, right) if operator == "+" else arithmetic(operator, left, right))
 
     def _call(self, scope: Scope, path: Path, value: Any, name: str, nodes: tuple[Node, ...]) -> Results:
         for given in product(*(list(self._values(node, scope, value)) for node in nodes)):
             self._count(len(value) // 10 if isinstance(value, str | list | dict) else 0)
+            self._before(name.partition("/")[0], value, given)
             try:
                 result = FUNCTIONS[name](value, *given)
             except (TypeError, AttributeError, OverflowError):  # a function says itself what it needs where jq does
                 raise JqFault(f"{named(value)} cannot be used by {name.partition('/')[0].lstrip('_')}") from None
-            yield None, result
+            yield None, self.meter.made(result)
+
+    def _before(self, name: str, value: Any, given: tuple[Any, ...]) -> None:
+        """Charge a function that does more than to look at the top level of its input once."""
+        sizes = [len(each) for each in (value, *given) if isinstance(each, str | list | dict)]
+        if name in _DEEP:
+            characters = self.visit((value, *given), 8, "text" if name in ("tojson", "tostring") else "to compare")
+            self.meter.reserve(characters + (math.prod(sizes) if name == "join" else 0))
+        if name in _PER_ITEM or (name in ("contains", "inside") and isinstance(value, list)):
+            self.meter.budget.spend(math.prod(sizes) // 4 if name in ("contains", "inside") else sum(sizes[:1]))
+        if name == "_repeated" and kind(given[0]) == "number":
+            self.meter.reserve(int(given[0]) * 8)
 
     # -- the world outside --------------------------------------------------------------------------------------------
 

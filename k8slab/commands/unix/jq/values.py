@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from decimal import Decimal
+from itertools import islice
 from typing import Any
 
 _KINDS: dict[type, str] = {list: "array", dict: "object"}
@@ -40,8 +41,18 @@ def kind(value: Any) -> str:
 
 def named(value: Any) -> str:
     """A value as errors name it: `string ("web")`, cut where it is long."""
-    text = written(value)
+    text = written(_beginning(value, 14))
     return f"{kind(value)} ({text if len(text) < 15 else text[:11] + '...'})"
+
+
+def _beginning(value: Any, room: int) -> Any:
+    """Return a part of a value whose text begins with the same `room` characters as the text of the whole."""
+    if isinstance(value, list):
+        return [_beginning(each, room - 1 - 2 * at) for at, each in enumerate(value[: max(room, 0)])]
+    if isinstance(value, dict):
+        items = islice(value.items(), max(room, 0))
+        return {key: _beginning(each, room - 4 - 5 * at) for at, (key, each) in enumerate(items)}
+    return value[: max(room, 0)] if isinstance(value, str) else value
 
 
 def order(value: Any, room: list[int] | None = None) -> Any:
