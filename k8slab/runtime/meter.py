@@ -21,6 +21,7 @@ CHARACTERS_PER_STEP = 512
 SLACK = 16 << 20
 """Bytes of dropped values that may pile up before they are released."""
 COLLECTION_STEPS = 200_000
+MATCH_STEPS = 24
 TEXTS = (str, bytes, bytearray)
 CONTAINERS = (list, tuple, dict, set, frozenset, deque)
 _NUMBERS = frozenset((int, float, bool, type(None)))
@@ -100,7 +101,7 @@ class Meter:
         more = size - (entry[1] if entry else 0)
         if more > 0:
             if isinstance(value, int):  # multiplication and conversion take quadratic time
-                self.budget.spend(size * size >> 17)
+                self.budget.spend(size * size >> 15)
             self._unswept += more
             if self._unswept > SLACK + len(self._values) * LARGE:
                 self._sweep()
@@ -125,6 +126,15 @@ class Meter:
         items, characters, visited = extent(value, {})
         self.budget.spend(int(items / per_step) + visited // 64 + characters // CHARACTERS_PER_STEP)
         return characters
+
+    def matches(self, pattern: Any, text: Any, replacement: Any = "") -> None:
+        """Charge a function that visits all matches of a compiled pattern, and check the size of its result."""
+        size = len(text)
+        for hit in pattern.finditer(text):
+            self.budget.spend(MATCH_STEPS)
+            if isinstance(replacement, TEXTS) and replacement:
+                size += len(replacement) + (hit.end() - hit.start()) * str(replacement).count("\\")
+        self.reserve(size)
 
     def _make_room(self, size: int) -> None:
         if not self.budget.fits(size):

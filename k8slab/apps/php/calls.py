@@ -13,10 +13,7 @@ from k8slab.apps.php.values import Array, Kind, Thing, listed
 DEEPEST = 120
 CONSTANT = frozenset("array_key_exists array_push count is_array key_exists sizeof".split())
 """Functions that neither visit nor keep an array, which therefore is not copied for them."""
-SLOW = frozenset(
-    "explode json_decode preg_match_all preg_replace preg_replace_callback preg_split rawurldecode rawurlencode "
-    "str_split strtr ucwords urldecode urlencode".split()
-)
+SLOW = frozenset("explode json_decode rawurldecode rawurlencode str_split strtr ucwords urldecode urlencode".split())
 """Functions that take a step for every few characters."""
 
 

@@ -15,6 +15,7 @@ from urllib.parse import quote, quote_plus, unquote, unquote_plus, urlencode, ur
 from k8slab import patterns
 from k8slab.apps.php.state import Library, Machine, Unknown, bearable
 from k8slab.apps.php.values import Array, compared, listed, number, numeric, text, true
+from k8slab.runtime.meter import MATCH_STEPS
 
 FORM = re.compile(r"%(?:(\d+)\$)?([-+0]|'(.))*(\d+)?(?:\.(\d+))?([bcdeEfFgGosuxX%])")
 
@@ -67,7 +68,14 @@ def pattern(written: str) -> Any:
         raise Unknown(f"the pattern {written}") from error
 
 
+def _charged(machine: Machine, form: str, subject: Any, replacement: str = "") -> Any:
+    """Return a compiled pattern after charging all its matches in a text."""
+    machine.meter.matches(found := pattern(form), text(subject), replacement)
+    return found
+
+
 def _matches(machine: Machine, form: str, subject: Any, into: list[Any] | None = None, *_: Any) -> int:
+    machine.meter.budget.spend(MATCH_STEPS)
     found = pattern(form).search(text(subject))
     if into is not None:
         into[0] = _groups(found) if found else Array()
@@ -85,7 +93,7 @@ def _groups(found: Any) -> Array:
 
 
 def _all_matches(machine: Machine, form: str, subject: Any, into: list[Any] | None = None, *_: Any) -> int:
-    hits = list(pattern(form).finditer(text(subject)))
+    hits = list(_charged(machine, form, subject).finditer(text(subject)))
     if into is not None:
         count = pattern(form).groups + 1
         into[0] = listed(listed(hit[at] or "" for hit in hits) for at in range(count))
@@ -97,13 +105,13 @@ def _substituted(machine: Machine, form: Any, new: Any, subject: Any, limit: int
     for at, each in enumerate(forms):
         given = list(new.values())[at] if isinstance(new, Array) else new
         way = re.sub(r"\\(\d)|\$(\d)|\$\{(\d+)\}", lambda hit: f"\\g<{hit[1] or hit[2] or hit[3]}>", text(given))
-        machine.meter.reserve(len(text(subject)) * len(way) // 16)
-        subject = pattern(each).sub(way, text(subject), max(limit, 0))
+        subject = _charged(machine, each, subject, way).sub(way, text(subject), max(limit, 0))
     return subject
 
 
 def _called_back(machine: Machine, form: str, function: Any, subject: Any, *_: Any) -> str:
-    return pattern(form).sub(lambda hit: machine.text(machine.apply(function, [_groups(hit)])), text(subject))
+    compiled = _charged(machine, form, subject)
+    return compiled.sub(lambda hit: machine.text(machine.apply(function, [_groups(hit)])), text(subject))
 
 
 def _replaced(machine: Machine, old: Any, new: Any, subject: Any, *_: Any) -> Any:
@@ -265,7 +273,7 @@ WORDS: Library = {
     "sprintf": formatted, "vsprintf": lambda machine, form, values: formatted(machine, form, *values.values()),
     "preg_match": _matches, "preg_match_all": _all_matches, "preg_replace": _substituted, "str_replace": _replaced,
     "preg_replace_callback": _called_back, "strtr": _translated, "substr": _part, "mb_substr": _part,
-    "preg_split": lambda machine, form, value, *_: listed(pattern(form).split(text(value))),
+    "preg_split": lambda machine, form, value, *_: listed(_charged(machine, form, value).split(text(value))),
     "strpos": _found(False, False), "stripos": _found(True, False), "strrpos": _found(False, True),
     "strstr": _from, "str_pad": _padded, "number_format": _grouped, "trim": _trimmed("strip"),
     "rtrim": _trimmed("rstrip"), "chop": _trimmed("rstrip"), "ltrim": _trimmed("lstrip"), "hash": _digest,

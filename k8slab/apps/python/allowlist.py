@@ -120,6 +120,7 @@ _SET = "add clear copy difference discard intersection isdisjoint issubset issup
 _DAY = "day isoformat isoweekday month replace strftime weekday year toordinal"
 _STREAM = "getvalue write read readline readlines seek close tell truncate"
 _URL = "scheme netloc path params query fragment hostname port username password geturl"
+PATTERN = type(patterns.compiled("a"))
 _HASHES = (hashlib.md5(), hashlib.sha1(), hashlib.sha256(), hashlib.sha384(), hashlib.sha512())
 _METHODS: dict[type, str] = {
     str: _TEXT,
@@ -160,7 +161,7 @@ _METHODS: dict[type, str] = {
     **dict.fromkeys((urllib.parse.ParseResult, urllib.parse.ParseResultBytes), _URL),
     **dict.fromkeys((urllib.parse.SplitResult, urllib.parse.SplitResultBytes), _URL),
     uuid.UUID: "hex int version",
-    type(patterns.compiled("a")): "search match fullmatch findall finditer sub subn split pattern",
+    PATTERN: "search match fullmatch findall finditer sub subn split pattern",
     type(patterns.compiled("a").match("a")): "group groups groupdict start end span string",
 }
 METHODS = {kind: frozenset(names.split()) for kind, names in _METHODS.items()}
@@ -231,7 +232,7 @@ def is_own(kind: type) -> bool:
 
 def is_listed_method(kind: type, name: str) -> bool:
     """Return whether `METHODS` names an attribute for a type or for one of its bases."""
-    return any(name in METHODS.get(base, ()) for base in kind.__mro__)
+    return name in METHODS.get(kind, ()) or any(name in METHODS.get(base, ()) for base in kind.__mro__)
 
 
 def is_allowed(value: Any) -> bool:
@@ -239,13 +240,17 @@ def is_allowed(value: Any) -> bool:
     kind = type(value)
     if kind in INSTANCES:
         return True
+    if kind is types.BuiltinFunctionType:  # the most frequent case: a method such as `append`
+        owner = type(value.__self__)
+        if owner in INSTANCES and value.__name__ in METHODS.get(owner, ()):
+            return True
     if issubclass(kind, type):
-        return _is_class(value)
+        return value in CALLABLES or _is_class(value)
     if kind is types.FunctionType:
         return is_lab(value.__globals__.get("__name__", "")) or value in CALLABLES
     if kind is types.MethodType:
         return is_allowed(value.__func__) or _is_method(value) or value in CALLABLES
-    if kind is types.BuiltinFunctionType or (type(kind) is type and issubclass(kind, types.BuiltinFunctionType)):
+    if issubclass(kind, types.BuiltinFunctionType):
         return value in CALLABLES or _is_method(value)
     if kind in (types.MethodWrapperType, types.WrapperDescriptorType):
         return value.__name__ in SLOTS and (value.__objclass__ is object or _is_error(value.__objclass__))
@@ -274,7 +279,7 @@ def _is_method(method: Any) -> bool:
     if isinstance(owner, type):
         return _is_class(owner) and name in (*CLASS_ATTRIBUTES, *getattr(owner, "STATIC", ()))
     if isinstance(owner, BaseException):
-        return name in ERROR_ATTRIBUTES
+        return name in ERROR_ATTRIBUTES or name in SLOTS
     return is_allowed(owner) and is_listed_method(type(owner), name)
 
 

@@ -16,6 +16,7 @@ from typing import Any
 from k8slab.apps.python.allowlist import (
     CLASS_ATTRIBUTES,
     ERROR_ATTRIBUTES,
+    METHODS,
     admit,
     class_of,
     is_allowed,
@@ -44,6 +45,8 @@ def attribute(value: Any, name: str) -> Any:
 
 def _read(value: Any, name: str) -> Any:
     kind = type(value)
+    if name in METHODS.get(kind, ()):
+        return _method(value, name)
     if kind is Module:
         return _of_module(value, name)
     if name.startswith("__") and name not in _SPECIAL:
@@ -195,6 +198,8 @@ def _method(value: Any, name: str) -> Any:
         value = value if value.tzinfo else value.replace(tzinfo=datetime.UTC)
         return value.timestamp if name == "timestamp" else lambda tz=None: value.astimezone(tz or datetime.UTC)
     method = getattr(value, name)
+    if name == "hosts":  # of the smallest networks it is a function of the instance, not a method
+        return partial(method)
     if name not in _GROWING or isinstance(value, datetime.date):
         return method
 

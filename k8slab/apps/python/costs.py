@@ -9,13 +9,13 @@ import re
 import struct
 from collections.abc import Callable, Iterator
 from fractions import Fraction
-from types import FunctionType, MethodType
+from types import BuiltinFunctionType, FunctionType, MethodType, ModuleType, NoneType
 from typing import Any
 
-from k8slab.apps.python.allowlist import ITERATORS, admit, is_lab
+from k8slab.apps.python.allowlist import ITERATORS, PATTERN, admit, is_lab
 from k8slab.apps.python.limits import MAX_BITS, Bulk, Unfollowed, bearable
 from k8slab.apps.python.values import Bound, Function, Walked
-from k8slab.runtime.meter import CHARACTERS_PER_STEP, CONTAINERS, TEXTS, Meter, extent, size_of
+from k8slab.runtime.meter import CHARACTERS_PER_STEP, CONTAINERS, MATCH_STEPS, TEXTS, Meter, extent, size_of
 
 # Functions are told apart by name. A wrong match changes only the estimate.
 CONSTANT = frozenset(
@@ -35,13 +35,17 @@ SIZED = frozenset(
     "truncate wrap".split()
 )
 """Functions with an integer argument that sets the size of the result."""
+_AMPLIFYING = SIZED | {"format", "pack"}
 PER_STEP: dict[str, float] = {
     **dict.fromkeys(("insert", "pop"), 1024),
     **dict.fromkeys("Counter dump dumps output repr set sort sorted str _deepcopy".split(), 4),
-    **dict.fromkeys("findall finditer shown split_words sub subn".split(), 1),
+    **dict.fromkeys("shown split_words".split(), 1),
     **dict.fromkeys("dump_yaml load_all_yaml load_yaml".split(), 1 / 16),
 }
 """Items that a function visits in one step, where that is not the default."""
+CALL_STEPS = 6
+_NATIVE = (BuiltinFunctionType, type)
+_TRIVIAL = frozenset((float, bool, NoneType, ModuleType))
 NATIVE, INTERPRETED = 32, 1
 """The default for functions that are written in C or belong to the lab, and for those of Python's library."""
 
@@ -56,7 +60,9 @@ def call(meter: Meter, function: Any, /, *args: Any, **named: Any) -> Any:
             meter.visit(args[0])
         return function(*args, **named)
     owner = getattr(function, "__self__", None)
-    meter.budget.spend(2)
+    if not named and name not in _AMPLIFYING and type(function) in _NATIVE and _are_small(owner, *args):
+        return made(meter, function(*args))
+    meter.budget.spend(CALL_STEPS)
     _charge(meter, function, name, owner, (*args, *named.values()))
     args = tuple(_metered(meter, each, name) for each in args)
     if name in CALLING and args:
@@ -71,6 +77,15 @@ def call(meter: Meter, function: Any, /, *args: Any, **named: Any) -> Any:
     return made(meter, found)
 
 
+def _are_small(*values: Any) -> bool:
+    """Return whether no function of C can do much work with these values alone."""
+    for each in values:
+        kind = type(each)
+        if not (kind in _TRIVIAL or (kind is int and each.bit_length() < 24) or (kind is str and len(each) < 64)):
+            return False
+    return True
+
+
 def _charge(meter: Meter, function: Any, name: str, owner: Any, given: tuple[Any, ...]) -> None:
     if name in LAZY:
         return
@@ -79,6 +94,9 @@ def _charge(meter: Meter, function: Any, name: str, owner: Any, given: tuple[Any
     interpreted = isinstance(function, FunctionType | MethodType) and not is_lab(function.__module__ or "")
     per_step = PER_STEP.get(name, INTERPRETED if interpreted else NATIVE)
     spend = meter.budget.spend
+    if type(owner) is PATTERN:
+        _charge_pattern(meter, owner, name, given)
+        return
     if isinstance(owner, TEXTS):
         spend(len(owner) // CHARACTERS_PER_STEP)
     elif isinstance(owner, CONTAINERS) and name not in GROWING and (given or name != "pop"):
@@ -102,6 +120,14 @@ def _charge(meter: Meter, function: Any, name: str, owner: Any, given: tuple[Any
         meter.reserve(max(map(int, re.findall(r"\d+", given[1])), default=0))
     elif function is sum and len(given) > 1 and isinstance(given[0], CONTAINERS) and isinstance(given[1], CONTAINERS):
         spend(len(given[0]) * extent(given[0], {})[0] // 8192)  # each addition copies the result so far
+
+
+def _charge_pattern(meter: Meter, pattern: Any, name: str, given: tuple[Any, ...]) -> None:
+    meter.budget.spend(MATCH_STEPS)
+    meter.visit(given)
+    replacement, text, *_ = (*given, "", "") if name in ("sub", "subn") else ("", *given, "")
+    if name not in ("search", "match", "fullmatch") and isinstance(text, str):
+        meter.matches(pattern, text, replacement)
 
 
 def _checked(meter: Meter, function: Any) -> Any:

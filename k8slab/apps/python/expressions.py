@@ -31,6 +31,9 @@ OPERATORS: dict[type, Callable[[Any, Any], Any]] = {
     ast.RShift: operator.rshift, ast.BitOr: operator.or_, ast.BitAnd: operator.and_, ast.BitXor: operator.xor,
     ast.MatMult: operator.matmul,
 }  # fmt: skip
+_LINEAR = frozenset((operator.add, operator.sub, operator.floordiv, operator.mod))
+"""Operators whose results need no check when both sides are small integers."""
+_WORD = 1 << 64
 UNARY: dict[type, Callable[[Any], Any]] = {
     ast.USub: operator.neg, ast.UAdd: operator.pos, ast.Not: operator.not_, ast.Invert: operator.invert,
 }  # fmt: skip
@@ -44,6 +47,7 @@ GOES_THROUGH = (
     sorted, str, sum, tuple, zip,
 )  # fmt: skip
 """Functions that look at all items of what they get."""
+NODE_STEPS = 2
 CONVERSIONS: dict[int, Callable[[Any], Any]] = {-1: lambda value: value, 115: str, 114: repr, 97: ascii}
 
 
@@ -65,15 +69,14 @@ class Expressions:
     def value(self, node: Any, scope: Scope) -> Any:
         """The value of an expression."""
         self.nodes += 1
-        self.meter.budget.spend()
+        self.meter.budget.spend(NODE_STEPS)
         if self.nodes > MAX_NODES:
             self.tired()
         kind = type(node)
-        if kind not in self.known:
-            self.known[kind] = getattr(self, "_" + kind.__name__, None)
-        handler = self.known[kind]
-        if handler is None:
-            raise Unfollowed(f"'{kind.__name__.lower()}' expressions")
+        if (handler := self.known.get(kind)) is None:
+            handler = self.known[kind] = getattr(self, "_" + kind.__name__, None)
+            if handler is None:
+                raise Unfollowed(f"'{kind.__name__.lower()}' expressions")
         found = handler(node, scope)
         return found if type(found) in INSTANCES else admit(found)
 
@@ -105,7 +108,8 @@ class Expressions:
         if isinstance(left, int) and left.bit_length() > 2000:
             self.nodes += left.bit_length() // 200
         action = OPERATORS[type(sign)]
-        if type(left) is float:
+        is_small = type(left) is type(right) is int and abs(left) | abs(right) < _WORD
+        if type(left) is float or (is_small and action in _LINEAR):
             return action(left, right)
         costs.before_operator(self.meter, action, left, right)
         return costs.made(self.meter, binary(action, left, right, self.weigh))
@@ -159,7 +163,7 @@ class Expressions:
             return Bulk(function, args[0], self.weigh)
         if function is sum and isinstance(args[0], range) and args[0]:
             args[0] = [(args[0][0] + args[0][-1]) * len(args[0]) // 2]
-        if function in GOES_THROUGH:
+        if function in GOES_THROUGH and any(type(each) in (range, Bulk) for each in args):
             args = [self.items(each) if isinstance(each, range | Bulk) else each for each in args]
         if type(function) is Scoped:
             return function.action(self, scope, *args)

@@ -298,6 +298,8 @@ class Book:
 class _Appending:
     """A file to which every line is added at once."""
 
+    ATTRIBUTES = ("write", "flush")
+
     def __init__(self, session: Session, path: str, mode: str) -> None:
         self.session, self.path = session, path
         session.store(path, session.read(path) if "a" in mode and session.exists(path) else "")

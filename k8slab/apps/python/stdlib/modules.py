@@ -435,7 +435,7 @@ def _platform(session: Session) -> Module:
 def _re(session: Session) -> Module:
     from k8slab.apps.python.stdlib.re_module import module
 
-    return module()
+    return module(session)
 
 
 MODULES: dict[str, Callable[[Session], Module]] = {

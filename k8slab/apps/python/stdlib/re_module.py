@@ -3,12 +3,17 @@
 from __future__ import annotations
 
 import re
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from k8slab import patterns
+from k8slab.apps.python import costs
 from k8slab.apps.python.allowlist import from_host
+from k8slab.apps.python.attributes import attribute
 from k8slab.apps.python.limits import Unfollowed
 from k8slab.apps.python.values import Module
+
+if TYPE_CHECKING:
+    from k8slab.apps.python.session import Session
 
 
 def compiled(pattern: Any, flags: int = 0) -> Any:
@@ -22,16 +27,15 @@ def compiled(pattern: Any, flags: int = 0) -> Any:
         raise Unfollowed(f"the pattern {pattern!r}") from error
 
 
-def module() -> Module:
+def module(session: Session) -> Module:
     """`re`."""
 
     def function(name: str) -> Any:
         def call(pattern: Any, *args: Any, flags: int = 0, **named: Any) -> Any:
             if len(args) > (most := {"sub": 3, "subn": 3, "split": 2}.get(name, 1)):
                 args, flags = args[:most], args[most]
-            return getattr(compiled(pattern, flags), name)(*args, **named)
+            return costs.call(session.meter, attribute(compiled(pattern, flags), name), *args, **named)
 
-        call.__name__ = "finditer" if name == "split" else name  # the costs of a call depend on its name
         return call
 
     names = "search match fullmatch findall finditer sub subn split"

@@ -194,7 +194,7 @@ class Cursor:
         own.refresh()
         with own.running():
             action(line, *given)
-        if not READS.match(line):
+        if action == self.real.executescript or not READS.match(line):
             own.keep()
         return self
 

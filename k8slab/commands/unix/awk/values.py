@@ -10,7 +10,7 @@ from k8slab.commands.unix.awk.expression_parser import Node
 from k8slab.commands.unix.awk.grammar import Program
 from k8slab.commands.unix.awk.tokens import AwkFault
 from k8slab.runtime.globs import regex
-from k8slab.runtime.meter import Meter
+from k8slab.runtime.meter import MATCH_STEPS, Meter
 from k8slab.runtime.outcome import Pipe
 
 if TYPE_CHECKING:
@@ -104,7 +104,7 @@ class Values:
 
     def searched(self, text: str) -> None:
         """Charge one search of a regular expression in a text."""
-        self.meter.budget.spend(4 + len(text) // 256)
+        self.meter.budget.spend(MATCH_STEPS // 2 + len(text) // 256)
 
     def set_field(self, index: int, value: Any) -> None:
         """Change a field; the record follows."""
