@@ -17,6 +17,7 @@ from k8slab.apps.common.sqlite_guard import GuardedConnection
 from k8slab.apps.python.interpreter import python
 from k8slab.apps.python.stdlib import modules
 from k8slab.apps.python.values import Module
+from k8slab.commands.unix import awk
 from k8slab.containers.commandline import command_node
 from k8slab.kubectl.gotemplate import GoTemplate, TemplateError
 from k8slab.runtime.exchange import Answer
@@ -141,12 +142,22 @@ def test_commands_and_servers_are_confined_and_learners_code_is_not(canary, monk
     def note():
         seen.append(canary.read_text())
 
+    @lab.webhook("own")
+    def admit():
+        seen.append("webhook " + canary.read_text())
+        return True
+
+    rule = {"apiGroups": [""], "apiVersions": ["v1"], "operations": ["CREATE"], "resources": ["configmaps"]}
+    hook = {"name": "own.example.com", "rules": [rule], "sideEffects": "None", "admissionReviewVersions": ["v1"]}
+    hook["clientConfig"] = {"service": {"name": "own", "namespace": "default"}}
+    head = {"apiVersion": "admissionregistration.k8s.io/v1", "kind": "ValidatingWebhookConfiguration"}
+    lab.apply({**head, "metadata": {"name": "own"}, "webhooks": [hook]}, echo=False)
     node.run("kubectl create configmap a; sleep 5")
-    assert set(seen) == {"CANARY"}
+    assert set(seen) == {"CANARY", "webhook CANARY"}
     monkeypatch.setattr(Nginx, "answer", lambda *_: Answer(200, canary.read_text()))
     assert STOPPED in node.run("kubectl exec web -- curl -s http://web").stdout
-    monkeypatch.setattr(Shell, "write", lambda *_: canary.read_text())
-    assert node.run("echo a").exit_code
+    monkeypatch.setattr(awk, "Machine", lambda *_: canary.read_text())
+    assert node.run("awk 1").stderr.startswith(f"k8slab: awk {STOPPED}")
 
 
 @pytest.mark.parametrize(

@@ -13,6 +13,7 @@ from k8slab.apps.php.values import Array, Kind, Thing, listed
 DEEPEST = 120
 CONSTANT = frozenset("array_key_exists array_push count is_array key_exists sizeof".split())
 """Functions that neither visit nor keep an array, which therefore is not copied for them."""
+QUICK = frozenset("mb_strlen mb_substr ord str_contains strlen strpos substr".split())
 SLOW = frozenset("explode json_decode rawurldecode rawurlencode str_split strtr ucwords urldecode urlencode".split())
 """Functions that take a step for every few characters."""
 
@@ -93,7 +94,7 @@ class Calls(Places):
             return function(self, *given)
         for each in given:
             if isinstance(each, str):
-                meter.budget.spend(len(each) // (8 if name in SLOW else 2048))
+                meter.budget.spend(len(each) // (8 if name in SLOW else 4096 if name in QUICK else 128))
             elif isinstance(each, Array | list):
                 meter.reserve(meter.visit(each, 0.125 if "sort" in name else 4))
         found = function(self, *given)
@@ -137,7 +138,7 @@ class Calls(Places):
                 raise self.error("ArgumentCountError", said)
             if each.promoted and this is not None:
                 this.items[each.name] = scope[each.name][0]
-        self.meter.budget.spend(4)
+        self.meter.budget.spend(16)
         if self.depth > DEEPEST:
             raise Unknown("functions that call themselves so often")
         before = self.scope, self.this, self.kind

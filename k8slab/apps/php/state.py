@@ -127,7 +127,7 @@ class Machine:
         """Return what an assignment gives, and charge it: arrays are values, objects are not."""
         if type(value) is not Array:
             return value
-        self.meter.budget.spend(2 + len(value) // 16)
+        self.meter.budget.spend(8 + len(value) // 16)
         found = Array()
         found.update(value)
         found.next = value.next

@@ -12,7 +12,7 @@ from fractions import Fraction
 from types import BuiltinFunctionType, FunctionType, MethodType, ModuleType, NoneType
 from typing import Any
 
-from k8slab.apps.python.allowlist import ITERATORS, PATTERN, admit, is_lab
+from k8slab.apps.python.allowlist import ITERATORS, PATTERN, admit, is_lab, is_own
 from k8slab.apps.python.limits import MAX_BITS, Bulk, Unfollowed, bearable
 from k8slab.apps.python.values import Bound, Function, Walked
 from k8slab.runtime.meter import CHARACTERS_PER_STEP, CONTAINERS, MATCH_STEPS, TEXTS, Meter, extent, size_of
@@ -43,7 +43,7 @@ PER_STEP: dict[str, float] = {
     **dict.fromkeys("dump_yaml load_all_yaml load_yaml".split(), 1 / 16),
 }
 """Items that a function visits in one step, where that is not the default."""
-CALL_STEPS = 6
+CALL_STEPS = 8
 _NATIVE = (BuiltinFunctionType, type)
 _TRIVIAL = frozenset((float, bool, NoneType, ModuleType))
 NATIVE, INTERPRETED = 32, 1
@@ -53,6 +53,10 @@ NATIVE, INTERPRETED = 32, 1
 def call(meter: Meter, function: Any, /, *args: Any, **named: Any) -> Any:
     """Call a function for a script, and charge what the host does for it. Raises OverBudget, Unfollowed."""
     if type(function) in (Function, Bound) or isinstance(function, Walked):
+        return function(*args, **named)
+    meter.budget.spend(4)
+    if isinstance(function, type) and is_own(function) and not issubclass(function, tuple):
+        meter.budget.spend(CALL_STEPS)
         return function(*args, **named)
     name = getattr(function, "__name__", "")
     if name in CONSTANT:
@@ -107,7 +111,8 @@ def _charge(meter: Meter, function: Any, name: str, owner: Any, given: tuple[Any
     for each in given:
         if isinstance(each, (*TEXTS, *CONTAINERS)):
             characters = meter.visit(each, per_step) if name not in ("insert", "pop", "join") else 0
-            spend(int(characters / per_step / 4) if per_step <= 1 else len(each) // 16 if name == "join" else 0)
+            spend(int(characters / per_step / 2) if per_step <= 1 else len(each) // 16 if name == "join" else 0)
+            spend(characters // 16 if name in ("compress", "packed") else 0)
             meter.reserve(0 if isinstance(each, TEXTS) else characters)
         elif type(each) is int:
             spend(each.bit_length() >> 7)
@@ -156,7 +161,7 @@ def _spent(meter: Meter, numbers: range) -> range:
 def each_of(meter: Meter, values: Any) -> Iterator[Any]:
     """Yield the items of an iterable, and charge each."""
     for item in values:
-        meter.budget.spend()
+        meter.budget.spend(2)
         yield item if type(item) is float else made(meter, item)
 
 

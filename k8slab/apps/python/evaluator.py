@@ -109,6 +109,7 @@ class Walker(Expressions):
             except (*NOT_THEIRS, Break, Continue, Return):
                 raise
             except BaseException as error:
+                self.meter.budget.steps += 16 + len(self.frames) // 2  # the next step notices an excess
                 if self.trace is None or self.trace[0] is not error:
                     self.trace = (error, [*self.frames, ("", self.at)])
                 raise

@@ -32,6 +32,7 @@ if TYPE_CHECKING:
     from k8slab.shell.run import Shell
 
 MOMENT = 100 * MILLISECOND
+FILE_STEPS = 50
 HEAVY = 2000
 """Parts of the syntax tree between two looks at the clock that count as work."""
 MAX_COMPUTED = 300
@@ -292,7 +293,9 @@ class Session:
             who = self.shell.identity
             if who.uid and not self.shell.files.allows(full, who.uid, (who.gid, *who.groups), 4):
                 raise refused("Permission denied", path)
-            return str(self.shell.files[full])
+            text = str(self.shell.files[full])
+            self.meter.budget.spend(FILE_STEPS + len(text) // 8192)
+            return text
         if self.exists(path):
             raise IsADirectoryError(errno.EISDIR, "Is a directory", str(path))
         raise refused("No such file or directory", path)
@@ -301,6 +304,7 @@ class Session:
         """Write a file. Raises OSError where that is not allowed."""
         if len(text) > MAX_TEXT:
             raise Unfollowed("a file of many megabytes")
+        self.meter.budget.steps += FILE_STEPS + len(text) // 8192  # a finalizer may get here, which cannot raise
         full = self.shell.path(str(path))
         folder = full.rpartition("/")[0]
         if folder not in ("", "/data", "/app") and not self.exists(folder):

@@ -6,6 +6,7 @@ of a shell; whoever waits for it waits until then.
 
 from __future__ import annotations
 
+import bisect
 from collections.abc import Callable, Iterator
 from typing import TYPE_CHECKING, Any
 
@@ -19,6 +20,7 @@ if TYPE_CHECKING:
     from k8slab.apps.python.session import Session
 
 CORE = 1000
+TASK_STEPS = 100
 THREADS = """\
   File "/usr/local/lib/python3/threading.py", line 1081, in _bootstrap_inner
     self.run()
@@ -59,6 +61,7 @@ class Task:
     def begin(self) -> Task:
         """Start it."""
         shell, now = self.session.shell, self.session.shell.now
+        shell.budget.spend(TASK_STEPS + len(self.session.tasks) // 8)
         self.waits = False
         shell.now = max(now, self.at)
         self.job = shell.launch(("callback", self._run))
@@ -265,9 +268,10 @@ class Queue:
 
     def put(self, item: Any, block: bool = True, timeout: Any = None) -> None:
         """Add something."""
-        self.items.append((self.session.shell.now, item))
         if self.order == "least":
-            self.items.sort(key=lambda each: each[1])
+            bisect.insort(self.items, (self.session.shell.now, item), key=lambda each: each[1])
+        else:
+            self.items.append((self.session.shell.now, item))
 
     def get(self, block: bool = True, timeout: float | None = None) -> Any:
         """Take something out; waits until there is something."""

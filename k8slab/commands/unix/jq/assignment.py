@@ -25,7 +25,7 @@ class Changes:
         """Return a copy with a change at a path, and charge the arrays and objects on that path."""
         found = inner = changed(value, place, change)
         for key in place:
-            self.meter.budget.spend(len(self.meter.made(inner)) // 256)
+            self.meter.budget.spend(size_of(self.meter.made(inner)) // 1024)
             inner = item(inner, key)
         return found
 
@@ -100,7 +100,7 @@ class Changes:
                     groups = {each["name"]: each["string"] for each in hit["captures"] if each["name"]}
                     before, at = value[at : hit["offset"]], hit["offset"] + hit["length"]
                     made = [text(each) for each in self._values(new, scope, groups)]
-                    self.meter.budget.spend(8 + len(value) // 256)
+                    self.meter.budget.spend(32 + len(value) // 256)
                     self.meter.reserve(len(made) * sum(map(len, texts)) + len(texts) * len("".join(made)))
                     self.meter.budget.spend(len(made) * len(texts))
                     texts = [start + before + each for each in made for start in texts]

@@ -27,7 +27,7 @@ _DEEP = frozenset(
     "_group_by _max_by _min_by _sort_by _streamed _unique_by".split()
 )
 """Functions that visit all of a nested value."""
-_PER_ITEM = frozenset("explode fromjson split to_entries _match _scan".split())
+_PER_ITEM = frozenset("explode fromjson split to_entries".split())
 """Functions that may create a value for each item or character of their input."""
 _COMPARE: dict[str, Callable[[Any, Any], bool]] = {
     "==": lambda left, right: left == right,
@@ -355,6 +355,8 @@ class Machine(Changes):
                 result = FUNCTIONS[name](value, *given)
             except (TypeError, AttributeError, OverflowError):  # a function says itself what it needs where jq does
                 raise JqFault(f"{named(value)} cannot be used by {name.partition('/')[0].lstrip('_')}") from None
+            if name.startswith(("_match", "_scan", "split/2")):
+                self.meter.budget.spend(len(result) * (32 + len(value) // 256))
             yield None, self.meter.made(result)
 
     def _before(self, name: str, value: Any, given: tuple[Any, ...]) -> None:

@@ -10,6 +10,9 @@ from k8slab.commands.unix.jq.values import JqFault, named
 from k8slab.patterns import PatternError
 from k8slab.runtime.globs import Pattern
 
+MAX_SEARCHED = 2_000_000_000
+"""Characters that one function may search; each search reads the whole text."""
+
 
 def _pattern(value: Any, pattern: Any, flags: str) -> Pattern:
     for each in (value, pattern):
@@ -29,7 +32,10 @@ def _hits(value: Any, pattern: Any, flags: Any) -> Iterator[tuple[Pattern, Any]]
     if isinstance(pattern, list):
         pattern, flags = (*pattern, None)[:2]
     compiled, at = _pattern(value, pattern, flags or ""), 0
+    room = MAX_SEARCHED
     while at <= len(value) and (hit := compiled.search(value, at)):
+        if (room := room - len(value) - 5000) < 0:
+            raise JqFault("these are more matches than a container of the lab has room for")
         yield compiled, hit
         at = hit.end() + (hit.end() == hit.start())
         if "g" not in (flags or ""):
