@@ -142,7 +142,7 @@ def test_commands_and_servers_are_confined_and_learners_code_is_not(canary, monk
     def note():
         seen.append(canary.read_text())
 
-    @lab.webhook("own")
+    @lab.webhook("own.example.com")
     def admit():
         seen.append("webhook " + canary.read_text())
         return True
