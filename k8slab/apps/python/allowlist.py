@@ -196,6 +196,8 @@ OPAQUE = frozenset((
     functools.partial, type(functools.cache(len)), ipaddress.IPv6Address, ipaddress.IPv6Network, operator.itemgetter,
     signal.Handlers, socket.AddressFamily, socket.SocketKind, type(calendar.day_name), type(calendar.month_name),
     type(csv.reader(())), *(getattr(calendar, name) for name in ("Day", "Month") if hasattr(calendar, name)),
+    # Errors of `configparser` hold this subclass of `str` in Python 3.13.
+    *(kind for kind in [getattr(configparser, "_Line", int)] if issubclass(kind, str)),
     Bound, Bulk, Function, Module,
 ))  # fmt: skip
 """The types without attributes of their own that scripts may read."""
