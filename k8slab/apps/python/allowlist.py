@@ -59,12 +59,13 @@ import zlib
 from collections import abc
 from email.message import Message
 from http import HTTPStatus
-from typing import Any
+from typing import Any, TypeVar
 
 from k8slab import patterns
 from k8slab.apps.python.limits import Bulk, Busy, Unfollowed
 from k8slab.apps.python.values import OWN, Bound, Function, Module, Walked
 
+T = TypeVar("T", bound=type)
 LIBRARY: dict[types.ModuleType, str] = {
     base64: "b64encode b64decode urlsafe_b64encode urlsafe_b64decode encodebytes",
     binascii: "hexlify unhexlify",
@@ -220,6 +221,12 @@ def offer(kind: type, attributes: str) -> None:
     METHODS[kind] = frozenset(attributes.split())
     INSTANCES.add(kind)
     CALLABLES.add(kind)
+
+
+def offered_tuple(kind: T) -> T:
+    """Let scripts hold the instances of a named tuple of this package, and read their fields."""
+    setattr(kind, "ATTRIBUTES", ())  # noqa: B010 (in the class body, type checkers take it for a field)
+    return kind
 
 
 def is_lab(module: str) -> bool:

@@ -7,6 +7,7 @@ import functools
 import operator
 import re
 import struct
+from collections import deque
 from collections.abc import Callable, Iterator
 from fractions import Fraction
 from types import BuiltinFunctionType, FunctionType, MethodType, ModuleType, NoneType
@@ -188,7 +189,7 @@ def before_operator(meter: Meter, action: Callable[[Any, Any], Any], left: Any, 
     """Charge the operators whose work is not proportional to their result. Raises OverBudget, Unfollowed."""
     if action is operator.mod and isinstance(left, TEXTS):
         meter.reserve(meter.visit(right, 4))
-    elif action is operator.mul and type(right) is int and isinstance(left, CONTAINERS[-1]):
+    elif action is operator.mul and type(right) is int and isinstance(left, deque):
         meter.reserve(size_of(left) * right)
     elif action is operator.pow and isinstance(left, Fraction) and isinstance(right, int | Fraction):
         meter.budget.spend(int(abs(right) * (max(abs(left.numerator), left.denominator).bit_length() - 1)) ** 2 >> 23)

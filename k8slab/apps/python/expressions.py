@@ -43,7 +43,7 @@ COMPARISONS: dict[type, Callable[[Any, Any], Any]] = {
     ast.In: lambda left, right: left in right, ast.NotIn: lambda left, right: left not in right,
 }  # fmt: skip
 GOES_THROUGH = (
-    all, any, bytes, bytearray, dict, enumerate, filter, frozenset, iter, list, map, max, min, repr, reversed, set,
+    all, any, bytes, bytearray, dict, enumerate, filter, frozenset, iter, list, map, max, min, repr, set,
     sorted, str, sum, tuple, zip,
 )  # fmt: skip
 """Functions that look at all items of what they get."""

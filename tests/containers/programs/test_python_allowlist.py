@@ -269,7 +269,7 @@ SUBSTITUTED = (
     "class E(Exception):\n    def __init__(self, code):\n        Exception.__init__(self, 'bad')\n"
     "        self._code = code\ntry:\n    raise E(3)\nexcept E as e:\n    print(e._code, e.args, e.__class__.__name__)",
     "import itertools as i, math\nc = i.count(); print(next(c), list(i.islice(c, 2)), next(c), 5 in i.count())\n"
-    "print([(k, list(g)) for k, g in i.groupby('aab')], math.prod(range(1, 6)), math.lcm(4, 6), len(range(9)))",
+    "print([(k, list(g)) for k, g in i.groupby('aab')], math.prod(range(1, 6)), math.lcm(4, 6), [*reversed(range(3))])",
 )
 
 

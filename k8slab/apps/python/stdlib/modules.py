@@ -17,7 +17,7 @@ from collections.abc import Callable, Iterator, MutableMapping
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.apps.python import costs
-from k8slab.apps.python.allowlist import METHODS, from_host
+from k8slab.apps.python.allowlist import METHODS, from_host, offered_tuple
 from k8slab.apps.python.limits import MAX_LENGTH, Bulk, Unfollowed, bearable, binary
 from k8slab.apps.python.loop_shortcuts import Open
 from k8slab.apps.python.stdlib import (
@@ -46,6 +46,7 @@ FROZEN = {11: 679, 12: 685}
 """The line of Python's `os` that a traceback names for a variable that is not there."""
 
 
+@offered_tuple
 class Version(NamedTuple):
     """`sys.version_info`."""
 
@@ -54,9 +55,9 @@ class Version(NamedTuple):
     micro: int
     releaselevel: str = "final"
     serial: int = 0
-    ATTRIBUTES = ()  # type: ignore[misc]
 
 
+@offered_tuple
 class Machine(NamedTuple):
     """`os.uname()`."""
 
@@ -65,12 +66,12 @@ class Machine(NamedTuple):
     release: str
     version: str
     machine: str
-    ATTRIBUTES = ()  # type: ignore[misc]
 
     def __repr__(self) -> str:
         return "posix.uname_result(" + ", ".join(f"{name}={value!r}" for name, value in self._asdict().items()) + ")"
 
 
+@offered_tuple
 class Status(NamedTuple):
     """`os.stat(path)`."""
 
@@ -80,7 +81,6 @@ class Status(NamedTuple):
     st_size: int
     st_mtime: float
     st_ctime: float
-    ATTRIBUTES = ()  # type: ignore[misc]
 
 
 class Environment(dict[str, str]):

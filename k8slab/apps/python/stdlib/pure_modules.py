@@ -30,7 +30,7 @@ from types import ModuleType
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.apps.python import substitutes
-from k8slab.apps.python.allowlist import from_host
+from k8slab.apps.python.allowlist import from_host, offered_tuple
 from k8slab.apps.python.stdlib import argparse_module, logging_module, subprocess_module
 from k8slab.apps.python.values import Function, Module, Walked
 
@@ -38,13 +38,13 @@ if TYPE_CHECKING:
     from k8slab.apps.python.session import Session
 
 
+@offered_tuple
 class Usage(NamedTuple):
     """`shutil.disk_usage(path)`."""
 
     total: int
     used: int
     free: int
-    ATTRIBUTES = ()  # type: ignore[misc]
 
 
 Usage.__name__ = "usage"
