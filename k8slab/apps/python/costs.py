@@ -192,7 +192,7 @@ def before_operator(meter: Meter, action: Callable[[Any, Any], Any], left: Any, 
     elif action is operator.mul and type(right) is int and isinstance(left, deque):
         meter.reserve(size_of(left) * right)
     elif action is operator.pow and isinstance(left, Fraction) and isinstance(right, int | Fraction):
-        meter.budget.spend(int(abs(right) * (max(abs(left.numerator), left.denominator).bit_length() - 1)) ** 2 >> 23)
+        meter.budget.spend((int(right) * (max(abs(left.numerator), left.denominator).bit_length() - 1)) ** 2 >> 23)
     elif action is operator.pow and isinstance(left, decimal.Decimal):
         meter.budget.spend(decimal.getcontext().prec ** 2 // (4096 if isinstance(right, int) else 16))
     elif type(left) is int and action in (operator.floordiv, operator.mod, operator.truediv):
