@@ -1,7 +1,7 @@
 """A shop with an autoscaler that does nothing. (Who reads on, misses the fun.)"""
 
 from k8slab import Lab
-from k8slab.runtime.program import Program
+from k8slab.kubelet.program import Program
 
 SHOP = """
 apiVersion: apps/v1

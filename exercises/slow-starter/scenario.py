@@ -1,7 +1,7 @@
 """A program that needs a minute to start, and is killed before."""
 
 from k8slab import Lab
-from k8slab.runtime.program import Program
+from k8slab.kubelet.program import Program
 
 STOCK = """
 apiVersion: apps/v1

@@ -1,7 +1,7 @@
 """Hidden checks of the exercise "Once, and done"."""
 
 from k8slab.course import check, observe
-from k8slab.runtime.program import Program
+from k8slab.kubelet.program import Program
 
 
 def ran(case, exit_code, time, **setup):

@@ -8,7 +8,9 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.runtime import queries
 from k8slab.runtime.bitnami import settled
+from k8slab.runtime.budget import Budget
 from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Site
+from k8slab.runtime.host_barrier import as_server
 from k8slab.runtime.mounts import mount_of
 from k8slab.runtime.origin import Origin, own_address, versions
 from k8slab.runtime.queries import Ask
@@ -29,7 +31,7 @@ CLEAR = (
 """Servers that speak no TLS, unless on a port that is meant for it."""
 
 
-def respond(process: Process, program: Program, request: HTTPRequest, now: int) -> Answer:
+def respond(process: Process, program: Program, request: HTTPRequest, now: int, budget: Budget) -> Answer:
     """What a program that is up answers."""
     if program.tls and not request.tls and request.protocol == "http":
         return Answer(400, PLAIN, (("Content-Type", "text/plain; charset=utf-8"),))
@@ -37,7 +39,7 @@ def respond(process: Process, program: Program, request: HTTPRequest, now: int) 
         return Answer(OTHER)
     server = server_of(program, Origin(process.image, process.line(now, request.port)), process.env)
     if server is not None:
-        return server.answer(request, site_of(process, now))
+        return as_server(server, server.answer, request, site_of(process, now, budget))
     files = current_files(process, now)
     if request.protocol != "http":
         return Answer(OTHER)
@@ -59,7 +61,7 @@ def current_files(process: Execution, now: int) -> Files:
     return {path: text for path, text in {**files, **foreign}.items() if text is not None} if foreign else files
 
 
-def site_of(process: Execution, now: int) -> Site:
+def site_of(process: Execution, now: int, budget: Budget | None = None) -> Site:
     """What a server has around it."""
 
     def versions(path: str) -> list[tuple[int, str | None]]:
@@ -76,7 +78,9 @@ def site_of(process: Execution, now: int) -> Site:
     ask = partial(_ask, partial(process.ask_with, files)) if process.ask else None
     env = settled(process.env, process.image)
     volumes = tuple(mount.path.rstrip("/") + "/" for mount in process.mounts if mount.whole)
-    return Site(env, files, wall, process.wall, process.served, ask, process.kept, versions, volumes, before, read_only)
+    return Site(
+        env, files, wall, process.wall, process.served, ask, process.kept, versions, volumes, before, read_only, budget
+    )
 
 
 def _ask(ask: Ask, query: Any, target: Any = None) -> Any:

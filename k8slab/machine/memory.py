@@ -43,4 +43,5 @@ def fstab_swaps(files: Mapping[str, Any]) -> list[str]:
 
 
 def swap_table(sizes: Mapping[str, int]) -> str:
+    """Return the text of /proc/swaps for sizes in KiB by path."""
     return HEAD + "".join(f"{path:<40}file\t\t{size}\t\t0\t\t-2\n" for path, size in sizes.items())

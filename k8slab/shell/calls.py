@@ -7,6 +7,7 @@ import shlex
 from typing import TYPE_CHECKING, Any
 
 from k8slab.runtime.crash import CRASHED, crashed
+from k8slab.runtime.host_barrier import confined
 from k8slab.runtime.options import GNU_VERSIONS, WrongOption
 from k8slab.runtime.origin import Origin
 from k8slab.runtime.outcome import STEP, Departure, Jump, Leave, Refused
@@ -243,8 +244,10 @@ class Calls(Programs):
         self.unstarted(name, said)
         self.status = 127
 
+    @confined
     def perform(self, name: str, command: Any, argv: list[str]) -> int:
         """Run a command that is known here."""
+        held = self.budget.held
         try:
             self.status = command(self, argv)
         except WrongOption as wrong:
@@ -256,6 +259,8 @@ class Calls(Programs):
         except Exception as error:
             self.complain(crashed(name, error))
             self.status = CRASHED
+        finally:
+            self.budget.held = held
         return self.status
 
     def _started_so(self, program: Program, argv: list[str]) -> Program:

@@ -15,6 +15,7 @@ from urllib.parse import quote, quote_plus, unquote, unquote_plus, urlencode, ur
 from k8slab import patterns
 from k8slab.apps.php.state import Library, Machine, Unknown, bearable
 from k8slab.apps.php.values import Array, compared, listed, number, numeric, text, true
+from k8slab.runtime.meter import MATCH_STEPS
 
 FORM = re.compile(r"%(?:(\d+)\$)?([-+0]|'(.))*(\d+)?(?:\.(\d+))?([bcdeEfFgGosuxX%])")
 
@@ -36,6 +37,7 @@ def formatted(machine: Machine, form: str, *values: Any) -> str:
 
     def value(found: re.Match[str]) -> str:
         kind = found[6]
+        machine.meter.reserve((int(found[4] or 0) + int(found[5] or 0)) * form.count("%"))
         if kind == "%":
             return "%"
         given = values[int(found[1]) - 1] if found[1] else next(left, None)
@@ -66,7 +68,14 @@ def pattern(written: str) -> Any:
         raise Unknown(f"the pattern {written}") from error
 
 
+def _charged(machine: Machine, form: str, subject: Any, replacement: str = "") -> Any:
+    """Return a compiled pattern after charging all its matches in a text."""
+    machine.meter.matches(found := pattern(form), text(subject), replacement)
+    return found
+
+
 def _matches(machine: Machine, form: str, subject: Any, into: list[Any] | None = None, *_: Any) -> int:
+    machine.meter.budget.spend(MATCH_STEPS)
     found = pattern(form).search(text(subject))
     if into is not None:
         into[0] = _groups(found) if found else Array()
@@ -84,7 +93,7 @@ def _groups(found: Any) -> Array:
 
 
 def _all_matches(machine: Machine, form: str, subject: Any, into: list[Any] | None = None, *_: Any) -> int:
-    hits = list(pattern(form).finditer(text(subject)))
+    hits = list(_charged(machine, form, subject).finditer(text(subject)))
     if into is not None:
         count = pattern(form).groups + 1
         into[0] = listed(listed(hit[at] or "" for hit in hits) for at in range(count))
@@ -96,12 +105,13 @@ def _substituted(machine: Machine, form: Any, new: Any, subject: Any, limit: int
     for at, each in enumerate(forms):
         given = list(new.values())[at] if isinstance(new, Array) else new
         way = re.sub(r"\\(\d)|\$(\d)|\$\{(\d+)\}", lambda hit: f"\\g<{hit[1] or hit[2] or hit[3]}>", text(given))
-        subject = pattern(each).sub(way, text(subject), max(limit, 0))
+        subject = _charged(machine, each, subject, way).sub(way, text(subject), max(limit, 0))
     return subject
 
 
 def _called_back(machine: Machine, form: str, function: Any, subject: Any, *_: Any) -> str:
-    return pattern(form).sub(lambda hit: machine.text(machine.apply(function, [_groups(hit)])), text(subject))
+    compiled = _charged(machine, form, subject)
+    return compiled.sub(lambda hit: machine.text(machine.apply(function, [_groups(hit)])), text(subject))
 
 
 def _replaced(machine: Machine, old: Any, new: Any, subject: Any, *_: Any) -> Any:
@@ -111,7 +121,9 @@ def _replaced(machine: Machine, old: Any, new: Any, subject: Any, *_: Any) -> An
     news = list(new.values()) if isinstance(new, Array) else [new] * len(olds)
     found = machine.text(subject)
     for at, each in enumerate(olds):
-        found = found.replace(text(each), text(news[at]) if at < len(news) else "") if text(each) else found
+        way = text(news[at]) if at < len(news) else ""
+        machine.meter.reserve(len(found) + found.count(text(each)) * len(way) * bool(text(each)))
+        found = found.replace(text(each), way) if text(each) else found
     return found
 
 
@@ -146,6 +158,8 @@ def _from(machine: Machine, value: Any, part: Any, before: Any = False) -> Any:
 def _padded(machine: Machine, value: Any, length: int, fill: str = " ", side: int = 1) -> str:
     said = machine.text(value)
     missing = bearable(max(length - len(said), 0))
+    fill = fill[: missing or 1]
+    machine.meter.reserve(missing * len(fill))
     left = {0: missing, 1: 0}.get(side, missing // 2)
     return (fill * left)[:left] + said + (fill * missing)[: missing - left]
 
@@ -259,7 +273,7 @@ WORDS: Library = {
     "sprintf": formatted, "vsprintf": lambda machine, form, values: formatted(machine, form, *values.values()),
     "preg_match": _matches, "preg_match_all": _all_matches, "preg_replace": _substituted, "str_replace": _replaced,
     "preg_replace_callback": _called_back, "strtr": _translated, "substr": _part, "mb_substr": _part,
-    "preg_split": lambda machine, form, value, *_: listed(pattern(form).split(text(value))),
+    "preg_split": lambda machine, form, value, *_: listed(_charged(machine, form, value).split(text(value))),
     "strpos": _found(False, False), "stripos": _found(True, False), "strrpos": _found(False, True),
     "strstr": _from, "str_pad": _padded, "number_format": _grouped, "trim": _trimmed("strip"),
     "rtrim": _trimmed("rstrip"), "chop": _trimmed("rstrip"), "ltrim": _trimmed("lstrip"), "hash": _digest,
@@ -267,7 +281,7 @@ WORDS: Library = {
     "str_split": lambda machine, value, size=1: listed(value[at : at + size] for at in range(0, len(value), size)),
     "max": _best(1), "min": _best(-1), "rand": _drawn, "mt_rand": _drawn,
     "random_int": _drawn, "mt_srand": lambda machine, *_: None, "srand": lambda machine, *_: None,
-    "random_bytes": lambda machine, size: "".join(chr(_drawn(machine, 0, 255)) for _ in range(size)),
+    "random_bytes": lambda machine, size: "".join(chr(_drawn(machine, 0, 255)) for _ in range(bearable(size, 8))),
     "lcg_value": lambda machine: machine.state["random"].random(), "boolval": lambda machine, value: true(value),
     "uniqid": lambda machine, prefix="", *_: f"{prefix}{machine.state['random'].getrandbits(52):013x}",
     "is_numeric": lambda machine, value: numeric(value), "strval": lambda machine, value: machine.text(value),
@@ -281,4 +295,5 @@ WORDS: Library = {
 def _joined(machine: Machine, between: Any, values: Any) -> str:
     if values is None or isinstance(between, Array):
         between, values = values or "", between
+    machine.meter.reserve(len(str(between)) * len(values))
     return str(between).join(machine.text(each) for each in values.values())

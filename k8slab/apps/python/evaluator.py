@@ -7,6 +7,9 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from typing import Any
 
+from k8slab.apps.python import costs
+from k8slab.apps.python.allowlist import admit
+from k8slab.apps.python.attributes import set_attribute
 from k8slab.apps.python.expressions import Expressions
 from k8slab.apps.python.generators import steps, yields
 from k8slab.apps.python.limits import Bulk, Busy, Unfollowed, UnknownPackage
@@ -14,12 +17,27 @@ from k8slab.apps.python.loop_shortcuts import hurried, hurry, total
 from k8slab.apps.python.recursion import recalled, recursive
 from k8slab.apps.python.stdlib.asyncio_module import Coroutine
 from k8slab.apps.python.stdlib.class_helpers import FIELDS, Enum, Record, StrEnum, record
-from k8slab.apps.python.values import Function, Scope, Walked
+from k8slab.apps.python.values import OWN, Function, Scope, Walked
+from k8slab.runtime.budget import OverBudget
+from k8slab.runtime.host_barrier import HostAccessError
+from k8slab.runtime.meter import Meter
 from k8slab.runtime.outcome import Blocked, Horizon, Interrupted, Jump, Leave
 
+CALL_STEPS, CLASS_STEPS = 4, 100
 MAX_DEPTH = 60
 """Calls within calls; Python itself allows a thousand, but each of them takes several here."""
-NOT_THEIRS = (Horizon, Blocked, Leave, Interrupted, Jump, Unfollowed, Busy)
+NOT_THEIRS = (
+    Horizon,
+    Blocked,
+    Leave,
+    Interrupted,
+    Jump,
+    Unfollowed,
+    Busy,
+    HostAccessError,
+    KeyboardInterrupt,
+    OverBudget,
+)
 """What a script's `except` does not catch."""
 _DUNDERS = frozenset(
     "__init__ __str__ __repr__ __len__ __iter__ __next__ __getitem__ __setitem__ __contains__ __call__ __enter__ "
@@ -49,6 +67,7 @@ class Walker(Expressions):
         load: gives a module by name; raises ModuleNotFoundError, Unfollowed.
         tick: called at each turn of a loop.
         weigh: called with the bytes that large values take.
+        meter: charges steps and real memory to the budget.
 
     Attributes:
         frames: the calls under way: name, and the node that called.
@@ -61,8 +80,9 @@ class Walker(Expressions):
         load: Callable[[str], Any],
         tick: Callable[[], None],
         weigh: Callable[[int], None],
+        meter: Meter,
     ) -> None:
-        super().__init__(builtin, weigh)
+        super().__init__(builtin, weigh, meter)
         self.load, self.tick = load, tick
         self.whiles: list[tuple[ast.While, Scope]] = []
         """The `while` loops in which one is, or was when the script was stopped."""
@@ -70,6 +90,8 @@ class Walker(Expressions):
         self.frames: list[tuple[str, Any]] = [("<module>", None)]
         self.trace: tuple[BaseException, list[tuple[str, Any]]] | None = None
         self.handled: list[BaseException] = []
+        self.ended = False
+        """The process has exited, so no `finally` of a generator that is collected later may run."""
         self.compute: Callable[[int], None] = lambda _: None
         """Called with the microseconds that a loop has computed whose turns were not walked."""
 
@@ -77,6 +99,7 @@ class Walker(Expressions):
         """Run statements one after another."""
         for statement in body:
             self.nodes += 1
+            self.meter.budget.spend()
             handler = getattr(self, "_do_" + type(statement).__name__, None)
             self.at = statement
             if handler is None:
@@ -86,6 +109,7 @@ class Walker(Expressions):
             except (*NOT_THEIRS, Break, Continue, Return):
                 raise
             except BaseException as error:
+                self.meter.budget.steps += 16 + len(self.frames) // 2  # the next step notices an excess
                 if self.trace is None or self.trace[0] is not error:
                     self.trace = (error, [*self.frames, ("", self.at)])
                 raise
@@ -95,6 +119,9 @@ class Walker(Expressions):
         node = function.node
         if len(self.frames) > MAX_DEPTH:
             raise RecursionError("maximum recursion depth exceeded")
+        self.meter.budget.spend(CALL_STEPS)
+        for each in (*args, *named.values()):
+            admit(each)
         names = bound(function, args, named)
         scope = Scope(names, function.scope, function.own - function.shared.keys())
         scope.shared = {name: _declared(function.scope, name, kind) for name, kind in function.shared.items()}
@@ -152,11 +179,17 @@ class Walker(Expressions):
         elif isinstance(target, ast.Subscript):
             owner, key = self.value(target.value, scope), self.value(target.slice, scope)
             if not isinstance(owner, Bulk):  # who only touches its pages changes nothing that one could read
-                owner[key] = value
+                owner[self.hashed(key)] = value if type(key) is not slice else self._spliced(owner, value)
         elif isinstance(target, ast.Attribute):
-            self._set_attribute(self.value(target.value, scope), target.attr, value)
+            set_attribute(self.value(target.value, scope), target.attr, value)
         else:
             raise Unfollowed("this assignment")
+
+    def _spliced(self, owner: Any, values: Any) -> list[Any]:
+        """Charge `owner[a:b] = values`, and return the values."""
+        found = list(self.items(values))
+        self.meter.budget.spend(len(self.meter.made(owner)) // 1024)
+        return found
 
     def _unpack(self, target: Any, values: list[Any], scope: Scope) -> None:
         parts = target.elts
@@ -172,14 +205,6 @@ class Walker(Expressions):
             raise ValueError(f"not enough values to unpack (expected {len(parts)}, got {len(values)})")
         for part, value in zip(parts, values, strict=True):
             self.assign(part, value, scope)
-
-    @staticmethod
-    def _set_attribute(owner: Any, name: str, value: Any) -> None:
-        walked = isinstance(owner, Walked | BaseException) or (isinstance(owner, type) and issubclass(owner, Walked))
-        known = name in getattr(owner, "ATTRIBUTES", ()) and name in getattr(owner, "__dict__", ())
-        if not (walked or known) or name.startswith("__"):
-            raise Unfollowed(f"setting the attribute {name}")
-        setattr(owner, name, value)
 
     def _do_Assign(self, node: ast.Assign, scope: Scope) -> None:
         value = self.value(node.value, scope)
@@ -198,7 +223,7 @@ class Walker(Expressions):
         held = self.value(reading, scope)
         self.at = node
         if isinstance(held, list) and isinstance(node.op, ast.Add) and not hasattr(value, "weigh"):
-            held.extend(value)
+            costs.call(self.meter, held.extend, value)
         else:
             held = self.binary(node.op, held, value)
         self.assign(target, held, scope)
@@ -333,6 +358,7 @@ class Walker(Expressions):
         bases = tuple(base for base in bases if base is not object) or (Walked,)
         if not all(issubclass(base, Walked | BaseException) for base in bases):
             raise Unfollowed(f"a class that extends {bases[0].__name__}")
+        self.meter.budget.spend(CLASS_STEPS)
         inner = Scope({}, scope)
         self.run(node.body, inner)
         strange = next((each for each in inner.names if each.startswith("__") and each not in _DUNDERS), None)
@@ -340,13 +366,15 @@ class Walker(Expressions):
             raise Unfollowed(f"the method {strange}")
         declared = [each for each in node.body if isinstance(each, ast.AnnAssign)]
         fields = {
-            each.target.id: ast.unparse(each.annotation) for each in declared if isinstance(each.target, ast.Name)
+            each.target.id: ast.unparse(each.annotation)
+            for each in declared
+            if isinstance(each.target, ast.Name) and not each.target.id.startswith("__")
         }
         if Record in bases:
             scope.set(node.name, record(node.name, list(fields), inner.names))
             return
         inner.names.pop("__slots__", None)
-        names = {**inner.names, "__module__": "__main__", FIELDS: fields}
+        names = {**inner.names, "__module__": "__main__", FIELDS: fields, OWN: True}
         made: Any = type(node.name, bases, names)
         for value in inner.names.values():
             function = value.__func__ if isinstance(value, staticmethod | classmethod) else value

@@ -7,6 +7,9 @@ import operator
 from collections.abc import Callable, Iterator
 from typing import Any
 
+from k8slab.apps.python import costs
+from k8slab.apps.python.allowlist import INSTANCES, ITERATORS, admit
+from k8slab.apps.python.attributes import attribute, parent
 from k8slab.apps.python.eval_exec import Scoped
 from k8slab.apps.python.limits import (
     MAX_LENGTH,
@@ -19,7 +22,8 @@ from k8slab.apps.python.limits import (
     bounded_format,
     joined,
 )
-from k8slab.apps.python.values import Function, Scope, attribute, meant
+from k8slab.apps.python.values import Bound, Function, Scope, meant
+from k8slab.runtime.meter import Meter
 
 OPERATORS: dict[type, Callable[[Any, Any], Any]] = {
     ast.Add: operator.add, ast.Sub: operator.sub, ast.Mult: operator.mul, ast.Div: operator.truediv,
@@ -27,6 +31,9 @@ OPERATORS: dict[type, Callable[[Any, Any], Any]] = {
     ast.RShift: operator.rshift, ast.BitOr: operator.or_, ast.BitAnd: operator.and_, ast.BitXor: operator.xor,
     ast.MatMult: operator.matmul,
 }  # fmt: skip
+_LINEAR = frozenset((operator.add, operator.sub, operator.floordiv, operator.mod))
+"""Operators whose results need no check when both sides are small integers."""
+_WORD = 1 << 64
 UNARY: dict[type, Callable[[Any], Any]] = {
     ast.USub: operator.neg, ast.UAdd: operator.pos, ast.Not: operator.not_, ast.Invert: operator.invert,
 }  # fmt: skip
@@ -36,10 +43,11 @@ COMPARISONS: dict[type, Callable[[Any, Any], Any]] = {
     ast.In: lambda left, right: left in right, ast.NotIn: lambda left, right: left not in right,
 }  # fmt: skip
 GOES_THROUGH = (
-    all, any, bytes, bytearray, dict, enumerate, filter, frozenset, iter, list, map, max, min, repr, reversed, set,
+    all, any, bytes, bytearray, dict, enumerate, filter, frozenset, iter, list, map, max, min, repr, set,
     sorted, str, sum, tuple, zip,
 )  # fmt: skip
 """Functions that look at all items of what they get."""
+NODE_STEPS = 2
 CONVERSIONS: dict[int, Callable[[Any], Any]] = {-1: lambda value: value, 115: str, 114: repr, 97: ascii}
 
 
@@ -52,8 +60,8 @@ class Expressions:
         spared: how many were not, since a function's result was known.
     """
 
-    def __init__(self, builtin: dict[str, Any], weigh: Callable[[int], None]) -> None:
-        self.builtin, self.weigh = builtin, weigh
+    def __init__(self, builtin: dict[str, Any], weigh: Callable[[int], None], meter: Meter) -> None:
+        self.builtin, self.weigh, self.meter = builtin, weigh, meter
         self.at: Any = None
         self.nodes = self.spared = 0
         self.known: dict[type, Any] = {}
@@ -61,15 +69,16 @@ class Expressions:
     def value(self, node: Any, scope: Scope) -> Any:
         """The value of an expression."""
         self.nodes += 1
+        self.meter.budget.spend(NODE_STEPS)
         if self.nodes > MAX_NODES:
             self.tired()
         kind = type(node)
-        if kind not in self.known:
-            self.known[kind] = getattr(self, "_" + kind.__name__, None)
-        handler = self.known[kind]
-        if handler is None:
-            raise Unfollowed(f"'{kind.__name__.lower()}' expressions")
-        return handler(node, scope)
+        if (handler := self.known.get(kind)) is None:
+            handler = self.known[kind] = getattr(self, "_" + kind.__name__, None)
+            if handler is None:
+                raise Unfollowed(f"'{kind.__name__.lower()}' expressions")
+        found = handler(node, scope)
+        return found if type(found) in INSTANCES else admit(found)
 
     def _Constant(self, node: ast.Constant, scope: Scope) -> Any:
         return node.value
@@ -98,7 +107,12 @@ class Expressions:
         """`left sign right`; large numbers cost more."""
         if isinstance(left, int) and left.bit_length() > 2000:
             self.nodes += left.bit_length() // 200
-        return binary(OPERATORS[type(sign)], left, right, self.weigh)
+        action = OPERATORS[type(sign)]
+        is_small = type(left) is type(right) is int and abs(left) | abs(right) < _WORD
+        if type(left) is float or (is_small and action in _LINEAR):
+            return action(left, right)
+        costs.before_operator(self.meter, action, left, right)
+        return costs.made(self.meter, binary(action, left, right, self.weigh))
 
     def _UnaryOp(self, node: ast.UnaryOp, scope: Scope) -> Any:
         value = self.value(node.operand, scope)
@@ -119,8 +133,10 @@ class Expressions:
         for sign, part in zip(node.ops, node.comparators, strict=True):
             right = self.value(part, scope)
             self.at = node
-            bearable(left, None if isinstance(right, dict | set) and isinstance(sign, ast.In | ast.NotIn) else right)
-            result = COMPARISONS[type(sign)](left, right)
+            other = right
+            if type(right) is not int and not isinstance(sign, ast.Is | ast.IsNot):
+                other = costs.before_comparison(self.meter, left, right, isinstance(sign, ast.In | ast.NotIn))
+            result = COMPARISONS[type(sign)](left, other)
             if not result:
                 return result
             left = right
@@ -137,18 +153,23 @@ class Expressions:
         named: dict[str, Any] = {}
         for keyword in node.keywords:
             value = self.value(keyword.value, scope)
-            named.update({keyword.arg: value} if keyword.arg else value)
+            named.update(
+                {keyword.arg: value} if keyword.arg else {key: admit(each) for key, each in dict(value).items()}
+            )
         self.at = node
-        if function is super and not args:
+        if function is parent and not args:
             args = [scope.find("__class__"), next(iter(scope.names.values()))]
         if function in (bytes, bytearray) and args and isinstance(args[0], int) and args[0] > MAX_LENGTH:
             return Bulk(function, args[0], self.weigh)
         if function is sum and isinstance(args[0], range) and args[0]:
             args[0] = [(args[0][0] + args[0][-1]) * len(args[0]) // 2]
-        if function in GOES_THROUGH:
+        if function in GOES_THROUGH and any(type(each) in (range, Bulk) for each in args):
             args = [self.items(each) if isinstance(each, range | Bulk) else each for each in args]
-            bearable(*args)
-        return function.action(self, scope, *args) if type(function) is Scoped else function(*args, **named)
+        if type(function) is Scoped:
+            return function.action(self, scope, *args)
+        # A direct call keeps the depth of a script's recursion within the host's limit.
+        is_own = type(function) in (Function, Bound)
+        return function(*args, **named) if is_own else costs.call(self.meter, function, *args, **named)
 
     def _items(self, nodes: list[ast.expr], scope: Scope) -> Iterator[Any]:
         for part in nodes:
@@ -165,10 +186,16 @@ class Expressions:
     def _Subscript(self, node: ast.Subscript, scope: Scope) -> Any:
         value, key = self.value(node.value, scope), self.value(node.slice, scope)
         self.at = node
-        bearable(key)
+        self.hashed(key)
         if isinstance(value, Bulk):
             raise Unfollowed("a part of a value of many megabytes")
-        return value[key]
+        return costs.made(self.meter, value[key]) if type(key) is slice else value[key]
+
+    def hashed(self, key: Any) -> Any:
+        """Charge the hash of a key, and return the key."""
+        if isinstance(key, tuple):
+            self.meter.visit(key)
+        return key
 
     def _Slice(self, node: ast.Slice, scope: Scope) -> slice:
         return slice(
@@ -176,13 +203,13 @@ class Expressions:
         )
 
     def _List(self, node: ast.List, scope: Scope) -> list[Any]:
-        return list(self._items(node.elts, scope))
+        return costs.made(self.meter, list(self._items(node.elts, scope)))
 
     def _Tuple(self, node: ast.Tuple, scope: Scope) -> tuple[Any, ...]:
-        return tuple(self._items(node.elts, scope))
+        return costs.made(self.meter, tuple(self._items(node.elts, scope)))
 
     def _Set(self, node: ast.Set, scope: Scope) -> set[Any]:
-        return set(self._items(node.elts, scope))
+        return self.meter.made(set(map(self.hashed, self._items(node.elts, scope))))
 
     def _Dict(self, node: ast.Dict, scope: Scope) -> dict[Any, Any]:
         found: dict[Any, Any] = {}
@@ -190,19 +217,22 @@ class Expressions:
             if key is None:
                 found.update(self.value(part, scope))
             else:
-                found[self.value(key, scope)] = self.value(part, scope)
-        return found
+                found[self.hashed(self.value(key, scope))] = self.value(part, scope)
+        return costs.made(self.meter, found)
 
     def _JoinedStr(self, node: ast.JoinedStr, scope: Scope) -> str:
         parts = [str(self.value(part, scope)) for part in node.values]
         joined(parts)
-        return "".join(parts)
+        return self.meter.made("".join(parts))
 
     def _FormattedValue(self, node: ast.FormattedValue, scope: Scope) -> str:
-        value = CONVERSIONS[node.conversion](self.value(node.value, scope))
+        value = self.value(node.value, scope)
+        if type(value) not in (str, int, float):
+            bearable(value)
+            self.meter.reserve(self.meter.visit(value, 4))
+        value = CONVERSIONS[node.conversion](value)
         form = self.value(node.format_spec, scope) if node.format_spec else ""
         self.at = node
-        bearable(value)
         return format(value, bounded_format(":" + form)[1:])
 
     def _NamedExpr(self, node: ast.NamedExpr, scope: Scope) -> Any:
@@ -224,6 +254,7 @@ class Expressions:
         """A function object of a `def` or `lambda`."""
         defaults = [self.value(part, scope) for part in node.args.defaults]
         named = [None if part is None else self.value(part, scope) for part in node.args.kw_defaults]
+        self.meter.budget.spend(8)
         return Function(name, node, scope, (defaults, named), self.call)
 
     def call(self, function: Function, args: tuple[Any, ...], named: dict[str, Any]) -> Any:
@@ -249,11 +280,11 @@ class Expressions:
         return (self.value(node.elt, inner) for inner in self._turns(node.generators, Scope({}, scope)))
 
     def _SetComp(self, node: ast.SetComp, scope: Scope) -> set[Any]:
-        return {self.value(node.elt, inner) for inner in self._turns(node.generators, Scope({}, scope))}
+        return {self.hashed(self.value(node.elt, inner)) for inner in self._turns(node.generators, Scope({}, scope))}
 
     def _DictComp(self, node: ast.DictComp, scope: Scope) -> dict[Any, Any]:
         turns = self._turns(node.generators, Scope({}, scope))
-        return {self.value(node.key, inner): self.value(node.value, inner) for inner in turns}
+        return {self.hashed(self.value(node.key, inner)): self.value(node.value, inner) for inner in turns}
 
     def _turns(self, loops: list[ast.comprehension], scope: Scope) -> Iterator[Scope]:
         if not loops:
@@ -269,8 +300,10 @@ class Expressions:
         """What a loop goes through; each item counts."""
         if isinstance(value, Bulk):
             raise Unfollowed("a loop over a value of many megabytes")
+        fresh = type(value) in ITERATORS
         for item in value:
             self.nodes += 1
+            self.meter.budget.spend()
             if self.nodes > MAX_NODES:
                 self.tired()
-            yield item
+            yield admit(costs.made(self.meter, item) if fresh else item)

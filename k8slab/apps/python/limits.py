@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import decimal
 import operator
 import re
 from collections.abc import Callable
 from typing import Any
 
+from k8slab.runtime.host_barrier import HostAccessError
 from k8slab.runtime.outcome import Departure
 
 MAX_NODES = 400_000
@@ -135,6 +137,11 @@ def bounded_format(form: str) -> str:
     return form
 
 
-def ordinary(error: Exception) -> bool:
+def own_precision() -> Any:
+    """Return a context manager that gives a script its own `decimal` settings, which otherwise belong to the thread."""
+    return decimal.localcontext(decimal.Context())
+
+
+def ordinary(error: BaseException) -> bool:
     """Whether an exception is the script's, not the lab's way to stop it."""
-    return not isinstance(error, Unfollowed | Busy | Departure)
+    return not isinstance(error, Unfollowed | Busy | Departure | HostAccessError)

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.apps.common.cpu_bound import CORE, Watch
 from k8slab.apps.common.resume import started
+from k8slab.apps.python.allowlist import admit_module
 from k8slab.apps.python.builtin import Buffer
 from k8slab.apps.python.eval_exec import parsed
 from k8slab.apps.python.limits import MAX_TEXT, Busy, Unfollowed, bytes_of
@@ -20,6 +21,7 @@ from k8slab.apps.python.stdlib.file_objects import File, refused
 from k8slab.apps.python.stdlib.signal_module import Signals
 from k8slab.apps.python.values import Module, Scope
 from k8slab.runtime.interaction import at_terminal
+from k8slab.runtime.meter import Meter
 from k8slab.runtime.outcome import FOREVER, Refused
 from k8slab.runtime.program import Program
 from k8slab.sim.clock import MILLISECOND, SECOND
@@ -30,6 +32,7 @@ if TYPE_CHECKING:
     from k8slab.shell.run import Shell
 
 MOMENT = 100 * MILLISECOND
+FILE_STEPS = 50
 HEAVY = 2000
 """Parts of the syntax tree between two looks at the clock that count as work."""
 MAX_COMPUTED = 300
@@ -62,6 +65,7 @@ class Session:
         self.stderr = Buffer(self._complain, 0, self._now, terminal)
         self.random = random.Random(f"{shell.vars.get('HOSTNAME')} {shell.wall} {shell.pid}")
         self.walker: Walker | None = None
+        self.meter = Meter(shell.budget)
         self.source = ""
         self.line: list[str] = []
         self.answers = False
@@ -289,7 +293,9 @@ class Session:
             who = self.shell.identity
             if who.uid and not self.shell.files.allows(full, who.uid, (who.gid, *who.groups), 4):
                 raise refused("Permission denied", path)
-            return str(self.shell.files[full])
+            text = str(self.shell.files[full])
+            self.meter.budget.spend(FILE_STEPS + len(text) // 8192)
+            return text
         if self.exists(path):
             raise IsADirectoryError(errno.EISDIR, "Is a directory", str(path))
         raise refused("No such file or directory", path)
@@ -298,6 +304,7 @@ class Session:
         """Write a file. Raises OSError where that is not allowed."""
         if len(text) > MAX_TEXT:
             raise Unfollowed("a file of many megabytes")
+        self.meter.budget.steps += FILE_STEPS + len(text) // 8192  # a finalizer may get here, which cannot raise
         full = self.shell.path(str(path))
         folder = full.rpartition("/")[0]
         if folder not in ("", "/data", "/app") and not self.exists(folder):
@@ -339,9 +346,9 @@ class Session:
             if (own := self._own(name)) is not None:
                 self.modules[name] = own
             elif name in MODULES:
-                self.modules[name] = MODULES[name](self)
+                self.modules[name] = admit_module(MODULES[name](self))
             elif (found := installed(self, name)) is not None:
-                self.modules[name] = found
+                self.modules[name] = admit_module(found)
             elif name.partition(".")[0] in sys.stdlib_module_names:
                 raise Unfollowed(f"the module {name}")
             else:

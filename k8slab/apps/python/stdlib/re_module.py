@@ -3,11 +3,17 @@
 from __future__ import annotations
 
 import re
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from k8slab import patterns
+from k8slab.apps.python import costs
+from k8slab.apps.python.allowlist import from_host
+from k8slab.apps.python.attributes import attribute
 from k8slab.apps.python.limits import Unfollowed
-from k8slab.apps.python.values import METHODS, Module
+from k8slab.apps.python.values import Module
+
+if TYPE_CHECKING:
+    from k8slab.apps.python.session import Session
 
 
 def compiled(pattern: Any, flags: int = 0) -> Any:
@@ -21,24 +27,18 @@ def compiled(pattern: Any, flags: int = 0) -> Any:
         raise Unfollowed(f"the pattern {pattern!r}") from error
 
 
-def module() -> Module:
+def module(session: Session) -> Module:
     """`re`."""
 
     def function(name: str) -> Any:
         def call(pattern: Any, *args: Any, flags: int = 0, **named: Any) -> Any:
             if len(args) > (most := {"sub": 3, "subn": 3, "split": 2}.get(name, 1)):
                 args, flags = args[:most], args[most]
-            return getattr(compiled(pattern, flags), name)(*args, **named)
+            return costs.call(session.meter, attribute(compiled(pattern, flags), name), *args, **named)
 
         return call
 
     names = "search match fullmatch findall finditer sub subn split"
     made = {name: function(name) for name in names.split()}
     flags = {"I": 2, "IGNORECASE": 2, "M": 8, "MULTILINE": 8, "S": 16, "DOTALL": 16}
-    return Module("re", compile=compiled, escape=re.escape, **flags, **made)
-
-
-METHODS[type(patterns.compiled("a"))] = frozenset(
-    "search match fullmatch findall finditer sub subn split pattern".split()
-)
-METHODS[type(patterns.compiled("a").match("a"))] = frozenset("group groups groupdict start end span string".split())
+    return Module("re", compile=compiled, **from_host(re), **flags, **made)

@@ -9,17 +9,23 @@ from __future__ import annotations
 import datetime
 import re
 import sqlite3
+import sys
 from collections.abc import Iterator
+from contextlib import contextmanager
+from itertools import islice
 from typing import TYPE_CHECKING, Any
 
+from k8slab.apps.common.sqlite_guard import GuardedConnection
+from k8slab.apps.python.allowlist import offer
 from k8slab.apps.python.limits import Busy
-from k8slab.apps.python.values import METHODS, Module
-from k8slab.apps.sql.engine import FORBIDDEN, MAX_SIZE, MAX_TURNS, PAGE, STEPS
+from k8slab.apps.python.values import Module
+from k8slab.apps.sql.engine import MAX_SIZE, MAX_TURNS, PAGE, STEPS
 
 if TYPE_CHECKING:
     from k8slab.apps.python.session import Session
 
-METHODS[sqlite3.Row] = frozenset(("keys",))
+offer(sqlite3.Row, "keys")
+INSTRUCTIONS_PER_STEP = 32
 READS = re.compile(r"\s*(select|pragma|explain|values|with\b(?!.*\b(insert|update|delete)\b))", re.I | re.S)
 ERRORS = (
     "Error Warning DatabaseError OperationalError IntegrityError ProgrammingError InterfaceError DataError "
@@ -39,17 +45,15 @@ class Connection:
         self, session: Session, path: Any, timeout: float = 5.0, isolation_level: Any = "DEFERRED", **more: Any
     ) -> None:
         self.session, self.path, self.isolation_level, self.row_factory = session, str(path), isolation_level, None
-        self.text, self.turns, self.own = "", 0, True
-        self.link = sqlite3.connect(":memory:", isolation_level=isolation_level)
-        self.link.execute(f"pragma page_size = {PAGE}")
-        self.link.execute(f"pragma max_page_count = {MAX_SIZE // PAGE}")
-        self.link.setlimit(sqlite3.SQLITE_LIMIT_LENGTH, MAX_SIZE)
+        self.text, self.turns, self.stopped = "", 0, False
+        self.link = GuardedConnection(isolation_level)
+        self.link.limit_size("main", PAGE, MAX_SIZE)
+        self.link.limit_size("temp", PAGE, MAX_SIZE)
         self.link.setlimit(sqlite3.SQLITE_LIMIT_EXPR_DEPTH, 200)
         self.link.set_authorizer(self._allowed)
         self.link.set_progress_handler(self._tired, STEPS)
         if self.kept and not session.exists(self.path):
             self._write("")
-        self.own = False
         self.refresh()
 
     @property
@@ -67,14 +71,29 @@ class Connection:
         """Rows that were changed."""
         return self.link.total_changes
 
-    def _allowed(self, action: int, first: Any, second: Any, *more: Any) -> int:
-        # A journal in another mode makes no difference here.
-        refused = (action in FORBIDDEN and action != sqlite3.SQLITE_PRAGMA) or second == "load_extension"
-        return sqlite3.SQLITE_DENY if refused and not self.own else sqlite3.SQLITE_OK
+    @staticmethod
+    def _allowed(action: int, *_: Any) -> int:
+        # An attached database would have no size limit and no file in the container.
+        return sqlite3.SQLITE_DENY if action == sqlite3.SQLITE_ATTACH else sqlite3.SQLITE_OK
 
     def _tired(self) -> bool:
         self.turns += 1
-        return self.turns > MAX_TURNS
+        budget = self.session.meter.budget
+        budget.steps += STEPS // INSTRUCTIONS_PER_STEP
+        self.stopped = self.turns > MAX_TURNS or budget.steps > budget.max_steps
+        return self.stopped
+
+    @contextmanager
+    def running(self) -> Iterator[None]:
+        """Raise the real reason if a statement is interrupted: SQLite swallows the exceptions of callbacks."""
+        self.turns, self.stopped = 0, False
+        try:
+            yield
+        except sqlite3.OperationalError as error:
+            if getattr(error, "sqlite_errorcode", 0) != sqlite3.SQLITE_INTERRUPT:
+                raise
+            self.session.meter.budget.spend(0)
+            raise (Busy if self.stopped else KeyboardInterrupt) from None
 
     def _write(self, text: str) -> None:
         try:
@@ -92,16 +111,15 @@ class Connection:
         if text != self.text:
             if not text.startswith("SQLite format 3"):
                 raise sqlite3.DatabaseError("file is not a database")
-            self.own = True
             self.link.deserialize(text.encode("latin-1"))
-            self.own, self.text = False, text
+            self.link.limit_size("main", PAGE, MAX_SIZE)
+            self.text = text
 
     def keep(self) -> None:
         """Write what is committed."""
         if self.kept and not self.link.in_transaction:
-            self.own = True
             text = self.link.serialize().decode("latin-1")
-            self.own = False
+            self.session.meter.visit(text)
             if text != self.text:
                 self._write(text)
                 self.text = text
@@ -174,14 +192,9 @@ class Cursor:
     def _run(self, action: Any, line: str, *given: Any) -> Cursor:
         own = self.connection
         own.refresh()
-        own.turns = 0
-        try:
+        with own.running():
             action(line, *given)
-        except sqlite3.OperationalError:
-            if own.turns > MAX_TURNS:
-                raise Busy from None
-            raise
-        if not READS.match(line):
+        if action == self.real.executescript or not READS.match(line):
             own.keep()
         return self
 
@@ -205,15 +218,20 @@ class Cursor:
 
     def fetchone(self) -> Any:
         """A row; None at the end."""
-        return self._row(self.real.fetchone())
+        return next(iter(self.fetchmany()), None)
 
     def fetchall(self) -> list[Any]:
         """All rows."""
-        return [self._row(values) for values in self.real.fetchall()]
+        return self.fetchmany(sys.maxsize)
 
     def fetchmany(self, size: int = 1) -> list[Any]:
         """Some rows."""
-        return [self._row(values) for values in self.real.fetchmany(size)]
+        meter, rows = self.connection.session.meter, []
+        with self.connection.running():
+            for values in islice(self.real, size if size > 0 else None):
+                meter.budget.spend(1 + len(values) // 2)
+                rows.append(self._row(tuple(map(meter.made, values))))
+        return rows
 
     def __iter__(self) -> Iterator[Any]:
         return iter(self.fetchall())

@@ -6,12 +6,13 @@ of a shell; whoever waits for it waits until then.
 
 from __future__ import annotations
 
+import bisect
 from collections.abc import Callable, Iterator
 from typing import TYPE_CHECKING, Any
 
 from k8slab.apps.python.limits import Busy, Unfollowed, ordinary
 from k8slab.apps.python.tracebacks import told
-from k8slab.apps.python.values import Module, Walked
+from k8slab.apps.python.values import Module, Walked, private_class
 from k8slab.runtime.outcome import FOREVER, Job, Leave
 from k8slab.sim.clock import SECOND
 
@@ -19,6 +20,7 @@ if TYPE_CHECKING:
     from k8slab.apps.python.session import Session
 
 CORE = 1000
+TASK_STEPS = 100
 THREADS = """\
   File "/usr/local/lib/python3/threading.py", line 1081, in _bootstrap_inner
     self.run()
@@ -59,6 +61,7 @@ class Task:
     def begin(self) -> Task:
         """Start it."""
         shell, now = self.session.shell, self.session.shell.now
+        shell.budget.spend(TASK_STEPS + len(self.session.tasks) // 8)
         self.waits = False
         shell.now = max(now, self.at)
         self.job = shell.launch(("callback", self._run))
@@ -144,7 +147,7 @@ class Thread(Walked):
         self._task: Task | None = None
 
     session: Any = None
-    made = [0]
+    made: list[int]
     kind = "Thread"
 
     def run(self) -> None:
@@ -197,6 +200,7 @@ class Thread(Walked):
 class Lock:
     """`Lock`, `RLock`, `Semaphore` and `Condition`: nobody else is there while one holds them."""
 
+    STATIC = ()
     ATTRIBUTES = frozenset("acquire release locked notify notify_all wait".split())
 
     def acquire(self, blocking: bool = True, timeout: float = -1) -> bool:
@@ -264,9 +268,10 @@ class Queue:
 
     def put(self, item: Any, block: bool = True, timeout: Any = None) -> None:
         """Add something."""
-        self.items.append((self.session.shell.now, item))
         if self.order == "least":
-            self.items.sort(key=lambda each: each[1])
+            bisect.insort(self.items, (self.session.shell.now, item), key=lambda each: each[1])
+        else:
+            self.items.append((self.session.shell.now, item))
 
     def get(self, block: bool = True, timeout: float | None = None) -> Any:
         """Take something out; waits until there is something."""
@@ -429,7 +434,7 @@ def _wait(futures: Any, *more: Any, **options: Any) -> tuple[set[Any], set[Any]]
 
 
 def _thread_of(session: Session, name: str, kind: str) -> Any:
-    return type(name, (Thread,), {"session": session, "made": [0], "kind": kind, "__module__": "threading"})
+    return private_class(name, Thread, session=session, made=[0], kind=kind, __module__="threading")
 
 
 def _threading(session: Session) -> Module:
