@@ -11,6 +11,7 @@ import base64
 import binascii
 import re
 from collections.abc import Iterator
+from contextlib import suppress
 from functools import cmp_to_key
 from typing import Any
 
@@ -24,6 +25,7 @@ from yaml.scanner import ScannerError
 
 from k8slab.api import gojson
 from k8slab.api.libyaml import PythonParser, reword
+from k8slab.api.size import BODY_LIMIT, TOO_LARGE, Remainder, is_too_large
 from k8slab.errors import K8sLabError, go_number, quote
 
 #: Levels of lists and maps that a document may have. go-yaml allows 10000, which no kind of object comes near.
@@ -50,7 +52,11 @@ class DocumentError(K8sLabError):
         self._given = (problem, line, column)
 
     def __reduce__(self) -> Any:
-        return (DocumentError, self._given)
+        return (type(self), self._given)
+
+
+class DocumentTooLarge(DocumentError):
+    """A document with an object that is over the API server's request limit."""
 
 
 class _Tags:
@@ -99,6 +105,7 @@ def load_all(text: str, repeats: list[str] | None = None) -> list[Any]:
 
 def load(document: str, repeats: list[str] | None = None) -> Any:
     """The JSON value of one YAML document (further ones in the same text are not read). Raises DocumentError."""
+    refuse_large(document)
     if document.lstrip()[:1] == "{":
         try:
             value = gojson.loads(document)
@@ -117,6 +124,19 @@ def load(document: str, repeats: list[str] | None = None) -> Any:
     return value
 
 
+def refuse_large(text: str, start: int = 0) -> None:
+    """Raise DocumentTooLarge where the document at `start` is over the request limit, without building its value."""
+    if len(text) - start > (BODY_LIMIT if text.isascii() else BODY_LIMIT // 4):
+        _measure(text, start)
+
+
+def _measure(text: str, start: int = 0) -> None:
+    # The parser that follows reports syntax errors.
+    with suppress(YAMLError, UnicodeEncodeError):
+        if is_too_large(yaml.parse(Remainder(text, start), Loader=_Nodes), MAX_DEPTH):
+            raise DocumentTooLarge(TOO_LARGE)
+
+
 def map_at(value: Any, *path: str) -> dict[str, Any]:
     """A dictionary inside of others, or the value itself without a path; empty where there is none."""
     for name in path:
@@ -126,6 +146,7 @@ def map_at(value: Any, *path: str) -> dict[str, Any]:
 
 def load_nodes(document: str) -> Any:
     """Like `load`, but as tools read which keep go-yaml v3's nodes: `yes`, `no`, `on`, `off`, `y` and `n` are texts."""
+    refuse_large(document)
     node = _compose(document)
     if node is None:
         return None
@@ -219,6 +240,8 @@ def _refuse_bombs(root: Node, document: str) -> None:
     aliased = total - len(sizes)
     if aliased > 100 and total > 1000 and aliased / total > _allowed_ratio(total):
         raise DocumentError("document contains excessive aliasing")
+    if aliased:
+        _measure(document)
 
 
 def _expanded(node: Node, sizes: dict[int, int], above: set[int], document: str) -> int:

@@ -141,4 +141,4 @@ def load(text: str) -> Any:
     try:
         return documents.load(text)
     except documents.DocumentError as error:
-        raise YamlError(error.reason) from None
+        raise YamlError(error.reason) from error

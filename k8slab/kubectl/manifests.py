@@ -11,8 +11,10 @@ from typing import Any
 
 from k8slab.api import codec, gojson
 from k8slab.api.core_v1 import ConfigMap
+from k8slab.api.documents import DocumentTooLarge, refuse_large
 from k8slab.api.jsonpath import compact
 from k8slab.api.scheme import NoMatch, Resource
+from k8slab.api.size import TOO_LARGE
 from k8slab.errors import ApiError
 from k8slab.kubectl import goyaml, listcheck
 from k8slab.kubectl.disk import HERE, Disk
@@ -272,9 +274,17 @@ def _yaml_documents(text: str, source: str) -> Iterator[Any]:
         try:
             value = goyaml.load(chunk if chunk.endswith("\n") else chunk + "\n")
         except goyaml.YamlError as error:
+            if isinstance(error.__cause__, DocumentTooLarge):
+                raise _too_large(source) from None
             raise CommandError(f"error parsing {source}: error converting YAML to JSON: {error}") from None
         if value is not None:
             yield value
+
+
+def _too_large(source: str) -> CommandError:
+    """Return the API server's answer to an object over its request limit, which is not worth parsing and sending."""
+    said = f'Error from server (RequestEntityTooLarge): error when creating "{source}": {TOO_LARGE}'
+    return CommandError(said, plain=True)
 
 
 def _chunks(text: str, source: str) -> Iterator[str]:
@@ -302,8 +312,11 @@ def _json_documents(text: str, source: str) -> Iterator[Any]:
             yield from _yaml_documents(text[position:], source)
             return
         try:
+            refuse_large(text, position)
             gojson.refuse_depth(text, position)
             value, position = decoder.raw_decode(text, position)
+        except DocumentTooLarge:
+            raise _too_large(source) from None
         except gojson.SyntaxFault as fault:
             raise CommandError(f"error parsing {source}: json: {fault}") from None
         except json.JSONDecodeError as error:

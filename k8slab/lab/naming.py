@@ -48,7 +48,7 @@ def _parts(manifest: Any, opened: Callable[[str], str]) -> Iterable[tuple[str, s
         yield from _read_all(manifest, opened) if _names_path(manifest) else [(STDIN, _ended(manifest))]
     elif isinstance(manifest, (dict, msgspec.Struct)):
         try:
-            yield STDIN, encode_yaml(manifest)
+            yield STDIN, _as_large_json(manifest) or encode_yaml(manifest)
         except (TypeError, RecursionError) as error:
             raise CommandError(f"cannot apply this {type(manifest).__name__}: {str(error).lower()}") from None
     elif isinstance(manifest, (list, tuple)):
@@ -56,6 +56,19 @@ def _parts(manifest: Any, opened: Callable[[str], str]) -> Iterable[tuple[str, s
             yield from _parts(part, opened)
     else:
         raise CommandError(f"cannot apply {type(manifest).__name__}: give a path, YAML text, dict or API object")
+
+
+def _as_large_json(manifest: Any) -> str:
+    """Return the JSON of a dict over the request limit, which is slow to write as YAML; else an empty string."""
+    import msgspec
+
+    from k8slab.api.size import BODY_LIMIT
+
+    try:
+        found = msgspec.json.encode(manifest) if isinstance(manifest, dict) else b""
+    except (TypeError, ValueError):
+        return ""
+    return found.decode() + "\n" if len(found) > BODY_LIMIT else ""
 
 
 def _read_all(path: str | Path, opened: Callable[[Any], str]) -> Iterable[tuple[str, str]]:

@@ -8,6 +8,7 @@ from typing import Any
 from urllib.parse import parse_qsl
 
 from k8slab.api.request import ANONYMOUS, Request, UserInfo
+from k8slab.api.size import BODY_LIMIT, TOO_LARGE
 from k8slab.errors import ApiError
 from k8slab.serve.protocol import ABORT, CERTIFICATE, REFUSE, SWITCH
 
@@ -17,7 +18,6 @@ Send = Callable[[Message], Awaitable[None]]
 Header = tuple[bytes, bytes]
 
 #: The largest body that the API server reads (`MaxRequestBodyBytes`).
-BODY_LIMIT = 3 * 1024 * 1024
 #: Seconds until a request is given up (`--request-timeout`).
 REQUEST_TIMEOUT = 60.0
 #: So many parameters may a query have.
@@ -158,7 +158,7 @@ def _nothing() -> None:
 
 def too_large() -> ApiError:
     """413, in the words of `limitedReadBody`."""
-    return ApiError(413, "RequestEntityTooLarge", f"Request entity too large: limit is {BODY_LIMIT}")
+    return ApiError(413, "RequestEntityTooLarge", TOO_LARGE)
 
 
 def _query(text: bytes) -> dict[str, str] | None:

@@ -21,7 +21,7 @@ def is_deep(text: str, start: int = 0, limit: int = MAX_DEPTH) -> bool:
     >>> is_deep("[[1]]"), is_deep("[" * 200)
     (False, True)
     """
-    if text.count("[", start) + text.count("{", start) <= limit:
+    if not start and text.count("[") + text.count("{") <= limit:
         return False
     depth = 0
     for found in _BRACKETS.finditer(text, start):

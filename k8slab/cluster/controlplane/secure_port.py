@@ -12,6 +12,7 @@ from urllib.parse import parse_qsl, unquote
 from msgspec.structs import replace
 
 from k8slab.api.request import ANONYMOUS, JSON, Request, Response, UserInfo, WatchEvent
+from k8slab.api.size import BODY_LIMIT, TOO_LARGE
 from k8slab.apiserver import APIServer
 from k8slab.apiserver.authentication import certified
 from k8slab.apiserver.authorization import Attributes
@@ -140,6 +141,8 @@ class Frontend:
         """The answer for a resource. Raises ApiError."""
         method, agent = "GET" if request.method == "HEAD" else request.method, request.header("User-Agent")
         body = request.body if method in BODY_METHODS else None
+        if body and len(body) > BODY_LIMIT:
+            raise ApiError(413, "RequestEntityTooLarge", TOO_LARGE)
         asked = request_for(method, path, query, body, request.header("Content-Type"), user, agent)
         asked = asked.replace(impersonate=_claimed(request), outside=True)
         if asked.resource == "pods" and asked.subresource in SESSIONS:
