@@ -5,12 +5,14 @@ Everything about a process can be computed from its start, so nobody has to poll
 
 from __future__ import annotations
 
+import copy
 from collections.abc import Callable, Mapping, Sequence
-from typing import Any
+from typing import Any, Self
 
 from k8slab.containers.response_samples import Samples
 from k8slab.containers.webserver import unhidden
 from k8slab.runtime.appended_files import Version, whole
+from k8slab.runtime.budget import PROCESS_STEPS
 from k8slab.runtime.console import EOF, SIZE, TEXT, Arrival, Input, Terminal
 from k8slab.runtime.distribution import files_of
 from k8slab.runtime.exchange import Answer
@@ -27,9 +29,11 @@ from k8slab.shell.builtin.table import Command
 from k8slab.shell.checkpoint import Checkpoint, asks, go_on, main_loops
 from k8slab.shell.endless import is_felt, only_asks
 from k8slab.shell.loop_analysis import Turn
+from k8slab.shell.pacing import COMPLETE, RECENT, SKIP, Pacer
 from k8slab.sim.clock import SECOND
 
 LOOK_AHEAD = 60 * SECOND
+EXPENSIVE = PROCESS_STEPS // 8
 MAX_WRITES = 200
 """Writes of others that a process remembers one by one."""
 DAEMON = 40
@@ -91,10 +95,13 @@ class Execution:
     """
 
     __slots__ = (
+        "_allowance",
         "_asked",
+        "_complete",
         "_outcome",
         "_point",
         "_reach",
+        "_thin_at",
         "_turn",
         "answers",
         "argv",
@@ -220,6 +227,9 @@ class Execution:
         self._asked = -1
         self._point: tuple[Checkpoint, list[Any]] | None = None
         self._turn: Turn | None = None
+        self._allowance = RECENT
+        self._complete: Any = None
+        self._thin_at = MAX_WRITES
 
     @property
     def commands(self) -> Mapping[str, Command] | None:
@@ -249,8 +259,9 @@ class Execution:
     def touch(self, path: str, text: str | None, now: int) -> None:
         """Somebody else writes a file of its container, or removes it (None)."""
         self.outside.append((now - self.started + 1, path, whole(text)))
-        if len(self.outside) > MAX_WRITES:
+        if len(self.outside) > self._thin_at:
             self.outside = thinned(self.outside)
+            self._thin_at = max(MAX_WRITES, len(self.outside) * 9 // 8)  # The last version of each file stays.
         if path == ACCEPTED or not self._only_serves():
             self.forget(now)
 
@@ -264,7 +275,10 @@ class Execution:
 
     def forget(self, now: int | None = None) -> None:
         """What it does may be something else than was worked out so far; where `now` is given, only from then on."""
-        self._outcome = None
+        stopped_at = self._outcome.stopped_at if self._outcome is not None else None
+        if stopped_at is not None and self.clock and self.started + stopped_at < self.clock.now:
+            return  # The script was stopped in the past, and another run would only use up the same steps.
+        self._outcome = self._complete = None
         if self._point is not None:
             point, told = self._point
             if now is None or self.started + point.state["now"] > now:
@@ -346,6 +360,23 @@ class Execution:
         """All that its script does, at least up to `until` (lab time); None where it runs no script."""
         return None if self.script is None else self._upto(until)
 
+    def last_gap(self, until: int) -> int | None:
+        """Return the lab time up to which turns of its loop were last skipped; None if none were."""
+        gaps = self._own_effects(SKIP, until) if self.samples is not None else ()
+        return gaps[-1][0] if gaps else None
+
+    def complete(self) -> Self:
+        """Return a copy that skips fewer turns of a load generator, for a reader of the whole log."""
+        if self._complete is None:
+            twin = copy.copy(self)
+            twin.answers, twin._allowance = [], COMPLETE
+            twin._outcome = twin._point = None
+            twin._reach = twin._asked = -1
+            self._complete = twin
+        self._complete.outside = self.outside
+        found: Self = self._complete
+        return found
+
     def _acting(self, now: int, port: int | None = None) -> Program | None:
         """The program that acts at `now`, or of several the one that has a port; None: only the script itself."""
         return self._started(now, port)[0]
@@ -383,6 +414,8 @@ class Execution:
     def _told(self, glides: bool = False) -> Outcome:
         """The script's whole story as far as it can be told today, or until something else happens."""
         known, now = self._outcome, self.clock.now if self.clock else self.started
+        if known is not None and known.stopped_at is not None:
+            return known
         if known is not None and known.spent and self.started + (known.again_at or 0) > now:
             return known  # another run would get no further
         if self._outcome is None or self._outcome.again_at is not None:
@@ -411,9 +444,14 @@ class Execution:
             # It asks its own Pod, which looks at it in turn, and again: what it has done so far is all there is to see.
             told = self._point[1] if self._point else []
             return Outcome([*told, *self.running.effects], None, 0, None, self.running.files)
+        if self._outcome is not None and self._outcome.stopped_at is not None:
+            return self._outcome
         offset = now - self.started
         if self._outcome is None or (self._reach < offset and self._outcome.again_at is not None):
             reach = max(offset, self._foreseen(max(2 * self._reach, 10 * SECOND)))
+            if self._outcome is not None and self._outcome.cost > EXPENSIVE:
+                reach = 8 * offset  # Each run starts from the beginning, so an expensive script gets few of them.
+            reach = reach if self.samples is None else offset  # The last turns before that time are not skipped.
             outcome = self._run(reach)
             self._outcome, self._reach = outcome, reach
         again_at, present = self._outcome.again_at, self.clock.now - self.started if self.clock else offset
@@ -457,6 +495,7 @@ class Execution:
         typed = any(arrival.kind != EOF for arrival in self.arrivals or ())
         if asks(self.script) and (not typed or endless(self.script)):
             shell.main = main_loops(self.script)
+        shell.pacer = self._pacer()
         outer, self.running = self.running, shell
         shell.looked_at = outer is not None
         try:
@@ -471,10 +510,18 @@ class Execution:
                 before, known = (point, len(told)) if point.state["now"] <= present else (point.before, point.told)
             mark = shell.point._replace(before=before and before._replace(before=None), told=known)
             self._point = mark, told + shell.effects[: mark.effects]
+        if outcome.spent and outcome.again_at == shell.now and self._point is None and max_steps > MAX_STEPS:
+            outcome = outcome._replace(stopped_at=shell.now)
         if told:
             outcome = outcome._replace(effects=told + outcome.effects)
         echoes = [(arrival.at, "out", arrival.echo, None) for arrival in self.arrivals or () if arrival.echo]
         return outcome._replace(effects=sorted([*echoes, *outcome.effects], key=when)) if echoes else outcome
+
+    def _pacer(self) -> Pacer:
+        """Create the pacer of one run; it may skip turns only where no server notices the requests."""
+        if self.samples is None:
+            return Pacer()
+        return Pacer(self._allowance, [at - self.started for at in self.samples.changes()])
 
     def _glide(self, offset: int) -> bool:
         """Let time pass up to a question of the script, where nothing else happens before."""

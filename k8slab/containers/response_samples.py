@@ -7,6 +7,7 @@ its place, so that an outage that is over by then is still in the log.
 from __future__ import annotations
 
 from bisect import bisect_right
+from itertools import pairwise
 
 from k8slab.runtime.exchange import Answer, HTTPRequest
 
@@ -27,6 +28,11 @@ class Samples:
         known = self.known.setdefault(target, [])
         if not known or not _alike(known[-1][1], answer):
             known.append((now, answer))
+
+    def changes(self) -> list[int]:
+        """Return the lab times at which a target began to answer with another status."""
+        pairs = (pair for known in self.known.values() for pair in pairwise(known))
+        return sorted(at for (_, before), (at, after) in pairs if before.status != after.status)
 
     def then(self, place: tuple[str, int, HTTPRequest], at: int, now: Answer) -> Answer:
         """The answer to a request that was sent at a lab time, where a server that is asked `now` answers that."""

@@ -27,6 +27,7 @@ from k8slab.kubelet.host.log_files import logs
 from k8slab.kubelet.host.queries import CONTAINERD, Host, numbered
 from k8slab.kubelet.host.runtime_files import live_files
 from k8slab.kubelet.processes.listeners import Listener
+from k8slab.kubelet.server.execs import SINGLE_WRITES
 from k8slab.kubelet.volumes.mounts import SECRET
 from k8slab.lab.background import Background, Follower, Held
 from k8slab.lab.endless import PATIENCE, is_endless
@@ -231,6 +232,8 @@ class _Login:
         if outcome.exit_at is None and going_on:
             word = going_on[-1].command.split()[1]
             texts["err"] += f"k8slab: this command does not end by itself: it goes on until `pkill -f {word}`\n"
+        elif outcome.stopped_at is not None:
+            return Output(texts["out"], texts["err"], 137)
         elif outcome.exit_at is None:
             texts["err"] += "k8slab: this command does not end by itself: it was stopped here\n"
         return Output(texts["out"], texts["err"], outcome.code if outcome.exit_at is not None else 130)
@@ -455,14 +458,15 @@ class _Login:
         """Let the cluster reach the script's moment, with the files that were written."""
         # What a job in the background does reaches the machine through the script, when its time has come.
         effects = [] if self.shell.background else self.shell.effects[self.written :]
-        for _, kind, path, text in effects:
+        last = {each[2]: each for each in effects if each[1] == "file"} if len(effects) > SINGLE_WRITES else {}
+        for effect in effects:
+            _, kind, path, text = effect
             if kind == "signal":
                 self.background.end(path[0])
                 self.terminal.end(path[0])
                 self._kill(*path[:2])
-            if kind != "file":
-                continue
-            self._write(path, text)
+            if kind == "file" and last.get(path, effect) is effect:  # Of very many writes, each file's last one counts.
+                self._write(path, text)
         self.written += len(effects)
         behind = self.started + self.shell.now - self.lab.cluster.clock.now
         if behind > 0 and self.background.readers:

@@ -54,7 +54,7 @@ class OutOfMemory(OverBudget):
     """An allocation does not fit."""
 
     def __str__(self) -> str:
-        return "k8slab: this program needs more memory than a lab gives one process and was killed. Use less data."
+        return "k8slab: this program needs more memory than a lab gives one process and was stopped. Use less data."
 
 
 class Budget:
@@ -64,7 +64,7 @@ class Budget:
         max_steps, max_memory: the limits.
         steps: steps spent so far.
         held: bytes that the running commands hold.
-        stored: bytes that outlive a command: the shell counts its variables, files and output here.
+        stored: bytes that outlive a command: the shell counts its variables here.
 
     >>> budget = Budget(max_memory=100)
     >>> budget.hold(60)

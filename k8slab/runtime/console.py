@@ -98,7 +98,7 @@ class Input:
         self.buffer = ""
         self.at = 0
         self.ended = False
-        self.ending: Exception | None = None
+        self.ending: BaseException | None = None
         self.endless, self.bulk = False, 0
 
     @property

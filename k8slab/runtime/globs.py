@@ -296,9 +296,11 @@ def is_pattern(text: str) -> bool:
 
 def literal(text: str) -> str:
     """Text as a pattern that matches only itself."""
-    return re.sub(r"([*?\[\]\\])", r"\\\1", text)
+    for sign in "\\*?[]":
+        text = text.replace(sign, "\\" + sign)
+    return text
 
 
 def unquoted(pattern: str) -> str:
     """The text that a pattern without wildcards stands for."""
-    return re.sub(r"\\(.)", r"\1", pattern, flags=re.S)
+    return re.sub(r"\\(.)", r"\1", pattern, flags=re.S) if "\\" in pattern else pattern

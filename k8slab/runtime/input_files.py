@@ -43,12 +43,13 @@ def text_of(shell: Shell, tool: str, name: str, busybox: str = PLAIN, gnu: str =
 
 def lines_of(shell: Shell, text: str | None) -> Iterator[str]:
     """The lines of a text with their ends; None: of standard input, each when it comes."""
-    if text is not None:
-        yield from split_lines(text)
-    elif shell.input.endless or ((known := shell.input.known_by()) is not None and known <= shell.now + AT_ONCE):
-        yield from split_lines(shell.slurp())
-    else:
-        yield from shell.lines()
+    if text is None and (
+        shell.input.endless or ((known := shell.input.known_by()) is not None and known <= shell.now + AT_ONCE)
+    ):
+        text = shell.slurp()
+    for line in shell.lines() if text is None else split_lines(text):
+        shell.budget.spend()
+        yield line
 
 
 def split_lines(text: str) -> Iterator[str]:

@@ -10,8 +10,6 @@ STEP = MILLISECOND
 """What one command costs: loops without `sleep` move time as well."""
 FOREVER = 1 << 62
 MAX_STEPS = 20_000
-COMMAND_STEPS = 10
-"""What one command or one turn of a loop costs of the budget."""
 KILLED = 137
 MAX_TEXT = 1 << 25
 
@@ -29,8 +27,10 @@ class Outcome(NamedTuple):
         again_at: offset at which to look again: an answer from outside is needed, or the limit or budget was reached;
             None where nothing more will come by itself.
         files: the file system at the end.
-        spent: it has used up its steps at `again_at`; without that time, its budget, so that no run gets further.
+        spent: it has used up its steps at `again_at`, or its budget.
         killed: it ended because its budget had no more memory.
+        stopped_at: the offset beyond which no run gets, because the steps are used up there.
+        cost: the steps of the budget that the run spent.
     """
 
     effects: list[tuple[int, str, Any, Any]]
@@ -40,6 +40,8 @@ class Outcome(NamedTuple):
     files: dict[str, str]
     spent: bool = False
     killed: bool = False
+    stopped_at: int | None = None
+    cost: int = 0
 
 
 class Departure(Exception):
@@ -90,13 +92,14 @@ class Pipe:
         texts: what was written, with its time.
         endless: the writer would go on as long as somebody reads (`yes`, `/dev/urandom`).
         bulk: bytes besides, which are too many to write them out.
+        size: the memory that the texts take.
     """
 
-    __slots__ = ("bulk", "endless", "texts")
+    __slots__ = ("bulk", "endless", "size", "texts")
 
     def __init__(self) -> None:
         self.texts: list[tuple[int, str]] = []
-        self.endless, self.bulk = False, 0
+        self.endless, self.bulk, self.size = False, 0, 0
 
     @property
     def text(self) -> str:

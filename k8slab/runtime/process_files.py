@@ -7,13 +7,15 @@ from bisect import insort
 from collections.abc import Callable, Mapping
 from typing import Any
 
+from k8slab.runtime import costs
 from k8slab.runtime.appended_files import HOLE, LENGTH, Version
 from k8slab.runtime.atomic_writer import behind
+from k8slab.runtime.budget import Budget, OutOfMemory
 from k8slab.runtime.confinement import CHANGES
 from k8slab.runtime.filesystem import FIFO, MARK, WHITEOUT, Attributes, FileSystem
 from k8slab.runtime.identity import DAC_OVERRIDE, Identity
 from k8slab.runtime.mounts import Mount, mount_of, twin
-from k8slab.runtime.outcome import MAX_TEXT, Leave, Refused
+from k8slab.runtime.outcome import MAX_TEXT, Refused
 from k8slab.runtime.procfs import foreign, visit
 from k8slab.runtime.system_files import OWN_FILES
 from k8slab.sim.clock import MILLISECOND
@@ -36,6 +38,7 @@ TAKEN = 9
 class Disk:
     """What `Surroundings` knows of files; the attributes are described there."""
 
+    budget: Budget
     files: FileSystem
     mounts: tuple[Mount, ...]
     identity: Identity
@@ -51,6 +54,9 @@ class Disk:
     outputs: dict[int, Any]
     commands: Mapping[str, Any] | None
     ask_outside: Callable[[str, Any], Any] | None
+    outlived: bool
+    created = 0
+    """How many more files there are than at its start."""
     root = ""
     """The directory of the container that `chroot` has made the root."""
 
@@ -129,8 +135,11 @@ class Disk:
         if freed and self.memory_at(path) is not None:
             self.effects.append((self.now, "memory", -freed, None))
         if text is not None:
+            self.created += making
+            self.budget.spend(costs.of_new_file(self.created, self.outlived or self.is_machine) * making)
             self.describe(name, self._written(path, making))
         self.change(path, None if text is None else self.bounded(text))
+        self.created -= text is None and self.created > 0
         if text is None and name in self.files.attributes:
             self.change(name + MARK, None)
         if program:
@@ -236,11 +245,15 @@ class Disk:
 
     def change(self, path: str, text: str | None) -> None:
         """Change the file system's plain data, and tell of it."""
-        self.files.put(path, text)
         told: Any = text
+        new = text or ""
         if text is not None and len(text) >= LENGTH:
             known = self.grown.get(path)
             told = self.grown[path] = known.then(text) if known else Version([text], len(text))
+            new = text[len(known) :] if known and known.held is told.held else text
+        self.budget.spend(costs.FILE_CHANGE + costs.of_keeping(new) + len(text or "") // 8192 + len(path) // 16)
+        self.budget.spend(len(self.files) // 4 if text is None and path[-1:] != MARK else 0)  # The tree is built again.
+        self.files.put(path, text)
         self.effects.append((self.now, "file", self.root + path, told))
         if path.startswith("/proc/") and not self.is_machine and (there := foreign(path)):
             self.ask("put", (*there, text))
@@ -251,7 +264,9 @@ class Disk:
         """The text of a file; of a pipe what somebody writes into it, once that comes."""
         if self.files.stat(path).mode & 0o170000 != FIFO:
             size = self.files.stat(path).size
-            return "\0" * size if 0 < size <= MAX_TEXT else self.files[path]
+            text = "\0" * size if 0 < size <= MAX_TEXT else self.files[path]
+            self.budget.spend(costs.of_reading(text))
+            return text
         while not self.files[path]:
             following = next((at for at, name, text in self.coming[self.seen :] if name == path and text), None)
             if following is None:
@@ -286,11 +301,15 @@ class Disk:
             self.store(path, self.files.get(path, "") + text if append else text)
 
     def bounded(self, text: str) -> str:
-        """Text of a bearable length: a script that doubles a variable must not eat the lab's memory."""
-        if len(text) > MAX_TEXT:
-            self.complain("sh: out of memory")
-            raise Leave(2)
+        """Return a text that is not too long for one value or file. Raises OutOfMemory."""
+        self.expect_text(len(text))
         return text
+
+    def expect_text(self, length: int) -> None:
+        """Check the length of a text before a command builds it. Raises OutOfMemory, OutOfSteps."""
+        if length > MAX_TEXT:
+            raise OutOfMemory
+        self.budget.spend(max(length, 0) // 8192)
 
 
 def time_of(write: tuple[int, str, Any]) -> int:

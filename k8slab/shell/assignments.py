@@ -79,14 +79,19 @@ class Assignments(Pipelines):
             value = self.vars.pop(name)
             old = {0: value} if appends else {}
         named = {"": ""} if "" in old else {}
+        self.replace_values(() if appends else old.values(), (text for _, texts in parts for text in texts))
+        self.budget.spend(len(old) // 16)
         array = self.arrays[name] = dict(old) if appends else dict(named)
         if named and all(subscript is None for subscript, _ in parts):  # `declare -A ages=(ann 31 bob 28)`
             texts = [text for _, each in parts for text in each]
             array.update(zip_longest(texts[::2], texts[1::2], fillvalue=""))
             return
+        end = None
         for subscript, texts in parts:
             if subscript is not None:
                 array[self.key(array, self.text(subscript))] = texts[0]
+                end = None
             else:
-                for value in texts:
-                    array[max((key for key in array if isinstance(key, int)), default=-1) + 1] = value
+                end = max((key for key in array if isinstance(key, int)), default=-1) + 1 if end is None else end
+                array.update(enumerate(texts, end))
+                end += len(texts)

@@ -5,15 +5,17 @@ from __future__ import annotations
 import re
 from itertools import pairwise
 
-MAX_FIELDS = 100_000
+from k8slab.runtime.budget import Budget
+
+WORD_STEPS = 8
 _RANGE = re.compile(r"(-?\d+|[a-zA-Z])\.\.(-?\d+|[a-zA-Z])(?:\.\.(-?\d+))?")
 
 
-def braces(text: str) -> tuple[str, list[str], str] | None:
+def braces(text: str, budget: Budget) -> tuple[str, list[str], str] | None:
     """What stands before the first braces, what they offer, and what follows them; None where there are none.
 
-    >>> braces("a{b,c{d,e}}f"), braces("x{1..3}"), braces("{}")
-    (('a', ['b', 'c{d,e}'], 'f'), ('x', ['1', '2', '3'], ''), None)
+    >>> [braces(text, Budget()) for text in ("a{b,c{d,e}}f", "x{1..3}", "{}")]
+    [('a', ['b', 'c{d,e}'], 'f'), ('x', ['1', '2', '3'], ''), None]
     """
     start = text.find("{")
     while start >= 0:
@@ -24,21 +26,22 @@ def braces(text: str) -> tuple[str, list[str], str] | None:
             parts = [text[one + 1 : other] for one, other in pairwise(cuts)]
             return text[:start], parts, text[end + 1 :]
         if end and (found := _RANGE.fullmatch(inner)) and found[1].isalpha() == found[2].isalpha():
-            return text[:start], _walk(found[1], found[2], found[3]), text[end + 1 :]
+            return text[:start], _walk(found[1], found[2], found[3], budget), text[end + 1 :]
         start = text.find("{", start + 1)
     return None
 
 
-def alternatives(text: str) -> list[str]:
+def alternatives(text: str, budget: Budget) -> list[str]:
     """All words that a word with braces stands for.
 
-    >>> alternatives("{a,b}{1..2}")
+    >>> alternatives("{a,b}{1..2}", Budget())
     ['a1', 'a2', 'b1', 'b2']
     """
     found, left = list[str](), [text]
-    while left and len(found) < MAX_FIELDS:
+    while left:
         text = left.pop()
-        if parts := braces(text):
+        if parts := braces(text, budget):
+            budget.spend(len(parts[1]) * (WORD_STEPS + len(text) // 16))
             left += [parts[0] + middle + parts[2] for middle in reversed(parts[1])]
         else:
             found.append(text)
@@ -60,11 +63,12 @@ def _end(text: str, start: int) -> tuple[int, list[int]]:
     return 0, []
 
 
-def _walk(first: str, last: str, step: str | None) -> list[str]:
+def _walk(first: str, last: str, step: str | None, budget: Budget) -> list[str]:
     numbers = not first.isalpha()
     start, end = (int(first), int(last)) if numbers else (ord(first), ord(last))
     by = max(1, abs(int(step or 1)))
     walk = range(start, end + 1, by) if start <= end else range(start, end - 1, -by)
+    budget.spend(abs(end - start) // by)
     padded = any(re.match(r"-?0\d", each) for each in (first, last))
     width = max(len(first), len(last)) if numbers and padded else 0
-    return [str(number).zfill(width) if numbers else chr(number) for number in walk[:MAX_FIELDS]]
+    return [str(number).zfill(width) if numbers else chr(number) for number in walk]

@@ -7,6 +7,8 @@ import shlex
 from typing import TYPE_CHECKING, Any
 
 from k8slab.apps.otherlang.compiled import brings_source
+from k8slab.runtime import costs
+from k8slab.runtime.budget import OutOfMemory
 from k8slab.runtime.crash import CRASHED, crashed
 from k8slab.runtime.options import GNU_VERSIONS, WrongOption
 from k8slab.runtime.outcome import STEP, Departure, Jump, Leave, Refused
@@ -126,7 +128,7 @@ class Calls(Programs):
             return self.redirected(redirections, self.command, argv)
         finally:
             for name, value, exported in held:
-                self.vars.pop(name, None)
+                self.budget.stored += costs.memory_of([value or ""]) - costs.memory_of([self.vars.pop(name, "")])
                 if value is not None:
                     self.vars[name] = value
                 if not exported:
@@ -153,6 +155,7 @@ class Calls(Programs):
         builtin = self.builtins.get(argv[0]) if not starter or self.installed(argv[0]) else None
         name = argv[0].rpartition("/")[2]
         self.doing = tuple(argv)
+        self.budget.spend(len(argv) if builtin else costs.COMMAND + 2 * len(argv))
         if builtin is not None:
             status = self.perform(name, builtin, argv)
             if status == 2 and argv[0] in _SPECIAL and self.dialect != "bash":
@@ -253,6 +256,8 @@ class Calls(Programs):
             self.refused(name, Refused(self._as_given(refusal.path, argv), refusal.reason))
         except (Departure, RecursionError):
             raise
+        except MemoryError:
+            raise OutOfMemory from None
         except Exception as error:
             self.complain(crashed(name, error))
             self.status = CRASHED
@@ -280,6 +285,8 @@ class Calls(Programs):
         if self.depth > MAX_CALLS:
             self.fault("out of memory")
             raise Leave(2)
+        size = costs.memory_of(argv)
+        self.budget.hold(size)
         held, self.arguments = self.arguments, argv[1:]
         self.called.append(argv[0])
         self.calls.append(self.line)
@@ -294,13 +301,13 @@ class Calls(Programs):
         finally:
             if hidden is not None:
                 self.traps.setdefault("ERR", hidden)
+            self.budget.release(size)
             self.frames.pop()
             self.depth -= 1
             self.called.pop()
             self.line = self.calls.pop()
             for name, (value, array) in self.local.items():
-                self.vars.pop(name, None)
-                self.arrays.pop(name, None)
+                self.forget(name)
                 self.readonly.discard(name)
                 self.kinds.pop(name, None)
                 if value is not None:

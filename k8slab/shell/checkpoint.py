@@ -22,7 +22,7 @@ ASKING = frozenset(
 _TABLES = ("vars", "kinds", "exported", "readonly", "functions", "options", "traps", "partial")
 _VALUES = (
     *("pid", "cwd", "arguments", "dialect", "name", "scripted", "status", "now", "steps", "line"),
-    *("answered", "made", "started", "captured", "drawn"),
+    *("answered", "made", "started", "captured", "drawn", "debt"),
 )
 
 

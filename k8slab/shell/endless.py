@@ -10,7 +10,7 @@ from k8slab.shell.syntax import Node
 
 #: Commands that leave nothing behind but what they print.
 _HARMLESS = (
-    re.compile(r"(sleep|true|:|echo|date|false)( |$)"),
+    re.compile(r"(sleep|usleep|true|:|echo|printf|date|false|test|\[|let|expr|seq|cat|head|grep|cut|tr|wc)( |$)|$"),
     re.compile(r"wget .*-\w*O ?(-|/dev/null)( |$)"),
     re.compile(r"curl (?!.*-\w*[oO](?! ?/dev/null))"),
 )

@@ -4,16 +4,18 @@ from __future__ import annotations
 
 import hashlib
 import re
+from collections.abc import Iterable
 from contextlib import suppress
 from typing import Any
 
 from k8slab.commands.unix.stress import CHUNK, HOARD
+from k8slab.runtime import costs
 from k8slab.runtime.appended_files import OMITTED, abridged, weight
 from k8slab.runtime.globs import glob, is_pattern, literal, unquoted
 from k8slab.runtime.outcome import MAX_TEXT, Leave
 from k8slab.runtime.users import users
 from k8slab.shell.arithmetic import DEPTH, Arithmetic, ArithmeticFault
-from k8slab.shell.braces import MAX_FIELDS, alternatives
+from k8slab.shell.braces import alternatives
 from k8slab.shell.parameters import KEPT, chosen, kept, substituted
 from k8slab.shell.process_state import Surroundings
 from k8slab.shell.syntax import Node, Parser, ShellSyntaxError, Word
@@ -67,18 +69,21 @@ class Expansion(Surroundings):
         if len(word) == 1 and word[0][0] == "text" and (word[0][2] or not re.search(r"[*?\[~]|[+@!]\(", word[0][1])):
             return [word[0][1]]
         parts: list[str | None] = []
+        self.budget.spend(4)
         word = self._spliced(word)
         for index, (kind, value, quoted) in enumerate(word):
             if kind == "text" and not quoted:
                 parts += [SOLID, self._home(value) if not index else value]
             elif kind == "variable" and self._many(value):
                 for number, each in enumerate(self.values(value)):
+                    self.budget.spend(6 + len(each) // 64)
                     parts.extend([BREAK] * bool(number))
                     parts.extend([SOLID, literal(each)] if quoted else self._unquoted(each))
             elif not quoted:
                 parts.extend(self._unquoted(self.piece(kind, value)))
             elif kind != "text" or value or not self._empty_list(word):
-                parts += [SOLID, literal(self.piece(kind, value))]
+                parts += [SOLID, literal(text := self.piece(kind, value))]
+                self.budget.spend(len(text) // 64)
         return [path for field in _joined(parts) for path in self._files(field)]
 
     def _spliced(self, word: Word) -> Word:
@@ -102,14 +107,17 @@ class Expansion(Surroundings):
 
     def _unquoted(self, text: str) -> list[str | None]:
         """What an unquoted expansion adds: its wildcards count, its backslashes stand for themselves."""
+        self.budget.spend(len(text) // 64)
         parts = self._split(text)
         return [part and part.replace("\\", "\\\\") for part in parts] if "\\" in text else parts
 
     def _split(self, text: str) -> list[str | None]:
         """Text of an unquoted expansion, with breaks at the characters of IFS."""
         separators = self.vars.get("IFS", " \t\n")
-        if not separators or not text:
+        breaks = sum(map(text.count, separators))
+        if not breaks:
             return [text]
+        self.budget.spend(10 + 5 * breaks)
         blanks = "".join(each for each in separators if each in " \t\n")
         others = "".join(each for each in separators if each not in " \t\n")
         gap = f"[{re.escape(blanks)}]" if blanks else "(?!)"
@@ -149,9 +157,11 @@ class Expansion(Surroundings):
                 wanted = glob(part)
                 own = [".", ".."] if part[0] == "." and self.dialect != "bash" else []
                 for name in [*own, *self.files.names(self.path(base) if base else self.cwd)]:
+                    self.budget.spend(3)
                     if wanted.fullmatch(name) and (name[0] != "." or part[0] == "." or "dotglob" in self.options):
                         following.append(base + name + "/")
-            found = following[:MAX_FIELDS]
+            self.budget.spend(5 * len(following))
+            found = following
         tail = "/" if pattern.endswith("/") else ""
         paths = [path.rstrip("/") + tail for path in found]
         return [path for path in paths if path and self.files.exists(self.path(path))]
@@ -177,12 +187,13 @@ class Expansion(Surroundings):
             tuple(
                 word[int(part)] if at % 2 else ("text", part, False) for at, part in enumerate(text.split("\0")) if part
             )
-            for text in alternatives(marked)
+            for text in alternatives(marked, self.budget)
         ]
 
     def text(self, word: Word) -> str:
         """A word as one text, without splitting."""
         found = [self.piece(kind, value) for kind, value, _ in word]
+        self.budget.check(sum(map(len, found)))
         if word and word[0][0] == "text" and not word[0][2]:
             found[0] = self._home(found[0])
         return "".join(found)
@@ -231,7 +242,9 @@ class Expansion(Surroundings):
 
     def values(self, value: tuple[Any, ...]) -> list[str]:
         """What a variable with its operator comes to: one text, or several for `$@`."""
-        return substituted(self, *value)
+        found = substituted(self, *value)
+        self.budget.spend(1 + len(found) // 4 + sum(map(len, found)) // 4096)
+        return found
 
     def get(self, name: str) -> str | None:
         """The value of a variable or of a parameter of the shell; None: it is not set."""
@@ -314,11 +327,24 @@ class Expansion(Surroundings):
         if subscript:
             self.put_element(name, subscript.rstrip("]"), value)
         elif name in self.arrays:
+            self.replace_values((self.arrays[name].get(0, ""),), (value,))
             self.arrays[name][0] = value
         else:
+            self.replace_values((self.vars.get(name, ""),), (value,))
             self.vars[name] = value
             if "a" in self.options:
                 self.exported.add(name)
+
+    def replace_values(self, old: Iterable[str], new: Iterable[str] = ()) -> None:
+        """Count the memory of new values of variables in place of old ones. Raises OutOfMemory."""
+        more = costs.memory_of(new) - costs.memory_of(old)
+        if more:
+            self.budget.check(more)
+            self.budget.stored = max(0, self.budget.stored + more)
+
+    def forget(self, name: str) -> None:
+        """Remove a variable or an array."""
+        self.replace_values([self.vars.pop(name, ""), *self.arrays.pop(name, {}).values()])
 
     def _weighed(self, before: str, value: str) -> str:
         """Large values count as memory; of one that outgrows what a lab holds, the length is kept."""
@@ -341,13 +367,16 @@ class Expansion(Surroundings):
         if name in self.vars:
             self.arrays[name] = {0: self.vars.pop(name)}
         array = self.arrays.setdefault(name, {})
-        array[self.key(array, subscript)] = value
+        key = self.key(array, subscript)
+        self.replace_values((array.get(key, ""),), (value,))
+        array[key] = value
 
     def key(self, array: dict[Any, str], subscript: str) -> Any:
         """What a subscript stands for: a number, or in an array by names (`declare -A`) a text."""
-        if "" in array or any(isinstance(each, str) for each in array):
+        if "" in array or isinstance(next(reversed(array), 0), str) or isinstance(next(iter(array), 0), str):
             return subscript
         number = self.arithmetic(subscript)
+        self.budget.spend(len(array) // 32 if number < 0 else 0)
         return number if number >= 0 else max(array, default=-1) + 1 + number
 
     def arithmetic(self, text: str, command: str = "") -> int:
@@ -357,6 +386,7 @@ class Expansion(Surroundings):
             raise Leave(2)
         if self.dialect == "bash":
             text = text.replace('"', "")
+        self.budget.spend(5 + len(text))
         try:
             return Arithmetic(text, self._operand, self.put).value()
         except (ArithmeticFault, RecursionError) as error:

@@ -179,6 +179,7 @@ def _part(shell: Expansion, words: tuple[Word, ...], values: list[str], name: st
 
 
 def _changed(shell: Expansion, value: str, operator: str, words: tuple[Word, ...]) -> str:
+    shell.budget.spend(2 + len(value) // 256)
     if operator[0] in "#%":
         return trimmed(value, shell.pattern(words[0]), operator[0] == "%", len(operator) == 2)
     if operator[0] == "/":
@@ -203,6 +204,8 @@ def _replaced(shell: Expansion, value: str, operator: str, words: tuple[Word, ..
         return rest + new if at_end else new + rest
     wanted, found, at = glob(pattern), [], 0
     while at < len(value) and (hit := wanted.search(value, at)) and hit.end() > hit.start():
+        shell.budget.spend(4 + len(value) // 512)
+        shell.expect_text(len(found) * len(new))
         found.append(value[at : hit.start()] + new)
         at = hit.end()
         if operator == "/":

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager, nullcontext, suppress
 from typing import Any
 
+from k8slab.runtime import costs
 from k8slab.runtime.budget import OutOfMemory, OutOfSteps
 from k8slab.runtime.console import EOF, TEXT, Arrival, Input
 from k8slab.runtime.filesystem import FIFO
@@ -62,7 +63,8 @@ class Pipelines(Redirections):
     @contextmanager
     def apart(self) -> Iterator[None]:
         """What happens inside changes nothing of this shell but files and time."""
-        held = {name: getattr(self, name) for name in _STATE}
+        self.budget.spend(costs.SUBSHELL + (len(self.vars) + len(self.jobs)) // 64)
+        held, stored = {name: getattr(self, name) for name in _STATE}, self.budget.stored
         place, arguments, loops, jobs = self.cwd, self.arguments, self.loops, self.jobs
         sinks, self.sinks, limits, mask = self.sinks, [], self.limits, self.umask
         inherited, self.inherited = self.inherited, jobs or self.inherited
@@ -82,6 +84,7 @@ class Pipelines(Redirections):
             self.cwd, self.arguments, self.loops, self.jobs = place, arguments, loops, jobs
             self.sinks, self.inherited, self.limits, self.umask = sinks, inherited, limits, mask
             self.nesting -= 1
+            self.budget.stored = stored
 
     def capture(self, node: Node) -> str:
         """Run a node in a subshell and return what it prints; a variable has no room for zero bytes."""
@@ -107,7 +110,7 @@ class Pipelines(Redirections):
     def pipeline(self, nodes: tuple[Node, ...]) -> list[int]:
         """Run commands side by side, each reading what the one before it writes, when it writes it."""
         start, source, codes, end = self.now, self.input, [], self.now
-        ending: Exception | None = None
+        ending: BaseException | None = None
         piped, readers = self.piped, self.readers
         for number, node in enumerate(nodes):
             pipe = Pipe() if number < len(nodes) - 1 else None
@@ -119,8 +122,9 @@ class Pipelines(Redirections):
                     self.outputs[1] = pipe
                     self.piped = self.repeats if piped is None else piped
                 try:
-                    codes.append(self.leaving(node))
-                except (Horizon, Blocked) as reason:
+                    with self._share() if pipe is not None else nullcontext():
+                        codes.append(self.leaving(node))
+                except (Horizon, Blocked, OutOfSteps) as reason:
                     ending = reason
                     codes.append(141)
                     if self.steps > self.max_steps:
@@ -148,14 +152,17 @@ class Pipelines(Redirections):
     def _unread(self, source: Input) -> int:
         """When a command that would go on notices that nobody reads any more: at its next write."""
         following = source.following()
-        if following is not None or source.endless:
+        unread = isinstance(source.ending, OutOfSteps) and source.at < len(source.buffer)
+        if following is not None or source.endless or unread:
             return max(self.now, following.at if following is not None else 0)
-        if isinstance(source.ending, Horizon):
-            raise Horizon
+        if isinstance(source.ending, (Horizon, OutOfSteps)):
+            raise source.ending
         raise Blocked
 
     def launch(self, node: Node) -> Job:
         """Run a node in the background: what it does is known at once, and happens in its time."""
+        # A job gets a copy of the files, and jobs within jobs pass their numbers up.
+        self.budget.spend(costs.JOB + len(self.files) + len(self.children) // 4 + len(self.coming) // 64)
         number = max((job.number for job in self.children if job.end > self.now), default=0) + 1
         job = Job(self.new_pid(), written(node), self.now, number)
         held, files, coming, seen = self.effects, self.files.copy(), list(self.coming), self.seen
@@ -363,7 +370,7 @@ def written(node: Node) -> str:
     return " ".join("".join(str(piece[1]) for piece in word if piece[0] == "text") for word in node[2])
 
 
-def _reader(pipe: Pipe, ending: Exception | None, end: int) -> Input:
+def _reader(pipe: Pipe, ending: BaseException | None, end: int) -> Input:
     """What a command reads from the one before it."""
     arrivals = [Arrival(at, TEXT, text) for at, text in pipe.texts]
     if ending is None and not pipe.endless:

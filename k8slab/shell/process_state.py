@@ -5,15 +5,16 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
+from k8slab.runtime import costs
 from k8slab.runtime.appended_files import Version, whole
-from k8slab.runtime.budget import Budget, OverBudget
+from k8slab.runtime.budget import Budget, OutOfMemory
 from k8slab.runtime.console import EOF, TEXT, Arrival, Input
 from k8slab.runtime.crash import Unanswered, mistake
 from k8slab.runtime.exchange import Answer
 from k8slab.runtime.filesystem import MARK, Attributes, FileSystem
 from k8slab.runtime.identity import ROOT, Identity
 from k8slab.runtime.mounts import Mount
-from k8slab.runtime.outcome import COMMAND_STEPS, FOREVER, MAX_STEPS, MAX_TEXT, Blocked, Horizon, Interrupted, Job, Pipe
+from k8slab.runtime.outcome import FOREVER, MAX_STEPS, MAX_TEXT, STEP, Blocked, Horizon, Interrupted, Job, Pipe
 from k8slab.runtime.process_files import USUAL_MASK, Disk, time_of
 from k8slab.runtime.raw_tcp import Conversation
 from k8slab.runtime.signals import OWN, PENDING
@@ -27,6 +28,10 @@ MAIN = "main"
 """The output of the container's own program, into which others write through `/proc/1/fd/1`: it is the log."""
 TERMINAL = -1
 """In place of a descriptor: `/dev/tty`."""
+PIECE = 100
+"""Bytes that each write into a pipe takes besides its text."""
+EVENT = 5
+"""Steps to deliver one write to a client."""
 
 
 class Surroundings(Disk):
@@ -272,7 +277,7 @@ class Surroundings(Disk):
 
     def tick(self) -> None:
         """Count a step. Raises Horizon after `max_steps` of them, and OutOfSteps."""
-        self.budget.spend(COMMAND_STEPS)
+        self.budget.spend(costs.COMMAND if self.now > 10 * STEP * self.steps else costs.BUSY_COMMAND)
         self.steps += 1
         if self.steps > self.max_steps:
             raise Horizon
@@ -285,19 +290,26 @@ class Surroundings(Disk):
 
     def pass_on(self, text: str, target: Any) -> None:
         """Write to what a descriptor leads to."""
+        self.budget.spend(1 + len(text) // 1024)
         if target is NULL or not text:
             return
         if isinstance(target, Pipe):
+            target.size += len(text) + PIECE
+            if not self.budget.fits(2 * target.size):  # The reader joins the pieces.
+                raise OutOfMemory
             target.texts.append((self.now, text))
         elif isinstance(target, Conversation):
+            self.budget.check(len(target.sent) + len(text))
             target.sent += text
         elif isinstance(target, tuple):
             self.store(target[1], self.files.get(target[1], "") + text)
         elif callable(target):
             target(text)
         elif self.raw or target is MAIN:
+            self.budget.spend(EVENT + costs.of_keeping(text) + 2 * text.count("\n"))
             self.effects.append((self.now, target, text, None))
         else:
+            self.budget.spend(costs.of_keeping(text) + 4 * text.count("\n") + len(self.partial[target]) // 4096)
             *lines, self.partial[target] = (self.partial[target] + text).split("\n")
             self.effects.extend((self.now, "log", line, ERR if target == ERR else None) for line in lines)
 
@@ -305,10 +317,10 @@ class Surroundings(Disk):
         """A line on standard error."""
         self.write(text + "\n", 2)
 
-    def report(self, error: OverBudget) -> None:
-        """Write why the process was stopped to the container's standard error, whatever is redirected."""
+    def report(self, line: object) -> None:
+        """Write a `k8slab:` line to the container's standard error, whatever is redirected."""
         self.flush()
-        self.effects.append((self.now, ERR, f"{error}\n", None) if self.raw else (self.now, "log", str(error), ERR))
+        self.effects.append((self.now, ERR, f"{line}\n", None) if self.raw else (self.now, "log", str(line), ERR))
 
     prompts = False
     """It reads its commands at a prompt, where lines have no numbers."""
@@ -369,6 +381,8 @@ class Surroundings(Disk):
                 self.block()
             self.sleep(max(0, arrival.at - self.now))
             source.take(arrival)
+            self.budget.spend(2 + len(source.buffer) // 4096)
+        self.budget.spend(1 + len(line) // 256)
         return line
 
     def secret(self, prompt: str) -> str | None:
@@ -394,7 +408,9 @@ class Surroundings(Disk):
         known = self.input.known_by()
         if known is not None:
             self.sleep(max(0, known - self.now))
-            return self.bounded(self.input.rest())
+            text = self.bounded(self.input.rest())
+            self.budget.spend(costs.of_reading(text))
+            return text
         lines, size = [], 0
         while line := self.readline():
             lines.append(line)
@@ -428,7 +444,8 @@ class Surroundings(Disk):
         if isinstance(answer, Unanswered):
             raise Unanswered(*answer.args)
         if isinstance(answer, Answer):
-            self.budget.spend(answer.steps // 2)  # Half, because a replay of the script does not ask again.
+            # Half of the server's steps count, because a replay of the script does not ask again.
+            self.budget.spend(costs.REQUEST + answer.steps // 2 + len(answer.body) // 256)
         return answer
 
     def _glides(self) -> bool:

@@ -167,7 +167,9 @@ class Redirections(Expansion):
 
     def device(self, path: str, count: int) -> str:
         """Bytes of an endless device."""
+        self.expect_text(count)
         if path.endswith("zero"):
             return "\0" * count
+        self.budget.spend(count // 16)
         seed = b"".join(self.chance(f"{path}{self.steps}/{block}") for block in range(count // 32 + 1))
         return seed[:count].decode("utf-8", "surrogateescape")

@@ -22,6 +22,7 @@ from k8slab.shell.calls import Calls
 from k8slab.shell.checkpoint import Checkpoint, checkpoint
 from k8slab.shell.endless import endless, only_waits
 from k8slab.shell.error_messages import refusal_of, told_by_bash, worded
+from k8slab.shell.pacing import Pacer
 from k8slab.shell.pipelines import CORE
 from k8slab.shell.syntax import BASH, Node, ShellSyntaxError, Word, parse
 from k8slab.shell.time_select import elapsed, menu
@@ -39,6 +40,9 @@ class Shell(Calls):
 
     main: Mapping[int, tuple[Node, ...]] = {}
     point: Checkpoint | None = None
+    pacer: Pacer | None = None
+    debt = 0
+    """The work by which its main loop is ahead of lab time; see `pacing`."""
     first = False
     glance = FOREVER
     """So long somebody watches a command in the foreground that surely never ends by itself."""
@@ -51,6 +55,7 @@ class Shell(Calls):
         """Run the script; never raises for what the script does."""
         exit_at: int | None = None
         again_at: int | None = None
+        stopped_at: int | None = None
         code, spent, killed = 0, False, False
         try:
             code = self.leaving(node)
@@ -64,7 +69,7 @@ class Shell(Calls):
         except OutOfSteps as error:
             self.report(error)
             self.effects.append((self.now, "cpu", CORE, FOREVER))
-            spent = True
+            spent, stopped_at = True, self.now
         except OutOfMemory as error:
             self.report(error)
             exit_at, code, killed = self.now, KILLED, True
@@ -80,9 +85,10 @@ class Shell(Calls):
             return Outcome(self.effects, None, 0, min(horizons), self.files.plain())  # its background is not known yet
         left = self.settle(exit_at)
         horizons = horizons if exit_at is None else [job.horizon for job in left if job.horizon is not None]
-        horizons = [] if spent and again_at is None else horizons
+        horizons = [] if stopped_at is not None else horizons
         again_at = min([*horizons, *([again_at] if again_at is not None else [])], default=None)
-        return Outcome(self.effects, exit_at, code & 255, again_at, self.files.plain(), spent, killed)
+        files = self.files.plain()
+        return Outcome(self.effects, exit_at, code & 255, again_at, files, spent, killed, stopped_at, self.budget.steps)
 
     def leaving(self, node: Node) -> int:
         """Run a script to its end, with what it does at its exit; returns its code."""
@@ -111,6 +117,7 @@ class Shell(Calls):
         """A script in this shell's dialect. Raises Leave where it is none."""
         if not isinstance(script, str):
             return script
+        self.budget.spend(4 * len(script))
         try:
             return parse(script, self.dialect)
         except ShellSyntaxError as error:
@@ -309,6 +316,8 @@ class Shell(Calls):
     def _begins(self, body: Node, loop: Node) -> bool:
         """A turn begins, from which on `loop` is what is left of it: that of a main loop is a checkpoint."""
         if id(body) in self.main:
+            if self.pacer is not None and loop[0] == "while":
+                self.pacer.turn(self)
             rest: Node = ("seq", (loop, *self.main[id(body)]))
             point = checkpoint(self, ("typed", rest) if self.first else rest)
             if point is not None and self.point is not None:

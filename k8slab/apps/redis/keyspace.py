@@ -8,7 +8,19 @@ from fnmatch import fnmatchcase
 
 from k8slab.apps.redis.sorted_sets import Ranks, part
 from k8slab.apps.redis.streams import Streams
-from k8slab.apps.redis.values import OK, Failure, Reply, Status, Table, decimal, number, shown
+from k8slab.apps.redis.values import (
+    FULL,
+    MAX_DATA,
+    MAX_STRING,
+    OK,
+    Failure,
+    Reply,
+    Status,
+    Table,
+    decimal,
+    number,
+    shown,
+)
 
 
 class Keyspace(Ranks, Streams):
@@ -98,9 +110,21 @@ class Keyspace(Ranks, Streams):
 
     substr = getrange
 
+    def _padded(self, key: str, length: int) -> str:
+        """Return a key's string, filled with zero bytes up to a length. Raises Failure where that does not fit."""
+        text: str = self.held(key, "string") or ""
+        if length > MAX_DATA:
+            raise Failure(FULL)
+        return text.ljust(length, "\0")
+
     def setrange(self, key: str, start: str, value: str) -> Reply:
         """SETRANGE."""
-        text, at = (self.held(key, "string") or "").ljust(number(start), "\0"), number(start)
+        at = number(start)
+        if at < 0:
+            raise Failure("ERR offset is out of range")
+        if at + len(value) > MAX_STRING:
+            raise Failure("ERR string exceeds maximum allowed size (proto-max-bulk-len)")
+        text = self._padded(key, at)
         self.made(key, "string")
         self.data[key][1] = text[:at] + value + text[at + len(value) :]
         return len(self.data[key][1])
@@ -108,7 +132,9 @@ class Keyspace(Ranks, Streams):
     def setbit(self, key: str, offset: str, value: str) -> Reply:
         """SETBIT."""
         place, bit = divmod(number(offset), 8)
-        text = (self.held(key, "string") or "").ljust(place + 1, "\0")
+        if not 0 <= place < MAX_STRING:
+            raise Failure("ERR bit offset is not an integer or out of range")
+        text = self._padded(key, place + 1)
         before, mask = ord(text[place]), 128 >> bit
         after = before | mask if value == "1" else before & ~mask
         self.made(key, "string")

@@ -20,7 +20,7 @@ from k8slab.apps.redis.monitor import note, since
 from k8slab.apps.redis.persistence import Persistence
 from k8slab.apps.redis.settings import DEFAULTS, FIXED, PROTECTED, BadSetting, normal
 from k8slab.apps.redis.slots import BUS, about, identity, keys_of, ranges, read, slot_of, written
-from k8slab.apps.redis.values import OK, Failure, Reply, Status, number
+from k8slab.apps.redis.values import FULL, MAX_DATA, OK, Failure, Reply, Status, number
 from k8slab.runtime.admin_protocol import addresses, neighbours
 from k8slab.runtime.exchange import EMPTY, OTHER, REFUSED, Answer, HTTPRequest, Site
 from k8slab.runtime.numbers_text import leading
@@ -28,7 +28,6 @@ from k8slab.sim.clock import MILLISECOND, SECOND
 
 CHANGED = "/run/redis/config"
 """What `CONFIG SET` changed, as long as the server runs."""
-MAX_DATA = 1 << 20
 HIDDEN = ("reply", "called", "choose", "change", "sub", "users", "copies", "databases", "fine", "followers",
           "admit", "meant", "setting")  # fmt: skip
 """Methods that are no commands."""
@@ -204,6 +203,7 @@ class Conversation(Administration, Persistence):
         return action(*args)
 
     def _on_keys(self, name: str, args: list[str]) -> Reply:
+        self.site.budget.spend(len(self.kept) // 64)
         data = self._databases()
         keys = Keyspace(data.setdefault(self.db, {}), self.site.wall // MILLISECOND, self._choose)
         if name in READING and args and name not in ("keys", "scan", "object", "memory"):
@@ -214,7 +214,7 @@ class Conversation(Administration, Persistence):
             text = dump(data)
             most = min(int(self.settings["maxmemory"]) or MAX_DATA, MAX_DATA)
             if len(text) > most:
-                raise Failure("OOM command not allowed when used memory > 'maxmemory'.")
+                raise Failure(FULL)
             self.keep(text)
             for host, port in self._followers():
                 self.passed_on(host, port, ["psync", text])

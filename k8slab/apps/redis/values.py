@@ -11,6 +11,11 @@ Reply = Any
 """None, a number, a text, a list of replies, or one of the two below."""
 Table = dict[str, list[Any]]
 """By key: its type, its value, and the Unix time in milliseconds at which it expires (None: never)."""
+MAX_DATA = 1 << 20
+"""Characters of all keys and values that a simulated server holds."""
+MAX_STRING = 512 << 20
+"""Bytes of one string in a real server."""
+FULL = "OOM command not allowed when used memory > 'maxmemory'."
 
 
 class Status(str):

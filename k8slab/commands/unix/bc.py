@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable
-from decimal import ROUND_DOWN, Context, Decimal, DecimalException, localcontext
+from decimal import ROUND_DOWN, Context, Decimal, DecimalException, getcontext, localcontext
 from typing import TYPE_CHECKING
 
+from k8slab.runtime.budget import Budget
 from k8slab.runtime.input_files import text_of
 
 if TYPE_CHECKING:
@@ -18,7 +19,7 @@ _TOKEN = re.compile(
 )
 _LEVELS = (("||",), ("&&",), ("==", "!=", "<", ">", "<=", ">="), ("+", "-"), ("*", "/", "%"), ("^",))
 _WORDS = frozenset("if else while for define return break print sqrt length scale ibase obase last quit halt".split())
-MAX_SCALE, MAX_STEPS, WIDTH = 5000, 100_000, 69
+MAX_SCALE, WIDTH = 5000, 69
 
 
 class _Wrong(Exception):
@@ -35,15 +36,16 @@ class Reckoner:
     Args:
         write: takes what it prints.
         library: `-l`: twenty places and the functions s, c, a, l and e.
+        budget: the process's.
     """
 
-    def __init__(self, write: Callable[[str], None], library: bool) -> None:
-        self.write, self.library = write, library
+    def __init__(self, write: Callable[[str], None], library: bool, budget: Budget) -> None:
+        self.write, self.library, self.budget = write, library, budget
         self.vars: dict[str, Decimal] = {}
         self.functions: dict[str, tuple[list[str], list[str]]] = {}
         self.scale, self.ibase, self.obase = 20 if library else 0, 10, 10
         self.tokens: list[str] = []
-        self.at = self.steps = 0
+        self.at = 0
 
     def run(self, text: str) -> None:
         """Read and work out a program. Raises _Wrong."""
@@ -98,9 +100,7 @@ class Reckoner:
     # -- statements -------------------------------------------------------------------------------------------------
 
     def _statement(self) -> None:
-        self.steps += 1
-        if self.steps > MAX_STEPS:
-            raise _Wrong("interrupted execution")
+        self.budget.spend(5)
         word = self._next
         if word == "{":
             self._block()
@@ -276,6 +276,7 @@ class Reckoner:
         return Decimal(answers[operator]())
 
     def _unary(self) -> Decimal:
+        self.budget.spend(15 + getcontext().prec // 50)
         token = self._next
         self.at += 1
         if token == "-":
@@ -335,12 +336,14 @@ class Reckoner:
         if name == "sqrt":
             if value < 0:
                 raise _Wrong("square root of a negative number")
+            self.budget.spend(getcontext().prec)
             return self._cut(value.sqrt(), max(self.scale, _places(value)))
         if name == "length":
             return Decimal(len(str(abs(value)).replace(".", "").lstrip("0") or "0"))
         if name == "scale":
             return Decimal(_places(value))
         if self.library and name in _LIBRARY:
+            self.budget.spend(200 + getcontext().prec ** 2 // 30)
             return self._cut(_LIBRARY[name](value, self.scale), self.scale)
         raise _Wrong(f"Function {name} not defined.")
 
@@ -381,6 +384,7 @@ class Reckoner:
     def _shown(self, value: Decimal) -> str:
         if self.obase != 10:
             return self._based(value)
+        self.budget.hold(100 + 2 * abs(value.adjusted()))
         text = f"{value:f}"
         if not value:
             return "0"
@@ -392,6 +396,7 @@ class Reckoner:
         """A number in another base: digits up to 16, above that numbers with blanks between."""
         whole, digits = int(abs(value)), []
         while whole:
+            self.budget.spend(2 + whole.bit_length() // 512)
             whole, digit = divmod(whole, self.obase)
             digits.append(f"{digit:X}" if self.obase <= 16 else f" {digit:0{len(str(self.obase - 1))}}")
         text = "".join(reversed(digits)) or "0"
@@ -400,6 +405,7 @@ class Reckoner:
             text += "."
             reached = Decimal(1)
             while reached < Decimal(10) ** places:
+                self.budget.spend(10 + places // 50)
                 rest *= self.obase
                 text += f"{int(rest):X}"
                 rest, reached = rest % 1, reached * self.obase
@@ -457,7 +463,7 @@ def bc(shell: Shell, argv: Argv) -> int:
         return 1
     library = any(word.startswith("-") and ("l" in word.lstrip("-") or word == "--mathlib") for word in argv[1:])
     written: list[str] = []
-    reckoner = Reckoner(written.append, library)
+    reckoner = Reckoner(written.append, library, shell.budget)
     source = "".join(map(str, texts)) + ("" if names and shell.input.terminal else shell.slurp())
     with localcontext(Context(prec=2 * _scale_in(source) + 60)):
         line = 1

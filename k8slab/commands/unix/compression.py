@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
+from k8slab.runtime.budget import OutOfMemory
 from k8slab.runtime.input_files import text_of
 from k8slab.runtime.options import Options, parse
 
@@ -45,7 +46,14 @@ def kind_of(data: bytes) -> str:
 
 
 def unpacked(data: bytes, kind: str = "gz") -> bytes:
-    """What was packed, up to a bound. Raises ValueError where it is something else, or broken."""
+    """Return what was packed. Raises ValueError where it is something else or broken, and OutOfMemory."""
+    found = _unpacked(data, kind)
+    if len(found) >= MAX_UNPACKED:
+        raise OutOfMemory
+    return found
+
+
+def _unpacked(data: bytes, kind: str) -> bytes:
     if kind_of(data) != kind:
         raise ValueError("not in this format")
     if kind == "gz":
@@ -107,6 +115,7 @@ def _file(shell: Shell, options: Options, tool: str, kind: str, given: str, unpa
             shell.complain(f"{tool}: {given}: unknown suffix -- ignored")
             return 2 if shell.gnu else 1
     data = text.encode("utf-8", "surrogateescape")
+    shell.budget.spend(len(data) // (64 if unpacks or kind == "gz" else 8))
     try:
         plain = given.rpartition("/")[2] if shell.gnu and given != "-" else ""
         changed = unpacked(data, kind) if unpacks else packed(data, kind, plain)
@@ -114,6 +123,7 @@ def _file(shell: Shell, options: Options, tool: str, kind: str, given: str, unpa
         place = "stdin" if given == "-" else given
         shell.complain(f"\n{tool}: {place}: not in {tool} format" if shell.gnu else f"{tool}: invalid magic")
         return 1
+    shell.budget.spend(len(changed) // 64)
     if "t" in options:
         return 0
     result = changed.decode("utf-8", "surrogateescape")

@@ -59,6 +59,7 @@ def dd(shell: Shell, argv: list[str]) -> int:
     start = skip * block
     data = text.encode("utf-8", "surrogateescape")[start : None if wanted is None else start + wanted]
     amount = len(data)
+    shell.expect_text(block if "sync" in words.get("conv", "").split(",") else 0)
     try:
         _write(shell, words, target, _converted(data, words.get("conv", ""), block), seek * block)
     except Refused as refusal:
@@ -87,6 +88,7 @@ def _write(shell: Shell, words: dict[str, str], target: str, data: bytes, at: in
     if not target:
         shell.write(data.decode("utf-8", "surrogateescape"))
         return
+    shell.expect_text(at)
     old = shell.files.get(shell.path(target), "").encode("utf-8", "surrogateescape")
     kept = old[at + len(data) :] if "notrunc" in words.get("conv", "") else b""
     whole = old[:at] + bytes(max(0, at - len(old))) + data + kept

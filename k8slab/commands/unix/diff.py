@@ -97,7 +97,7 @@ def _files(shell: Shell, options: Options, one: str, other: str, title: str = ""
     sides = Sides(one, other, first.splitlines(True), second.splitlines(True), options.get("L").splitlines())
     context = options.number("U", options.number("C", 3)) if _hunks(shell, options) else 0
     same = partial(_key, options)
-    found = changes(list(map(same, sides.a)), list(map(same, sides.b)), context)
+    found = changes(list(map(same, sides.a)), list(map(same, sides.b)), context, shell.budget)
     if "B" in options:
         found = [each for each in found if "".join(sides.a[each.i1 : each.i2] + sides.b[each.j1 : each.j2]).strip()]
     if not found:

@@ -178,9 +178,11 @@ def _add(shell: Shell, archive: tarfile.TarFile, path: str, name: str) -> None:
 def _unpack(shell: Shell, text: str, place: str) -> int:
     try:
         with tarfile.open(fileobj=io.BytesIO(text.encode("utf-8", "surrogateescape")), mode="r:*") as archive:
-            members = [(member, archive.extractfile(member)) for member in archive if member.isfile() or member.isdir()]
+            members = (member for member in archive if member.isfile() or member.isdir())
             root = (shell.path(place) if place else shell.cwd).rstrip("/")
-            for member, content in members:
+            for member in members:
+                shell.expect_text(member.size)
+                content = archive.extractfile(member)
                 path = shell.path(f"{root}/{member.name}")
                 if content is not None:
                     shell.store(path, content.read().decode("utf-8", "surrogateescape"))

@@ -6,6 +6,7 @@ import math
 import re
 from typing import TYPE_CHECKING
 
+from k8slab.runtime.budget import OutOfSteps
 from k8slab.runtime.globs import regex
 from k8slab.runtime.options import parse, usage
 
@@ -14,7 +15,9 @@ if TYPE_CHECKING:
 
 Argv = list[str]
 _LEVELS = (("|",), ("&",), ("<", "<=", "=", "==", "!=", ">=", ">"), ("+", "-"), ("*", "/", "%"), (":",))
-MAX_COUNT = 5_000_000
+MAX_COUNT = 4_000_000
+FIRST = 100_000
+"""Numbers that `seq` writes of more than MAX_COUNT, for a reader such as `head`."""
 
 
 class _Fault(ValueError):
@@ -125,7 +128,12 @@ def seq(shell: Shell, argv: Argv) -> int:
     if not step:
         shell.complain("seq: invalid Zero increment value: '0'")
         return 1
-    numbers = range(first, last + (1 if step > 0 else -1), step)[:MAX_COUNT]
+    numbers = range(first, last + (1 if step > 0 else -1), step)
+    unfinished = bool(numbers[MAX_COUNT:])
+    numbers = numbers[:FIRST] if unfinished else numbers
+    shell.budget.spend(len(numbers) // (1 if places or wide or form else 3))
+    widths = [int(digits) for digits in re.findall(r"%[-0]*\.?(\d+)", form)]
+    shell.budget.check(len(numbers) * (56 + len(str(last)) + places + len(separator) + len(form) + sum(widths)))
     texts = [f"{number / unit:.{places}f}" if places else str(number) for number in numbers]
     if wide and texts:
         width = max(map(len, texts))
@@ -134,6 +142,8 @@ def seq(shell: Shell, argv: Argv) -> int:
         texts = [form % (number / unit) if re.search(r"%[-0-9.]*[gfe]", form) else form for number in numbers]
     if texts:
         shell.write(separator.join(texts) + "\n")
+    if unfinished:
+        raise OutOfSteps
     return 0
 
 
@@ -147,5 +157,6 @@ def factor(shell: Shell, argv: Argv) -> int:
                 factors.append(divisor)
                 left //= divisor
             divisor += 1
+        shell.budget.spend(divisor // 4)
         shell.write(f"{number}:" + "".join(f" {each}" for each in [*factors, *([left] if left > 1 else [])]) + "\n")
     return 0

@@ -270,6 +270,7 @@ def number_lines(shell: Shell, argv: Argv) -> int:
     """`nl`."""
     options = parse(shell, argv, "b:w:s:v:i:n:")
     number, width, status = options.number("v", 1), options.number("w", 6), 0
+    shell.expect_text(width)
     form, separator = {"ln": "<", "rz": "0>"}.get(options.get("n"), ">"), options.get("s", "\t")
     for _, lines in inputs(shell, "nl", options.words):
         status = status or int(lines is None)
@@ -295,6 +296,7 @@ def wc(shell: Shell, argv: Argv) -> int:
             if not shell.gnu or not shell.files.is_directory(shell.path(name)):
                 continue
             text = ""  # GNU's tool counts nothing in a directory
+        shell.budget.check(8 * len(text) if "w" in wanted else 0)
         size = len(text) if text.isascii() else encoded_length(text)
         size = size + shell.input.bulk if name == "-" else max(size, shell.files.stat(shell.path(name)).size)
         longest = max(len(line.expandtabs()) for line in text.split("\n")) if "L" in options else 0
@@ -302,7 +304,7 @@ def wc(shell: Shell, argv: Argv) -> int:
             (
                 {
                     "l": text.count("\n"),
-                    "w": len(text.split()),
+                    "w": len(text.split()) if "w" in wanted else 0,
                     "c": size,
                     "m": len(text) if unicode else size,
                     "L": longest,
@@ -354,7 +356,8 @@ def _chunks(shell: Shell) -> Iterator[str]:
         if held and shell.now != at:
             yield held
             held = ""
-        held, at = held + line, shell.now
+        held += line
+        at = shell.now
         if shell.input.line_waits():
             yield held
             held = ""

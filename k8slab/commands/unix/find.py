@@ -259,6 +259,7 @@ class _Search:
         def one(found: re.Match[str]) -> str:
             if found[2]:
                 return _moment(found[2][1], at)
+            self.shell.expect_text(int(found[1] or 0))
             return values.get(found[3], found[0]).rjust(int(found[1] or 0))
 
         return re.sub(r"%(\d*)(?:([TAC][A-Za-z@+])|([A-Za-z%]))", one, unescape(form)[0])
@@ -266,6 +267,7 @@ class _Search:
     def walk(self, path: str, name: str, test: Test, depth: int) -> None:
         """Ask about a file and all below it."""
         self.shell.steps += 1
+        self.shell.budget.spend(15)
         files = self.shell.files
         if not self.deep:
             self.pruned = False

@@ -178,6 +178,7 @@ class _Search:
             line, place = whole.removesuffix(self.end), offset
             self.is_binary = self.is_binary or (self.asks and "\0" in whole)
             offset += encoded_length(whole) if "b" in options else 0
+            self.shell.budget.spend(3 * len(self.finder.compiled))
             hit = self.finder.search(line)
             if count >= most:  # what follows the last match is still shown; busybox stops at the next one
                 if not following or (not self.shell.gnu and (hit is not None) != ("v" in options)):
@@ -230,6 +231,7 @@ class _Search:
         while hit is not None and hit[0] < len(line):
             if hit[1] > hit[0]:
                 write(f"{prefix}{line[hit[0] : hit[1]]}{self.end}")
+            self.shell.budget.spend(4 + len(line) // 256)
             hit = self.finder.search(line, max(hit[1], hit[0] + 1))
 
     def _silent(self, text: str) -> None:

@@ -34,6 +34,7 @@ def _data(shell: Shell, tool: str, names: Argv, skip: int, count: int | None) ->
         else:
             text = text_of(shell, tool, given)
         if text is not None:
+            shell.budget.spend(min(len(text), len(text) if count is None else count) // 2)
             parts.append(text.encode("utf-8", "surrogateescape"))
     if not parts:
         return None

@@ -3,8 +3,11 @@
 from __future__ import annotations
 
 import difflib
+from collections import Counter
 from collections.abc import Hashable, Sequence
 from typing import NamedTuple
+
+from k8slab.runtime.budget import Budget
 
 FAR = 1500
 """So many differences are looked for exactly; beyond that a quicker way may find more than are needed."""
@@ -19,10 +22,10 @@ class Change(NamedTuple):
     j2: int
 
 
-def changes(one: Sequence[Hashable], other: Sequence[Hashable], context: int = 0) -> list[Change]:
+def changes(one: Sequence[Hashable], other: Sequence[Hashable], context: int, budget: Budget) -> list[Change]:
     """The changes in their order; `context` is how many lines around them will be shown.
 
-    >>> changes("abc", "axcd")
+    >>> changes("abc", "axcd", 0, Budget())
     [Change(i1=1, i2=2, j1=1, j2=2), Change(i1=3, i2=3, j1=3, j2=4)]
     """
     start, ends = 0, (len(one), len(other))
@@ -31,7 +34,7 @@ def changes(one: Sequence[Hashable], other: Sequence[Hashable], context: int = 0
     while min(ends) > start and one[ends[0] - 1] == other[ends[1] - 1]:
         ends = ends[0] - 1, ends[1] - 1
     gone, new = [False] * (len(one) + 1), [False] * (len(other) + 1)
-    pairs = _common(one[start : ends[0]], other[start : ends[1]])
+    pairs = _common(one[start : ends[0]], other[start : ends[1]], budget)
     for flags, end, kept in ((gone, ends[0], {i for i, _ in pairs}), (new, ends[1], {j for _, j in pairs})):
         for at in range(start, end):
             flags[at] = at - start not in kept
@@ -41,20 +44,25 @@ def changes(one: Sequence[Hashable], other: Sequence[Hashable], context: int = 0
     return _runs(gone, new)
 
 
-def _common(one: Sequence[Hashable], other: Sequence[Hashable]) -> list[tuple[int, int]]:
+def _common(one: Sequence[Hashable], other: Sequence[Hashable], budget: Budget) -> list[tuple[int, int]]:
     """Places of lines that both have, in order, as many as there can be."""
     reach: dict[int, int] = {1: 0}
     trail: list[dict[int, int]] = []
     for steps in range(min(len(one) + len(other), FAR) + 1):
+        budget.spend(steps)
         trail.append(dict(reach))
         for diagonal in range(-steps, steps + 1, 2):
             down = diagonal == -steps or (diagonal != steps and reach[diagonal - 1] < reach[diagonal + 1])
             x = reach[diagonal + 1] if down else reach[diagonal - 1] + 1
             while x < len(one) and x - diagonal < len(other) and one[x] == other[x - diagonal]:
+                budget.spend(x % 2)
                 x += 1
             reach[diagonal] = x
             if x >= len(one) and x - diagonal >= len(other):
                 return _back(trail, len(one), len(other))
+    counts = Counter(other)
+    pairs = sum(counts[line] for line in one)
+    budget.spend((len(one) + pairs) * (1 + min(pairs, len(one)) // 4000))  # difflib searches again after each block.
     blocks = difflib.SequenceMatcher(None, one, other, False).get_matching_blocks()
     return [(block.a + at, block.b + at) for block in blocks for at in range(block.size)]
 

@@ -174,6 +174,7 @@ def _pack(shell: Shell, order: Order) -> int:
             else "tar: Exiting with failure status due to previous errors"
         )
     data, form = buffer.getvalue(), order.form(order.target)
+    shell.budget.spend(len(data) // (64 if form in ("", "gz") else 8))
     text = (packed(data, form) if form in FORMS.values() else data).decode("utf-8", "surrogateescape")
     if order.target == "-":
         shell.write(text)
@@ -183,6 +184,7 @@ def _pack(shell: Shell, order: Order) -> int:
 
 
 def _add(shell: Shell, archive: tarfile.TarFile, path: str, name: str, owners: dict[str, str]) -> None:
+    shell.budget.spend(80)
     attributes = shell.files.stat(path)
     member = tarfile.TarInfo(name)
     member.mtime, member.uid, member.gid = shell.files.modified(path) // SECOND, attributes.uid, attributes.gid
@@ -199,6 +201,7 @@ def _add(shell: Shell, archive: tarfile.TarFile, path: str, name: str, owners: d
     else:
         data = shell.files[path].encode("utf-8", "surrogateescape")
         member.size = len(data)
+        shell.budget.hold(2 * len(data))
         archive.addfile(member, io.BytesIO(data))
 
 
@@ -220,7 +223,10 @@ def _unpack(shell: Shell, order: Order, text: str) -> int:
         if form := kind_of(data):
             data = unpacked(data, form)
         with tarfile.open(fileobj=io.BytesIO(data), mode="r:") as archive:
+            shell.budget.spend(len(data) // 128)
             for member in archive:
+                shell.budget.spend(80)
+                shell.expect_text(member.size)
                 _member(shell, order, archive, member, root, wanted)
     except Refused as refusal:
         if not shell.gnu:

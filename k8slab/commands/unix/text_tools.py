@@ -16,6 +16,8 @@ if TYPE_CHECKING:
     from k8slab.shell.run import Shell
 
 Argv = list[str]
+MANY = 1_000_000
+"""Numbers up to which `shuf -i` shuffles the whole range."""
 _CUT = {
     "delimiter": "d",
     "fields": "f",
@@ -44,6 +46,7 @@ def cut(shell: Shell, argv: Argv) -> int:
         status = status or int(lines is None)
         for line in lines or ():
             text = line.rstrip("\n")
+            shell.budget.spend(2 + len(ranges) * (text.count(separator) if "f" in options else len(text)) // 2)
             if "f" not in options:
                 shell.write("".join(_picked(list(text), ranges, "n" in options)) + "\n")
             elif separator in text:
@@ -90,6 +93,7 @@ def translate(shell: Shell, argv: Argv) -> int:
     table, squeezed = _table(first, second, inverse, "d" in options), second or first
 
     def change(text: str) -> str:
+        shell.budget.spend(len(text) // (16 if inverse or "s" in options or not text.isascii() else 512))
         if inverse:
             other = "" if "d" in options else second[-1:] if second else None
             changed = text if other is None else "".join(c if c in first else other for c in text)
@@ -176,9 +180,14 @@ def sort(shell: Shell, argv: Argv) -> int:
     compare = _comparison(keys, flags, options.get("t"))
 
     def both(a: str, b: str) -> int:
+        shell.budget.spend(2 + 3 * len(keys))
         return compare(a, b) or _last_resort(a, b, options)
 
-    ordered = sorted(lines, key=cmp_to_key(both))
+    if keys or flags.strip("r"):
+        ordered = sorted(lines, key=cmp_to_key(both))
+    else:
+        shell.budget.spend(len(lines))
+        ordered = sorted(lines, reverse=bool(flags))
     if options.values.keys() & {"c", "C"}:
         return _checked(shell, options.words, lines, compare, "C" in options)
     if "u" in options:
@@ -267,6 +276,7 @@ def unique(shell: Shell, argv: Argv) -> int:
     text = text_of(shell, "uniq", options.words[0] if options.words else "-", CANNOT_OPEN)
     if text is None:
         return 1
+    shell.budget.spend(2 * text.count("\n"))
     groups: list[tuple[str, str, int]] = []
     for line in split_lines(text):
         line = line.removesuffix("\n")
@@ -299,11 +309,12 @@ def fold(shell: Shell, argv: Argv) -> int:
     for _, lines in inputs(shell, "fold", options.words):
         for line in lines or ():
             text = line.removesuffix("\n")
-            while len(text) > width:
-                end = text.rfind(" ", 0, width) + 1 if "s" in options else 0
-                shell.write(text[: end or width] + "\n")
-                text = text[end or width :]
-            shell.write(text + line[len(line.removesuffix("\n")) :])
+            at = 0
+            while len(text) - at > width:
+                end = (text.rfind(" ", at, at + width) + 1 if "s" in options else 0) or at + width
+                shell.write(text[at:end] + "\n")
+                at = end
+            shell.write(text[at:] + line[len(line.removesuffix("\n")) :])
     return 0
 
 
@@ -312,13 +323,31 @@ def shuffle(shell: Shell, argv: Argv) -> int:
     options = parse(shell, argv, "n:i:e", {"head-count": "n", "input-range": "i", "echo": "e"})
     if "i" in options:
         low, _, high = options.get("i").partition("-")
-        lines = [str(number) for number in range(int(low), int(high) + 1)]
+        numbers = range(int(low), int(high) + 1)
+        if numbers[MANY:] and 0 <= options.number("n", -1) <= MANY // 2:
+            return _drawn(shell, numbers, options.number("n", 0))
+        shell.budget.spend(max(0, numbers.stop - numbers.start))
+        lines = [str(number) for number in numbers]
     elif "e" in options:
         lines = options.words
     else:
         lines = (text_of(shell, "shuf", options.words[0] if options.words else "-") or "").splitlines()
+    shell.budget.spend(3 * len(lines))
     order = sorted(range(len(lines)), key=lambda index: shell.chance(f"shuf{shell.steps}/{index}"))
     shell.write("".join(lines[index] + "\n" for index in order[: options.number("n", len(lines))]))
+    return 0
+
+
+def _drawn(shell: Shell, numbers: range, count: int) -> int:
+    """Print some different numbers of a range that is too large to shuffle."""
+    found: dict[int, None] = {}
+    draws = 0
+    while len(found) < count:
+        shell.budget.spend(3)
+        draws += 1
+        place = int.from_bytes(shell.chance(f"shuf{shell.steps}/{draws}")) % (numbers.stop - numbers.start)
+        found[numbers[place]] = None
+    shell.write("".join(f"{number}\n" for number in found))
     return 0
 
 
@@ -327,6 +356,7 @@ def expand_tabs(shell: Shell, argv: Argv) -> int:
     options = parse(shell, argv, "t:i", {"tabs": "t"})
     for _, lines in inputs(shell, "expand", options.words):
         for line in lines or ():
+            shell.expect_text(line.count("\t") * options.number("t", 8))
             shell.write(line.expandtabs(options.number("t", 8)))
     return 0
 

@@ -60,6 +60,7 @@ def pack(shell: Shell, argv: Argv) -> int:
             entry = zipfile.ZipInfo(name, (max(at.year, 1980), *at.timetuple()[1:6]))
             entry.external_attr = shell.files.stat(each).mode << 16
             text = "" if name.endswith("/") else shell.files[each]
+            shell.budget.spend(50 + len(text) // 32)
             content = text.encode("utf-8", "surrogateescape")
             packed = len(zlib.compress(content)) - 6
             entry.compress_type = zipfile.ZIP_DEFLATED if packed < len(content) else zipfile.ZIP_STORED
@@ -95,6 +96,7 @@ def unpack(shell: Shell, argv: Argv) -> int:
     if sum(each.file_size for each in entries) > MAX_UNPACKED:
         shell.complain(f"{name}:  write error (disk full?).")
         return 50
+    shell.budget.spend(sum(20 + each.file_size // 128 for each in entries))
     if name == "zipinfo" or "Z" in options:
         return _told(shell, given, data.getbuffer().nbytes, entries)
     if "p" in options:

@@ -124,9 +124,10 @@ class Container:
         self.started = not self.spec.startupProbe
         self.ready = False
 
-    def log(self, until: int) -> list[tuple[int, str]]:
-        """What the current or last run wrote up to a lab time: (lab time, line)."""
-        lines = self.process.logs(until) if self.process is not None else []
+    def log(self, until: int, complete: bool = False) -> list[tuple[int, str]]:
+        """What the current or last run wrote up to a lab time: (lab time, line); see `Execution.complete`."""
+        process = self.process.complete() if complete else self.process
+        lines = process.logs(until) if process is not None else []
         if self.earlier is None:
             return lines
         known, before = self.earlier

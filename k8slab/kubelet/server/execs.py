@@ -12,14 +12,15 @@ from typing import Any
 
 from k8slab.containers.commandline import command_node
 from k8slab.containers.process import Process
+from k8slab.containers.process_output import LOST
 from k8slab.kubelet.parts import Worker
 from k8slab.kubelet.pod.admission import bytes_of
 from k8slab.kubelet.pod.container import Container
 from k8slab.kubelet.processes.cri import not_found
 from k8slab.kubelet.processes.process_list import environment_of, root_of, seen, tasks
 from k8slab.kubelet.processes.signals import send
-from k8slab.kubelet.server.sessions import LOOK_AHEAD, Session, exited, internal_error
-from k8slab.kubelet.volumes.writes import write_file
+from k8slab.kubelet.server.sessions import LEAST_WAIT, LOOK_AHEAD, Session, exited, internal_error
+from k8slab.kubelet.volumes.writes import write_file, write_files
 from k8slab.runtime.appended_files import whole
 from k8slab.runtime.filesystem import FileSystem, removed
 from k8slab.runtime.outcome import FOREVER
@@ -31,11 +32,14 @@ from k8slab.shell.builtin.table import COMMANDS
 from k8slab.shell.endless import endless
 from k8slab.shell.process_state import MAIN
 from k8slab.shell.versions import version_told
-from k8slab.sim.clock import SECOND
+from k8slab.sim.clock import MILLISECOND, SECOND
 
 FIRST_PID, PID_STEP = 7, 6
 MOMENT = 2 * SECOND
 """Less than somebody needs for the next line."""
+SINGLE_WRITES = 1000
+"""Writes of a command that others see one by one. Later ones come in batches, since each runs their scripts again."""
+LONGEST_BATCH = 5 * SECOND
 KILLED, HUNG_UP = 137, 129
 NOT_SIMULATED = "k8slab does not simulate"
 NOTHING = ("seq", ())
@@ -44,6 +48,9 @@ NOTHING = ("seq", ())
 
 class Exec(Session):
     """A command that runs in a container."""
+
+    _writes = _batched = 0
+    _batch: dict[str, Any] | None = None
 
     def __init__(self, worker: Worker, container: Container, options: dict[str, Any], sink: Any) -> None:
         super().__init__(worker, container, options, sink)
@@ -211,7 +218,7 @@ class Exec(Session):
         """Let others see a file that was written, and feel a signal."""
         if kind == "file":
             path, text = value
-            write_file(self.worker, self.container, path, whole(text), by=self)
+            self._write(path, text)
             return
         if kind == MAIN:
             self.container.process.said.extend((self.clock.now, line) for line in value.splitlines())
@@ -241,6 +248,28 @@ class Exec(Session):
             if isinstance(session, Exec) and session.pid == pid:
                 session.finish(exited(session.command, 128 + number))
 
+    def _write(self, path: str, text: Any) -> None:
+        self._writes += 1
+        if self._writes <= SINGLE_WRITES:
+            write_file(self.worker, self.container, path, whole(text), by=self)
+            return
+        self._batch = self._batch or {}
+        self._batch[path] = text
+        self._batched += 1
+
+    def _pass_on(self, events: list[tuple[int, str, Any]], now: int, texts: list[tuple[str, str]]) -> None:
+        super()._pass_on(events, now, texts)
+        batch, self._batch = self._batch, None
+        if batch:
+            write_files(self.worker, self.container, {path: whole(text) for path, text in batch.items()}, self)
+
+    def delay(self) -> int:
+        """Wait the longer, the more writes the last batch had, but not beyond the end of the command."""
+        wait, self._batched = min(4 * self._batched * MILLISECOND, LONGEST_BATCH), 0
+        if wait > LEAST_WAIT and self._story is not None and self._story.exit_at is not None:
+            wait = min(wait, self.process.started + self._story.exit_at - self.clock.now)
+        return max(LEAST_WAIT, wait)
+
     def _use(self, kind: str, amount: int, until: int) -> None:
         """It takes memory or processors, which count as its container's: who takes too much ends all that is in it."""
         main = self.container.process
@@ -260,6 +289,8 @@ class Exec(Session):
                     Leftover(self, command.removeprefix("nohup ").split() or self.command, self.process.started + end)
             self.finish(exited(self.command, story.code))
         elif unfinished and self.next_look(now) is None and self.position >= len(self._events):
+            if story.again_at is not None:
+                self._show([("stdout" if self.tty else "stderr", f"{LOST}\n")])
             self.finish(exited(self.command, KILLED))
 
     def detach(self) -> None:

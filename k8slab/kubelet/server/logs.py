@@ -28,6 +28,8 @@ def read_log(
     chosen = _chosen(worker, container)
     lines = _lines(worker, chosen, previous)
     now = worker.clock.now
+    if not previous and _reaches_gap(chosen, lines, tail, None if since is None else now - since * SECOND, now):
+        lines = followed(worker, chosen, chosen.log(now, complete=True), now)
     if since is not None:
         lines = [line for line in lines if line[0] >= now - since * SECOND]
     if tail is not None and tail >= 0:
@@ -35,6 +37,16 @@ def read_log(
     unix_at = worker.clock.unix_at
     text = "".join(f"{rfc3339_nano(unix_at(at))} {line}\n" if timestamps else f"{line}\n" for at, line in lines)
     return text if limit_bytes is None else text[:limit_bytes]
+
+
+def _reaches_gap(
+    container: Container, lines: list[tuple[int, str]], tail: int | None, since: int | None, now: int
+) -> bool:
+    """Check whether the wanted lines go back to turns that were skipped in a running load generator."""
+    gap = container.process.last_gap(now) if container.state == RUNNING else None
+    if gap is None or (since is not None and since > gap):
+        return False
+    return tail is None or not 0 <= tail <= sum(at > gap for at, _ in lines)
 
 
 def _chosen(worker: Worker, name: str) -> Container:

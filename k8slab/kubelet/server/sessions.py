@@ -146,7 +146,11 @@ class Session:
 
     def _fire(self) -> None:
         # A moment later there may be more: busy scripts write every millisecond.
-        self._timer = self.worker.later(LEAST_WAIT, self.deliver)
+        self._timer = self.worker.later(self.delay(), self.deliver)
+
+    def delay(self) -> int:
+        """Return how long to collect what the process does before it is delivered."""
+        return LEAST_WAIT
 
     def act(self, kind: str, value: Any) -> None:
         """The session's own process did something to others."""

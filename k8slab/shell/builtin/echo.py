@@ -7,6 +7,8 @@ import re
 from typing import TYPE_CHECKING, Any
 
 from k8slab.commands.unix.date import strftime
+from k8slab.runtime.budget import OutOfMemory
+from k8slab.runtime.outcome import MAX_TEXT
 from k8slab.shell.parameters import quoted
 from k8slab.shell.words import BASH, DASH, unescape
 
@@ -18,7 +20,6 @@ _FORM = re.compile(
     r"%(?P<flags>[-+ #0']*)(?P<width>\*|\d*)(?:\.(?P<precision>\*|\d*))?"
     r"(?:\((?P<time>.*?)\))?[lhLqjzt]*(?P<kind>[a-zA-Z%])"
 )
-MAX_WIDTH = 10_000
 
 
 def echo(shell: Shell, argv: Argv) -> int:
@@ -59,6 +60,7 @@ def printf(shell: Shell, argv: Argv) -> int:
             "Usage: printf FORMAT [ARG]..." if not shell.gnu else "printf: usage: printf [-v var] format [arguments]"
         )
         return 1 if not shell.gnu else 2
+    shell.budget.spend(3 * len(words) + len(words[0]) // 16)
     printer = Printer(shell, words[1:])
     text = printer.all(words[0])
     if variable:
@@ -78,7 +80,7 @@ class Printer:
 
     def __init__(self, shell: Shell | None, values: list[Any]) -> None:
         self.shell, self.values = shell, values
-        self.used = self.status = 0
+        self.used = self.status = self.padding = 0
         self.ended = False
 
     def all(self, form: str) -> str:
@@ -89,7 +91,8 @@ class Printer:
             if not before:
                 break  # the format takes no values
             found += self.once(form)
-            if self.used == before or len(found) > 1 << 20:
+            self._expect(len(found))
+            if self.used == before:
                 break
         return found
 
@@ -151,7 +154,16 @@ class Printer:
     def _size(self, text: str) -> str:
         if text == "*":
             text = str(int(self._number(self._next(), int)))
-        return str(min(int(text), MAX_WIDTH)) if text.lstrip("-").isdigit() else ""
+        if not text.lstrip("-").isdigit():
+            return ""
+        self.padding += abs(int(text))
+        self._expect(self.padding)
+        return str(int(text))
+
+    def _expect(self, length: int) -> None:
+        """Raise OutOfMemory where the output would be too long."""
+        if length > MAX_TEXT:
+            raise OutOfMemory
 
     def _number(self, value: Any, wanted: type) -> float:
         if isinstance(value, float):

@@ -91,10 +91,9 @@ def unset(shell: Shell, argv: Argv) -> int:
             return 1 if shell.dialect == BASH else 2
         if element and element[1] in shell.arrays:
             array = shell.arrays[element[1]]
-            array.pop(shell.key(array, element[2]), None)
+            shell.replace_values([array.pop(shell.key(array, element[2]), "")])
         elif "-f" not in argv and (name in shell.vars or name in shell.arrays):
-            shell.vars.pop(name, None)
-            shell.arrays.pop(name, None)
+            shell.forget(name)
         else:
             shell.functions.pop(name, None)
         shell.exported.discard(name)

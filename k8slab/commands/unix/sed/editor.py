@@ -94,6 +94,9 @@ class Editor:
         at, replaced = 0, False
         while at < len(self.commands):
             self.shell.steps += 1
+            self.shell.budget.spend(
+                2 + (len(self.shell.bounded(self.space)) + len(self.shell.bounded(self.held))) // 512
+            )
             command = self.commands[at]
             at += 1
             if command.name in ("}", ":", "#"):
@@ -152,6 +155,7 @@ class Editor:
         elif name == "i":
             self.write(command.argument)
         elif name == "a":
+            self.shell.budget.hold(len(command.argument))
             self.queue.append(command.argument)
         elif name == "r":
             self.queue.append(self.shell.files.get(self.shell.path(command.argument), ""))
@@ -175,6 +179,8 @@ class Editor:
         found, at, count, last, changed = "", 0, 0, -1, False
         while at <= len(self.space) and (hit := self._search(command.pattern, at)):
             start, end = hit.start(), hit.end()
+            self.shell.budget.spend(10 + len(self.space) // 256)
+            self.shell.expect_text(len(found) + len(command.new) + command.new.count("&") * (end - start))
             if start == end == last:
                 # Right behind what was found, nothing more is found.
                 found += self.space[at : at + 1]

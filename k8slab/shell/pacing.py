@@ -1,0 +1,129 @@
+"""Keep loops that send requests affordable: skip turns of a load generator, and slow down other loops without a pause.
+
+Such a loop continues from a checkpoint with a new budget, so the budget alone does not limit it.
+"""
+
+from __future__ import annotations
+
+import re
+from bisect import bisect_right
+from collections.abc import Sequence
+from itertools import pairwise
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from k8slab.sim.clock import SECOND
+
+if TYPE_CHECKING:
+    from k8slab.shell.run import Shell
+
+QUESTION = 400
+"""Work for one question to another container, in steps of the budget."""
+RECENT, COMPLETE = 150_000, 2_000_000
+"""Work for the last turns of a load generator: for the end of its log, and for all of it."""
+MEASURED = 20_000
+"""Work that is measured before turns are skipped."""
+CREDIT, INCOME, SLOW = 3_000_000, 15_000, 1_000
+"""Work that a loop may be ahead, what it earns per second of lab time, and its work per second once it is slowed."""
+SKIP = "skip"
+"""The kind of the effect that marks the end of skipped turns, and the key of the answer that records them."""
+SKIPPED = "k8slab: {} turns of this loop are left out here."
+SLOWED = "k8slab: this loop does too much without a pause, so the lab slows it down. Add a sleep to it."
+_INTEGER = re.compile(r"-?(0|[1-9]\d{0,17})")
+
+
+class _Mark(NamedTuple):
+    """A shell at the start of a turn: its time, work, integer variables, and the size of its files and variables."""
+
+    now: int
+    work: int
+    counters: dict[str, int]
+    size: int
+
+
+class Pacer:
+    """Watches the turns of a script's main `while` loop during one run.
+
+    Args:
+        allowance: the work for the turns just before the present; 0 if others notice the requests, so that no turn may
+            be skipped.
+        changes: sorted offsets at which a server began to answer with another status. Turns there are not skipped.
+    """
+
+    def __init__(self, allowance: int = 0, changes: Sequence[int] = ()) -> None:
+        self.allowance, self.changes = allowance, changes
+        self.marks: list[_Mark] = []
+        self.first: int | None = None
+
+    def turn(self, shell: Shell) -> None:
+        """Let time pass before a turn if turns are skipped or the loop is slowed."""
+        mark = self._mark(shell)
+        self.first = mark.work if self.first is None else self.first
+        last = self.marks[-1] if self.marks else mark
+        self.marks = [*self.marks[-100:], mark] if self.allowance else [mark]
+        if self.allowance and (len(self.marks) < 4 or not _grows(self.marks)):
+            self._skip(shell)
+        else:
+            _slow_down(shell, mark.work - last.work, mark.now - last.now)
+            self.marks[-1] = mark._replace(now=shell.now)
+
+    def _mark(self, shell: Shell) -> _Mark:
+        work = shell.budget.steps + QUESTION * shell.answered
+        if not self.allowance:
+            return _Mark(shell.now, work, {}, 0)
+        counters = {name: int(value) for name, value in shell.vars.items() if _INTEGER.fullmatch(value)}
+        texts = (*shell.vars.values(), *shell.files.values())
+        return _Mark(shell.now, work, counters, sum(1 + len(text) for text in texts if isinstance(text, str)))
+
+    def _skip(self, shell: Shell) -> None:
+        """Skip turns. The decision is stored with the answers, so that a replay skips the same ones."""
+        if shell.answered == len(shell.answers) and not shell.jobs and (planned := self._plan(shell)):
+            shell.answers.append({SKIP: planned})
+        answer = shell.answers[shell.answered] if shell.answered < len(shell.answers) else None
+        if not isinstance(answer, dict) or SKIP not in answer or answer[SKIP]["at"] > shell.now:
+            return
+        skip = answer[SKIP]
+        shell.answered += 1
+        shell.report(SKIPPED.format(skip["turns"]))
+        shell.vars.update(skip["counters"])
+        shell.sleep(skip["time"])
+        shell.effects.append((shell.now, SKIP, skip["turns"], None))
+        self.marks = [self._mark(shell)]
+
+    def _plan(self, shell: Shell) -> dict[str, Any] | None:
+        """Return the turns to skip, extrapolated from the measured ones; None if the next turn is to be run."""
+        now, changes = shell.now, self.changes if self.marks[-1].work - self.first < self.allowance else ()
+        place = bisect_right(changes, now)
+        marks = [mark for mark in self.marks if not place or mark.now >= changes[place - 1]]
+        count = len(marks) - 1
+        if count < 3 or marks[-1].work - marks[0].work < MEASURED or now == marks[0].now:
+            return None
+        time, work = now - marks[0].now, marks[-1].work - marks[0].work
+        kept = max(2, self.allowance * count // work)
+        turns = (min(shell.limit, shell.asking_until) - now) * count // time - kept
+        if turns < kept // 2:
+            return None
+        if place < len(changes):
+            turns = min(turns, (changes[place] - now) * count // time - 1)
+        if turns < count:
+            return None
+        counters = {}
+        for name, value in marks[-1].counters.items():
+            values = [mark.counters.get(name, value) for mark in marks]
+            if value != values[0] and sorted(values) in (values, values[::-1]):
+                counters[name] = str(value + (value - values[0]) * turns // count)
+        return {"at": now, "turns": turns, "time": time * turns // count, "counters": counters}
+
+
+def _grows(marks: list[_Mark]) -> bool:
+    """Check whether each turn adds to a file or a variable; skipped turns would be missing there."""
+    return all(one.size < other.size for one, other in pairwise(marks))
+
+
+def _slow_down(shell: Shell, work: int, time: int) -> None:
+    """Account for one turn, and pause if the loop has done more work than its lab time pays for."""
+    before = shell.debt
+    shell.debt = min(CREDIT, max(0, before + work - time * INCOME // SECOND))
+    if shell.debt == CREDIT and work:
+        if before < CREDIT:
+            shell.report(SLOWED)
+        shell.sleep(work * SECOND // SLOW)
