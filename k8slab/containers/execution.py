@@ -98,6 +98,7 @@ class Execution:
         "_allowance",
         "_asked",
         "_complete",
+        "_cost",
         "_outcome",
         "_point",
         "_reach",
@@ -227,6 +228,7 @@ class Execution:
         self._asked = -1
         self._point: tuple[Checkpoint, list[Any]] | None = None
         self._turn: Turn | None = None
+        self._cost = 0
         self._allowance = RECENT
         self._complete: Any = None
         self._thin_at = MAX_WRITES
@@ -449,7 +451,7 @@ class Execution:
         offset = now - self.started
         if self._outcome is None or (self._reach < offset and self._outcome.again_at is not None):
             reach = max(offset, self._foreseen(max(2 * self._reach, 10 * SECOND)))
-            if self._outcome is not None and self._outcome.cost > EXPENSIVE:
+            if self._outcome is not None and self._cost > EXPENSIVE:
                 reach = 8 * offset  # Each run starts from the beginning, so an expensive script gets few of them.
             reach = reach if self.samples is None else offset  # The last turns before that time are not skipped.
             outcome = self._run(reach)
@@ -502,6 +504,7 @@ class Execution:
             outcome = shell.run(self.script) if point is None else go_on(shell, point)
         finally:
             self.running = outer
+        self._cost = shell.budget.steps
         if shell.point is not None:
             before, known = shell.point.before, 0
             if before is not None:

@@ -30,7 +30,6 @@ class Outcome(NamedTuple):
         spent: it has used up its steps at `again_at`, or its budget.
         killed: it ended because its budget had no more memory.
         stopped_at: the offset beyond which no run gets, because the steps are used up there.
-        cost: the steps of the budget that the run spent.
     """
 
     effects: list[tuple[int, str, Any, Any]]
@@ -41,7 +40,6 @@ class Outcome(NamedTuple):
     spent: bool = False
     killed: bool = False
     stopped_at: int | None = None
-    cost: int = 0
 
 
 class Departure(Exception):

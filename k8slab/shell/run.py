@@ -87,8 +87,7 @@ class Shell(Calls):
         horizons = horizons if exit_at is None else [job.horizon for job in left if job.horizon is not None]
         horizons = [] if stopped_at is not None else horizons
         again_at = min([*horizons, *([again_at] if again_at is not None else [])], default=None)
-        files = self.files.plain()
-        return Outcome(self.effects, exit_at, code & 255, again_at, files, spent, killed, stopped_at, self.budget.steps)
+        return Outcome(self.effects, exit_at, code & 255, again_at, self.files.plain(), spent, killed, stopped_at)
 
     def leaving(self, node: Node) -> int:
         """Run a script to its end, with what it does at its exit; returns its code."""
