@@ -90,6 +90,9 @@ class Administered:
         except Failed as failure:
             task.err += f"{failure.text}\n" if failure.text else ""
             code = failure.code
+        # A server reads and writes all of its data for each request.
+        data = site.files.get(part.kept(site), "") if hasattr(part, "kept") else ""
+        site.budget.spend((len(data) + sum(len(text or "") for text in task.writes.values())) // 64)
         body = json.dumps({"out": task.out, "err": task.err, "code": code}, ensure_ascii=False)
         return Answer(200, body, files=tuple(task.writes.items()))
 

@@ -192,7 +192,9 @@ def _root_groups(kind: int) -> tuple[int, ...]:
 
 def users(shell: Surroundings) -> tuple[User, ...]:
     """Everybody whom a container knows."""
-    return _users(shell.files.get("/etc/passwd", ""))
+    text = shell.files.get("/etc/passwd", "")
+    shell.budget.spend(len(text) // 64)
+    return _users(text)
 
 
 @lru_cache(maxsize=32)

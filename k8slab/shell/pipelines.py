@@ -7,7 +7,7 @@ from contextlib import contextmanager, nullcontext, suppress
 from typing import Any
 
 from k8slab.runtime import costs
-from k8slab.runtime.budget import OutOfMemory, OutOfSteps
+from k8slab.runtime.budget import OutOfMemory, OutOfSteps, OverBudget
 from k8slab.runtime.console import EOF, TEXT, Arrival, Input
 from k8slab.runtime.filesystem import FIFO
 from k8slab.runtime.outcome import FOREVER, KILLED, MAX_STEPS, STEP, Blocked, Horizon, Job, Pipe
@@ -31,6 +31,7 @@ class Pipelines(Redirections):
     """A running script that runs others beside it."""
 
     loops = 0
+    _job_stopped = False
     made = started = captured = 0
     launcher = 0
     """The number of the shell that has started the job in which one is."""
@@ -204,10 +205,10 @@ class Pipelines(Redirections):
                 job.code = self.leaving(node)
             job.end = self.now
         except OutOfMemory as error:
-            self.report(error)
+            self._report_once(error)
             job.code, job.end = KILLED, self.now
         except OutOfSteps as error:
-            self.report(error)
+            self._report_once(error)
             job.effects.append((self.now, "cpu", CORE, FOREVER))
         except Blocked:
             if self.awaited and not job.effects:
@@ -222,6 +223,12 @@ class Pipelines(Redirections):
         self.limit, self.max_steps = limit, self.steps + budget if endless(node) else most
         if job.horizon is not None and job.horizon > self.asking_until:  # all is worked out anew then
             self.limit = min(limit, job.horizon + AHEAD)
+
+    def _report_once(self, error: OverBudget) -> None:
+        """Say why a job was stopped, but not for each job of a fork bomb."""
+        if not self._job_stopped:
+            self.report(error)
+        self._job_stopped = True
 
     @contextmanager
     def _share(self) -> Iterator[None]:

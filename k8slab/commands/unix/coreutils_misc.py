@@ -20,6 +20,7 @@ def pages(shell: Shell, argv: Argv) -> int:
     """`pr`: text in pages with a title; -t leaves that out, -h says another one, -m sets files side by side."""
     options = parse(shell, argv, "tmn:h:l:w:0:d", {"header": "h", "length": "l", "omit-header": "t", "merge": "m"})
     names, width = options.words or ["-"], options.number("w", 72)
+    shell.expect_text(max(width, options.number("l", PAGE)))
     texts = [text_of(shell, "pr", name) for name in names]
     if any(text is None for text in texts):
         return 1

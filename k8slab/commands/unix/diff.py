@@ -218,6 +218,7 @@ def _marked(lines: list[str], parts: list[tuple[int, int, bool]], at: int, end: 
 
 def _beside(shell: Shell, options: Options, sides: Sides, found: list[Change]) -> None:
     width = options.number("W", 130)
+    shell.budget.spend(max(width, 0) * (len(sides.a) + len(sides.b)) // 16)
     second = (width + TAB + 3) // (2 * TAB) * TAB
     half = max(0, min(second - 3, width - second))
     show: Callable[[str, str, str], None] = partial(_pair, shell, half, second)

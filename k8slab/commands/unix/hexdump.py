@@ -74,6 +74,7 @@ def xxd(shell: Shell, argv: Argv) -> int:
     if "i" in options:
         return _included(shell, options, data)
     columns = options.number("c", 30 if "p" in options else 6 if "b" in options else ROW)
+    shell.expect_text(9 * columns)
     if "p" in options:
         columns = columns or len(data) or 1
         rows = ("".join(f"{byte:02{form}}" for byte in data[at : at + columns]) for at in range(0, len(data), columns))

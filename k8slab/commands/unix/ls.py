@@ -119,6 +119,8 @@ def _blocks(shell: Shell, path: str) -> int:
 
 
 def _show(shell: Shell, options: Options, base: str, names: Argv) -> None:
+    shell.budget.spend(20 + len(names) * (60 if "l" in options else 8))
+
     def full(name: str) -> str:
         return posixpath.normpath(base + name) if base else shell.spelt(name)
 

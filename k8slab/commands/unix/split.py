@@ -34,6 +34,7 @@ def split(shell: Shell, argv: list[str]) -> int:
         data = text.encode("utf-8", "surrogateescape")
         if "n" in options:
             count = int(options.get("n").rpartition("/")[2])
+            shell.budget.spend(count)
             size = len(data) // count
             cuts = [at * size for at in range(count)] + [len(data)]
         else:
@@ -42,12 +43,14 @@ def split(shell: Shell, argv: list[str]) -> int:
             if not size:
                 shell.complain(f"split: invalid number of bytes: '{options.get('b')}'")
                 return 1
+            shell.budget.spend(len(data) // size)
             cuts = [*range(0, len(data), size), len(data)]
         parts = [data[one:other].decode("utf-8", "surrogateescape") for one, other in pairwise(cuts)]
     else:
         lines, count = list(split_lines(text)), options.number("l", 1000)
         parts = ["".join(lines[at : at + count]) for at in range(0, len(lines), count)]
     letters = "0123456789" if "d" in options else "abcdefghijklmnopqrstuvwxyz"
+    shell.expect_text(64 * options.number("a", 2))
     names = product(letters, repeat=options.number("a", 2))
     for part in parts:
         ending = next(names, None)

@@ -112,10 +112,10 @@ def stat(shell: Shell, argv: Argv) -> int:
         values = _values(shell, path, given, "L" not in options)
         values |= {"T": kind_at(shell, path)} if "f" in options else {}
         if "P" in options:
-            shell.write(unescape(_filled(options.get("P"), values))[0])
+            shell.write(unescape(_filled(shell, options.get("P"), values))[0])
         else:
             form = _TERSE if "t" in options else _LONG_FORM + " Birth: %w\n" * shell.gnu
-            shell.write(_filled(options.get("c") + "\n" if "c" in options else form, values))
+            shell.write(_filled(shell, options.get("c") + "\n" if "c" in options else form, values))
     return status
 
 
@@ -131,11 +131,12 @@ Change: %z
 """
 
 
-def _filled(form: str, values: dict[str, str]) -> str:
+def _filled(shell: Shell, form: str, values: dict[str, str]) -> str:
     def one(found: re.Match[str]) -> str:
         text = values.get(found[2], found[0])
         if found[1] in ("<", ">"):
             return f"{text:<10}" if found[1] == "<" else f"{text:>8}" if found[2].isupper() else f"{text:>5}"
+        shell.expect_text(int(found[1] or 0))
         return text.rjust(int(found[1]), "0" if found[1][0] == "0" else " ") if found[1] else text
 
     return re.sub(r"%([<>]|\d*)([A-Za-z%@])", one, form)

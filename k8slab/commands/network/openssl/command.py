@@ -33,6 +33,8 @@ def _version(shell: Shell, given: Given) -> int:
 def _rand(shell: Shell, given: Given) -> int:
     """Random bytes: `rand -hex 16`, `rand -base64 32`."""
     count = next((int(word) for word in given.words if word.isdigit()), 0)
+    shell.expect_text(count)
+    shell.budget.spend(count // 16)
     data = b"".join(shell.chance(f"rand{shell.steps}/{block}") for block in range(count // 32 + 1))[:count]
     if "hex" in given:
         given.save(data.hex() + "\n")

@@ -30,6 +30,7 @@ def seed(shell: Shell) -> int:
 
 def rsa_key(shell: Shell, bits: int) -> Key:
     """A new RSA key."""
+    shell.budget.spend(5000)
     return Key(rsa.ready(seed(shell), min(max(bits, 512), 4096)))
 
 
