@@ -6,13 +6,14 @@ Everything about a process can be computed from its start, so nobody has to poll
 from __future__ import annotations
 
 import copy
+import gc
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any, Self
 
 from k8slab.containers.response_samples import Samples
 from k8slab.containers.webserver import unhidden
 from k8slab.runtime.appended_files import Version, whole
-from k8slab.runtime.budget import PROCESS_STEPS
+from k8slab.runtime.budget import MEMORY, PROCESS_STEPS, Budget
 from k8slab.runtime.console import EOF, SIZE, TEXT, Arrival, Input, Terminal
 from k8slab.runtime.distribution import files_of
 from k8slab.runtime.exchange import Answer
@@ -462,6 +463,13 @@ class Execution:
         return self._outcome
 
     def _run(self, limit: int, max_steps: int = 10 * MAX_STEPS, glides: bool = False) -> Outcome:
+        outcome, budget = self._run_shell(limit, max_steps, glides)
+        self._cost = budget.steps
+        if outcome.killed or budget.stored > MEMORY // 32 or budget.steps > EXPENSIVE:
+            gc.collect()  # A shell is in reference cycles, and the values of a few restarts would add up to gigabytes.
+        return outcome
+
+    def _run_shell(self, limit: int, max_steps: int, glides: bool) -> tuple[Outcome, Budget]:
         present = self._asked = self.clock.now - self.started if self.clock else limit
         point, told = self._point or (None, [])
         others = self._others(limit)
@@ -504,7 +512,6 @@ class Execution:
             outcome = shell.run(self.script) if point is None else go_on(shell, point)
         finally:
             self.running = outer
-        self._cost = shell.budget.steps
         if shell.point is not None:
             before, known = shell.point.before, 0
             if before is not None:
@@ -518,7 +525,9 @@ class Execution:
         if told:
             outcome = outcome._replace(effects=told + outcome.effects)
         echoes = [(arrival.at, "out", arrival.echo, None) for arrival in self.arrivals or () if arrival.echo]
-        return outcome._replace(effects=sorted([*echoes, *outcome.effects], key=when)) if echoes else outcome
+        if echoes:
+            outcome = outcome._replace(effects=sorted([*echoes, *outcome.effects], key=when))
+        return outcome, shell.budget
 
     def _pacer(self) -> Pacer:
         """Create the pacer of one run; it may skip turns only where no server notices the requests."""

@@ -14,6 +14,8 @@ FILE_CHANGE = 20
 """One change of a file or of its attributes."""
 REQUEST = 100
 """A question to another container, apart from what its server spends."""
+RAPID_REQUEST, RAPID_REPLAY = 300, 1000
+"""The additional cost of a request right after another: at the same instant, and a moment later."""
 LARGE = 1024
 """The length from which a variable counts as memory. The number of steps limits the smaller ones."""
 
@@ -36,7 +38,7 @@ def of_new_file(count: int, is_passed_on: bool) -> int:
 
     The kubelet copies a volume's table of files for each file that a command of `kubectl exec` or of a node passes on.
     """
-    return 150 + (count // 3 if is_passed_on else 0)
+    return 300 + (count // 2 if is_passed_on else 0)
 
 
 def memory_of(values: Iterable[str]) -> int:

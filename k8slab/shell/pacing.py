@@ -11,18 +11,20 @@ from collections.abc import Sequence
 from itertools import pairwise
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from k8slab.runtime.exchange import NO_NAME, Answer
+from k8slab.runtime.resolver import Lookup
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
     from k8slab.shell.run import Shell
 
-QUESTION = 400
-"""Work for one question to another container, in steps of the budget."""
+QUESTION, UNKNOWN_NAME = 400, 2000
+"""Work for one question to another container, in steps; an unknown name is tried in each search domain."""
 RECENT, COMPLETE = 150_000, 2_000_000
 """Work for the last turns of a load generator: for the end of its log, and for all of it."""
 MEASURED = 20_000
 """Work that is measured before turns are skipped."""
-CREDIT, INCOME, SLOW = 3_000_000, 15_000, 1_000
+CREDIT, INCOME, SLOW = 2_000_000, 15_000, 1_000
 """Work that a loop may be ahead, what it earns per second of lab time, and its work per second once it is slowed."""
 SKIP = "skip"
 """The kind of the effect that marks the end of skipped turns, and the key of the answer that records them."""
@@ -53,6 +55,7 @@ class Pacer:
         self.allowance, self.changes = allowance, changes
         self.marks: list[_Mark] = []
         self.first: int | None = None
+        self.asked = self.counted = 0
 
     def turn(self, shell: Shell) -> None:
         """Let time pass before a turn if turns are skipped or the loop is slowed."""
@@ -67,7 +70,9 @@ class Pacer:
             self.marks[-1] = mark._replace(now=shell.now)
 
     def _mark(self, shell: Shell) -> _Mark:
-        work = shell.budget.steps + QUESTION * shell.answered
+        self.asked += sum(map(_work_of, shell.answers[self.counted : shell.answered])) if self.marks else 0
+        self.counted = shell.answered
+        work = shell.budget.steps + self.asked
         if not self.allowance:
             return _Mark(shell.now, work, {}, 0)
         counters = {name: int(value) for name, value in shell.vars.items() if _INTEGER.fullmatch(value)}
@@ -112,6 +117,14 @@ class Pacer:
             if value != values[0] and sorted(values) in (values, values[::-1]):
                 counters[name] = str(value + (value - values[0]) * turns // count)
         return {"at": now, "turns": turns, "time": time * turns // count, "counters": counters}
+
+
+def _work_of(answer: Any) -> int:
+    """Return the work of the question that had this answer."""
+    unknown = (
+        not answer.addresses if isinstance(answer, Lookup) else isinstance(answer, Answer) and answer.status == NO_NAME
+    )
+    return UNKNOWN_NAME if unknown else QUESTION
 
 
 def _grows(marks: list[_Mark]) -> bool:

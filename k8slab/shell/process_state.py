@@ -21,6 +21,7 @@ from k8slab.runtime.signals import OWN, PENDING
 from k8slab.runtime.system_files import virtual_files
 from k8slab.runtime.users import is_furnished
 from k8slab.shell.words import ASH
+from k8slab.sim.clock import MILLISECOND, SECOND
 
 OUT, ERR, NULL = "out", "err", "null"
 """Where what is written goes: the container's outputs, or nowhere. Else to a `Pipe`, or to a file: ("file", path)."""
@@ -28,6 +29,9 @@ MAIN = "main"
 """The output of the container's own program, into which others write through `/proc/1/fd/1`: it is the log."""
 TERMINAL = -1
 """In place of a descriptor: `/dev/tty`."""
+RAPID, RAPID_SERIES, AHEAD_OF_TIME = 50 * MILLISECOND, 100, 5 * SECOND
+"""After RAPID_SERIES questions that are less than RAPID apart, those of the next seconds are asked at once. A loop
+without checkpoints would otherwise run again from the start of the script for each question."""
 PIECE = 100
 """Bytes that each write into a pipe takes besides its text."""
 EVENT = 5
@@ -78,6 +82,9 @@ class Surroundings(Disk):
         image: the container's, as the Pod names it.
     """
 
+    rapid = 0
+    """Questions in rapid succession since the last checkpoint."""
+    _asked_at = _ahead_until = -FOREVER
     image = ""
     attended = False
     """Whether somebody looks at what its commands print, though nobody types."""
@@ -433,9 +440,14 @@ class Surroundings(Disk):
 
     def ask(self, kind: str, target: Any) -> Any:
         """Learn something from outside the container. Raises Horizon where only the future can tell."""
+        gap, self._asked_at = self.now - self._asked_at, self.now
+        self.rapid = self.rapid + (gap > 0) if gap < RAPID else 0
         if self.answered == len(self.answers):
-            if self.ask_outside is None or (self.now > self.asking_until and not self._glides()):
+            is_future = self.now > max(self.asking_until, self._ahead_until)
+            if self.ask_outside is None or (is_future and not self._glides()):
                 raise Horizon
+            if self.rapid > RAPID_SERIES and self.now <= self.asking_until:
+                self._ahead_until = self.now + AHEAD_OF_TIME
             learned = self._answer(kind, target)
             if self.answered == len(self.answers):  # who was asked may have run this very script on, to look at it
                 self.answers.append(learned)
@@ -446,6 +458,8 @@ class Surroundings(Disk):
         if isinstance(answer, Answer):
             # Half of the server's steps count, because a replay of the script does not ask again.
             self.budget.spend(costs.REQUEST + answer.steps // 2 + len(answer.body) // 256)
+            if gap == 0 or self.rapid > RAPID_SERIES:
+                self.budget.spend(costs.RAPID_REPLAY if gap else costs.RAPID_REQUEST)
         return answer
 
     def _glides(self) -> bool:

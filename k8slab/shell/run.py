@@ -323,6 +323,7 @@ class Shell(Calls):
                 is_over = self.point.state["now"] <= self.asking_until
                 point = point._replace(before=self.point._replace(before=None) if is_over else self.point.before)
             self.point = point or self.point
+            self.rapid = 0 if not self.jobs else self.rapid
         return True
 
     def _for(self, name: str, words: tuple[Word, ...], body: Node) -> None:

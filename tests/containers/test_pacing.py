@@ -4,7 +4,7 @@ import pytest
 
 from k8slab import Lab
 from k8slab.containers import execution
-from k8slab.shell import pacing
+from k8slab.shell import pacing, process_state
 
 COUNTING = (
     "i=0; while sleep 0.02; do i=$((i+1)); wget -q -O /dev/null web 2>/dev/null && echo ok $i || echo no $i; done"
@@ -86,3 +86,12 @@ def test_a_wait_loop_without_a_pause_is_slowed_and_still_ends(lab, monkeypatch):
     lab.run("30s")
     assert log(lab) == [pacing.SLOWED, "up"]
     assert len(process(lab).answers) < 2000
+
+
+def test_a_rapid_loop_in_a_function_is_not_replayed_for_each_request(lab, monkeypatch):
+    runs, run = [], execution.Execution._run
+    monkeypatch.setattr(process_state, "RAPID_SERIES", 5)
+    monkeypatch.setattr(execution.Execution, "_run", lambda self, *given: runs.append(1) or run(self, *given))
+    script = "f(){ for i in $(seq 60); do curl -s localhost; done; }; f | grep -c '</html>'"
+    assert lab.kubectl(["exec", "deploy/web", "--", "sh", "-c", script], echo=False).stdout == "60\n"
+    assert len(runs) < 30

@@ -112,7 +112,11 @@ class Files(MutableMapping[str, str]):
         if not path.endswith(MARK):
             if path.rpartition("/")[0] == machine.static.folder:
                 machine.manifests_changed()
-        elif machine.disk.weigh(self._changed) and machine.disk.needed and machine.running:
+            return
+        attributes = self._changed.get(path)
+        # Weighing reads the attributes of all files, so it is left out while none of them is large.
+        has_large = machine.disk.ballast or (attributes and Attributes.parse(attributes).size)
+        if has_large and machine.disk.weigh(self._changed) and machine.disk.needed and machine.running:
             machine.heartbeat.wake()
 
     def __iter__(self) -> Iterator[str]:

@@ -66,6 +66,7 @@ class Session:
     def send(self, command: dict[str, Any], db: str = "") -> dict[str, Any]:
         """Send a command; raises Thrown where it is refused."""
         asked = {"argv": [], "command": command, "db": db or self.db, "user": self.user, "password": self.password}
+        self.shell.budget.spend(2000)  # The script runs again from its start whenever it has waited for a reply.
         request = HTTPRequest(protocol="mongo", body=json.dumps(asked), host=self.host, port=self.port)
         answer = Answer(*self.shell.ask("exchange", (self.host, self.port, request)))
         if answer.status != 200:

@@ -95,7 +95,7 @@ class Editor:
         while at < len(self.commands):
             self.shell.steps += 1
             self.shell.budget.spend(
-                2 + (len(self.shell.bounded(self.space)) + len(self.shell.bounded(self.held))) // 512
+                5 + (len(self.shell.bounded(self.space)) + len(self.shell.bounded(self.held))) // 512
             )
             command = self.commands[at]
             at += 1
