@@ -13,7 +13,7 @@ from k8slab.runtime.crash import crashed
 from k8slab.runtime.exchange import Answer, Talker
 from k8slab.runtime.mounts import room
 from k8slab.runtime.origin import Origin, apache_date, javascript_date, klog, own_address, redis_date
-from k8slab.runtime.outcome import FOREVER
+from k8slab.runtime.outcome import FOREVER, LOST
 from k8slab.runtime.program import Program
 from k8slab.shell.process_state import MAIN
 from k8slab.sim.clock import MILLISECOND, SECOND
@@ -21,7 +21,6 @@ from k8slab.sim.timestamps import rfc3339, rfc3339_micro
 
 MAX_SAID = 10_000
 """Lines about requests that a process keeps."""
-LOST = "k8slab: this script has run more commands than a lab follows. What it does from here on is not shown."
 
 LAST_WORDS = {
     "nginx": (

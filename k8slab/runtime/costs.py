@@ -14,7 +14,7 @@ FILE_CHANGE = 20
 """One change of a file or of its attributes."""
 REQUEST = 100
 """A question to another container, apart from what its server spends."""
-RAPID_REQUEST, RAPID_REPLAY = 300, 1000
+RAPID_REQUEST, RAPID_REPLAY = 500, 1000
 """The additional cost of a request right after another: at the same instant, and a moment later."""
 LARGE = 1024
 """The length from which a variable counts as memory. The number of steps limits the smaller ones."""

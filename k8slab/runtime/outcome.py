@@ -11,6 +11,7 @@ STEP = MILLISECOND
 FOREVER = 1 << 62
 MAX_STEPS = 20_000
 KILLED = 137
+LOST = "k8slab: this script has run more commands than a lab follows. What it does from here on is not shown."
 MAX_TEXT = 1 << 25
 
 

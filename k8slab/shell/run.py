@@ -16,7 +16,20 @@ from k8slab.runtime import titles
 from k8slab.runtime.budget import OutOfMemory, OutOfSteps
 from k8slab.runtime.crash import CRASHED, crashed
 from k8slab.runtime.globs import glob, literal, regex, without_digits
-from k8slab.runtime.outcome import FOREVER, KILLED, STEP, Blocked, Horizon, Interrupted, Jump, Leave, Outcome, Refused
+from k8slab.runtime.outcome import (
+    FOREVER,
+    KILLED,
+    LOST,
+    MAX_STEPS,
+    STEP,
+    Blocked,
+    Horizon,
+    Interrupted,
+    Jump,
+    Leave,
+    Outcome,
+    Refused,
+)
 from k8slab.runtime.signals import SIGNALS
 from k8slab.shell.calls import Calls
 from k8slab.shell.checkpoint import Checkpoint, checkpoint
@@ -67,7 +80,8 @@ class Shell(Calls):
         except Blocked:
             pass
         except OutOfSteps as error:
-            self.report(error)
+            # Commands take lab time, unlike the steps of an interpreter, so this tells which of them were too many.
+            self.report(LOST if min(self.steps, self.now // STEP) > MAX_STEPS else error)
             self.effects.append((self.now, "cpu", CORE, FOREVER))
             spent, stopped_at = True, self.now
         except OutOfMemory as error:

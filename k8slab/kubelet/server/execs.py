@@ -12,7 +12,6 @@ from typing import Any
 
 from k8slab.containers.commandline import command_node
 from k8slab.containers.process import Process
-from k8slab.containers.process_output import LOST
 from k8slab.kubelet.parts import Worker
 from k8slab.kubelet.pod.admission import bytes_of
 from k8slab.kubelet.pod.container import Container
@@ -23,7 +22,7 @@ from k8slab.kubelet.server.sessions import LEAST_WAIT, LOOK_AHEAD, Session, exit
 from k8slab.kubelet.volumes.writes import write_file, write_files
 from k8slab.runtime.appended_files import whole
 from k8slab.runtime.filesystem import FileSystem, removed
-from k8slab.runtime.outcome import FOREVER
+from k8slab.runtime.outcome import FOREVER, LOST
 from k8slab.runtime.packages import added
 from k8slab.runtime.program import Program
 from k8slab.runtime.system_files import VIRTUAL
