@@ -21,7 +21,7 @@ class Remainder:
     def __init__(self, text: str, position: int = 0) -> None:
         self.text, self.position = text, position
 
-    def read(self, size: int) -> str:
+    def read(self, size: int = 4096) -> str:
         """Return the next characters."""
         self.position += size
         return self.text[self.position - size : self.position]

@@ -202,7 +202,7 @@ def _replaced(shell: Expansion, value: str, operator: str, words: tuple[Word, ..
         if rest == value:
             return value
         return rest + new if at_end else new + rest
-    wanted, found, at = glob(pattern), [], 0
+    wanted, found, at = glob(pattern), list[str](), 0
     while at < len(value) and (hit := wanted.search(value, at)) and hit.end() > hit.start():
         shell.budget.spend(4 + len(value) // 512)
         shell.expect_text(len(found) * len(new))
