@@ -10,9 +10,8 @@ STEP = MILLISECOND
 """What one command costs: loops without `sleep` move time as well."""
 FOREVER = 1 << 62
 MAX_STEPS = 20_000
-COMMAND_STEPS = 10
-"""What one command or one turn of a loop costs of the budget."""
 KILLED = 137
+LOST = "k8slab: this script has run more commands than a lab follows. What it does from here on is not shown."
 MAX_TEXT = 1 << 25
 HOARD, CHUNK = 16 << 30, 64 << 20
 """Bytes that a program asks for that keeps all it reads, and how many at once."""
@@ -33,8 +32,9 @@ class Outcome(NamedTuple):
         again_at: offset at which to look again: an answer from outside is needed, or the limit or budget was reached;
             None where nothing more will come by itself.
         files: the file system at the end.
-        spent: it has used up its steps at `again_at`; without that time, its budget, so that no run gets further.
+        spent: it has used up its steps at `again_at`, or its budget.
         killed: it ended because its budget had no more memory.
+        stopped_at: the offset beyond which no run gets, because the steps are used up there.
     """
 
     effects: list[tuple[int, str, Any, Any]]
@@ -44,6 +44,7 @@ class Outcome(NamedTuple):
     files: dict[str, str]
     spent: bool = False
     killed: bool = False
+    stopped_at: int | None = None
 
 
 class Departure(Exception):
@@ -94,13 +95,14 @@ class Pipe:
         texts: what was written, with its time.
         endless: the writer would go on as long as somebody reads (`yes`, `/dev/urandom`).
         bulk: bytes besides, which are too many to write them out.
+        size: the memory that the texts take.
     """
 
-    __slots__ = ("bulk", "endless", "texts")
+    __slots__ = ("bulk", "endless", "size", "texts")
 
     def __init__(self) -> None:
         self.texts: list[tuple[int, str]] = []
-        self.endless, self.bulk = False, 0
+        self.endless, self.bulk, self.size = False, 0, 0
 
     @property
     def text(self) -> str:

@@ -6,9 +6,11 @@ import math
 import re
 from typing import TYPE_CHECKING, Any
 
+from k8slab.runtime.budget import OutOfMemory
 from k8slab.runtime.date_format import strftime
 from k8slab.runtime.dialects import BASH, DASH
 from k8slab.runtime.escapes import quoted, unescape
+from k8slab.runtime.outcome import MAX_TEXT
 
 if TYPE_CHECKING:
     from k8slab.shell.run import Shell
@@ -17,7 +19,6 @@ _FORM = re.compile(
     r"%(?P<flags>[-+ #0']*)(?P<width>\*|\d*)(?:\.(?P<precision>\*|\d*))?"
     r"(?:\((?P<time>.*?)\))?[lhLqjzt]*(?P<kind>[a-zA-Z%])"
 )
-MAX_WIDTH = 10_000
 
 
 class Printer:
@@ -30,7 +31,7 @@ class Printer:
 
     def __init__(self, shell: Shell | None, values: list[Any]) -> None:
         self.shell, self.values = shell, values
-        self.used = self.status = 0
+        self.used = self.status = self.padding = 0
         self.ended = False
 
     def all(self, form: str) -> str:
@@ -41,7 +42,8 @@ class Printer:
             if not before:
                 break  # the format takes no values
             found += self.once(form)
-            if self.used == before or len(found) > 1 << 20:
+            self._expect(len(found))
+            if self.used == before:
                 break
         return found
 
@@ -103,7 +105,16 @@ class Printer:
     def _size(self, text: str) -> str:
         if text == "*":
             text = str(int(self._number(self._next(), int)))
-        return str(min(int(text), MAX_WIDTH)) if text.lstrip("-").isdigit() else ""
+        if not text.lstrip("-").isdigit():
+            return ""
+        self.padding += abs(int(text))
+        self._expect(self.padding)
+        return str(int(text))
+
+    def _expect(self, length: int) -> None:
+        """Raise OutOfMemory where the output would be too long."""
+        if length > MAX_TEXT:
+            raise OutOfMemory
 
     def _number(self, value: Any, wanted: type) -> float:
         if isinstance(value, float):

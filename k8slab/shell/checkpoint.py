@@ -21,7 +21,7 @@ ASKING = frozenset("ab curl dig getent hey host iperf3 kubectl nc ncat nslookup 
 _TABLES = ("vars", "kinds", "exported", "readonly", "functions", "options", "traps", "partial")
 _VALUES = (
     *("pid", "cwd", "arguments", "dialect", "name", "scripted", "status", "now", "steps", "line"),
-    *("answered", "made", "started", "captured", "drawn"),
+    *("answered", "made", "started", "captured", "drawn", "debt"),
 )
 
 

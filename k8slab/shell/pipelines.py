@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager, nullcontext, suppress
 from typing import Any
 
-from k8slab.runtime.budget import OutOfMemory, OutOfSteps
+from k8slab.runtime import costs
+from k8slab.runtime.budget import OutOfMemory, OutOfSteps, OverBudget
 from k8slab.runtime.console import EOF, TEXT, Arrival, Input, text_input
 from k8slab.runtime.filesystem import FIFO
 from k8slab.runtime.jobs import written
@@ -30,6 +31,7 @@ class Pipelines(Redirections):
     """A running script that runs others beside it."""
 
     loops = 0
+    _job_stopped = False
     made = started = captured = 0
     launcher = 0
     """The number of the shell that has started the job in which one is."""
@@ -62,7 +64,8 @@ class Pipelines(Redirections):
     @contextmanager
     def apart(self) -> Iterator[None]:
         """What happens inside changes nothing of this shell but files and time."""
-        held = {name: getattr(self, name) for name in _STATE}
+        self.budget.spend(costs.SUBSHELL + (len(self.vars) + len(self.jobs)) // 64)
+        held, stored = {name: getattr(self, name) for name in _STATE}, self.budget.stored
         place, arguments, loops, jobs = self.cwd, self.arguments, self.loops, self.jobs
         sinks, self.sinks, limits, mask = self.sinks, [], self.limits, self.umask
         inherited, self.inherited = self.inherited, jobs or self.inherited
@@ -82,6 +85,7 @@ class Pipelines(Redirections):
             self.cwd, self.arguments, self.loops, self.jobs = place, arguments, loops, jobs
             self.sinks, self.inherited, self.limits, self.umask = sinks, inherited, limits, mask
             self.nesting -= 1
+            self.budget.stored = stored
 
     def capture(self, node: Node) -> str:
         """Run a node in a subshell and return what it prints; a variable has no room for zero bytes."""
@@ -107,7 +111,7 @@ class Pipelines(Redirections):
     def pipeline(self, nodes: tuple[Node, ...]) -> list[int]:
         """Run commands side by side, each reading what the one before it writes, when it writes it."""
         start, source, codes, end = self.now, self.input, [], self.now
-        ending: Exception | None = None
+        ending: BaseException | None = None
         piped, readers = self.piped, self.readers
         for number, node in enumerate(nodes):
             pipe = Pipe() if number < len(nodes) - 1 else None
@@ -119,8 +123,9 @@ class Pipelines(Redirections):
                     self.outputs[1] = pipe
                     self.piped = self.repeats if piped is None else piped
                 try:
-                    codes.append(self.leaving(node))
-                except (Horizon, Blocked) as reason:
+                    with self._share() if pipe is not None else nullcontext():
+                        codes.append(self.leaving(node))
+                except (Horizon, Blocked, OutOfSteps) as reason:
                     ending = reason
                     codes.append(141)
                     if self.steps > self.max_steps:
@@ -148,14 +153,17 @@ class Pipelines(Redirections):
     def _unread(self, source: Input) -> int:
         """When a command that would go on notices that nobody reads any more: at its next write."""
         following = source.following()
-        if following is not None or source.endless:
+        unread = isinstance(source.ending, OutOfSteps) and source.at < len(source.buffer)
+        if following is not None or source.endless or unread:
             return max(self.now, following.at if following is not None else 0)
-        if isinstance(source.ending, Horizon):
-            raise Horizon
+        if isinstance(source.ending, (Horizon, OutOfSteps)):
+            raise source.ending
         raise Blocked
 
     def launch(self, node: Node) -> Job:
         """Run a node in the background: what it does is known at once, and happens in its time."""
+        # A job gets a copy of the files, and jobs within jobs pass their numbers up.
+        self.budget.spend(costs.JOB + len(self.files) + len(self.children) // 4 + len(self.coming) // 64)
         number = max((job.number for job in self.children if job.end > self.now), default=0) + 1
         job = Job(self.new_pid(), written(node), self.now, number)
         held, files, coming, seen = self.effects, self.files.copy(), list(self.coming), self.seen
@@ -197,10 +205,10 @@ class Pipelines(Redirections):
                 job.code = self.leaving(node)
             job.end = self.now
         except OutOfMemory as error:
-            self.report(error)
+            self._report_once(error)
             job.code, job.end = KILLED, self.now
         except OutOfSteps as error:
-            self.report(error)
+            self._report_once(error)
             job.effects.append((self.now, "cpu", CORE, FOREVER))
         except Blocked:
             if self.awaited and not job.effects:
@@ -215,6 +223,12 @@ class Pipelines(Redirections):
         self.limit, self.max_steps = limit, self.steps + budget if endless(node) else most
         if job.horizon is not None and job.horizon > self.asking_until:  # all is worked out anew then
             self.limit = min(limit, job.horizon + AHEAD)
+
+    def _report_once(self, error: OverBudget) -> None:
+        """Say why a job was stopped, but not for each job of a fork bomb."""
+        if not self._job_stopped:
+            self.report(error)
+        self._job_stopped = True
 
     @contextmanager
     def _share(self) -> Iterator[None]:
@@ -356,7 +370,7 @@ def _appending(node: Any) -> Any:
     return ("1", ">>", node[2]) if node[:2] == ("1", ">") else tuple(map(_appending, node))
 
 
-def _reader(pipe: Pipe, ending: Exception | None, end: int) -> Input:
+def _reader(pipe: Pipe, ending: BaseException | None, end: int) -> Input:
     """What a command reads from the one before it."""
     arrivals = [Arrival(at, TEXT, text) for at, text in pipe.texts]
     if ending is None and not pipe.endless:

@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
+from k8slab.runtime import costs
 from k8slab.runtime.appended_files import Version, whole
-from k8slab.runtime.budget import Budget, OverBudget
+from k8slab.runtime.budget import Budget, OutOfMemory
 from k8slab.runtime.console import ERR, NULL, OUT, Input, text_input
 from k8slab.runtime.crash import Unanswered, mistake
 from k8slab.runtime.dialects import ASH
@@ -15,18 +16,26 @@ from k8slab.runtime.filesystem import MARK, Attributes, FileSystem
 from k8slab.runtime.host_barrier import unconfined
 from k8slab.runtime.identity import ROOT, Identity
 from k8slab.runtime.mounts import Mount
-from k8slab.runtime.outcome import COMMAND_STEPS, FOREVER, MAX_STEPS, MAX_TEXT, Blocked, Horizon, Interrupted, Job, Pipe
+from k8slab.runtime.outcome import FOREVER, MAX_STEPS, MAX_TEXT, STEP, Blocked, Horizon, Interrupted, Job, Pipe
 from k8slab.runtime.process_files import USUAL_MASK, Disk, time_of
 from k8slab.runtime.queries import Ask, Query, T
 from k8slab.runtime.raw_tcp import Conversation
 from k8slab.runtime.signals import OWN, PENDING
 from k8slab.runtime.system_files import virtual_files
 from k8slab.runtime.users import is_furnished
+from k8slab.sim.clock import MILLISECOND, SECOND
 
 MAIN = "main"
 """The output of the container's own program, into which others write through `/proc/1/fd/1`: it is the log."""
 TERMINAL = -1
 """In place of a descriptor: `/dev/tty`."""
+RAPID, RAPID_SERIES, AHEAD_OF_TIME = 50 * MILLISECOND, 100, 5 * SECOND
+"""After RAPID_SERIES questions that are less than RAPID apart, those of the next seconds are asked at once. A loop
+without checkpoints would otherwise run again from the start of the script for each question."""
+PIECE = 100
+"""Bytes that each write into a pipe takes besides its text."""
+EVENT = 5
+"""Steps to deliver one write to a client."""
 
 
 class Surroundings(Disk):
@@ -73,6 +82,9 @@ class Surroundings(Disk):
         image: the container's, as the Pod names it.
     """
 
+    rapid = 0
+    """Questions in rapid succession since the last checkpoint."""
+    _asked_at = _ahead_until = -FOREVER
     image = ""
     attended = False
     """Whether somebody looks at what its commands print, though nobody types."""
@@ -272,7 +284,7 @@ class Surroundings(Disk):
 
     def tick(self) -> None:
         """Count a step. Raises Horizon after `max_steps` of them, and OutOfSteps."""
-        self.budget.spend(COMMAND_STEPS)
+        self.budget.spend(costs.COMMAND if self.now > 10 * STEP * self.steps else costs.BUSY_COMMAND)
         self.steps += 1
         if self.steps > self.max_steps:
             raise Horizon
@@ -285,19 +297,26 @@ class Surroundings(Disk):
 
     def pass_on(self, text: str, target: Any) -> None:
         """Write to what a descriptor leads to."""
+        self.budget.spend(1 + len(text) // 1024)
         if target is NULL or not text:
             return
         if isinstance(target, Pipe):
+            target.size += len(text) + PIECE
+            if not self.budget.fits(2 * target.size):  # The reader joins the pieces.
+                raise OutOfMemory
             target.texts.append((self.now, text))
         elif isinstance(target, Conversation):
+            self.budget.check(len(target.sent) + len(text))
             target.sent += text
         elif isinstance(target, tuple):
             self.store(target[1], self.files.get(target[1], "") + text)
         elif callable(target):
             target(text)
         elif self.raw or target is MAIN:
+            self.budget.spend(EVENT + costs.of_keeping(text) + 2 * text.count("\n"))
             self.effects.append((self.now, target, text, None))
         else:
+            self.budget.spend(costs.of_keeping(text) + 4 * text.count("\n") + len(self.partial[target]) // 4096)
             *lines, self.partial[target] = (self.partial[target] + text).split("\n")
             self.effects.extend((self.now, "log", line, ERR if target == ERR else None) for line in lines)
 
@@ -305,10 +324,10 @@ class Surroundings(Disk):
         """A line on standard error."""
         self.write(text + "\n", 2)
 
-    def report(self, error: OverBudget) -> None:
-        """Write why the process was stopped to the container's standard error, whatever is redirected."""
+    def report(self, line: object) -> None:
+        """Write a `k8slab:` line to the container's standard error, whatever is redirected."""
         self.flush()
-        self.effects.append((self.now, ERR, f"{error}\n", None) if self.raw else (self.now, "log", str(error), ERR))
+        self.effects.append((self.now, ERR, f"{line}\n", None) if self.raw else (self.now, "log", str(line), ERR))
 
     prompts = False
     """It reads its commands at a prompt, where lines have no numbers."""
@@ -369,6 +388,8 @@ class Surroundings(Disk):
                 self.block()
             self.sleep(max(0, arrival.at - self.now))
             source.take(arrival)
+            self.budget.spend(2 + len(source.buffer) // 4096)
+        self.budget.spend(1 + len(line) // 256)
         return line
 
     def secret(self, prompt: str) -> str | None:
@@ -394,7 +415,9 @@ class Surroundings(Disk):
         known = self.input.known_by()
         if known is not None:
             self.sleep(max(0, known - self.now))
-            return self.bounded(self.input.rest())
+            text = self.bounded(self.input.rest())
+            self.budget.spend(costs.of_reading(text))
+            return text
         lines, size = [], 0
         while line := self.readline():
             lines.append(line)
@@ -417,9 +440,14 @@ class Surroundings(Disk):
 
     def ask(self, query: Query[T]) -> T:
         """Learn something from outside the container. Raises Horizon where only the future can tell."""
+        gap, self._asked_at = self.now - self._asked_at, self.now
+        self.rapid = self.rapid + (gap > 0) if gap < RAPID else 0
         if self.answered == len(self.answers):
-            if self.ask_outside is None or (self.now > self.asking_until and not self._glides()):
+            is_future = self.now > max(self.asking_until, self._ahead_until)
+            if self.ask_outside is None or (is_future and not self._glides()):
                 raise Horizon
+            if self.rapid > RAPID_SERIES and self.now <= self.asking_until:
+                self._ahead_until = self.now + AHEAD_OF_TIME
             learned = self._answer(query)
             if self.answered == len(self.answers):  # who was asked may have run this very script on, to look at it
                 self.answers.append(learned)
@@ -428,7 +456,10 @@ class Surroundings(Disk):
         if isinstance(answer, Unanswered):
             raise Unanswered(*answer.args)
         if isinstance(answer, Answer):
-            self.budget.spend(answer.steps // 2)  # Half, because a replay of the script does not ask again.
+            # Half of the server's steps count, because a replay of the script does not ask again.
+            self.budget.spend(costs.REQUEST + answer.steps // 2 + len(answer.body) // 256)
+            if gap == 0 or self.rapid > RAPID_SERIES:
+                self.budget.spend(costs.RAPID_REPLAY if gap else costs.RAPID_REQUEST)
         return answer
 
     def _glides(self) -> bool:

@@ -53,6 +53,7 @@ def printf(shell: Shell, argv: Argv) -> int:
             "Usage: printf FORMAT [ARG]..." if not shell.gnu else "printf: usage: printf [-v var] format [arguments]"
         )
         return 1 if not shell.gnu else 2
+    shell.budget.spend(3 * len(words) + len(words[0]) // 16)
     printer = Printer(shell, words[1:])
     text = printer.all(words[0])
     if variable:
