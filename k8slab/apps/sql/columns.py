@@ -6,15 +6,12 @@ SQLite tells values alone; PostgreSQL and MySQL print `5.00` for a price and `41
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping
 from fractions import Fraction
-from typing import TYPE_CHECKING, Any, NamedTuple
+from functools import reduce
+from typing import Any, NamedTuple
 
-from k8slab.apps.sql.functions import neat
+from k8slab.apps.sql.functions import neat, rounded
 from k8slab.apps.sql.statements import closing, masked, parts, unmasked
-
-if TYPE_CHECKING:
-    from k8slab.apps.sql.engine import Column
 
 _END = re.compile(
     r"\b(from|where|group|order|having|limit|offset|union|intersect|except|window|fetch|for)\b", re.IGNORECASE
@@ -32,7 +29,7 @@ _TEST = re.compile(
 _WHOLE = frozenset(
     "int integer int2 int4 int8 bigint smallint serial oid count length char_length row_number rank dense_rank strpos "
     "pg_database_size pg_total_relation_size pg_relation_size pg_table_size pg_backend_pid inet_server_port "
-    "pg_wal_lsn_diff ntile octet_length".split()
+    "pg_wal_lsn_diff ntile octet_length tinyint mediumint bigserial signed unsigned datediff timestampdiff".split()
 )
 _SAME = frozenset(
     "sum max min coalesce ifnull abs lag lead first_value last_value greatest least nullif any_value".split()
@@ -52,9 +49,20 @@ class Kind(NamedTuple):
 
     name: str
     digits: int = 0
+    bits: int = 64
+    type: str = ""
+    """The declared name, where it differs."""
+    labels: tuple[str, ...] = ()
+
+    @property
+    def title(self) -> str:
+        """The type as error messages name it."""
+        return self.type or {"ratio": "numeric", "float": "double precision", "": "unknown"}.get(self.name, self.name)
 
 
 NUMBERS = ("integer", "numeric", "ratio", "float")
+TIMES = ("date", "timestamp", "timestamptz")
+_BITS = {"tinyint": 8, "smallint": 16, "int2": 16, "mediumint": 24, "int": 32, "integer": 32, "int4": 32, "serial": 32}
 
 
 def items(text: str) -> list[Item]:
@@ -137,60 +145,26 @@ def _flat(text: str) -> tuple[str, list[str]]:
     return result, groups
 
 
-def typed(text: str, names: list[str], there: Iterable[Column]) -> tuple[list[Item], list[Kind]]:
-    """What a statement asks for (`matched`), and of which kind each is, `there` being the columns of all tables."""
-    declared = {column.name.lower(): of_column(column.type) for column in there}
-    columns = matched(text, names)
-    return columns, [kind(each.text, declared) for each in columns]
+def combined(one: Kind, sign: str, two: Kind, mysql: bool) -> Kind:
+    """Return the type of an arithmetic operation.
 
-
-def kind(expression: str, declared: Mapping[str, Kind]) -> Kind:
-    """The type of an expression; without a name where it cannot be told.
-
-    Args:
-        expression: as the statement has it.
-        declared: the types of columns.
-
-    >>> kind("sum(price) * 2", {"price": Kind("numeric", 2)}), kind("a->'b'", {}), kind("now()::date", {})
-    (Kind(name='numeric', digits=2), Kind(name='jsonb', digits=0), Kind(name='date', digits=0))
+    >>> combined(Kind("numeric", 2), "*", Kind("numeric", 1), False).digits
+    3
     """
-    flat, groups = _flat(masked(expression)[0].strip())
-    if is_test(expression):
-        return Kind("boolean")
-    for sign, name in (("||", "text"), ("->>", "text"), ("#>>", "text"), ("->", "jsonb")):
-        if sign in flat:
-            return Kind(name)
-    for signs in (r"(?<=[\w⟩»])\s*[-+]\s*(?=[\w⟨«(])", r"(?<=[\w⟩»])\s*[*/%]\s*(?=[\w⟨«(])"):
-        if len(operands := re.split(signs, flat)) > 1:
-            kinds = [kind(_unflat(each, groups), declared) for each in operands]
-            return _combined(kinds, "/" in flat, "*" in flat)
-    if found := re.fullmatch(r"(.*)::\s*(\w+)(?:\s+\w+)*(?:⟨(\d+)⟩)?(\[\])?", flat, re.DOTALL):
-        return _typed(found[2], groups[int(found[3])] if found[3] else "")
-    if found := re.fullmatch(r"([\w.]+)\s*⟨(\d+)⟩(?:\s*(?:over|filter)\b.*)?", flat, re.IGNORECASE | re.DOTALL):
-        return _called(found[1].lower().rpartition(".")[2], parts(groups[int(found[2])]), declared)
-    if found := re.fullmatch(r"⟨(\d+)⟩", flat):
-        return kind(groups[int(found[1])], declared)
-    if found := re.fullmatch(r"-?\d+(?:\.(\d+))?", flat):
-        return Kind("numeric", len(found[1])) if found[1] else Kind("integer")
-    return declared.get(flat.rpartition(".")[2].strip('`"').lower(), Kind(""))
-
-
-def _unflat(text: str, groups: list[str]) -> str:
-    return re.sub(r"⟨(\d+)⟩", lambda hit: f"({groups[int(hit[1])]})", text)
-
-
-def _combined(kinds: list[Kind], divided: bool, multiplied: bool) -> Kind:
-    names = {each.name for each in kinds}
+    names, digits = {one.name, two.name}, (one.digits, two.digits)
+    if one.name in TIMES and two.name in TIMES:
+        return Kind("integer" if names == {"date"} else "interval")
+    if one.name in TIMES:
+        return Kind("timestamp") if names == {"date", "interval"} else one
     if not names <= {*NUMBERS}:
-        return next((each for each in kinds if each.name not in NUMBERS), Kind(""))
+        return Kind(next((name for name in ("float", "ratio") if name in names), "float" * ("numeric" in names)))
+    if sign == "div" or (names == {"integer"} and not (mysql and sign == "/")):
+        return Kind("integer", bits=max(one.bits, two.bits))
     if "float" in names:
         return Kind("float")
-    if names == {"integer"}:
-        return Kind("integer")
-    if divided or "ratio" in names:
-        return Kind("ratio", max(each.digits for each in kinds))
-    digits = [each.digits for each in kinds]
-    return Kind("numeric", sum(digits) if multiplied else max(digits))
+    if sign == "/" or "ratio" in names:
+        return Kind("ratio", one.digits if mysql and sign == "/" else max(digits))
+    return Kind("numeric", -1 if -1 in digits else sum(digits) if sign == "*" else max(digits))
 
 
 def _typed(name: str, inner: str) -> Kind:
@@ -199,29 +173,43 @@ def _typed(name: str, inner: str) -> Kind:
     if name in ("numeric", "decimal"):
         digits = inner.partition(",")[2].strip()
         return Kind("numeric", int(digits)) if digits.isdecimal() else Kind("numeric", 0 if inner else -1)
-    name = "integer" if name in _WHOLE else "float" if name in _REAL else name
-    return Kind({"bool": "boolean", "json": "json"}.get(name, name))
+    if name in _WHOLE:
+        return Kind("integer", bits=_BITS.get(name, 64))
+    return Kind("float" if name in _REAL else {"bool": "boolean", "datetime": "timestamp"}.get(name, name))
 
 
-def _called(name: str, arguments: list[str], declared: Mapping[str, Kind]) -> Kind:
-    """The type of what a function gives."""
-    if name == "cast" and arguments:
-        inner, _, wanted = arguments[0].rpartition(" as ")
-        return kind(f"({inner})::{wanted}", declared)
-    first = kind(arguments[0], declared) if arguments and arguments[0] != "*" else Kind("")
+def called(name: str, kinds: list[Kind], digits: str) -> Kind:
+    """Return the type of a function's result; `digits` is its second argument."""
+    first = kinds[0] if kinds else Kind("")
+    if name in ("coalesce", "ifnull", "greatest", "least", "if"):
+        known = [each for each in kinds[name == "if" :] if each.name] or [Kind("")]
+        if all(each.name in NUMBERS for each in known):
+            return reduce(lambda one, two: combined(one, "+", two, False), known)
+        return known[0]
+    if name in ("current_date", "curdate", "date"):
+        return Kind("date")
     if name == "avg":
         return Kind("float") if first.name == "float" else Kind("ratio", first.digits)
     if name == "round":
-        return Kind("numeric", int(arguments[1]) if len(arguments) > 1 and arguments[1].isdecimal() else 0)
+        return first if first.name == "float" else Kind("numeric", int(digits) if digits.isdecimal() else 0)
     if name in _SAME:
-        return first
+        return first._replace(bits=64)
     if name in ("floor", "ceil", "ceiling"):
         return first if first.name == "float" else Kind("numeric")
-    if name in ("now", "clock_timestamp", "pg_postmaster_start_time", "date_trunc", "to_timestamp"):
+    if name in (
+        "now",
+        "current_timestamp",
+        "clock_timestamp",
+        "pg_postmaster_start_time",
+        "date_trunc",
+        "to_timestamp",
+    ):
         return Kind("timestamptz")
-    if name.startswith(("jsonb_", "to_jsonb")):
+    if name == "age":
+        return Kind("interval")
+    if name.startswith(("jsonb_", "to_jsonb")) and not name.endswith(("length", "pretty")):
         return Kind("jsonb")
-    if name.startswith(("pg_is", "pg_reload", "pg_terminate", "pg_cancel", "bool_", "has_", "pg_promote")):
+    if name.startswith(("pg_is", "pg_reload", "pg_terminate", "pg_cancel", "bool_", "exists", "has_", "pg_promote")):
         return Kind("boolean")
     return _typed(name, "") if name in _WHOLE | _REAL else Kind("")
 
@@ -229,13 +217,17 @@ def _called(name: str, arguments: list[str], declared: Mapping[str, Kind]) -> Ki
 def of_column(declared: str) -> Kind:
     """The type of a table's column, from how it was declared.
 
-    >>> of_column("decimal(10,2)"), of_column("bigint"), of_column("varchar(20)")
-    (Kind(name='numeric', digits=2), Kind(name='integer', digits=0), Kind(name='text', digits=0))
+    >>> of_column("decimal(10,2)")[:2], of_column("bigint").name, of_column("enum('a','b')").labels
+    (('numeric', 2), 'integer', ('a', 'b'))
     """
-    found = re.match(r"(\w+)\s*(?:\((.*)\))?", declared.lower())
-    if not found:
-        return Kind("")
-    name = {"tinyint": "integer", "mediumint": "integer", "bigserial": "integer"}.get(found[1], found[1])
+    found = re.match(r"(\w+)\s*(?:\((.*)\))?", declared)
+    if not found or declared.endswith("]"):
+        return Kind("array" if found else "")
+    name = "timestamptz" if "with time" in declared else found[1].lower()
+    if name == "enum":
+        return Kind("enum", labels=tuple(each[1:-1].replace("''", "'") for each in parts(found[2] or "")))
+    if name in ("varchar", "real"):
+        return Kind("float", type=name) if name == "real" else Kind("text", type="character varying")
     return Kind("text") if "char" in name or "text" in name else _typed(name, found[2] or "")
 
 
@@ -267,7 +259,7 @@ def shown(value: Any, of: Kind) -> str | None:
         if of.name == "ratio":
             return quotient(value, of.digits)
         if of.name == "numeric" and of.digits >= 0:
-            return f"{value + 0.0:.{of.digits}f}"
+            return f"{rounded(value, of.digits) + 0.0:.{of.digits}f}"
         return str(int(value)) if value == int(value) and abs(value) < 1e15 else repr(value)
     text = value.decode("utf-8", "replace") if isinstance(value, bytes) else str(value)
     if of.name == "jsonb":

@@ -8,14 +8,17 @@ from __future__ import annotations
 import hashlib
 import re
 import sqlite3
+import sys
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from itertools import count
 from typing import Any, NamedTuple
 
 from k8slab.apps.sql.alter_table import ALTER, RULE, Absent, altered
+from k8slab.apps.sql.columns import Kind, of_column
 from k8slab.apps.sql.statements import parts, pieces, placed
 from k8slab.apps.sql.tables import ALONE, NO_COLUMN, bare, prepared
+from k8slab.runtime.budget import REQUEST_STEPS, Budget, OutOfSteps
 from k8slab.runtime.exchange import Site
 from k8slab.sim.clock import SECOND
 from k8slab.sim.timestamps import rfc3339
@@ -25,8 +28,10 @@ MAX_SIZE = 2_000_000
 MAX_LENGTH = 700_000
 """Of a value, and of a statement."""
 PAGE = 1024
-STEPS, MAX_TURNS = 10_000, 300
-"""Instructions between two looks, and how many looks a statement may take."""
+STEPS, MAX_TURNS = 1000, 6000
+"""SQLite's instructions in one turn, and the turns of one statement, which also bound what it sorts."""
+TURN, CALL, STATEMENT = 50, 3, 80
+"""Steps of the budget for a turn, for a call of a Python function, and for a statement."""
 MAX_ROWS = 100_000
 OPERATORS = ("match", "regexp", "glob")
 """Functions that SQLite calls for operators of that name, with two values."""
@@ -39,12 +44,27 @@ LIKE = re.compile(
     re.IGNORECASE,
 )
 """A table with another one's columns."""
+NUMBERED = "+ row_number() over ()"
+"""Marks an INSERT that numbers its keys itself, because the sequence is behind its table."""
 DECLARED = re.compile(r"/\*:(.*?)\*/")
 CHANGING = re.compile(r"\s*(insert|update|delete|replace|create|drop|alter|truncate)\b", re.IGNORECASE)
 
 
 class SqlError(Exception):
     """What SQLite says of a statement."""
+
+
+class Rejected(SqlError):
+    """An error in the server's own words, with the word that PostgreSQL points at, and MySQL's number and state."""
+
+    def __init__(self, text: str, word: str = "", code: int = 1235, state: str = "42000") -> None:
+        super().__init__(text)
+        self.word, self.code, self.state = word, code, state
+
+
+def unsimulated(what: str) -> Rejected:
+    """Return the error for something that may be right, but whose result this engine cannot give."""
+    return Rejected(f"k8slab: {what} is not simulated")
 
 
 class Column(NamedTuple):
@@ -112,15 +132,30 @@ class Engine:
         wall: Unix time in microseconds.
         functions: further functions by name.
         mysql: it is MySQL's SQL.
+        budget: of the request.
 
     Raises SqlError where what was kept is no database.
     """
 
     def __init__(
-        self, kept: Mapping[str, str], wall: int, functions: Mapping[str, Callable[..., Any]], mysql: bool = False
+        self,
+        kept: Mapping[str, str],
+        wall: int,
+        functions: Mapping[str, Callable[..., Any]],
+        mysql: bool = False,
+        budget: Budget | None = None,
     ) -> None:
         self.names, self.mysql = list(kept), mysql
-        self.failure: Exception | None = None
+        self.budget, self.size = budget or Budget(REQUEST_STEPS), sum(map(len, kept.values()))
+        self.budget.spend(STATEMENT + self.size // PAGE)
+        self.last, self.quiet, self.nested, self.max_turns = "", False, False, MAX_TURNS
+        """The last statement as SQLite got it, whether triggers are off, and whether another statement is running."""
+        self.aliases: dict[str, Kind] = {}
+        """The types of the columns that the last statement named."""
+        self.types: dict[str, Kind] = {}
+        self.routines: set[str] = set()
+        self.cache: dict[Any, Any] = {}
+        """What is known of the tables, until a statement changes one."""
         self.own, self.turns = False, 0
         self.link = sqlite3.connect(":memory:", isolation_level=None)
         try:
@@ -157,30 +192,51 @@ class Engine:
             "if": lambda test, yes, no: yes if test else no, "unix_timestamp": lambda: wall // SECOND, **functions,
         }  # fmt: skip
         for name, function in given.items():
-            self.link.create_function(name, 2 if name in OPERATORS else -1, function)
+            self.define(name, function)
         if not self.mysql:
             self.link.execute("pragma case_sensitive_like = on")
 
     def define(self, name: str, function: Callable[..., Any]) -> None:
-        """A further function, whose errors reach whoever runs the statement."""
+        """Add a function. Each call is charged, with the length of its result."""
 
         def answer(*values: Any) -> Any:
-            try:
-                return function(*values)
-            except Exception as error:
-                self.failure = self.failure or error
-                raise
+            self.budget.spend(CALL + sum(len(each) for each in values if isinstance(each, str)) // 128)
+            value = function(*values)
+            self.budget.spend(len(value) // 128 if isinstance(value, str) else 0)
+            return value
 
-        self.link.create_function(name, -1, answer)
+        self.link.create_function(name, 2 if name in OPERATORS else -1, answer)
+
+    @contextmanager
+    def _callbacks(self) -> Iterator[None]:
+        """Raise again what SQLite swallows in a callback: Ctrl-C, the end of the budget, or a server's error.
+
+        A `try` in the callback is not enough, because Python may raise KeyboardInterrupt before its first line.
+        """
+        hook, lost = sys.unraisablehook, list[Any]()
+        sys.unraisablehook = lost.append
+        sqlite3.enable_callback_tracebacks(True)
+        try:
+            yield
+        finally:
+            sys.unraisablehook = hook
+            sqlite3.enable_callback_tracebacks(
+                isinstance(getattr(hook, "__self__", None), list)
+            )  # On in an outer call.
+            for error in (each.exc_value for each in lost):
+                own = type(error).__module__.startswith("k8slab") and not isinstance(error, ValueError)
+                if own or not isinstance(error, Exception):
+                    raise error from None
 
     @contextmanager
     def inner(self) -> Iterator[None]:
         """While a function runs statements of its own."""
-        held = self.own, self.turns
+        held = self.own, self.turns, self.max_turns, self.last, self.aliases, self.nested
+        self.nested = True
         try:
             yield
         finally:
-            self.own, self.turns = held
+            self.own, self.turns, self.max_turns, self.last, self.aliases, self.nested = held
 
     @staticmethod
     def _random(wall: int) -> Callable[..., float]:
@@ -207,7 +263,21 @@ class Engine:
 
     def _tired(self) -> bool:
         self.turns += 1
-        return self.turns > MAX_TURNS
+        self.budget.spend(TURN)
+        if self.turns > self.max_turns:
+            raise OutOfSteps
+        return False
+
+    def _turns(self, text: str) -> int:
+        """Return how many turns a statement may take. A join copies long values many times in few instructions."""
+        if self.size < 16 * PAGE or not re.search(r"\bjoin\b|\bfrom\s+\w+(\s+\w+){0,2}\s*,", text, re.IGNORECASE):
+            return MAX_TURNS
+        longest = 1
+        for schema, table in self.catalog.values():
+            if table.lower() in text.lower() and table not in self.views(schema):
+                sizes = "+".join(f'coalesce(length("{each.name}"), 0)' for each in self.columns(schema, table)) or "0"
+                longest += self.look(f'select coalesce(max({sizes}), 0) from "{self.place(schema)}"."{table}"')[0][0]
+        return min(MAX_TURNS, 2 * self.budget.max_memory // (longest * STEPS // 8))
 
     def add(self, schema: str, tables: Mapping[str, tuple[str, list[tuple[Any, ...]]]]) -> None:
         """A further database that lasts as long as this engine: its tables' columns and rows, by name."""
@@ -218,11 +288,22 @@ class Engine:
             signs = ", ".join("?" * (columns.count(",") + 1))
             self.link.executemany(f'insert into "{schema}"."{name}" values ({signs})', rows)
         self.names.append(schema)
+        self.cache.clear()
         self.own = False
 
     def run(self, text: str) -> Result:
-        """Run one statement. Raises SqlError."""
-        self.turns = 0
+        """Run one statement. Raises SqlError and OverBudget."""
+        self.budget.spend(STATEMENT + len(text) // 16)
+        with self._callbacks():
+            self.turns, self.max_turns = 0, MAX_TURNS
+            self.turns, self.max_turns = 0, self._turns(text)
+            try:
+                return self._run(text)
+            finally:
+                if re.match(r"\s*(create|alter|drop)\b", text, re.IGNORECASE):
+                    self.cache.clear()
+
+    def _run(self, text: str) -> Result:
         try:
             if change := ALTER.match(text):
                 self.own = True
@@ -236,16 +317,18 @@ class Engine:
                 self.look("pragma foreign_keys = off")  # who may be dropped was looked at before
             first, *more = prepared(text, self.names[0] if self.names else "", self.mysql)
             cursor = self.link.execute(first if self.mysql else _named(first))
-            rows = cursor.fetchmany(MAX_ROWS + 1)
-            if len(rows) > MAX_ROWS:
-                raise OverflowError(f"more than {MAX_ROWS} rows in one answer")
+            rows: list[tuple[Any, ...]] = []
+            for row in cursor:
+                rows.append(row)
+                self.budget.spend(len(row) + sum(len(each) for each in row if isinstance(each, str | bytes)) // 32)
+                if len(rows) > MAX_ROWS:
+                    raise OverflowError(f"more than {MAX_ROWS} rows in one answer")
             for each in more:
                 self.link.execute(each)
             if dropping:
                 self.look("pragma foreign_keys = on")
         except (sqlite3.Error, sqlite3.Warning, UnicodeError, OverflowError, Absent) as error:
-            failure, self.failure = self.failure, None
-            raise failure or SqlError(str(error)) from None
+            raise SqlError(str(error)) from None
         finally:
             self.own = False
         columns = None if cursor.description is None else [each[0] for each in cursor.description]
@@ -264,7 +347,8 @@ class Engine:
         """A question of the server itself."""
         held, self.own = self.own, True
         try:
-            return self.link.execute(query, values).fetchall()
+            with self._callbacks():
+                return self.link.execute(query, values).fetchall()
         finally:
             self.own = held
 
@@ -275,6 +359,30 @@ class Engine:
             "and name not like 'sqlite_%'"
         )
         return sorted(row[0] for row in self.look(query))
+
+    @property
+    def catalog(self) -> dict[str, tuple[str, str]]:
+        """Schema and name of each table, by its name in lower case; the first schema hides the others."""
+        if "catalog" not in self.cache:
+            self.cache["catalog"] = {name.lower(): (own, name) for own in self.names[::-1] for name in self.tables(own)}
+        return self.cache["catalog"]  # type: ignore[no-any-return]
+
+    def described(self, names: list[str]) -> dict[str, list[Column]]:
+        """Return the columns of those of these names that are tables."""
+        for name in names:
+            if name in self.catalog and ("columns", name) not in self.cache:
+                self.cache["columns", name] = self.columns(*self.catalog[name])
+        return {name: self.cache["columns", name] for name in names if name in self.catalog}
+
+    def kind(self, declared: str) -> Kind:
+        """Return a declared type, which may be one of the database's own."""
+        return self.types.get(declared.lower()) or of_column(declared)
+
+    def view_texts(self) -> dict[str, str]:
+        """Return the statements of the current database's views, oldest first."""
+        if "views" not in self.cache:
+            self.cache["views"] = dict(self.look("select name, sql from sqlite_master where type = 'view'"))
+        return self.cache["views"]  # type: ignore[no-any-return]
 
     def views(self, schema: str) -> set[str]:
         """Those tables that are views."""
@@ -374,15 +482,16 @@ class Engine:
         if not re.match(r"\s*insert\b", text, re.IGNORECASE) or table not in self.tables(self.names[0]):
             return None
         text = placed(text, {self.names[0]: "main"})
-        held, self.own = self.own, True
+        held, self.own, self.quiet = self.own, True, True
         self.link.execute("pragma foreign_keys = off")
         try:
-            if row := self._loose(text, table, False):
-                self._skip(table)
-            return row or self._loose(text, table, True)
+            with self._callbacks():
+                if (row := self._loose(text, table, False)) or NUMBERED in text:
+                    self._skip(table)
+                return row or self._loose(text, table, True)
         finally:
             self.link.execute("pragma foreign_keys = on")
-            self.own = held
+            self.own, self.quiet = held, False
 
     def _loose(self, text: str, table: str, unkeyed: bool) -> tuple[Any, ...] | None:
         """The row, with a key that counts or without."""

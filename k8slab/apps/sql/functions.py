@@ -7,9 +7,12 @@ from __future__ import annotations
 
 import hashlib
 import json
+import math
 import re
+from calendar import monthrange
 from collections.abc import Callable
 from datetime import UTC, datetime, timedelta
+from decimal import ROUND_HALF_UP, Context, Decimal
 from typing import Any
 
 from k8slab.patterns import PatternError, compiled
@@ -35,9 +38,20 @@ def moment(text: Any) -> datetime:
     >>> moment("2026-01-02 03:04:05+00").isoformat()
     '2026-01-02T03:04:05+00:00'
     """
-    said = str(text).strip().replace("T", " ")
-    said = re.sub(r"[+-]\d\d(?::?\d\d)?$|Z$", "", said) if len(said) > 10 else said
-    return datetime.fromisoformat(said).replace(tzinfo=UTC)
+    found = datetime.fromisoformat(str(text).strip().removesuffix(" UTC"))
+    return found.astimezone(UTC) if found.tzinfo else found.replace(tzinfo=UTC)
+
+
+def rounded(value: Any, digits: Any = 0) -> Any:
+    """Round a decimal, with halves away from zero.
+
+    >>> rounded(2.675, 2), rounded(-2.5), rounded(1250, -2)
+    (2.68, -3.0, 1300)
+    """
+    if value is None or (isinstance(value, int) and digits >= 0):
+        return value
+    exact = Decimal(f"{float(value):.15g}").quantize(Decimal(1).scaleb(-int(digits)), ROUND_HALF_UP, Context(prec=400))
+    return int(exact) if isinstance(value, int) else float(exact)
 
 
 def told(when: datetime, like: str = "") -> str:
@@ -57,17 +71,39 @@ def shifted(start: Any, sign: str, span: Any) -> str | None:
     if start is None or span is None:
         return None
     when, turn = moment(start), -1 if sign == "-" else 1
-    clock = re.search(r"(\d+):(\d\d)(?::(\d\d))?", str(span))
-    seconds = int(clock[1]) * 3600 + int(clock[2]) * 60 + int(clock[3] or 0) if clock else 0.0
-    for amount, unit in _SPAN.findall(str(span)):
-        if unit.lower() in ("month", "mon", "year"):
-            months = when.year * 12 + when.month - 1 + turn * int(float(amount)) * (12 if unit.lower() == "year" else 1)
-            year, month = divmod(months, 12)
-            last = (datetime(year + month // 11, (month + 1) % 12 + 1, 1) - timedelta(days=1)).day
-            when = when.replace(year=year, month=month + 1, day=min(when.day, last))
+    months, whole, seconds = interval(span)
+    year, month = divmod(when.year * 12 + when.month - 1 + turn * months, 12)
+    when = when.replace(year=year, month=month + 1, day=min(when.day, monthrange(year, month + 1)[1]))
+    return told(when + turn * timedelta(days=whole, seconds=seconds), str(start))
+
+
+def interval(span: Any) -> tuple[int, int, float]:
+    """Return the months, days and seconds of an interval. Raises ValueError for other forms than the usual ones."""
+    text, amounts = str(span).lower(), dict.fromkeys(("year", "month", "mon", "week", "day", "d"), 0)
+    clock = re.search(r"(-?)(\d+):(\d\d)(?::([\d.]+))?|^[\d.]+$|$", text)
+    assert clock is not None
+    seconds = int(clock[2]) * 3600 + int(clock[3]) * 60 + float(clock[4] or 0) if clock[2] else float(clock[0] or 0)
+    seconds *= -1 if clock[1] else 1
+    if _SPAN.sub("", text.replace(clock[0], "")).strip():
+        raise ValueError(span)
+    for amount, unit in _SPAN.findall(text):
+        if unit in amounts:
+            amounts[unit] += int(amount)
         else:
-            seconds += float(amount) * _SECONDS[unit.lower()]
-    return told(when + turn * timedelta(seconds=seconds), str(start))
+            seconds += float(amount) * _SECONDS[unit]
+    years, months, mons, weeks, *whole = amounts.values()
+    return years * 12 + months + mons, weeks * 7 + sum(whole), seconds
+
+
+def age(later: Any, earlier: Any) -> str | None:
+    """`age`: the difference of each field, borrowing days from the earlier month."""
+    if later is None or earlier is None:
+        return None
+    (first, last), sign = sorted((moment(later), moment(earlier))), -1 if moment(later) < moment(earlier) else 1
+    rest = (last.replace(2000, 1) - first.replace(2000, 1)).total_seconds()
+    months = (last.year - first.year) * 12 + last.month - first.month - (rest < 0)
+    whole, seconds = divmod(rest + (rest < 0) * monthrange(first.year, first.month)[1] * 86400, 86400)
+    return str(cast(f"{sign * months} mon {sign * int(whole)} day {sign * seconds:f} sec", "interval"))
 
 
 def elapsed(later: Any, earlier: Any) -> str | None:
@@ -119,8 +155,10 @@ def part(field: Any, when: Any) -> float | int | None:
         return None
     name = str(field).lower().rstrip("s")
     if not re.match(r"\d{4}-\d\d-\d\d", str(when)):
-        whole = shifted("2000-01-01 00:00:00", "+", str(when))
-        return (moment(whole) - datetime(2000, 1, 1, tzinfo=UTC)).total_seconds()
+        months, whole, seconds = interval(when)
+        epoch = (months // 12 * 365.25 + months % 12 * 30 + whole) * 86400 + seconds
+        clock = {"hour": seconds // 3600, "minute": seconds // 60 % 60, "second": seconds % 60} if seconds >= 0 else {}
+        return {"epoch": epoch, "day": whole, **clock}[name]
     full = moment(when)
     others: dict[str, Callable[[], float | int]] = {
         "epoch": full.timestamp, "dow": lambda: (full.weekday() + 1) % 7, "isodow": full.isoweekday,
@@ -138,10 +176,13 @@ def shaped(value: Any, form: Any) -> str | None:
     """
     if value is None:
         return None
-    pattern = str(form).replace("%", "%%")
-    for mark, code in _SHAPES:
-        pattern = pattern.replace(mark, code).replace(mark.lower(), code)
-    return moment(value).strftime(pattern)
+    when, codes = moment(value), {**{mark.lower(): code for mark, code in _SHAPES if mark.isupper()}, **dict(_SHAPES)}
+
+    def shape(hit: re.Match[str]) -> str:
+        return when.strftime(codes[hit[2]]).ljust(9 * (hit[2] in ("Month", "Day"))) if hit[2] else hit[1]
+
+    marks = "|".join(sorted(codes, key=len, reverse=True))
+    return re.sub(rf'"([^"]*)"|({marks}|[A-SU-Za-z])', shape, str(form))  # An unknown letter raises KeyError.
 
 
 def cast(value: Any, kind: Any) -> Any:
@@ -153,26 +194,31 @@ def cast(value: Any, kind: Any) -> Any:
     name = str(kind).lower()
     if value is None:
         return None
-    if re.match(r"(big|small)?int|integer|serial", name):
-        number = float(value)
-        return int(number + (0.5 if number > 0 else -0.5))
+    if re.match(r"(big|small)?int(?!erval)|serial|signed", name):
+        return int(rounded(value) if isinstance(value, float) else value)
     if re.match(r"numeric|decimal|float|double|real", name):
-        digits = re.search(r",\s*(\d+)", name)
-        return round(float(value), int(digits[1])) if digits else float(value)
+        digits = re.search(r"\(\s*\d+\s*,?\s*(\d*)", name)
+        return rounded(float(value), int(digits[1] or 0)) if digits else float(value)
     if name.startswith("bool"):
         return int(str(value).lower() in ("t", "true", "1", "yes", "on", "y"))
     if name == "date":
         return told(moment(value))[:10]
-    if name.startswith("timestamp"):
+    if name.startswith(("timestamp", "datetime")):
         return told(moment(value), "+00" if "tz" in name or "with time" in name else "")
     if name.startswith("interval"):
-        months = re.search(r"month|mon\b|year", str(value))
-        return (
-            value
-            if months
-            else spanned(float(part("epoch", value) or 0) if not re.fullmatch(r"[\d.]+", str(value)) else float(value))
-        )
-    return str(value)
+        months, whole, seconds = interval(value)
+        counts = zip((int(months / 12), months - int(months / 12) * 12, whole), ("year", "mon", "day"), strict=True)
+        words = [f"{count} {unit}{'s' * (count != 1)}" for count, unit in counts if count]
+        clock = f"{'-' * (seconds < 0)}{int(abs(seconds) // 3600):02d}{spanned(abs(seconds) % 3600)[2:]}"
+        return " ".join(words + [clock] * (bool(seconds) or not words))
+    if name == "time":
+        return told(moment(value if "-" in str(value) else f"2000-01-01 {value}"))[11:]
+    if name.startswith("unsigned") and int(value) >= 0:
+        return int(value)
+    if name.startswith(("money", "unsigned", "bit")):
+        raise ValueError(name)
+    size = re.search(r"char.*\((\d+)\)", name)
+    return str(value)[: int(size[1]) if size else None]
 
 
 def neat(text: str) -> str:
@@ -254,8 +300,9 @@ def like(pattern: Any, text: Any) -> int | None:
     """`ILIKE`."""
     if pattern is None or text is None:
         return None
-    rule = re.escape(str(pattern)).replace("%", ".*").replace("_", ".")
-    return int(re.fullmatch(rule, str(text), re.IGNORECASE | re.DOTALL) is not None)
+    signs = {"%": ".*", "_": "."}
+    rule = re.sub(r"(?s)\\?(.)", lambda hit: signs.get(hit[0]) or re.escape(hit[1]), str(pattern))
+    return int(compiled(f"(?s)^{rule}$", True).search(str(text)) is not None)  # RE2 does not backtrack.
 
 
 def matches(ignore_case: bool) -> Callable[[Any, Any], int | None]:
@@ -276,6 +323,7 @@ def replaced(text: Any, pattern: Any, by: Any, flags: Any = "") -> str | None:
     """`regexp_replace`."""
     if text is None:
         return None
+    _bounded((len(str(text)) + 1) * len(str(by)) // 64)
     return str(compiled(str(pattern), "i" in str(flags)).sub(str(by), str(text), 0 if "g" in str(flags) else 1))
 
 
@@ -349,16 +397,24 @@ def _text(function: Callable[..., Any]) -> Callable[..., Any]:
     return lambda *values: None if values and values[0] is None else function(*values)
 
 
+def _bounded(size: int) -> int:
+    """Return a length that a value may have. Raises OverflowError, which SQLite reports as a string that is too big."""
+    if size > 1 << 20:
+        raise OverflowError
+    return size
+
+
 def _filled(text: str, width: int, fill: str) -> str:
     """What is missing to a width."""
-    return (fill * min(width, 100_000))[: max(width - len(text), 0)]
+    return (fill * (_bounded(width) // max(len(fill), 1) + 1))[: max(width - len(text), 0)]
 
 
 COMMON: dict[str, Callable[..., Any]] = {
     "char_length": _text(lambda text: len(str(text))), "character_length": _text(lambda text: len(str(text))),
     "left": _text(lambda text, count: str(text)[: int(count)]),
     "right": _text(lambda text, count: str(text)[-int(count) :] if count else ""),
-    "repeat": _text(lambda text, count: str(text) * min(int(count), 100_000)),
+    "repeat": _text(lambda text, count: str(text) * (_bounded(len(str(text)) * int(count)) and int(count))),
+    "round": rounded, "upper": _text(lambda text: str(text).upper()), "lower": _text(lambda text: str(text).lower()),
     "reverse": _text(lambda text: str(text)[::-1]), "sha1": hashed("sha1"), "sha2": digest,
     "lpad": _text(lambda text, width, fill=" ": _filled(str(text), int(width), str(fill)) + str(text)[: int(width)]),
     "rpad": _text(lambda text, width, fill=" ": str(text)[: int(width)] + _filled(str(text), int(width), str(fill))),
@@ -372,13 +428,14 @@ POSTGRES: dict[str, Callable[..., Any]] = {
     "jsonb_pretty": lambda text: json.dumps(json.loads(text), indent=4, ensure_ascii=False),
     "shifted": shifted, "elapsed": elapsed, "date_part": part, "date_trunc": truncated, "to_char": shaped,
     "cast_": cast,
-    "age": elapsed, "regexp_replace": replaced, "split_part": piece, "match": like, "regexp": matches(False),
+    "sqrt": _text(lambda value: math.sqrt(float(value))), "ln": _text(lambda value: math.log(float(value))),
+    "age": age, "regexp_replace": replaced, "split_part": _text(piece), "match": like, "regexp": matches(False),
     "glob": matches(True),
     "initcap": _text(lambda text: re.sub(r"[^\W_]+", lambda hit: hit[0].capitalize(), str(text))),
-    "strpos": _text(lambda text, word: str(text).find(str(word)) + 1), "btrim": _text(lambda text: str(text).strip()),
+    "strpos": _text(lambda text, word: str(text).find(str(word)) + 1), "btrim": _text(lambda text, signs=" ": str(text).strip(signs)),
     "to_timestamp": lambda seconds: told(datetime.fromtimestamp(float(seconds), UTC), "+00"),
     "concat_ws": lambda mark, *values: str(mark).join(str(each) for each in values if each is not None),
-    "encode": _text(lambda text, *_: str(text).encode().hex()), "crypt": hashed("md5"),
+    "encode": _text(lambda text, form: {"hex": str(text).encode().hex()}[form]), "crypt": hashed("md5"),
     "gen_salt": lambda *_: "$2a$06$",
     "array_": array, "listed_": listed,
     "has_": lambda text, value: None if text is None else int(str(value) in elements(str(text))),

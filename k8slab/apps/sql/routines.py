@@ -12,9 +12,8 @@ from typing import Any
 
 from k8slab.apps.sql.routine_parser import Step
 from k8slab.apps.sql.statements import masked, parts, quoted, unmasked
+from k8slab.runtime.budget import Budget
 
-MAX_STEPS = 20_000
-"""Statements that one call may run."""
 Values = dict[str, Any]
 Rows = tuple[list[str], list[tuple[Any, ...]]]
 
@@ -38,11 +37,14 @@ class Call:
         run: runs a statement: its columns and rows.
         values: the variables, by name in small letters.
         errors: what an `EXCEPTION` part may catch.
+        budget: of the request.
     """
 
-    def __init__(self, run: Callable[[str], Rows], values: Values, errors: tuple[type[Exception], ...]) -> None:
+    def __init__(
+        self, run: Callable[[str], Rows], values: Values, errors: tuple[type[Exception], ...], budget: Budget
+    ) -> None:
         self.run, self.values, self.errors = run, values, errors
-        self.steps = 0
+        self.budget = budget
         self.said: list[str] = []
         """Notices."""
         self.shown: Rows | None = None
@@ -60,10 +62,8 @@ class Call:
 
     def body(self, steps: tuple[Step, ...]) -> None:
         """Run some sentences. Raises Leave, Raised, and what statements raise."""
+        self.budget.spend(5 + 10 * len(steps))
         for step in steps:
-            self.steps += 1
-            if self.steps > MAX_STEPS:
-                raise Raised(f"k8slab: a routine may run {MAX_STEPS} statements in this lab, and this one runs more")
             getattr(self, f"_{step.kind}")(step)
 
     # -- values -----------------------------------------------------------------------------------------------------
@@ -116,7 +116,7 @@ class Call:
             if leave.kind != "leave" or not step.texts[0] or leave.label != step.texts[0].lower():
                 raise
         except self.errors as raised:
-            if not step.inside[1]:
+            if not step.inside[1] or "k8slab:" in str(raised):  # The real server has no such error to catch.
                 raise
             self.set("sqlerrm", str(raised))
             self.body(step.inside[1])

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import difflib
 import re
 from collections.abc import Callable, Iterator, Mapping
 
@@ -17,6 +18,12 @@ _TARGET = re.compile(
     rf"create\s+(?:unique\s+)?(index)\b.*?\bon\s+){_NAME}",
     re.IGNORECASE | re.DOTALL,
 )
+_COMMON = "select from where insert into values update delete create table order group having limit".split()
+"""Keywords whose misspellings are certain mistakes."""
+_RARE = frozenset(
+    "value tables groups grouping rollup int to here createdb created updated deleted format stable".split()
+)
+"""Words that look like such misspellings, but may be right."""
 
 
 def pieces(text: str) -> Iterator[tuple[str, str]]:
@@ -143,6 +150,35 @@ def touched(text: str) -> list[tuple[str, str]]:
         read = re.findall(rf"\b(?:from|join)\s+{_NAME}", plain[hit.end() if hit else 0 :], re.IGNORECASE)
         found += [("select", name) for name in read]
     return [(verb, re.sub('[`"]', "", name)) for verb, name in found]
+
+
+def doubt(said: str, text: str) -> str:
+    """Return a `k8slab:` line if SQLite's error does not prove that the statement is wrong.
+
+    >>> doubt('near "form": syntax error', "select * form t"), doubt("no such function: f", "select f()")
+    ('', 'k8slab: the function f() is not simulated, or does not exist')
+    """
+    name = said.rpartition(": ")[2]
+    if said.startswith("no such function"):
+        return f"k8slab: the function {name}() is not simulated, or does not exist"
+    if said.startswith(("no such table", "no such column", "unknown database")):
+        plain = masked(text)[0]
+        call = re.search(rf"(?<!\w){re.escape(name.rpartition('.')[2])}\s*\(", plain) and plain.lower().startswith(
+            "select"
+        )
+        own = re.search(r"\b(pg_\w+|\w+_schema|mysql\.\w+|ctid|xmin|xmax|tableoid)\b", plain, re.IGNORECASE)
+        return f"k8slab: {name} is not simulated, or does not exist" if call or own else ""
+    if not (near := re.match(r'near "(.*?)": syntax error', said)):
+        return ""
+    words, word = re.findall(r"\w+|\S", masked(text)[0].lower()), near[1].lower()
+    before = words[words.index(word) - 1] if word in words[1:] else ""
+    typos = [
+        each for each in (word, before) if each not in _COMMON and difflib.get_close_matches(each, _COMMON, 1, 0.75)
+    ]
+    certain = words.count("(") != words.count(")") or re.search(r", (from|where|\))(?!\w)", " ".join(words))
+    if certain or (typos and not {*typos} & _RARE):
+        return ""
+    return f'k8slab: the syntax at or near "{near[1]}" is not simulated, or is a syntax error'
 
 
 def closing(text: str, at: int) -> int:

@@ -7,7 +7,8 @@ import re
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any, TypeAlias
 
-from k8slab.apps.sql.engine import Engine, SqlError
+from k8slab.apps.sql.columns import Kind, of_column
+from k8slab.apps.sql.engine import Engine
 from k8slab.apps.sql.routine_parser import read
 from k8slab.apps.sql.routines import Call, Raised, Rows, Values
 from k8slab.apps.sql.statements import outside_quotes, parts
@@ -24,8 +25,6 @@ DIRECT = re.compile(
     r"\s*(select|insert|update|delete|replace|with|values)\b(?!.*\b(?:pg_|information_schema))", re.I | re.S
 )
 """Statements on tables alone; others are the server's own."""
-SUM = re.compile(r"select [\d\s+*<>=()-]+")
-"""What loops count with: it is the same everywhere."""
 FIRED = "fired_"
 """The function with which a trigger calls its routine."""
 TRIGGER = (
@@ -107,11 +106,7 @@ class Workplace:
             return reply.get("columns", []), reply.get("rows", [])
         if self.engine is None:
             self.engine = self.talk.engine(None)
-        prepared = text if SUM.fullmatch(text) else self.talk.prepared(text)
-        try:
-            result = self.engine.run(prepared)
-        except SqlError as error:
-            raise self.talk.refusal(error, text, prepared, self.engine) from None
+        result = self.talk.execute(self.engine, text)
         if result.columns is None:
             self.changed = result.changed
         return result.columns or [], result.rows
@@ -127,7 +122,7 @@ class Workplace:
 def called(talk: Talk, body: str, values: Values, engine: Engine | None = None) -> tuple[Any, Call]:
     """Run a routine; returns its value, and the call with all that it has said and changed. Raises Refusal."""
     place = Workplace(talk, engine)
-    call = Call(place.run, values, talk.errors)
+    call = Call(place.run, values, talk.errors, talk.budget)
     try:
         return call.all(read(body)), call
     except Raised as raised:
@@ -143,6 +138,10 @@ def attach(talk: Talk, engine: Engine) -> None:
         return
     for name, routine in known(talk, "function").items():
         engine.define(name, _function(talk, engine, routine))
+        engine.routines.add(name)
+    for name, own in known(talk, "type").items():
+        kind = of_column(own["body"]) if own["body"] else Kind("domain")
+        engine.types[name] = engine.types[f"public.{name}"] = kind._replace(type=name)
     if triggers := known(talk, "trigger"):
         engine.define(FIRED, _Triggers(talk, engine, triggers).fire)
 
@@ -157,10 +156,15 @@ def named(talk: Talk, text: str) -> str:
 
 
 def _function(talk: Talk, engine: Engine, routine: Routine) -> Callable[..., Any]:
-    names = [name.lower() for _, name, _ in arguments(routine["arguments"])]
+    declared = arguments(routine["arguments"])
 
     def answer(*given: Any) -> Any:
-        values = dict(zip(names, given, strict=False))
+        values = {
+            name.lower(): float(value)
+            if isinstance(value, int) and of_column(kind).name in ("numeric", "float")
+            else value
+            for (_, name, kind), value in zip(declared, given, strict=False)
+        }
         values |= {f"${at}": value for at, value in enumerate(given, 1)}
         with engine.inner():
             value, call = called(talk, routine["body"], values, engine)
@@ -175,7 +179,7 @@ class _Triggers:
 
     def __init__(self, talk: Talk, engine: Engine, triggers: dict[str, Routine]) -> None:
         self.talk, self.engine, self.triggers = talk, engine, triggers
-        self.functions, self.quiet = known(talk, "function"), False
+        self.functions = known(talk, "function")
         there = engine.tables(engine.names[0]) if engine.names else []
         for name, trigger in triggers.items():
             if trigger["table"] in there:
@@ -197,7 +201,7 @@ class _Triggers:
 
     def fire(self, name: str, event: str, key: int, new: str | None, old: str | None) -> None:
         """What a trigger does for a row."""
-        if self.quiet:
+        if self.engine.quiet:
             return
         trigger = self.triggers[name]
         given, before = json.loads(new or "{}"), json.loads(old or "{}")
@@ -209,7 +213,7 @@ class _Triggers:
             _, call = called(self.talk, function["body"] if function else trigger["body"], values, self.engine)
             changed = {each: value for each in given if (value := call.values[f"new.{each.lower()}"]) != given[each]}
             if trigger["when"] == "BEFORE" and changed:
-                self.quiet = True
+                self.engine.quiet = True
                 sets = ", ".join(f'"{each}" = ?' for each in changed)
                 self.engine.look(f'update "{trigger["table"]}" set {sets} where rowid = ?', *changed.values(), key)
-                self.quiet = False
+                self.engine.quiet = False

@@ -49,6 +49,7 @@ def git(shell: Shell, argv: Argv) -> int:
         shell.complain(f"fatal: unable to access '{words[0]}/': Could not resolve host: {host}")
         return 128
     shell.sleep(2 * SECOND)
+    shell.complain("k8slab: the repository's content is not simulated: README.md and index.html are invented")
     for place in (folder, f"{folder}/.git"):
         if not shell.files.is_directory(place):
             shell.store(f"{place}/", "")

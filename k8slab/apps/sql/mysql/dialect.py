@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+import math
 import re
 from collections.abc import Callable
-from datetime import datetime
+from datetime import UTC, datetime
 from typing import Any
 
-from k8slab.apps.sql.functions import COMMON, matches, moment, part, shifted, told
-from k8slab.apps.sql.statements import closing, masked, parts, unmasked
+from k8slab.apps.sql.functions import COMMON, cast, matches, moment, part, shifted, told
+from k8slab.apps.sql.statements import masked, parts, unmasked
 
 UNIT = r"(microsecond|second|minute|hour|day|week|month|quarter|year)"
 CODES = {
@@ -29,8 +30,7 @@ RULES = (
     (r"\binsert\s+ignore\b", "insert or ignore"), (r"\breplace\s+into\b", "insert or replace into"),
     (r"^(\s*(?:insert|replace)\b[^«]*?)\bvalue\s*\(", r"\1values ("),
     (r"\btruncate\s+(?:table\s+)?(\S+)\s*$", r"delete from \1"),
-    (r"\blimit\s+(\d+)\s*,\s*(\d+)", r"limit \2 offset \1"), (r"(?<!\*)/(?!\*)", " * 1.0 / "),
-    (r"\b(\w+|\))\s+div\s+", r"\1 / "),
+    (r"\blimit\s+(\d+)\s*,\s*(\d+)", r"limit \2 offset \1"),
     (r"(?<![\w@])(current_user|curdate|curtime|localtime|utc_timestamp)(?!\w|\s*\()", r"\1()"),
     (r"\brlike\b", "regexp"), (r"<=>", " is "), (r"\s*&&\s*", " and "), (r"\bfrom\s+dual\b", ""),
     (r"\s+for\s+update\b|\s+lock\s+in\s+share\s+mode\b", ""), (r"\bsql_calc_found_rows\b", ""),
@@ -45,7 +45,7 @@ def from_mysql(text: str) -> str:
     plain, held = masked(text)
     if re.match(r"\s*(create\s+(?:temporary\s+)?table\b(?!.*\bselect\b)|alter\s+table\b)", plain, re.I | re.DOTALL):
         return text  # `tables` knows what columns are
-    plain = _grouped(_rolled(_updating(_setting(plain))))
+    plain = _rolled(_updating(_setting(plain)))
     for pattern, by in RULES:
         plain = re.sub(pattern, by, plain, flags=re.IGNORECASE)
     return re.sub(r'drop index "`?(\w+)`?\.`?(\w+)`?"', r'drop index "\1.\2"', unmasked(plain, held))
@@ -77,7 +77,7 @@ def _rolled(plain: str) -> str:
 def _total(item: str, groups: list[str]) -> str:
     """A column of the row that sums up some groups, whose own values are NULL there."""
     text, _, title = re.sub(r"\s+as\s+", "\0", item, flags=re.IGNORECASE).partition("\0")
-    if re.search(r"\b(?:count|sum|avg|min|max|group_concat)\s*\(", text, re.IGNORECASE):
+    if re.search(r"\b(?:count|sum|avg|min|max|joined_)\s*\(", text, re.IGNORECASE):
         return item
     made = text
     for each in groups:
@@ -104,19 +104,6 @@ def _updating(plain: str) -> str:
     head = plain[: found.start()]
     test = " where true" if re.search(r"select", head, re.IGNORECASE) else ""  # without it SQLite reads a join
     return f"{head}{test} on conflict do update set {changes}"
-
-
-def _grouped(plain: str) -> str:
-    """`GROUP_CONCAT(DISTINCT a ORDER BY b SEPARATOR ', ')`, which SQLite joins in the order of its rows."""
-    at = 0
-    while found := re.compile(r"\bgroup_concat\s*\(", re.IGNORECASE).search(plain, at):
-        end = closing(plain, found.end() - 1)
-        inner = re.fullmatch(
-            r"(.*?)(?:\s+order\s+by\s+.*?)?(?:\s+separator\s+(«\d+»))?", plain[found.end() : end], re.I | re.DOTALL
-        )
-        made = f"group_concat({inner[1]}{', ' + inner[2] if inner[2] else ''}" if inner else plain[found.start() : end]
-        plain, at = plain[: found.start()] + made + plain[end:], found.start() + len(made)
-    return plain
 
 
 def formatted(when: Any, form: Any) -> str | None:
@@ -147,17 +134,32 @@ def difference(unit: Any, earlier: Any, later: Any) -> int | None:
     return int((last - first).total_seconds() / seconds)
 
 
+def _moved(start: Any, sign: str, span: Any) -> str | None:
+    """`DATE_ADD`: a date stays a date unless a time is added."""
+    found = shifted(start, sign, span)
+    return found[:10] if found and len(start) == 10 and re.search("day|week|month|year", span.lower()) else found
+
+
+def _strict(function: Callable[..., Any]) -> Callable[..., Any]:
+    """Return a function that gives NULL if any argument is NULL."""
+    return lambda *values: None if None in values else function(*values)
+
+
 def _field(name: str) -> Callable[[Any], Any]:
     return lambda when: part(name, when)
 
 
 FUNCTIONS: dict[str, Callable[..., Any]] = {
-    **COMMON, "shifted": shifted, "date_part": part, "date_format": formatted, "timestampdiff": difference,
+    **COMMON, "shifted": _moved, "cast_": cast, "concat": _strict(lambda *values: "".join(map(str, values))),
+    "greatest": _strict(max), "least": _strict(min), "length": _strict(lambda text: len(text if isinstance(text, bytes) else str(text).encode())),
+    "log": _strict(lambda *values: math.log(*values[::-1]) if min(values) > 0 else None), "instr": _strict(lambda text, word: str(text).lower().find(str(word).lower()) + 1),
+    "mod": _strict(math.fmod),
+    "date_part": part, "date_format": formatted, "timestampdiff": difference,
     "regexp": matches(True),
     **{name: _field(name) for name in ("year", "month", "hour", "minute", "second", "quarter")},
     "dayofmonth": _field("day"), "day": _field("day"), "dayofweek": lambda when: int(part("dow", when) or 0) + 1,
-    "datediff": lambda later, earlier: difference("day", str(earlier)[:10], str(later)[:10]),
-    "from_unixtime": lambda seconds: told(datetime.fromtimestamp(float(seconds))), "sleep": lambda _: 0,
+    "datediff": _strict(lambda later, earlier: difference("day", str(earlier)[:10], str(later)[:10])),
+    "from_unixtime": lambda seconds: told(datetime.fromtimestamp(float(seconds), UTC)), "sleep": lambda _: 0,
     "benchmark": lambda *_: 0, "field": lambda word, *words: words.index(word) + 1 if word in words else 0,
     "dayname": lambda when: formatted(when, "%W"), "monthname": lambda when: formatted(when, "%M"),
     "concat_ws": lambda mark, *values: str(mark).join(str(each) for each in values if each is not None),

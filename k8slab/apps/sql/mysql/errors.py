@@ -5,8 +5,9 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
-from k8slab.apps.sql.engine import Engine
+from k8slab.apps.sql.engine import Engine, Rejected, SqlError
 from k8slab.apps.sql.mysql.server import Refusal
+from k8slab.apps.sql.statements import doubt
 from k8slab.apps.sql.tables import bare
 
 if TYPE_CHECKING:
@@ -20,16 +21,20 @@ def misread(talk: Talk, near: str) -> Refusal:
     return Refusal(1064, "42000", f"You have an error in your SQL syntax; {manual} '{near[:80]}' at line 1")
 
 
-def explained(said: str, text: str, prepared: str, talk: Talk, engine: Engine) -> Refusal:
+def explained(error: SqlError, text: str, talk: Talk, engine: Engine) -> Refusal:
     """What MySQL says.
 
     Args:
-        said: by SQLite.
+        error: of SQLite or of the checks before it.
         text: the statement.
-        prepared: the statement for SQLite.
         talk: with the server.
         engine: the databases.
     """
+    said, prepared = str(error), engine.last
+    if isinstance(error, Rejected):
+        return Refusal(error.code, error.state, said)
+    if unknown := doubt(said, text):
+        return Refusal(1235, "42000", unknown)
     full = re.sub(r"^main\.", "", said.rpartition(": ")[2])
     name = full.rpartition(".")[2]
     if found := re.match(r'near "(.*?)": syntax error|incomplete input', said):
@@ -72,15 +77,11 @@ def explained(said: str, text: str, prepared: str, talk: Talk, engine: Engine) -
         return Refusal(1050, "42S01", f"Table '{found[1] or found[2]}' already exists")
     if "values for" in said or "values were supplied" in said:
         return Refusal(1136, "21S01", "Column count doesn't match value count at row 1")
-    if said.startswith("no such function"):
-        return Refusal(1305, "42000", f"FUNCTION {talk.db}.{name} does not exist")
     if said == "datatype mismatch" and (value := re.search(r"values\s*\(\s*'([^']*)'", prepared, re.IGNORECASE)):
         keys = [each.name for each in engine.columns(engine.names[0], _table(text)) if each.key]
         return Refusal(1366, "HY000", f"Incorrect integer value: '{value[1]}' for column '{''.join(keys)}' at row 1")
-    if said == "interrupted":
-        return Refusal(3024, "HY000", "Query execution was interrupted, maximum statement execution time exceeded")
     if "full" in said:
-        return Refusal(1114, "HY000", "The table is full")
+        return Refusal(1114, "HY000", "The table is full (k8slab: a database of more than 2 MB is not simulated)")
     return Refusal(1105, "HY000", f"k8slab: this lab's MySQL cannot do this: {said}")
 
 
@@ -119,5 +120,7 @@ def _unlinked(text: str, prepared: str, talk: Talk, engine: Engine) -> Refusal:
     rule = f"FOREIGN KEY ({own}) REFERENCES `{link.table}` ({theirs}){more}"
     rule = f"(`{schema}`.`{other}`, CONSTRAINT `{other}_ibfk_{at}` {rule})"
     if other == table:
+        if engine.without_rules(prepared, table):
+            talk.keep(engine)  # The rejected row has used up its AUTO_INCREMENT value.
         return Refusal(1452, "23000", f"Cannot add or update a child row: a foreign key constraint fails {rule}")
     return Refusal(1451, "23000", f"Cannot delete or update a parent row: a foreign key constraint fails {rule}")

@@ -9,19 +9,20 @@ from dataclasses import dataclass
 from typing import Any
 
 from k8slab.apps.common import init_scripts
-from k8slab.apps.sql import stored_routines
-from k8slab.apps.sql.columns import NUMBERS, Item, Kind, typed
+from k8slab.apps.sql import operators, stored_routines
+from k8slab.apps.sql.columns import NUMBERS, Item, Kind
 from k8slab.apps.sql.engine import CHANGING, Engine, Result, SqlError, identifiers
-from k8slab.apps.sql.functions import neat
+from k8slab.apps.sql.functions import neat, rounded
 from k8slab.apps.sql.mysql import information_schema, replication, variables
 from k8slab.apps.sql.mysql.accounts import ACCOUNTS, admitted, visible
 from k8slab.apps.sql.mysql.dialect import FUNCTIONS, from_mysql
 from k8slab.apps.sql.mysql.information_schema import SYSTEM
 from k8slab.apps.sql.mysql.privileges import permit
 from k8slab.apps.sql.routines import Raised
+from k8slab.apps.sql.select_statements import execute, typed
 from k8slab.apps.sql.statements import plain_quotes, touched
 from k8slab.apps.sql.transactions import Session
-from k8slab.apps.sql.type_checks import misfit
+from k8slab.runtime.budget import OverBudget
 from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Site
 
 FOLDER = "/var/lib/mysql"
@@ -96,6 +97,7 @@ class Talk(Session):
     def __init__(self, server: MySQL, request: HTTPRequest, site: Site) -> None:
         self.server: MySQL = server
         self.request, self.site = request, site
+        self.budget = site.budget
         self.uuid = identifiers(site)
         self.asked: dict[str, Any] = json.loads(request.body)
         self.db: str = self.asked.get("db") or ""
@@ -111,6 +113,10 @@ class Talk(Session):
             if ACCOUNTS not in self.files and (failure := self._begin()):
                 return init_scripts.given_up(failure, 1, self)
             reply = self._answer()
+        except OverBudget as error:
+            if ACCOUNTS not in self.site.files:
+                raise  # A half-initialised data directory must not be kept.
+            reply, self.writes = {"error": [1317, "70100", str(error)]}, self.changes
         except Refusal as refusal:
             reply = {"error": [refusal.code, refusal.state, refusal.text]}
             if self.server.maria and refusal.code == 1045 and "opening" not in self.asked:
@@ -262,7 +268,8 @@ class Talk(Session):
             "last_insert_id": lambda *_: self.asked.get("inserted", 0),
         }  # fmt: skip
         try:
-            engine = Engine(kept, self.site.wall, functions, mysql=True)
+            engine = Engine(kept, self.site.wall, functions, mysql=True, budget=self.budget)
+            operators.define(engine)
         except SqlError as error:
             raise Refusal(1033, "HY000", f"Incorrect information in file: '{self.db}' ({error})") from None
         if str(self.asked.get("set", {}).get("foreign_key_checks", "ON")).upper() in ("0", "OFF"):
@@ -297,17 +304,12 @@ class Talk(Session):
         try:
             self._spelt(engine, text)
             information_schema.add(self, engine, prepared)
-            result = engine.run(prepared)
-            if (wrong := misfit(engine, prepared)) and "STRICT" in self.settings["sql_mode"]:
-                where = f"for column '{wrong.column}' at row 1"
-                if wrong.long:
-                    raise Refusal(1406, "22001", f"Data too long {where}")
-                raise Refusal(1366, "HY000", f"Incorrect integer value: '{wrong.value}' {where}")
+            result = execute(engine, plain_quotes(text, True), from_mysql, True, self.settings["sql_mode"])
             if CHANGING.match(prepared):
                 self.keep(engine)
             return self._reply(text, result, engine)
         except SqlError as error:
-            raise explained(str(error), text, prepared, self, engine) from None
+            raise explained(error, text, self, engine) from None
         finally:
             engine.close()
 
@@ -331,16 +333,15 @@ class Talk(Session):
         """Where the database's routines and triggers are."""
         return f"{FOLDER}/mysql/routines/{self.db}.json"
 
-    @staticmethod
-    def prepared(text: str) -> str:
-        """A statement for SQLite."""
-        return from_mysql(plain_quotes(text, True))
-
-    def refusal(self, error: SqlError, text: str, prepared: str, engine: Engine) -> Refusal:
-        """What the server says of an error."""
+    def execute(self, engine: Engine, text: str) -> Result:
+        """Run a statement of a routine. Raises Refusal."""
         from k8slab.apps.sql.mysql.errors import explained
 
-        return explained(str(error), text, prepared, self, engine)
+        mode = engine.cache.get("mode") or engine.cache.setdefault("mode", self.settings["sql_mode"])
+        try:
+            return execute(engine, plain_quotes(text, True), from_mysql, False, mode)
+        except SqlError as error:
+            raise explained(error, text, self, engine) from None
 
     @staticmethod
     def raised(text: str) -> Refusal:
@@ -360,11 +361,7 @@ class Talk(Session):
             first = inserted - result.changed + 1 if inserted else 0
             return {"changed": result.changed, "verb": verb, **({"inserted": first} if first else {})}
         there = engine.every_column()
-        columns, kinds = typed(text, result.columns, there)
-        kinds = [
-            Kind("ratio") if of.name == "integer" and "/" in each.text else of
-            for each, of in zip(columns, kinds, strict=True)
-        ]
+        columns, kinds = typed(engine, text, result.columns)
         rows = [[_shown(value, each) for value, each in zip(row, kinds, strict=True)] for row in result.rows]
         numeric = [
             each.name in (*NUMBERS, "boolean") or (not each.name and _numbers([row[at] for row in result.rows]))
@@ -425,9 +422,9 @@ def _shown(value: Any, of: Kind) -> Any:
         return None
     if isinstance(value, int | float):
         if of.name == "ratio":
-            return f"{value:.{of.digits + 4}f}"
+            return f"{rounded(value, of.digits + 4):.{of.digits + 4}f}"
         if of.name == "numeric" and of.digits >= 0:
-            return f"{value:.{of.digits}f}"
+            return f"{rounded(value, of.digits):.{of.digits}f}"
         return str(int(value)) if value == int(value) and abs(value) < 1e15 else repr(value)
     text = value.decode("utf-8", "replace") if isinstance(value, bytes) else str(value)
     return neat(text) if of.name in ("json", "jsonb") else text

@@ -14,7 +14,7 @@ from k8slab.apps.sql.postgres.parameters import measured, written
 from k8slab.apps.sql.postgres.privileges import Privileges
 from k8slab.apps.sql.postgres.server import LAYOUT, Refusal
 from k8slab.apps.sql.postgres.table_statements import copied, dropped, from_file, numbered, owned, planned, truncated
-from k8slab.apps.sql.statements import parts
+from k8slab.apps.sql.statements import masked, parts
 from k8slab.apps.sql.tables import bare
 
 if TYPE_CHECKING:
@@ -291,6 +291,26 @@ def _end(talk: Talk, found: Found) -> Reply:
     return {"tag": "COMMIT" if keep and not failed else "ROLLBACK"}
 
 
+def _type(talk: Talk, found: Found) -> Reply:
+    """Keep the labels of an enum, or the base type of a domain without constraints."""
+    verb, name, rest = found[1], stored_routines.plain_name(found[3]), found[4].strip()
+    body = stored_routines.known(talk, "type").get(name, {}).get("body", "")
+    if added := re.fullmatch(r"add\s+value\s+(?:if\s+not\s+exists\s+)?('[^']*')", rest):
+        body = body if added[1] in body else f"{body[:-1]}, {added[1]})"
+    elif verb == "create":
+        body = "" if re.search(r"\b(check|not\s+null|default)\b", masked(rest)[0]) else re.sub(r"^as\s+|\n", "", rest)
+    elif verb == "alter" and not rest.startswith("owner"):
+        raise Refusal(f"ERROR:  k8slab: this form of ALTER {found[2].upper()} is not simulated")
+    stored_routines.keep(talk, "type", name, None if verb == "drop" or body.startswith(",") else {"body": body})
+    return {"tag": f"{verb} {found[2]}".upper()}
+
+
+def _ignored(talk: Talk, found: Found) -> Reply:
+    """Accept a statement, so that init scripts go on, and say that it has no effect."""
+    reply = _fine(talk, found)
+    return {**reply, "notice": f"WARNING:  k8slab: {reply['tag']} is not simulated and has no effect"}
+
+
 def _fine(talk: Talk, found: Found) -> Reply:
     """What changes nothing that one could see."""
     return {"tag": re.sub(r"\s+", " ", found[1].upper()).replace("OR REPLACE ", "")}
@@ -345,6 +365,9 @@ OWN: tuple[tuple[str, Callable[[Talk, Found], Reply]], ...] = (
     (stored_routines.ROUTINE, routines.create),
     (stored_routines.DROPPED, routines.drop),
     (r"call\s+([\w.\"]+)\s*\((.*)\)", routines.call),
+    (r"(create|alter|drop)\s+(type|domain)\s+(?:if\s+exists\s+)?([\w.\"]+)(.*)", _type),
+    (r"(create\s+(?:or\s+replace\s+)?(?:aggregate|cast|operator|policy|subscription|rule|foreign\s+table))\b.*", _ignored),
+    (r"(alter\s+sequence)\b.*\b(?:restart|increment)\b.*", _ignored),
     (rf"((?:create\s+(?:or\s+replace\s+)?|alter\s+|drop\s+)(?:{_KINDS}))\b.*", _fine),
     (r"(alter\s+(?:index|view|materialized\s+view|extension|schema))\b.*", _fine),
     (r"(comment|reset|set|vacuum|analyze|reindex|cluster|checkpoint|discard\s+all|listen|notify|unlisten|lock\s+table|"

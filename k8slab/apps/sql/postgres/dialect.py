@@ -8,26 +8,15 @@ from k8slab.apps.sql.statements import closing, masked, unmasked
 
 _SERIES = r"generate_series\s*\(\s*(-?\d+)\s*,\s*(-?\d+)\s*\)"
 _ALIAS = r"(?:\s+(?:as\s+)?(?!where\b|order\b|limit\b|group\b|join\b|on\b)([a-z_]\w*)(?:\s*\(\s*(\w+)\s*\))?)?"
-_OPERAND = r"((?:[\w.]+\s*)?(?:\([^()]*\)|\((?:[^()]|\([^()]*\))*\))|[\w.]+|«\d+»)"
 _TYPE = re.compile(
     r"::\s*([a-z_]\w*(?:\s+(?:varying|precision|with(?:out)?\s+time\s+zone))?(?:\s*\(\s*\d+\s*(?:,\s*\d+\s*)?\))?(?:\[\])?)",
     re.IGNORECASE,
 )
 RULES = (
-    (r"(«\d+»)\s*::\s*interval\b", r"interval \1"),
-    (
-        r"(\bcurrent_date\b(?:\(\))?|\bdate\s+«\d+»|«\d+»::date|now\(\)::date)\s*([-+])\s*(\d+|[a-z]\w*)\b(?!\s*[(.«])",
-        r"days_(\1, '\2', \3)",
-    ),
     (r"\b(?:date|timestamp|timestamptz|time)\s+(«\d+»)", r"\1"),
     (r"(«\d+»|\b[\w.]+)(?:::jsonb?)?\s*#>>?\s*(«\d+»)", r"path_(\1, \2)"),
     (r"\s+at\s+time\s+zone\s+«\d+»", ""),
-    (_OPERAND + r"(?:::\w+)?\s*([-+])\s*interval\s+(«\d+»)", r"shifted(\1, '\2', \3)"),
     (r"\binterval\s+(«\d+»)", r"\1"),
-    (
-        r"\b(now\(\)|current_timestamp|clock_timestamp\(\)|localtimestamp)\s*-\s*([a-z_][\w.]*(?:\(\))?)",
-        r"elapsed(\1, \2)",
-    ),
     (r"\bextract\s*\(\s*(\w+)\s+from\s+", r"date_part('\1', "),
     (r"\bposition\s*\(\s*(\S+)\s+in\s+([^()]+)\)", r"strpos(\2, \1)"),
     (r"\bsubstring\s*\(([^()]*?)\s+from\s+(\d+)(?:\s+for\s+(\d+))?\)", r"substr(\1, \2, coalesce(\3, 999999))"),
@@ -55,7 +44,7 @@ RULES = (
 
 MAX_ARRAYS = 4
 """So many `unnest` a statement may have."""
-FIRST = 7
+FIRST = 4
 """So many rules come before casts are looked at."""
 
 
@@ -77,7 +66,7 @@ def from_postgres(text: str) -> str:
     plain = _series(casts(plain))
     for pattern, by in RULES[FIRST:]:
         plain = re.sub(pattern, by, plain, flags=re.IGNORECASE)
-    return unmasked(_unordered(_unnested(plain)), held)
+    return unmasked(_unnested(plain), held)
 
 
 def _unnested(plain: str) -> str:
@@ -109,15 +98,6 @@ def _unnested(plain: str) -> str:
             if place
             else f"{head}{rest} from {rows} {name}"
         )
-    return plain
-
-
-def _unordered(plain: str) -> str:
-    """Aggregates without `ORDER BY`, which SQLite does not know there."""
-    at = 0
-    while found := re.compile(r"\bgroup_concat\s*\(", re.IGNORECASE).search(plain, at):
-        at, end = found.end(), closing(plain, found.end() - 1)
-        plain = plain[:at] + re.sub(r"\s+order\s+by\s+.*", "", plain[at:end], flags=re.I | re.DOTALL) + plain[end:]
     return plain
 
 
@@ -167,7 +147,7 @@ def _series(text: str) -> str:
 def _numbers(column: str, first: str, last: str) -> str:
     """A table of numbers."""
     return (
-        f"(with recursive numbers({column}) as (select {first} union all select {column} + 1 from numbers where "
+        f"(with recursive numbers({column}) as (select {first} where {first} <= {last} union all select {column} + 1 from numbers where "
         f"{column} < {last}) select {column} from numbers)"
     )
 

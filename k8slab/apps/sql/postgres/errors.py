@@ -6,7 +6,8 @@ import re
 from typing import Any
 
 from k8slab.apps.sql.columns import Kind, of_column, shown
-from k8slab.apps.sql.engine import Column, Engine
+from k8slab.apps.sql.engine import Column, Engine, Rejected, SqlError
+from k8slab.apps.sql.statements import doubt
 
 SHOWN, MARGIN = 60, 10
 """Characters of a statement's line that an error shows, and how far from their end the mistake is kept."""
@@ -34,19 +35,23 @@ def pointed(text: str, word: str, start: int = 0) -> str:
     return f"\n{head}{shown}\n{'':{len(head) + place}}^"
 
 
-def explained(said: str, text: str, source: str, prepared: str, engine: Engine) -> str:
+def explained(error: SqlError, text: str, source: str, engine: Engine) -> str:
     """What PostgreSQL says.
 
     Args:
-        said: by SQLite.
+        error: of SQLite or of the checks before it.
         text: the statement.
         source: all that was sent with it.
-        prepared: the statement for SQLite.
         engine: the databases.
     """
+    said, prepared = str(error), engine.last
     full = said.rpartition(": ")[2]
     name, start = full.rpartition(".")[2], max(source.lower().find(text.lower()), 0)
     verb = text.split()[0].lower()
+    if isinstance(error, Rejected):
+        return f"ERROR:  {said}" + (pointed(source, error.word, start) if error.word else "")
+    if unknown := doubt(said, text):
+        return f"ERROR:  {unknown}"
     if found := re.match(r'near "(.*?)": syntax error', said):
         word = re.sub(r"^cast_$|^shifted$", "(", found[1])
         call = re.search(rf"\b(\w+)\.{re.escape(word)}\s*\(", source[start:]) if word.isidentifier() else None
@@ -73,8 +78,6 @@ def explained(said: str, text: str, source: str, prepared: str, engine: Engine) 
         written = full if "." in full and full in text else name
         shown = written if "." in written else f'"{written}"'
         return f"ERROR:  column {shown} does not exist" + pointed(source, shown if shown in source else written, start)
-    if said.startswith("no such function"):
-        return f"ERROR:  function {name}() does not exist" + pointed(source, name, start)
     if said.startswith(("UNIQUE", "NOT NULL", "CHECK", "FOREIGN")):
         return _violated(said, text, prepared, engine)
     if found := re.match(r'(?:table|view|index) "?([^"\s]+)"? already exists|there is already .* named (\S+)', said):
@@ -94,8 +97,6 @@ def explained(said: str, text: str, source: str, prepared: str, engine: Engine) 
             return said + pointed(source, f"'{number[1]}'", start)
         if sequence := re.search(r"\b(?:nextval|currval)\s*\(\s*'([^']*)'", text, re.IGNORECASE):
             return f'ERROR:  relation "{sequence[1]}" does not exist' + pointed(source, f"'{sequence[1]}'", start)
-    if said == "interrupted":
-        return "ERROR:  canceling statement due to statement timeout"
     return f"ERROR:  k8slab: this lab's PostgreSQL cannot do this: {said}"
 
 

@@ -70,7 +70,7 @@ def _filled(shell: Shell, options: Options, scale: int) -> int:
     shell.complain(
         f"{scale * SCALE} of {scale * SCALE} tuples (100%) done (elapsed {scale / 8:.2f} s, remaining 0.00 s)"
     )
-    shell.complain(f"k8slab: this lab's PostgreSQL keeps the first {kept} of these accounts")
+    shell.complain(f"k8slab: this lab's PostgreSQL keeps the first {kept} of these accounts; the times are invented")
     shell.complain("vacuuming...\ncreating primary keys...")
     for name, key in (("branches", "bid"), ("tellers", "tid"), ("accounts", "aid")):
         reached(shell, "pgbench", options, sql=f"alter table pgbench_{name} add primary key ({key})")
@@ -104,6 +104,7 @@ def _measured(shell: Shell, order: Order, scale: int) -> int:
     version = shell.vars.get("PG_VERSION", "18.1")
     about = version.partition("-")[0] + (f" (Debian {version})" if "-" in version else "")
     count = f"duration: {seconds} s" if seconds else f"number of transactions per client: {each}"
+    shell.complain("k8slab: the load is not simulated: the latency and tps below are invented, not measured")
     shell.write(
         f"pgbench ({about})\ntransaction type: {kind}\nscaling factor: {scale}\nquery mode: simple\n"
         f"number of clients: {clients}\nnumber of threads: {order.value('j', '1')}\n"

@@ -10,20 +10,21 @@ from typing import Any
 
 from k8slab.apps.common import init_scripts
 from k8slab.apps.common.bitnami import MAKER
-from k8slab.apps.sql import stored_routines
-from k8slab.apps.sql.columns import NUMBERS, Item, is_test, shown, typed
-from k8slab.apps.sql.engine import CHANGING, Engine, Result, SqlError, identifiers
+from k8slab.apps.sql import operators, stored_routines
+from k8slab.apps.sql.columns import NUMBERS, Item, is_test, shown
+from k8slab.apps.sql.engine import CHANGING, Engine, Rejected, Result, SqlError, identifiers
 from k8slab.apps.sql.functions import POSTGRES
 from k8slab.apps.sql.postgres import archiving, catalogs, dump_statements, hba, psql_listings, sequences, standby
 from k8slab.apps.sql.postgres import roles as known_roles
 from k8slab.apps.sql.postgres.dialect import from_postgres
-from k8slab.apps.sql.postgres.errors import explained, pointed
+from k8slab.apps.sql.postgres.errors import explained
 from k8slab.apps.sql.postgres.parameters import Parameter, of_command, settings
 from k8slab.apps.sql.postgres.privileges import Privileges
 from k8slab.apps.sql.routines import Raised
+from k8slab.apps.sql.select_statements import execute, typed
 from k8slab.apps.sql.statements import folded, masked, plain_quotes
 from k8slab.apps.sql.transactions import Session
-from k8slab.apps.sql.type_checks import misfit
+from k8slab.runtime.budget import OverBudget
 from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Site
 from k8slab.sim.timestamps import rfc3339_micro
 
@@ -82,6 +83,7 @@ class Talk(Session):
     def __init__(self, server: Postgres, request: HTTPRequest, site: Site) -> None:
         self.server, self.request = server, request
         self.site: Site = site
+        self.budget = site.budget
         self.uuid = identifiers(site)
         self.asked: dict[str, Any] = json.loads(request.body)
         super().__init__(site, self.asked.get("session", 0))
@@ -120,6 +122,10 @@ class Talk(Session):
                 reply = {"superuser": self.superuser}
         except Refusal as refusal:
             reply = {"error": refusal.text, "fatal": refusal.fatal}
+        except OverBudget as error:
+            if self.roles_path not in self.site.files:
+                raise  # A half-initialised data directory must not be kept.
+            reply, self.writes = {"error": f"ERROR:  {error}", "fatal": False}, self.changes
         reply["session"] = self.asked.get("session") or self.site.served + 1
         log = self._logged(reply)
         files = self.settled("error" in reply)
@@ -258,30 +264,24 @@ class Talk(Session):
 
     def on_tables(self, text: str) -> dict[str, Any]:
         """Run a statement on the tables. Raises Refusal."""
-        prepared = stored_routines.named(self, from_postgres(plain_quotes(sequences.beside_key(self, text), False)))
-        engine = self.engine(prepared)
+        plain = plain_quotes(sequences.beside_key(self, text), False)
+        engine = self.engine(plain)
         try:
-            if re.search(r"/\s*0+(?![\d.])", prepared):
-                raise Refusal("ERROR:  division by zero")
             if text.startswith("create table") and re.search(r"\sauto_increment\b", masked(text)[0]):
-                raise SqlError('near "auto_increment": syntax error')
+                raise Rejected('syntax error at or near "auto_increment"', "auto_increment")
             if notice := _there(engine, text):
                 return {"tag": _tag(text), "notice": notice}
-            catalogs.add(self, engine, prepared)
-            result = engine.run(prepared)
-            if wrong := misfit(engine, text):
-                said = f'invalid input syntax for type {wrong.type}: "{wrong.value}"'
-                said += pointed(self.asked.get("source") or text, f"'{wrong.value}'")
-                raise Refusal("ERROR:  " + (f"value too long for type {wrong.type}" if wrong.long else said))
-            if CHANGING.match(prepared) or re.match(
-                r"\s*with\b.*\b(insert|update|delete)\b", prepared, re.I | re.DOTALL
-            ):
+            catalogs.add(self, engine, plain)
+            result = execute(
+                engine, plain, lambda own: stored_routines.named(self, from_postgres(own)), "source" in self.asked, ""
+            )
+            if CHANGING.match(plain) or re.match(r"\s*with\b.*\b(insert|update|delete)\b", plain, re.I | re.DOTALL):
                 self.keep(engine)
             return self._reply(text, result, engine)
         except SqlError as error:
             before = {name: engine.dump(name) for name in engine.names[:1]}
             source = self.asked.get("source") or text
-            said = explained(str(error), text, source, prepared, engine)
+            said = explained(error, text, source, engine)
             if not self.begun and before[engine.names[0]] != engine.dump(engine.names[0]):
                 self.keep(engine)  # numbers that no row has got
             raise Refusal(said) from None
@@ -296,13 +296,12 @@ class Talk(Session):
         """Where the database's functions and triggers are."""
         return f"{self.folder}/global/routines/{self.db}"
 
-    def prepared(self, text: str) -> str:
-        """A statement for SQLite."""
-        return from_postgres(plain_quotes(folded(text), False))
-
-    def refusal(self, error: SqlError, text: str, prepared: str, engine: Engine) -> Refusal:
-        """What the server says of an error."""
-        return Refusal(explained(str(error), text, text, prepared, engine))
+    def execute(self, engine: Engine, text: str) -> Result:
+        """Run a statement of a routine. Raises Refusal."""
+        try:
+            return execute(engine, plain_quotes(folded(text), False), from_postgres, False, "")
+        except SqlError as error:
+            raise Refusal(explained(error, text, text, engine)) from None
 
     def raised(self, text: str) -> Refusal:
         """What it says where a routine refuses."""
@@ -332,7 +331,8 @@ class Talk(Session):
         ][:MAX_SCHEMAS]  # fmt: skip
         try:
             kept = {name: self.files.get(self.path(self.db, name), "") for name in names}
-            engine = Engine(kept, self.site.wall, functions)
+            engine = Engine(kept, self.site.wall, functions, budget=self.budget)
+            operators.define(engine)
             stored_routines.attach(self, engine)
             return engine
         except SqlError as error:
@@ -350,7 +350,7 @@ class Talk(Session):
         tag = tag or (f"DELETE {result.changed}" if verb == "DELETE" else _tag(text))
         if result.columns is None:
             return {"tag": tag}
-        columns, kinds = typed(text, result.columns, engine.every_column())
+        columns, kinds = typed(engine, text, result.columns)
         rows = [[shown(value, each) for value, each in zip(row, kinds, strict=True)] for row in result.rows]
         numeric = [
             each.name in NUMBERS

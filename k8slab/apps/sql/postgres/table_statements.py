@@ -10,7 +10,7 @@ from k8slab.apps.sql.postgres import roles, sequences
 from k8slab.apps.sql.postgres.privileges import Privileges, full
 from k8slab.apps.sql.postgres.psql_session import rows_of
 from k8slab.apps.sql.postgres.server import Refusal
-from k8slab.apps.sql.statements import parts
+from k8slab.apps.sql.statements import parts, touched
 from k8slab.apps.sql.tables import bare
 
 if TYPE_CHECKING:
@@ -26,7 +26,7 @@ def dropped(talk: Talk, found: Found) -> Reply:
     """`DROP TABLE a, b`, also of tables that may be missing."""
     kind, said = found[1].lower(), list[str]()
     names = parts(re.sub(r"\s+(cascade|restrict)$", "", found[3].strip(), flags=re.IGNORECASE))
-    if kind == "table":
+    if kind != "index":
         said += _freed(talk, [bare(name.rpartition(".")[2]) for name in names], "cascade" in found[3][-8:].lower())
     for name in names:
         try:
@@ -39,19 +39,24 @@ def dropped(talk: Talk, found: Found) -> Reply:
 
 
 def _freed(talk: Talk, names: list[str], cascade: bool) -> list[str]:
-    """Take away the foreign keys that other tables have to those which are dropped, if `CASCADE` allows it."""
+    """Drop the views and foreign keys that depend on these tables, if `CASCADE` allows it."""
     said, engine = list[str](), talk.engine()
     try:
         place = engine.names[0]
+        gone = [*names]
+        for view, text in engine.view_texts().items():
+            read = [name for _, name in touched(re.sub(r"(?is)^.*?\bas\b", "", text, count=1)) if name in gone]
+            if read and view not in gone:
+                what = f"{'table' if read[0] in names and read[0] not in engine.view_texts() else 'view'} {read[0]}"
+                _may_cascade(cascade, f"view {view}", what)
+                gone.append(view)
+                said.append(f"NOTICE:  drop cascades to view {view}")
+        for view in gone[len(names) :]:
+            engine.run(f'drop view "{view}"')
         for other in [each for each in engine.tables(place) if each not in names]:
             for link in [each for each in engine.links(place, other) if each.table in names]:
                 rule = f"constraint {other}_{'_'.join(link.own)}_fkey on table {other}"
-                if not cascade:
-                    raise Refusal(
-                        f"ERROR:  cannot drop table {link.table} because other objects depend on it\n"
-                        f"DETAIL:  {rule} depends on table {link.table}\n"
-                        "HINT:  Use DROP ... CASCADE to drop the dependent objects too."
-                    )
+                _may_cascade(cascade, rule, f"table {link.table}")
                 engine.own = True
                 unlink(engine, place, other, link.table)
                 engine.own = False
@@ -61,6 +66,14 @@ def _freed(talk: Talk, names: list[str], cascade: bool) -> list[str]:
     finally:
         engine.close()
     return said
+
+
+def _may_cascade(cascade: bool, dependent: str, dropped: str) -> None:
+    if not cascade:
+        raise Refusal(
+            f"ERROR:  cannot drop {dropped} because other objects depend on it\n"
+            f"DETAIL:  {dependent} depends on {dropped}\nHINT:  Use DROP ... CASCADE to drop the dependent objects too."
+        )
 
 
 def truncated(talk: Talk, found: Found) -> Reply:
