@@ -7,7 +7,6 @@ from typing import Any
 
 from k8slab.apps.javascript.strings import Words
 from k8slab.apps.javascript.values import UNDEFINED, number, same, text, truthy
-from k8slab.apps.python.limits import MAX_ITEMS, Unfollowed
 
 
 class Lists(Words):
@@ -61,8 +60,6 @@ class Lists(Words):
 
     def list_push(self, value: list[Any], *items: Any) -> int:
         """`push`."""
-        if len(value) > MAX_ITEMS:
-            raise Unfollowed("arrays of this size")
         value.extend(items)
         return len(value)
 
@@ -93,6 +90,7 @@ class Lists(Words):
 
     def list_join(self, value: list[Any], by: Any = ",") -> str:
         """`join`."""
+        self.heap.reserve(len(value) * len(text(by)))
         return text(by).join("" if each is None or each is UNDEFINED else text(each) for each in value)
 
     def list_indexOf(self, value: list[Any], what: Any, *_: Any) -> int:
@@ -106,6 +104,7 @@ class Lists(Words):
     def list_sort(self, value: list[Any], action: Any = UNDEFINED) -> list[Any]:
         """`sort`: by text where no function compares."""
         if action is UNDEFINED:
+            self.heap.visit(value)
             value.sort(key=text)
         else:
             value.sort(key=cmp_to_key(lambda a, b: number(self.call(action, UNDEFINED, [a, b]))))
@@ -126,7 +125,8 @@ class Lists(Words):
 
     def list_flatMap(self, value: list[Any], action: Any) -> list[Any]:
         """`flatMap`."""
-        return self.list_flat(self._asked(value, action))
+        self.heap.visit(found := self._asked(value, action), 1)
+        return self.list_flat(found)
 
     def list_fill(self, value: list[Any], item: Any) -> list[Any]:
         """`fill`."""

@@ -33,7 +33,7 @@ def _parse_int(value: Any = UNDEFINED, base: Any = 10) -> Any:
 def _math(random: Callable[[], float]) -> Thing:
     functions: dict[str, Any] = {
         "floor": math.floor, "ceil": math.ceil, "round": lambda value: math.floor(value + 0.5), "trunc": math.trunc,
-        "abs": abs, "sqrt": lambda value: math.sqrt(value) if value >= 0 else math.nan, "pow": pow, "log": math.log,
+        "abs": abs, "sqrt": lambda value: math.sqrt(value) if value >= 0 else math.nan, "pow": math.pow, "log": math.log,
         "log2": math.log2, "log10": math.log10, "exp": math.exp, "sin": math.sin, "cos": math.cos, "tan": math.tan,
         "atan": math.atan, "atan2": math.atan2, "hypot": math.hypot, "sign": lambda value: (value > 0) - (value < 0),
     }  # fmt: skip
@@ -66,7 +66,7 @@ def names(walker: Any, clock: Callable[[], int], random: Callable[[], float], wh
 
     def from_list(values: Any, action: Any = UNDEFINED) -> list[Any]:
         if isinstance(values, Thing) and "length" in values.items:
-            found: list[Any] = [UNDEFINED] * min(int(values.items["length"]), 100_000)
+            found: list[Any] = array(int(values.items["length"]))
         else:
             found = walker.each(values)
         return found if action is UNDEFINED else walker.list_map(found, action)
@@ -75,7 +75,10 @@ def names(walker: Any, clock: Callable[[], int], random: Callable[[], float], wh
         return [[name, walker.get(value, name)] for name in walker.keys(value)]
 
     def array(*values: Any) -> list[Any]:
-        return [UNDEFINED] * min(values[0], 100_000) if len(values) == 1 and isinstance(values[0], int) else [*values]
+        if len(values) != 1 or not isinstance(values[0], int | float):
+            return [*values]
+        walker.heap.reserve(8 * int(values[0]))
+        return [UNDEFINED] * int(values[0])
 
     def later(repeated: bool) -> Callable[..., Any]:
         def call(action: Any, delay: Any = 0, *given: Any) -> Any:
@@ -98,6 +101,7 @@ def names(walker: Any, clock: Callable[[], int], random: Callable[[], float], wh
         return UNDEFINED
 
     def parse(value: Any = UNDEFINED, *_: Any) -> Any:
+        walker.heap.budget.spend(len(text(value)) // 4)
         try:
             return thing(json.loads(text(value)))
         except ValueError as error:

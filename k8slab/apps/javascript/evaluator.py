@@ -10,7 +10,7 @@ from k8slab.apps.javascript.promises import Promise
 from k8slab.apps.javascript.scope import Return, Scope, Short, Walk
 from k8slab.apps.javascript.statements import Statements
 from k8slab.apps.javascript.syntax import Node
-from k8slab.apps.javascript.values import UNDEFINED, Function, Native, Thing, text
+from k8slab.apps.javascript.values import UNDEFINED, Function, Native, Thing, native, text
 from k8slab.apps.python.limits import MAX_NODES, Busy
 
 
@@ -33,6 +33,7 @@ class Walker(Statements, Expressions):
     def value(self, node: Node, scope: Scope) -> Walk:
         """Work out a node."""
         self.nodes += 1
+        self.heap.budget.spend(2)
         if self.nodes > MAX_NODES:
             raise Busy
         kind = node[0]
@@ -57,12 +58,13 @@ class Walker(Statements, Expressions):
     def function(self, node: Node, scope: Scope) -> Function:
         """A function where it is written."""
         holder = scope.holder("this")
+        self.heap.budget.spend(8)
         return Function(node, scope, holder.names["this"] if holder is not None else UNDEFINED)
 
     def call(self, function: Any, this: Any, arguments: list[Any]) -> Any:
         """Call a function and return what it returns: a promise where it is asynchronous."""
         if isinstance(function, Native):
-            return function.call(this, arguments)
+            return self.heap.call(function, this, arguments)
         if not isinstance(function, Function):
             raise self.error("TypeError", f"{text(function)} is not a function")
         if function.is_class:
@@ -138,7 +140,7 @@ class Walker(Statements, Expressions):
     def make(self, function: Any, arguments: list[Any], thing: Thing | None = None) -> Any:
         """`new`."""
         if isinstance(function, Native) and function.makes is not None:
-            made = function.makes(*arguments)
+            made = self.heap.call(native(function.makes, function.name), UNDEFINED, arguments)
             if thing is None or not isinstance(made, Thing):
                 return made
             thing.items, thing.data = {**made.items, **thing.items}, made.data

@@ -21,7 +21,6 @@ from k8slab.apps.javascript.values import (
     type_of,
     whole,
 )
-from k8slab.apps.python.limits import MAX_TEXT, Unfollowed
 
 
 class Expressions(Members):
@@ -42,10 +41,11 @@ class Expressions(Members):
         yield
 
     def _array(self, scope: Scope, items: tuple[Node, ...]) -> Walk:
-        return (yield from self.collected(items, scope))
+        return self.heap.keep((yield from self.collected(items, scope)))
 
     def _object(self, scope: Scope, members: tuple[Any, ...]) -> Walk:
         made = Thing({})
+        self.heap.budget.spend(4)
         for kind, key, node in members:
             value = yield from self.value(node, scope)
             if kind == "spread":
@@ -55,13 +55,13 @@ class Expressions(Members):
                 if isinstance(value, Function) and not value.name:
                     value.items["name"] = word
                 self.define(made, kind, word, value)
-        return made
+        return self.heap.keep(made)
 
     def _template(self, scope: Scope, strings: tuple[str, ...], nodes: tuple[Node, ...]) -> Walk:
         result = strings[0]
         for node, after in zip(nodes, strings[1:], strict=True):
-            result += text((yield from self.value(node, scope))) + after
-        return self.bounded(result)
+            result = self.joined(self.joined(result, (yield from self.value(node, scope))), after)
+        return result
 
     def _regex(self, scope: Scope, pattern: str, flags: str) -> Walk:
         return self.make(self.named("RegExp", scope), [pattern, flags])
@@ -132,9 +132,10 @@ class Expressions(Members):
         if sign in ("===", "!=="):
             return same(left, right) == (sign == "===")
         if sign in ("==", "!="):
+            self.heap.visit((left, right) if {type(left), type(right)} in ({list, str}, {list, int}) else ())
             return alike(left, right) == (sign == "==")
         if sign == "in":
-            return text(left) in self.keys(right) or (isinstance(right, Thing) and right.find(text(left)) is not None)
+            return right.find(text(left)) is not None if isinstance(right, Thing) else text(left) in self.keys(right)
         if sign == "instanceof":
             return self.is_one(left, right)
         if sign == "+" and not all(isinstance(each, (int, float)) or each is None for each in (left, right)):
@@ -142,18 +143,20 @@ class Expressions(Members):
                 isinstance(each, (str, Thing, list)) for each in (left, right)
             ):
                 return math.nan
-            return self.bounded(text(left) + text(right))
+            return self.joined(left, right)
         if sign in ("<", ">", "<=", ">="):
             if not (isinstance(left, str) and isinstance(right, str)):
                 left, right = number(left), number(right)
             return {"<": left < right, ">": left > right, "<=": left <= right, ">=": left >= right}[sign]
         return whole(_arithmetic(sign, number(left), number(right)))
 
-    def bounded(self, value: str) -> str:
-        """A text of bearable length. Raises Unfollowed."""
-        if len(value) > MAX_TEXT:
-            raise Unfollowed("texts of many megabytes")
-        return value
+    def joined(self, left: Any, right: Any) -> str:
+        """Join two values as strings. Raises OverBudget."""
+        if isinstance(left, list) or isinstance(right, list):
+            self.heap.visit((left, right))
+        left, right = text(left), text(right)
+        self.heap.reserve(len(left) + len(right))
+        return str(self.heap.keep(left + right))
 
     def define(self, thing: Thing, kind: str, name: str, value: Any) -> None:
         """Give an object a member of its own."""
@@ -189,7 +192,7 @@ def _arithmetic(sign: str, left: Any, right: Any) -> Any:
         if sign == "%":
             return math.fmod(left, right)
         if sign == "**":
-            return float(left) ** right if right < 0 or abs(right) > 64 else left**right
+            return math.pow(left, right)
         return {"+": left + right, "-": left - right, "*": left * right}[sign]
     except (ZeroDivisionError, ValueError):
         return math.nan if sign != "/" or not left or left != left else math.copysign(math.inf, left)

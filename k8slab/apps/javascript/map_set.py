@@ -41,5 +41,7 @@ def collections(walker: Any) -> dict[str, Native]:
             "entries": Native(lambda this: [[entry[0], entry[-1]] for entry in this.data.values()]),
             "size": Accessor(Native(lambda this: len(this.data))),
         }  # fmt: skip
+        for word, member in made.items["prototype"].items.items():
+            member.name = word
         found[name] = made
     return found

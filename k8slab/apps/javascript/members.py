@@ -6,6 +6,7 @@ from collections.abc import Callable
 from typing import Any
 
 from k8slab.apps.javascript.arrays import Lists
+from k8slab.apps.javascript.heap import Heap, size_of
 from k8slab.apps.javascript.promises import Loop
 from k8slab.apps.javascript.scope import Scope, Walk
 from k8slab.apps.javascript.syntax import Node
@@ -37,6 +38,7 @@ class Members(Lists):
     Args:
         loop: what is still to be done.
         names: the language's own names.
+        heap: charges values and work to the budget.
     """
 
     line = 0
@@ -44,8 +46,8 @@ class Members(Lists):
     loader: Callable[[str], Any]
     """Gives a module by its name."""
 
-    def __init__(self, loop: Loop, names: dict[str, Any]) -> None:
-        self.loop, self.names = loop, names
+    def __init__(self, loop: Loop, names: dict[str, Any], heap: Heap) -> None:
+        self.loop, self.names, self.heap = loop, names, heap
 
     def value(self, node: Node, scope: Scope) -> Walk:
         """Work out a node."""
@@ -136,6 +138,7 @@ class Members(Lists):
             raise self.error("TypeError", f"Cannot set properties of {text(holder)} (setting '{text(key)}')")
         if isinstance(holder, list):
             self._set_item(holder, key, value)
+            self.heap.keep(holder)
         elif isinstance(holder, Thing):
             name = text(key)
             found = holder.find(name)
@@ -157,6 +160,7 @@ class Members(Lists):
 
     def keys(self, value: Any) -> list[str]:
         """The names of a value's own members."""
+        self.heap.budget.spend(len(value) if isinstance(value, list | str) else len(getattr(value, "items", ())))
         if isinstance(value, (list, str)):
             return [str(at) for at in range(len(value))]
         if not isinstance(value, Thing) or isinstance(value, (Function, Native)):
@@ -165,6 +169,7 @@ class Members(Lists):
 
     def each(self, value: Any) -> list[Any]:
         """The items of a value. Raises Thrown where it has none."""
+        self.heap.budget.spend(size_of(value) // (1 if isinstance(value, str) else 16))
         if isinstance(value, (list, str)):
             return list(value)
         if isinstance(value, Thing) and value.kind in ("Map", "Set"):

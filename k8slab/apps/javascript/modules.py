@@ -289,6 +289,7 @@ def _crypto(script: Script) -> Thing:
     drawn = script.walker.names["Math"].items["random"]
 
     def digits(count: int) -> str:
+        script.walker.heap.budget.spend(count)
         return "".join(f"{int(drawn.act(None) * 16):x}" for _ in range(count))
 
     def made(name: str, key: Any = None) -> Thing:

@@ -13,6 +13,7 @@ from k8slab.apps.common.cpu_bound import COMPUTED, Watch, computed
 from k8slab.apps.common.resume import PROBES, Start, back_to, started, to_present
 from k8slab.apps.javascript import builtin, inspection
 from k8slab.apps.javascript.evaluator import Walker
+from k8slab.apps.javascript.heap import Heap
 from k8slab.apps.javascript.promises import Loop
 from k8slab.apps.javascript.scope import Scope
 from k8slab.apps.javascript.server_state import remembered
@@ -57,7 +58,7 @@ class Script:
         self.ends = False
         """It does something itself at SIGTERM."""
         self.loop = Loop(shell, self._turn)
-        self.walker = Walker(self.loop, {})
+        self.walker = Walker(self.loop, {}, Heap(shell.budget))
         chance = random.Random(f"{shell.vars.get('HOSTNAME')} {shell.wall} {shell.pid} {shell.now}")
         self.watch = Watch(shell)
         builtin.names(self.walker, self._clock, chance.random, self.where)
@@ -322,6 +323,7 @@ def _served(script: Script, request: HTTPRequest, site: Site) -> Answer:
     start, effects = shell.now, len(shell.effects)
     exchange = Exchange(script, request)
     script.walker.nodes = 0
+    script.walker.heap.budget = shell.budget = site.budget
     with remembered(script):
         script.walker.call(script.servers[request.port], UNDEFINED, [exchange.incoming, exchange.outgoing])
         exchange.send_body()

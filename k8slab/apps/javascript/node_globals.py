@@ -29,6 +29,10 @@ def _buffer(script: Script) -> Any:
             return made(b64decode(plain + "=" * (-len(plain) % 4)))
         return made(bytes.fromhex(text(value)) if coding == "hex" else text(value).encode())
 
+    def concat(parts: list[Thing], *_: Any) -> Thing:
+        script.walker.heap.reserve(sum(len(each.data) for each in parts))
+        return made(b"".join(each.data for each in parts))
+
     def said(this: Thing, coding: Any = "utf8", *_: Any) -> str:
         if coding == "base64":
             return b64encode(this.data).decode()
@@ -36,7 +40,7 @@ def _buffer(script: Script) -> Any:
 
     found = classes.kind(
         "Buffer", start, alloc=lambda size, *_: made(bytes(min(int(number(size)), 1 << 16))),
-        concat=lambda parts, *_: made(b"".join(each.data for each in parts)),
+        concat=concat,
         byteLength=lambda value, *_: len(text(value).encode()), **{"from": start},
         isBuffer=lambda value=UNDEFINED: isinstance(value, Thing) and value.kind == "Buffer",
     )  # fmt: skip
@@ -99,7 +103,7 @@ def names(script: Script) -> dict[str, Any]:
     form = classes.kind("NumberFormat", local)
     return {
         "Buffer": _buffer(script), "performance": performance,
-        "structuredClone": native(lambda value: copy.deepcopy(value) if isinstance(value, (list, Thing)) else value),
+        "structuredClone": native(lambda value: copy.deepcopy(value) if isinstance(value, (list, Thing)) else value, "structuredClone"),
         "Intl": Thing({"NumberFormat": form, "DateTimeFormat": form}),
         "WeakMap": script.walker.names["Map"], "WeakSet": script.walker.names["Set"],
         "AbortController": classes.kind(

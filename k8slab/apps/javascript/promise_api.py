@@ -59,7 +59,7 @@ def promises(walker: Any) -> Native:
             def act() -> None:
                 if first or (part.state == FAILED and not told):
                     made.settle(part.state, part.value)
-                elif all(each.state != PENDING for each in parts):
+                elif made.state == PENDING and all(each.state != PENDING for each in reversed(parts)):
                     made.settle(DONE, [_told(each) if told else each.value for each in parts])
 
             return act

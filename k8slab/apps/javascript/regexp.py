@@ -43,13 +43,13 @@ def split(by: Thing, value: str) -> list[Any]:
 def replace(what: Thing, value: str, made: Callable[[list[Any]], str]) -> str:
     """Put something in the place of what a pattern finds."""
     _, flags, inner = what.data
-    result, last = "", 0
+    result, last = list[str](), 0
     for found in inner.finditer(value):
-        result += value[last : found.start()] + made(_groups(found))
+        result += [value[last : found.start()], made(_groups(found))]
         last = found.end()
         if "g" not in flags:
             break
-    return result + value[last:]
+    return "".join(result) + value[last:]
 
 
 def filled(form: str, found: list[Any]) -> str:

@@ -71,6 +71,7 @@ def _held(script: Script) -> dict[str, str]:
             parts = {name: value}
         for place, each in parts.items():
             note = noted(each, set())
+            script.walker.heap.visit([note])
             if note != AS_IT_IS and name != "this" and each is not UNDEFINED:
                 found[place] = json.dumps(note)
     return found

@@ -164,17 +164,19 @@ class Statements(Members):
     def _try(self, scope: Scope, body: Any, target: Node | None, handler: Any, ending: Any) -> Walk:
         try:
             try:
-                return (yield from self.run(body, Scope({}, scope)))
+                value = yield from self.run(body, Scope({}, scope))
             except Thrown as thrown:
                 if handler is None:
                     raise
                 inner = Scope({}, scope)
                 if target is not None:
                     yield from self.bind(target, thrown.value, inner, "let")
-                return (yield from self.run(handler, inner))
-        finally:
-            if ending is not None:
-                yield from self.run(ending, Scope({}, scope))
+                value = yield from self.run(handler, inner)
+        except (Thrown, Return, Jump):  # `finally` must not see Ctrl-C, the budget's end or process.exit().
+            yield from self.run(ending or (), Scope({}, scope))
+            raise
+        yield from self.run(ending or (), Scope({}, scope))
+        return value
 
     def _switch(self, scope: Scope, node: Node, cases: tuple[Any, ...]) -> Walk:
         value = yield from self.value(node, scope)

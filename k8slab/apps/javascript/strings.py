@@ -5,12 +5,15 @@ from __future__ import annotations
 from typing import Any
 
 from k8slab.apps.javascript import regexp
+from k8slab.apps.javascript.heap import Heap
 from k8slab.apps.javascript.values import UNDEFINED, Thing, Thrown, number, text
-from k8slab.apps.python.limits import MAX_TEXT, Unfollowed
+from k8slab.apps.python.limits import MAX_TEXT
 
 
 class Words:
     """What numbers and strings can do: `number_NAME` and `text_NAME`."""
+
+    heap: Heap
 
     def call(self, function: Any, this: Any, arguments: list[Any]) -> Any:
         """Call a function."""
@@ -28,6 +31,8 @@ class Words:
         """A number in another base."""
         if base == 10 or not isinstance(value, int) or isinstance(value, bool):
             return text(value)
+        if not 2 <= base <= 36:
+            raise self.error("RangeError", "toString() radix must be between 2 and 36")
         digits, left = "", abs(value)
         while left or not digits:
             left, rest = divmod(left, int(base))
@@ -42,19 +47,32 @@ class Words:
         """`split`."""
         if by is UNDEFINED:
             return [value]
+        self._search(value, by)
         parts = regexp.split(by, value) if isinstance(by, Thing) else value.split(text(by)) if by else list(value)
         return parts[: None if most is UNDEFINED else int(most)]
 
     def text_replace(self, value: str, what: Any, by: Any, every: bool = False) -> str:
         """`replace`."""
 
-        def made(found: list[Any]) -> str:
-            return text(self.call(by, UNDEFINED, found)) if isinstance(by, Thing) else regexp.filled(text(by), found)
+        size = len(value)
 
+        def made(found: list[Any], times: int = 1) -> str:
+            nonlocal size
+            self.heap.reserve(text(by).count("$") * len(text(found[0])))
+            new = text(self.call(by, UNDEFINED, found)) if isinstance(by, Thing) else regexp.filled(text(by), found)
+            if (size := size + len(new) * times) > MAX_TEXT:
+                self.heap.reserve(size)
+            return new
+
+        self._search(value, what)
         if isinstance(what, Thing):
             return regexp.replace(what, value, made)
         parts = value.split(text(what)) if every else value.split(text(what), 1)
-        return made([text(what)]).join(parts)
+        return made([text(what)], len(parts) - 1).join(parts)
+
+    def _search(self, value: str, pattern: Any) -> None:
+        """Charge for a regular expression, which may match at every character."""
+        self.heap.budget.spend(3 * len(value) if isinstance(pattern, Thing) else 0)
 
     def text_replaceAll(self, value: str, what: Any, by: Any) -> str:
         """`replaceAll`."""
@@ -62,6 +80,7 @@ class Words:
 
     def text_match(self, value: str, pattern: Any) -> Any:
         """`match`."""
+        self._search(value, pattern)
         return regexp.match(pattern, value)
 
     def text_slice(self, value: Any, start: Any = 0, end: Any = UNDEFINED) -> Any:
@@ -80,18 +99,16 @@ class Words:
 
     def text_padStart(self, value: str, width: Any, by: Any = " ") -> str:
         """Fill at the beginning."""
-        missing = min(int(number(width or 0)), MAX_TEXT) - len(value) if width is not UNDEFINED else 0
-        return (by * missing)[: max(0, missing)] + value if by else value
+        return self.text_padEnd(value, width, by)[len(value) :] + value
 
     def text_padEnd(self, value: str, width: Any, by: Any = " ") -> str:
         """Fill at the end."""
-        missing = min(int(number(width or 0)), MAX_TEXT) - len(value) if width is not UNDEFINED else 0
-        return value + (by * missing)[: max(0, missing)] if by else value
+        missing, by = max(0, int(number(width or 0)) - len(value)), text(by)
+        return value + self.text_repeat(by, missing // len(by) + 1)[:missing] if by else value
 
     def text_repeat(self, value: str, count: Any) -> str:
         """Several times."""
-        if len(value) * int(count) > MAX_TEXT:
-            raise Unfollowed("texts of many megabytes")
+        self.heap.reserve(len(value) * int(count))
         return value * int(count)
 
     def text_indexOf(self, value: Any, what: Any, start: Any = 0) -> int:

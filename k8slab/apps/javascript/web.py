@@ -102,7 +102,7 @@ class Exchange:
         return self.outgoing
 
     def _write(self, part: Any = "", *_: Any) -> bool:
-        self.body += text(part)
+        self.body = self.events.script.walker.joined(self.body, part)
         return True
 
     def _end(self, part: Any = UNDEFINED, *_: Any) -> Thing:
