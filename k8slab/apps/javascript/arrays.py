@@ -47,7 +47,7 @@ class Lists(Words):
 
     def list_every(self, value: list[Any], action: Any, *_: Any) -> bool:
         """`every`."""
-        return all(map(truthy, self._asked(value, action)))
+        return all(truthy(self.call(action, UNDEFINED, [item, at, value])) for at, item in enumerate(value))
 
     def list_reduce(self, value: list[Any], action: Any, *start: Any) -> Any:
         """`reduce`."""
@@ -99,7 +99,7 @@ class Lists(Words):
 
     def list_includes(self, value: list[Any], what: Any, *_: Any) -> bool:
         """`includes`."""
-        return self.list_indexOf(value, what) >= 0
+        return self.list_indexOf(value, what) >= 0 or (what != what and any(each != each for each in value))
 
     def list_sort(self, value: list[Any], action: Any = UNDEFINED) -> list[Any]:
         """`sort`: by text where no function compares."""

@@ -15,7 +15,7 @@ from k8slab.apps.javascript.dates import Calendar
 from k8slab.apps.javascript.json_object import stringify, thing
 from k8slab.apps.javascript.map_set import collections
 from k8slab.apps.javascript.promise_api import promises
-from k8slab.apps.javascript.values import UNDEFINED, Thing, module, native, number, text, whole
+from k8slab.apps.javascript.values import UNDEFINED, Thing, module, native, number, text, truthy, whole
 from k8slab.sim.clock import MILLISECOND
 
 
@@ -42,15 +42,17 @@ def _math(random: Callable[[], float]) -> Thing:
         def call(*values: Any) -> Any:
             given = [number(value) for value in values]
             try:
-                return whole(act(*given)) if given and all(map(math.isfinite, given)) else math.nan
-            except (ValueError, OverflowError):
+                return whole(act(*given)) if given else math.nan
+            except ValueError:
                 return math.nan
+            except OverflowError:
+                return given[0] if math.isinf(given[0]) else math.inf
 
         return call
 
     return module(
-        PI=math.pi, E=math.e, random=random, max=lambda *values: max(map(number, values), default=-math.inf),
-        min=lambda *values: min(map(number, values), default=math.inf),
+        PI=math.pi, E=math.e, random=random, max=lambda *values: max(map(number, values), default=-math.inf, key=lambda each: (each != each, each)),
+        min=lambda *values: min(map(number, values), default=math.inf, key=lambda each: (each == each, each)),
         **{name: bounded(act) for name, act in functions.items()},
     )  # fmt: skip
 
@@ -117,17 +119,17 @@ def names(walker: Any, clock: Callable[[], int], random: Callable[[], float], wh
         JSON=module(stringify=stringify, parse=parse), Math=_math(random),
         Object=kind(
             "Object", lambda value=UNDEFINED: value if value else Thing({}), keys=walker.keys, entries=entries,
-            values=lambda value: [item for _, item in entries(value)], assign=_assign, freeze=lambda value: value,
+            values=lambda value: [item for _, item in entries(value)], assign=_assign, freeze=lambda value: walker.frozen.setdefault(id(value), value),
             fromEntries=lambda pairs: Thing({text(name): item for name, item in walker.each(pairs)}),
             create=lambda proto, *_: Thing({}, proto),
         ),
         Array=kind("Array", array, isArray=lambda value=None: isinstance(value, list), of=lambda *v: [*v],
                    **{"from": from_list}),
         String=kind("String", lambda value="": text(value), fromCharCode=lambda *codes: "".join(map(chr, codes))),
-        Number=kind("Number", lambda value=0: number(value), isInteger=lambda value: isinstance(value, int),
+        Number=kind("Number", lambda value=0: number(value), isInteger=lambda value: type(value) is int,
                     parseFloat=_parse_float, parseInt=_parse_int, MAX_SAFE_INTEGER=(1 << 53) - 1,
                     isNaN=lambda value: value != value),
-        Boolean=kind("Boolean", lambda value=False: bool(value)), Symbol=module(iterator="@iterator"),
+        Boolean=kind("Boolean", lambda value=False: truthy(value)), Symbol=module(iterator="@iterator"),
         NaN=math.nan, Infinity=math.inf, parseInt=native(_parse_int), parseFloat=native(_parse_float),
         isNaN=native(lambda value=UNDEFINED: math.isnan(number(value))),
         isFinite=native(lambda value=UNDEFINED: math.isfinite(number(value))),

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from k8slab.apps.javascript.values import UNDEFINED, Native, Thing, native, text
+from k8slab.apps.javascript.values import UNDEFINED, Native, Thing, accepted, native, text
 
 ERRORS = ("TypeError", "RangeError", "ReferenceError", "SyntaxError", "URIError", "EvalError")
 
@@ -13,6 +13,7 @@ ERRORS = ("TypeError", "RangeError", "ReferenceError", "SyntaxError", "URIError"
 def kind(name: str, makes: Callable[..., Any], **static: Any) -> Native:
     """A class of the language."""
     made = Native(lambda this, *args: makes(*args), name, makes)
+    made.most = accepted(makes, 0)
     made.items = {
         "prototype": Thing({}),
         **{key: native(each, key) if callable(each) else each for key, each in static.items()},
@@ -28,7 +29,8 @@ def errors(where: Callable[[], str]) -> dict[str, Native]:
         def make(message: Any = UNDEFINED, options: Any = UNDEFINED) -> Thing:
             said = "" if message is UNDEFINED else text(message)
             stack = f"{name}{': ' * bool(said)}{said}\n    at {where()}"
-            return Thing({"stack": stack, "message": said}, found[name].items["prototype"], name)
+            cause = options.items if isinstance(options, Thing) else {}
+            return Thing({"stack": stack, "message": said, **cause}, found[name].items["prototype"], name)
 
         return make
 

@@ -10,6 +10,7 @@ from typing import Any
 
 from k8slab.apps.javascript.classes import kind
 from k8slab.apps.javascript.values import Native, Thing, number
+from k8slab.apps.python.limits import Unfollowed
 from k8slab.runtime.origin import DAYS, MONTHS
 from k8slab.sim.clock import MILLISECOND
 
@@ -38,17 +39,18 @@ class Calendar:
         if len(parts) > 1:
             year, month, *rest = (int(number(part)) for part in parts)
             day, hour, minute, second, milli = (*rest, *(1, 0, 0, 0, 0)[len(rest) :])
-            moment = timegm((year, month + 1, day, hour, minute, second)) * 1000 + milli
+            moment = timegm((year + month // 12, month % 12 + 1, day, hour, minute, second)) * 1000 + milli
         elif parts and isinstance(parts[0], str):
             try:
                 found = datetime.fromisoformat(parts[0])
             except ValueError:
+                if any(map(str.isdigit, parts[0])):
+                    raise Unfollowed(f"the date format of {parts[0][:40]!r}") from None
                 return Thing({}, self.kind.items["prototype"], "Date", math.nan)
             moment = round((found if found.tzinfo else found.replace(tzinfo=UTC)).timestamp() * 1000)
         elif parts:
             moment = number(parts[0])
-        made = Thing({}, self.kind.items["prototype"], "Date", moment)
-        return made
+        return Thing({}, self.kind.items["prototype"], "Date", moment)
 
     do_getTime = do_valueOf = staticmethod(lambda this, *_: this.data)
     do_getMilliseconds = staticmethod(lambda this, *_: this.data % 1000)

@@ -5,13 +5,14 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
+from k8slab.apps.javascript import unsupported
 from k8slab.apps.javascript.expressions import Expressions
-from k8slab.apps.javascript.promises import Promise
+from k8slab.apps.javascript.promises import DONE, Promise
 from k8slab.apps.javascript.scope import Return, Scope, Short, Walk
 from k8slab.apps.javascript.statements import Statements
 from k8slab.apps.javascript.syntax import Node
 from k8slab.apps.javascript.values import UNDEFINED, Function, Native, Thing, native, text
-from k8slab.apps.python.limits import MAX_NODES, Busy
+from k8slab.apps.python.limits import MAX_NODES, Busy, Unfollowed
 
 
 class Walker(Statements, Expressions):
@@ -24,6 +25,8 @@ class Walker(Statements, Expressions):
         for _, node in statements:
             if node[0] == "declare" and node[1][0] == "function":
                 scope.names[node[1][1]] = self.function(node[1], scope)
+            elif node[:2] == ("variables", "var") and scope.calls:
+                scope.names = {each[1]: UNDEFINED for each, _ in node[2] if each[0] == "name"} | scope.names
         last: Any = UNDEFINED
         for line, node in statements:
             self.line = line
@@ -49,6 +52,8 @@ class Walker(Statements, Expressions):
         if name == "undefined":
             return UNDEFINED
         holder = scope.holder(name)
+        if holder is None and name in unsupported.GLOBALS:
+            raise Unfollowed(name)
         if holder is None:
             raise self.error("ReferenceError", f"{name} is not defined")
         return holder.names[name]
@@ -59,7 +64,7 @@ class Walker(Statements, Expressions):
         """A function where it is written."""
         holder = scope.holder("this")
         self.heap.budget.spend(8)
-        return Function(node, scope, holder.names["this"] if holder is not None else UNDEFINED)
+        return Function(node, scope, holder.names["this"] if holder is not None else UNDEFINED, self.call)
 
     def call(self, function: Any, this: Any, arguments: list[Any]) -> Any:
         """Call a function and return what it returns: a promise where it is asynchronous."""
@@ -113,7 +118,7 @@ class Walker(Statements, Expressions):
     def _class(self, scope: Scope, name: str, base: Node | None, members: tuple[Any, ...]) -> Walk:
         parent = (yield from self.value(base, scope)) if base else None
         shape = Thing({}, parent.items.get("prototype") if parent else None, name)
-        made = Function(("function", name, (), (), False, False), scope, UNDEFINED, shape)
+        made = Function(("function", name, (), (), False, False), scope, UNDEFINED, self.call, shape)
         made.is_class, made.base, made.proto = True, parent, parent
         made.items["prototype"], shape.items["constructor"] = shape, made
         inner = Scope({name: made} if name else {}, scope)
@@ -141,10 +146,14 @@ class Walker(Statements, Expressions):
         """`new`."""
         if isinstance(function, Native) and function.makes is not None:
             made = self.heap.call(native(function.makes, function.name), UNDEFINED, arguments)
-            if thing is None or not isinstance(made, Thing):
+            if thing is None:
                 return made
+            if not isinstance(made, Thing) or made.data is not None:
+                raise Unfollowed(f"extending {function.name}")
             thing.items, thing.data = {**made.items, **thing.items}, made.data
             return thing
+        if isinstance(function, Native):
+            return self.call(function, UNDEFINED, arguments)
         if not isinstance(function, Function) or function.node[4]:
             raise self.error("TypeError", f"{text(function) if function else 'undefined'} is not a constructor")
         shape = function.items["prototype"]
@@ -186,7 +195,11 @@ class Walker(Statements, Expressions):
             raise Short
         given = yield from self.collected(arguments, scope)
         self.line = line
-        if not isinstance(function, (Function, Native)):
+        if isinstance(function, Native):
+            unsupported.check_call(function, given, written(target))
+        elif not isinstance(function, Function):
+            if unsupported.is_builtin(this if function is UNDEFINED else function) or isinstance(this, Function):
+                raise Unfollowed(f"{written(target)}(), if it exists")
             raise self.error("TypeError", f"{written(target)} is not a function")
         return self.call(function, this, given)
 
@@ -215,7 +228,10 @@ class Walker(Statements, Expressions):
 
     def _await(self, scope: Scope, node: Node) -> Walk:
         value = yield from self.value(node, scope)
-        return (yield value) if isinstance(value, Promise) else value
+        if not isinstance(value, Promise):
+            value, result = Promise(self.loop), value
+            value.settle(DONE, result)
+        return (yield value)
 
 
 def _makers(thing: Any) -> list[Any]:

@@ -6,6 +6,7 @@ from typing import Any
 
 from k8slab.apps.javascript.token_cursor import MAX_DEPTH, Cursor
 from k8slab.apps.javascript.tokens import SOFT, ScriptError, Token, tokens
+from k8slab.apps.python.limits import Unfollowed
 
 Node = tuple[Any, ...]
 PRECEDENCE = {
@@ -31,7 +32,8 @@ class Terms(Cursor):
         return self.primary() if self.sees("{", "[") else ("name", self.name())
 
     def _named_function(self, awaits: bool) -> Node:
-        self.skip("*")
+        if self.skip("*"):
+            raise Unfollowed("generators")
         name = self.name() if self.now.kind != "sign" else ""
         return self._callable(name, awaits)
 
@@ -80,7 +82,8 @@ class Terms(Cursor):
 
     def _key(self) -> Node:
         """The name of a member."""
-        self.skip("*")
+        if self.skip("*"):
+            raise Unfollowed("generators")
         token = self.take()
         if token.kind == "sign" and token.value == "[":
             node = self.assignment()

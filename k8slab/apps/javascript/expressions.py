@@ -14,6 +14,7 @@ from k8slab.apps.javascript.values import (
     Function,
     Thing,
     alike,
+    method,
     number,
     same,
     text,
@@ -21,6 +22,7 @@ from k8slab.apps.javascript.values import (
     type_of,
     whole,
 )
+from k8slab.apps.python.limits import Unfollowed
 
 
 class Expressions(Members):
@@ -109,6 +111,8 @@ class Expressions(Members):
             return "undefined"
         if sign == "delete" and node[0] == "member":
             holder = yield from self.value(node[1], scope)
+            if isinstance(holder, list) or id(holder) in self.frozen:
+                raise Unfollowed("delete on an array or a frozen object")
             if isinstance(holder, Thing):
                 holder.items.pop(text((yield from self.value(node[2], scope))), None)
             return True
@@ -138,6 +142,7 @@ class Expressions(Members):
             return right.find(text(left)) is not None if isinstance(right, Thing) else text(left) in self.keys(right)
         if sign == "instanceof":
             return self.is_one(left, right)
+        left, right = method(left, "valueOf"), method(right, "valueOf")
         if sign == "+" and not all(isinstance(each, (int, float)) or each is None for each in (left, right)):
             if any(each is UNDEFINED for each in (left, right)) and not any(
                 isinstance(each, (str, Thing, list)) for each in (left, right)

@@ -6,7 +6,8 @@ import json
 import re
 from typing import Any
 
-from k8slab.apps.javascript.values import Accessor, Function, Native, Thing, text
+from k8slab.apps.javascript.json_object import stringify
+from k8slab.apps.javascript.values import Accessor, Function, Native, Thing, members, number, text
 
 WIDTH = 80
 CLOSE = 3
@@ -64,7 +65,7 @@ class Picture:
             parts = [arrow.join(self.of(part, level + 1, indent + 2) for part in each) for each in value.data.values()]
         else:
             head = "" if value.kind == "Object" else f"{value.kind} "
-            parts = [self._member(name, item, level, indent) for name, item in value.items.items()]
+            parts = [self._member(name, item, level, indent) for name, item in members(value).items()]
         if not parts:
             return f"{head}{opening}{closing}"
         return head + self._joined(parts, value, level, indent, (opening, closing), len(head))
@@ -94,10 +95,14 @@ def _own(value: Any) -> str | None:
         return None
     if value.kind == "Date":
         return text(value.find("toISOString")[0].act(value))
+    if value.kind == "Buffer":
+        more = len(value.data) - 50
+        return f"<Buffer {value.data[:50].hex(' ')}{f' ... {more} more byte' * (more > 0)}{'s' * (more > 1)}>"
     if value.kind == "RegExp":
         return f"/{value.data[0]}/{value.data[1]}"
     if value.kind == "Promise":
-        return "Promise { <pending> }" if value.state == "pending" else f"Promise {{ {shown(value.value)} }}"
+        state = "<rejected> " * (value.state == "rejected")
+        return "Promise { <pending> }" if value.state == "pending" else f"Promise {{ {state}{shown(value.value)} }}"
     if "stack" in value.items:
         return text(value.items["stack"])
     return text(value) if value.kind in SELF else None
@@ -158,7 +163,20 @@ def line(values: tuple[Any, ...]) -> str:
             if not parts:
                 return found[0]
             value = parts.pop(0)
-            return text(value) if found[1] in "sdif" else shown(value, 4)
+            if found[1] in "dif":
+                return text(
+                    number(value) // 1 + (number(value) % 1 > 0 > number(value)) if found[1] == "i" else number(value)
+                )
+            plain = found[1] == "s" and (
+                not isinstance(value, list | Thing) or text(value) != "[object Object]" and not isinstance(value, list)
+            )
+            return (
+                text(value)
+                if plain
+                else text(stringify(value))
+                if found[1] == "j"
+                else shown(value, 4 * (found[1] != "s"))
+            )
 
         parts.insert(0, re.sub(r"%([sdifjoO%])", filled, form))
     return " ".join(each if isinstance(each, str) else shown(each) for each in parts)

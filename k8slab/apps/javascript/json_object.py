@@ -6,11 +6,13 @@ import json
 import math
 from typing import Any
 
-from k8slab.apps.javascript.values import UNDEFINED, Native, Thing, text, type_of
+from k8slab.apps.javascript.values import UNDEFINED, Accessor, Native, Thing, members, method, text, type_of, whole
+from k8slab.apps.python.limits import Unfollowed
 
 
 def plain(value: Any) -> Any:
     """A value as Python's `json` writes it. Functions and `undefined` are left out."""
+    value = method(value, "toJSON")
     if isinstance(value, list):
         return [None if _missing(item) else plain(item) for item in value]
     if isinstance(value, float) and not math.isfinite(value):
@@ -20,7 +22,12 @@ def plain(value: Any) -> Any:
     own = value.find("toJSON")
     if own is not None and isinstance(own[0], Native):
         return own[0].act(value)
-    return {name: plain(item) for name, item in value.items.items() if not _missing(item) and name != "stack"}
+    hidden = ("stack", "message") if "stack" in value.items else ()
+    found = {
+        name: item.getter.call(item.getter, value, []) if isinstance(item, Accessor) else item
+        for name, item in members(value).items()
+    }
+    return {name: plain(item) for name, item in found.items() if not _missing(item) and name not in hidden}
 
 
 def _missing(value: Any) -> bool:
@@ -31,13 +38,21 @@ def thing(value: Any) -> Any:
     """A value of Python's `json` as one of JavaScript."""
     if isinstance(value, dict):
         return Thing({name: thing(item) for name, item in value.items()})
-    return [thing(item) for item in value] if isinstance(value, list) else value
+    return (
+        [thing(item) for item in value]
+        if isinstance(value, list)
+        else whole(value)
+        if isinstance(value, float)
+        else value
+    )
 
 
 def stringify(value: Any = UNDEFINED, chosen: Any = None, space: Any = 0) -> Any:
     """`JSON.stringify`."""
     if _missing(value):
         return UNDEFINED
+    if chosen:
+        raise Unfollowed("JSON.stringify() with a replacer")
     indent = None if not space else int(space) if isinstance(space, (int, float)) else text(space)
     return json.dumps(
         plain(value), ensure_ascii=False, indent=indent, separators=(",", ": ") if indent is not None else (",", ":")

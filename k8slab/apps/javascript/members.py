@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
+from k8slab.apps.javascript import unsupported
 from k8slab.apps.javascript.arrays import Lists
 from k8slab.apps.javascript.heap import Heap, size_of
 from k8slab.apps.javascript.promises import Loop
@@ -17,6 +18,8 @@ from k8slab.apps.javascript.values import (
     Native,
     Thing,
     Thrown,
+    accepted,
+    members,
     native,
     needed,
     number,
@@ -27,9 +30,15 @@ from k8slab.apps.python.limits import Unfollowed
 MAX_INDEX = 100_000
 
 
-def _bound(method: Callable[..., Any], value: Any, name: str) -> Native:
-    """A method of a text, a list or a number, as a function of the script."""
-    return Native(lambda this, *args: method(value, *args), name, least=needed(method) - 1)
+def _bound(method: Callable[..., Any] | None, value: Any, name: str) -> Any:
+    """A method of a text, a list or a number, as a function of the script. Raises Unfollowed."""
+    if method is None:
+        if name in unsupported.MEMBERS.get(type(value), ()):
+            raise Unfollowed(f"the member {name}")
+        return UNDEFINED
+    made = Native(lambda this, *args: method(value, *args), name, least=needed(method) - 1)
+    made.most = accepted(method, 1)
+    return made
 
 
 class Members(Lists):
@@ -48,6 +57,7 @@ class Members(Lists):
 
     def __init__(self, loop: Loop, names: dict[str, Any], heap: Heap) -> None:
         self.loop, self.names, self.heap = loop, names, heap
+        self.frozen: dict[int, Any] = {}
 
     def value(self, node: Node, scope: Scope) -> Walk:
         """Work out a node."""
@@ -91,8 +101,7 @@ class Members(Lists):
                     return member
                 return self.call(member.getter, value, []) if member.getter is not None else UNDEFINED
             return self._of_thing(value, name)
-        method = getattr(self, f"number_{name}", None)
-        return _bound(method, value, name) if method else UNDEFINED
+        return _bound(getattr(self, f"number_{name}", None), value, name)
 
     def _of_sequence(self, value: Any, key: Any) -> Any:
         if isinstance(key, str) and key.isdigit():
@@ -100,9 +109,13 @@ class Members(Lists):
         if isinstance(key, int):
             return value[key] if 0 <= key < len(value) else UNDEFINED
         if key == "length":
-            return len(value)
+            return (
+                len(value)
+                if isinstance(value, list) or value.isascii()
+                else len(value.encode("utf-16-le", "replace")) // 2
+            )
         method = getattr(self, f"{'text' if isinstance(value, str) else 'list'}_{key}", None)
-        return _bound(method, value, str(key)) if method else UNDEFINED
+        return _bound(method, value, str(key))
 
     def _of_thing(self, value: Thing, name: str) -> Any:
         if isinstance(value, (Function, Native)) and name in ("call", "apply", "bind", "name", "length"):
@@ -118,6 +131,10 @@ class Members(Lists):
         found = shape.items.get(name) if isinstance(shape, Thing) else None
         if isinstance(found, Accessor):
             return self.call(found.getter, value, [])
+        if found is None and (
+            value.closed or value.kind in ("RegExp", "URL") or (value.kind == "Buffer" and name.isdecimal())
+        ):
+            raise Unfollowed(f"{value.closed or value.kind}.{name}")
         return found if found is not None else UNDEFINED
 
     def _of_function(self, value: Any, name: str) -> Any:
@@ -136,6 +153,8 @@ class Members(Lists):
         """Change a member."""
         if holder is None or holder is UNDEFINED:
             raise self.error("TypeError", f"Cannot set properties of {text(holder)} (setting '{text(key)}')")
+        if id(holder) in self.frozen:
+            raise Unfollowed("changing a frozen object")
         if isinstance(holder, list):
             self._set_item(holder, key, value)
             self.heap.keep(holder)
@@ -165,7 +184,7 @@ class Members(Lists):
             return [str(at) for at in range(len(value))]
         if not isinstance(value, Thing) or isinstance(value, (Function, Native)):
             return []
-        return [name for name in value.items if name != "stack" or not value.kind.endswith("Error")]
+        return [name for name in members(value) if name not in ("stack", "message") or "stack" not in value.items]
 
     def each(self, value: Any) -> list[Any]:
         """The items of a value. Raises Thrown where it has none."""
@@ -176,7 +195,11 @@ class Members(Lists):
             entries = value.data.values()
             return [list(each) for each in entries] if value.kind == "Map" else [each[0] for each in entries]
         if isinstance(value, Thing) and (found := value.find("@iterator")):
-            return self.each(self.call(found[0], value, []))
+            value = self.call(found[0], value, [])
+            if isinstance(value, list):
+                return value
+        if isinstance(value, Thing) and (unsupported.is_builtin(value) or value.find("next")):
+            raise Unfollowed("iterating over this object")
         raise self.error("TypeError", f"{text(value)} is not iterable")
 
     def is_one(self, value: Any, kind: Any) -> bool:

@@ -53,7 +53,7 @@ def furnish(script: Script) -> None:
             script.heard[name] = action
         return process
 
-    def written(part: Any = "", *_: Any) -> bool:
+    def written(part: Any = "", *given: Any) -> bool:
         shell.write(text(part))
         return True
 
@@ -62,11 +62,11 @@ def furnish(script: Script) -> None:
         argv=["/usr/local/bin/node", *script.argv], exit=leave, on=on, once=on, pid=shell.pid, platform="linux",
         arch="x64", version=f"v{version(shell)}", versions=Thing({"node": version(shell)}), cwd=lambda: shell.cwd,
         stdout=module(write=written), stderr=module(write=silent(lambda part="", *_: shell.complain(text(part)))),
-        uptime=lambda: shell.now / SECOND, kill=lambda *_: True, emitWarning=lambda *_: UNDEFINED, **_people(shell),
+        uptime=lambda: shell.now / SECOND, send=UNDEFINED, exitCode=UNDEFINED, emitWarning=lambda *given: UNDEFINED, **_people(shell),
         cpuUsage=lambda *_: Thing({"user": 41_000, "system": 9_000}), stdin=module(setEncoding=lambda *_: UNDEFINED),
-        hrtime=lambda *_: [shell.now // SECOND, shell.now % SECOND * 1000],
+        hrtime=lambda since=(0, 0): [*divmod(shell.now * 1000 - since[0] * 10**9 - since[1], 10**9)],
         memoryUsage=lambda: Thing({"rss": 44_000_000, "heapTotal": 6_000_000, "heapUsed": 4_500_000}),
-        nextTick=lambda action, *given: script.loop.jobs.append(
+        nextTick=lambda action, *given: script.loop.ticks.append(
             lambda: script.walker.call(action, UNDEFINED, list(given))
         ),
     )  # fmt: skip
@@ -75,11 +75,13 @@ def furnish(script: Script) -> None:
         process=process, require=native(lambda name: load(script, text(name))), module=exports,
         exports=exports.items["exports"], __filename=script.name, __dirname=posixpath.dirname(script.name) or ".",
         fetch=native(lambda *given: web.fetch(script, *given)), URL=classes.kind("URL", _url), globalThis=Thing({}),
-        global_=UNDEFINED,
     )  # fmt: skip
     script.scope.names.update(node_globals.names(script))
     process.items["hrtime"].items["bigint"] = native(lambda: shell.now * 1000)
-    script.process = process
+    script.process, script.scope.names["require"].items["main"] = process, exports
+    for name, value in script.scope.names.items():
+        if isinstance(value, Thing) and name not in ("module", "exports", "globalThis"):
+            value.closed = name
     script.walker.names.update(script.scope.names)
     script.module = script.walker.loader = lambda name: load(script, name)
 
@@ -91,6 +93,7 @@ def load(script: Script, name: str) -> Any:
         return script.modules[plain]
     if plain in MODULES:
         script.modules[plain] = MODULES[plain](script)
+        script.modules[plain].closed = plain
         return script.modules[plain]
     if plain == "express" and _folder(script, plain):
         from k8slab.apps.javascript.express import express
@@ -100,7 +103,7 @@ def load(script: Script, name: str) -> Any:
     if plain in PACKAGES and _folder(script, plain.partition("/")[0]):
         script.modules[plain] = PACKAGES[plain](script)
         return script.modules[plain]
-    if plain in UNKNOWN or _folder(script, plain):
+    if plain.partition("/")[0] in UNKNOWN or name != plain or _folder(script, plain):
         raise Unfollowed(f"the module {plain}")
     return _own(script, name)
 
@@ -158,7 +161,9 @@ def _os(script: Script) -> Thing:
 def _http(script: Script) -> Thing:
     def create(*given: Any) -> Thing:
         action = next((each for each in given if isinstance(each, Thing) and each.kind == "Function"), None)
-        server = module(close=lambda *_: UNDEFINED, address=lambda: Thing({"port": 0}), setTimeout=lambda *_: UNDEFINED)
+        server = module(
+            close=lambda *given: UNDEFINED, address=lambda: Thing({"port": 0}), setTimeout=lambda *given: UNDEFINED
+        )
         events = web.Emitter(script, server)
         if action is not None:
             events.on("request", action)
@@ -187,15 +192,37 @@ def _fs(script: Script) -> Thing:
         thrown.value.items.update(code=code, path=path)
         return thrown
 
-    def read(path: Any, *_: Any) -> str:
+    def coded(path: Any, options: Any = UNDEFINED) -> Any:
+        coding = options.items.get("encoding") if isinstance(options, Thing) else options
+        found = script.walker.names["Buffer"].makes(read(path))
+        return (
+            found
+            if not coding
+            else read(path)
+            if coding.startswith("utf")
+            else found.find("toString")[0].act(found, coding)
+        )
+
+    def make(path: Any, options: Any = UNDEFINED) -> None:
+        place = shell.path(text(path))
+        if isinstance(options, Thing) and options.items.get("recursive"):
+            shell.command(["mkdir", "-p", place])
+        elif shell.files.exists(place):
+            raise wrong("EEXIST", "file already exists", "mkdir", text(path))
+        elif not shell.files.is_directory(posixpath.dirname(place)):
+            raise wrong("ENOENT", "no such file or directory", "mkdir", text(path))
+        else:
+            shell.store(place + "/", "")
+
+    def read(path: Any, call: str = "open") -> str:
         place = shell.path(text(path))
         if place not in shell.files:
-            raise wrong("ENOENT", "no such file or directory", "open", text(path))
+            raise wrong("ENOENT", "no such file or directory", call, text(path))
         return str(shell.files[place])
 
-    def write(path: Any, value: Any = "", *_: Any, adds: bool = False) -> Any:
+    def write(path: Any, value: Any = "", options: Any = UNDEFINED, adds: bool = False) -> Any:
         try:
-            shell.save(shell.path(text(path)), text(value), adds)
+            shell.save(shell.path(text(path)), text(value), adds or "a" in _flags(options))
         except Refused as refusal:
             codes = {"Read-only file system": "EROFS", "Permission denied": "EACCES"}
             code = codes.get(refusal.reason, "ENOENT")
@@ -217,15 +244,15 @@ def _fs(script: Script) -> Thing:
         return module(size=size, isFile=lambda: not folder, isDirectory=lambda: folder, isSymbolicLink=lambda: False)
 
     actions: dict[str, Callable[..., Any]] = {
-        "readFile": read, "writeFile": write, "readdir": names, "appendFile": lambda *a: write(*a, adds=True),
+        "readFile": coded, "writeFile": write, "readdir": names, "appendFile": lambda *a: write(*a, adds=True),
         "stat": status, "lstat": status, "access": silent(status),
         "exists": lambda path: shell.files.exists(shell.path(text(path))),
         "copyFile": lambda source, target, *_: write(target, read(source)),
         "rename": silent(lambda source, target: shell.command(["mv", text(source), text(target)])),
         "rm": silent(lambda path, *_: shell.command(["rm", "-rf", text(path)])),
         "rmdir": silent(lambda path, *_: shell.command(["rmdir", text(path)])),
-        "unlink": silent(lambda path: shell.store(shell.path(text(path)), None)),
-        "mkdir": silent(lambda path, *_: shell.store(shell.path(text(path)) + "/", "")),
+        "unlink": silent(lambda path: (read(path, "unlink"), shell.store(shell.path(text(path)), None))),
+        "mkdir": silent(make),
     }  # fmt: skip
 
     found = module(**{f"{name}Sync": action for name, action in actions.items()})
@@ -241,7 +268,7 @@ def _fs(script: Script) -> Thing:
 
 
 def _flags(options: Any) -> str:
-    return text(options.items.get("flags", "w")) if isinstance(options, Thing) else "w"
+    return text(options.items.get("flags", options.items.get("flag", "w"))) if isinstance(options, Thing) else "w"
 
 
 def _path(script: Script) -> Thing:
@@ -337,7 +364,10 @@ MODULES: dict[str, Callable[[Script], Thing]] = {
     "buffer": lambda script: Thing({"Buffer": script.scope.names["Buffer"]}),
     "timers/promises": lambda script: module(setTimeout=lambda delay, *_: _later(script, delay)),
 }  # fmt: skip
-UNKNOWN = frozenset("dgram stream tls worker_threads zlib vm http2 inspector".split())
+UNKNOWN = frozenset(
+    "assert async_hooks console dgram http2 inspector module path process querystring readline stream string_decoder "
+    "timers tls tty util v8 vm worker_threads zlib".split()
+)
 """Modules of the language that a lab does not have."""
 
 

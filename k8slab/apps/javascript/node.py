@@ -230,12 +230,10 @@ def _uncaught(script: Script, thrown: Thrown, source: str) -> str:
     at = thrown.line or script.walker.line
     line = _line_of(source, at)
     value = thrown.value
-    said = inspection.shown(value) if isinstance(value, Thing) and "stack" in value.items else text(value)
+    said = inspection.shown(value) if isinstance(value, Thing) else text(value)
     hint = (
         "" if isinstance(value, Thing) else "\n(Use `node --trace-uncaught ...` to show where the exception was thrown)"
     )
-    if isinstance(value, Thing) and "stack" not in value.items:
-        said = inspection.shown(value)
     caret = " " * (len(line) - len(line.lstrip())) + "^"
     tail = f"\n\nNode.js v{version(script.shell)}"
     if not hint:

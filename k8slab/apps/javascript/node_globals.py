@@ -7,6 +7,7 @@ from base64 import b64decode, b64encode
 from typing import TYPE_CHECKING, Any
 
 from k8slab.apps.javascript import classes, inspection
+from k8slab.apps.javascript.unsupported import check_call
 from k8slab.apps.javascript.values import UNDEFINED, Native, Thing, module, native, number, text
 
 if TYPE_CHECKING:
@@ -33,7 +34,7 @@ def _buffer(script: Script) -> Any:
         script.walker.heap.reserve(sum(len(each.data) for each in parts))
         return made(b"".join(each.data for each in parts))
 
-    def said(this: Thing, coding: Any = "utf8", *_: Any) -> str:
+    def said(this: Thing, coding: Any = "utf8") -> str:
         if coding == "base64":
             return b64encode(this.data).decode()
         return str(this.data.hex() if coding == "hex" else this.data.decode("utf-8", "replace"))
@@ -44,7 +45,9 @@ def _buffer(script: Script) -> Any:
         byteLength=lambda value, *_: len(text(value).encode()), **{"from": start},
         isBuffer=lambda value=UNDEFINED: isinstance(value, Thing) and value.kind == "Buffer",
     )  # fmt: skip
-    found.items["prototype"].items.update(toString=Native(said, "toString"), toJSON=Native(said, "toJSON"))
+    found.items["prototype"].items.update(
+        toString=Native(said, "toString"), toJSON=Native(lambda this: {"type": "Buffer", "data": [*this.data]})
+    )
     return found
 
 
@@ -97,13 +100,14 @@ def names(script: Script) -> dict[str, Any]:
 
     console.items.update(time=native(begin), timeEnd=native(end), trace=console.items["error"])
 
-    def local(*_: Any) -> Thing:
+    def local(*given: Any) -> Thing:
+        check_call(native(lambda: None), [*given], "Intl")
         return module(format=lambda value: script.walker.call(script.walker.get(value, "toLocaleString"), value, []))
 
     form = classes.kind("NumberFormat", local)
     return {
         "Buffer": _buffer(script), "performance": performance,
-        "structuredClone": native(lambda value: copy.deepcopy(value) if isinstance(value, (list, Thing)) else value, "structuredClone"),
+        "structuredClone": native(lambda value: copy.deepcopy(value, {id(UNDEFINED): UNDEFINED, id(script.walker): script.walker}) if isinstance(value, (list, Thing)) else value, "structuredClone"),
         "Intl": Thing({"NumberFormat": form, "DateTimeFormat": form}),
         "WeakMap": script.walker.names["Map"], "WeakSet": script.walker.names["Set"],
         "AbortController": classes.kind(

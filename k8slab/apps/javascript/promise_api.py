@@ -8,6 +8,7 @@ from typing import Any
 from k8slab.apps.javascript.classes import kind
 from k8slab.apps.javascript.promises import DONE, FAILED, PENDING, Promise
 from k8slab.apps.javascript.values import UNDEFINED, Native, Thing, Thrown, native, silent, type_of
+from k8slab.apps.python.limits import Unfollowed
 
 
 def promises(walker: Any) -> Native:
@@ -52,11 +53,13 @@ def promises(walker: Any) -> Native:
         made.settle(state, value)
         return made
 
-    def joined(values: Any, first: bool = False, told: bool = False) -> Promise:
+    def joined(values: Any, first: str = "", told: bool = False) -> Promise:
         made, parts = Promise(loop), [each if isinstance(each, Promise) else settled(DONE, each) for each in values]
 
         def look(part: Promise) -> Callable[[], None]:
             def act() -> None:
+                if first == "any" and part.state == FAILED:
+                    raise Unfollowed("Promise.any() with a rejected promise")
                 if first or (part.state == FAILED and not told):
                     made.settle(part.state, part.value)
                 elif made.state == PENDING and all(each.state != PENDING for each in reversed(parts)):
@@ -72,8 +75,8 @@ def promises(walker: Any) -> Native:
 
     found = kind(
         "Promise", make, resolve=lambda value=UNDEFINED: settled(DONE, value),
-        reject=lambda value=UNDEFINED: settled(FAILED, value), all=joined, race=lambda values: joined(values, True),
-        any=lambda values: joined(values, True), allSettled=lambda values: joined(values, told=True),
+        reject=lambda value=UNDEFINED: settled(FAILED, value), all=joined, race=lambda values: joined(values, "race"),
+        any=lambda values: joined(values, "any"), allSettled=lambda values: joined(values, told=True),
     )  # fmt: skip
     found.items["prototype"].items = {
         "then": Native(then), "finally": Native(after),

@@ -58,6 +58,8 @@ class Loop:
     def __init__(self, clock: Clock, turn: Callable[[], None]) -> None:
         self.clock, self.turn = clock, turn
         self.jobs: deque[Callable[[], None]] = deque()
+        self.ticks: deque[Callable[[], None]] = deque()
+        """Callbacks of `process.nextTick`, which run before promises."""
         self.timers: list[tuple[int, int, Callable[[], None], int]] = []
         self.failures: list[Promise] = []
         self.stopped: set[int] = set()
@@ -91,8 +93,10 @@ class Loop:
 
     def settle(self) -> None:
         """Do all that can be done at once. Raises Thrown for a failure that nobody hears of."""
-        while self.jobs:
-            self.jobs.popleft()()
+        while self.ticks or self.jobs:
+            for queue in (self.ticks, self.jobs):
+                while queue:
+                    queue.popleft()()
         failures, self.failures = self.failures, []
         for promise in failures:
             if not promise.heard:

@@ -7,6 +7,7 @@ from collections.abc import Callable
 from typing import Any
 
 from k8slab.apps.javascript.values import UNDEFINED, Thing, native, text
+from k8slab.apps.python.limits import Unfollowed
 from k8slab.apps.python.stdlib.re_module import compiled
 
 
@@ -17,8 +18,18 @@ def pattern(source: Any, flags: Any = "") -> Thing:
     known = (("i", re.IGNORECASE), ("m", re.MULTILINE), ("s", re.DOTALL))
     inner = compiled(source.replace("(?<", "(?P<"), sum(int(flag) for letter, flag in known if letter in flags))
     made = Thing({}, kind="RegExp", data=(source, flags, inner))
-    made.items["test"] = native(lambda value="undefined": inner.search(text(value)) is not None, "test")
-    made.items["exec"] = native(lambda value="undefined": _groups(inner.search(text(value))), "exec")
+    made.items.update(source=source, flags=flags)
+    seen: list[str] = []
+
+    def search(value: Any) -> Any:
+        if "y" in flags or (seen and "g" in flags):
+            raise Unfollowed("the lastIndex of a regular expression")
+        found = inner.search(text(value))
+        seen.extend([source] * (found is not None))
+        return found
+
+    made.items["test"] = native(lambda value="undefined": search(value) is not None, "test")
+    made.items["exec"] = native(lambda value="undefined": _groups(search(value)), "exec")
     return made
 
 

@@ -74,6 +74,8 @@ class Statements(Members):
                 holder = holder.around
         elif not kind and name in holder.fixed:
             raise self.error("TypeError", "Assignment to constant variable.")
+        elif kind in ("let", "const") and name in holder.fixed and holder.around is not None:
+            raise self.error("SyntaxError", f"Identifier '{name}' has already been declared")
         if kind == "const":
             holder.fixed.add(name)
         holder.names[name] = value
@@ -121,7 +123,7 @@ class Statements(Members):
     def _each(self, scope: Scope, kind: str, start: Node, values: Node, body: Node, label: str = "") -> Walk:
         value = yield from self.value(values, scope)
         target = start[2][0][0] if start[0] == "variables" else start[1]
-        for item in self.each(value) if kind == "of" else self.keys(value):
+        for item in self.keys(value) if kind == "in" else value if isinstance(value, list) else self.each(value):
             inner = Scope({}, scope)
             yield from self.bind(target, item, inner, start[1] if start[0] == "variables" else "")
             if (yield from self._turn(body, inner, label)):

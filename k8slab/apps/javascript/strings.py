@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from decimal import ROUND_HALF_UP, Context, Decimal
+from math import log2
 from typing import Any
 
 from k8slab.apps.javascript import regexp
@@ -25,21 +27,33 @@ class Words:
 
     def number_toFixed(self, value: Any, digits: Any = 0) -> str:
         """`(1.5).toFixed(2)`."""
-        return f"{value:.{min(int(digits), 100)}f}"
+        exact = (
+            Decimal(value).quantize(Decimal(1).scaleb(-int(digits)), ROUND_HALF_UP, Context(200))
+            if abs(value) < 1e21
+            else None
+        )
+        return text(value) if exact is None else f"{exact:f}"
 
     def number_toString(self, value: Any, base: Any = 10) -> str:
         """A number in another base."""
-        if base == 10 or not isinstance(value, int) or isinstance(value, bool):
+        if base == 10 or isinstance(value, bool):
             return text(value)
         if not 2 <= base <= 36:
             raise self.error("RangeError", "toString() radix must be between 2 and 36")
-        digits, left = "", abs(value)
+        digits, left = "", abs(int(value))
         while left or not digits:
             left, rest = divmod(left, int(base))
             digits = "0123456789abcdefghijklmnopqrstuvwxyz"[rest] + digits
-        return "-" * (value < 0) + digits
+        # The fraction is cut after 52 bits; Node.js may round its last digit differently.
+        places = range(1, int(52 / log2(base)) + 1)
+        rest = (
+            "".join(self.number_toString(int(abs(value) % 1 * base**at) % base, base) for at in places)
+            if value % 1
+            else ""
+        )
+        return "-" * (value < 0) + digits + ("." + rest).rstrip("0").rstrip(".")
 
-    def number_toLocaleString(self, value: Any, *how: Any) -> str:
+    def number_toLocaleString(self, value: Any, *_: Any) -> str:
         """With commas."""
         return f"{value:,}" if isinstance(value, int) else f"{value:,.3f}".rstrip("0").rstrip(".")
 

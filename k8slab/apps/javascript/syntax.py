@@ -5,6 +5,7 @@ from __future__ import annotations
 from k8slab.apps.javascript.expression_parser import Node, Terms
 from k8slab.apps.javascript.token_cursor import MAX_DEPTH
 from k8slab.apps.javascript.tokens import ScriptError, tokens
+from k8slab.apps.python.limits import Unfollowed
 
 __all__ = ["Node", "Parser", "is_whole", "parse"]
 
@@ -27,6 +28,8 @@ def is_whole(text: str) -> bool:
         parse(text)
     except ScriptError as error:
         return error.text not in ("Unexpected end of input", "Unterminated template literal")
+    except Unfollowed:
+        return True
     return True
 
 

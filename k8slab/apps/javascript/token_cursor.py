@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from k8slab.apps.javascript.tokens import SOFT, ScriptError, Token
+from k8slab.apps.python.limits import Unfollowed
 
 MAX_DEPTH = 150
 """So deep may nodes stand in one another."""
@@ -43,6 +44,11 @@ class Cursor:
     def wrong(self) -> None:
         """Raise ScriptError for the next token."""
         token = self.now
+        for near in self.parts[max(self.at - 1, 0) : self.at + 1]:  # Next to these, the parser may be what is wrong.
+            if token.kind == "template" or (
+                near.kind != "string" and near.value in (*SOFT, "yield", "with", "using", "new", "/")
+            ):
+                raise Unfollowed(f"the syntax in line {token.line}, if it is valid")
         if token.kind == "end":
             raise ScriptError("Unexpected end of input", token.line)
         if token.kind in ("string", "number"):

@@ -5,6 +5,9 @@ from __future__ import annotations
 import re
 from typing import Any, NamedTuple
 
+from k8slab.apps.javascript.values import PRIVATE, whole
+from k8slab.apps.python.limits import Unfollowed
+
 KEYWORDS = frozenset(
     "async await break case catch class const continue default delete do else extends finally for function if in "
     "instanceof let new of return static super switch this throw try typeof var void while get set null true false "
@@ -84,9 +87,11 @@ def _token(text: str, at: int, before: Token | None, line: int) -> tuple[str, An
     if sign == "`":
         return _template(text, at, line)
     if (sign.isdigit() or (sign == "." and text[at + 1 : at + 2].isdigit())) and (digits := _NUMBER.match(text, at)):
+        if text[digits.end() : digits.end() + 1] == "n" and "hrtime" not in text:
+            raise Unfollowed("BigInt")
         return "number", _number(digits[0], line), digits.end() + (text[digits.end() : digits.end() + 1] == "n")
     if name := _NAME.match(text, at):
-        return ("keyword" if name[0] in KEYWORDS else "name"), name[0], name.end()
+        return ("keyword" if name[0] in KEYWORDS else "name"), name[0].replace("#", PRIVATE + "#"), name.end()
     if sign == "/" and _may_begin(before) and (pattern := _REGEX.match(text, at)):
         return "regex", (pattern[1], pattern[2]), pattern.end()
     if found := _SIGN.match(text, at):
@@ -108,7 +113,7 @@ def _number(text: str, line: int) -> float | int:
     if text[:2].lower() in ("0x", "0o", "0b"):
         return int(text, 0)
     try:
-        return int(text) if text.isdigit() else float(text)
+        return whole(int(text) if text.isdigit() else float(text))  # type: ignore[no-any-return]
     except ValueError:
         raise ScriptError("Invalid or unexpected token", line) from None
 

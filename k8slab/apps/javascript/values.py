@@ -4,7 +4,10 @@ from __future__ import annotations
 
 import math
 from collections.abc import Callable
+from inspect import CO_VARARGS
 from typing import Any
+
+from k8slab.apps.python.limits import Unfollowed
 
 
 class Undefined:
@@ -15,6 +18,8 @@ class Undefined:
 
 
 UNDEFINED = Undefined()
+PRIVATE = "\0"
+"""Stands before the name of a private field, to tell it from a key such as `"#fff"`."""
 
 
 class Thrown(Exception):
@@ -42,6 +47,9 @@ class Thing:
         data: what a built-in one holds (the entries of a `Map`, the time of a `Date`).
     """
 
+    closed = ""
+    """The name of a built-in namespace. A member that it lacks may exist in Node.js, so reading one is refused."""
+
     def __init__(
         self, items: dict[str, Any] | None = None, proto: Thing | None = None, kind: str = "Object", data: Any = None
     ) -> None:
@@ -63,9 +71,9 @@ class Thing:
 class Function(Thing):
     """A function of a script: its node, where it was written, and what `this` is in arrow functions."""
 
-    def __init__(self, node: tuple[Any, ...], scope: Any, this: Any, home: Thing | None = None) -> None:
+    def __init__(self, node: tuple[Any, ...], scope: Any, this: Any, call: Any, home: Thing | None = None) -> None:
         super().__init__(kind="Function")
-        self.node, self.scope, self.this, self.home = node, scope, this, home
+        self.node, self.scope, self.this, self.call, self.home = node, scope, this, call, home
         self.base: Any = None
         self.fields: tuple[Any, ...] = ()
         self.is_class = False
@@ -105,15 +113,44 @@ class Native(Thing):
         super().__init__(kind="Function")
         self.act, self.name, self.makes = act, name, makes
         self.least = needed(act) - 1 if least is None else least
+        self.most = accepted(act, 1)
 
     def call(self, this: Any, arguments: list[Any]) -> Any:
-        """Call it as a script does: what is not given is undefined."""
-        return self.act(this, *arguments, *[UNDEFINED] * (self.least - len(arguments)))
+        """Call it as a script does: what is not given is undefined. Raises Unfollowed for values that it cannot take."""
+        try:
+            return self.act(this, *arguments[: self.most], *[UNDEFINED] * (self.least - len(arguments)))
+        except (TypeError, ValueError, AttributeError, LookupError, ArithmeticError) as error:
+            raise Unfollowed(f"{self.name or 'a built-in function'}() with these arguments") from error
+
+
+def accepted(act: Callable[..., Any], taken: int) -> int | None:
+    """Return how many arguments a function uses after the first `taken`; None where further ones do no harm."""
+    code = getattr(act, "__code__", None)
+    exact = act.__module__.endswith(("words", "lists", "dates", "builtin", "modules")) if code else False
+    if code is None or (code.co_flags & CO_VARARGS and not (exact and "_" in code.co_varnames)):
+        return None
+    return int(code.co_argcount) - hasattr(act, "__self__") - taken
 
 
 def native(act: Callable[..., Any], name: str = "") -> Native:
     """A function that does not care for `this`."""
-    return Native(lambda this, *args: act(*args), name or act.__name__.strip("_"), least=needed(act))
+    made = Native(lambda this, *args: act(*args), name or act.__name__.strip("_"), least=needed(act))
+    made.most = accepted(act, 0)
+    return made
+
+
+def method(value: Any, name: str) -> Any:
+    """Call the script's own `toString`, `valueOf` or `toJSON` of an object; return the object if it has none."""
+    found = value.find(name) if isinstance(value, Thing) else None
+    return found[0].call(found[0], value, []) if found and isinstance(found[0], Function) else value
+
+
+def members(value: Thing) -> dict[str, Any]:
+    """Return an object's own members in the order of JavaScript: integers first, and no private fields."""
+    numbers = sorted(
+        (name for name in value.items if name.isdecimal() and len(name) < 10 and name == str(int(name))), key=int
+    )
+    return {name: value.items[name] for name in (*numbers, *value.items) if name[:1] != PRIVATE}
 
 
 def silent(act: Callable[..., Any]) -> Callable[..., Any]:
@@ -135,6 +172,7 @@ def truthy(value: Any) -> bool:
 
 def number(value: Any) -> Any:
     """A value as a number."""
+    value = method(value, "valueOf")
     if isinstance(value, bool) or value is None:
         return int(value or 0)
     if isinstance(value, (int, float)):
@@ -167,10 +205,11 @@ def text(value: Any) -> str:
     """
     if isinstance(value, str):
         return value
+    value = method(value, "toString")
     if isinstance(value, bool) or value is None or value is UNDEFINED:
         return {True: "true", False: "false", None: "null"}.get(value, "undefined")  # type: ignore[arg-type]
-    if isinstance(value, (int, float)):
-        return _digits(value)
+    if isinstance(value, (int, float, str)):
+        return value if isinstance(value, str) else _digits(value)
     if isinstance(value, list):
         return ",".join("" if each is None or each is UNDEFINED else text(each) for each in value)
     if isinstance(value, (Function, Native)):
@@ -214,7 +253,7 @@ def same(left: Any, right: Any) -> bool:
         return left is right
     if isinstance(left, bool) != isinstance(right, bool):
         return False
-    return type_of(left) == type_of(right) and (left == right or left is right)
+    return type_of(left) == type_of(right) and bool(left == right)
 
 
 def alike(left: Any, right: Any) -> bool:

@@ -17,6 +17,8 @@ class Language(NamedTuple):
         main: a pattern up to the brace that opens the main function.
         around: what may stand outside of it without a meaning for what is printed.
         calls: the calls that are known.
+        invalid: a pattern for what the compiler rejects, in a source whose strings are emptied.
+        needs: what a source must also contain if it contains something.
         ends: signs that end a statement.
         glues: `+` joins texts with numbers.
         held: what it prints waits in a buffer unless a terminal reads it.
@@ -26,11 +28,16 @@ class Language(NamedTuple):
     main: str
     around: str
     calls: tuple[Call, ...]
+    invalid: str
+    needs: dict[str, str]
     ends: str = ";"
     glues: bool = False
     held: bool = False
 
 
+_UNENDED = r"[^\s;{}]\s*\}|[^\s;{}]\s*\Z"
+_FOREIGN = r"`|\b(let|loop)\b|\b(if|while|for)\b\s*[^\s(]|\b(if|while)\s*\([^{]*[^\s)]\s*\{"
+"""Syntax of Go and Rust in the other languages."""
 GO = Language(
     "Go",
     r"\bfunc\s+main\s*\(\s*\)\s*\{",
@@ -40,6 +47,9 @@ GO = Language(
         (r"os\.Exit\((.*)\)", "exit"), (r"time\.Sleep\((?:(\w+)\s*\*\s*)?time\.Second\)", "sleep 1"),
         (r"time\.Sleep\((\w+)\s*\*\s*time\.Millisecond\)", "sleep 0.001"),
     ),
+    r"\b(while|loop|let|final|auto)\b|\b(int|long|[sS]tring)[ \t]+\w+\s*=|\n\s*(else\b|\{)|\bfor\s*\(.*;|\d\.\."
+    r"|Sleep\([a-z_]\w*\s*\*",
+    {r"\A": r"\A\s*package\s+main\b", **{rf"\b{name}\.": f'"{name}"' for name in ("fmt", "os", "time")}},
     ends=";\n",
 )  # fmt: skip
 JAVA = Language(
@@ -52,6 +62,8 @@ JAVA = Language(
         (r"System\.out\.(?:printf|format)\((.*)\)", "form"), (r"System\.exit\((.*)\)", "exit"),
         (r"Thread\.sleep\((.*)\)", "sleep 0.001"),
     ),
+    rf"{_UNENDED}|{_FOREIGN}|\b(string|const|auto|char)\b|\b(break|return)\s*;\s*[^\s}}]|\bprint(ln)?\([^()]*,",
+    {r"Thread\.sleep": r"throws\s+(InterruptedException|Exception|Throwable)", r"\A": r"\bclass\b"},
     glues=True,
 )  # fmt: skip
 C = Language(
@@ -63,6 +75,10 @@ C = Language(
         (r"exit\((.*)\)", "exit"), (r"return\b(.*)", "exit"), (r"sleep\((.*)\)", "sleep 1"),
         (r"usleep\((.*)\)", "sleep 0.000001"),
     ),
+    rf"{_UNENDED}|{_FOREIGN}|\b(String|final|var)\b|\bputs\((\d|[^()]*,)",
+    {r"\b(printf|puts)\(": r"<(stdio\.h|cstdio|iostream)>", r"\bcout\b": "<iostream>",
+     r"\b(?<![:<])(cout|endl|string)\b": r"using\s+namespace\s+std", r"\bu?sleep\(": r"<unistd\.h>",
+     r"\bexit\(": r"<(stdlib\.h|cstdlib|iostream)>"},
     held=True,
 )  # fmt: skip
 RUST = Language(
@@ -75,6 +91,8 @@ RUST = Language(
         (r"(?:std::)?(?:thread::)?sleep\((?:std::)?(?:time::)?Duration::from_secs\((.*)\)\)", "sleep 1"),
         (r"(?:std::)?(?:thread::)?sleep\((?:std::)?(?:time::)?Duration::from_millis\((.*)\)\)", "sleep 0.001"),
     ),
+    r"`|\b(int|long|[sS]tring|var|final|auto)\s+\w+\s*=|\+\+|--|\bfor\s*[({]|\blet\b[^;]*\}|\bwhile\s*1\b",
+    {rf"(?<![:\w]){name}(::|\()": rf"\buse\b[^;]*\b{name}\b" for name in "process thread time Duration sleep".split()},
 )  # fmt: skip
 CSHARP = Language(
     "C#",
@@ -86,6 +104,7 @@ CSHARP = Language(
         (r"(?:System\.)?Environment\.Exit\((.*)\)", "exit"), (r"return\b(.*)", "exit"),
         (r"(?:System\.Threading\.)?Thread\.Sleep\((.*)\)", "sleep 0.001"),
     ),
+    rf"{_UNENDED}|{_FOREIGN}|\b(final|auto|char)\b", {},
     glues=True,
 )  # fmt: skip
 BY_ENDING = {"go": GO, "java": JAVA, "c": C, "cc": C, "cpp": C, "cxx": C, "rs": RUST, "cs": CSHARP}

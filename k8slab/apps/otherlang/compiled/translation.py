@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 
-from k8slab.apps.otherlang.compiled.languages import CSHARP, GO, Language
+from k8slab.apps.otherlang.compiled.languages import CSHARP, GO, JAVA, RUST, C, Language
 from k8slab.apps.otherlang.perl import cut
 from k8slab.apps.python.limits import Unfollowed
 
@@ -67,7 +67,24 @@ def body_of(source: str, language: Language) -> str:
 
 def translate(source: str, language: Language) -> str:
     """A program as Python. Raises Unfollowed."""
-    return PRELUDE + "try:\n" + Translation(language).block(body_of(plain(source), language), "    ") + STRANGE
+    source = plain(source)
+    body = body_of(source, language)
+    code = _PIECES.sub(lambda hit: hit[0][0] * 2, body)
+    declared = re.findall(r"(\w+)\s*:=|\bvar\s+(\w+)", code) if language is GO else []
+    unused = [
+        name for name in map("".join, declared) if not re.search(rf"\b{name}\b(?!\s*:?=[^=]|\s+(int|string)\b)", code)
+    ]
+    imports = re.findall(r'(\w+)"', source.partition("func")[0]) if language is GO else []
+    faults = [f"{name} (unused)" for name in (*unused, *(each for each in imports if f"{each}." not in code))]
+    faults += [hit[0] for hit in re.finditer(language.invalid, code)]
+    faults += [
+        hit[0] or "this file's head"
+        for used, need in language.needs.items()
+        if (hit := re.search(used, code)) and not re.search(need, source)
+    ]
+    if faults:
+        raise Unfollowed(faults[0])
+    return PRELUDE + "try:\n" + Translation(language).block(body, "    ") + STRANGE
 
 
 def literal(text: str) -> str:
@@ -86,6 +103,8 @@ class Translation:
     def __init__(self, language: Language) -> None:
         self.language = language
         self.names: dict[str, str] = {}
+        self.texts: set[str] = set()
+        self.fixed: set[str] = set()
 
     def block(self, text: str, indent: str) -> str:
         """Statements as lines of Python."""
@@ -96,7 +115,15 @@ class Translation:
             if re.match(r"for\b[^({]*$", piece) and len(pieces) > 1:  # Go has no brackets around these three
                 last, brace, rest = pieces.pop(1).partition("{")
                 piece = f"for ({piece[3:]}; {pieces.pop(0)}; {last}) {brace}{rest}"
+            if (
+                lines
+                and self.language is JAVA
+                and lines[-1].lstrip().startswith("while True")
+                and "break" not in lines[-1]
+            ):
+                raise Unfollowed(f"{piece[:60]} (unreachable)")
             lines.append(self.statement(piece, indent))
+        self.names = {name: own for name, own in self.names.items() if len(own) < len(indent)}
         return "".join(lines) or f"{indent}pass\n"
 
     def statement(self, text: str, indent: str) -> str:
@@ -120,7 +147,8 @@ class Translation:
             return f"{indent}while True:\n" + self.block(body, inner)
         if found := re.fullmatch(r"for\s*\((.*);(.*);(.*)\)", head, re.DOTALL):
             first = f"{indent}{self._assignment(found[1].strip(), inner)}\n{indent}while {self.condition(found[2])}:\n"
-            return first + self.block(body, inner) + f"{inner}{self._assignment(found[3].strip(), inner)}\n"
+            step = f"{inner}{self._assignment(found[3].strip(), inner)}\n"
+            return first + self.block(body, inner) + step
         if found := re.fullmatch(rf"for\s+{_NAME}\s+in\s+(\w+)\.\.(=?)(\w+)", head):
             end = self.value(found[4]) + (" + 1" if found[3] else "")
             return f"{indent}for {self._new(found[1], inner)} in range({self.value(found[2])}, {end}):\n" + self.block(
@@ -131,16 +159,22 @@ class Translation:
         raise Unfollowed(head[:60] or "a block of its own")
 
     def _new(self, name: str, indent: str) -> str:
-        if len(indent) > len(self.names.get(name, indent)):
+        if name in self.names and (self.names[name] != indent or self.language is not RUST):
             raise Unfollowed(f"another {name} in a block")  # Python would change the outer one
         self.names[name] = indent
         return f"{name}_"
 
     def _assignment(self, text: str, indent: str) -> str:
-        if (found := re.fullmatch(rf"{_NAME}\s*(\+\+|--)", text)) and found[1] in self.names:
+        if (found := re.fullmatch(rf"{_NAME}\s*(\+\+|--)", text)) and found[1] in self.names.keys() - self.fixed:
             return f"{found[1]}_ = whole({found[1]}_ {found[2][0]} 1)"
-        if (found := re.fullmatch(rf"{_NAME}\s*([-+*]?)=\s*([^=].*)", text, re.DOTALL)) and found[1] in self.names:
+        if (found := re.fullmatch(rf"{_NAME}\s*([-+*]?)=\s*([^=].*)", text, re.DOTALL)) and found[
+            1
+        ] in self.names.keys() - self.fixed:
             value = self.value(found[3])
+            if self._is_text(found[3]) != (found[1] in self.texts) and not (
+                found[2] and self.language.glues and found[1] in self.texts
+            ):
+                raise Unfollowed(text[:60])
             if found[2] == "+" and self.language.glues:
                 return f"{found[1]}_ = plus({found[1]}_, {value})"
             return f"{found[1]}_ = whole({f'{found[1]}_ {found[2]} ({value})' if found[2] else value})"
@@ -150,13 +184,23 @@ class Translation:
             found = re.fullmatch(rf"{_NAME}\s*:=\s*(.+)", text, re.DOTALL)
         if found is None:
             raise Unfollowed(text[:60])
-        value = self.value(found[2])
+        value, head, is_text = self.value(found[2]), text.partition("=")[0], self._is_text(found[2])
+        if re.search(r"\b(int|long|i32)\b" if is_text else r"\b([sS]tring|char)\b", head):
+            raise Unfollowed(text[:60])
+        constant = re.match(r"final\b|const\s+(?!char)|let\s+(?!mut\b)", head)
+        (self.texts.add if is_text else self.texts.discard)(found[1])
+        (self.fixed.add if constant else self.fixed.discard)(found[1])
         return f"{self._new(found[1], indent)} = whole({value})"
+
+    def _is_text(self, text: str) -> bool:
+        return any(token[0] in '"`' or token in self.texts for token in _TOKENS.findall(text))
 
     # -- values ------------------------------------------------------------------------------------------------------
 
     def condition(self, text: str) -> str:
         """What an `if` or a loop asks."""
+        if self.language is not C and not _COMPARES & {*_TOKENS.findall(text)}:
+            raise Unfollowed(text.strip()[:60])
         return self._expression(text, True)
 
     def value(self, text: str) -> str:
@@ -183,6 +227,15 @@ class Translation:
                 if not 0 < at < len(found) - 1 or not found[at - 1].endswith("_") or found[at - 2 : at - 1] == ["*"]:
                     raise Unfollowed(text[:60])
                 found[at - 1 : at + 2] = [f"rest({found[at - 1]}, {found[at + 1]})"]
+        mixed = {self._is_text(each) for each in _TOKENS.findall(text) if each[0].isalnum() or each[0] in '"`'}
+        if (
+            True in mixed
+            and not compares
+            and len(found) > 1
+            and not self.language.glues
+            and (False in mixed or self.language is RUST)
+        ):
+            raise Unfollowed(text[:60])
         if not found:
             raise Unfollowed(text or "a call without a value")
         return " ".join(found)
@@ -230,6 +283,11 @@ class Translation:
         text = literal(parts[0])
         if _FORMS.sub("", text).count("%") or len([hit for hit in _FORMS.finditer(text) if hit[3]]) != len(parts) - 1:
             raise Unfollowed(", ".join(parts)[:60])
+        letters = [hit[3] for hit in _FORMS.finditer(text) if hit[3]]
+        if self.language is not JAVA and any(
+            letter == "sd"[self._is_text(part)] for letter, part in zip(letters, parts[1:], strict=True)
+        ):
+            raise Unfollowed(", ".join(parts)[:60])
         values = "".join(f"whole({self.value(part)}), " for part in parts[1:])
         return f"{_FORMS.sub(form, text)!r} % ({values})"
 
@@ -266,4 +324,6 @@ class Translation:
                     raise Unfollowed(parts[0][:60])
                 name = values[number]
             pieces.append(f"str(whole({self.value(name)}))")
+        if self.language is RUST and used < len(values) and not re.search(r"\{\d", said):
+            raise Unfollowed(", ".join(parts)[:60])
         return " + ".join([*pieces, repr(said[at:])])
