@@ -11,21 +11,8 @@ from functools import reduce
 from typing import Any, NamedTuple
 
 from k8slab.apps.sql.functions import neat, rounded
-from k8slab.apps.sql.statements import closing, masked, parts, unmasked
+from k8slab.apps.sql.statements import parts
 
-_END = re.compile(
-    r"\b(from|where|group|order|having|limit|offset|union|intersect|except|window|fetch|for)\b", re.IGNORECASE
-)
-_ALIAS = re.compile(r"(?<=[\w)\]»*\"'`])\s*(?:\s+as\s+|\s+|(?<=[)»])as\s+)([A-Za-z_]\w*|«\d+»)$", re.IGNORECASE)
-_OPERATOR = re.compile(
-    r"(?:\b(?:like|ilike|rlike|regexp|and|or|not|is|in|interval|between)|[-+*/%=<>|~])\s*$", re.IGNORECASE
-)
-_WORDS = frozenset("end null true false desc asc is not and or like in day hour minute second month year".split())
-_TEST = re.compile(
-    r"(?<![-<>|@])(?:=|<>|!=|<=|>=|<|>)(?!>)|!?~|@>|\b(is|like|ilike|rlike|regexp|between|in|exists|not|and|or)\b|"
-    r"^(true|false)$",
-    re.IGNORECASE,
-)
 _WHOLE = frozenset(
     "int integer int2 int4 int8 bigint smallint serial oid count length char_length row_number rank dense_rank strpos "
     "pg_database_size pg_total_relation_size pg_relation_size pg_table_size pg_backend_pid inet_server_port "
@@ -35,13 +22,6 @@ _SAME = frozenset(
     "sum max min coalesce ifnull abs lag lead first_value last_value greatest least nullif any_value".split()
 )
 _REAL = frozenset("float float4 float8 double real random sqrt power ln exp date_part extract".split())
-
-
-class Item(NamedTuple):
-    """A column of a statement: its expression, and the name that it gets there."""
-
-    text: str
-    alias: str | None
 
 
 class Kind(NamedTuple):
@@ -65,92 +45,17 @@ TIMES = ("date", "timestamp", "timestamptz")
 _BITS = {"tinyint": 8, "smallint": 16, "int2": 16, "mediumint": 24, "int": 32, "integer": 32, "int4": 32, "serial": 32}
 
 
-def items(text: str) -> list[Item]:
-    """The columns that a statement asks for; empty where it asks for none.
+class Item(NamedTuple):
+    """A column of a statement: its expression, the name that it gets there, its type, and whether it has an operator."""
 
-    >>> [(each.text, each.alias) for each in items("select id, sum(a) as s, 'x' from t")]
-    [('id', None), ('sum(a)', 's'), ("'x'", None)]
-    """
-    plain, held = masked(re.sub(r"--[^\n]*\n", " ", text))
-    start = _start(plain)
-    if start < 0:
-        return []
-    at = start
-    while at < len(plain):
-        if plain[at] == "(":
-            at = closing(plain, at)
-        elif _END.match(plain, at) and not plain[at - 1].isalnum() and plain[at - 1] != "_":
-            break
-        at += 1
-    inner = re.sub(r"^\s*(distinct|all)\b(\s+on\s*\([^)]*\))?", "", plain[start:at], flags=re.IGNORECASE)
-    found = []
-    for part in parts(inner):
-        alias = _ALIAS.search(part)
-        if alias and alias[1].lower() not in _WORDS and not _OPERATOR.search(part[: alias.start()]):
-            name = unmasked(alias[1], held).strip("\"'`")
-            found.append(Item(unmasked(part[: alias.start()].strip(), held), name))
-        else:
-            found.append(Item(unmasked(part, held), None))
-    return found
-
-
-def _start(plain: str) -> int:
-    """Where a statement's columns begin; below 0 where it has none."""
-    word = re.compile(
-        r"\breturning\b" if re.match(r"\s*(insert|update|delete)\b", plain, re.I) else r"\bselect\b", re.I
-    )
-    at = 0
-    while at < len(plain):
-        if plain[at] == "(":
-            at = closing(plain, at)
-        elif found := word.match(plain, at):
-            return found.end()
-        at += 1
-    return -1
-
-
-def matched(text: str, names: list[str]) -> list[Item]:
-    """An item for each column of an answer; `*` stands for those that the others leave."""
-    written = items(text)
-    stars = [at for at, each in enumerate(written) if re.fullmatch(r"(?:[\w`\"]+\.)?\*", each.text)]
-    if len(stars) == 1:
-        after = len(written) - stars[0] - 1
-        inside = names[stars[0] : len(names) - after]
-        written[stars[0] : stars[0] + 1] = [Item(name, name) for name in inside]
-    return written if len(written) == len(names) else [Item(name, name) for name in names]
-
-
-def is_test(expression: str) -> bool:
-    """Whether a column is true or false by how it is written.
-
-    >>> is_test("a = 1"), is_test("now() is not null"), is_test("count(a = 1)"), is_test("a->'b'")
-    (True, True, False, False)
-    """
-    flat, _ = _flat(masked(expression)[0])
-    return bool(_TEST.search(flat.strip())) and not re.match(r"\s*(case|interval)\b", flat, re.IGNORECASE)
-
-
-def _flat(text: str) -> tuple[str, list[str]]:
-    """A text with a sign such as `⟨0⟩` for what stands in parentheses."""
-    result, groups, at = "", list[str](), 0
-    while at < len(text):
-        if text[at] == "(":
-            end = closing(text, at)
-            result += f"⟨{len(groups)}⟩"
-            groups.append(text[at + 1 : end])
-            at = end
-        else:
-            result += text[at]
-        at += 1
-    return result, groups
+    text: str
+    alias: str | None
+    kind: Kind = Kind("")
+    operation: bool = False
 
 
 def combined(one: Kind, sign: str, two: Kind, mysql: bool) -> Kind:
-    """Return the type of an arithmetic operation.
-
-    >>> combined(Kind("numeric", 2), "*", Kind("numeric", 1), False).digits
-    3
-    """
+    """Return the type of an arithmetic operation."""
     names, digits = {one.name, two.name}, (one.digits, two.digits)
     if one.name in TIMES and two.name in TIMES:
         return Kind("integer" if names == {"date"} else "interval")
@@ -178,7 +83,7 @@ def _typed(name: str, inner: str) -> Kind:
     return Kind("float" if name in _REAL else {"bool": "boolean", "datetime": "timestamp"}.get(name, name))
 
 
-def called(name: str, kinds: list[Kind], digits: str) -> Kind:
+def called(name: str, kinds: list[Kind], digits: str = "") -> Kind:
     """Return the type of a function's result; `digits` is its second argument."""
     first = kinds[0] if kinds else Kind("")
     if name in ("coalesce", "ifnull", "greatest", "least", "if"):

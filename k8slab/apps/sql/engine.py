@@ -196,11 +196,11 @@ class Engine:
         if not self.mysql:
             self.link.execute("pragma case_sensitive_like = on")
 
-    def define(self, name: str, function: Callable[..., Any]) -> None:
+    def define(self, name: str, function: Callable[..., Any], cost: int = CALL) -> None:
         """Add a function. Each call is charged, with the length of its result."""
 
         def answer(*values: Any) -> Any:
-            self.budget.spend(CALL + sum(len(each) for each in values if isinstance(each, str)) // 128)
+            self.budget.spend(cost + sum(len(each) for each in values if isinstance(each, str)) // 128)
             value = function(*values)
             self.budget.spend(len(value) // 128 if isinstance(value, str) else 0)
             return value
@@ -291,19 +291,19 @@ class Engine:
         self.cache.clear()
         self.own = False
 
-    def run(self, text: str) -> Result:
+    def run(self, text: str, *values: Any) -> Result:
         """Run one statement. Raises SqlError and OverBudget."""
-        self.budget.spend(STATEMENT + len(text) // 16)
+        self.budget.spend(CALL * 4 if values else STATEMENT + len(text) // 16)
         with self._callbacks():
             self.turns, self.max_turns = 0, MAX_TURNS
             self.turns, self.max_turns = 0, self._turns(text)
             try:
-                return self._run(text)
+                return self._run(text, values)
             finally:
                 if re.match(r"\s*(create|alter|drop)\b", text, re.IGNORECASE):
                     self.cache.clear()
 
-    def _run(self, text: str) -> Result:
+    def _run(self, text: str, values: tuple[Any, ...]) -> Result:
         try:
             if change := ALTER.match(text):
                 self.own = True
@@ -316,7 +316,7 @@ class Engine:
             if dropping := not self.mysql and re.match(r"drop\s+table\b", text, re.IGNORECASE) is not None:
                 self.look("pragma foreign_keys = off")  # who may be dropped was looked at before
             first, *more = prepared(text, self.names[0] if self.names else "", self.mysql)
-            cursor = self.link.execute(first if self.mysql else _named(first))
+            cursor = self.link.execute(first if self.mysql else _named(first), values)
             rows: list[tuple[Any, ...]] = []
             for row in cursor:
                 rows.append(row)
@@ -369,10 +369,9 @@ class Engine:
 
     def described(self, names: list[str]) -> dict[str, list[Column]]:
         """Return the columns of those of these names that are tables."""
-        for name in names:
-            if name in self.catalog and ("columns", name) not in self.cache:
-                self.cache["columns", name] = self.columns(*self.catalog[name])
-        return {name: self.cache["columns", name] for name in names if name in self.catalog}
+        for name in (name for name in names if name in self.catalog and (name,) not in self.cache):
+            self.cache[name,] = self.columns(*self.catalog[name])
+        return {name: self.cache[name,] for name in names if name in self.catalog}
 
     def kind(self, declared: str) -> Kind:
         """Return a declared type, which may be one of the database's own."""

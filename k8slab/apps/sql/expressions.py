@@ -1,47 +1,40 @@
 """Type-check the expressions of a statement, and rewrite those that SQLite would compute differently.
 
-SQLite has no dates, exact decimals or enums, and accepts much that PostgreSQL and MySQL reject. The parser here knows
+SQLite has no dates, exact decimals or enums, and accepts much that PostgreSQL and MySQL reject. The parser knows
 expressions and the keywords between them, not whole statements. It leaves all other tokens as they are.
 """
 
 from __future__ import annotations
 
 import re
+from collections.abc import Callable
+from contextlib import suppress
 from typing import NamedTuple
 
-from k8slab.apps.sql.columns import NUMBERS, TIMES, Kind, called, combined, of_column
-from k8slab.apps.sql.engine import Engine, Rejected, unsimulated
+from k8slab.apps.sql.columns import NUMBERS, TIMES, Item, Kind, called, combined, of_column
+from k8slab.apps.sql.engine import Engine, Rejected, Result, unsimulated
 from k8slab.apps.sql.statements import masked, quoted, unmasked
-from k8slab.apps.sql.type_checks import fitted
+from k8slab.apps.sql.type_checks import fitted, written
 
 TOKEN = re.compile(
-    r"((?:\s|--[^\n]*|/\*.*?\*/)*+)(«\d+»|(?:\d+\.?\d*|\.\d+)(?:e[-+]?\d+)?(?!\w)|[@$]*\w[\w$]*"
-    r"|::|<=>|[-#]>>?|!~\*?|[<>!:]=|<>|@>|<@|=>|\|\||&&|~\*|<<|>>|\S)",
-    re.DOTALL | re.IGNORECASE,
+    r"(?si)((?:\s|--[^\n]*|/\*.*?\*/)*+)(«\d+»|(?:\d+\.?\d*|\.\d+)(?:e[-+]?\d+)?(?!\w)|[@$]*\w[\w$]*"
+    r"|::|<=>|[-#]>>?|!~\*?|[<>!:]=|<>|@>|<@|=>|\|\||&&|~\*|<<|>>|\S)"
 )
-CLAUSES = frozenset(
-    "select from join on using where group having order limit offset union intersect except values set update into "
-    "returning with window separator fetch for".split()
-)
-KEYWORDS = CLAUSES | frozenset("as by distinct all asc desc when then else end nulls create insert delete".split())
-COMPARISONS = frozenset("= <> != < > <= >= <=>".split())
-LEVELS = {
-    sign: level
-    for level, signs in enumerate(
-        ("or", "and", "not", "is", " ".join(sorted(COMPARISONS)), "between in like ilike rlike regexp",
-         "|| -> ->> #> #>> ~ ~* !~ !~* @> <@ && & | << >>", "+ -", "* / % div mod", "^", "at collate", "::"), 1
-    )
-    for sign in signs.split()
-}  # fmt: skip
+QUERY = re.compile(r"(?i)\s*(\(|(select|with|values|insert|replace|update|delete)\b|create\b[^(]*\b(as|index|view)\b)")
+CONSTANTS = re.compile(r"(?i)\s*insert\s[^(]*(\([^()]*\))?\s*values([\s(),]|«\d+»|-?[\d.]{1,15}(?=\s*[,)])|null)*+")
+"""An INSERT without expressions. Dumps have very long ones, which are not parsed."""
+CLAUSES = "select from join on using where group having order limit offset union intersect except values set".split()
+CLAUSES += "update into returning with window separator fetch for".split()
+KEYWORDS = {*CLAUSES, *"as by distinct all asc desc when then else end nulls create insert delete".split()}
+COMPARISONS = "= <> != < > <= >= <=>"
+PRECEDENCE = f"or,and,not,is,{COMPARISONS},between in like ilike rlike regexp,"
+PRECEDENCE += "|| -> ->> #> #>> ~ ~* !~ !~* @> <@ && & | << >>,+ -,* / % div mod,^,at collate,::"
+LEVELS = {sign: level for level, signs in enumerate(PRECEDENCE.split(","), 1) for sign in signs.split()}
+FUNCTIONS = {"#>": "path_", "#>>": "path_", "@>": "holds_", "^": "power"}
 AGGREGATES = re.compile(r"count|sum|avg|min|max|every|bool_(and|or)|\w+_agg|group_concat|any_value|json_\w+agg")
-ONLY_SQLITE = re.compile(
-    r"iif|total|typeof|printf|strftime|julianday|datetime|unixepoch|randomblob|zeroblob|unicode|changes|sqlite_\w+"
-)
-DIFFERENT = {
-    False: frozenset("ifnull if instr group_concat hex rand unix_timestamp format json_extract".split()),
-    True: frozenset("random quote char json_type".split()),
-}
-"""Functions that SQLite has, but that PostgreSQL (False) or MySQL (True) lacks or defines differently."""
+FOREIGN = "iif|total|typeof|printf|strftime|julianday|datetime|unixepoch|randomblob|zeroblob|unicode|changes|"
+DIFFERENT = (FOREIGN + "ifnull|if|instr|group_concat|hex|rand|unix_timestamp|format", FOREIGN + "random|quote")
+"""Functions of SQLite that PostgreSQL (first) or MySQL (second) lacks or defines differently."""
 
 
 class Term(NamedTuple):
@@ -50,242 +43,303 @@ class Term(NamedTuple):
     start: int
     end: int
     kind: Kind = Kind("")
+    operation: bool = False
 
 
-class Expressions:
-    """One statement whose strings are between single quotes; `edited` is the result.
+class Query:
+    """One statement whose strings are between single quotes.
 
     Args:
         strict: reject what the server rejects. Routines and drivers put values into statements without their types.
         grouping: every column of a grouped query must be grouped or aggregated.
-        aliases: the types of the columns of subqueries and views, as far as they are known.
     """
 
-    def __init__(self, engine: Engine, text: str, strict: bool, grouping: bool, aliases: dict[str, Kind]) -> None:
+    def __init__(self, engine: Engine, text: str, strict: bool = False, grouping: bool = False) -> None:
         plain, self.held = masked(text)
-        found = TOKEN.findall(plain.rstrip())
-        self.gaps, self.out = [gap for gap, _ in found], [token for _, token in found]
-        self.words, self.at = [token.lower() for token in self.out] + ["", "", ""], 0
+        self.tokens = TOKEN.findall(plain.rstrip())
+        self.out = [gap + token for gap, token in self.tokens]
+        self.words, self.at, self.clause = [token.lower() for _, token in self.tokens] + [""] * 4, 0, ""
         self.engine, self.mysql, self.strict, self.grouping = engine, engine.mysql, strict, grouping
-        self.aliases, self.clause = aliases, ""
-        self.uses: list[int] = []
-        """Tokens that name a column outside any aggregate."""
-        self.aggregates: list[int] = []
-        names = [self.name(at) for at in range(len(found))]
-        self.tables = engine.described([name.lower() for name in names])
-        self.ranges = {
-            self.name(at + 1 + (self.words[at + 1] == "as")).lower(): name.lower()
-            for at, name in enumerate(names)
-            if name.lower() in self.tables
-        }
-        """Tables by the word that follows them, which may be their alias."""
+        self.typed = strict and not self.mysql
+        self.columns, self.aggregates = list[int](), list[int]()  # Positions; the columns are outside aggregates.
+        self.items: list[Item] = []
+        names = [self.name(at) for at in range(len(self.out))]
+        self.tables = engine.described(names)
+        self.aliased = {self.name(at + 1 + (self.words[at + 1] == "as")): name for at, name in enumerate(names)}
 
-    @property
-    def edited(self) -> str:
-        """The statement with all changes."""
-        return unmasked("".join(gap + token for gap, token in zip(self.gaps, self.out, strict=True)), self.held)
+    def read(self) -> str:
+        """Return the statement for `from_postgres` or `from_mysql`. Raises Rejected."""
+        while self.words[self.at]:
+            self._bracket()
+        return unmasked("".join(self.out), self.held)
 
-    def name(self, at: int) -> str:
-        """Return a token as a name without quotes; a string is no name."""
-        text = unmasked(self.words[at], self.held) if self.words[at][:1] == "«" else self.words[at]
+    def spelt(self, at: int) -> str:
+        """Return a word, or a quoted name without its quotes; a string is no name."""
+        text = unmasked(self.words[at], self.held)
         return "" if text[:1] == "'" else text.strip('`"')
 
-    def literal(self, term: Term) -> str | None:
-        """Return the value of a term that is a single string."""
+    def name(self, at: int) -> str:
+        """Return a name in lower case."""
+        return self.spelt(at).lower()
+
+    def _literal(self, term: Term) -> str | None:
         text = unmasked(self.words[term.start], self.held) if term.end == term.start + 1 else ""
         return text[1:-1].replace("''", "'") if text[:1] == "'" else None
 
-    def wrap(self, term: Term, before: str, after: str) -> None:
-        """Put text around a term."""
+    def _wrap(self, term: Term, before: str, after: str) -> None:
         if term.end > term.start:
-            self.out[term.start] = f" {before}{self.out[term.start]}"
+            self.out[term.start] = f" {before}{self.out[term.start].lstrip()}"
             self.out[term.end - 1] += after
 
-    def skip(self, *words: str) -> bool:
-        """Take the next token if it is one of these."""
-        found = self.words[self.at] in words
-        self.at += found
+    def _replace(self, start: int, text: str) -> None:
+        self.out[start : self.at] = [text, *[""] * (self.at - start - 1)]
+
+    def _skip(self, *words: str) -> bool:
+        self.at += (found := self.words[self.at] in words)
         return found
 
-    def sequence(self) -> list[tuple[str, Term]]:
+    def _bracket(self) -> list[tuple[str, Term]]:
         """Read up to the closing bracket; return the expressions, each with the keyword of its clause."""
-        raise NotImplementedError
+        found, named, items = list[tuple[str, Term]](), dict[str, Term](), list[Item]()
+        outer, clause, first = self.clause, "", 0
+        while (word := self.words[self.at]) not in ("", ")", "]"):
+            before, selects = self.words[self.at - 1], clause in ("select", "returning")
+            if word in CLAUSES and (before, word) != ("distinct", "on"):
+                if word in ("union", "intersect", "except"):
+                    self._check(found[first:], named)
+                    first = len(found)
+                self.clause = clause = word
+                items = [] if word == "returning" else items
+            elif clause in ("set", "update") and before in ("set", "update", ",") and self.words[self.at + 1] == "=":
+                self._column(self.at)
+                self.at += 1
+            elif (term := Term(self.at, self.at + 1) if word == "*" else self._expression()).end > term.start:
+                found.append((clause, term))
+                self.at = term.end
+                if clause == "order":
+                    self._order(term, self._meant(term, named, found).kind)
+                elif selects and before in ("select", "returning", "distinct", "all", ","):
+                    item = self._item(term, named)
+                    items += [item] * (not first)
+                continue
+            self.at += 1
+        self._check(found[first:], named)
+        self.clause, self.items = outer, items or self.items
+        self._skip(")", "]")
+        return found
 
-    def expression(self, level: int = 0) -> Term:
+    def _item(self, term: Term, named: dict[str, Term]) -> Item:
+        """Read the alias of a selected expression."""
+        text, alias = unmasked("".join(map("".join, self.tokens[term.start : term.end])), self.held).strip(), None
+        if "recursive" in self.words[:8] and ("||" in text or "(" in text):
+            self._wrap(term, "sized_(", ")")  # The call is charged with the length of a growing string.
+        if (self._skip("as") or self.words[self.at] not in KEYWORDS) and re.match(r"[^\W\d]|«", self.words[self.at]):
+            alias, self.at = unmasked(self.tokens[self.at][1], self.held).strip("\"'`"), self.at + 1
+            named[alias.lower()], self.engine.aliases[alias.lower()] = term, term.kind
+        return Item(text, alias, term.kind, term.operation)
+
+    def _meant(self, term: Term, named: dict[str, Term], found: list[tuple[str, Term]]) -> Term:
+        """Return the selected column that an alias or a position stands for, or else the term itself."""
+        items = {str(at): each for at, each in enumerate((each for own, each in found if own == "select"), 1)}
+        return (named | items).get(self.name(term.start), term) if term.end == term.start + 1 else term
+
+    def _order(self, term: Term, kind: Kind) -> None:
+        """Sort by the order of the type, and in PostgreSQL with NULL as the greatest value."""
+        if kind.name in ("enum", "interval") and self.words[term.start].isdecimal():
+            raise unsimulated(f"ORDER BY the position of an {kind.name}")
+        self._sortable(term, kind)
+        self._skip("asc", "desc")
+        if not self.mysql and self.words[self.at] in (",", ")", "", "rows", "range", "groups", *CLAUSES):
+            self.out[self.at - 1] += " nulls first" if self.words[self.at - 1] == "desc" else " nulls last"
+        while self.words[self.at] not in (",", ")", "", *CLAUSES):
+            self.at += 1
+
+    def _sortable(self, term: Term, kind: Kind) -> None:
+        if kind.name == "enum":
+            self._wrap(term, f"instr({quoted('|' + '|'.join(kind.labels) + '|')}, '|' || ", " || '|')")
+        elif kind.name == "interval":
+            self._wrap(term, "date_part('epoch', ", ")")
+
+    def _check(self, found: list[tuple[str, Term]], named: dict[str, Term]) -> None:
+        """Reject a table in another case, an alias that is used too early, and a column outside the groups."""
+
+        def places(*clauses: str) -> list[int]:
+            return [at for own, term in found if own in clauses for at in range(term.start, term.end)]
+
+        sources = [self.spelt(term.end - 1) for own, term in found if own in ("from", "join")]
+        for name in sources * self.typed:
+            if self.engine.catalog.get(name.lower(), ("", name))[1] != name:
+                raise Rejected(f'relation "{name}" does not exist', name)
+        tables = {name: self.tables[name] for name in map(str.lower, sources) if name in self.tables}
+        if not self.strict or not tables:
+            return
+        early = named.keys() - {each.name.lower() for table in self.tables.values() for each in table}
+        for at in places("where", "" if self.mysql else "having") * (self.words.count("select") == 1):
+            if self.name(at) in early and self.words[at + 1] not in ("(", "."):
+                raise self._unknown(self.name(at))
+        shown = {*places("select", "having", "order")}
+        if not self.grouping or not (places("group") or shown & {*self.aggregates}):
+            return
+        groups = [self._meant(term, named, found) for own, term in found if own == "group"]
+        # MySQL also accepts a column that a condition makes equal to a constant or to a grouped column.
+        equal = [at for at in places("where", "on") * self.mysql if "=" in self.words[at - 3 : at + 2]]
+        grouped = {*map(self.name, places("group") + equal + [at for term in groups for at in range(*term[:2])])}
+        for name in (self.name(at) for at in self.columns if at in shown and self.name(at) not in {*grouped, *named}):
+            owners = [table for table in tables if any(each.name.lower() == name for each in tables[table])]
+            keys = [{each.name.lower() for each in tables[table] if each.key} for table in owners]
+            keys += [{key} for table in owners * self.mysql for key in self.engine.unique(*self.engine.catalog[table])]
+            if owners and not any(key and key <= grouped for key in keys):
+                said = f'"{owners[0]}.{name}" must appear in the GROUP BY clause or be used in an aggregate function'
+                raise Rejected(f"{'k8slab: ' * self.mysql}column {said}", name, 1055)
+
+    def _unknown(self, name: str) -> Rejected:
+        said = f"Unknown column '{name}' in 'where clause'" if self.mysql else f'column "{name}" does not exist'
+        return Rejected(said, name, 1054, "42S22")
+
+    def _expression(self, level: int = 0) -> Term:
         """Read an expression whose operators bind more tightly than `level`."""
         left = self._primary()
         while left.end > left.start:
-            negated = self.words[self.at] == "not" and LEVELS.get(self.words[self.at + 1]) == LEVELS["in"]
-            at = self.at + negated
+            at = self.at + (self.words[self.at] == "not" and LEVELS.get(self.words[self.at + 1]) == LEVELS["in"])
             sign = {"||": "or", "&&": "and"}.get(self.words[at], self.words[at]) if self.mysql else self.words[at]
             if sign == "[":
                 raise unsimulated("a subscript")
             if sign == "not" or LEVELS.get(sign, 0) <= level or (sign == "at" and self.words[at + 1] != "time"):
                 break
             self.at = at + 1
-            kind = self._operator(left, sign, at)
-            left = Term(left.start, self.at, kind)
+            kind = self._cast(left, at) if sign == "::" else self._operator(left, sign, at)
+            left = Term(left.start, self.at, kind, sign != "::")
         return left
 
     def _operator(self, left: Term, sign: str, at: int) -> Kind:
         """Read the rest of an operation, and return its type."""
-        if sign == "::":
-            return self._cast(left)
         if sign == "at":
-            self.at += 2 * (self.words[self.at + 1] == "zone")
-            if str(self.literal(self._primary())).lower() not in ("utc", "etc/utc", "gmt"):
+            self.at += self.words[at + 2] == "zone" and 2
+            if str(self._literal(self._primary())).lower() not in ("utc", "etc/utc", "gmt"):
                 raise unsimulated("a time zone other than UTC")
+            self._replace(at, "")
             return Kind("timestamp" if left.kind.name == "timestamptz" else "timestamptz")
-        if sign == "is":
-            self.skip("not")
-            self.at += 2 * (self.words[self.at : self.at + 2] == ["distinct", "from"])
-        if sign == "in" and self.words[self.at + 1] not in ("select", "with") and self.skip("("):
-            self._compare(left, [term for _, term in self._bracket()], False)
-            return Kind("boolean")
-        right = self.expression(LEVELS[sign])
-        if sign == "between" and self.skip("and"):
-            self._compare(left, [right, self.expression(LEVELS[sign])], True)
-        elif sign in COMPARISONS:
-            self._compare(left, [right], sign not in ("=", "<>", "!=", "<=>"), sign)
+        if sign == "in" and self.words[self.at + 1] not in ("select", "with") and self._skip("("):
+            return self._compare(left, "=", *(term for _, term in self._bracket()))
+        while sign == "is" and self._skip("not", "distinct", *["from"] * (self.words[self.at - 1] == "distinct")):
+            pass
+        right = self._expression(LEVELS[sign])
+        whole, function, value = Term(left.start, right.end), FUNCTIONS.get(sign), self._literal(right) or ""
+        if sign in COMPARISONS.split() or (sign == "between" and self._skip("and")):
+            return self._compare(left, sign, right, *([self._expression(LEVELS[sign])] if sign == "between" else []))
+        if LEVELS[sign] in (LEVELS["+"], LEVELS["*"]):
+            return self._arithmetic(left, sign, at, right)
+        if sign == "like" and self.typed and left.kind.name in (*NUMBERS, *TIMES):
+            raise Rejected(f"operator does not exist: {left.kind.title} ~~ unknown")
+        if sign == "||" and "array" in (left.kind.name, right.kind.name):
+            raise unsimulated("`||` on arrays")
+        if (
+            sign == "||"
+            and "jsonb" in (left.kind.name, right.kind.name)
+            and "text" not in (left.kind[0], right.kind[0])
+        ):
+            function = "merged_"
+        if function and not self.mysql:
+            self.out[at] = ","
+            self._wrap(whole, f"{function}(", ")")
+        elif sign == "||":
+            self._as_text(left, right)
         elif sign == "or":
             self.out[at] = " or "
-        elif sign == "like":
-            if self.strict and not self.mysql and left.kind.name in (*NUMBERS, *TIMES):
-                raise Rejected(f"operator does not exist: {left.kind.title} ~~ unknown")
-            if "\\" in (self.literal(right) or "") and self.words[self.at] != "escape":
-                self.wrap(right, "", " escape char(92)")
-        elif LEVELS[sign] in (LEVELS["+"], LEVELS["*"]) and right.end > right.start:
-            return self._arithmetic(left, sign, at, right)
-        elif sign == "||":
-            if "array" in (left.kind.name, right.kind.name):
-                raise unsimulated("`||` on arrays")
-            self._as_text(left)
-            self._as_text(right)
+        elif sign == "like" and "\\" in value and self.words[self.at] != "escape":
+            self._wrap(right, "", " escape char(92)")
         elif sign == "->>" and not self.mysql:
-            self.wrap(Term(left.start, right.end), "(", " || '')")
+            self._wrap(whole, "(", " || '')")
         if LEVELS[sign] <= LEVELS["in"] or sign in ("~", "~*", "!~", "!~*", "@>", "<@"):
             return Kind("boolean")
-        names = {"||": "jsonb" if left.kind.name == "jsonb" else "text", "->": "jsonb", "#>": "jsonb", "#>>": "text"}
-        return left.kind if sign == "collate" else Kind({**names, "->>": "text"}.get(sign, ""))
+        name = "jsonb" if function == "merged_" or sign in ("->", "#>") else "text" * (sign in ("||", "->>", "#>>"))
+        return left.kind if sign == "collate" else Kind(name)
 
     def _arithmetic(self, left: Term, sign: str, at: int, right: Term) -> Kind:
-        one, two = left.kind, right.kind
-        if self.mysql and two.name == "interval":
-            return Kind("")  # `dialect` rewrites this form.
-        if {one.name, two.name} & {*TIMES, "interval", "time"}:
-            moves = one.name in TIMES and two.name in (*TIMES, "interval", *("integer", "") * (one.name == "date"))
-            if (
-                self.mysql
-                or sign not in "+-"
-                or not (moves or (one.name, two.name) in (("", "date"), ("", "interval")))
-            ):
-                raise unsimulated(f"`{one.title} {sign} {two.title}`")
-        elif self.strict and not self.mysql and {one.name, two.name} & {"text", "boolean", "enum"}:
-            raise Rejected(f"operator does not exist: {one.title} {sign} {two.title}")
-        kind = combined(one, sign, two, self.mysql)
-        self.out[at] = f",'{sign}',"
-        self.gaps[at] = self.gaps[at + 1] = ""
-        self.wrap(Term(left.start, right.end), "compute_(", f",'{kind.name}{kind.bits}')")
+        one, two, kind = left.kind.name, right.kind.name, combined(left.kind, sign, right.kind, self.mysql)
+        if (self.mysql and two == "interval") or right.end == right.start:
+            return Kind("")  # `dialect` rewrites MySQL's intervals.
+        moves = one in (*TIMES, "") and two in (*TIMES, "interval", "", "integer" * (one == "date"))
+        if {one, two} & {*TIMES, "interval", "time"} and (self.mysql or sign not in "+-" or not moves):
+            raise unsimulated(f"`{left.kind.title} {sign} {right.kind.title}`")
+        if self.typed and {one, two} & {"text", "boolean", "enum"}:
+            raise Rejected(f"operator does not exist: {left.kind.title} {sign} {right.kind.title}")
+        self.out[at], self.out[at + 1] = f",'{sign}',", self.out[at + 1].lstrip()
+        self._wrap(Term(left.start, right.end), "compute_(", f",'{kind.name}',{kind.bits})")
         return kind
 
-    def _compare(self, left: Term, others: list[Term], ordered: bool, sign: str = "=") -> None:
-        terms = [left, *others]
-        kind = next((term.kind for term in terms if term.kind.name), Kind(""))
-        for term in terms:
-            value, names = self.literal(term), {kind.name, term.kind.name}
-            if value is not None and not self.mysql and kind.name in (*NUMBERS, *TIMES, "boolean", "enum"):
-                found = fitted(value, kind, False, None)
-                self.out[term.start] = quoted(found) if isinstance(found, str) else f" {found}"
-            elif value is not None and kind.name in NUMBERS:
-                self.wrap(term, "(", " + 0)")
+    def _compare(self, left: Term, sign: str, *others: Term) -> Kind:
+        kind = next((term.kind for term in (left, *others) if term.kind.name), Kind(""))
+        for term in (left, *others) * all(self.words[each.start] not in ("any", "all", "some") for each in others):
+            value, names = self._literal(term), (kind.name, term.kind.name)
             groups = {"number" if name in NUMBERS else "date" if name in TIMES else name for name in names}
-            if self.strict and not self.mysql and len(groups & {"number", "date", "text", "boolean"}) > 1:
+            if self.typed and len(groups & {"number", "date", "text", "boolean"}) > 1:
                 raise Rejected(f"operator does not exist: {kind.title} {sign} {term.kind.title}")
-            if self.mysql and groups == {"text", "number"}:
-                self.wrap(term if term.kind.name == "text" else left, "(", " + 0)")
-        if any(self.words[term.start] in ("any", "all", "some") for term in others):
-            return
-        for term in terms:
+            if value is not None and not self.mysql and kind.name in (*NUMBERS, *TIMES, "boolean", "enum"):
+                new = fitted(value, kind, False)
+                self.out[term.start] = f" {quoted(new) if isinstance(new, str) else new}"
+            elif self.mysql and "number" in groups and (value is not None or "text" in groups):
+                self._wrap(left if kind.name == "text" else term, "(", " + 0)")
+            elif self.mysql and value is not None and kind.name not in TIMES and "binary" not in self.words:
+                self._wrap(term, "", " collate nocase")
             if kind.name in TIMES:
-                self.wrap(term, "moment_(", ")")
-            elif kind.name == "interval" or (kind.name == "enum" and ordered and not self.mysql):
-                self.sortable(term._replace(kind=kind))
-        if self.mysql and kind.name in ("", "text", "enum") and any(self.literal(term) for term in terms):
-            self.wrap(left, "", "" if {"binary", "collate"} & {*self.words} else " collate nocase")
+                self._wrap(term, "cast_(", ", 'timestamp')")
+            elif not self.mysql:
+                self._sortable(term, kind)
+        return Kind("boolean")
 
-    def sortable(self, term: Term) -> None:
-        """Replace an enum or an interval by a number with the same order."""
-        if term.kind.name == "enum":
-            self.wrap(term, f"instr({quoted('|' + '|'.join(term.kind.labels) + '|')}, printf('|%s|', ", "))")
-            self.wrap(term, "nullif(", ", 0)")
-        elif term.kind.name == "interval":
-            self.wrap(term, "date_part('epoch', ", ")")
-
-    def _as_text(self, term: Term) -> None:
+    def _as_text(self, *terms: Term) -> None:
         """Keep the digits of a decimal, and the word for a truth value, where the value becomes text."""
-        if term.kind.name == "numeric" and term.kind.digits >= 0:
-            self.wrap(term, "digits_(", f", {term.kind.digits})")
-        elif term.kind.name == "boolean" and not self.mysql:
-            self.wrap(term, "(case (", ") when 1 then 'true' when 0 then 'false' end)")
-        elif term.kind.name == "ratio":
-            raise unsimulated("a quotient as text without round()")
+        for term in terms:
+            if term.kind.name == "ratio":
+                raise unsimulated("a quotient as text without round()")
+            if term.kind.name == "numeric" and term.kind.digits >= 0:
+                self._wrap(term, "digits_(", f", {term.kind.digits})")
+            elif term.kind.name == "boolean" and not self.mysql:
+                self._wrap(term, "(case (", ") when 1 then 'true' when 0 then 'false' end)")
 
-    def _cast(self, value: Term) -> Kind:
-        """Read the type of a cast."""
-        start = self.at
+    def _cast(self, value: Term, at: int) -> Kind:
+        """Read the type after `::` or AS, which stands at `at`."""
         self.at += bool(self.words[self.at])
-        while self.skip("varying", "precision", "integer") or (
-            self.words[self.at + 1 : self.at + 3] == ["time", "zone"] and self.skip("with", "without")
-        ):
-            self.at += 2 * (self.words[self.at] == "time")
+        self.at += 3 * (self.words[self.at + 1 : self.at + 3] == ["time", "zone"] and self.words[self.at] != "at")
+        self._skip("varying", "precision", "integer")
         for opening in "([":
-            if self.skip(opening):
+            if self._skip(opening):
                 self._bracket()
-        kind = self.engine.kind(" ".join(self.words[start : self.at]))
-        if kind.name == "text":
-            self._as_text(value)
-        elif kind.name == "integer" and value.kind.name == "float":
-            self.wrap(value, "even_(", ")")
-        elif (text := self.literal(value)) is not None and kind.name in ("enum", "boolean", "uuid", "json", "jsonb"):
-            fitted(text, kind, self.mysql, None)
+        name = " ".join(self.words[at + 1 : self.at]).replace(" ( ", "(").replace(" )", ")")
+        kind, text = self.engine.kind(name), self._literal(value)
+        self._as_text(*[value] * (kind.name == "text"))
+        if text is not None and kind.name in ("enum", "boolean", "uuid", "integer") and not self.mysql:
+            fitted(text, kind, False)
+        self._replace(at, f", {quoted(name)})")
+        self._wrap(value, "cast_(", "")
         return kind
-
-    def _bracket(self) -> list[tuple[str, Term]]:
-        found = self.sequence()
-        self.skip(")", "]")
-        return found
 
     def _primary(self) -> Term:
-        start, word, after = self.at, self.words[self.at], self.words[self.at + 1]
+        start, word, after, kind = self.at, self.words[self.at], self.words[self.at + 1], Kind("")
         self.at += 1
-        kind = Kind("")
         if word in ("-", "+", "not"):
-            kind = self.expression(LEVELS["not" if word == "not" else "^"]).kind
+            kind = self._expression(LEVELS["not" if word == "not" else "^"]).kind
             kind = Kind("boolean") if word == "not" else kind
-            if kind.name == "interval":
-                raise unsimulated("a sign before an interval")
-        elif word == "(" or (word == "array" and self.skip("[")):
+        elif word == "(" or (word == "array" and self._skip("[")):
             kind = self._nested(start) if word == "(" else Kind("array" if self._bracket() else "")
         elif word == "case":
-            kind = self._case()
-        elif number := re.fullmatch(r"(?=\.?\d)(\d*)(?:\.(\d*))?(e.+)?", word):
-            if (
-                self.strict
-                and not number[3]
-                and len((number[1] + (number[2] or "")).strip("0")) > (15 if "." in word else 19)
-            ):
+            kinds = [self._expression().kind][:0]  # The subject of a simple CASE has no part in the result's type.
+            while self._skip("when", "then", "else"):
+                kinds += (self.words[self.at - 1] != "when") * [self._expression().kind]
+            kind = called("coalesce" * self._skip("end"), kinds)
+        elif number := re.fullmatch(r"(?=\.?\d)\d*(\.\d*)?(e.+)?", word):
+            if self.strict and len(word.replace(".", "").strip("0")) > (15 if number[1] else 19):
                 raise unsimulated(f"a number with as many digits as {word[:40]}")
-            kind = Kind("integer", bits=32 if len(word) < 11 and int(word) < 1 << 31 else 64) if word.isdecimal() else (
-                Kind("float") if number[3] else Kind("numeric", len(number[2] or "")))  # fmt: skip
-        elif word == "interval" and (after[:1] == "«" or (self.mysql and after not in ("", ",", ")", "from"))):
-            self.expression(LEVELS["||"]) if self.mysql else self._primary()
-            self.at += self.mysql and bool(self.words[self.at])
-            self.wrap(Term(start, self.at), *(("", "") if self.mysql else ("cast_(", ", 'interval')")))
-            kind = Kind("interval")
-        elif word in (*TIMES, "time") and after[:1] == "«":
+            kind = (
+                Kind("numeric", len(number[1]) - 1) if number[1] else Kind("integer", 0, 32 << (float(word) >= 2**31))
+            )
+            kind = Kind("float") if number[2] else kind
+        elif word == "interval" and self.mysql and self._expression(LEVELS["||"]).end > start + 1:
+            kind, self.at = Kind(word), self.at + bool(self.words[self.at])
+        elif word in (*TIMES, "time", "interval") and after[:1] == "«":
             kind, self.at = Kind(word), self.at + 1
-            self.out[start] = ""
-            self.out[start + 1] = quoted(str(fitted(self.literal(Term(start + 1, self.at)), kind, self.mysql, None)))
+            self._replace(start, f" cast_({after}, '{word}')")
         elif word in ("true", "false"):
             kind = Kind("boolean")
         elif not re.match(r"[\w«@$]", word) or (word in KEYWORDS and (after != "(" or word not in ("values", "all"))):
@@ -293,103 +347,112 @@ class Expressions:
         elif self.name(start):
             while self.words[self.at] == "." and self.words[self.at + 1]:
                 self.at += 2
-            kind = self._call(start) if self.skip("(") else self._column(self.at - 1)
-        return Term(start, self.at, kind)
+            kind = self._call(start, self.at - 2) if self._skip("(") else self._column(self.at - 1)
+        return Term(start, self.at, kind, word == "not")
 
     def _nested(self, start: int) -> Kind:
         """Read what stands in parentheses: an expression, a list or a subquery."""
-        clause, uses, aggregates = self.clause, len(self.uses), len(self.aggregates)
-        inner = self._bracket()
-        values = [term for own, term in inner if own in ("", "select")]
+        columns, aggregates = len(self.columns), len(self.aggregates)
+        values = [term for own, term in self._bracket() if own in ("", "select")]
         if self.words[start + 1] in ("select", "with"):
-            alone = len(self.aggregates) > aggregates and "group" not in self.words[start : self.at]
-            scalar = self.words[start - 1] in ("select", ",", *COMPARISONS, *"+-/") and len(values) == 1 and not alone
-            if scalar and clause in ("select", "where", "having", "set", "values"):
-                self.wrap(Term(start, self.at), "(with one_(v) as ", " select single_(v) from one_)")
-            del self.uses[uses:], self.aggregates[aggregates:]
+            scalar = self.words[start - 1] in ("select", ",", *COMPARISONS.split()) and len(values) == 1
+            if scalar and self.clause in ("select", "where", "set") and len(self.aggregates) == aggregates:
+                self._wrap(Term(start, self.at), "(with one_(v) as ", " select single_(v, count(*)) from one_)")
+            del self.columns[columns:], self.aggregates[aggregates:]
         return values[0].kind if len(values) == 1 else Kind("")
 
-    def _case(self) -> Kind:
-        self.expression()
-        kinds = []
-        while self.skip("when", "then", "else"):
-            result, term = self.words[self.at - 1] != "when", self.expression()
-            kinds += [term.kind] * result
-        self.skip("end")
-        return called("coalesce", kinds, "")
-
     def _column(self, at: int) -> Kind:
-        """Return the type of a column; it has none where several columns of different types may be meant."""
-        name, owner = self.name(at), self.name(at - 2).lower() if self.words[at - 1] == "." else ""
-        owner = owner if owner in self.tables else self.ranges.get(owner, "")
-        tables = [self.tables[owner]] if owner else self.tables.values()
-        found = [column for table in tables for column in table if column.name.lower() == name.lower()]
-        if found and self.clause not in ("from", "join"):
-            self.uses.append(at)
-            spelt = self.mysql or name in (each.name for each in found) or name.lower() in self.aliases
-            if self.strict and not spelt and name.isascii() and name.lower() not in self.tables:
-                raise Rejected(f'column "{name}" does not exist', name)
+        """Return the type of a column; it has none where columns of different types may be meant."""
+        name, owner, aliases = self.name(at), self.name(at - 2) * (self.words[at - 1] == "."), self.engine.aliases
+        owner = owner if owner in self.tables else self.aliased.get(owner, "") if owner else ""
+        tables = [self.tables[owner]] if owner in self.tables else self.tables.values()
+        found = [column for table in tables for column in table if column.name.lower() == name]
+        if found and self.clause not in ("from", "join") and name not in self.tables:
+            self.columns.append(at)
+            if self.typed and name.isascii() and self.spelt(at) not in (*aliases, *(each.name for each in found)):
+                raise self._unknown(self.spelt(at))
         kinds = {self.engine.kind(column.type) for column in found if column.type}
-        kinds |= {self.aliases[name.lower()]} if name.lower() in self.aliases and not (owner and kinds) else set()
-        return kinds.pop() if len(kinds) == 1 else called(name * name.startswith("current_"), [], "")
+        kinds |= {aliases[name]} if name in aliases and not (owner in self.tables and kinds) else set()
+        return kinds.pop() if len(kinds) == 1 else called(name * name.startswith("current_"), [])
 
-    def _call(self, start: int) -> Kind:
-        """Read the arguments of a function, and what follows them."""
-        at, name, uses, clause = self.at - 2, self.words[self.at - 2], len(self.uses), self.clause
+    def _call(self, start: int, at: int) -> Kind:
+        """Read the arguments of the function at `at`, and what follows them."""
+        name, columns = self.words[at], len(self.columns)
         if name == "cast":
-            value = self.expression()
-            place = self.at
-            kind = self._cast(value) if self.skip("as") else Kind("")
-            if self.mysql and kind.name:
-                self.out[at], self.out[place : self.at] = "cast_", [""] * (self.at - place)
-                self.out[place] = f", {quoted(''.join(self.words[place + 1 : self.at]))}"
+            self.out[at], value = " ", self._expression()
+            kind = self._cast(value, self.at - 1) if self._skip("as") else Kind("")
             self._bracket()
             return kind
         inner = self._bracket()
-        terms, end = [term for own, term in inner if own in ("", "from")], self.at
-        backwards = name.startswith("substr") and not self.mysql and "-" in (self.words[each.start] for each in terms)
-        if clause in ("select", "where", "set", "values", "having") and name not in self.engine.routines:
-            if (
-                ONLY_SQLITE.fullmatch(name)
-                or name in DIFFERENT[self.mysql]
-                or (name in ("min", "max") and terms[1:])
-                or backwards
-            ):
-                raise unsimulated(f"the function {name}() in this form")
-        if self.words[self.at : self.at + 2] == ["filter", "("]:
-            self.at += 1
-            self._primary()
-        if windowed := self.skip("over"):
-            self._primary()
+        terms = [term for own, term in inner if own in ("", "from")]
         first = terms[0].kind if terms else Kind("")
-        if AGGREGATES.fullmatch(name):
-            if not windowed:
-                self.aggregates.append(start)
-                del self.uses[uses:]
-            odd = first.name in (
-                "interval",
-                *("enum",) * (not self.mysql),
-                *("text", *TIMES) * (name in ("sum", "avg")),
-            )
-            if odd and name in ("sum", "avg", "min", "max"):
-                raise unsimulated(f"{name}() of the type {first.title}")
-            if name in ("string_agg", "array_agg", "group_concat") and not windowed:
-                self._joined(at, end, inner)
-            elif name == "sum" and first.name == "numeric":
-                self.wrap(Term(start, self.at), "round(", f", {first.digits if first.digits >= 0 else 9})")
-        elif name in ("concat", "concat_ws"):
-            for term in terms:
-                self._as_text(term)
+        if (
+            (re.fullmatch(DIFFERENT[self.mysql], name) and self.clause in ("select", "where", "set", "values"))
+            or (name in ("sum", "avg") and first.name in ("text", "interval", *TIMES) and not self.mysql)
+            or (name in ("min", "max") and (terms[1:] or first.name in ("interval", "enum")))
+            or (name == "round" and first.name == "float" and terms[1:] and self.typed)
+            or (name.startswith("substr") and not self.mysql and "-" in (self.words[each.start] for each in terms))
+        ) and name not in self.engine.routines:
+            raise unsimulated(f"{name}({', '.join(term.kind.title for term in terms)})")
+        if name in ("string_agg", "array_agg", "group_concat") and self.words[self.at] != "over":
+            self._joined(at, inner)
+        self._as_text(*terms * (name in ("concat", "concat_ws")))
+        if self.words[self.at + 1] == "(" and self._skip("filter"):
+            self._primary()
+        if self._skip("over"):
+            self._primary()
+        elif AGGREGATES.fullmatch(name):
+            self.aggregates.append(start)
+            del self.columns[columns:]
+        if name == "sum" and first.name == "numeric":
+            self._wrap(Term(start, self.at), "round(", f", {first.digits if first.digits >= 0 else 9})")
         elif name == "round" and first.name == "float":
-            if terms[1:] and self.strict and not self.mysql:
-                raise Rejected(f"function round({first.title}, integer) does not exist", "round")
-            self.out[at] = "even_"
-        digits = self.words[terms[1].start] if terms[1:] else "0"
-        kind = called(name, [term.kind for term in terms], digits)
-        if name == "compute_" and len(terms) == 4:  # A view keeps its statement in rewritten form.
-            kind = combined(first, self.literal(terms[1]) or "", terms[2].kind, self.mysql)
-        return of_column(self.literal(terms[1]) or "") if name == "cast_" and terms[1:] else kind
+            self.out[at] = " even_"
+        elif name == "compute_" and terms[2:]:  # A view keeps its statement in rewritten form.
+            return combined(first, self._literal(terms[1]) or "", terms[2].kind, self.mysql)
+        elif name == "cast_" and terms[1:]:
+            return of_column(self._literal(terms[1]) or "")
+        return called(name, [term.kind for term in terms], self.words[terms[1].start] if terms[1:] else "")
 
-    def _joined(self, at: int, end: int, inner: list[tuple[str, Term]]) -> None:
+    def _joined(self, at: int, inner: list[tuple[str, Term]]) -> None:
         """Turn an aggregate that joins values into `joined_(how, value, separator, keys...)`."""
-        raise NotImplementedError
+        values, keys, marks = ([term for own, term in inner if own == each] for each in ("", "order", "separator"))
+        if len(values) not in (1, 2 - self.mysql):
+            raise unsimulated(f"{self.words[at]}() in this form")
+        self._as_text(values[0])
+        texts = [re.sub(r" nulls \w+$", "", "".join(self.out[each[0] : each[1]])) for each in values + marks + keys]
+        texts[1:1] = ["','"] * (len(values + marks) == 1)
+        how = [self.words[at], str(self.words[at + 2] == "distinct")]
+        for after in (self.words[key.end : key.end + 3] for key in keys):
+            nulls_first = "first" in after if "nulls" in after else (after[0] == "desc") != self.mysql
+            how.append(f"{after[0] == 'desc':d}{nulls_first:d}")
+        self._replace(at, f" joined_('{' '.join(how)}', {', '.join(texts)})")
+
+
+def execute(engine: Engine, text: str, translate: Callable[[str], str], strict: bool, mode: str) -> Result:
+    """Check a statement and run it; `mode` is MySQL's `sql_mode`. Raises SqlError."""
+    engine.aliases = {}
+    if QUERY.match(text) and not CONSTANTS.fullmatch(masked(text)[0]):
+        query = Query(engine, text, strict, not engine.mysql or "ONLY_FULL_GROUP_BY" in mode)
+        views = [each for name, each in engine.view_texts().items() if name.lower() in query.tables]
+        # A column of a view or a subquery is used before it is defined, so a first pass collects the types.
+        for each in views + [text] * (query.words.count("select") > 1):
+            with suppress(Rejected):
+                Query(engine, each).read()
+        text = query.read()
+    return written(engine, translate(text), not engine.mysql or "STRICT" in mode)
+
+
+def selected(engine: Engine, text: str, names: list[str]) -> list[Item]:
+    """Return an item for each column of a statement's result; `*` stands for those that the others leave."""
+    query = Query(engine, text)
+    with suppress(Rejected):
+        query.read()
+    kinds = {each.name.lower(): of_column(each.type) for table in query.tables.values() for each in table if each.type}
+    items, plain = (
+        query.items,
+        [Item(name, name, (engine.aliases | kinds).get(name.lower(), Kind(""))) for name in names],
+    )
+    if len(stars := [at for at, each in enumerate(items) if each.text.endswith("*")]) == 1:
+        items[stars[0] : stars[0] + 1] = plain[stars[0] : len(names) - len(items) + stars[0] + 1]
+    return items if len(items) == len(names) and not stars[1:] else plain

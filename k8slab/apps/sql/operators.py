@@ -2,135 +2,83 @@
 
 from __future__ import annotations
 
-import math
-import operator
 import re
-from collections.abc import Callable
-from decimal import ROUND_HALF_UP, Context, Decimal
+from decimal import Decimal
 from functools import partial
+from operator import add, floordiv, mod, mul, sub, truediv
 from typing import Any
 
-from k8slab.apps.sql.engine import MAX_LENGTH, Engine, Rejected, unsimulated
-from k8slab.apps.sql.functions import array, days, elapsed, moment, rounded, shifted, told
+from k8slab.apps.sql.engine import Engine, Rejected, unsimulated
+from k8slab.apps.sql.functions import array, days, elapsed, moment, rounded, shifted
 
 DATE = re.compile(r"\d{4}-\d\d-\d\d")
-NUMBER = re.compile(r"\s*[-+]?(\d+\.?\d*|\.\d+)(e[-+]?\d{1,2})?\s*", re.IGNORECASE)
-ACTIONS: dict[str, Callable[[Any, Any], Any]] = {"+": operator.add, "-": operator.sub, "*": operator.mul}
-EXACT = Context(prec=60, rounding=ROUND_HALF_UP)
+NUMBER = re.compile(r"\s*[-+]?(\d+\.?\d*|\.\d+)([eE][-+]?\d{1,2})?\s*")
+ACTIONS = {"+": add, "-": sub, "*": mul, "/": truediv, "div": floordiv, "%": mod, "mod": mod}
 TITLES = {16: "smallint", 32: "integer", 64: "bigint"}
 
 
-def compute(left: Any, sign: str, right: Any, kind: str, mysql: bool = False) -> Any:
-    """Apply an arithmetic operator; `kind` is the type of the result with its bits. Raises Rejected.
-
-    >>> compute(0.1, "+", 0.2, "numeric64"), compute(10, "/", 4, "ratio64"), compute("2024-03-01", "-", 1, "date64")
-    (0.3, 2.5, '2024-02-29')
-    """
+def compute(mysql: bool, left: Any, sign: str, right: Any, kind: str, bits: int) -> Any:
+    """Apply an arithmetic operator; `kind` and `bits` are the type of the result. Raises Rejected."""
     if left is None or right is None:
         return None
-    if isinstance(left, str | bytes) or isinstance(right, str | bytes):
-        if mysql and not (DATE.match(str(left)) or DATE.match(str(right))):
-            left, right = ((NUMBER.match(str(each)) or "0")[0] for each in (left, right))
-        if not (NUMBER.fullmatch(str(left)) and NUMBER.fullmatch(str(right))):
-            return _calendar(left, sign, right, mysql)
-        left, right = (int(each) if str(each).strip(" -").isdecimal() else float(each) for each in (left, right))
-    if sign not in ACTIONS and not right:
+    if isinstance(left, str) or isinstance(right, str):
+        if DATE.match(str(left)) and sign in "+-" and not mysql:
+            if DATE.match(str(right)):
+                return (moment(left) - moment(right)).days if len(left + right) == 20 else elapsed(left, right)
+            return days(left, sign, right) if isinstance(right, int) else shifted(left, sign, right)
+        if DATE.search(f"{left} {right}") or not (mysql or all(NUMBER.fullmatch(str(each)) for each in (left, right))):
+            raise unsimulated(f"`{str(left)[:40]} {sign} {str(right)[:40]}`")
+        left, right = ((NUMBER.match(str(each)) or "0")[0].strip() for each in (left, right))
+    one, two = Decimal(str(left)), Decimal(str(right))
+    if sign not in "+-*" and not two:
         if mysql:
             return None
         raise Rejected("division by zero")
-    whole = isinstance(left, int) and isinstance(right, int) and kind[:-2] in ("integer", "")
-    if kind.startswith("float") and sign != "div":
-        return {**ACTIONS, "/": operator.truediv}.get(sign, math.fmod)(float(left), right)
-    if whole and sign in ACTIONS:
-        value = ACTIONS[sign](left, right)
-    else:
-        divide = EXACT.divide_int if sign == "div" or (whole and not mysql) else EXACT.divide
-        actions = {"+": EXACT.add, "-": EXACT.subtract, "*": EXACT.multiply, "/": divide, "div": divide}
-        value = actions.get(sign, EXACT.remainder)(Decimal(repr(left)), Decimal(repr(right)))
-        if sign != "div" and (not whole or (mysql and sign == "/")):
-            if kind.startswith("numeric") and Decimal(repr(float(value))) != value:
-                raise unsimulated("a decimal with more than 15 digits")
-            return float(value)
-    bits = 64 if mysql else int(kind[-2:])
-    if not -(1 << bits - 1) <= value < 1 << bits - 1:
+    whole = sign == "div" or (kind in ("integer", "") and "." not in f"{left}{right}" and not (mysql and sign == "/"))
+    value = ACTIONS[sign](*((float(one), float(two)) if kind == "float" else (one, two)))
+    if kind == "numeric" and Decimal(repr(float(value))) != value:
+        raise unsimulated("a decimal with more than 15 digits")
+    if whole and not -(limit := 1 << (63 if mysql else bits - 1)) <= value < limit:
         raise unsimulated("an integer above 63 bits") if mysql else Rejected(f"{TITLES[bits]} out of range")
-    return int(value)
+    return int(value) if whole else float(value)
 
 
-def _calendar(left: Any, sign: str, right: Any, mysql: bool) -> Any:
-    if DATE.match(str(left)) and sign in ("+", "-") and not mysql:
-        dates = DATE.fullmatch(left) is not None
-        if DATE.match(str(right)) and sign == "-":
-            return (moment(left) - moment(right)).days if dates and len(right) == 10 else elapsed(left, right)
-        if isinstance(right, int) and dates:
-            return days(left, sign, right)
-        if isinstance(right, str) and not DATE.match(right):
-            return shifted(left, sign, right)
-    raise unsimulated(f"`{str(left)[:40]} {sign} {str(right)[:40]}`")
+def _single(mysql: bool, value: Any, count: int) -> Any:
+    if count > 1:
+        said = "more than one row returned by a subquery used as an expression"
+        raise Rejected("Subquery returns more than 1 row" if mysql else said, "", 1242, "21000")
+    return value
 
 
-class Single:
-    """The aggregate `single_`: the value of a subquery that must not have several rows."""
-
-    def __init__(self, mysql: bool) -> None:
-        self.mysql = mysql
-        self.rows: list[Any] = []
-
-    def step(self, *row: Any) -> None:
-        """Take a row. Raises Rejected."""
-        if self.rows and self.mysql:
-            raise Rejected("Subquery returns more than 1 row", "", 1242, "21000")
-        if self.rows:
-            raise Rejected("more than one row returned by a subquery used as an expression")
-        self.rows.append(row)
-
-    def finalize(self) -> Any:
-        """Return the value."""
-        return self.rows[0][0]
-
-
-class Joined(Single):
+class Joined:
     """The aggregate `joined_`: `string_agg`, `array_agg` and `group_concat`, with DISTINCT and ORDER BY."""
 
-    size = 0
+    def __init__(self, engine: Engine) -> None:
+        self.engine, self.rows = engine, list[Any]()
 
     def step(self, *row: Any) -> None:
-        """Take a row: how to join, the value, the separator and the sort keys. Raises Rejected."""
-        self.size += len(str(row[1:])) // 4
-        if self.size > MAX_LENGTH:
-            raise unsimulated(f"a value of more than {MAX_LENGTH} bytes")
+        """Take a row: how to join, the value, the separator and the sort keys."""
+        self.engine.budget.spend(5 + len(str(row)) // 64)
         self.rows.append(row)
 
     def finalize(self) -> str | None:
         """Return the joined values."""
-        name, which, *orders = self.rows[0][0].split()
-        keys = list(enumerate(orders, 3)) or [(1, f"0{int(self.mysql)}")] * (which == "distinct")
-        for at, (down, nulls_first) in reversed(keys):
-            there = [row for row in self.rows if row[at] is not None]
-            there.sort(key=lambda row: self._key(row[at]), reverse=down == "1")
-            nulls = [row for row in self.rows if row[at] is None]
-            self.rows = nulls + there if nulls_first == "1" else there + nulls
+        (name, distinct, *orders), mysql = self.rows[0][0].split(), self.engine.mysql
+        for at, (down, nulls_first) in reversed([*enumerate(orders, 3)] or [(1, f"0{mysql:d}")] * (distinct == "True")):
+            keys = [row[at].lower() if mysql and isinstance(row[at], str) else row[at] for row in self.rows]
+            ranks = [((key is None) == (down == nulls_first), 0 if key is None else key) for key in keys]
+            self.rows = [self.rows[i] for i in sorted(range(len(keys)), key=ranks.__getitem__, reverse=down == "1")]
         values = [row[1] for row in self.rows if row[1] is not None or name == "array_agg"]
-        values = list(dict.fromkeys(values)) if which == "distinct" else values
-        if name == "array_agg":
-            return array(*values)
-        return str(self.rows[0][2] or "").join(map(str, values)) if values else None
-
-    def _key(self, value: Any) -> Any:
-        return value.lower() if self.mysql and isinstance(value, str) else value
+        values = [*dict.fromkeys(values)] if distinct == "True" else values
+        return array(*values) if name == "array_agg" else self.rows[0][2].join(map(str, values)) if values else None
 
 
 def define(engine: Engine) -> None:
     """Give an engine the functions that rewritten statements call."""
-    functions: dict[str, Callable[..., Any]] = {
-        "compute_": lambda left, sign, right, kind: compute(left, sign, right, kind, engine.mysql),
-        "sized_": lambda value: value,
-        "moment_": lambda value: None if value is None else told(moment(value)),
-        "digits_": lambda value, digits: None if value is None else f"{rounded(value, digits):.{digits}f}",
-        "even_": lambda value, digits=0: None if value is None else round(float(value), digits),
-    }
-    for name, function in functions.items():
-        engine.define(name, function)
-    for name, made in (("single_", Single), ("joined_", Joined)):
-        engine.define(name, made)  # The connection permits only the names that were defined as functions.
-        engine.link.create_aggregate(name, -1, partial(made, engine.mysql))
+    engine.define("compute_", partial(compute, engine.mysql), 8)
+    engine.define("single_", partial(_single, engine.mysql))
+    engine.define("sized_", lambda value: value)
+    engine.define("digits_", lambda value, digits: None if value is None else f"{rounded(value, digits):.{digits}f}")
+    engine.define("even_", lambda value, digits=0: None if value is None else round(float(value), digits))
+    engine.define("joined_", Joined)  # A guarded connection permits only the names that were defined as functions.
+    engine.link.create_aggregate("joined_", -1, lambda: Joined(engine))  # type: ignore[arg-type, return-value]

@@ -150,11 +150,11 @@ def _field(name: str) -> Callable[[Any], Any]:
 
 
 FUNCTIONS: dict[str, Callable[..., Any]] = {
-    **COMMON, "shifted": _moved, "cast_": cast, "concat": _strict(lambda *values: "".join(map(str, values))),
-    "greatest": _strict(max), "least": _strict(min), "length": _strict(lambda text: len(text if isinstance(text, bytes) else str(text).encode())),
-    "log": _strict(lambda *values: math.log(*values[::-1]) if min(values) > 0 else None), "instr": _strict(lambda text, word: str(text).lower().find(str(word).lower()) + 1),
-    "mod": _strict(math.fmod),
-    "date_part": part, "date_format": formatted, "timestampdiff": difference,
+    **COMMON, "shifted": _moved, "date_part": part, "date_format": formatted, "timestampdiff": difference, "cast_": cast,
+    "concat": _strict(lambda *values: "".join(map(str, values))), "greatest": _strict(max), "least": _strict(min),
+    "length": _strict(lambda text: len(text if isinstance(text, bytes) else str(text).encode())),
+    "log": _strict(lambda *values: math.log(*values[::-1]) if min(values) > 0 else None),
+    "instr": _strict(lambda text, word: str(text).lower().find(str(word).lower()) + 1),
     "regexp": matches(True),
     **{name: _field(name) for name in ("year", "month", "hour", "minute", "second", "quarter")},
     "dayofmonth": _field("day"), "day": _field("day"), "dayofweek": lambda when: int(part("dow", when) or 0) + 1,
@@ -166,6 +166,6 @@ FUNCTIONS: dict[str, Callable[..., Any]] = {
     "substring_index": lambda text, mark, count: str(mark).join(
         str(text).split(str(mark))[: int(count)] if int(count) > 0 else str(text).split(str(mark))[int(count) :]
     ),
-    "truncate": lambda value, digits: int(value * 10**digits) / 10**digits, "format": lambda value,
-    digits: f"{value:,.{int(digits)}f}",
+    "truncate": lambda value, digits: int(value * 10.0**digits) / 10.0**digits, "format": lambda value,
+    digits: f"{value:,.{min(int(digits), 30)}f}",
 }  # fmt: skip

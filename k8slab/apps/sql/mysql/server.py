@@ -12,6 +12,7 @@ from k8slab.apps.common import init_scripts
 from k8slab.apps.sql import operators, stored_routines
 from k8slab.apps.sql.columns import NUMBERS, Item, Kind
 from k8slab.apps.sql.engine import CHANGING, Engine, Result, SqlError, identifiers
+from k8slab.apps.sql.expressions import execute, selected
 from k8slab.apps.sql.functions import neat, rounded
 from k8slab.apps.sql.mysql import information_schema, replication, variables
 from k8slab.apps.sql.mysql.accounts import ACCOUNTS, admitted, visible
@@ -19,7 +20,6 @@ from k8slab.apps.sql.mysql.dialect import FUNCTIONS, from_mysql
 from k8slab.apps.sql.mysql.information_schema import SYSTEM
 from k8slab.apps.sql.mysql.privileges import permit
 from k8slab.apps.sql.routines import Raised
-from k8slab.apps.sql.select_statements import execute, typed
 from k8slab.apps.sql.statements import plain_quotes, touched
 from k8slab.apps.sql.transactions import Session
 from k8slab.runtime.budget import OverBudget
@@ -361,7 +361,8 @@ class Talk(Session):
             first = inserted - result.changed + 1 if inserted else 0
             return {"changed": result.changed, "verb": verb, **({"inserted": first} if first else {})}
         there = engine.every_column()
-        columns, kinds = typed(engine, text, result.columns)
+        columns = selected(engine, text, result.columns)
+        kinds = [each.kind for each in columns]
         rows = [[_shown(value, each) for value, each in zip(row, kinds, strict=True)] for row in result.rows]
         numeric = [
             each.name in (*NUMBERS, "boolean") or (not each.name and _numbers([row[at] for row in result.rows]))

@@ -366,7 +366,7 @@ OWN: tuple[tuple[str, Callable[[Talk, Found], Reply]], ...] = (
     (stored_routines.DROPPED, routines.drop),
     (r"call\s+([\w.\"]+)\s*\((.*)\)", routines.call),
     (r"(create|alter|drop)\s+(type|domain)\s+(?:if\s+exists\s+)?([\w.\"]+)(.*)", _type),
-    (r"(create\s+(?:or\s+replace\s+)?(?:aggregate|cast|operator|policy|subscription|rule|foreign\s+table))\b.*", _ignored),
+    (r"(create\s+(?:or\s+replace\s+)?(?:aggregate|cast|operator|policy|subscription|rule))\b.*", _ignored),
     (r"(alter\s+sequence)\b.*\b(?:restart|increment)\b.*", _ignored),
     (rf"((?:create\s+(?:or\s+replace\s+)?|alter\s+|drop\s+)(?:{_KINDS}))\b.*", _fine),
     (r"(alter\s+(?:index|view|materialized\s+view|extension|schema))\b.*", _fine),

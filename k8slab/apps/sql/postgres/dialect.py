@@ -8,15 +8,7 @@ from k8slab.apps.sql.statements import closing, masked, unmasked
 
 _SERIES = r"generate_series\s*\(\s*(-?\d+)\s*,\s*(-?\d+)\s*\)"
 _ALIAS = r"(?:\s+(?:as\s+)?(?!where\b|order\b|limit\b|group\b|join\b|on\b)([a-z_]\w*)(?:\s*\(\s*(\w+)\s*\))?)?"
-_TYPE = re.compile(
-    r"::\s*([a-z_]\w*(?:\s+(?:varying|precision|with(?:out)?\s+time\s+zone))?(?:\s*\(\s*\d+\s*(?:,\s*\d+\s*)?\))?(?:\[\])?)",
-    re.IGNORECASE,
-)
 RULES = (
-    (r"\b(?:date|timestamp|timestamptz|time)\s+(«\d+»)", r"\1"),
-    (r"(«\d+»|\b[\w.]+)(?:::jsonb?)?\s*#>>?\s*(«\d+»)", r"path_(\1, \2)"),
-    (r"\s+at\s+time\s+zone\s+«\d+»", ""),
-    (r"\binterval\s+(«\d+»)", r"\1"),
     (r"\bextract\s*\(\s*(\w+)\s+from\s+", r"date_part('\1', "),
     (r"\bposition\s*\(\s*(\S+)\s+in\s+([^()]+)\)", r"strpos(\2, \1)"),
     (r"\bsubstring\s*\(([^()]*?)\s+from\s+(\d+)(?:\s+for\s+(\d+))?\)", r"substr(\1, \2, coalesce(\3, 999999))"),
@@ -27,7 +19,6 @@ RULES = (
     (r"\barray_agg\s*\(([^()]+)\)", r"'{' || group_concat(\1) || '}'"), (r"\bstring_agg\s*\(", "group_concat("),
     (r"\barray\s*\[([^\]]*)\]", r"array_(\1)"),
     (r"(«\d+»|[\w.]+)\s*=\s*any\s*\(([\w.]+(?:\([^()]*\))?)\)", r"has_(\2, \1)"),
-    (r"([\w.]+)\s*@>\s*(«\d+»)", r"holds_(\1, \2)"), (r"([\w.]+)\s*\^\s*([\w.]+)", r"power(\1, \2)"),
     (r"\bexists\s*\(\s*select\s+from\b", "exists (select 1 from"),
     (r"^select\s+\*\s+from\s+(pg_create_physical_replication_slot)\s*\((«\d+»)[^)]*\)$",
      r"select \2 as slot_name, null as lsn where \1(\2) is not null"),
@@ -44,27 +35,16 @@ RULES = (
 
 MAX_ARRAYS = 4
 """So many `unnest` a statement may have."""
-FIRST = 4
-"""So many rules come before casts are looked at."""
 
 
 def from_postgres(text: str) -> str:
     """A statement for SQLite, whose texts already stand between single quotes."""
     plain, held = masked(text)
-
-    def joined(hit: re.Match[str]) -> str:
-        """Objects, other than texts, are merged."""
-        is_json = re.match(r"'\s*[{\[]\s*[\"\d\]}]", held[int(hit[2])])
-        return f"merged_({hit[1]}, «{hit[2]}»)" if is_json else hit[0]
-
-    plain = re.sub(r"([\w.]+(?:::jsonb)?)\s*\|\|\s*«(\d+)»(?:::jsonb)?", joined, plain)
     plain = re.sub(r"\bpg_catalog\.(?=\w+\s*\()", "", plain, flags=re.IGNORECASE)
     if re.match(r"\s*create\s+(?:\w+\s+)?table\b(?!.*\bas\s+select\b)|\s*alter\s+table\b", plain, re.I | re.DOTALL):
         return text  # `tables` knows what columns are
-    for pattern, by in RULES[:FIRST]:
-        plain = re.sub(pattern, by, plain, flags=re.IGNORECASE)
-    plain = _series(casts(plain))
-    for pattern, by in RULES[FIRST:]:
+    plain = _series(plain)
+    for pattern, by in RULES:
         plain = re.sub(pattern, by, plain, flags=re.IGNORECASE)
     return unmasked(_unnested(plain), held)
 
@@ -101,39 +81,6 @@ def _unnested(plain: str) -> str:
     return plain
 
 
-def casts(plain: str) -> str:
-    """`value::type` and `cast(value as type)` as a function.
-
-    >>> casts("count(*)::int / 2"), casts("cast(a as text)")
-    ("cast_(count(*), 'int') / 2", "cast_(a, 'text')")
-    """
-    while found := _TYPE.search(plain):
-        start = _operand(plain, found.start())
-        plain = f"{plain[:start]}cast_({plain[start : found.start()]}, '{found[1]}'){plain[found.end() :]}"
-    at = 0
-    while found := re.compile(r"\bcast\s*\(", re.IGNORECASE).search(plain, at):
-        at, end = found.end(), closing(plain, found.end() - 1)
-        inner = re.fullmatch(r"(.*)\s+as\s+([^()]+(?:\([^()]*\))?)", plain[at:end], re.IGNORECASE | re.DOTALL)
-        if inner:
-            plain = f"{plain[: found.start()]}cast_({inner[1]}, '{inner[2].strip()}'){plain[end + 1 :]}"
-    return plain
-
-
-def _operand(text: str, end: int) -> int:
-    """Where the value begins that ends before a place."""
-    at = end
-    if text[at - 1] == ")":
-        depth = 0
-        while at:
-            at -= 1
-            depth += (text[at] == ")") - (text[at] == "(")
-            if not depth:
-                break
-    while at and (text[at - 1].isalnum() or text[at - 1] in "_.«»"):
-        at -= 1
-    return at
-
-
 def _series(text: str) -> str:
     """`generate_series` as a table of numbers."""
     text = re.sub(r"\b(from|join|,)\s*" + _SERIES + _ALIAS, _from_series, text, flags=re.IGNORECASE)
@@ -147,8 +94,8 @@ def _series(text: str) -> str:
 def _numbers(column: str, first: str, last: str) -> str:
     """A table of numbers."""
     return (
-        f"(with recursive numbers({column}) as (select {first} where {first} <= {last} union all select {column} + 1 from numbers where "
-        f"{column} < {last}) select {column} from numbers)"
+        f"(with recursive numbers({column}) as (select {first} where {first} <= {last} union all "
+        f"select {column} + 1 from numbers where {column} < {last}) select {column} from numbers)"
     )
 
 

@@ -91,10 +91,6 @@ def explained(error: SqlError, text: str, source: str, engine: Engine) -> str:
     if said.startswith("multiple primary keys"):
         return f'ERROR:  multiple primary keys for table "{name}" are not allowed'
     if said.startswith("user-defined function"):
-        if number := re.search(r"'([^']*)'\s*::\s*(int\w*|bigint|numeric|date|uuid)\b", text, re.IGNORECASE):
-            kind = {"int": "integer", "int4": "integer", "int8": "bigint"}.get(number[2].lower(), number[2].lower())
-            said = f'ERROR:  invalid input syntax for type {kind}: "{number[1]}"'
-            return said + pointed(source, f"'{number[1]}'", start)
         if sequence := re.search(r"\b(?:nextval|currval)\s*\(\s*'([^']*)'", text, re.IGNORECASE):
             return f'ERROR:  relation "{sequence[1]}" does not exist' + pointed(source, f"'{sequence[1]}'", start)
     return f"ERROR:  k8slab: this lab's PostgreSQL cannot do this: {said}"

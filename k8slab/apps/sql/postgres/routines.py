@@ -28,8 +28,6 @@ def _body(text: str) -> str:
 
 def create(talk: Talk, found: Found) -> Reply:
     """`CREATE FUNCTION` and `CREATE PROCEDURE`."""
-    from k8slab.apps.sql.postgres.server import Refusal
-
     kind, name = found[1].lower(), stored_routines.plain_name(found[2])
     plain, held = masked("(" + found[3])
     end = closing(plain, 0)
@@ -38,7 +36,7 @@ def create(talk: Talk, found: Found) -> Reply:
         r"\breturns\s+(.*?)(?=\s+(?:as|language|immutable|stable|volatile|strict|security)\b|\s*$)", rest, re.I | re.S
     )
     if name in stored_routines.known(talk, kind) and not re.match(r"create\s+or\s+replace\b", found[0], re.IGNORECASE):
-        raise Refusal(f'ERROR:  function "{name}" already exists with same argument types')
+        raise talk.raised(f'function "{name}" already exists with same argument types')
     language = re.search(
         r"\blanguage\s+'?(\w+)", re.sub(r"\$(\w*)\$.*\$\1\$", "", rest, flags=re.DOTALL), re.IGNORECASE
     )
@@ -58,34 +56,30 @@ def create(talk: Talk, found: Found) -> Reply:
 
 def trigger(talk: Talk, found: Found) -> Reply:
     """`CREATE TRIGGER`. Raises Refusal."""
-    from k8slab.apps.sql.postgres.server import Refusal
-
     name, table = stored_routines.plain_name(found[1]), stored_routines.plain_name(found[4])
     called = re.search(r"execute\s+(?:function|procedure)\s+([\w.\"]+)", found[6], re.IGNORECASE)
     engine = talk.engine()
     there = engine.tables(engine.names[0])
     engine.close()
     if table not in there:
-        raise Refusal(f'ERROR:  relation "{table}" does not exist')
+        raise talk.raised(f'relation "{table}" does not exist')
     if called and stored_routines.plain_name(called[1]) not in stored_routines.known(talk, "function"):
-        raise Refusal(f"ERROR:  function {called[1]}() does not exist")
+        raise talk.raised(f"function {called[1]}() does not exist")
     again = re.match(r"create\s+or\s+replace\b", found[0], re.IGNORECASE)
     if not again and stored_routines.known(talk, "trigger").get(name, {}).get("table") == table:
-        raise Refusal(f'ERROR:  trigger "{name}" for relation "{table}" already exists')
+        raise talk.raised(f'trigger "{name}" for relation "{table}" already exists')
     stored_routines.make_trigger(talk, found)
     return {"tag": "CREATE TRIGGER"}
 
 
 def drop(talk: Talk, found: Found) -> Reply:
     """`DROP FUNCTION`, `DROP PROCEDURE` and `DROP TRIGGER`. Raises Refusal."""
-    from k8slab.apps.sql.postgres.server import Refusal
-
     kind, name = found[1].lower(), stored_routines.plain_name(found[3])
     if name not in stored_routines.known(talk, kind):
         table = re.search(r"\bon\s+([\w.\"]+)", found[0], re.IGNORECASE)
         what = f'trigger "{name}" for table "{table[1] if table else ""}"' if kind == "trigger" else f"{kind} {name}()"
         if not found[2]:
-            raise Refusal(f"ERROR:  {what.replace('for table', 'for relation')} does not exist")
+            raise talk.raised(f"{what.replace('for table', 'for relation')} does not exist")
         return {"tag": f"DROP {kind.upper()}", "notice": f"NOTICE:  {what} does not exist, skipping"}
     stored_routines.keep(talk, kind, name, None)
     return {"tag": f"DROP {kind.upper()}"}
@@ -93,11 +87,9 @@ def drop(talk: Talk, found: Found) -> Reply:
 
 def call(talk: Talk, found: Found) -> Reply:
     """`CALL procedure(...)`. Raises Refusal."""
-    from k8slab.apps.sql.postgres.server import Refusal
-
     routine = stored_routines.known(talk, "procedure").get(stored_routines.plain_name(found[1]))
     if routine is None:
-        raise Refusal(f"ERROR:  procedure {found[1]}() does not exist")
+        raise talk.raised(f"procedure {found[1]}() does not exist")
     place = stored_routines.Workplace(talk)
     given = [place.run(f"select {each}")[1][0][0] for each in parts(found[2])]
     place.close()

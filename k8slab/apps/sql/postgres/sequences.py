@@ -32,13 +32,11 @@ def keep(talk: Talk, there: dict[str, list[int]]) -> None:
 
 def change(talk: Talk, found: Found) -> Reply:
     """`CREATE SEQUENCE` and `DROP SEQUENCE`. Raises Refusal."""
-    from k8slab.apps.sql.postgres.server import Refusal
-
     verb, name, rest = found[1].lower(), bare(found[3]).rpartition(".")[2], found[4]
     there = known(talk)
     if verb == "create" and name in there:
         if not found[2]:
-            raise Refusal(f'ERROR:  relation "{name}" already exists')
+            raise talk.raised(f'relation "{name}" already exists')
         return {"tag": "CREATE SEQUENCE", "notice": f'NOTICE:  relation "{name}" already exists, skipping'}
     if verb == "create":
         first = re.search(r"\bstart\s+(?:with\s+)?(-?\d+)", rest, re.IGNORECASE)

@@ -11,8 +11,9 @@ from typing import Any
 from k8slab.apps.common import init_scripts
 from k8slab.apps.common.bitnami import MAKER
 from k8slab.apps.sql import operators, stored_routines
-from k8slab.apps.sql.columns import NUMBERS, Item, is_test, shown
+from k8slab.apps.sql.columns import NUMBERS, Item, shown
 from k8slab.apps.sql.engine import CHANGING, Engine, Rejected, Result, SqlError, identifiers
+from k8slab.apps.sql.expressions import execute, selected
 from k8slab.apps.sql.functions import POSTGRES
 from k8slab.apps.sql.postgres import archiving, catalogs, dump_statements, hba, psql_listings, sequences, standby
 from k8slab.apps.sql.postgres import roles as known_roles
@@ -21,7 +22,6 @@ from k8slab.apps.sql.postgres.errors import explained
 from k8slab.apps.sql.postgres.parameters import Parameter, of_command, settings
 from k8slab.apps.sql.postgres.privileges import Privileges
 from k8slab.apps.sql.routines import Raised
-from k8slab.apps.sql.select_statements import execute, typed
 from k8slab.apps.sql.statements import folded, masked, plain_quotes
 from k8slab.apps.sql.transactions import Session
 from k8slab.runtime.budget import OverBudget
@@ -350,7 +350,8 @@ class Talk(Session):
         tag = tag or (f"DELETE {result.changed}" if verb == "DELETE" else _tag(text))
         if result.columns is None:
             return {"tag": tag}
-        columns, kinds = typed(engine, text, result.columns)
+        columns = selected(engine, plain_quotes(text, False), result.columns)
+        kinds = [each.kind for each in columns]
         rows = [[shown(value, each) for value, each in zip(row, kinds, strict=True)] for row in result.rows]
         numeric = [
             each.name in NUMBERS
@@ -424,7 +425,7 @@ def heading(column: Item) -> str:
         return "exists"
     if re.match(r"interval\s+'", text, re.IGNORECASE):
         return "interval"
-    if is_test(text):
+    if column.operation:
         return "?column?"
     if found := re.fullmatch(r"(.*?)::\s*([\w ]+?)(?:\s*\([\d, ]*\))?(?:\[\])?", text, re.DOTALL):
         inner = heading(Item(found[1].strip().strip("()") if found[1].startswith("((") else found[1].strip(), None))
