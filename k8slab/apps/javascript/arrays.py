@@ -69,6 +69,7 @@ class Lists(Words):
 
     def list_shift(self, value: list[Any]) -> Any:
         """`shift`."""
+        self.heap.budget.spend(len(value) // 512)
         return value.pop(0) if value else UNDEFINED
 
     def list_unshift(self, value: list[Any], *items: Any) -> int:

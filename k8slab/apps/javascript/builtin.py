@@ -33,9 +33,9 @@ def _parse_int(value: Any = UNDEFINED, base: Any = 10) -> Any:
 def _math(random: Callable[[], float]) -> Thing:
     functions: dict[str, Any] = {
         "floor": math.floor, "ceil": math.ceil, "round": lambda value: math.floor(value + 0.5), "trunc": math.trunc,
-        "abs": abs, "sqrt": lambda value: math.sqrt(value) if value >= 0 else math.nan, "pow": math.pow, "log": math.log,
-        "log2": math.log2, "log10": math.log10, "exp": math.exp, "sin": math.sin, "cos": math.cos, "tan": math.tan,
-        "atan": math.atan, "atan2": math.atan2, "hypot": math.hypot, "sign": lambda value: (value > 0) - (value < 0),
+        "abs": abs, "sqrt": lambda value: math.sqrt(value) if value >= 0 else math.nan, "pow": math.pow,
+        "sign": lambda value: (value > 0) - (value < 0),
+        **{name: getattr(math, name) for name in "log log2 log10 exp sin cos tan atan atan2 hypot".split()},
     }  # fmt: skip
 
     def bounded(act: Callable[..., Any]) -> Callable[..., Any]:
@@ -43,15 +43,14 @@ def _math(random: Callable[[], float]) -> Thing:
             given = [number(value) for value in values]
             try:
                 return whole(act(*given)) if given else math.nan
-            except ValueError:
-                return math.nan
-            except OverflowError:
-                return given[0] if math.isinf(given[0]) else math.inf
+            except (ValueError, OverflowError) as error:
+                return math.nan if isinstance(error, ValueError) else given[0] if math.isinf(given[0]) else math.inf
 
         return call
 
     return module(
-        PI=math.pi, E=math.e, random=random, max=lambda *values: max(map(number, values), default=-math.inf, key=lambda each: (each != each, each)),
+        PI=math.pi, E=math.e, random=random,  # The keys let NaN win.
+        max=lambda *values: max(map(number, values), default=-math.inf, key=lambda each: (each != each, each)),
         min=lambda *values: min(map(number, values), default=math.inf, key=lambda each: (each == each, each)),
         **{name: bounded(act) for name, act in functions.items()},
     )  # fmt: skip
@@ -119,9 +118,9 @@ def names(walker: Any, clock: Callable[[], int], random: Callable[[], float], wh
         JSON=module(stringify=stringify, parse=parse), Math=_math(random),
         Object=kind(
             "Object", lambda value=UNDEFINED: value if value else Thing({}), keys=walker.keys, entries=entries,
-            values=lambda value: [item for _, item in entries(value)], assign=_assign, freeze=lambda value: walker.frozen.setdefault(id(value), value),
+            values=lambda value: [item for _, item in entries(value)], assign=_assign,
             fromEntries=lambda pairs: Thing({text(name): item for name, item in walker.each(pairs)}),
-            create=lambda proto, *_: Thing({}, proto),
+            create=lambda proto, *_: Thing({}, proto), freeze=lambda value: walker.frozen.setdefault(id(value), value),
         ),
         Array=kind("Array", array, isArray=lambda value=None: isinstance(value, list), of=lambda *v: [*v],
                    **{"from": from_list}),

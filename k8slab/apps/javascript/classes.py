@@ -15,7 +15,7 @@ def kind(name: str, makes: Callable[..., Any], **static: Any) -> Native:
     made = Native(lambda this, *args: makes(*args), name, makes)
     made.most = accepted(makes, 0)
     made.items = {
-        "prototype": Thing({}),
+        "prototype": Thing({"constructor": made, "hasOwnProperty": Native(lambda this, key: text(key) in this.items)}),
         **{key: native(each, key) if callable(each) else each for key, each in static.items()},
     }
     return made

@@ -107,7 +107,9 @@ class Walker(Statements, Expressions):
         return UNDEFINED
 
     def _function(self, scope: Scope, *node: Any) -> Walk:
-        return self.function(("function", *node), scope)
+        made = self.function(("function", *node), inner := Scope({}, scope))
+        inner.names[node[0] if scope.holder(node[0]) is None else ""] = made  # A named function can call itself.
+        return made
         yield
 
     def _declare(self, scope: Scope, node: Node) -> Walk:
@@ -198,7 +200,7 @@ class Walker(Statements, Expressions):
         if isinstance(function, Native):
             unsupported.check_call(function, given, written(target))
         elif not isinstance(function, Function):
-            if unsupported.is_builtin(this if function is UNDEFINED else function) or isinstance(this, Function):
+            if unsupported.is_builtin(this if function is UNDEFINED else function):
                 raise Unfollowed(f"{written(target)}(), if it exists")
             raise self.error("TypeError", f"{written(target)} is not a function")
         return self.call(function, this, given)

@@ -109,11 +109,7 @@ def _furnish(script: Script, request: Thing, answer: Thing) -> None:
         return answer
 
     def send(value: Any = "") -> Any:
-        if (
-            (isinstance(value, (Thing, list)) and getattr(value, "kind", "") != "Buffer")
-            or value is None
-            or isinstance(value, bool)
-        ):
+        if isinstance(value, Thing | list | bool | None) and getattr(value, "kind", "") != "Buffer":
             return send_json(value)
         if not answer.items["getHeader"].act(answer, "content-type"):
             head.act(answer, "Content-Type", "text/html; charset=utf-8")

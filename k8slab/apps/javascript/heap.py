@@ -79,7 +79,7 @@ class Heap:
                 return size_of(value) if isinstance(value, str) else 8
             if not left or id(value) in around:
                 return 8
-            self.budget.spend(len(items) + 1)
+            self.budget.spend(2 * len(items) + 2)
             around.add(id(value))
             total = sum(size(each, left - 1) for each in items)
             around.discard(id(value))
@@ -99,7 +99,7 @@ class Heap:
             if deep and isinstance(this, list):
                 self.visit([this])
             elif isinstance(this, str | list) or isinstance(getattr(this, "data", None), dict | bytes):
-                self.budget.spend(size_of(this) // (16 if isinstance(this, list) else SMALL))
+                self.budget.spend(size_of(this) // (8 if isinstance(this, list) else SMALL))
         result = function.call(this, arguments)
         if isinstance(result, list) and result is not this and function.name not in CONSTANT:
             self.budget.spend(len(result) // 2)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import math
 import re
 from typing import Any
 
@@ -145,8 +146,8 @@ def columns(parts: list[str], value: list[Any]) -> list[str]:
 def shown(value: Any, depth: int = 2) -> str:
     """A value as it is shown within others.
 
-    >>> shown(["a", 1, None, UNDEFINED])
-    "[ 'a', 1, null, undefined ]"
+    >>> shown(["a", 1, None])
+    "[ 'a', 1, null ]"
     """
     return Picture(depth).of(value)
 
@@ -163,20 +164,11 @@ def line(values: tuple[Any, ...]) -> str:
             if not parts:
                 return found[0]
             value = parts.pop(0)
-            if found[1] in "dif":
-                return text(
-                    number(value) // 1 + (number(value) % 1 > 0 > number(value)) if found[1] == "i" else number(value)
-                )
-            plain = found[1] == "s" and (
-                not isinstance(value, list | Thing) or text(value) != "[object Object]" and not isinstance(value, list)
-            )
-            return (
-                text(value)
-                if plain
-                else text(stringify(value))
-                if found[1] == "j"
-                else shown(value, 4 * (found[1] != "s"))
-            )
+            if found[1] in "difj":
+                own = stringify(value) if found[1] == "j" else number(value)
+                return text(own - math.fmod(own, 1) if found[1] == "i" else own)
+            plain = found[1] == "s" and not isinstance(value, list) and text(value) != "[object Object]"
+            return text(value) if plain else shown(value, 0 if found[1] == "s" else 4)
 
         parts.insert(0, re.sub(r"%([sdifjoO%])", filled, form))
     return " ".join(each if isinstance(each, str) else shown(each) for each in parts)

@@ -6,7 +6,7 @@ import json
 import math
 from typing import Any
 
-from k8slab.apps.javascript.values import UNDEFINED, Accessor, Native, Thing, members, method, text, type_of, whole
+from k8slab.apps.javascript.values import UNDEFINED, Native, Thing, members, method, text, type_of
 from k8slab.apps.python.limits import Unfollowed
 
 
@@ -23,10 +23,8 @@ def plain(value: Any) -> Any:
     if own is not None and isinstance(own[0], Native):
         return own[0].act(value)
     hidden = ("stack", "message") if "stack" in value.items else ()
-    found = {
-        name: item.getter.call(item.getter, value, []) if isinstance(item, Accessor) else item
-        for name, item in members(value).items()
-    }
+    found = members(value)
+    found |= {name: item.getter.call(item.getter, value, []) for name, item in found.items() if hasattr(item, "getter")}
     return {name: plain(item) for name, item in found.items() if not _missing(item) and name not in hidden}
 
 
@@ -38,13 +36,9 @@ def thing(value: Any) -> Any:
     """A value of Python's `json` as one of JavaScript."""
     if isinstance(value, dict):
         return Thing({name: thing(item) for name, item in value.items()})
-    return (
-        [thing(item) for item in value]
-        if isinstance(value, list)
-        else whole(value)
-        if isinstance(value, float)
-        else value
-    )
+    if isinstance(value, float) and value.is_integer() and abs(value) < 1 << 53:
+        return int(value)
+    return [thing(item) for item in value] if isinstance(value, list) else value
 
 
 def stringify(value: Any = UNDEFINED, chosen: Any = None, space: Any = 0) -> Any:

@@ -32,9 +32,9 @@ MAX_INDEX = 100_000
 
 def _bound(method: Callable[..., Any] | None, value: Any, name: str) -> Any:
     """A method of a text, a list or a number, as a function of the script. Raises Unfollowed."""
+    if method is None and name in unsupported.MEMBERS.get(type(value), ()):
+        raise Unfollowed(f"the member {name}")
     if method is None:
-        if name in unsupported.MEMBERS.get(type(value), ()):
-            raise Unfollowed(f"the member {name}")
         return UNDEFINED
     made = Native(lambda this, *args: method(value, *args), name, least=needed(method) - 1)
     made.most = accepted(method, 1)
@@ -109,11 +109,8 @@ class Members(Lists):
         if isinstance(key, int):
             return value[key] if 0 <= key < len(value) else UNDEFINED
         if key == "length":
-            return (
-                len(value)
-                if isinstance(value, list) or value.isascii()
-                else len(value.encode("utf-16-le", "replace")) // 2
-            )
+            wide = isinstance(value, str) and not value.isascii()
+            return len(value.encode("utf-16-le", "replace")) // 2 if wide else len(value)
         method = getattr(self, f"{'text' if isinstance(value, str) else 'list'}_{key}", None)
         return _bound(method, value, str(key))
 
@@ -121,7 +118,7 @@ class Members(Lists):
         if isinstance(value, (Function, Native)) and name in ("call", "apply", "bind", "name", "length"):
             return self._of_function(value, name)
         if name == "hasOwnProperty":
-            return native(lambda word="": text(word) in value.items, name)
+            return self.names["Object"].items["prototype"].items[name]
         if name == "toString":
             return native(lambda: text(value), name)
         if name == "constructor":
@@ -131,9 +128,7 @@ class Members(Lists):
         found = shape.items.get(name) if isinstance(shape, Thing) else None
         if isinstance(found, Accessor):
             return self.call(found.getter, value, [])
-        if found is None and (
-            value.closed or value.kind in ("RegExp", "URL") or (value.kind == "Buffer" and name.isdecimal())
-        ):
+        if found is None and (value.closed or value.kind in ("RegExp", "URL", *["Buffer"] * name.isdecimal())):
             raise Unfollowed(f"{value.closed or value.kind}.{name}")
         return found if found is not None else UNDEFINED
 
@@ -195,9 +190,7 @@ class Members(Lists):
             entries = value.data.values()
             return [list(each) for each in entries] if value.kind == "Map" else [each[0] for each in entries]
         if isinstance(value, Thing) and (found := value.find("@iterator")):
-            value = self.call(found[0], value, [])
-            if isinstance(value, list):
-                return value
+            return self.each(self.call(found[0], value, []))
         if isinstance(value, Thing) and (unsupported.is_builtin(value) or value.find("next")):
             raise Unfollowed("iterating over this object")
         raise self.error("TypeError", f"{text(value)} is not iterable")

@@ -62,11 +62,11 @@ def furnish(script: Script) -> None:
         argv=["/usr/local/bin/node", *script.argv], exit=leave, on=on, once=on, pid=shell.pid, platform="linux",
         arch="x64", version=f"v{version(shell)}", versions=Thing({"node": version(shell)}), cwd=lambda: shell.cwd,
         stdout=module(write=written), stderr=module(write=silent(lambda part="", *_: shell.complain(text(part)))),
-        uptime=lambda: shell.now / SECOND, send=UNDEFINED, exitCode=UNDEFINED, emitWarning=lambda *given: UNDEFINED, **_people(shell),
+        uptime=lambda: shell.now / SECOND, send=UNDEFINED, emitWarning=lambda *given: UNDEFINED, **_people(shell),
         cpuUsage=lambda *_: Thing({"user": 41_000, "system": 9_000}), stdin=module(setEncoding=lambda *_: UNDEFINED),
         hrtime=lambda since=(0, 0): [*divmod(shell.now * 1000 - since[0] * 10**9 - since[1], 10**9)],
         memoryUsage=lambda: Thing({"rss": 44_000_000, "heapTotal": 6_000_000, "heapUsed": 4_500_000}),
-        nextTick=lambda action, *given: script.loop.ticks.append(
+        exitCode=UNDEFINED, nextTick=lambda action, *given: script.loop.ticks.append(
             lambda: script.walker.call(action, UNDEFINED, list(given))
         ),
     )  # fmt: skip
@@ -161,15 +161,15 @@ def _os(script: Script) -> Thing:
 def _http(script: Script) -> Thing:
     def create(*given: Any) -> Thing:
         action = next((each for each in given if isinstance(each, Thing) and each.kind == "Function"), None)
-        server = module(
-            close=lambda *given: UNDEFINED, address=lambda: Thing({"port": 0}), setTimeout=lambda *given: UNDEFINED
-        )
+        server = module(close=lambda *a: UNDEFINED, address=lambda: Thing({"port": 0}), setTimeout=lambda *a: UNDEFINED)
         events = web.Emitter(script, server)
         if action is not None:
             events.on("request", action)
 
         def listen(port: Any = 0, *more: Any) -> Thing:
             place = int(number(port.items.get("port", 0) if isinstance(port, Thing) else port))
+            if not place:
+                raise Unfollowed("listening on a random port")
             script.servers[place] = native(lambda request, answer: events.emit("request", request, answer))
             done = next((each for each in more if isinstance(each, Thing) and each.kind == "Function"), None)
             if done is not None:
@@ -195,24 +195,16 @@ def _fs(script: Script) -> Thing:
     def coded(path: Any, options: Any = UNDEFINED) -> Any:
         coding = options.items.get("encoding") if isinstance(options, Thing) else options
         found = script.walker.names["Buffer"].makes(read(path))
-        return (
-            found
-            if not coding
-            else read(path)
-            if coding.startswith("utf")
-            else found.find("toString")[0].act(found, coding)
-        )
+        return found if not coding else script.walker.call(script.walker.get(found, "toString"), found, [coding])
 
     def make(path: Any, options: Any = UNDEFINED) -> None:
-        place = shell.path(text(path))
-        if isinstance(options, Thing) and options.items.get("recursive"):
-            shell.command(["mkdir", "-p", place])
-        elif shell.files.exists(place):
+        place, parents = shell.path(text(path)), isinstance(options, Thing) and options.items.get("recursive")
+        if not parents and shell.files.exists(place):
             raise wrong("EEXIST", "file already exists", "mkdir", text(path))
-        elif not shell.files.is_directory(posixpath.dirname(place)):
+        if not parents and not shell.files.is_directory(posixpath.dirname(place)):
             raise wrong("ENOENT", "no such file or directory", "mkdir", text(path))
-        else:
-            shell.store(place + "/", "")
+        if shell.command(["mkdir", "-p", place]):
+            raise wrong("EACCES", "permission denied", "mkdir", text(path))
 
     def read(path: Any, call: str = "open") -> str:
         place = shell.path(text(path))

@@ -34,6 +34,8 @@ if TYPE_CHECKING:
 Argv = list[str]
 START = 40 * MILLISECOND
 PATIENCE = 60 * SECOND
+TIMER_STEPS = 40
+"""What a timer costs of the budget each time that it fires."""
 LISTENS = re.compile(r"\.listen\(")
 TIMELY = re.compile(r"Date|uptime|hrtime|setTimeout|setInterval|Math\.random")
 """In scripts whose answers may be others later."""
@@ -79,6 +81,7 @@ class Script:
 
     def _turn(self) -> None:
         self.shell.tick()
+        self.walker.heap.budget.spend(TIMER_STEPS)
         self.walker.nodes = 0
 
     def where(self) -> str:

@@ -45,9 +45,8 @@ def _buffer(script: Script) -> Any:
         byteLength=lambda value, *_: len(text(value).encode()), **{"from": start},
         isBuffer=lambda value=UNDEFINED: isinstance(value, Thing) and value.kind == "Buffer",
     )  # fmt: skip
-    found.items["prototype"].items.update(
-        toString=Native(said, "toString"), toJSON=Native(lambda this: {"type": "Buffer", "data": [*this.data]})
-    )
+    as_json = Native(lambda this: {"type": "Buffer", "data": [*this.data]})
+    found.items["prototype"].items.update(toString=Native(said, "toString"), toJSON=as_json)
     return found
 
 
@@ -104,10 +103,10 @@ def names(script: Script) -> dict[str, Any]:
         check_call(native(lambda: None), [*given], "Intl")
         return module(format=lambda value: script.walker.call(script.walker.get(value, "toLocaleString"), value, []))
 
-    form = classes.kind("NumberFormat", local)
+    form, shared = classes.kind("NumberFormat", local), {id(each): each for each in (UNDEFINED, script.walker)}
     return {
         "Buffer": _buffer(script), "performance": performance,
-        "structuredClone": native(lambda value: copy.deepcopy(value, {id(UNDEFINED): UNDEFINED, id(script.walker): script.walker}) if isinstance(value, (list, Thing)) else value, "structuredClone"),
+        "structuredClone": native(lambda value: copy.deepcopy(value, dict(shared)), "structuredClone"),
         "Intl": Thing({"NumberFormat": form, "DateTimeFormat": form}),
         "WeakMap": script.walker.names["Map"], "WeakSet": script.walker.names["Set"],
         "AbortController": classes.kind(

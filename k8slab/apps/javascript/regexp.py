@@ -19,13 +19,12 @@ def pattern(source: Any, flags: Any = "") -> Thing:
     inner = compiled(source.replace("(?<", "(?P<"), sum(int(flag) for letter, flag in known if letter in flags))
     made = Thing({}, kind="RegExp", data=(source, flags, inner))
     made.items.update(source=source, flags=flags)
-    seen: list[str] = []
 
     def search(value: Any) -> Any:
-        if "y" in flags or (seen and "g" in flags):
+        if "y" in flags or ("g" in flags and "lastIndex" in made.items):
             raise Unfollowed("the lastIndex of a regular expression")
-        found = inner.search(text(value))
-        seen.extend([source] * (found is not None))
+        if (found := inner.search(text(value))) is not None:
+            made.items["lastIndex"] = found.end() * ("g" in flags)
         return found
 
     made.items["test"] = native(lambda value="undefined": search(value) is not None, "test")
@@ -65,4 +64,5 @@ def replace(what: Thing, value: str, made: Callable[[list[Any]], str]) -> str:
 
 def filled(form: str, found: list[Any]) -> str:
     """The text that replaces something, with what `$1` and `$&` stand for."""
-    return re.sub(r"\$(&|\d)", lambda sign: text(found[0 if sign[1] == "&" else int(sign[1])]), form)
+    signs = {"$": "$", "&": found[0], **{str(at): each or "" for at, each in enumerate(found) if at}}
+    return re.sub(r"\$([$&\d])", lambda sign: signs.get(sign[1], sign[0]), form)

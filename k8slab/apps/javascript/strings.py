@@ -27,12 +27,9 @@ class Words:
 
     def number_toFixed(self, value: Any, digits: Any = 0) -> str:
         """`(1.5).toFixed(2)`."""
-        exact = (
-            Decimal(value).quantize(Decimal(1).scaleb(-int(digits)), ROUND_HALF_UP, Context(200))
-            if abs(value) < 1e21
-            else None
-        )
-        return text(value) if exact is None else f"{exact:f}"
+        if not abs(value) < 1e21:
+            return text(value)
+        return f"{Decimal(value).quantize(Decimal(1).scaleb(-int(digits)), ROUND_HALF_UP, Context(200)):f}"
 
     def number_toString(self, value: Any, base: Any = 10) -> str:
         """A number in another base."""
@@ -44,14 +41,9 @@ class Words:
         while left or not digits:
             left, rest = divmod(left, int(base))
             digits = "0123456789abcdefghijklmnopqrstuvwxyz"[rest] + digits
-        # The fraction is cut after 52 bits; Node.js may round its last digit differently.
-        places = range(1, int(52 / log2(base)) + 1)
-        rest = (
-            "".join(self.number_toString(int(abs(value) % 1 * base**at) % base, base) for at in places)
-            if value % 1
-            else ""
-        )
-        return "-" * (value < 0) + digits + ("." + rest).rstrip("0").rstrip(".")
+        places = range(1, int(52 / log2(base)) + 1 if value % 1 else 0)  # Node.js may round the last digit differently.
+        digits += "." + "".join(self.number_toString(int(abs(value) % 1 * base**at) % base, base) for at in places)
+        return "-" * (value < 0) + digits.rstrip("0").rstrip(".")
 
     def number_toLocaleString(self, value: Any, *_: Any) -> str:
         """With commas."""
@@ -61,6 +53,7 @@ class Words:
         """`split`."""
         if by is UNDEFINED:
             return [value]
+        self.heap.budget.spend(value.count(text(by)))
         self._search(value, by)
         parts = regexp.split(by, value) if isinstance(by, Thing) else value.split(text(by)) if by else list(value)
         return parts[: None if most is UNDEFINED else int(most)]

@@ -50,7 +50,7 @@ def _child(script: Script) -> Thing:
         found, out = module(), module(setEncoding=lambda *_: UNDEFINED)
         events, heard = Emitter(script, found), Emitter(script, out)
         found.items.update(
-            stdout=out, stderr=module(on=lambda *_: UNDEFINED), pid=shell.pid + 7, kill=native(lambda *_: True)
+            stdout=out, stderr=module(on=lambda *a: UNDEFINED), pid=shell.pid + 7, kill=native(lambda *a: True)
         )
 
         def act() -> None:

@@ -44,11 +44,9 @@ class Cursor:
     def wrong(self) -> None:
         """Raise ScriptError for the next token."""
         token = self.now
-        for near in self.parts[max(self.at - 1, 0) : self.at + 1]:  # Next to these, the parser may be what is wrong.
-            if token.kind == "template" or (
-                near.kind != "string" and near.value in (*SOFT, "yield", "with", "using", "new", "/")
-            ):
-                raise Unfollowed(f"the syntax in line {token.line}, if it is valid")
+        near = {each.value for each in self.parts[max(self.at - 1, 0) : self.at + 1] if each.kind != "string"}
+        if token.kind == "template" or near & {*SOFT, "yield", "with", "using", "new", "/"}:
+            raise Unfollowed(f"the syntax in line {token.line}, if it is valid")  # The parser may be what is wrong.
         if token.kind == "end":
             raise ScriptError("Unexpected end of input", token.line)
         if token.kind in ("string", "number"):

@@ -7,29 +7,25 @@ from typing import Any
 from k8slab.apps.javascript.values import UNDEFINED, Native, Thing, text
 from k8slab.apps.python.limits import Unfollowed
 
-GLOBALS = """AbortSignal AggregateError ArrayBuffer Atomics BigInt Blob DataView Event EventTarget Float32Array Float64Array
-FormData Function Headers Int8Array Int16Array Int32Array Iterator MessageChannel Proxy ReadableStream Reflect Request
-Response SharedArrayBuffer TextDecoder TextEncoder URLSearchParams Uint8Array Uint16Array Uint32Array WeakRef WebAssembly
-WebSocket clearImmediate crypto escape eval export global import navigator unescape with yield""".split()
-_BOTH = "constructor hasOwnProperty valueOf toLocaleString @iterator "
-MEMBERS = {
-    str: (_BOTH + """codePointAt isWellFormed matchAll normalize search toLocaleLowerCase toLocaleUpperCase trimLeft
-    trimRight""").split(),
-    list: (_BOTH + """copyWithin findLast findLastIndex groups index input lastIndexOf next reduceRight toArray toReversed
-    toSorted toSpliced with""").split(),
-}  # fmt: skip
-MEMBERS[int] = MEMBERS[float] = MEMBERS[bool] = (_BOTH + "toExponential toPrecision").split()
-HARMLESS = {"encoding", "recursive", "force", "en-US", "utf8", "utf-8"}
+GLOBALS = """AbortSignal AggregateError ArrayBuffer Atomics BigInt Blob DataView Event EventTarget Float32Array Function
+Float64Array FormData Headers Int8Array Int16Array Int32Array Iterator MessageChannel Proxy ReadableStream Reflect
+Request Response SharedArrayBuffer TextDecoder TextEncoder URLSearchParams Uint8Array Uint16Array Uint32Array WeakRef
+WebAssembly WebSocket clearImmediate crypto escape eval export global import navigator unescape with yield""".split()
+_ALL = "constructor hasOwnProperty valueOf toLocaleString @iterator "
+_TEXT = "codePointAt isWellFormed matchAll normalize search toLocaleLowerCase toLocaleUpperCase trimLeft trimRight"
+_LIST = "copyWithin findLast findLastIndex groups index input lastIndexOf next reduceRight toReversed toSorted with"
+MEMBERS: dict[type, list[str]] = {str: (_ALL + _TEXT).split(), list: (_ALL + _LIST + " toSpliced toArray").split()}
+MEMBERS[int] = MEMBERS[float] = (_ALL + "toExponential toPrecision").split()
+HARMLESS = {"encoding", "recursive", "force", "en-US", "utf8", "utf-8", "hex", "true"}
 """Options and arguments that built-in functions may ignore, because they behave like that anyway."""
 
 
 def is_builtin(value: Any) -> bool:
     """Return whether an object is the interpreter's, or inherits from one. The real one may have more methods."""
-    return isinstance(value, Thing) and (
-        value.data is not None
-        or any(isinstance(each, Native) for each in (value, *value.items.values()))
-        or is_builtin(value.proto)
-    )
+    if not isinstance(value, Thing):
+        return False
+    own = value.data is not None or value.closed or value.kind == "Function"
+    return bool(own) or any(isinstance(each, Native) for each in value.items.values()) or is_builtin(value.proto)
 
 
 def check_call(function: Native, arguments: list[Any], name: str) -> None:

@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import math
+import re
 from collections.abc import Callable
+from decimal import Decimal
 from inspect import CO_VARARGS
 from typing import Any
 
@@ -18,6 +20,7 @@ class Undefined:
 
 
 UNDEFINED = Undefined()
+_INDEX = re.compile(r"0|[1-9][0-9]{0,8}")
 PRIVATE = "\0"
 """Stands before the name of a private field, to tell it from a key such as `"#fff"`."""
 
@@ -116,17 +119,17 @@ class Native(Thing):
         self.most = accepted(act, 1)
 
     def call(self, this: Any, arguments: list[Any]) -> Any:
-        """Call it as a script does: what is not given is undefined. Raises Unfollowed for values that it cannot take."""
+        """Call it as a script does: what is not given is undefined. Raises Unfollowed for unusual values."""
         try:
             return self.act(this, *arguments[: self.most], *[UNDEFINED] * (self.least - len(arguments)))
-        except (TypeError, ValueError, AttributeError, LookupError, ArithmeticError) as error:
+        except (TypeError, ValueError, AttributeError, LookupError, ArithmeticError, RecursionError) as error:
             raise Unfollowed(f"{self.name or 'a built-in function'}() with these arguments") from error
 
 
 def accepted(act: Callable[..., Any], taken: int) -> int | None:
     """Return how many arguments a function uses after the first `taken`; None where further ones do no harm."""
     code = getattr(act, "__code__", None)
-    exact = act.__module__.endswith(("words", "lists", "dates", "builtin", "modules")) if code else False
+    exact = code and re.search(r"(words|lists|dates|builtin|modules) | _child", f"{act.__module__} {act.__qualname__}")
     if code is None or (code.co_flags & CO_VARARGS and not (exact and "_" in code.co_varnames)):
         return None
     return int(code.co_argcount) - hasattr(act, "__self__") - taken
@@ -147,9 +150,7 @@ def method(value: Any, name: str) -> Any:
 
 def members(value: Thing) -> dict[str, Any]:
     """Return an object's own members in the order of JavaScript: integers first, and no private fields."""
-    numbers = sorted(
-        (name for name in value.items if name.isdecimal() and len(name) < 10 and name == str(int(name))), key=int
-    )
+    numbers = sorted(filter(_INDEX.fullmatch, value.items), key=int)
     return {name: value.items[name] for name in (*numbers, *value.items) if name[:1] != PRIVATE}
 
 
@@ -230,7 +231,7 @@ def _digits(value: float) -> str:
     mantissa, _, exponent = shown.partition("e")
     power = int(exponent)
     if -7 < power < 21:
-        return f"{value:.{max(0, len(mantissa.partition('.')[2]) - power)}f}"
+        return f"{Decimal(shown):f}"
     return f"{mantissa.removesuffix('.0')}e{power:+d}"
 
 

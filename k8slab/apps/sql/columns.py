@@ -46,7 +46,7 @@ _BITS = {"tinyint": 8, "smallint": 16, "int2": 16, "mediumint": 24, "int": 32, "
 
 
 class Item(NamedTuple):
-    """A column of a statement: its expression, the name that it gets there, its type, and whether it has an operator."""
+    """A column of a statement: its expression, its alias, its type, and whether it has an operator."""
 
     text: str
     alias: str | None

@@ -233,11 +233,7 @@ class Query:
             raise Rejected(f"operator does not exist: {left.kind.title} ~~ unknown")
         if sign == "||" and "array" in (left.kind.name, right.kind.name):
             raise unsimulated("`||` on arrays")
-        if (
-            sign == "||"
-            and "jsonb" in (left.kind.name, right.kind.name)
-            and "text" not in (left.kind[0], right.kind[0])
-        ):
+        if sign == "||" and {left.kind.name, right.kind.name} - {""} == {"jsonb"}:
             function = "merged_"
         if function and not self.mysql:
             self.out[at] = ","

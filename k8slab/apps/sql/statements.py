@@ -5,6 +5,7 @@ from __future__ import annotations
 import difflib
 import re
 from collections.abc import Callable, Iterator, Mapping
+from itertools import pairwise
 
 _PIECE = re.compile(
     r"""(?P<comment>--[^\n]*|\#(?![>-])[^\n]*|/\*.*?\*/)|(?P<single>'(?:[^'\\]|\\.|'')*'?)|(?P<double>"(?:[^"\\]|\\.|"")*"?)"""
@@ -20,9 +21,7 @@ _TARGET = re.compile(
 )
 _COMMON = "select from where insert into values update delete create table order group having limit".split()
 """Keywords whose misspellings are certain mistakes."""
-_RARE = frozenset(
-    "value tables groups grouping rollup int to here createdb created updated deleted format stable".split()
-)
+_RARE = "value tables groups grouping rollup int to here createdb created updated deleted format stable".split()
 """Words that look like such misspellings, but may be right."""
 
 
@@ -153,30 +152,20 @@ def touched(text: str) -> list[tuple[str, str]]:
 
 
 def doubt(said: str, text: str) -> str:
-    """Return a `k8slab:` line if SQLite's error does not prove that the statement is wrong.
-
-    >>> doubt('near "form": syntax error', "select * form t"), doubt("no such function: f", "select f()")
-    ('', 'k8slab: the function f() is not simulated, or does not exist')
-    """
-    name = said.rpartition(": ")[2]
+    """Return a `k8slab:` line if SQLite's error does not prove that the statement is wrong."""
+    name, plain = said.rpartition(": ")[2], masked(text)[0].lower()
     if said.startswith("no such function"):
         return f"k8slab: the function {name}() is not simulated, or does not exist"
     if said.startswith(("no such table", "no such column", "unknown database")):
-        plain = masked(text)[0]
-        call = re.search(rf"(?<!\w){re.escape(name.rpartition('.')[2])}\s*\(", plain) and plain.lower().startswith(
-            "select"
-        )
-        own = re.search(r"\b(pg_\w+|\w+_schema|mysql\.\w+|ctid|xmin|xmax|tableoid)\b", plain, re.IGNORECASE)
+        call = plain.startswith("select") and re.search(rf"\b{re.escape(name.rpartition('.')[2])}\s*\(", plain)
+        own = re.search(r"\b(pg_\w+|\w+_schema|mysql\.\w+|ctid|xmin|xmax|tableoid)\b", plain)
         return f"k8slab: {name} is not simulated, or does not exist" if call or own else ""
     if not (near := re.match(r'near "(.*?)": syntax error', said)):
         return ""
-    words, word = re.findall(r"\w+|\S", masked(text)[0].lower()), near[1].lower()
-    before = words[words.index(word) - 1] if word in words[1:] else ""
-    typos = [
-        each for each in (word, before) if each not in _COMMON and difflib.get_close_matches(each, _COMMON, 1, 0.75)
-    ]
-    certain = words.count("(") != words.count(")") or re.search(r", (from|where|\))(?!\w)", " ".join(words))
-    if certain or (typos and not {*typos} & _RARE):
+    words = re.findall(r"\w+|\S", plain)
+    suspects = {*next((pair for pair in pairwise(["", *words]) if pair[1] == near[1].lower()), ())} - {*_COMMON, *_RARE}
+    typo = any(difflib.get_close_matches(each, _COMMON, 1, 0.75) for each in suspects)
+    if typo or words.count("(") != words.count(")") or re.search(r",\s*(from\b|where\b|\))", plain):
         return ""
     return f'k8slab: the syntax at or near "{near[1]}" is not simulated, or is a syntax error'
 

@@ -156,15 +156,12 @@ def named(talk: Talk, text: str) -> str:
 
 
 def _function(talk: Talk, engine: Engine, routine: Routine) -> Callable[..., Any]:
-    declared = arguments(routine["arguments"])
+    names = {name.lower(): of_column(kind).name for _, name, kind in arguments(routine["arguments"])}
+    decimals = [name for name, kind in names.items() if kind in ("numeric", "float")]
 
     def answer(*given: Any) -> Any:
-        values = {
-            name.lower(): float(value)
-            if isinstance(value, int) and of_column(kind).name in ("numeric", "float")
-            else value
-            for (_, name, kind), value in zip(declared, given, strict=False)
-        }
+        values = dict(zip(names, given, strict=False))
+        values |= {name: float(values[name]) for name in decimals if isinstance(values.get(name), int)}
         values |= {f"${at}": value for at, value in enumerate(given, 1)}
         with engine.inner():
             value, call = called(talk, routine["body"], values, engine)

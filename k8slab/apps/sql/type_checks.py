@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 import re
 from typing import Any
-from uuid import UUID
 
 from k8slab.apps.sql.columns import NUMBERS, TIMES, Kind
 from k8slab.apps.sql.engine import NUMBERED, Engine, Rejected, Result, SqlError, unsimulated
@@ -31,12 +30,14 @@ def fitted(value: Any, kind: Kind, mysql: bool, column: str = "", declared: str 
         elif name == "enum":
             value = next(each for each in kind.labels if each == text or (mysql and each.lower() == text.lower()))
         elif name in ("json", "jsonb") or (name == "uuid" and not mysql):
-            json.loads(text) if name != "uuid" else UUID(text)
-    except (ValueError, KeyError, StopIteration):
+            json.loads(text) if name != "uuid" else bytes.fromhex(re.sub(r"[-{}]", "", text))[15]
+    except (ValueError, LookupError, StopIteration):
         if name in TIMES and not re.fullmatch(r"\d{4}-\d\d-\d\d( [01]\d:\d\d:\d\d)?", text):
             raise unsimulated(f"the {name} '{text}'") from None
         title = {"numeric": "decimal", "timestamp": "datetime"}.get(name, name)
-        said = f"invalid input syntax for type {shown_type(declared.partition('(')[0] or kind.title, False)}"
+        said = f"invalid input syntax for type {shown_type(declared.partition('(')[0] or kind.title, False)}".replace(
+            "jsonb", "json"
+        )
         said = f"invalid input value for enum {kind.type}" if name == "enum" else said
         said = f'{"date/time field value out of range" if name in TIMES else said}: "{text}"'
         own = f"Data truncated {where}" if name == "enum" else f"Incorrect {title} value: '{text}' {where}"
@@ -49,11 +50,8 @@ def fitted(value: Any, kind: Kind, mysql: bool, column: str = "", declared: str 
         raise Rejected(said, "", 1406, "22001")
     if column and (name == "integer" or (name == "numeric" and size)):
         value, low = rounded(value, kind.digits), 0 if "unsigned" in declared else -(1 << kind.bits - 1)
-        if (
-            abs(value) >= 10 ** (int(size[1]) - kind.digits)
-            if size and name == "numeric"
-            else (value - low) // 2**kind.bits
-        ):
+        high = 10 ** (int(size[1]) - kind.digits) if size and name == "numeric" else low + (1 << kind.bits)
+        if value >= high or (value < low if name == "integer" else value <= -high):
             said = "numeric field overflow" if name == "numeric" else f"{TITLES.get(kind.bits)} out of range"
             raise Rejected(f"Out of range value {where}" if mysql else said, "", 1264, "22003")
     return value
@@ -93,10 +91,8 @@ class Table:
         engine, full, counter = self.engine, f'{self.place}."{self.name}"', f"{self.place}.sqlite_sequence"
         (plain, held), last, top, given = masked(text), 0, 0, False
         if not engine.mysql and (found := INSERT.match(plain)):
-            rest = plain[found.start(3) :]
-            count = (
-                len(parts(rest[rest.find("(") + 1 : closing(rest, rest.find("("))])) if found[3] == "values" else None
-            )
+            rest, opening = plain[found.start(3) :], plain.find("(", found.end())
+            count = len(parts(plain[opening + 1 : closing(plain, opening)])) if found[3] == "values" else None
             names = parts(unmasked(found[2] or "", held)) or [f'"{each.name}"' for each in self.columns[:count]]
             given = self.key in map(bare, names)
             if self.counts:

@@ -11,7 +11,7 @@ from k8slab.shell import Shell, parse
 from k8slab.sim.clock import SECOND
 from tests.containers.programs.sandbox import Sandbox
 
-GO = 'package main\n\nimport (\n\t"fmt"\n\t"os"\n)\n\n// says it\'s here\nfunc main() {\n%s\n}\n'
+GO = 'package main\n\nimport (\n\t"fmt"\n)\n\n// says it\'s here\nfunc main() {\n%s\n}\n'
 JAVA = "import java.util.*;\npublic class Hello {\n  public static void main(String[] args) {\n%s\n  }\n}\n"
 C = "#include <stdio.h>\n#include <stdlib.h>\nint main(void) {\n%s\n}\n"
 RUST = "fn main() {\n%s\n}\n"
@@ -40,7 +40,7 @@ def test_go(body, said):
 
 
 def test_go_tells_the_exit_code():
-    assert ran(GO % "os.Exit(3)", "/a.go", "go run a.go", "go") == (1, "exit status 3\n")
+    assert ran(GO.replace("fmt", "os") % "os.Exit(3)", "/a.go", "go run a.go", "go") == (1, "exit status 3\n")
 
 
 PROGRAMS = {
@@ -92,7 +92,7 @@ def test_programs_do_what_they_do_in_reality(name, source, tmp_path):
         (go, "a.go", GO % 'http.ListenAndServe(":80", nil)'),
         (go, "a.go", GO % "fmt.Println(7 / 2)"),
         (go, "a.go", GO % 'fmt.Println("x")' + "func init() { os.Exit(2) }\n"),
-        (javac, "A.java", JAVA % "System.out.println(7 / 2);"),
+        (javac, "Hello.java", JAVA % "System.out.println(7 / 2);"),
         (gcc, "a.c", C % 'int a = 1; if (a == 1) { int a = 2; } printf("%d", a);'),
         (gcc, "a.c", C % 'int i = 9; for (int i = 0; i < 3; i++) { puts("x"); } printf("%d", i);'),
         (gcc, "a.c", C % 'printf("%f", 1.5);'),

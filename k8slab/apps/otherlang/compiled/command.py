@@ -48,9 +48,7 @@ def _compile(shell: Shell, path: str, language: Language) -> str | None:
         return translate(str(shell.files[shell.path(path)]), language)
     except Unfollowed as error:
         said = " ".join(str(error).split())
-        shell.complain(
-            f"k8slab: this lab's {language.name} does not know `{said}`: {path} is not simulated, or does not compile"
-        )
+        shell.complain(f"k8slab: this lab's {language.name} does not know `{said}`: {path} is invalid or not simulated")
         return None
 
 
@@ -161,9 +159,7 @@ def javac(shell: Shell, argv: Argv) -> int:
     name = re.search(r"\bclass\s+(\w+)", str(shell.files[shell.path(words[0])]))
     place, file = folder or words[0].rpartition("/")[0] or ".", words[0].rpartition("/")[2]
     if name and re.search(r"\bpublic\s+(final\s+)?class\b", name.string) and file != f"{name[1]}.java":
-        shell.complain(
-            f"{words[0]}: error: class {name[1]} is public, should be declared in a file named {name[1]}.java"
-        )
+        shell.complain(f"{file}: error: class {name[1]} is public, should be declared in a file named {name[1]}.java")
         return 1
     return _build(shell, words[0], JAVA, f"{place}/{name[1] if name else 'Main'}.class", binary=False)
 

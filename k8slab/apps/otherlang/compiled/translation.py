@@ -70,18 +70,13 @@ def translate(source: str, language: Language) -> str:
     source = plain(source)
     body = body_of(source, language)
     code = _PIECES.sub(lambda hit: hit[0][0] * 2, body)
-    declared = re.findall(r"(\w+)\s*:=|\bvar\s+(\w+)", code) if language is GO else []
-    unused = [
-        name for name in map("".join, declared) if not re.search(rf"\b{name}\b(?!\s*:?=[^=]|\s+(int|string)\b)", code)
-    ]
-    imports = re.findall(r'(\w+)"', source.partition("func")[0]) if language is GO else []
-    faults = [f"{name} (unused)" for name in (*unused, *(each for each in imports if f"{each}." not in code))]
-    faults += [hit[0] for hit in re.finditer(language.invalid, code)]
-    faults += [
-        hit[0] or "this file's head"
-        for used, need in language.needs.items()
-        if (hit := re.search(used, code)) and not re.search(need, source)
-    ]
+    faults = [hit[0] for hit in re.finditer(language.invalid, code)]
+    for used, needed in language.needs.items():
+        faults += [hit[0] or source.strip()[:40] for hit in re.finditer(used, code) if not re.search(needed, source)]
+    if language is GO:
+        faults += [f'"{name}"' for name in re.findall(r'(\w+)"', source.partition("func")[0]) if f"{name}." not in code]
+        for name in map("".join, re.findall(r"(\w+)\s*:=|\bvar\s+(\w+)", code)):
+            faults += [] if re.search(rf"\b{name}\b(?!\s*:?=[^=]|\s+(int|string)\b)", code) else [f"{name} (unused)"]
     if faults:
         raise Unfollowed(faults[0])
     return PRELUDE + "try:\n" + Translation(language).block(body, "    ") + STRANGE
@@ -103,8 +98,7 @@ class Translation:
     def __init__(self, language: Language) -> None:
         self.language = language
         self.names: dict[str, str] = {}
-        self.texts: set[str] = set()
-        self.fixed: set[str] = set()
+        self.texts, self.fixed = set[str](), set[str]()  # The variables that are strings, and the constants.
 
     def block(self, text: str, indent: str) -> str:
         """Statements as lines of Python."""
@@ -115,12 +109,7 @@ class Translation:
             if re.match(r"for\b[^({]*$", piece) and len(pieces) > 1:  # Go has no brackets around these three
                 last, brace, rest = pieces.pop(1).partition("{")
                 piece = f"for ({piece[3:]}; {pieces.pop(0)}; {last}) {brace}{rest}"
-            if (
-                lines
-                and self.language is JAVA
-                and lines[-1].lstrip().startswith("while True")
-                and "break" not in lines[-1]
-            ):
+            if self.language is JAVA and lines and re.match(r"(?s)\s*while True(?!.*break)", lines[-1]):
                 raise Unfollowed(f"{piece[:60]} (unreachable)")
             lines.append(self.statement(piece, indent))
         self.names = {name: own for name, own in self.names.items() if len(own) < len(indent)}
@@ -165,18 +154,15 @@ class Translation:
         return f"{name}_"
 
     def _assignment(self, text: str, indent: str) -> str:
-        if (found := re.fullmatch(rf"{_NAME}\s*(\+\+|--)", text)) and found[1] in self.names.keys() - self.fixed:
+        variables = self.names.keys() - self.fixed
+        if (found := re.fullmatch(rf"{_NAME}\s*(\+\+|--)", text)) and found[1] in variables:
             return f"{found[1]}_ = whole({found[1]}_ {found[2][0]} 1)"
-        if (found := re.fullmatch(rf"{_NAME}\s*([-+*]?)=\s*([^=].*)", text, re.DOTALL)) and found[
-            1
-        ] in self.names.keys() - self.fixed:
+        if (found := re.fullmatch(rf"{_NAME}\s*([-+*]?)=\s*([^=].*)", text, re.DOTALL)) and found[1] in variables:
             value = self.value(found[3])
-            if self._is_text(found[3]) != (found[1] in self.texts) and not (
-                found[2] and self.language.glues and found[1] in self.texts
-            ):
-                raise Unfollowed(text[:60])
-            if found[2] == "+" and self.language.glues:
+            if found[2] == "+" and self.language.glues and found[1] in self.texts:
                 return f"{found[1]}_ = plus({found[1]}_, {value})"
+            if self._is_text(found[3]) != (found[1] in self.texts):
+                raise Unfollowed(text[:60])
             return f"{found[1]}_ = whole({f'{found[1]}_ {found[2]} ({value})' if found[2] else value})"
         declared = rf"(?:{_TYPES}\s*|let\s+(?:mut\s+)?){_NAME}(?:\s*:\s*i32|\s+int|\s+string)?\s*=\s*(.+)"
         found = re.fullmatch(declared, text, re.DOTALL)
@@ -227,15 +213,8 @@ class Translation:
                 if not 0 < at < len(found) - 1 or not found[at - 1].endswith("_") or found[at - 2 : at - 1] == ["*"]:
                     raise Unfollowed(text[:60])
                 found[at - 1 : at + 2] = [f"rest({found[at - 1]}, {found[at + 1]})"]
-        mixed = {self._is_text(each) for each in _TOKENS.findall(text) if each[0].isalnum() or each[0] in '"`'}
-        if (
-            True in mixed
-            and not compares
-            and len(found) > 1
-            and not self.language.glues
-            and (False in mixed or self.language is RUST)
-        ):
-            raise Unfollowed(text[:60])
+        if self.language in (RUST, C) and self._is_text(text) and found[1:]:
+            raise Unfollowed(text[:60])  # Strings are pointers or slices there.
         if not found:
             raise Unfollowed(text or "a call without a value")
         return " ".join(found)
@@ -283,11 +262,9 @@ class Translation:
         text = literal(parts[0])
         if _FORMS.sub("", text).count("%") or len([hit for hit in _FORMS.finditer(text) if hit[3]]) != len(parts) - 1:
             raise Unfollowed(", ".join(parts)[:60])
-        letters = [hit[3] for hit in _FORMS.finditer(text) if hit[3]]
-        if self.language is not JAVA and any(
-            letter == "sd"[self._is_text(part)] for letter, part in zip(letters, parts[1:], strict=True)
-        ):
-            raise Unfollowed(", ".join(parts)[:60])
+        for letter, part in zip((hit[3] for hit in _FORMS.finditer(text) if hit[3]), parts[1:], strict=True):
+            if letter == "sd"[self._is_text(part)] and self.language is not JAVA:
+                raise Unfollowed(", ".join(parts)[:60])
         values = "".join(f"whole({self.value(part)}), " for part in parts[1:])
         return f"{_FORMS.sub(form, text)!r} % ({values})"
 

@@ -150,9 +150,9 @@ def _field(name: str) -> Callable[[Any], Any]:
 
 
 FUNCTIONS: dict[str, Callable[..., Any]] = {
-    **COMMON, "shifted": _moved, "date_part": part, "date_format": formatted, "timestampdiff": difference, "cast_": cast,
+    **COMMON, "shifted": _moved, "date_part": part, "date_format": formatted, "timestampdiff": difference,
     "concat": _strict(lambda *values: "".join(map(str, values))), "greatest": _strict(max), "least": _strict(min),
-    "length": _strict(lambda text: len(text if isinstance(text, bytes) else str(text).encode())),
+    "length": _strict(lambda text: len(text if isinstance(text, bytes) else str(text).encode())), "cast_": cast,
     "log": _strict(lambda *values: math.log(*values[::-1]) if min(values) > 0 else None),
     "instr": _strict(lambda text, word: str(text).lower().find(str(word).lower()) + 1),
     "regexp": matches(True),

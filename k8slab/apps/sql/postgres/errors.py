@@ -90,9 +90,9 @@ def explained(error: SqlError, text: str, source: str, engine: Engine) -> str:
         return f'ERROR:  column "{name}" of relation "{_target(text)}" already exists'
     if said.startswith("multiple primary keys"):
         return f'ERROR:  multiple primary keys for table "{name}" are not allowed'
-    if said.startswith("user-defined function"):
-        if sequence := re.search(r"\b(?:nextval|currval)\s*\(\s*'([^']*)'", text, re.IGNORECASE):
-            return f'ERROR:  relation "{sequence[1]}" does not exist' + pointed(source, f"'{sequence[1]}'", start)
+    sequence = re.search(r"\b(?:nextval|currval)\s*\(\s*'([^']*)'", text, re.IGNORECASE)
+    if sequence and said.startswith("user-defined function"):
+        return f'ERROR:  relation "{sequence[1]}" does not exist' + pointed(source, f"'{sequence[1]}'", start)
     return f"ERROR:  k8slab: this lab's PostgreSQL cannot do this: {said}"
 
 

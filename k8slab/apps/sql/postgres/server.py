@@ -10,11 +10,12 @@ from typing import Any
 
 from k8slab.apps.common import init_scripts
 from k8slab.apps.common.bitnami import MAKER
-from k8slab.apps.sql import operators, stored_routines
+from k8slab.apps.sql import stored_routines
 from k8slab.apps.sql.columns import NUMBERS, Item, shown
 from k8slab.apps.sql.engine import CHANGING, Engine, Rejected, Result, SqlError, identifiers
 from k8slab.apps.sql.expressions import execute, selected
 from k8slab.apps.sql.functions import POSTGRES
+from k8slab.apps.sql.operators import define
 from k8slab.apps.sql.postgres import archiving, catalogs, dump_statements, hba, psql_listings, sequences, standby
 from k8slab.apps.sql.postgres import roles as known_roles
 from k8slab.apps.sql.postgres.dialect import from_postgres
@@ -272,9 +273,8 @@ class Talk(Session):
             if notice := _there(engine, text):
                 return {"tag": _tag(text), "notice": notice}
             catalogs.add(self, engine, plain)
-            result = execute(
-                engine, plain, lambda own: stored_routines.named(self, from_postgres(own)), "source" in self.asked, ""
-            )
+            strict = "source" in self.asked  # Only psql sends this.
+            result = execute(engine, plain, lambda own: stored_routines.named(self, from_postgres(own)), strict, "")
             if CHANGING.match(plain) or re.match(r"\s*with\b.*\b(insert|update|delete)\b", plain, re.I | re.DOTALL):
                 self.keep(engine)
             return self._reply(text, result, engine)
@@ -332,7 +332,7 @@ class Talk(Session):
         try:
             kept = {name: self.files.get(self.path(self.db, name), "") for name in names}
             engine = Engine(kept, self.site.wall, functions, budget=self.budget)
-            operators.define(engine)
+            define(engine)
             stored_routines.attach(self, engine)
             return engine
         except SqlError as error:
