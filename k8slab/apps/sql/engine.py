@@ -35,6 +35,8 @@ TURN, CALL, STATEMENT = 50, 3, 80
 MAX_ROWS = 100_000
 OPERATORS = ("match", "regexp", "glob")
 """Functions that SQLite calls for operators of that name, with two values."""
+PURE = frozenset("round sqrt ln log length instr cast_ compute_".split())
+"""Functions that indexes and generated columns may use."""
 FORBIDDEN = frozenset((sqlite3.SQLITE_ATTACH, sqlite3.SQLITE_DETACH, sqlite3.SQLITE_PRAGMA))
 RULE_NAME = re.compile(r"constraint\s+(\S+)\s+unique\s*\((.*)\)", re.IGNORECASE | re.DOTALL)
 AUTOMATIC = "sqlite_autoindex"
@@ -121,7 +123,9 @@ def _named(text: str) -> str:
     """A statement whose double quotes can only mean names: SQLite takes those that it does not know for texts."""
     if '"' not in text or not re.match(r"\s*(select|insert|update|delete)\b", text, re.IGNORECASE):
         return text
-    return "".join(f"`{part[1:-1]}`" if kind == "double" and "`" not in part else part for kind, part in pieces(text))
+    return "".join(
+        f"`{part[1:-1]}`" if kind == "double" and "`" not in part else part for kind, part in pieces(text, True)
+    )
 
 
 class Engine:
@@ -205,7 +209,7 @@ class Engine:
             self.budget.spend(len(value) // 128 if isinstance(value, str) else 0)
             return value
 
-        self.link.create_function(name, 2 if name in OPERATORS else -1, answer)
+        self.link.create_function(name, 2 if name in OPERATORS else -1, answer, deterministic=name in PURE)
 
     @contextmanager
     def _callbacks(self) -> Iterator[None]:

@@ -20,7 +20,9 @@ TOKEN = re.compile(
     r"(?si)((?:\s|--[^\n]*|/\*.*?\*/)*+)(«\d+»|(?:\d+\.?\d*|\.\d+)(?:e[-+]?\d+)?(?!\w)|[@$]*\w[\w$]*"
     r"|::|<=>|[-#]>>?|!~\*?|[<>!:]=|<>|@>|<@|=>|\|\||&&|~\*|<<|>>|\S)"
 )
-QUERY = re.compile(r"(?i)\s*(\(|(select|with|values|insert|replace|update|delete)\b|create\b[^(]*\b(as|index|view)\b)")
+QUERY = re.compile(
+    r"(?si)\s*(\(|(select|with|values|insert|replace|update|delete)\b|create\b[^(]*\b(as\b|view\b|index\b(?=.*::)))"
+)
 CONSTANTS = re.compile(r"(?i)\s*insert\s[^(]*(\([^()]*\))?\s*values([\s(),]|«\d+»|-?[\d.]{1,15}(?=\s*[,)])|null)*+")
 """An INSERT without expressions. Dumps have very long ones, which are not parsed."""
 CLAUSES = "select from join on using where group having order limit offset union intersect except values set".split()
@@ -57,6 +59,7 @@ class Query:
     def __init__(self, engine: Engine, text: str, strict: bool = False, grouping: bool = False) -> None:
         plain, self.held = masked(text)
         self.tokens = TOKEN.findall(plain.rstrip())
+        engine.budget.spend(3 * len(self.tokens))
         self.out = [gap + token for gap, token in self.tokens]
         self.words, self.at, self.clause = [token.lower() for _, token in self.tokens] + [""] * 4, 0, ""
         self.engine, self.mysql, self.strict, self.grouping = engine, engine.mysql, strict, grouping
@@ -404,6 +407,8 @@ class Query:
             self._wrap(Term(start, self.at), "round(", f", {first.digits if first.digits >= 0 else 9})")
         elif name == "round" and first.name == "float":
             self.out[at] = " even_"
+        elif name in ("upper", "lower") and self.words[0] != "create":
+            self.out[at] += "_"  # SQLite's own functions know only ASCII, and stored indexes depend on them.
         elif name == "compute_" and terms[2:]:  # A view keeps its statement in rewritten form.
             return combined(first, self._literal(terms[1]) or "", terms[2].kind, self.mysql)
         elif name == "cast_" and terms[1:]:

@@ -414,7 +414,7 @@ COMMON: dict[str, Callable[..., Any]] = {
     "left": _text(lambda text, count: str(text)[: int(count)]),
     "right": _text(lambda text, count: str(text)[-int(count) :] if count else ""),
     "repeat": _text(lambda text, count: str(text) * (_bounded(len(str(text)) * int(count)) and int(count))),
-    "round": rounded, "upper": _text(lambda text: str(text).upper()), "lower": _text(lambda text: str(text).lower()),
+    "round": rounded, "upper_": _text(lambda text: str(text).upper()), "lower_": _text(lambda text: str(text).lower()),
     "reverse": _text(lambda text: str(text)[::-1]), "sha1": hashed("sha1"), "sha2": digest,
     "lpad": _text(lambda text, width, fill=" ": _filled(str(text), int(width), str(fill)) + str(text)[: int(width)]),
     "rpad": _text(lambda text, width, fill=" ": str(text)[: int(width)] + _filled(str(text), int(width), str(fill))),

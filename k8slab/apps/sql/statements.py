@@ -12,6 +12,7 @@ _PIECE = re.compile(
     r"""|(?P<dollar>\$(\w*)\$.*?(?:\$\5\$|\Z))|(?P<back>`[^`]*`?)|(?P<end>;)|(?P<space>\s+)|(?P<word>\w+)|(?P<sign>.)""",
     re.DOTALL,
 )
+_COARSE = re.compile(r"""(?P<plain>[^-#/'"$`]+)|""" + _PIECE.pattern.replace(r"\5", r"\6"), re.DOTALL)
 _NAME = r"((?:[\w$]+|`[^`]*`|\"[^\"]*\")(?:\.(?:[\w$]+|`[^`]*`|\"[^\"]*\"))?)"
 _TARGET = re.compile(
     r"\s*(?:(insert|update|delete|truncate)\s+(?:(?:ignore|into|from|table|only)\s+)*|"
@@ -25,9 +26,12 @@ _RARE = "value tables groups grouping rollup int to here createdb created update
 """Words that look like such misspellings, but may be right."""
 
 
-def pieces(text: str) -> Iterator[tuple[str, str]]:
-    """Kind and text of each part: comment, single, double, dollar, back, end, space, word, sign."""
-    for found in _PIECE.finditer(text):
+def pieces(text: str, coarse: bool = False) -> Iterator[tuple[str, str]]:
+    """Kind and text of each part: comment, single, double, dollar, back, end, space, word, sign.
+
+    With `coarse`, the text between quotes and comments comes in few `plain` parts, which is much faster.
+    """
+    for found in (_COARSE if coarse else _PIECE).finditer(text):
         yield str(found.lastgroup), found[0]
 
 
@@ -63,9 +67,10 @@ def folded(text: str) -> str:
     >>> folded("SELECT \"Id\", NAME FROM Staff WHERE Name = 'Ann'")
     'select "Id", name from staff where name = \'Ann\''
     """
+    words = pieces(text, text.isascii() and "CURRENT_" not in text)
     return "".join(
-        part.lower() if kind == "word" and part.isascii() and not part.startswith("CURRENT_") else part
-        for kind, part in pieces(text)
+        part.lower() if kind in ("word", "plain") and part.isascii() and not part.startswith("CURRENT_") else part
+        for kind, part in words
     )
 
 
@@ -81,13 +86,13 @@ def plain_quotes(text: str, double: bool) -> str:
         double: double quotes stand around texts too, as in MySQL.
     """
     result = ""
-    for kind, part in pieces(text):
+    for kind, part in pieces(text, True):
         if kind == "dollar":
             mark = part[: part.index("$", 1) + 1]
             part = quoted(part[len(mark) : -len(mark)])
         elif kind == "single" or (kind == "double" and double):
             inner = part[1:-1].replace(part[0] * 2, part[0])
-            marked = not double and re.search(r"(?<!\w)[eE]$", result)  # PostgreSQL's E'a\n'
+            marked = not double and re.search(r"(?<!\w)[eE]$", result[-2:])  # PostgreSQL's E'a\n'
             result = result[:-1] if marked else result
             part = quoted(re.sub(r"\\(.)", _unescaped, inner) if double or marked else inner)
         result += part
@@ -114,7 +119,7 @@ def parts(text: str) -> list[str]:
 def masked(text: str) -> tuple[str, list[str]]:
     """A text with a sign such as `«0»` for each part between quotes, and those parts."""
     plain, held = "", list[str]()
-    for kind, part in pieces(text):
+    for kind, part in pieces(text, True):
         if kind in ("single", "double", "dollar", "back"):
             plain += f"«{len(held)}»"
             held.append(part)
@@ -125,11 +130,13 @@ def masked(text: str) -> tuple[str, list[str]]:
 
 def unmasked(text: str, held: list[str]) -> str:
     """The text that `masked` has taken apart."""
-    return re.sub("«(\\d+)»", lambda hit: held[int(hit[1])], text)
+    return re.sub("«(\\d+)»", lambda hit: held[int(hit[1])], text) if "«" in text else text
 
 
 def placed(text: str, places: Mapping[str, str]) -> str:
     """A text with other names for databases, where they stand before a table's."""
+    if "." not in text:
+        return text
     result, parts_ = "", [part for _, part in pieces(text)]
     for at, part in enumerate(parts_):
         place = places.get(part.strip('`"')) if parts_[at + 1 : at + 2] == ["."] and result[-1:] != "." else None
@@ -143,7 +150,7 @@ def touched(text: str) -> list[tuple[str, str]]:
     >>> touched("INSERT INTO `a`.b SELECT 'from x' FROM c JOIN d"), touched("show tables from a")
     ([('insert', 'a.b'), ('select', 'c'), ('select', 'd')], [])
     """
-    plain = "".join("''" if kind in ("single", "dollar", "comment") else part for kind, part in pieces(text))
+    plain = "".join("''" if kind in ("single", "dollar", "comment") else part for kind, part in pieces(text, True))
     found = [(str(hit[1] or hit[2] or hit[3]).lower(), hit[4])] if (hit := _TARGET.match(plain)) else []
     if hit or re.match(r"\s*(select|with)\b", plain, re.IGNORECASE):
         read = re.findall(rf"\b(?:from|join)\s+{_NAME}", plain[hit.end() if hit else 0 :], re.IGNORECASE)
@@ -165,7 +172,7 @@ def doubt(said: str, text: str) -> str:
     words = re.findall(r"\w+|\S", plain)
     suspects = {*next((pair for pair in pairwise(["", *words]) if pair[1] == near[1].lower()), ())} - {*_COMMON, *_RARE}
     typo = any(difflib.get_close_matches(each, _COMMON, 1, 0.75) for each in suspects)
-    if typo or words.count("(") != words.count(")") or re.search(r",\s*(from\b|where\b|\))", plain):
+    if typo or "." in suspects or words.count("(") != words.count(")") or re.search(r",\s*(from\b|where\b|\))", plain):
         return ""
     return f'k8slab: the syntax at or near "{near[1]}" is not simulated, or is a syntax error'
 

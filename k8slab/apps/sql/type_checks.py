@@ -90,9 +90,11 @@ class Table:
         """Run an INSERT or an UPDATE. Raises SqlError."""
         engine, full, counter = self.engine, f'{self.place}."{self.name}"', f"{self.place}.sqlite_sequence"
         (plain, held), last, top, given = masked(text), 0, 0, False
-        if not engine.mysql and (found := INSERT.match(plain)):
+        if not engine.mysql and self.columns and (found := INSERT.match(plain)):
             rest, opening = plain[found.start(3) :], plain.find("(", found.end())
-            count = len(parts(plain[opening + 1 : closing(plain, opening)])) if found[3] == "values" else None
+            count = (
+                len(parts(plain[opening + 1 : closing(plain, opening)])) if not found[2] and rest[0] == "v" else None
+            )
             names = parts(unmasked(found[2] or "", held)) or [f'"{each.name}"' for each in self.columns[:count]]
             given = self.key in map(bare, names)
             if self.counts:

@@ -31,8 +31,7 @@ RULES = (
     (r"\bdrop\s+(index|view)\s+concurrently\b", r"drop \1"), (r"\bcreate\s+or\s+replace\s+view\b", "create view"),
     (r"\b(create|drop)\s+materialized\s+view\b", r"\1 view"),
 )  # fmt: skip
-
-
+_COMPILED = [(re.compile(pattern, re.IGNORECASE), by) for pattern, by in RULES]
 MAX_ARRAYS = 4
 """So many `unnest` a statement may have."""
 
@@ -44,8 +43,8 @@ def from_postgres(text: str) -> str:
     if re.match(r"\s*create\s+(?:\w+\s+)?table\b(?!.*\bas\s+select\b)|\s*alter\s+table\b", plain, re.I | re.DOTALL):
         return text  # `tables` knows what columns are
     plain = _series(plain)
-    for pattern, by in RULES:
-        plain = re.sub(pattern, by, plain, flags=re.IGNORECASE)
+    for pattern, by in _COMPILED:
+        plain = pattern.sub(by, plain)
     return unmasked(_unnested(plain), held)
 
 
