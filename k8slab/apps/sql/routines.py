@@ -14,6 +14,8 @@ from k8slab.apps.sql.routine_parser import Step
 from k8slab.apps.sql.statements import masked, parts, quoted, unmasked
 from k8slab.runtime.budget import Budget
 
+ERROR_STEPS = 500
+"""What it costs of the budget to explain an error that a routine catches."""
 Values = dict[str, Any]
 Rows = tuple[list[str], list[tuple[Any, ...]]]
 
@@ -118,6 +120,7 @@ class Call:
         except self.errors as raised:
             if not step.inside[1] or "k8slab:" in str(raised):  # The real server has no such error to catch.
                 raise
+            self.budget.spend(ERROR_STEPS)
             self.set("sqlerrm", str(raised))
             self.body(step.inside[1])
 

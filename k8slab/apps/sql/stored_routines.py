@@ -25,6 +25,8 @@ DIRECT = re.compile(
     r"\s*(select|insert|update|delete|replace|with|values)\b(?!.*\b(?:pg_|information_schema))", re.I | re.S
 )
 """Statements on tables alone; others are the server's own."""
+REOPEN_STEPS = 1500
+"""What any other statement of a routine costs of the budget, because it opens the database again."""
 FIRED = "fired_"
 """The function with which a trigger calls its routine."""
 TRIGGER = (
@@ -102,6 +104,7 @@ class Workplace:
         """Run a statement. Raises Refusal."""
         if not DIRECT.match(text) and not self.lent:
             self.close()
+            self.talk.budget.spend(REOPEN_STEPS)
             reply = self.talk.statement(text)
             return reply.get("columns", []), reply.get("rows", [])
         if self.engine is None:

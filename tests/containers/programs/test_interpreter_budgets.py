@@ -59,7 +59,7 @@ def test_dropped_values_do_not_count():
     ],
 )
 def test_runaway_statements_fail_and_change_nothing(text, monkeypatch):
-    monkeypatch.setattr(sandbox, "REQUEST_STEPS", 100_000)
+    monkeypatch.setattr(sandbox, "REQUEST_STEPS", 30_000)
     box, client = postgres(), (psql, "psql", "-U", "postgres", "-qAtc")
     assert box.run(*client, "create table t (n int)") == (0, "")
     code, said = box.run(*client, text)
