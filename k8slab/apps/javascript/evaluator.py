@@ -84,6 +84,7 @@ class Walker(Statements, Expressions):
         except StopIteration as end:
             return end.value
         except RecursionError:
+            self.heap.budget.spend(5000)  # A stack overflow is slow, and a script can catch it and recurse again.
             raise self.error("RangeError", "Maximum call stack size exceeded") from None
         raise self.error("SyntaxError", "await is only valid in async functions and the top level bodies of modules")
 

@@ -86,6 +86,7 @@ class Script:
 
     def where(self) -> str:
         """The place that runs, as stacks name it."""
+        self.walker.heap.budget.spend(100 + len(self.source) // 128)
         lines = self.source.splitlines()
         line = lines[self.walker.line - 1] if 0 < self.walker.line <= len(lines) else ""
         return f"{self.name}:{self.walker.line}:{len(line) - len(line.lstrip()) + 1}"

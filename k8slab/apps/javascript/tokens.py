@@ -113,7 +113,7 @@ def _number(text: str, line: int) -> float | int:
     if text[:2].lower() in ("0x", "0o", "0b"):
         return int(text, 0)
     try:
-        return whole(int(text) if text.isdigit() else float(text))  # type: ignore[no-any-return]
+        return whole(int(text) if text.isdigit() else float(text))
     except ValueError:
         raise ScriptError("Invalid or unexpected token", line) from None
 

@@ -369,7 +369,7 @@ class Engine:
         """Schema and name of each table, by its name in lower case; the first schema hides the others."""
         if "catalog" not in self.cache:
             self.cache["catalog"] = {name.lower(): (own, name) for own in self.names[::-1] for name in self.tables(own)}
-        return self.cache["catalog"]  # type: ignore[no-any-return]
+        return self.cache["catalog"]
 
     def described(self, names: list[str]) -> dict[str, list[Column]]:
         """Return the columns of those of these names that are tables."""
@@ -385,7 +385,7 @@ class Engine:
         """Return the statements of the current database's views, oldest first."""
         if "views" not in self.cache:
             self.cache["views"] = dict(self.look("select name, sql from sqlite_master where type = 'view'"))
-        return self.cache["views"]  # type: ignore[no-any-return]
+        return self.cache["views"]
 
     def views(self, schema: str) -> set[str]:
         """Those tables that are views."""

@@ -167,7 +167,7 @@ def doubt(said: str, text: str) -> str:
         call = plain.startswith("select") and re.search(rf"\b{re.escape(name.rpartition('.')[2])}\s*\(", plain)
         own = re.search(r"\b(pg_\w+|\w+_schema|mysql\.\w+|ctid|xmin|xmax|tableoid)\b", plain)
         return f"k8slab: {name} is not simulated, or does not exist" if call or own else ""
-    if not (near := re.match(r'near "(.*?)": syntax error', said)):
+    if not (near := re.match(r'near "(.*?)": syntax error', said)) or near[1] == "auto_increment":
         return ""
     words = re.findall(r"\w+|\S", plain)
     suspects = {*next((pair for pair in pairwise(["", *words]) if pair[1] == near[1].lower()), ())} - {*_COMMON, *_RARE}

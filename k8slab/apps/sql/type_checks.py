@@ -131,4 +131,4 @@ def written(engine: Engine, text: str, strict: bool) -> Result:
         return engine.run(text)
     if (schema, table) not in engine.cache:
         engine.cache[schema, table] = Table(engine, schema, table)
-    return engine.cache[schema, table].write(text, strict)  # type: ignore[no-any-return]
+    return engine.cache[schema, table].write(text, strict)

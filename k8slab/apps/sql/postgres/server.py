@@ -12,7 +12,7 @@ from k8slab.apps.common import init_scripts
 from k8slab.apps.common.bitnami import MAKER
 from k8slab.apps.sql import stored_routines
 from k8slab.apps.sql.columns import NUMBERS, Item, shown
-from k8slab.apps.sql.engine import CHANGING, Engine, Rejected, Result, SqlError, identifiers
+from k8slab.apps.sql.engine import CHANGING, Engine, Result, SqlError, identifiers
 from k8slab.apps.sql.expressions import execute, selected
 from k8slab.apps.sql.functions import POSTGRES
 from k8slab.apps.sql.operators import define
@@ -269,7 +269,7 @@ class Talk(Session):
         engine = self.engine(plain)
         try:
             if text.startswith("create table") and re.search(r"\sauto_increment\b", masked(text)[0]):
-                raise Rejected('syntax error at or near "auto_increment"', "auto_increment")
+                raise SqlError('near "auto_increment": syntax error')
             if notice := _there(engine, text):
                 return {"tag": _tag(text), "notice": notice}
             catalogs.add(self, engine, plain)
