@@ -281,7 +281,7 @@ class Engine:
             if table.lower() in text.lower() and table not in self.views(schema):
                 sizes = "+".join(f'coalesce(length("{each.name}"), 0)' for each in self.columns(schema, table)) or "0"
                 longest += self.look(f'select coalesce(max({sizes}), 0) from "{self.place(schema)}"."{table}"')[0][0]
-        return min(MAX_TURNS, 2 * self.budget.max_memory // (longest * STEPS // 8))
+        return min(MAX_TURNS, self.budget.max_memory // (longest * STEPS // 4))
 
     def add(self, schema: str, tables: Mapping[str, tuple[str, list[tuple[Any, ...]]]]) -> None:
         """A further database that lasts as long as this engine: its tables' columns and rows, by name."""
