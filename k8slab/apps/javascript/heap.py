@@ -7,7 +7,7 @@ import sys
 from collections.abc import Iterable
 from typing import Any
 
-from k8slab.apps.javascript.values import Native, Thing
+from k8slab.apps.javascript.values import Native, Thing, text
 from k8slab.runtime.budget import Budget
 
 SMALL = 256
@@ -16,6 +16,8 @@ SWEEP = 16 << 20
 """Bytes that are allocated between two searches for dropped values."""
 COLLECTION = 300_000
 """Steps for one run of Python's garbage collector."""
+COMPILATION = 1000
+"""Steps for compiling a regular expression that is not in the cache."""
 CONSTANT = frozenset("push pop shift at get set has add delete isArray charAt charCodeAt resolve".split())
 """Functions whose work does not grow with their object or their arguments."""
 DEPTHS = {
@@ -40,6 +42,7 @@ class Heap:
     def __init__(self, budget: Budget) -> None:
         self.budget, self.fresh = budget, 0
         self.values: dict[int, tuple[Any, int]] = {}
+        self.patterns: set[str] = set()
 
     def keep(self, value: Any) -> Any:
         """Count a value that was created or has grown, and return it. Raises OverBudget."""
@@ -93,6 +96,9 @@ class Heap:
     def call(self, function: Native, this: Any, arguments: list[Any]) -> Any:
         """Call a built-in function, and charge for its arguments, its object and its result."""
         self.budget.spend(4)
+        if function.name == "RegExp" and (source := text((*arguments, "")[0])) not in self.patterns:
+            self.budget.spend(COMPILATION + 10 * len(source))
+            self.patterns.add(source)
         if function.name not in CONSTANT:
             deep = function.name in DEPTHS
             self.visit(arguments, DEPTHS.get(function.name, 200), deep)
