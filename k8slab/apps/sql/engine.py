@@ -205,6 +205,8 @@ class Engine:
 
         def answer(*values: Any) -> Any:
             self.budget.spend(cost + sum(len(each) for each in values if isinstance(each, str)) // 128)
+            if name == "regexp_replace":
+                self.budget.spend(3 * len(str(values[0])))  # Python handles each match, and any character may be one.
             value = function(*values)
             self.budget.spend(len(value) // 128 if isinstance(value, str) else 0)
             return value

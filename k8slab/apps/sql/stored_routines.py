@@ -130,6 +130,8 @@ def called(talk: Talk, body: str, values: Values, engine: Engine | None = None) 
         return call.all(read(body)), call
     except Raised as raised:
         raise talk.raised(str(raised)) from None
+    except RecursionError:
+        raise talk.raised("k8slab: routines that call each other so deeply are not simulated") from None
     finally:
         call.changed = place.changed
         place.close()
