@@ -7,7 +7,6 @@ from typing import Any
 
 from k8slab.apps.javascript.strings import Words
 from k8slab.apps.javascript.values import UNDEFINED, number, same, text, truthy
-from k8slab.apps.python.limits import MAX_ITEMS, Unfollowed
 
 
 class Lists(Words):
@@ -48,7 +47,7 @@ class Lists(Words):
 
     def list_every(self, value: list[Any], action: Any, *_: Any) -> bool:
         """`every`."""
-        return all(map(truthy, self._asked(value, action)))
+        return all(truthy(self.call(action, UNDEFINED, [item, at, value])) for at, item in enumerate(value))
 
     def list_reduce(self, value: list[Any], action: Any, *start: Any) -> Any:
         """`reduce`."""
@@ -61,8 +60,6 @@ class Lists(Words):
 
     def list_push(self, value: list[Any], *items: Any) -> int:
         """`push`."""
-        if len(value) > MAX_ITEMS:
-            raise Unfollowed("arrays of this size")
         value.extend(items)
         return len(value)
 
@@ -72,6 +69,7 @@ class Lists(Words):
 
     def list_shift(self, value: list[Any]) -> Any:
         """`shift`."""
+        self.heap.budget.spend(len(value) // 512)
         return value.pop(0) if value else UNDEFINED
 
     def list_unshift(self, value: list[Any], *items: Any) -> int:
@@ -93,6 +91,7 @@ class Lists(Words):
 
     def list_join(self, value: list[Any], by: Any = ",") -> str:
         """`join`."""
+        self.heap.reserve(len(value) * len(text(by)))
         return text(by).join("" if each is None or each is UNDEFINED else text(each) for each in value)
 
     def list_indexOf(self, value: list[Any], what: Any, *_: Any) -> int:
@@ -101,11 +100,12 @@ class Lists(Words):
 
     def list_includes(self, value: list[Any], what: Any, *_: Any) -> bool:
         """`includes`."""
-        return self.list_indexOf(value, what) >= 0
+        return self.list_indexOf(value, what) >= 0 or (what != what and any(each != each for each in value))
 
     def list_sort(self, value: list[Any], action: Any = UNDEFINED) -> list[Any]:
         """`sort`: by text where no function compares."""
         if action is UNDEFINED:
+            self.heap.visit(value)
             value.sort(key=text)
         else:
             value.sort(key=cmp_to_key(lambda a, b: number(self.call(action, UNDEFINED, [a, b]))))
@@ -126,7 +126,8 @@ class Lists(Words):
 
     def list_flatMap(self, value: list[Any], action: Any) -> list[Any]:
         """`flatMap`."""
-        return self.list_flat(self._asked(value, action))
+        self.heap.visit(found := self._asked(value, action), 1)
+        return self.list_flat(found)
 
     def list_fill(self, value: list[Any], item: Any) -> list[Any]:
         """`fill`."""

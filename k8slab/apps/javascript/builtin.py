@@ -15,7 +15,7 @@ from k8slab.apps.javascript.dates import Calendar
 from k8slab.apps.javascript.json_object import stringify, thing
 from k8slab.apps.javascript.map_set import collections
 from k8slab.apps.javascript.promise_api import promises
-from k8slab.apps.javascript.values import UNDEFINED, Thing, module, native, number, text, whole
+from k8slab.apps.javascript.values import UNDEFINED, Thing, module, native, number, text, truthy, whole
 from k8slab.sim.clock import MILLISECOND
 
 
@@ -33,24 +33,25 @@ def _parse_int(value: Any = UNDEFINED, base: Any = 10) -> Any:
 def _math(random: Callable[[], float]) -> Thing:
     functions: dict[str, Any] = {
         "floor": math.floor, "ceil": math.ceil, "round": lambda value: math.floor(value + 0.5), "trunc": math.trunc,
-        "abs": abs, "sqrt": lambda value: math.sqrt(value) if value >= 0 else math.nan, "pow": pow, "log": math.log,
-        "log2": math.log2, "log10": math.log10, "exp": math.exp, "sin": math.sin, "cos": math.cos, "tan": math.tan,
-        "atan": math.atan, "atan2": math.atan2, "hypot": math.hypot, "sign": lambda value: (value > 0) - (value < 0),
+        "abs": abs, "sqrt": lambda value: math.sqrt(value) if value >= 0 else math.nan, "pow": math.pow,
+        "sign": lambda value: (value > 0) - (value < 0),
+        **{name: getattr(math, name) for name in "log log2 log10 exp sin cos tan atan atan2 hypot".split()},
     }  # fmt: skip
 
     def bounded(act: Callable[..., Any]) -> Callable[..., Any]:
         def call(*values: Any) -> Any:
             given = [number(value) for value in values]
             try:
-                return whole(act(*given)) if given and all(map(math.isfinite, given)) else math.nan
-            except (ValueError, OverflowError):
-                return math.nan
+                return whole(act(*given)) if given else math.nan
+            except (ValueError, OverflowError) as error:
+                return math.nan if isinstance(error, ValueError) else given[0] if math.isinf(given[0]) else math.inf
 
         return call
 
     return module(
-        PI=math.pi, E=math.e, random=random, max=lambda *values: max(map(number, values), default=-math.inf),
-        min=lambda *values: min(map(number, values), default=math.inf),
+        PI=math.pi, E=math.e, random=random,  # The keys let NaN win.
+        max=lambda *values: max(map(number, values), default=-math.inf, key=lambda each: (each != each, each)),
+        min=lambda *values: min(map(number, values), default=math.inf, key=lambda each: (each == each, each)),
         **{name: bounded(act) for name, act in functions.items()},
     )  # fmt: skip
 
@@ -66,7 +67,7 @@ def names(walker: Any, clock: Callable[[], int], random: Callable[[], float], wh
 
     def from_list(values: Any, action: Any = UNDEFINED) -> list[Any]:
         if isinstance(values, Thing) and "length" in values.items:
-            found: list[Any] = [UNDEFINED] * min(int(values.items["length"]), 100_000)
+            found: list[Any] = array(int(values.items["length"]))
         else:
             found = walker.each(values)
         return found if action is UNDEFINED else walker.list_map(found, action)
@@ -75,7 +76,10 @@ def names(walker: Any, clock: Callable[[], int], random: Callable[[], float], wh
         return [[name, walker.get(value, name)] for name in walker.keys(value)]
 
     def array(*values: Any) -> list[Any]:
-        return [UNDEFINED] * min(values[0], 100_000) if len(values) == 1 and isinstance(values[0], int) else [*values]
+        if len(values) != 1 or not isinstance(values[0], int | float):
+            return [*values]
+        walker.heap.reserve(8 * int(values[0]))
+        return [UNDEFINED] * int(values[0])
 
     def later(repeated: bool) -> Callable[..., Any]:
         def call(action: Any, delay: Any = 0, *given: Any) -> Any:
@@ -98,6 +102,7 @@ def names(walker: Any, clock: Callable[[], int], random: Callable[[], float], wh
         return UNDEFINED
 
     def parse(value: Any = UNDEFINED, *_: Any) -> Any:
+        walker.heap.budget.spend(len(text(value)) // 4)
         try:
             return thing(json.loads(text(value)))
         except ValueError as error:
@@ -113,17 +118,17 @@ def names(walker: Any, clock: Callable[[], int], random: Callable[[], float], wh
         JSON=module(stringify=stringify, parse=parse), Math=_math(random),
         Object=kind(
             "Object", lambda value=UNDEFINED: value if value else Thing({}), keys=walker.keys, entries=entries,
-            values=lambda value: [item for _, item in entries(value)], assign=_assign, freeze=lambda value: value,
+            values=lambda value: [item for _, item in entries(value)], assign=_assign,
             fromEntries=lambda pairs: Thing({text(name): item for name, item in walker.each(pairs)}),
-            create=lambda proto, *_: Thing({}, proto),
+            create=lambda proto, *_: Thing({}, proto), freeze=lambda value: walker.frozen.setdefault(id(value), value),
         ),
         Array=kind("Array", array, isArray=lambda value=None: isinstance(value, list), of=lambda *v: [*v],
                    **{"from": from_list}),
         String=kind("String", lambda value="": text(value), fromCharCode=lambda *codes: "".join(map(chr, codes))),
-        Number=kind("Number", lambda value=0: number(value), isInteger=lambda value: isinstance(value, int),
+        Number=kind("Number", lambda value=0: number(value), isInteger=lambda value: type(value) is int,
                     parseFloat=_parse_float, parseInt=_parse_int, MAX_SAFE_INTEGER=(1 << 53) - 1,
                     isNaN=lambda value: value != value),
-        Boolean=kind("Boolean", lambda value=False: bool(value)), Symbol=module(iterator="@iterator"),
+        Boolean=kind("Boolean", lambda value=False: truthy(value)), Symbol=module(iterator="@iterator"),
         NaN=math.nan, Infinity=math.inf, parseInt=native(_parse_int), parseFloat=native(_parse_float),
         isNaN=native(lambda value=UNDEFINED: math.isnan(number(value))),
         isFinite=native(lambda value=UNDEFINED: math.isfinite(number(value))),

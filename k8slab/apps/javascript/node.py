@@ -13,6 +13,7 @@ from k8slab.apps.common.cpu_bound import COMPUTED, Watch, computed
 from k8slab.apps.common.resume import PROBES, Start, back_to, started, to_present
 from k8slab.apps.javascript import builtin, inspection
 from k8slab.apps.javascript.evaluator import Walker
+from k8slab.apps.javascript.heap import Heap
 from k8slab.apps.javascript.promises import Loop
 from k8slab.apps.javascript.scope import Scope
 from k8slab.apps.javascript.server_state import remembered
@@ -33,6 +34,8 @@ if TYPE_CHECKING:
 Argv = list[str]
 START = 40 * MILLISECOND
 PATIENCE = 60 * SECOND
+TIMER_STEPS = 40
+"""What a timer costs of the budget each time that it fires."""
 LISTENS = re.compile(r"\.listen\(")
 TIMELY = re.compile(r"Date|uptime|hrtime|setTimeout|setInterval|Math\.random")
 """In scripts whose answers may be others later."""
@@ -57,7 +60,7 @@ class Script:
         self.ends = False
         """It does something itself at SIGTERM."""
         self.loop = Loop(shell, self._turn)
-        self.walker = Walker(self.loop, {})
+        self.walker = Walker(self.loop, {}, Heap(shell.budget))
         chance = random.Random(f"{shell.vars.get('HOSTNAME')} {shell.wall} {shell.pid} {shell.now}")
         self.watch = Watch(shell)
         builtin.names(self.walker, self._clock, chance.random, self.where)
@@ -78,10 +81,12 @@ class Script:
 
     def _turn(self) -> None:
         self.shell.tick()
+        self.walker.heap.budget.spend(TIMER_STEPS)
         self.walker.nodes = 0
 
     def where(self) -> str:
         """The place that runs, as stacks name it."""
+        self.walker.heap.budget.spend(100 + len(self.source) // 128)
         lines = self.source.splitlines()
         line = lines[self.walker.line - 1] if 0 < self.walker.line <= len(lines) else ""
         return f"{self.name}:{self.walker.line}:{len(line) - len(line.lstrip()) + 1}"
@@ -229,12 +234,10 @@ def _uncaught(script: Script, thrown: Thrown, source: str) -> str:
     at = thrown.line or script.walker.line
     line = _line_of(source, at)
     value = thrown.value
-    said = inspection.shown(value) if isinstance(value, Thing) and "stack" in value.items else text(value)
+    said = inspection.shown(value) if isinstance(value, Thing) else text(value)
     hint = (
         "" if isinstance(value, Thing) else "\n(Use `node --trace-uncaught ...` to show where the exception was thrown)"
     )
-    if isinstance(value, Thing) and "stack" not in value.items:
-        said = inspection.shown(value)
     caret = " " * (len(line) - len(line.lstrip())) + "^"
     tail = f"\n\nNode.js v{version(script.shell)}"
     if not hint:
@@ -322,6 +325,7 @@ def _served(script: Script, request: HTTPRequest, site: Site) -> Answer:
     start, effects = shell.now, len(shell.effects)
     exchange = Exchange(script, request)
     script.walker.nodes = 0
+    script.walker.heap.budget = shell.budget = site.budget
     with remembered(script):
         script.walker.call(script.servers[request.port], UNDEFINED, [exchange.incoming, exchange.outgoing])
         exchange.send_body()

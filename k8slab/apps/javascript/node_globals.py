@@ -7,6 +7,7 @@ from base64 import b64decode, b64encode
 from typing import TYPE_CHECKING, Any
 
 from k8slab.apps.javascript import classes, inspection
+from k8slab.apps.javascript.unsupported import check_call
 from k8slab.apps.javascript.values import UNDEFINED, Native, Thing, module, native, number, text
 
 if TYPE_CHECKING:
@@ -29,18 +30,23 @@ def _buffer(script: Script) -> Any:
             return made(b64decode(plain + "=" * (-len(plain) % 4)))
         return made(bytes.fromhex(text(value)) if coding == "hex" else text(value).encode())
 
-    def said(this: Thing, coding: Any = "utf8", *_: Any) -> str:
+    def concat(parts: list[Thing], *_: Any) -> Thing:
+        script.walker.heap.reserve(sum(len(each.data) for each in parts))
+        return made(b"".join(each.data for each in parts))
+
+    def said(this: Thing, coding: Any = "utf8") -> str:
         if coding == "base64":
             return b64encode(this.data).decode()
         return str(this.data.hex() if coding == "hex" else this.data.decode("utf-8", "replace"))
 
     found = classes.kind(
         "Buffer", start, alloc=lambda size, *_: made(bytes(min(int(number(size)), 1 << 16))),
-        concat=lambda parts, *_: made(b"".join(each.data for each in parts)),
+        concat=concat,
         byteLength=lambda value, *_: len(text(value).encode()), **{"from": start},
         isBuffer=lambda value=UNDEFINED: isinstance(value, Thing) and value.kind == "Buffer",
     )  # fmt: skip
-    found.items["prototype"].items.update(toString=Native(said, "toString"), toJSON=Native(said, "toJSON"))
+    as_json = Native(lambda this: {"type": "Buffer", "data": [*this.data]})
+    found.items["prototype"].items.update(toString=Native(said, "toString"), toJSON=as_json)
     return found
 
 
@@ -93,13 +99,14 @@ def names(script: Script) -> dict[str, Any]:
 
     console.items.update(time=native(begin), timeEnd=native(end), trace=console.items["error"])
 
-    def local(*_: Any) -> Thing:
+    def local(*given: Any) -> Thing:
+        check_call(native(lambda: None), [*given], "Intl")
         return module(format=lambda value: script.walker.call(script.walker.get(value, "toLocaleString"), value, []))
 
-    form = classes.kind("NumberFormat", local)
+    form, shared = classes.kind("NumberFormat", local), {id(each): each for each in (UNDEFINED, script.walker)}
     return {
         "Buffer": _buffer(script), "performance": performance,
-        "structuredClone": native(lambda value: copy.deepcopy(value) if isinstance(value, (list, Thing)) else value),
+        "structuredClone": native(lambda value: copy.deepcopy(value, dict(shared)), "structuredClone"),
         "Intl": Thing({"NumberFormat": form, "DateTimeFormat": form}),
         "WeakMap": script.walker.names["Map"], "WeakSet": script.walker.names["Set"],
         "AbortController": classes.kind(

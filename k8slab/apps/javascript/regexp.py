@@ -7,6 +7,7 @@ from collections.abc import Callable
 from typing import Any
 
 from k8slab.apps.javascript.values import UNDEFINED, Thing, native, text
+from k8slab.apps.python.limits import Unfollowed
 from k8slab.apps.python.stdlib.re_module import compiled
 
 
@@ -17,8 +18,17 @@ def pattern(source: Any, flags: Any = "") -> Thing:
     known = (("i", re.IGNORECASE), ("m", re.MULTILINE), ("s", re.DOTALL))
     inner = compiled(source.replace("(?<", "(?P<"), sum(int(flag) for letter, flag in known if letter in flags))
     made = Thing({}, kind="RegExp", data=(source, flags, inner))
-    made.items["test"] = native(lambda value="undefined": inner.search(text(value)) is not None, "test")
-    made.items["exec"] = native(lambda value="undefined": _groups(inner.search(text(value))), "exec")
+    made.items.update(source=source, flags=flags)
+
+    def search(value: Any) -> Any:
+        if "y" in flags or ("g" in flags and "lastIndex" in made.items):
+            raise Unfollowed("the lastIndex of a regular expression")
+        if (found := inner.search(text(value))) is not None:
+            made.items["lastIndex"] = found.end() * ("g" in flags)
+        return found
+
+    made.items["test"] = native(lambda value="undefined": search(value) is not None, "test")
+    made.items["exec"] = native(lambda value="undefined": _groups(search(value)), "exec")
     return made
 
 
@@ -43,15 +53,16 @@ def split(by: Thing, value: str) -> list[Any]:
 def replace(what: Thing, value: str, made: Callable[[list[Any]], str]) -> str:
     """Put something in the place of what a pattern finds."""
     _, flags, inner = what.data
-    result, last = "", 0
+    result, last = list[str](), 0
     for found in inner.finditer(value):
-        result += value[last : found.start()] + made(_groups(found))
+        result += [value[last : found.start()], made(_groups(found))]
         last = found.end()
         if "g" not in flags:
             break
-    return result + value[last:]
+    return "".join(result) + value[last:]
 
 
 def filled(form: str, found: list[Any]) -> str:
     """The text that replaces something, with what `$1` and `$&` stand for."""
-    return re.sub(r"\$(&|\d)", lambda sign: text(found[0 if sign[1] == "&" else int(sign[1])]), form)
+    signs = {"$": "$", "&": found[0], **{str(at): each or "" for at, each in enumerate(found) if at}}
+    return re.sub(r"\$([$&\d])", lambda sign: signs.get(sign[1], sign[0]), form)
