@@ -80,7 +80,7 @@ class Committer:
         if self._thread.ident is not None:
             self._thread.join()
             with self.keeper.cluster.gate.lock:
-                self._add(self.keeper.take(everything=True))
+                self.collect_everything()
                 self._flush()
         self.keeper.directory.close()
 
@@ -95,6 +95,11 @@ class Committer:
             self._looked = began
             self._look_again = began + (time.monotonic() - began) / SHARE
         return self._needed
+
+    def collect_everything(self) -> None:
+        """Take the nodes and volumes now, without waiting for their turn; called with the gate held."""
+        self._add(self.keeper.take(everything=True))
+        self._looked = time.monotonic()
 
     def _add(self, batch: Batch | None) -> None:
         if batch is None:

@@ -53,6 +53,11 @@ class Door:
             await self.committer.kept(mark)
         return result
 
+    async def keep_files(self) -> None:
+        """Wait until the files of all containers are in the data directory, if there is one. Raises ApiError (504)."""
+        if self.committer is not None:
+            await self.enter(self.committer.collect_everything)
+
     async def seen(self, revision: int) -> None:
         """Wait until a revision of the store may be shown: until it is kept, where the cluster is kept."""
         if self.committer is not None:

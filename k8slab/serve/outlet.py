@@ -8,7 +8,10 @@ from __future__ import annotations
 
 import asyncio
 from collections import deque
+from collections.abc import Awaitable, Callable
 from typing import Any
+
+from k8slab.errors import ApiError
 
 #: Characters that may wait for a client.
 LIMIT = 8 << 20
@@ -18,9 +21,16 @@ class Outlet:
     """The output that waits for one client.
 
     A copy of a lab has no client: its outlets are closed and take nothing.
+
+    Args:
+        loop: the event loop of the client.
+        commit: awaited before the client hears that the session has ended. Its ApiError replaces the exit status.
     """
 
-    def __init__(self, loop: asyncio.AbstractEventLoop | None = None) -> None:
+    def __init__(
+        self, loop: asyncio.AbstractEventLoop | None = None, commit: Callable[[], Awaitable[None]] | None = None
+    ) -> None:
+        self._commit = commit
         self.closed = loop is None
         self.overflowed = False
         self._loop = loop
@@ -54,6 +64,11 @@ class Outlet:
             self._wake.clear()
         items = [self._items.popleft() for _ in range(len(self._items))]
         self._size -= sum(len(value) for _, value in items if isinstance(value, str))
+        if self._commit is not None and items and items[-1][0] == "end":
+            try:
+                await self._commit()
+            except ApiError as error:
+                items[-1] = ("end", error.status())
         return items
 
     def close(self) -> None:

@@ -44,7 +44,7 @@ class Streaming:
         if protocol is None:
             await _no_protocol(exchange, request.subresource, upgrade)
             return
-        outlet = Outlet(asyncio.get_running_loop())
+        outlet = Outlet(asyncio.get_running_loop(), self._door.keep_files)
         response = await self._door.handle(request.replace(body=options, sink=outlet.push, content_type=""))
         if not response.is_success:
             await self._refuse(exchange, response, protocol)

@@ -13,7 +13,6 @@ import json
 from collections.abc import Sequence
 from typing import Any, Protocol
 
-from k8slab.api.codec import encode_json
 from k8slab.apiserver.meta import stamp
 from k8slab.apiserver.watchcache import BOOKMARK_PERIOD
 from k8slab.cluster.controlplane.apiserver_files import on_machine
@@ -43,9 +42,10 @@ class Restorable(System, Protocol):
 
 def take(store: Store) -> str:
     """All objects as text."""
-    from k8slab.cluster.persistence.packing import pack  # keeping knows the whole cluster
+    from k8slab.cluster.persistence.encoding import encode_record  # keeping knows the whole cluster
+    from k8slab.cluster.persistence.packing import pack
 
-    return pack(encode_json({"key": kv.key, "object": kv.value}) for kv in store.range("/"))
+    return pack(encode_record({"key": kv.key, "object": kv.value}) for kv in store.range("/"))
 
 
 def check(text: str) -> None:

@@ -28,6 +28,7 @@ from k8slab.cluster.persistence.private_files import (
     reason,
     sync_directory,
 )
+from k8slab.cluster.persistence.repair import repair
 from k8slab.cluster.persistence.upgrade import upgrade
 
 RESERVE = "reserve"
@@ -55,6 +56,7 @@ class DataDirectory:
                 self.database.close()
                 upgrade(self.path, library or Library())
                 self.database = self._open()
+            repair(self.database)
         except BaseException:
             os.close(self._lock)
             raise

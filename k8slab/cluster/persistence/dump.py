@@ -6,12 +6,15 @@ classes: whoever changes it for a new shape of `Cluster` gives that engine a cop
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+import logging
+from collections.abc import Callable, Iterable, Iterator
+from functools import partial
 from typing import Any
 
 from k8slab.cluster.persistence.machines import dump_disks, dump_machine
 
 Record = dict[str, Any]
+LOG = logging.getLogger("k8slab.cluster")
 
 #: Inputs that say what is outside of the API, or explain it; requests have left their objects.
 TOLD = ("fault", "image", "metric", "extension", "trust")
@@ -43,7 +46,27 @@ def clock(cluster: Any) -> Record:
 
 def surroundings(cluster: Any) -> Iterator[Record]:
     """All that is not in the API: keys, inputs, faults, the cloud, machines, disks."""
-    yield {"kind": "keys", **_keys(cluster)}
+    for name, part in parts(cluster).items():
+        try:
+            yield from list(part())
+        except Exception as error:
+            LOG.warning("the state of %s is not saved: %r", name, error)
+
+
+def parts(cluster: Any) -> dict[str, Callable[[], Iterable[Record]]]:
+    """Return a function for each part of `surroundings`, by name. An error in one part does not affect the others."""
+    return {
+        "the keys": lambda: [{"kind": "keys", **_keys(cluster)}],
+        "the faults": partial(_faults, cluster),
+        "the control plane": partial(_control_plane, cluster),
+        "the cloud": lambda: [] if cluster.provider is None else [_cloud(cluster.provider)],
+        **{f"node {name}": partial(_machine, name, kubelet) for name, kubelet in cluster.kubelets.items()},
+        "the volumes": partial(dump_disks, cluster),
+        "the traffic": partial(_traffic, cluster),
+    }
+
+
+def _faults(cluster: Any) -> Iterator[Record]:
     for time, kind, data in [*getattr(cluster, "told", ()), *cluster.journal]:
         if kind in TOLD:
             yield {"kind": "input", "time": time, "input": kind, "data": data}
@@ -51,6 +74,9 @@ def surroundings(cluster: Any) -> Iterator[Record]:
     broken = {"failed": [*faults.failed_nodes], "crashed": [*faults.crashed], "paused": [*faults.paused]}
     links = getattr(cluster.cni, "links", None)
     yield {"kind": "faults", **broken, **({"links": links.dump()} if links is not None else {})}
+
+
+def _control_plane(cluster: Any) -> Iterator[Record]:
     etcd, masters = getattr(cluster, "etcd", None), getattr(cluster, "masters", None)
     if etcd is not None and (
         masters is not None
@@ -64,14 +90,15 @@ def surroundings(cluster: Any) -> Iterator[Record]:
     control_plane = getattr(cluster, "control_plane", None)
     if hasattr(control_plane, "dump") and (files := control_plane.dump()):
         yield {"kind": "apiserver", **files}
-    if cluster.provider is not None:
-        yield _cloud(cluster.provider)
-    for name, kubelet in cluster.kubelets.items():
-        yield {"kind": "machine", "name": name, **dump_machine(kubelet)}
-    yield from dump_disks(cluster)
-    if hasattr(cluster, "senders"):
-        for load in cluster.senders.dump():
-            yield {"kind": "load", **load}
+
+
+def _machine(name: str, kubelet: Any) -> Iterator[Record]:
+    yield {"kind": "machine", "name": name, **dump_machine(kubelet)}
+
+
+def _traffic(cluster: Any) -> Iterator[Record]:
+    for load in cluster.senders.dump() if hasattr(cluster, "senders") else ():
+        yield {"kind": "load", **load}
 
 
 def history(cluster: Any, after: int) -> Iterator[Record]:

@@ -81,9 +81,11 @@ class History:
             self._current[key] = version
         else:
             version = KeyValue(key, None, 0, revision, 0)
+            # A deletion of a key that does not exist fills a revision that was lost (`repair`).
+            before = before or KeyValue(key, "", revision, revision, 1)
             last = before.value if isinstance(before.value, str) else stamp(before.value, revision, None)
             event = Event("DELETE", version, msgspec.structs.replace(before, value=last))
-            del self._current[key]
+            self._current.pop(key, None)
         self._versions.append(version)
         return event
 
@@ -99,6 +101,8 @@ class History:
         """The renewals that go on from the version which a revision made."""
         for record in self._begun.get(revision, ()):
             key, first, period = record["key"], record["first"], record["period"]
+            if key not in self._current:
+                continue  # the creation of the object was lost, and `repair` has filled these revisions
             revisions = [each for each in record["revisions"] if each > compacted]
             first += (len(record["revisions"]) - len(revisions)) * period
             renewal = self._open.get(key)

@@ -10,10 +10,10 @@ import json
 import logging
 import shutil
 import tempfile
+from collections.abc import Callable, Iterable
 from pathlib import Path
 from typing import Any
 
-from k8slab.api.codec import encode_json
 from k8slab.cluster.build import version
 from k8slab.cluster.cluster import Cluster
 from k8slab.cluster.extensions.components import Library
@@ -21,10 +21,12 @@ from k8slab.cluster.gate import SESSIONS
 from k8slab.cluster.persistence import dump
 from k8slab.cluster.persistence.database import FILE, Batch, Database
 from k8slab.cluster.persistence.directory import DataDirectory
+from k8slab.cluster.persistence.encoding import encode_record
 from k8slab.cluster.persistence.formats import SIMULATION, FormatError
 from k8slab.cluster.persistence.frozen import format1
 from k8slab.cluster.persistence.load import load
 from k8slab.cluster.persistence.private_files import DataDirectoryError, lock, reason
+from k8slab.cluster.persistence.repair import repair
 from k8slab.pki.rsa import PrivateKey
 
 LOG = logging.getLogger("k8slab.cluster")
@@ -45,7 +47,8 @@ class Keeper:
         self.cluster, self.directory, self.revision = cluster, directory, revision
         self._compacted = compacted
         self._seen = (0, 0)
-        self._surroundings: tuple[bytes, ...] = ()
+        self._parts: dict[str, tuple[bytes, ...]] = {}
+        self._failing: set[str] = set()
         self.stale = True
         """Something may have come onto the disks of machines since they were last taken."""
 
@@ -65,34 +68,44 @@ class Keeper:
         heard = (entry.kind == "stream" or entry.data.get("subresource") in SESSIONS for entry in inputs)
         self.stale = self.stale or any(heard)
         history = tuple(_numbered(dump.history(cluster, self.revision)))
+        clock, floor = encode_record(dump.clock(cluster)), self._floor()
+        # The revision moves only when nothing can fail any more; otherwise the directory would have a gap.
         self._seen, self.revision = seen, cluster.store.revision
-        return Batch(
-            encode_json(dump.clock(cluster)),
-            history,
-            self._around() if everything else None,
-            self._floor(),
-        )
+        return Batch(clock, history, self._around() if everything else None, floor)
 
     def _around(self) -> tuple[bytes, ...] | None:
         """What is not in the API; None where it is as it was."""
         self.stale = False
-        found = tuple(map(encode_json, dump.surroundings(self.cluster)))
-        if found == self._surroundings:
+        found = {name: self._encoded(name, part) for name, part in dump.parts(self.cluster).items()}
+        if found == self._parts:
             return None
-        self._surroundings = found
-        return found
+        self._parts = found
+        return tuple(record for records in found.values() for record in records)
+
+    def _encoded(self, name: str, part: Callable[[], Iterable[dump.Record]]) -> tuple[bytes, ...]:
+        """Encode the records of one part. If that fails, its last good records stay in the directory."""
+        try:
+            records = tuple(map(encode_record, part()))
+        except Exception as error:
+            if name not in self._failing:
+                LOG.warning("the state of %s cannot be saved, so its last saved state is kept: %r", name, error)
+            self._failing.add(name)
+            return self._parts.get(name, ())
+        self._failing.discard(name)
+        return records
 
     def _floor(self) -> tuple[int, tuple[tuple[int, bytes], ...]] | None:
         compacted = self.cluster.store.compacted
         if compacted <= self._compacted:
             return None
+        records = tuple(_numbered(dump.floor(self.cluster)))
         self._compacted = compacted
-        return compacted, tuple(_numbered(dump.floor(self.cluster)))
+        return compacted, records
 
 
 def _numbered(records: Any) -> list[tuple[int, bytes]]:
     """Records with the last revision that each tells of."""
-    return [(record.get("revision") or record["revisions"][-1], encode_json(record)) for record in records]
+    return [(record.get("revision") or record["revisions"][-1], encode_record(record)) for record in records]
 
 
 def keep(cluster: Cluster, directory: DataDirectory) -> Keeper:
@@ -123,7 +136,9 @@ def recover(directory: DataDirectory, library: Library | None = None) -> Keeper:
     cluster = _loaded(directory.database, library or Library())
     directory.database.note(_notes())
     directory.mark()
-    return Keeper(cluster, directory, cluster.store.revision, cluster.store.compacted)
+    keeper = Keeper(cluster, directory, cluster.store.revision, cluster.store.compacted)
+    keeper._around()  # a part that fails later falls back on the state that was just read
+    return keeper
 
 
 def restore(path: str | Path, library: Library | None = None) -> Cluster:
@@ -145,6 +160,7 @@ def restore(path: str | Path, library: Library | None = None) -> Cluster:
                     if (folder / "pki").exists():
                         shutil.copytree(folder / "pki", Path(temporary) / "pki")
                     return load(format1.kept(Path(temporary), library or Library()), library)
+                repair(database)
                 return _loaded(database, library or Library())
             finally:
                 database.close()
@@ -190,6 +206,6 @@ def _check_past(cluster: Cluster, directory: DataDirectory, revision: int) -> No
     if same:
         last = directory.database.write_at(revision)
         known = [each for each in dump.history(cluster, 0) if each["kind"] == "write" and each["revision"] <= revision]
-        same = bool(known) and encode_json(known[-1]) == last
+        same = bool(known) and encode_record(known[-1]) == last
     if not same:
         raise DataDirectoryError(f"{directory.path} holds another cluster: choose a directory of its own for this one")

@@ -12,19 +12,21 @@ from typing import Any
 
 import msgspec
 
-from k8slab.api.codec import encode_json
 from k8slab.cluster.cluster import Cluster, enter
 from k8slab.cluster.controlplane import audit_log
 from k8slab.cluster.extensions.components import Library
+from k8slab.cluster.persistence.encoding import encode_record
 from k8slab.cluster.persistence.formats import FormatError
 from k8slab.cluster.persistence.history_restore import History
-from k8slab.cluster.persistence.machine_restore import go_on, rebuild
+from k8slab.cluster.persistence.machine_restore import go_on, rebuild, resume_processes
 from k8slab.cluster.persistence.machines import logs_of
 from k8slab.cluster.persistence.packing import pack, unpack
 from k8slab.cluster.persistence.truncation import cut
 from k8slab.controllers.cloud.provider import Balancer, Machine, Route
 from k8slab.etcd.numbering import Numbering
 from k8slab.etcd.store import Store
+from k8slab.kubelet.host.services import INACTIVE, Service
+from k8slab.kubelet.volumes.backing_store import ROOT
 from k8slab.pki import ecdsa, rsa
 from k8slab.pki.x509 import Authority
 from k8slab.sim.journal import Entry, Journal
@@ -45,7 +47,7 @@ def load_packed(text: str, library: Library, until: int | None = None) -> Cluste
     """As `load`, from packed records; with ``until`` as it was at an earlier lab time (`cut`)."""
     records = list(unpack(text))
     if until is not None and until < records[0]["now"]:
-        text = pack(map(encode_json, cut(records, until)))
+        text = pack(map(encode_record, cut(records, until)))
         records = list(unpack(text))
     past = Past(records, library)
     cluster = Cluster(**past.head["setup"], past=past)
@@ -116,25 +118,28 @@ class Past:
         for record in self._of("disk"):
             machine = record["machine"]
             storage = cluster.kubelets[machine].directories if machine else cluster.storage
-            storage.kept[record["name"]] = record["files"]
+            if record["name"] != ROOT:  # release 0.2.0 saved an empty one, which would hide all files of the node
+                storage.kept[record["name"]] = record["files"]
         for record in self._of("faults"):
             faults = cluster.faults
             faults.failed_nodes, faults.crashed = dict.fromkeys(record["failed"]), dict.fromkeys(record["crashed"])
             faults.paused = dict.fromkeys(record["paused"])
-            if "links" in record:
-                cluster.cni.links.resume(record["links"])
-                cluster.uplinks.changed()
         for record in self._of("etcd"):
             cluster.folders.resume(record)  # before etcd's containers begin, which look there
         for record in self._of("apiserver"):
             cluster.control_plane.resume(record)
-        for record in self._of("machine"):
-            rebuild(cluster.kubelets[record["name"]], record)
+        pods = [pod for record in self._of("machine") for pod in rebuild(cluster.kubelets[record["name"]], record)]
         for record in self._of("etcd"):
             cluster.etcd.resume(record)
             cluster.lessor.resume(record)
             if cluster.masters is not None:
                 cluster.masters.resume(record["servers"])
+        self._resume_network(cluster)
+        for kubelet in cluster.kubelets.values():
+            # The kubelet answers before it has started, so that logs can be read at once.
+            is_down = kubelet.name in cluster.faults.crashed or _is_stopped(kubelet.services["kubelet"])
+            kubelet.running = kubelet.powered and not is_down
+        resume_processes(pods)
         with unrecorded(cluster):
             for record in self._of("load"):
                 cluster.senders.resume(record)
@@ -142,6 +147,16 @@ class Past:
         cluster.control_plane.follow_files()
         cluster.gate.start()
         Awakening(cluster).plan()
+
+    def _resume_network(self, cluster: Cluster) -> None:
+        """Put network faults in place, and give each node the view of the cluster that it had when it was cut off."""
+        for record in self._of("faults"):
+            if "links" in record:
+                cluster.cni.links.resume(record["links"])
+        cluster.uplinks.changed()
+        for record in self._of("machine"):
+            if record.get("network"):
+                cluster.kubelets[record["name"]].world.resume(record["network"])
 
 
 class Awakening:
@@ -170,24 +185,28 @@ class Awakening:
         for kubelet in cluster.kubelets.values():
             kubelet.running = False
         for name, component in cluster.components.items():
-            if name not in down and not cluster.control_plane.holds(name):
+            if name not in down and not _is_stopped(component) and not cluster.control_plane.holds(name):
                 _wake(cluster, component)
         for name, kubelet in cluster.kubelets.items():
             if not kubelet.powered and name not in cluster.faults.failed_nodes and cluster.faults._is_on(name):
                 kubelet.power_on()  # it was booting
             go_on(kubelet)
+            if kubelet.powered and (name in cluster.faults.failed_nodes or kubelet.shutdown.again):
+                kubelet.shutdown.begin()  # it was shutting down
         with unrecorded(cluster):
             for entry in self.extensions:
                 enter(cluster, entry)
             for entry in cluster.told:
                 if entry.kind == "trust":
                     enter(cluster, entry)
-        for name in down:
-            if name in cluster.components and name not in cluster.faults.crashed:
-                cluster.faults._stop(name)
         for name in cluster.faults.paused:
             for controller in cluster.faults._controllers().get(name, ()):
                 controller.pause()
+
+
+def _is_stopped(component: Any) -> bool:
+    """Check whether a component is a systemd service that was stopped, or was not enabled when its node booted."""
+    return isinstance(component, Service) and component.state == INACTIVE
 
 
 def _wake(cluster: Cluster, component: Any) -> None:

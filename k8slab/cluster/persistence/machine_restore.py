@@ -2,15 +2,17 @@
 
 from __future__ import annotations
 
+import contextlib
 from typing import Any
 
 import msgspec
 
 from k8slab.api import core_v1 as core
-from k8slab.cluster.persistence.machines import own_files
+from k8slab.cluster.persistence.history_restore import decoded
+from k8slab.cluster.persistence.processes import catch_up, ended_process, rewind, volumes_at_start
 from k8slab.cluster.persistence.statuses import record_of
 from k8slab.containers.images import Image, PullError
-from k8slab.containers.process import Process
+from k8slab.errors import K8sLabError
 from k8slab.kubelet import Kubelet
 from k8slab.kubelet.pod.container import EXITED, RUNNING, Container
 from k8slab.kubelet.pod.environment import ConfigError, Lookup
@@ -18,37 +20,19 @@ from k8slab.kubelet.pod.stages import ACTIVE, TERMINATED, TERMINATING
 from k8slab.kubelet.pod.starting import StartError, runs_as
 from k8slab.kubelet.pod.static_pods import is_mirror, key_of
 from k8slab.kubelet.pod.worker import PodWorker, Runner
-from k8slab.kubelet.prober.probes import probes_of
+from k8slab.kubelet.prober.probes import READINESS, STARTUP, probes_of
 from k8slab.kubelet.processes.standin import chosen
-from k8slab.kubelet.volumes.setup import MountError, set_up
-from k8slab.runtime.console import Arrival
-from k8slab.runtime.filesystem import MARK, Attributes
+from k8slab.kubelet.volumes.setup import Files, MountError, set_up
 
 Record = dict[str, Any]
-
-#: Lines of a log after which a script is not told again from its start: that would take as long as it did.
-LONG = 5_000
+Rebuilt = list[tuple[PodWorker, Record]]
 
 
-class Lines:
-    """The log of a container's run that is over."""
+def rebuild(kubelet: Kubelet, record: Record) -> Rebuilt:
+    """Rebuild a node and return its Pods with their records. Its kubelet starts when time passes (`go_on`).
 
-    __slots__ = ("lines",)
-
-    def __init__(self, lines: list[tuple[int, str]]) -> None:
-        self.lines = lines
-
-    def logs(self, until: int) -> list[tuple[int, str]]:
-        """What it wrote: (lab time, line)."""
-        return [line for line in self.lines if line[0] <= until]
-
-    def effects(self, kind: str, until: int) -> list[Any]:
-        """What else it did is in the volumes."""
-        return []
-
-
-def rebuild(kubelet: Kubelet, record: Record) -> None:
-    """Put a machine together again; its kubelet can be asked, and starts when time passes (`go_on`)."""
+    The node must reach the API server during this call: network faults are put in place afterwards.
+    """
     kubelet.boots = record["boots"]
     kubelet.images.images = {name: _image(kubelet, name, size) for name, size in record["images"].items()}
     kubelet.manifests.clear()
@@ -56,19 +40,37 @@ def rebuild(kubelet: Kubelet, record: Record) -> None:
     kubelet.host.kinds = record["paths"]
     kubelet.journal.lines = [(at, line) for at, line in record["log"]]
     kubelet.files.put_back(record.get("files", {}))
-    own = kubelet.client.list("pods", field_selector=f"spec.nodeName={kubelet.node.name}")
+    own = kubelet.caches.list("pods", field_selector=f"spec.nodeName={kubelet.node.name}")
     pods = {pod.metadata.uid: pod for pod in own.items}
     told = {each["uid"] for each in record["pods"]}
     others = [record_of(pod, kubelet.clock) for pod in own.items if pod.metadata.uid not in told and not is_mirror(pod)]
     records = [*record["pods"], *filter(None, others)] if record["powered"] else record["pods"]
-    for worker, each in [(_worker(kubelet, each, pods), each) for each in records]:
-        if worker is not None:
-            _fill(worker, each)
-    kubelet.runtime.up, kubelet.powered = record["runtime"], record["powered"]
-    if record.get("network"):
-        kubelet.world.resume(record["network"])
-    # Until it starts it answers for what was there, so that logs can be read at once.
-    kubelet.running = kubelet.powered
+    rebuilt = [(worker, each) for each in records if (worker := _worker(kubelet, each, pods)) is not None]
+    for worker, each in rebuilt:
+        _fill(worker, each)
+    _services(kubelet, record)
+    return rebuilt
+
+
+def _services(kubelet: Kubelet, record: Record) -> None:
+    """Restore the power of a node, and the state of its kubelet and its container runtime."""
+    kubelet.powered, kubelet.lost_server = record["powered"], record.get("lostServer", "")
+    kubelet.booted, kubelet.rebooted = record.get("booted", kubelet.booted), record.get("rebooted", False)
+    kubelet.shutdown.again = record.get("rebooting", False)
+    for name in record.get("stopped", ()):
+        kubelet.services[name].stop()
+    if not record["runtime"]:
+        kubelet.runtime.crash()
+    kubelet.runtime.noticed, kubelet.runtime.removed = record.get("runtimeMissed", False), {*record.get("removed", ())}
+
+
+def resume_processes(rebuilt: Rebuilt) -> None:
+    """Bring the processes of rebuilt Pods to where they were."""
+    for worker, record in rebuilt:
+        saved = {each["name"]: each for each in record["containers"]}
+        for container in worker.containers:
+            if container.name in saved:
+                catch_up(worker, container, saved[container.name])
 
 
 def go_on(kubelet: Kubelet) -> None:
@@ -76,6 +78,8 @@ def go_on(kubelet: Kubelet) -> None:
     for worker in kubelet.workers.values():
         if worker.sandbox.ready:
             kubelet.refresher.mounted(worker)
+        if worker.stage != TERMINATED and kubelet.powered:
+            worker.watch_deadline()
         for container in worker.containers:
             if container.state == RUNNING:
                 worker.watch_end(container)
@@ -88,21 +92,32 @@ def _image(kubelet: Runner, name: str, size: int) -> Image:
 
 
 def _worker(kubelet: Kubelet, record: Record, pods: dict[str, core.Pod]) -> PodWorker | None:
+    """Create the worker of a Pod as its kubelet last saw it; the kubelet notices later changes when it starts."""
     if not record["static"]:
-        pod = pods.get(record["uid"])
+        pod = decoded(record["pod"]) if "pod" in record else pods.get(record["uid"])
         if pod is None:
             return None
+        current = pods.get(record["uid"], pod)
+        pod = current if current.metadata.resourceVersion == pod.metadata.resourceVersion else pod
         worker = kubelet.workers[pod.metadata.uid] = PodWorker(kubelet, pod)
         worker.remember(pod)
         return worker
+    pod = decoded(record["pod"]) if "pod" in record else _static_pod(kubelet, record)
+    if pod is None:
+        return None
+    worker = kubelet.workers[pod.metadata.uid] = PodWorker(kubelet, pod, static=True)
+    kubelet.static.workers[key_of(pod)] = worker
+    worker.mirror = next((each for each in pods.values() if is_mirror(each) and key_of(each) == key_of(pod)), None)
+    return worker
+
+
+def _static_pod(kubelet: Kubelet, record: Record) -> core.Pod | None:
+    """Find the manifest of a static Pod whose record, written before release 0.3.0, has only its name."""
     for file, text in kubelet.manifests.items():
-        pod = kubelet.static.read(file, text)
-        if (pod.metadata.namespace, pod.metadata.name) == (record["namespace"], record["name"]):
-            worker = kubelet.workers[pod.metadata.uid] = PodWorker(kubelet, pod, static=True)
-            kubelet.static.workers[key_of(pod)] = worker
-            mirrors = (each for each in pods.values() if is_mirror(each) and key_of(each) == key_of(pod))
-            worker.mirror = next(mirrors, None)
-            return worker
+        with contextlib.suppress(K8sLabError, ValueError):
+            pod = kubelet.static.read(file, text)
+            if (pod.metadata.namespace, pod.metadata.name) == (record["namespace"], record["name"]):
+                return pod
     return None
 
 
@@ -127,20 +142,31 @@ def _sandbox(worker: PodWorker, record: Record) -> None:
     sandbox, kubelet = worker.sandbox, worker.kubelet
     sandbox.ip = record["address"]
     lookup = Lookup(kubelet.client, worker.pod.metadata.namespace)
-    try:
-        sandbox.volumes = set_up(worker.pod, lookup, sandbox.facts())
-    except (MountError, ConfigError):
-        sandbox.volumes = {}
+    for volume in worker.pod.spec.volumes or ():
+        sandbox.volumes[volume.name] = _volume(worker, volume, lookup, record.get("projected", {}).get(volume.name))
     sandbox.volumes |= record["volumes"]
+    sandbox.weights = record.get("weights", {})
     if not record["sandbox"]:
         return
     sandbox.ready = True
     sandbox.settings = dict(record.get("settings", {}))
-    sandbox.mounts.set_up(sandbox.volumes)
-    kubelet.attachments.missing(worker, lookup)
+    # A mount outlives the check that was made for it: the directory or the claim may be gone by now.
+    with contextlib.suppress(MountError, ConfigError):
+        sandbox.mounts.set_up(sandbox.volumes)
+        kubelet.attachments.missing(worker, lookup)
     if not worker.pod.spec.hostNetwork:
         kubelet.cni.keep(kubelet.node.name, kubelet.pod_cidr(), worker.uid, sandbox.ip)
     kubelet.cni.plug(sandbox.ip, worker)
+
+
+def _volume(worker: PodWorker, volume: core.Volume, lookup: Lookup, saved: Files | None) -> Files:
+    """Return the files of a volume that come from API objects: the `saved` ones if there are any, and new tokens."""
+    pod = worker.pod.replace(spec=worker.pod.spec.replace(volumes=(volume,)))
+    try:
+        files = set_up(pod, lookup, worker.sandbox.facts())[volume.name]
+    except (MountError, ConfigError):
+        files = {}
+    return files if saved is None else {path: one for path, one in files.items() if not isinstance(one, str)} | saved
 
 
 def _container(worker: PodWorker, container: Container, record: Record) -> None:
@@ -155,22 +181,25 @@ def _container(worker: PodWorker, container: Container, record: Record) -> None:
     if record["previous"]:
         container.previous = msgspec.convert(record["previous"], core.ContainerStateTerminated)
     if record.get("previousLog") is not None:
-        container.history = (Lines(_lines(record["previousLog"])), container.finished_at or now)  # type: ignore[assignment]
+        container.history = (ended_process(_lines(record["previousLog"])), container.finished_at or now)
     spec = container.spec
     if spec.readinessProbe or spec.livenessProbe or spec.startupProbe:
-        container.probes = probes_of(worker, container, now)
+        container.probes = probes_of(worker, container, worker.started_at)
         for probe in container.probes:
             probe.broken = probe.kind in record.get("brokenProbes", ())
-    log = _lines(record["log"])
+            if probe.kind == READINESS:
+                probe.result = container.ready
+            elif probe.kind == STARTUP and container.started:
+                probe.result = True
     if container.state == EXITED:
-        container.process = Lines(log)  # type: ignore[assignment]
+        container.process = ended_process(_lines(record["log"]))
         container.history = (container.process, container.finished_at)
     elif container.state == RUNNING:
-        _run_on(worker, container, record, log)
+        _run_on(worker, container, record)
 
 
-def _run_on(worker: PodWorker, container: Container, record: Record, log: list[tuple[int, str]]) -> None:
-    """The process goes on where it was; a script that this release reads otherwise begins anew, with what it left."""
+def _run_on(worker: PodWorker, container: Container, record: Record) -> None:
+    """Create the process of a running container, as of the container's start."""
     kubelet, now = worker.kubelet, worker.clock.now
     name = container.spec.image
     image = kubelet.images.present(name)
@@ -181,23 +210,15 @@ def _run_on(worker: PodWorker, container: Container, record: Record, log: list[t
     container.identity = runs_as(worker, container.spec, image)
     try:
         env = record["env"] if "env" in record else kubelet.launcher.environment(worker, container.spec)
-        process = kubelet.launcher.process(worker, container, image, env)
+        with volumes_at_start(worker, container, record):
+            container.process = kubelet.launcher.process(worker, container, image, env)
     except (StartError, ConfigError) as error:
         container.finish(now, 128, "StartError", str(error))
         return
-    container.process, container.earlier = process, (now, log)
     kubelet.world.began(container)
-    began, wall, files = process.started, process.wall, process.files
-    process.wall, process.started = wall - (now - container.started_at), container.started_at
-    process.outside = [(at, path, text) for at, path, text in record.get("written", ())]
+    rewind(container, record)
     if record.get("reloaded"):
         worker.later(0, _reload, worker, container)  # once the Pods are there whose names it looks up
-    if process.script is None or _goes_on(process, record, log, now):
-        return
-    process = container.process = kubelet.launcher.process(worker, container, image, env)
-    process.started, process.wall = began, wall
-    changed = {**files, **record.get("files", {})}
-    process.files = {path: text for path, text in changed.items() if text is not None}
 
 
 def _reload(worker: PodWorker, container: Container) -> None:
@@ -207,32 +228,6 @@ def _reload(worker: PodWorker, container: Container) -> None:
         said = len(process.said)
         process.execute(["nginx", "-s", "reload"], worker.clock.now, hook=True)
         del process.said[said:]
-
-
-def _goes_on(process: Process, record: Record, log: list[tuple[int, str]], now: int) -> bool:
-    """Whether this release tells a script's story as it was: then it is in the middle of it."""
-    story = record.get("story")
-    if story is None or len(log) > LONG:
-        return False
-    others = {path: text for path, text in process.files.items() if not path.startswith(tuple(story["volumes"]))}
-    process.files = {**others, **story["files"]}
-    process.answers, process.term_at = story["answers"], story["terminated"]
-    process.outside = [(at, path, text) for at, path, text in story["outside"]]
-    if story["arrivals"] is not None:
-        process.arrivals = [Arrival(*each) for each in story["arrivals"]]
-    return process.logs(now) == log and _are_alike(own_files(process, now), record["files"])
-
-
-def _are_alike(ours: dict[str, str | None], theirs: dict[str, str | None]) -> bool:
-    """Whether files are as noted. Earlier releases did not note when they were written, nor what follows from that."""
-    texts, noted = ({path: text for path, text in each.items() if not path.endswith(MARK)} for each in (ours, theirs))
-    return texts == noted and all(
-        _rights(text) == _rights(ours.get(path)) for path, text in theirs.items() if path.endswith(MARK)
-    )
-
-
-def _rights(text: str | None) -> tuple[int, ...] | None:
-    return None if text is None else Attributes.parse(text)[:4]
 
 
 def _lines(found: list[Any]) -> list[tuple[int, str]]:

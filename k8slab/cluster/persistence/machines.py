@@ -2,13 +2,22 @@
 
 from __future__ import annotations
 
+import contextlib
+import logging
 from collections.abc import Iterable, Iterator
-from operator import itemgetter
 from typing import Any
+
+from k8slab.cluster.persistence.processes import dump_process, own_files
+from k8slab.kubelet import Kubelet
+from k8slab.kubelet.host.services import INACTIVE
+from k8slab.kubelet.prober.access_log import probe_lines
+from k8slab.kubelet.server.logs import followed
+from k8slab.kubelet.volumes.backing_store import ROOT
 
 Record = dict[str, Any]
 Files = dict[str, str]
 RUNNING = "running"
+LOG = logging.getLogger("k8slab.cluster")
 
 #: Characters of a container's log that are kept, the last ones: as much as a kubelet leaves in one file.
 LOG_KEPT = 10 << 20
@@ -28,6 +37,25 @@ def dump_machine(kubelet: Any) -> Record:
         "growing": {path: file.dump() for path, file in getattr(kubelet, "growing", {}).items()},
         "network": kubelet.world.dump() if hasattr(getattr(kubelet, "world", None), "dump") else {},
         "pods": [_pod(worker) for worker in kubelet.workers.values()],
+        **(_services(kubelet) if _is_current(kubelet) else {}),
+    }
+
+
+def _is_current(kubelet: Any) -> bool:
+    """Check whether a kubelet is of this release, and not of the frozen engine, which has fewer attributes."""
+    return isinstance(kubelet, Kubelet)
+
+
+def _services(kubelet: Kubelet) -> Record:
+    """Return the state of a node's kubelet and container runtime."""
+    return {
+        "booted": kubelet.booted,
+        "rebooted": kubelet.rebooted,
+        "rebooting": kubelet.shutdown.again,
+        "stopped": [name for name, service in kubelet.services.items() if service.state == INACTIVE],
+        "runtimeMissed": kubelet.runtime.noticed,
+        "removed": sorted(kubelet.runtime.removed),
+        "lostServer": kubelet.lost_server,
     }
 
 
@@ -53,7 +81,8 @@ def dump_disks(cluster: Any) -> Iterator[Record]:
                 found[id(storage)][key] = {path: text for path, text in kept.items() if text is not None}
     for place, (machine, _) in places.items():
         for key, files in found[place].items():
-            yield {"kind": "disk", "machine": machine, "name": key, "files": _texts(files)}
+            if key != ROOT:  # the root directory is the node's own file system
+                yield {"kind": "disk", "machine": machine, "name": key, "files": _texts(files)}
 
 
 def _pod(worker: Any) -> Record:
@@ -78,6 +107,23 @@ def _pod(worker: Any) -> Record:
         "settings": dict(getattr(sandbox, "settings", {})),
         "volumes": {name: _texts(files) for name, files in _volumes(worker).items() if name not in others},
         "containers": [_container(worker, each) for each in worker.containers],
+        **(_known_to_kubelet(worker) if _is_current(worker.kubelet) else {}),
+    }
+
+
+def _known_to_kubelet(worker: Any) -> Record:
+    """Return the kubelet's own copy of API objects, which is out of date while it does not reach the API server."""
+    from k8slab.kubelet.volumes.setup import is_followed
+
+    volumes = worker.sandbox.volumes
+    names = [one.name for one in worker.pod.spec.volumes or () if is_followed(one) and one.name in volumes]
+    return {
+        "pod": worker.pod.replace(metadata=worker.pod.metadata.replace(managedFields=None)),
+        # Tokens are left out: they are signed when they are read.
+        "projected": {
+            name: {path: one for path, one in volumes[name].items() if isinstance(one, str)} for name in names
+        },
+        "weights": worker.sandbox.weights,
     }
 
 
@@ -89,13 +135,23 @@ def _volumes(worker: Any) -> dict[str, Files]:
     for container in worker.containers:
         process = container.process
         if container.state == RUNNING and process is not None and process.script is not None:
-            written_back(container.spec, found, process.files_at(worker.clock.now))
+            with _skipped_on_error(worker, container):
+                written_back(container.spec, found, process.files_at(worker.clock.now))
     return found
 
 
+@contextlib.contextmanager
+def _skipped_on_error(worker: Any, container: Any) -> Iterator[None]:
+    """Log an error in one container and go on, so that everything else is still saved."""
+    try:
+        yield
+    except Exception as error:
+        pod = worker.pod.metadata
+        name = f"container {container.name} of Pod {pod.namespace}/{pod.name}"
+        LOG.warning("the files and the log of %s are not saved completely: %r", name, error)
+
+
 def _container(worker: Any, container: Any) -> Record:
-    now, process = worker.clock.now, container.process
-    until = now if container.state == RUNNING else container.finished_at
     record = {
         "name": container.name,
         "state": container.state,
@@ -112,53 +168,66 @@ def _container(worker: Any, container: Any) -> Record:
         "started": container.started,
         "ready": container.ready,
         "previous": container.previous,
-        "log": _last(process.logs(until)) if process is not None else [],
+        "log": [],
     }
-    if container.history is not None and container.history[0] is not process:
-        record["previousLog"] = _last(container.history[0].logs(container.history[1]))
     broken = [probe.kind for probe in getattr(container, "probes", ()) if getattr(probe, "broken", False)]
     if broken:
         record["brokenProbes"] = broken
-    if container.state == RUNNING and process is not None:
-        record["env"] = process.env
-        if process.script is not None:
-            record["files"] = own_files(process, now)
-            record["story"] = _story(worker, container)
-        elif written := _written(container):
-            record["written"] = written
-        if getattr(process, "reread", None) is not None:
-            record["reloaded"] = True
+    with _skipped_on_error(worker, container):
+        record |= _logs(worker, container)
+    if container.state == RUNNING and container.process is not None:
+        with _skipped_on_error(worker, container):
+            record |= _process(worker, container)
     return record
 
 
-def _story(worker: Any, container: Any) -> Record:
-    """What came into a script since its start: enough to tell again what it did, and does next."""
+def _logs(worker: Any, container: Any) -> Record:
+    """Return the log of a container's last run, and of the run before it."""
+    process, is_current = container.process, _is_current(worker.kubelet)
+    until = worker.clock.now if container.state == RUNNING else container.finished_at
+    found = {}
+    if process is not None:
+        lines = container.log(until) if is_current else process.logs(until)
+        # The lines of probes and of `tail -f` are computed from a process, which only a running container gets back.
+        is_final = is_current and container.state != RUNNING
+        found["log"] = _last(followed(worker, container, lines, until) if is_final else lines)
+    if container.history is not None and container.history[0] is not process:
+        before, end = container.history
+        probes = probe_lines(worker, container, before, end) if is_current else []
+        found["previousLog"] = _last(sorted([*before.logs(end), *probes], key=lambda line: line[0]))
+    return found
+
+
+def _process(worker: Any, container: Any) -> Record:
+    process = container.process
+    record = {"env": process.env}
+    if process.script is not None:
+        record["files"] = own_files(process, worker.clock.now)
+    if getattr(process, "reread", None) is not None:
+        record["reloaded"] = True
+    return record | (dump_process if _is_current(worker.kubelet) else _frozen_process)(worker, container)
+
+
+def _frozen_process(worker: Any, container: Any) -> Record:
+    """Return what `dump_process` does, as far as the frozen engine knows it."""
     from k8slab.kubelet.volumes.setup import is_followed
 
-    process, followed = container.process, {one.name for one in worker.pod.spec.volumes or () if is_followed(one)}
-    roots = [one.mountPath.rstrip("/") + "/" for one in container.spec.volumeMounts or () if one.name not in followed]
-    return {
+    process, mounts = container.process, container.spec.volumeMounts or ()
+    if process.script is None:
+        roots = tuple(one.mountPath.rstrip("/") + "/" for one in mounts)
+        last = {write[1]: write for write in process.outside if not f"{write[1]}/".startswith(roots)}
+        return {"written": sorted(last.values(), key=lambda write: write[0])}
+    from_api = {one.name for one in worker.pod.spec.volumes or () if is_followed(one)}
+    roots = tuple(one.mountPath.rstrip("/") + "/" for one in mounts if one.name not in from_api)
+    story = {
         "volumes": roots,
-        "files": {path: str(text) for path, text in process.files.items() if path.startswith(tuple(roots))},
+        "files": {path: str(text) for path, text in process.files.items() if path.startswith(roots)},
         "answers": process.answers,
         "outside": process.outside,
         "arrivals": process.arrivals,
         "terminated": process.term_at,
     }
-
-
-def _written(container: Any) -> list[tuple[int, str, str | None]]:
-    """What a server, or a command beside it, wrote outside of volumes: each file's last text, with its time."""
-    writes = getattr(container.process, "outside", ())
-    roots = tuple(one.mountPath.rstrip("/") + "/" for one in container.spec.volumeMounts or ())
-    last = {path: (at, path, text) for at, path, text in writes if not f"{path}/".startswith(roots)}
-    return sorted(last.values(), key=itemgetter(0))
-
-
-def own_files(process: Any, now: int) -> dict[str, str | None]:
-    """What a container's processes changed on its own disk; None: removed."""
-    before, after = process.image_files(), process.files_at(now)
-    return {path: after.get(path) for path in {**before, **after} if before.get(path) != after.get(path)}
+    return {"story": story}
 
 
 def _last(lines: list[tuple[int, str]]) -> list[tuple[int, str]]:

@@ -15,12 +15,12 @@ from pathlib import Path
 from typing import Any
 
 from k8slab import textfile
-from k8slab.api.codec import encode_json
 from k8slab.cluster.build import version
 from k8slab.cluster.cluster import Cluster, replay
 from k8slab.cluster.controlplane import audit_log
 from k8slab.cluster.extensions.components import Library
 from k8slab.cluster.persistence.dump import dump
+from k8slab.cluster.persistence.encoding import encode_record
 from k8slab.cluster.persistence.formats import SIMULATION, FormatError, header, read_header
 from k8slab.cluster.persistence.frozen import format1
 from k8slab.cluster.persistence.load import load, load_packed
@@ -40,7 +40,7 @@ def write(cluster: Cluster, path: Path) -> None:
         # A lab that has just been opened from a state is that state, which its journal begins with.
         is_there = cluster.origin is not None and cluster.clock.now == cluster.origin[0] and not cluster.journal.entries
         is_there = is_there and not _has_logs(cluster)
-        records = "" if is_there else pack(map(encode_json, dump(cluster)))
+        records = "" if is_there else pack(map(encode_record, dump(cluster)))
         state = {"kind": STATE, "digest": digest(cluster), "records": records}
     body = "".join(f"{line}\n" for line in [*lines, json.dumps(state, separators=(",", ":"))])
     facts = {"version": version(), "lines": len(lines) + 1, "sha256": _checksum(body)}
@@ -119,7 +119,7 @@ def digest(cluster: Cluster) -> str:
     """What tells whether two clusters stand at the same place: their time, revision and objects."""
     total = hashlib.sha256(f"{cluster.clock.now} {cluster.store.revision}".encode())
     for kv in cluster.store.range("/"):
-        total.update(f"{kv.key} {kv.mod_revision} ".encode() + encode_json(kv.value))
+        total.update(f"{kv.key} {kv.mod_revision} ".encode() + encode_record(kv.value))
     return total.hexdigest()
 
 

@@ -11,6 +11,7 @@ from typing import Any
 
 from k8slab.cluster.persistence.formats import FormatError
 from k8slab.etcd.numbering import Numbering
+from k8slab.network.links import pair
 from k8slab.network.tally import Tally
 from k8slab.sim.duration import format_duration
 
@@ -47,6 +48,7 @@ def cut(records: Iterable[Record], until: int) -> Iterator[Record]:
             yield record | {"servers": [], "audit": None, "encryption": eras}
         elif kind == "machine":
             before = {"pods": [], "powered": True, "runtime": True, "network": {}}
+            before |= {"stopped": [], "runtimeMissed": False, "rebooting": False, "booted": min(until, 0)}
             growing = {path: _lines(lines, until) for path, lines in record.get("growing", {}).items()}
             yield record | before | {"log": _lines(record["log"], until), "growing": growing}
         else:
@@ -100,6 +102,11 @@ def _links(records: list[Record], until: int) -> dict[str, list[Any]]:
     for verb, targets in _verbs(records, until):
         if verb == "heal":
             found = {name: {} for name in found}
+        elif verb in ("cut_link", "mend_link"):
+            _set(found["cut"], pair(*targets), verb == "cut_link")
+        elif verb == "partition":
+            others = [each["name"] for each in records if each["kind"] == "machine" and each["name"] not in targets]
+            found["cut"] |= dict.fromkeys(pair(one, other) for one in targets for other in others)
         elif verb in ("take_route", "restore_route"):
             _set(found["routes"], tuple(targets), verb == "take_route")
         elif verb in ("close_port", "open_port"):

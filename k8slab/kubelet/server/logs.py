@@ -79,13 +79,15 @@ def _lines(worker: Worker, container: Container, previous: bool) -> list[tuple[i
 
 def followed(worker: Worker, container: Container, lines: list[tuple[int, str]], until: int) -> list[tuple[int, str]]:
     """The lines with those of probes, and those that `tail -f` adds: what the Pod's containers write into the file."""
+    added = [*probe_lines(worker, container, container.process, until), *tailed(worker, container, until)]
+    return sorted((*lines, *added), key=_time) if added else lines
+
+
+def tailed(worker: Worker, container: Container, until: int) -> list[tuple[int, str]]:
+    """Return the lines that `tail -f` adds to a container's log, except those that were restored with the log."""
     follows = container.process.effects("follow", until)
-    added = probe_lines(worker, container, container.process, until)
-    if not follows and not added:
-        return lines
-    for since, path, whole in follows:
-        added.extend(_growth(worker, container, path, since, whole, until))
-    return sorted((*lines, *added), key=_time)
+    lines = [line for since, path, whole in follows for line in _growth(worker, container, path, since, whole, until)]
+    return lines if container.earlier is None else [line for line in lines if line[0] > container.earlier[0]]
 
 
 def _growth(worker: Worker, reader: Container, path: str, since: int, whole: bool, until: int) -> list[tuple[int, str]]:

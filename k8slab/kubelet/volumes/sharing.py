@@ -68,6 +68,11 @@ class Sharing:
             self._settle(until)
         return [write for write in self._seen_by(reader, process.started) if write[0] <= until]
 
+    def writes_of_ended(self, reader: Container, until: int) -> list[Write]:
+        """Return the part of `writes` that comes from processes that have exited."""
+        self._settle(until)
+        return [write for write in self._seen_by(reader, reader.process.started, True) if write[0] <= until]
+
     def joined(self, newcomer: Container) -> None:
         """A container starts: the scripts that share volumes with it may go on otherwise than was thought."""
         if newcomer.process.shared is None:
@@ -80,11 +85,12 @@ class Sharing:
                 run.forget()
                 self.worker.watch_end(container)
 
-    def _seen_by(self, reader: Container, since: int) -> list[Write]:
+    def _seen_by(self, reader: Container, since: int, only_ended: bool = False) -> list[Write]:
         found: list[Write] = []
         for writer, run in self._runs():
             ended = writer.history is not None and writer.history[0] is run and writer.history[1] <= since
-            if writer is not reader and not ended:
+            runs = writer.process is run and writer.state == RUNNING
+            if writer is not reader and not ended and not (only_ended and runs):
                 known = self.known.get((writer.name, run.started), [])
                 found.extend(seen_through(writer.spec, reader.spec, known))
         found.sort(key=_time)

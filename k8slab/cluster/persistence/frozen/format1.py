@@ -8,6 +8,7 @@ from typing import Any
 
 from k8slab.cluster.extensions.components import CONTROLLER, SCHEDULER, WEBHOOK, Library
 from k8slab.cluster.persistence.dump import dump
+from k8slab.cluster.persistence.encoding import encode_record
 from k8slab.cluster.persistence.frozen.engine import engine, rebased
 
 COMMIT = "13e72d4"
@@ -37,7 +38,7 @@ def lent(library: Library) -> Any:
 def encoded(cluster: Any) -> list[bytes]:
     """The records of a cluster of that engine, while it runs."""
     encode = _old("api.codec").encode_json
-    return [encode(record) for record in dump(cluster)]
+    return [encode_record(record, encode) for record in dump(cluster)]
 
 
 def _old(module: str) -> Any:

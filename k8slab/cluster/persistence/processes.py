@@ -1,0 +1,278 @@
+"""Save and resume the process of a running container.
+
+A script cannot be stored in the middle of a line. It is resumed by running it again from its original start time, with
+the files, input and answers that it had; that takes no lab time and sends no request. The saved log and files remain
+authoritative: where this release runs the script differently, they replace what the second run produced.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import logging
+from collections import Counter
+from collections.abc import Iterator
+from operator import itemgetter
+from typing import Any
+
+import msgspec
+
+from k8slab.containers.execution import MAX_WRITES, thinned
+from k8slab.containers.process import Process
+from k8slab.kubelet.pod.container import RUNNING, Container
+from k8slab.kubelet.pod.worker import PodWorker
+from k8slab.kubelet.processes.listeners import Listener
+from k8slab.kubelet.server.logs import tailed
+from k8slab.kubelet.volumes.setup import Files, is_followed
+from k8slab.runtime.appended_files import whole
+from k8slab.runtime.console import Arrival
+from k8slab.runtime.crash import Unanswered
+from k8slab.runtime.exchange import Answer
+from k8slab.runtime.filesystem import MARK, Attributes
+from k8slab.runtime.program import Program
+from k8slab.runtime.resolver import Lookup
+from k8slab.runtime.titles import Task
+from k8slab.shell.endless import only_asks
+
+Record = dict[str, Any]
+Lines = list[tuple[int, str]]
+
+LOG = logging.getLogger("k8slab.cluster")
+#: A longer log is not compared with a second run when the lab is opened.
+LONG = 5_000
+RESTARTED = "k8slab: this script could not continue from the saved state, so it starts again."
+#: The key of a stored answer that stands for an exception.
+_UNANSWERED = "k8slab/unanswered"
+#: The answers that programs read by attribute. JSON holds them as arrays and objects.
+_ANSWER_TYPES: tuple[Any, ...] = (Answer, Lookup, list[Listener], dict[int, Task])
+
+
+# -- saving -----------------------------------------------------------------------------------------------------------
+
+
+def dump_process(worker: PodWorker, container: Container) -> Record:
+    """Return the fields of a running container's record that describe its process."""
+    process, now = container.process, worker.clock.now
+    from_api = _roots(worker, container, from_api=True)
+    record = {
+        "wall": process.wall,
+        "served": process.served,
+        "memory": {key: value for key, value in process.kept.items() if _is_json({key: value})},
+        "mounted": _texts_below(process.files, from_api),
+        "refreshed": {mount.path: mount.written for mount in process.mounts if mount.written},
+        "tailed": tailed(worker, container, now),
+    }
+    if process.script is None:
+        # The files of other volumes are saved with the volumes.
+        others = _roots(worker, container, from_api=False)
+        last = {write[1]: write for write in process.outside if not _is_below(write[1], others)}
+        return record | {"written": sorted(last.values(), key=itemgetter(0))}
+    roots = _roots(worker, container, from_api=False)
+    story = {
+        "volumes": [f"{root}/" for root in roots],
+        "files": _texts_below(process.files, roots),
+        "answers": _stored(process.answers),
+        "outside": sorted([*_writes_of_ended(worker, container), *process.outside], key=itemgetter(0)),
+        "arrivals": process.arrivals,
+        "terminated": process.term_at,
+    }
+    return record | {"story": story}
+
+
+def own_files(process: Any, now: int) -> dict[str, str | None]:
+    """Return the files that changed in a container since its start; None stands for a removed file."""
+    before, after = process.image_files(), process.files_at(now)
+    return {path: after.get(path) for path in {**before, **after} if before.get(path) != after.get(path)}
+
+
+def _roots(worker: PodWorker, container: Container, from_api: bool) -> list[str]:
+    """Return the mount paths of volumes that come from API objects (ConfigMaps, Secrets), or of all the others."""
+    names = {volume.name for volume in worker.pod.spec.volumes or () if is_followed(volume)}
+    mounts = container.spec.volumeMounts or ()
+    return [mount.mountPath.rstrip("/") for mount in mounts if (mount.name in names) == from_api]
+
+
+def _is_below(path: str, roots: list[str]) -> bool:
+    return any(f"{path.removesuffix(MARK)}/".startswith(f"{root}/") for root in roots)
+
+
+def _texts_below(files: Files, roots: list[str]) -> Files:
+    """Return the files below some paths, without tokens and certificates, which are signed when they are read."""
+    return {path: text for path, text in files.items() if isinstance(text, str) and _is_below(path, roots)}
+
+
+def _is_json(value: Any) -> bool:
+    """Check whether JSON gives a value back unchanged."""
+    try:
+        return bool(json.loads(json.dumps(value)) == value)
+    except (TypeError, ValueError):
+        return False
+
+
+def _stored(answer: Any) -> Any:
+    if isinstance(answer, Unanswered):
+        return {_UNANSWERED: str(answer)}
+    return [_stored(each) for each in answer] if isinstance(answer, list) else answer
+
+
+def _writes_of_ended(worker: PodWorker, container: Container) -> list[tuple[int, str, str | None]]:
+    """Return what containers that have exited wrote into the volumes of a script; they will not run again."""
+    process = container.process
+    if process.shared is None:
+        return []
+    writes = worker.sharing.writes_of_ended(container, worker.clock.now)
+    while len(writes) > MAX_WRITES and len(fewer := thinned(writes)) < len(writes):
+        writes = fewer
+    return [(max(0, at - process.started), path, whole(text)) for at, path, text in writes]
+
+
+# -- resuming ---------------------------------------------------------------------------------------------------------
+
+
+def ended_process(log: Lines) -> Process:
+    """Return a process that has exited. Only its log is left; what it wrote is in the volumes."""
+    process = Process(Program(ready_after=0, ports=()), 0, 0)
+    process.said = log
+    return process
+
+
+@contextlib.contextmanager
+def volumes_at_start(worker: PodWorker, container: Container, record: Record) -> Iterator[None]:
+    """Give the Pod, within the block, the ConfigMap and Secret files that a container found when it started."""
+    sandbox, from_api = worker.sandbox, _roots(worker, container, from_api=True)
+    present = sandbox.volumes
+    sandbox.volumes = dict(present)
+    for mount in container.spec.volumeMounts or () if "mounted" in record else ():
+        root = mount.mountPath.rstrip("/")
+        if root in from_api:
+            files = sandbox.volumes.get(mount.name) or {}
+            kept = {path: text for path, text in files.items() if mount.subPath or not isinstance(text, str)}
+            inner = [other for other in from_api if other.startswith(f"{root}/")]
+            for path, text in _texts_below(record["mounted"], [root]).items():
+                if not _is_below(path, inner):
+                    kept[((mount.subPath or "") + path[len(root) :]).lstrip("/")] = text
+            sandbox.volumes[mount.name] = kept
+    try:
+        yield
+    finally:
+        sandbox.volumes = present
+
+
+def rewind(container: Container, record: Record) -> None:
+    """Move a new process back to its container's start time, and give it everything that has reached it since."""
+    process = container.process
+    process.wall = record.get("wall", process.wall - (process.started - container.started_at))
+    process.started = container.started_at
+    process.served = record.get("served", 0)
+    process.kept.update(record.get("memory", {}))
+    refreshed = record.get("refreshed", {})
+    process.mounts = tuple(
+        each._replace(written=tuple(refreshed.get(each.path, each.written))) for each in process.mounts
+    )
+    story = record.get("story") or {"outside": record.get("written", ())}
+    process.outside = [(at, path, text) for at, path, text in story["outside"]]
+    if process.script is None or "story" not in record:
+        return
+    roots = [root.rstrip("/") for root in story["volumes"]]
+    # Release 0.2.0 did not save a mount point that is a file, so only paths inside a directory are taken out.
+    inside = _texts_below(process.files, roots).keys() - {*roots}
+    process.files = {path: text for path, text in process.files.items() if path not in inside} | story["files"]
+    process.answers, process.term_at = [_typed(each) for each in story["answers"]], story["terminated"]
+    if story["arrivals"] is not None:
+        process.arrivals = [Arrival(*each) for each in story["arrivals"]]
+
+
+def _typed(answer: Any) -> Any:
+    """Return a stored answer with the type that it had, which its shape tells."""
+    if not answer or not isinstance(answer, (list, dict)):
+        return answer
+    if isinstance(answer, dict) and _UNANSWERED in answer:
+        return Unanswered(answer[_UNANSWERED])
+    for kind in _ANSWER_TYPES:
+        # A NamedTuple was written with all of its fields, and a shorter array is a plain tuple.
+        if not hasattr(kind, "_fields") or len(answer) > 4:
+            with contextlib.suppress(msgspec.ValidationError):
+                return msgspec.convert(answer, kind, str_keys=True)
+    return [_typed(each) for each in answer] if isinstance(answer, list) else answer
+
+
+def catch_up(worker: PodWorker, container: Container, record: Record) -> None:
+    """Make the files and the log of a rewound process match its record. All Pods must have been rebuilt before."""
+    process, now = container.process, worker.clock.now
+    if container.state != RUNNING:
+        return
+    log = [(at, line) for at, line in record["log"]]
+    if process.script is not None and ("story" not in record or (len(log) > LONG and only_asks(process.script))):
+        # There is nothing to replay, or the script is a load generator, whose loop has no state.
+        _start_again(container, record, log, now)
+        return
+    wrong = _wrong_files(process, record["files"], now) if process.script is not None else {}
+    is_same = _restore_log(worker, container, log, record.get("tailed"))
+    if process.script is not None and (wrong or not is_same) and _is_over(process, now):
+        pod = worker.pod.metadata
+        LOG.warning("container %s of Pod %s/%s: %s", container.name, pod.namespace, pod.name, RESTARTED[8:])
+        _start_again(container, record, [*log, (now, RESTARTED)], now)
+    elif wrong:
+        process.outside.extend((now - process.started + 1, path, text) for path, text in wrong.items())
+        process.forget(now)
+
+
+def _wrong_files(process: Process, saved: dict[str, str | None], now: int) -> dict[str, str | None]:
+    """Return the saved content of every file that the second run has got wrong.
+
+    A file may be ahead of its record: a killed server leaves records that are a few seconds older than its clock.
+    """
+    start, ours = process.image_files(), own_files(process, now)
+    wanted = {path: saved.get(path, start.get(path)) for path in {**ours, **saved}}
+    wrong = {path: text for path, text in wanted.items() if not _is_alike(path, ours.get(path, start.get(path)), text)}
+    # Earlier releases saved no attributes for some files.
+    wrong = {path: text for path, text in wrong.items() if path in saved or not path.endswith(MARK)}
+    if wrong:
+        wrong = {path: text for path, text in wrong.items() if text != start.get(path)}
+        for _, path, text in process.effects("file", now):
+            if path in wrong and text == wrong[path]:
+                del wrong[path]
+    return wrong
+
+
+def _is_alike(path: str, one: str | None, other: str | None) -> bool:
+    """Compare two versions of a file; of attributes only the mode, the owners and the size count, not the times."""
+    if path.endswith(MARK) and one is not None and other is not None:
+        return Attributes.parse(one)[:4] == Attributes.parse(other)[:4]
+    return one == other
+
+
+def _restore_log(worker: PodWorker, container: Container, log: Lines, tail: list[Any] | None) -> bool:
+    """Give a container its saved log. Returns whether the process itself writes no line that contradicts it."""
+    process, now = container.process, worker.clock.now
+    known = now if process.script is None else log[-1][0] if log else process.started - 1
+    tail = tailed(worker, container, now) if tail is None else [(at, line) for at, line in tail]
+    ours = Counter(line for line in process.logs(now) if line[0] <= known) if len(log) <= LONG else None
+    is_same = ours is None or ours <= Counter(log)
+    if ours is None or not is_same or tail:
+        container.earlier = (max([known, *(at for at, _ in tail)]), sorted([*log, *tail], key=itemgetter(0)))
+        return is_same
+    # The lines that are left were caused by requests.
+    for line in log:
+        ours[line] -= 1
+        if ours[line] < 0:
+            process.said.append(line)
+    return True
+
+
+def _is_over(process: Process, now: int) -> bool:
+    """Check whether a script has exited by now, or has used up its steps."""
+    story = process.story(now)
+    return process.is_lost(story, now) or (story.exit_at is not None and process.started + story.exit_at <= now)
+
+
+def _start_again(container: Container, record: Record, log: Lines, now: int) -> None:
+    """Start a script from its first line, with the saved files and after the saved log."""
+    process = container.process
+    files = {**process.files, **record.get("files", {})}
+    process.files = {path: text for path, text in files.items() if text is not None}
+    process.started, process.wall = now, process.clock.unix_us
+    process.answers, process.outside, process.said, process.term_at = [], [], [], None
+    process.arrivals = None if process.arrivals is None else []
+    process.forget()
+    container.earlier = (now - 1, log)
