@@ -15,7 +15,7 @@ from k8slab.errors import K8sLabError
 if TYPE_CHECKING:
     from k8slab.lab import Lab
 
-__version__ = "0.1.0"
+__version__ = "0.3.0"
 
 __all__ = ["K8sLabError", "Lab", "__version__", "load_ipython_extension"]
 

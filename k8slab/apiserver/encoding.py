@@ -46,7 +46,7 @@ def written(body: Any, media_type: str, pretty: bool) -> bytes:
     """An answer's body as it goes over the wire: text as it is, all else as JSON or YAML."""
     data = plain(body)
     if isinstance(data, (str, bytes)):
-        return data.encode() if isinstance(data, str) else data
+        return data.encode(errors="surrogateescape") if isinstance(data, str) else data
     return encode_yaml(data) if media_type == YAML else encode(data, pretty)
 
 

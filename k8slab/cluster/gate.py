@@ -19,6 +19,7 @@ from k8slab.api.codec import to_dict
 from k8slab.api.request import KNOCK, Options, Request, Response
 from k8slab.cluster.interrupts import Patience
 from k8slab.errors import K8sLabError
+from k8slab.runtime.numbers_text import valid_utf8
 from k8slab.sim.causes import Trace
 from k8slab.sim.clock import SECOND, Clock
 from k8slab.sim.garbage import seldom
@@ -236,6 +237,8 @@ def dump_request(request: Request) -> dict[str, Any]:
         plain[field.name] = value
     if "body" in plain:
         plain["body"] = _plain_body(plain["body"])
+        if isinstance(plain["body"], (dict, list)) and request.subresource not in (*SESSIONS, "proxy"):
+            plain["body"] = _as_sent(plain["body"])
     return {name: _builtin(value) for name, value in plain.items()}
 
 
@@ -251,6 +254,15 @@ def _plain_body(body: Any) -> Any:
         return to_dict(body)
     # The caller may go on changing its dict; the journal must not.
     return _copied(body, "")
+
+
+def _as_sent(value: Any) -> Any:
+    """Replace bytes that are not UTF-8 with U+FFFD in plain data, as the JSON encoder of a Go client does."""
+    if isinstance(value, dict):
+        return {valid_utf8(key): _as_sent(item) for key, item in value.items()}
+    if isinstance(value, list):
+        return [_as_sent(item) for item in value]
+    return valid_utf8(value) if isinstance(value, str) else value
 
 
 def _copied(value: Any, path: str) -> Any:

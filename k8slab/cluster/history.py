@@ -158,7 +158,9 @@ class History:
             write = change.write
             facts = (write.revision, write.time, write.actor, write.causes, write.verb, write.key, change.type)
             total.update(repr(facts).encode())
-            if change.after is not None:
+            if isinstance(change.after, str):  # `etcdctl put` may have written any bytes
+                total.update(encode_json(change.after.encode(errors="backslashreplace").decode()))
+            elif change.after is not None:
                 total.update(encode_json(change.after))
         return total.hexdigest()
 

@@ -42,7 +42,7 @@ from k8slab.kubelet.volumes.backing_store import Storage
 from k8slab.kubelet.volumes.hostpath import HostPaths
 from k8slab.kubelet.volumes.refresh import Refresher
 from k8slab.runtime.exchange import Answer, HTTPRequest
-from k8slab.runtime.numbers_text import quoted
+from k8slab.runtime.numbers_text import quoted, valid_utf8
 from k8slab.runtime.packages import INSTALLED
 from k8slab.runtime.program import Program
 from k8slab.sim.clock import SECOND, Clock
@@ -198,6 +198,10 @@ class Kubelet:
             return
         self.running = True
         self.since = self.begun = self.clock.now
+        self.begin_work()
+
+    def begin_work(self) -> None:
+        """Register the node and watch Pods. A restored kubelet begins here, without reading its files again."""
         with self.acting("kubelet starts"):
             self.heartbeat.start()
             for worker in list(self.workers.values()):
@@ -220,16 +224,9 @@ class Kubelet:
     def _configured(self) -> bool:
         """Read the configuration file, if somebody changed it; with a wrong one the process ends, again and again."""
         if release := self.files.written(f"{INSTALLED}/kubelet"):
-            self.node = replace(self.node, version=f"v{release}")
-            self.spec_with_address = replace(self.node, address=self.address)
+            self.set_version(f"v{release}")
         try:
-            written = begin(self.files, self.runtime.up)
-            if written is not None and written != self._configuration:
-                self.names = names(written)
-                self.node, folder = configured(self.node, written)
-                self._configuration = written
-                self.static.folder = folder.rstrip("/")
-                self._measure()
+            self.configure(begin(self.files, self.runtime.up))
         except NotThereError as error:
             self.exit_status = "203/EXEC"
             self.journal.add(f"kubelet.service: Failed at step EXEC spawning {error}")
@@ -243,6 +240,20 @@ class Kubelet:
         self.journal.add("kubelet.service: Failed with result 'exit-code'.")
         self._restart = self.clock.call_after(RESTART_DELAY, self.start)
         return False
+
+    def set_version(self, version: str) -> None:
+        """Set the kubelet version that the node reports."""
+        self.node = replace(self.node, version=version)
+        self.spec_with_address = replace(self.node, address=self.address)
+
+    def configure(self, written: str | None) -> None:
+        """Apply the text of a configuration file; None changes nothing. Raises ConfigurationError."""
+        if written is not None and written != self._configuration:
+            self.names = names(written)
+            self.node, folder = configured(self.node, written)
+            self._configuration = written
+            self.static.folder = folder.rstrip("/")
+            self._measure()
 
     def _redirect(self) -> None:
         """Look for the API server where the kubeconfig says that it is."""
@@ -512,7 +523,7 @@ class Kubelet:
     def event(self, obj: Any, type_: str, reason: str, message: str, path: str = "") -> None:
         """Record an event."""
         if self.running:
-            self.recorder.event(obj, type_, reason, message, path)
+            self.recorder.event(obj, type_, reason, valid_utf8(message), path)
             self.journal.warn(obj, reason, message, self.begun)
 
     def node_event(self, type_: str, reason: str, message: str) -> None:

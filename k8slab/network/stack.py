@@ -155,7 +155,8 @@ class Stack:
 
     def began(self, container: Any) -> None:
         """A container runs on the machine: kube-proxy and the network plugin work while theirs do."""
-        if self._network.builtin:
+        # A restored container is announced twice, and must not set up again what a fault has removed.
+        if self._network.builtin or container.id in self._proxies or container.id in self._plugins:
             return
         if _is_proxy(container.image_name):
             self._proxies[container.id] = None

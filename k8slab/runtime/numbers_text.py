@@ -86,6 +86,15 @@ def encoded_length(text: str) -> int:
     return len(text.encode("utf-8", "surrogateescape"))
 
 
+def valid_utf8(text: str) -> str:
+    """Replace each byte that is not UTF-8 with U+FFFD, as Go's JSON encoder does. API objects hold only valid text.
+
+    >>> valid_utf8(b"a\\xff\\xfe".decode(errors="surrogateescape")) == "a\\ufffd\\ufffd"
+    True
+    """
+    return text if text.isascii() else re.sub("[\ud800-\udfff]", "\ufffd", text)
+
+
 def byte_count(amount: int) -> str:
     """A size as many programs in Go print it.
 

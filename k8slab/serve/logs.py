@@ -100,4 +100,4 @@ class Follower:
 
 
 def _text(response: Response) -> bytes:
-    return response.body.encode() if isinstance(response.body, str) else b""
+    return response.body.encode(errors="surrogateescape") if isinstance(response.body, str) else b""

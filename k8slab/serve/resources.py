@@ -105,7 +105,7 @@ class Resources:
         if request.subresource == "proxy" and isinstance(response.body, str):
             kinds = {"<": "text/html", "{": JSON, "[": JSON}
             kind = kinds.get(response.body.lstrip()[:1], "text/plain; charset=utf-8")
-            await exchange.answer(response.code, response.body.encode(), kind)
+            await exchange.answer(response.code, response.body.encode(errors="surrogateescape"), kind)
             return
         pretty = wants_pretty(exchange.query, exchange.header("user-agent"))
         arguments = (request, response, media_type, accept, pretty)

@@ -8,6 +8,7 @@ Each file stands beside the objects that were in it, as the API served them then
 
 from __future__ import annotations
 
+import contextlib
 import gzip
 import json
 import os
@@ -23,6 +24,7 @@ from learners import DEFINITION, objects, short_names, website
 
 import k8slab
 from k8slab import Lab
+from k8slab.serve.kept import keep_lab
 
 CLAIM = """
 apiVersion: v1
@@ -49,6 +51,27 @@ spec:
     image: busybox:1.37
     command: [sh, -c, "echo begun; echo first > /notes/a; echo other > /scratch/b; sleep 20; echo on; sleep infinity"]
     volumeMounts: [{name: notes, mountPath: /notes}, {name: scratch, mountPath: /scratch}]
+"""
+SCRIPTS = """
+apiVersion: v1
+kind: Pod
+metadata: {name: notes}
+spec:
+  nodeName: worker-1
+  volumes: [{name: data, emptyDir: {}}]
+  containers:
+  - name: notes
+    image: busybox:1.37
+    command: [sh, -c, "echo initial > /data/notes; sleep infinity"]
+    volumeMounts: [{name: data, mountPath: /data}]
+  - name: counter
+    image: curlimages/curl:8.11.1
+    command: [sh, -c, "n=0; while true; do n=$((n+1)); curl -s -m 1 web >&2; echo $n >> /data/n; sleep 10; done"]
+    volumeMounts: [{name: data, mountPath: /data}]
+  - name: reader
+    image: busybox:1.37
+    command: [sh, -c, "sleep 5; tail -f /data/notes"]
+    volumeMounts: [{name: data, mountPath: /data}]
 """
 
 
@@ -130,6 +153,20 @@ def network() -> Lab:
     return lab
 
 
+def scripts() -> Lab:
+    """Scripts that write to volumes and call servers, a sidecar, and a node that is cut off."""
+    lab = Lab(workers=2, seed=9)
+    lab.kubectl("run cache --image=redis:7 --port=6379 --expose", echo=False)
+    lab.kubectl("run web --image=nginx:1.29 --port=80 --expose", echo=False)
+    lab.run("20s")
+    lab.apply(SCRIPTS, echo=False)
+    lab.run("65s")
+    lab.kubectl("exec notes -c notes -- sh -c 'echo by hand >> /data/notes'", echo=False)
+    lab.faults.partition("worker-2")
+    lab.run("2s")
+    return lab
+
+
 def save(folder: Path, name: str, lab: Lab) -> None:
     lab.save(folder / f"{name}.k8slab")
     write(folder / f"{name}.json.gz", lab)
@@ -163,6 +200,35 @@ def killed(folder: Path) -> None:
         write(folder / "killed.json.gz", Lab.restore(path))
 
 
+def damaged(folder: Path) -> None:
+    """A data directory with gaps in its history, as release 0.2.0 left it after a container had made a binary file."""
+    with tempfile.TemporaryDirectory() as temporary:
+        path = Path(temporary) / "damaged"
+        lab = Lab(workers=1, seed=10)
+        lab.kubectl("run box --image=busybox:1.37 -- sleep infinity", echo=False)
+        lab.kubectl("create configmap before --from-literal=work=first", echo=False)
+        lab.run("30s")
+        keeper = keep_lab(lab.cluster, path)
+        lab.kubectl("exec box -- sh -c 'echo a | gzip > /tmp/a.gz'", echo=False)
+        # A server takes the files of containers only with some of its commits. Those failed, and were answered with 500.
+        for with_files, command in (
+            (True, "create configmap unanswered"),
+            (False, "delete configmap unanswered"),
+            (True, "create deployment web --image=nginx:1.29"),
+            (False, "create configmap after --from-literal=work=acknowledged"),
+            (True, "label node worker-1 lost=yes"),
+            (False, "annotate configmap before work=changed"),
+        ):
+            lab.kubectl(command, echo=False)
+            lab.run("25s")
+            with contextlib.suppress(UnicodeEncodeError):
+                keeper.directory.append([keeper.take(everything=with_files)])
+        keeper.directory.close()
+        with tarfile.open(folder / "damaged.tar.gz", "w:gz") as archive:
+            archive.add(path, "damaged")
+        write(folder / "damaged.json.gz", lab)
+
+
 # What the first two releases do not have.
 LATER = (masters, network) if hasattr(Lab, "etcd") else ()
 
@@ -171,9 +237,11 @@ def main() -> None:
     folder = Path(sys.argv[1])
     folder.mkdir(parents=True, exist_ok=True)
     print(k8slab.__file__)
-    for make in (volumes, faults, learners, fork, *LATER):
+    for make in (volumes, faults, learners, fork, *LATER, scripts):
         save(folder, make.__name__, make())
     killed(folder)
+    if folder.name == "8d1c7b5":
+        damaged(folder)
 
 
 if __name__ == "__main__":

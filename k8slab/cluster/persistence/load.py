@@ -18,9 +18,10 @@ from k8slab.cluster.extensions.components import Library
 from k8slab.cluster.persistence.encoding import encode_record
 from k8slab.cluster.persistence.formats import FormatError
 from k8slab.cluster.persistence.history_restore import History
-from k8slab.cluster.persistence.machine_restore import go_on, rebuild, resume_processes
+from k8slab.cluster.persistence.machine_restore import go_on, rebuild, rebuild_container
 from k8slab.cluster.persistence.machines import logs_of
 from k8slab.cluster.persistence.packing import pack, unpack
+from k8slab.cluster.persistence.processes import catch_up
 from k8slab.cluster.persistence.truncation import cut
 from k8slab.controllers.cloud.provider import Balancer, Machine, Route
 from k8slab.etcd.numbering import Numbering
@@ -128,25 +129,29 @@ class Past:
             cluster.folders.resume(record)  # before etcd's containers begin, which look there
         for record in self._of("apiserver"):
             cluster.control_plane.resume(record)
-        pods = [pod for record in self._of("machine") for pod in rebuild(cluster.kubelets[record["name"]], record)]
+        containers = [each for node in self._of("machine") for each in rebuild(cluster.kubelets[node["name"]], node)]
+        for container in containers:
+            rebuild_container(*container)
         for record in self._of("etcd"):
             cluster.etcd.resume(record)
             cluster.lessor.resume(record)
             if cluster.masters is not None:
                 cluster.masters.resume(record["servers"])
         self._resume_network(cluster)
-        for kubelet in cluster.kubelets.values():
-            # The kubelet answers before it has started, so that logs can be read at once.
-            is_down = kubelet.name in cluster.faults.crashed or _is_stopped(kubelet.services["kubelet"])
-            kubelet.running = kubelet.powered and not is_down
-        resume_processes(pods)
+        for record in self._of("machine"):
+            # A kubelet answers before it has begun its work, so that logs can be read at once.
+            kubelet = cluster.kubelets[record["name"]]
+            is_up = kubelet.powered and kubelet.name not in cluster.faults.crashed
+            kubelet.running = record["kubelet"]["running"] if "kubelet" in record else is_up
+        for container in containers:
+            catch_up(*container)
         with unrecorded(cluster):
             for record in self._of("load"):
                 cluster.senders.resume(record)
         audit_log.resume(cluster, logs_of(self._of("machine")))
         cluster.control_plane.follow_files()
         cluster.gate.start()
-        Awakening(cluster).plan()
+        Awakening(cluster, {each["name"] for each in self._of("machine") if "kubelet" in each}).plan()
 
     def _resume_network(self, cluster: Cluster) -> None:
         """Put network faults in place, and give each node the view of the cluster that it had when it was cut off."""
@@ -160,10 +165,15 @@ class Past:
 
 
 class Awakening:
-    """What happens first once time passes: the processes start."""
+    """What happens first once time passes: the processes start.
 
-    def __init__(self, cluster: Cluster) -> None:
-        self.cluster = cluster
+    Args:
+        cluster: the restored cluster.
+        configured: the nodes whose kubelet has got its configuration from its record; the others read their files.
+    """
+
+    def __init__(self, cluster: Cluster, configured: set[str]) -> None:
+        self.cluster, self.configured = cluster, configured
         found = {(one.data["what"], one.data["name"]): one for one in cluster.told if one.kind == "extension"}
         self.extensions = list(found.values())
         library = cluster.extensions.library
@@ -182,12 +192,16 @@ class Awakening:
         with cluster.trace.acting("kube-apiserver"):
             cluster.server.bootstrap()
         down = dict(cluster.faults.crashed)
-        for kubelet in cluster.kubelets.values():
-            kubelet.running = False
+        # A kubelet that was restarted since the lab was opened is at work already.
+        idle = {name: each for name, each in cluster.kubelets.items() if each.running and not each.informer.running}
+        for name, kubelet in idle.items():
+            kubelet.running = name in self.configured
         for name, component in cluster.components.items():
             if name not in down and not _is_stopped(component) and not cluster.control_plane.holds(name):
                 _wake(cluster, component)
         for name, kubelet in cluster.kubelets.items():
+            if name in idle and name in self.configured:
+                kubelet.begin_work()
             if not kubelet.powered and name not in cluster.faults.failed_nodes and cluster.faults._is_on(name):
                 kubelet.power_on()  # it was booting
             go_on(kubelet)

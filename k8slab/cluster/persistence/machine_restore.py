@@ -9,11 +9,12 @@ import msgspec
 
 from k8slab.api import core_v1 as core
 from k8slab.cluster.persistence.history_restore import decoded
-from k8slab.cluster.persistence.processes import catch_up, ended_process, rewind, volumes_at_start
+from k8slab.cluster.persistence.processes import ended_process, rewind, volumes_at_start
 from k8slab.cluster.persistence.statuses import record_of
 from k8slab.containers.images import Image, PullError
 from k8slab.errors import K8sLabError
 from k8slab.kubelet import Kubelet
+from k8slab.kubelet.config.configuration import ConfigurationError
 from k8slab.kubelet.pod.container import EXITED, RUNNING, Container
 from k8slab.kubelet.pod.environment import ConfigError, Lookup
 from k8slab.kubelet.pod.stages import ACTIVE, TERMINATED, TERMINATING
@@ -25,13 +26,14 @@ from k8slab.kubelet.processes.standin import chosen
 from k8slab.kubelet.volumes.setup import Files, MountError, set_up
 
 Record = dict[str, Any]
-Rebuilt = list[tuple[PodWorker, Record]]
+Rebuilt = list[tuple[PodWorker, Container, Record]]
 
 
 def rebuild(kubelet: Kubelet, record: Record) -> Rebuilt:
-    """Rebuild a node and return its Pods with their records. Its kubelet starts when time passes (`go_on`).
+    """Rebuild a node and its Pods, and return their containers with the records.
 
-    The node must reach the API server during this call: network faults are put in place afterwards.
+    The node must reach the API server during this call, so network faults are put in place afterwards. Its kubelet
+    starts when time passes (`go_on`).
     """
     kubelet.boots = record["boots"]
     kubelet.images.images = {name: _image(kubelet, name, size) for name, size in record["images"].items()}
@@ -40,6 +42,10 @@ def rebuild(kubelet: Kubelet, record: Record) -> Rebuilt:
     kubelet.host.kinds = record["paths"]
     kubelet.journal.lines = [(at, line) for at, line in record["log"]]
     kubelet.files.put_back(record.get("files", {}))
+    if "kubelet" in record:
+        kubelet.set_version(record["kubelet"]["version"])
+        with contextlib.suppress(ConfigurationError):  # a later release may be stricter
+            kubelet.configure(record["kubelet"]["config"] or None)
     own = kubelet.caches.list("pods", field_selector=f"spec.nodeName={kubelet.node.name}")
     pods = {pod.metadata.uid: pod for pod in own.items}
     told = {each["uid"] for each in record["pods"]}
@@ -49,7 +55,13 @@ def rebuild(kubelet: Kubelet, record: Record) -> Rebuilt:
     for worker, each in rebuilt:
         _fill(worker, each)
     _services(kubelet, record)
-    return rebuilt
+    return [
+        (worker, container, saved)
+        for worker, each in rebuilt
+        for container in worker.containers
+        for saved in each["containers"]
+        if saved["name"] == container.name
+    ]
 
 
 def _services(kubelet: Kubelet, record: Record) -> None:
@@ -62,15 +74,6 @@ def _services(kubelet: Kubelet, record: Record) -> None:
     if not record["runtime"]:
         kubelet.runtime.crash()
     kubelet.runtime.noticed, kubelet.runtime.removed = record.get("runtimeMissed", False), {*record.get("removed", ())}
-
-
-def resume_processes(rebuilt: Rebuilt) -> None:
-    """Bring the processes of rebuilt Pods to where they were."""
-    for worker, record in rebuilt:
-        saved = {each["name"]: each for each in record["containers"]}
-        for container in worker.containers:
-            if container.name in saved:
-                catch_up(worker, container, saved[container.name])
 
 
 def go_on(kubelet: Kubelet) -> None:
@@ -132,10 +135,6 @@ def _fill(worker: PodWorker, record: Record) -> None:
     if worker.stage != TERMINATED:
         kubelet.room.take(pod)
     _sandbox(worker, record)
-    known = {container.name: container for container in worker.containers}
-    for each in record["containers"]:
-        if each["name"] in known:
-            _container(worker, known[each["name"]], each)
 
 
 def _sandbox(worker: PodWorker, record: Record) -> None:
@@ -169,7 +168,8 @@ def _volume(worker: PodWorker, volume: core.Volume, lookup: Lookup, saved: Files
     return files if saved is None else {path: one for path, one in files.items() if not isinstance(one, str)} | saved
 
 
-def _container(worker: PodWorker, container: Container, record: Record) -> None:
+def rebuild_container(worker: PodWorker, container: Container, record: Record) -> None:
+    """Rebuild a container. All Pods must have mounted their volumes before, since mounting runs the others' scripts."""
     now = worker.clock.now
     container.state, container.starts, container.id = record["state"], record["starts"], record["id"]
     container.image_name, container.image_id = record["image"], record["imageID"]

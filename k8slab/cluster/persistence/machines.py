@@ -49,6 +49,7 @@ def _is_current(kubelet: Any) -> bool:
 def _services(kubelet: Kubelet) -> Record:
     """Return the state of a node's kubelet and container runtime."""
     return {
+        "kubelet": {"running": kubelet.running, "version": kubelet.node.version, "config": kubelet.configuration},
         "booted": kubelet.booted,
         "rebooted": kubelet.rebooted,
         "rebooting": kubelet.shutdown.again,

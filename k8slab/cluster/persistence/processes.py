@@ -11,7 +11,7 @@ import contextlib
 import json
 import logging
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from operator import itemgetter
 from typing import Any
 
@@ -23,7 +23,7 @@ from k8slab.kubelet.pod.container import RUNNING, Container
 from k8slab.kubelet.pod.worker import PodWorker
 from k8slab.kubelet.processes.listeners import Listener
 from k8slab.kubelet.server.logs import tailed
-from k8slab.kubelet.volumes.setup import Files, is_followed
+from k8slab.kubelet.volumes.setup import Files, is_followed, mounted
 from k8slab.runtime.appended_files import whole
 from k8slab.runtime.console import Arrival
 from k8slab.runtime.crash import Unanswered
@@ -35,6 +35,7 @@ from k8slab.runtime.titles import Task
 from k8slab.shell.endless import only_asks
 
 Record = dict[str, Any]
+Changes = dict[str, str | None]
 Lines = list[tuple[int, str]]
 
 LOG = logging.getLogger("k8slab.cluster")
@@ -79,7 +80,7 @@ def dump_process(worker: PodWorker, container: Container) -> Record:
     return record | {"story": story}
 
 
-def own_files(process: Any, now: int) -> dict[str, str | None]:
+def own_files(process: Any, now: int) -> Changes:
     """Return the files that changed in a container since its start; None stands for a removed file."""
     before, after = process.image_files(), process.files_at(now)
     return {path: after.get(path) for path in {**before, **after} if before.get(path) != after.get(path)}
@@ -96,7 +97,7 @@ def _is_below(path: str, roots: list[str]) -> bool:
     return any(f"{path.removesuffix(MARK)}/".startswith(f"{root}/") for root in roots)
 
 
-def _texts_below(files: Files, roots: list[str]) -> Files:
+def _texts_below(files: Mapping[str, Any], roots: list[str]) -> Files:
     """Return the files below some paths, without tokens and certificates, which are signed when they are read."""
     return {path: text for path, text in files.items() if isinstance(text, str) and _is_below(path, roots)}
 
@@ -204,20 +205,20 @@ def catch_up(worker: PodWorker, container: Container, record: Record) -> None:
     log = [(at, line) for at, line in record["log"]]
     if process.script is not None and ("story" not in record or (len(log) > LONG and only_asks(process.script))):
         # There is nothing to replay, or the script is a load generator, whose loop has no state.
-        _start_again(container, record, log, now)
+        _start_again(worker, container, record, log)
         return
     wrong = _wrong_files(process, record["files"], now) if process.script is not None else {}
     is_same = _restore_log(worker, container, log, record.get("tailed"))
     if process.script is not None and (wrong or not is_same) and _is_over(process, now):
         pod = worker.pod.metadata
         LOG.warning("container %s of Pod %s/%s: %s", container.name, pod.namespace, pod.name, RESTARTED[8:])
-        _start_again(container, record, [*log, (now, RESTARTED)], now)
-    elif wrong:
+        _start_again(worker, container, record, [*log, (now, RESTARTED)])
+    elif process.script is not None and (wrong := wrong | _written_by_other_pods(worker, container, record["files"])):
         process.outside.extend((now - process.started + 1, path, text) for path, text in wrong.items())
         process.forget(now)
 
 
-def _wrong_files(process: Process, saved: dict[str, str | None], now: int) -> dict[str, str | None]:
+def _wrong_files(process: Process, saved: Changes, now: int) -> Changes:
     """Return the saved content of every file that the second run has got wrong.
 
     A file may be ahead of its record: a killed server leaves records that are a few seconds older than its clock.
@@ -233,6 +234,21 @@ def _wrong_files(process: Process, saved: dict[str, str | None], now: int) -> di
             if path in wrong and text == wrong[path]:
                 del wrong[path]
     return wrong
+
+
+def _written_by_other_pods(worker: PodWorker, container: Container, saved: Changes) -> Changes:
+    """Return the files of shared volumes that other Pods had written and that had not reached this container yet.
+
+    Without them the container would take its older view of the volume for a change of its own, and write it back.
+    """
+    mounts = [each for each in container.spec.volumeMounts or () if each.name in worker.sandbox.mounts.places]
+    roots = [each.mountPath.rstrip("/") for each in mounts]
+    others = [root for root in _roots(worker, container, True) + _roots(worker, container, False) if root not in roots]
+    inner = [other for other in others if _is_below(other, roots)]
+    disk = mounted(container.spec, worker.sandbox.volumes)
+    seen = {**container.process.image_files(), **saved}
+    paths = [*_texts_below(disk, roots), *(path for path in _texts_below(seen, roots) if path[:-1] not in roots)]
+    return {path: disk.get(path) for path in paths if disk.get(path) != seen.get(path) and not _is_below(path, inner)}
 
 
 def _is_alike(path: str, one: str | None, other: str | None) -> bool:
@@ -266,10 +282,10 @@ def _is_over(process: Process, now: int) -> bool:
     return process.is_lost(story, now) or (story.exit_at is not None and process.started + story.exit_at <= now)
 
 
-def _start_again(container: Container, record: Record, log: Lines, now: int) -> None:
+def _start_again(worker: PodWorker, container: Container, record: Record, log: Lines) -> None:
     """Start a script from its first line, with the saved files and after the saved log."""
-    process = container.process
-    files = {**process.files, **record.get("files", {})}
+    process, now, saved = container.process, worker.clock.now, record.get("files", {})
+    files = {**process.files, **saved, **_written_by_other_pods(worker, container, saved)}
     process.files = {path: text for path, text in files.items() if text is not None}
     process.started, process.wall = now, process.clock.unix_us
     process.answers, process.outside, process.said, process.term_at = [], [], [], None

@@ -50,6 +50,7 @@ def cut(records: Iterable[Record], until: int) -> Iterator[Record]:
             before = {"pods": [], "powered": True, "runtime": True, "network": {}}
             before |= {"stopped": [], "runtimeMissed": False, "rebooting": False, "booted": min(until, 0)}
             growing = {path: _lines(lines, until) for path, lines in record.get("growing", {}).items()}
+            record.pop("kubelet", None)  # it starts again, from the files of its node
             yield record | before | {"log": _lines(record["log"], until), "growing": growing}
         else:
             yield record

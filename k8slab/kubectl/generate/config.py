@@ -83,7 +83,8 @@ def _configmap(inv: Any) -> Object:
     name = one_name(inv)
     data = _data(inv, "ConfigMap", name)
     first = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": meta(name, inv)}
-    return {**first, **({"data": data} if data else {})}
+    binary = {key: _encoded(data.pop(key)) for key, value in list(data.items()) if re.search("[\udc80-\udcff]", value)}
+    return {**first, **({"data": data} if data else {}), **({"binaryData": binary} if binary else {})}
 
 
 def _secret(inv: Any) -> Object:
@@ -95,7 +96,7 @@ def _secret(inv: Any) -> Object:
 
 
 def _encoded(value: str) -> str:
-    return base64.b64encode(value.encode()).decode()
+    return base64.b64encode(value.encode(errors="surrogateescape")).decode()
 
 
 def _docker(inv: Any) -> Object:

@@ -9,6 +9,7 @@ from k8slab.api import core_v1 as core
 from k8slab.containers.process import Ending, Process
 from k8slab.kubelet.processes.request_counts import Demand
 from k8slab.runtime.identity import ROOT, Identity
+from k8slab.runtime.numbers_text import valid_utf8
 
 WAITING, RUNNING, EXITED = "waiting", "running", "exited"
 INIT, SIDECAR, APP, EPHEMERAL = "init", "sidecar", "app", "ephemeral"
@@ -143,7 +144,7 @@ class Container:
         self.finished_at = now
         self.exit_code = code
         self.exit_reason = reason
-        self.exit_message = message
+        self.exit_message = valid_utf8(message)
         self.ending = None
         self.ready = False
         self.started = False
@@ -168,7 +169,8 @@ class Container:
             state = core.ContainerState(running=core.ContainerStateRunning(startedAt=times(self.started_at)))
         elif self.trouble is not None or self.state == WAITING:
             reason, message = self.trouble or (waiting_reason, "")
-            state = core.ContainerState(waiting=core.ContainerStateWaiting(reason=reason, message=message or None))
+            waiting = core.ContainerStateWaiting(reason=reason, message=valid_utf8(message) or None)
+            state = core.ContainerState(waiting=waiting)
             last = self.terminated(times) if self.state == EXITED else last
         else:
             state = core.ContainerState(terminated=self.terminated(times))

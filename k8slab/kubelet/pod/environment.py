@@ -40,13 +40,17 @@ class Lookup:
                 self._found[key] = None
         return self._found[key]
 
-    def data(self, resource: str, name: str) -> dict[str, str] | None:
-        """The keys of a ConfigMap or (decoded) of a Secret; None where it does not exist."""
+    def data(self, resource: str, name: str, as_files: bool = False) -> dict[str, str] | None:
+        """The keys of a ConfigMap or (decoded) of a Secret; None where it does not exist.
+
+        Only volumes (`as_files`) get a ConfigMap's `binaryData`.
+        """
         found = self.get(resource, name)
         if found is None:
             return None
         if resource == "configmaps":
-            return dict(found.data or {})
+            binary = (found.binaryData or {}) if as_files else {}
+            return {**(found.data or {}), **{key: _decoded(value) for key, value in binary.items()}}
         return {key: _decoded(value) for key, value in (found.data or {}).items()}
 
 
@@ -201,6 +205,6 @@ def resource_value(pod: core.Pod, container: core.Container, reference: Any, fac
 
 def _decoded(value: str) -> str:
     try:
-        return base64.b64decode(value).decode("utf-8", "replace")
+        return base64.b64decode(value).decode("utf-8", "surrogateescape")
     except (binascii.Error, ValueError):
         return value

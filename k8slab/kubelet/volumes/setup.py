@@ -103,7 +103,7 @@ def _group(pod: core.Pod) -> int:
 
 
 def _keys(volume: str, resource: str, kind: str, name: str, items: Any, optional: bool | None, lookup: Lookup) -> Files:
-    data = lookup.data(resource, name)
+    data = lookup.data(resource, name, as_files=True)
     if data is None:
         if optional:
             return {}
