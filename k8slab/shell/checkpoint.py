@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from k8slab.runtime.outcome import Outcome
+from k8slab.runtime.outcome import MAX_STEPS, Outcome
 from k8slab.shell.syntax import Node
 
 if TYPE_CHECKING:
@@ -19,6 +19,7 @@ ASKING = frozenset(
     "telnet wget wrk".split()
 )
 """Commands that ask others."""
+LAST_STEPS = 5_000
 _TABLES = ("vars", "kinds", "exported", "readonly", "functions", "options", "traps", "partial")
 _VALUES = (
     *("pid", "cwd", "arguments", "dialect", "name", "scripted", "status", "now", "steps", "line"),
@@ -70,7 +71,9 @@ def main_loops(node: Node) -> dict[int, tuple[Node, ...]]:
 
 def checkpoint(shell: Shell, rest: Node) -> Checkpoint | None:
     """The state of a shell; None where it is known already what comes, or where something runs in the background."""
-    if shell.answered < len(shell.answers) or shell.jobs or any(map(callable, shell.outputs.values())):
+    # A replay of known answers needs a checkpoint only when it is about to run out of steps.
+    is_known = shell.answered < len(shell.answers) and shell.steps < max(MAX_STEPS, shell.max_steps - LAST_STEPS)
+    if is_known or shell.jobs or any(map(callable, shell.outputs.values())):
         return None
     state = {name: getattr(shell, name).copy() for name in _TABLES}
     state |= {name: getattr(shell, name) for name in _VALUES}

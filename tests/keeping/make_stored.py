@@ -210,7 +210,7 @@ def damaged(folder: Path) -> None:
         lab.run("30s")
         keeper = keep_lab(lab.cluster, path)
         lab.kubectl("exec box -- sh -c 'echo a | gzip > /tmp/a.gz'", echo=False)
-        # A server takes the files of containers only with some of its commits. Those failed, and were answered with 500.
+        # A server takes the files of containers only with some of its commits. Those failed with a 500.
         for with_files, command in (
             (True, "create configmap unanswered"),
             (False, "delete configmap unanswered"),

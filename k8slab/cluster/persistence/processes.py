@@ -72,7 +72,8 @@ def dump_process(worker: PodWorker, container: Container) -> Record:
     story = {
         "volumes": [f"{root}/" for root in roots],
         "files": _texts_below(process.files, roots),
-        "answers": _stored(process.answers),
+        "answers": [] if _is_load(process) else _stored(process.answers),
+        "load": _is_load(process),
         "outside": sorted([*_writes_of_ended(worker, container), *process.outside], key=itemgetter(0)),
         "arrivals": process.arrivals,
         "terminated": process.term_at,
@@ -108,6 +109,11 @@ def _is_json(value: Any) -> bool:
         return bool(json.loads(json.dumps(value)) == value)
     except (TypeError, ValueError):
         return False
+
+
+def _is_load(process: Process) -> bool:
+    """Check whether a script is a load generator: a loop without state whose requests are sent only on demand."""
+    return process.samples is not None and only_asks(process.script)
 
 
 def _stored(answer: Any) -> Any:
@@ -203,10 +209,13 @@ def catch_up(worker: PodWorker, container: Container, record: Record) -> None:
     if container.state != RUNNING:
         return
     log = [(at, line) for at, line in record["log"]]
-    if process.script is not None and ("story" not in record or (len(log) > LONG and only_asks(process.script))):
-        # There is nothing to replay, or the script is a load generator, whose loop has no state.
-        _start_again(worker, container, record, log)
-        return
+    if process.script is not None:
+        story = record.get("story")
+        # Starting again is much faster for a load generator, and makes no difference.
+        if story is None or story.get("load", len(log) > LONG and only_asks(process.script)):
+            _start_again(worker, container, record, log)
+            return
+        _replay(process, now)
     wrong = _wrong_files(process, record["files"], now) if process.script is not None else {}
     is_same = _restore_log(worker, container, log, record.get("tailed"))
     if process.script is not None and (wrong or not is_same) and _is_over(process, now):
@@ -215,6 +224,16 @@ def catch_up(worker: PodWorker, container: Container, record: Record) -> None:
         _start_again(worker, container, record, [*log, (now, RESTARTED)])
     elif process.script is not None and (wrong := wrong | _written_by_other_pods(worker, container, record["files"])):
         process.outside.extend((now - process.started + 1, path, text) for path, text in wrong.items())
+        process.forget(now)
+
+
+def _replay(process: Process, now: int) -> None:
+    """Run a script up to now. A loop that has run for long needs several runs, each from the last one's checkpoint."""
+    reached = -1
+    while (story := process.story(now)).spent and not process.is_lost(story, now):
+        if story.again_at is None or not reached < story.again_at <= now - process.started:
+            break
+        reached = story.again_at
         process.forget(now)
 
 
