@@ -148,6 +148,16 @@ def test_a_script_that_cannot_continue_says_so(lab, caplog):
     assert "container c of Pod default/p: this script could not continue" in caplog.text
 
 
+def test_a_replay_that_writes_other_files_gives_way_to_the_saved_state(lab, tmp_path, monkeypatch):
+    add_pod(lab, "sleep infinity")
+    lab.run("10s")
+    # A write that is not in the journal stands for a program that the next release simulates differently.
+    lab.cluster.kubelets["worker-1"].files["/root/note"] = "mine\n"
+    lab.save(tmp_path / "lab")
+    monkeypatch.setattr(savedlab, "version", lambda: "99.0.0")
+    assert Lab.load(tmp_path / "lab").node("worker-1").sh("cat /root/note", echo=False).stdout == "mine\n"
+
+
 def test_pods_that_share_a_directory_keep_each_others_files(lab):
     for name in "pq":
         add_pod(lab, COUNTER.replace("/data/n", f"/data/{name}"), {"hostPath": {"path": "/srv"}}, name)

@@ -52,7 +52,7 @@ class User:
         self.control_planes = self.random.choice((1, 1, 3))
         self.lab = Lab(workers=2, control_planes=self.control_planes)
         self.nodes = list(self.lab.cluster.kubelets)
-        self.pods, self.steps = {}, []
+        self.pods, self.steps, self.load = {}, [], None
         self.kubectl("create configmap config --from-literal=mode=first")
         self.kubectl("create deployment web --image=nginx:1.29 --replicas=2")
         self.kubectl("expose deployment web --port=80")
@@ -158,7 +158,9 @@ class User:
 
     def traffic(self):
         self.steps.append("traffic")
-        self.lab.traffic("svc/web", rps=self.random.choice((1, 50)))
+        if self.load is not None:
+            self.load.stop()
+        self.load = self.lab.traffic("svc/web", rps=self.random.choice((1, 50)))
 
 
 def containers(lab):
@@ -184,6 +186,7 @@ def contents(lab):
         worker.sandbox.mounts.catch_up()  # `kubectl exec` does the same before it reads a volume
     found = {kv.key: (kv.mod_revision, kv.value) for kv in cluster.store.range("/")}
     found["faults"] = (faults.failed_nodes, faults.crashed, faults.paused, cluster.cni.links.dump())
+    found["traffic"] = [(load.began, load.rate) for load in cluster.senders.running]
     found["cut off"] = sorted(cluster.uplinks.broken)
     for node, kubelet in cluster.kubelets.items():
         found |= {(node, path): text for path, text in kubelet.files.everything().items()}
@@ -234,7 +237,10 @@ def test_a_saved_lab_opens_whole_and_goes_on(seed, tmp_path, monkeypatch, caplog
     # A container that runs on in the original does so in the opened lab, with the same files.
     before = {key: container.id for key, (_, container) in containers(lab).items()}
     for each in (lab, opened):
-        each.run("100s")
+        each.run("5s")
+        for load in each.cluster.senders.running:
+            each.cluster.senders.stop(load)  # it would take most of the test's time
+        each.run("95s")
     after = containers(opened)
     for key, (_, container) in containers(lab).items():
         if container.state == "running" and container.id == before.get(key) and key[1] in user.pods:

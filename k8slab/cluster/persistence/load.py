@@ -18,7 +18,7 @@ from k8slab.cluster.extensions.components import Library
 from k8slab.cluster.persistence.encoding import encode_record
 from k8slab.cluster.persistence.formats import FormatError
 from k8slab.cluster.persistence.history_restore import History
-from k8slab.cluster.persistence.machine_restore import go_on, rebuild, rebuild_container
+from k8slab.cluster.persistence.machine_restore import go_on, rebuild, rebuild_containers
 from k8slab.cluster.persistence.machines import logs_of
 from k8slab.cluster.persistence.packing import pack, unpack
 from k8slab.cluster.persistence.processes import catch_up
@@ -130,8 +130,7 @@ class Past:
         for record in self._of("apiserver"):
             cluster.control_plane.resume(record)
         containers = [each for node in self._of("machine") for each in rebuild(cluster.kubelets[node["name"]], node)]
-        for container in containers:
-            rebuild_container(*container)
+        rebuild_containers(containers)
         for record in self._of("etcd"):
             cluster.etcd.resume(record)
             cluster.lessor.resume(record)

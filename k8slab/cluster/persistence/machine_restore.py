@@ -12,10 +12,11 @@ from k8slab.cluster.persistence.history_restore import decoded
 from k8slab.cluster.persistence.processes import ended_process, rewind, volumes_at_start
 from k8slab.cluster.persistence.statuses import record_of
 from k8slab.containers.images import Image, PullError
+from k8slab.containers.process import Process
 from k8slab.errors import K8sLabError
 from k8slab.kubelet import Kubelet
 from k8slab.kubelet.config.configuration import ConfigurationError
-from k8slab.kubelet.pod.container import EXITED, RUNNING, Container
+from k8slab.kubelet.pod.container import EXITED, RUNNING, WAITING, Container
 from k8slab.kubelet.pod.environment import ConfigError, Lookup
 from k8slab.kubelet.pod.stages import ACTIVE, TERMINATED, TERMINATING
 from k8slab.kubelet.pod.starting import StartError, runs_as
@@ -168,8 +169,24 @@ def _volume(worker: PodWorker, volume: core.Volume, lookup: Lookup, saved: Files
     return files if saved is None else {path: one for path, one in files.items() if not isinstance(one, str)} | saved
 
 
-def rebuild_container(worker: PodWorker, container: Container, record: Record) -> None:
-    """Rebuild a container. All Pods must have mounted their volumes before, since mounting runs the others' scripts."""
+def rebuild_containers(rebuilt: Rebuilt) -> None:
+    """Rebuild the containers of all nodes.
+
+    Mounting a volume and creating a process both look at the scripts of other containers. So this comes after all
+    mounts, and no container is marked as running before all processes exist.
+    """
+    processes = [_container(*each) for each in rebuilt]
+    for (worker, container, record), process in zip(rebuilt, processes, strict=True):
+        if process is not None:
+            container.state, container.process = RUNNING, process
+            worker.kubelet.world.began(container)
+            rewind(container, record)
+            if record.get("reloaded"):
+                worker.later(0, _reload, worker, container)  # once the Pods are there whose names it looks up
+
+
+def _container(worker: PodWorker, container: Container, record: Record) -> Process | None:
+    """Restore the fields of a container, and return a new process for it if it was running."""
     now = worker.clock.now
     container.state, container.starts, container.id = record["state"], record["starts"], record["id"]
     container.image_name, container.image_id = record["image"], record["imageID"]
@@ -194,11 +211,13 @@ def rebuild_container(worker: PodWorker, container: Container, record: Record) -
     if container.state == EXITED:
         container.process = ended_process(_lines(record["log"]))
         container.history = (container.process, container.finished_at)
-    elif container.state == RUNNING:
-        _run_on(worker, container, record)
+    if container.state != RUNNING:
+        return None
+    container.state = WAITING
+    return _process(worker, container, record)
 
 
-def _run_on(worker: PodWorker, container: Container, record: Record) -> None:
+def _process(worker: PodWorker, container: Container, record: Record) -> Process | None:
     """Create the process of a running container, as of the container's start."""
     kubelet, now = worker.kubelet, worker.clock.now
     name = container.spec.image
@@ -211,14 +230,10 @@ def _run_on(worker: PodWorker, container: Container, record: Record) -> None:
     try:
         env = record["env"] if "env" in record else kubelet.launcher.environment(worker, container.spec)
         with volumes_at_start(worker, container, record):
-            container.process = kubelet.launcher.process(worker, container, image, env)
+            return kubelet.launcher.process(worker, container, image, env)
     except (StartError, ConfigError) as error:
         container.finish(now, 128, "StartError", str(error))
-        return
-    kubelet.world.began(container)
-    rewind(container, record)
-    if record.get("reloaded"):
-        worker.later(0, _reload, worker, container)  # once the Pods are there whose names it looks up
+        return None
 
 
 def _reload(worker: PodWorker, container: Container) -> None:

@@ -13,6 +13,7 @@ from k8slab.kubelet.host.services import INACTIVE
 from k8slab.kubelet.prober.access_log import probe_lines
 from k8slab.kubelet.server.logs import followed
 from k8slab.kubelet.volumes.backing_store import ROOT
+from k8slab.runtime.filesystem import MARK
 
 Record = dict[str, Any]
 Files = dict[str, str]
@@ -63,6 +64,26 @@ def _services(kubelet: Kubelet) -> Record:
 def logs_of(records: Iterable[Record]) -> dict[str, Any]:
     """The audit logs of machines in the records of a cluster, by machine and path."""
     return {each["name"]: each.get("growing", {}) for each in records if each["kind"] == "machine"}
+
+
+def files_of(records: Iterable[Record]) -> dict[tuple[str, ...], Any]:
+    """Return the content of every file that was written in a cluster, by place and path, without file attributes."""
+    places: dict[tuple[str, ...], Record] = {}
+    for record in records:
+        if record["kind"] == "disk" and record["name"] != ROOT:
+            places[record["machine"], record["name"]] = record["files"]
+        elif record["kind"] == "machine":
+            places[(record["name"],)] = record.get("files", {})
+            for pod in record["pods"]:
+                places |= {(pod["uid"], "volume", name): files for name, files in pod["volumes"].items()}
+                for each in pod["containers"]:
+                    # Release 0.2.0 did not list the files that a kubelet refreshed from a ConfigMap or Secret.
+                    refreshed = tuple(f"{root}/" for root in each.get("refreshed", ()))
+                    own = {path: text for _, path, text in each.get("written", ()) if not path.startswith(refreshed)}
+                    places[pod["uid"], "container", each["name"]] = each.get("files", own)
+    return {
+        (*place, path): text for place, files in places.items() for path, text in files.items() if path[-1:] != MARK
+    }
 
 
 def dump_disks(cluster: Any) -> Iterator[Record]:

@@ -297,8 +297,8 @@ def _restore_log(worker: PodWorker, container: Container, log: Lines, tail: list
 
 def _is_over(process: Process, now: int) -> bool:
     """Check whether a script has exited by now, or has used up its steps."""
-    story = process.story(now)
-    return process.is_lost(story, now) or (story.exit_at is not None and process.started + story.exit_at <= now)
+    ending, _ = process.ending()
+    return process.is_lost(process.story(now), now) or (ending is not None and ending.at <= now)
 
 
 def _start_again(worker: PodWorker, container: Container, record: Record, log: Lines) -> None:

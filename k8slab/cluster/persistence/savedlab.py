@@ -19,12 +19,12 @@ from k8slab.cluster.build import version
 from k8slab.cluster.cluster import Cluster, replay
 from k8slab.cluster.controlplane import audit_log
 from k8slab.cluster.extensions.components import Library
-from k8slab.cluster.persistence.dump import dump
+from k8slab.cluster.persistence.dump import dump, surroundings
 from k8slab.cluster.persistence.encoding import encode_record
 from k8slab.cluster.persistence.formats import SIMULATION, FormatError, header, read_header
 from k8slab.cluster.persistence.frozen import format1
 from k8slab.cluster.persistence.load import load, load_packed
-from k8slab.cluster.persistence.machines import logs_of
+from k8slab.cluster.persistence.machines import files_of, logs_of
 from k8slab.cluster.persistence.packing import pack, unpack
 from k8slab.errors import K8sLabError
 from k8slab.sim.journal import Journal, JournalError
@@ -93,7 +93,9 @@ def _current(found: dict[str, Any], body: str, library: Library, name: str) -> C
     state = json.loads(lines[-1])
     if found["simulation"] == SIMULATION:
         cluster = _repeated("\n".join(lines[:-1]), library, state["digest"])
-        if cluster is not None:
+        # Another release may reach the same objects although its programs write other files.
+        is_own = found.get("version") == version() or not state["records"]
+        if cluster is not None and (is_own or _has_same_files(cluster, state["records"])):
             if state["records"] and _has_logs(cluster):
                 audit_log.resume(cluster, logs_of(unpack(state["records"])))
             return cluster
@@ -108,6 +110,12 @@ def _repeated(journal: str, library: Library, wanted: str) -> Cluster | None:
     except K8sLabError:
         return None  # where the reason is missing code, opening the state says so
     return cluster if digest(cluster) == wanted else None
+
+
+def _has_same_files(cluster: Cluster, packed: str) -> bool:
+    """Check whether the nodes, volumes and containers of a replayed cluster have the files of the saved state."""
+    replayed = (json.loads(encode_record(record)) for record in surroundings(cluster))
+    return files_of(replayed) == files_of(unpack(packed))
 
 
 def _has_logs(cluster: Cluster) -> bool:
