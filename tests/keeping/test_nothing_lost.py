@@ -117,6 +117,19 @@ def test_a_script_keeps_the_configuration_that_it_started_with(lab):
     assert output(opened, "logs p") == "old new\n"
 
 
+def test_a_script_gets_the_answers_again_that_it_has_had(lab):
+    lab.kubectl("run cache --image=redis:7 --port=6379 --expose", echo=False)
+    lab.run("20s")
+    turn = "getent hosts cache; grep Uid /proc/1/status; redis-cli -h cache incr n"
+    add_pod(lab, f"while true; do {{ {turn}; }} >> /data/out; sleep 10; done", image="redis:7")
+    lab.run("35s")
+    opened = from_state(lab)
+    for each in (lab, opened):
+        each.run("30s")
+    assert sh(opened, "p", "cat /data/out") == sh(lab, "p", "cat /data/out")
+    assert sh(opened, "p", "grep -x '[0-9]*' /data/out") == numbers(7)
+
+
 def test_a_script_continues_from_records_that_are_older_than_the_clock(lab, tmp_path):
     """A killed server leaves such records."""
     add_pod(lab, COUNTER, {"hostPath": {"path": "/srv"}})
@@ -165,6 +178,22 @@ def test_pods_that_share_a_directory_keep_each_others_files(lab):
     opened = from_state(lab)
     opened.run("30s")
     assert sh(opened, "p", "cat /data/p /data/q") == sh(opened, "q", "cat /data/p /data/q") == 2 * numbers(6)
+
+
+def test_a_container_that_restarts_beside_a_sidecar_keeps_appending(lab):
+    mounts = [{"name": "data", "mountPath": "/data"}]
+    scripts = {"c": "echo run >> /data/runs; sleep 20; exit 1", "sidecar": "sleep 3600"}
+    containers = [
+        {"name": name, "image": "busybox:1.37", "command": ["sh", "-c", script], "volumeMounts": mounts}
+        for name, script in scripts.items()
+    ]
+    spec = {"containers": containers, "volumes": [{"name": "data", "emptyDir": {}}]}
+    lab.apply({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "p"}, "spec": spec}, echo=False)
+    lab.run("35s")
+    opened = from_state(lab)
+    opened.run("4m")
+    restarts = opened.get("pod/p").status.containerStatuses[0].restartCount
+    assert restarts > 3 and sh(opened, "p -c sidecar", "cat /data/runs") == "run\n" * (restarts + 1)
 
 
 def test_a_server_keeps_its_log_over_several_restores(lab):

@@ -182,7 +182,8 @@ def files(lab, container):
 def contents(lab):
     """Return all that a user can find in a lab: objects, faults, and the files and logs of nodes and containers."""
     cluster, faults = lab.cluster, lab.cluster.faults
-    for worker, _ in containers(lab).values():
+    for worker, container in containers(lab).values():
+        container.log(cluster.clock.now)  # a script that is being stopped sends its requests only when it is looked at
         worker.sandbox.mounts.catch_up()  # `kubectl exec` does the same before it reads a volume
     found = {kv.key: (kv.mod_revision, kv.value) for kv in cluster.store.range("/")}
     found["faults"] = (faults.failed_nodes, faults.crashed, faults.paused, cluster.cni.links.dump())

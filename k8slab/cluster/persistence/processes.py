@@ -29,6 +29,7 @@ from k8slab.runtime.console import Arrival
 from k8slab.runtime.crash import Unanswered
 from k8slab.runtime.exchange import Answer
 from k8slab.runtime.filesystem import MARK, Attributes
+from k8slab.runtime.identity import Identity
 from k8slab.runtime.program import Program
 from k8slab.runtime.resolver import Lookup
 from k8slab.runtime.titles import Task
@@ -44,8 +45,8 @@ LONG = 5_000
 RESTARTED = "k8slab: this script could not continue from the saved state, so it starts again."
 #: The key of a stored answer that stands for an exception.
 _UNANSWERED = "k8slab/unanswered"
-#: The answers that programs read by attribute. JSON holds them as arrays and objects.
-_ANSWER_TYPES: tuple[Any, ...] = (Answer, Lookup, list[Listener], dict[int, Task])
+#: The most items in an answer that is a plain tuple. An `Answer` and a `Lookup` are stored with more.
+LONGEST_TUPLE = 4
 
 
 # -- saving -----------------------------------------------------------------------------------------------------------
@@ -190,17 +191,20 @@ def rewind(container: Container, record: Record) -> None:
 
 
 def _typed(answer: Any) -> Any:
-    """Return a stored answer with the type that it had, which its shape tells."""
+    """Convert a stored answer back to its type, which is recognized by its shape in JSON."""
     if not answer or not isinstance(answer, (list, dict)):
         return answer
     if isinstance(answer, dict) and _UNANSWERED in answer:
         return Unanswered(answer[_UNANSWERED])
-    for kind in _ANSWER_TYPES:
-        # A NamedTuple was written with all of its fields, and a shorter array is a plain tuple.
-        if not hasattr(kind, "_fields") or len(answer) > 4:
-            with contextlib.suppress(msgspec.ValidationError):
-                return msgspec.convert(answer, kind, str_keys=True)
-    return [_typed(each) for each in answer] if isinstance(answer, list) else answer
+    if isinstance(answer, dict):
+        with contextlib.suppress(msgspec.ValidationError):
+            tasks = msgspec.convert(answer, dict[int, Task], str_keys=True).items()
+            return {pid: one._replace(identity=msgspec.convert(one.identity, Identity | None)) for pid, one in tasks}
+        return answer
+    for kind in (Answer, Lookup, list[Listener]) if len(answer) > LONGEST_TUPLE else (list[Listener],):
+        with contextlib.suppress(msgspec.ValidationError):
+            return msgspec.convert(answer, kind)
+    return [_typed(each) for each in answer]
 
 
 def catch_up(worker: PodWorker, container: Container, record: Record) -> None:
@@ -266,7 +270,10 @@ def _written_by_other_pods(worker: PodWorker, container: Container, saved: Chang
     inner = [other for other in others if _is_below(other, roots)]
     disk = mounted(container.spec, worker.sandbox.volumes)
     seen = {**container.process.image_files(), **saved}
-    paths = [*_texts_below(disk, roots), *(path for path in _texts_below(seen, roots) if path[:-1] not in roots)]
+    paths = [
+        *_texts_below(disk, roots),
+        *(path for path in _texts_below(seen, roots) if path.rstrip(f"/{MARK}") not in roots),
+    ]
     return {path: disk.get(path) for path in paths if disk.get(path) != seen.get(path) and not _is_below(path, inner)}
 
 

@@ -91,7 +91,7 @@ class Sharing:
             ended = writer.history is not None and writer.history[0] is run and writer.history[1] <= since
             runs = writer.process is run and writer.state == RUNNING
             if writer is not reader and not ended and not (only_ended and runs):
-                known = self.known.get((writer.name, run.started), [])
+                known = _not_in_volumes(self.known.get((writer.name, run.started), []), run, since)
                 found.extend(seen_through(writer.spec, reader.spec, known))
         found.sort(key=_time)
         return found
@@ -137,6 +137,18 @@ class Sharing:
                 self.known[key] = writes
                 changed = True
         return changed
+
+
+def _not_in_volumes(writes: list[Write], run: Process, since: int) -> list[Write]:
+    """Drop the writes before a reader's start to each file that was last written from outside the script.
+
+    Such a write went into the volume at once, so the reader has started with that version or with a newer one.
+    """
+    outside = {(run.started + at, path) for at, path, _ in run.outside}
+    if not outside:
+        return writes
+    last = {path: at for at, path, _ in writes if at <= since}
+    return [write for write in writes if write[0] > since or (last[write[1]], write[1]) not in outside]
 
 
 def _is_shared(container: Container, path: str) -> bool:
