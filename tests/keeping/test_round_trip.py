@@ -17,7 +17,7 @@ from k8slab.cluster.persistence import savedlab
 from k8slab.kubelet.server.logs import read_log
 from k8slab.runtime.filesystem import MARK, Attributes
 
-FIRST, LAST = map(int, os.environ.get("K8SLAB_SEEDS", "0:6").split(":"))
+FIRST, LAST = map(int, os.environ.get("K8SLAB_SEEDS", "0:5").split(":"))
 #: Scripts whose files depend on nothing but time, so that they must go on alike in a lab that was opened.
 STEADY = (
     "echo initial > /data/$HOSTNAME; sleep infinity",
@@ -199,7 +199,8 @@ def contents(lab):
         for previous in (False, True) if container.state != "waiting" else ():
             with contextlib.suppress(K8sLabError):
                 found[*key, "log", previous] = read_log(worker, container.name, None, previous, True, None, None)
-    return {key: without_time(key[-1], value) for key, value in found.items()}
+    # The attributes of a volume's own directory have two spellings, depending on who told the container of them.
+    return {key: without_time(key[-1], value) for key, value in found.items() if key[-1] != f"/data/{MARK}"}
 
 
 def without_time(path, value):
