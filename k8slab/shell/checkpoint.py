@@ -9,7 +9,7 @@ from __future__ import annotations
 from functools import cache
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from k8slab.runtime.outcome import Outcome
+from k8slab.runtime.outcome import MAX_STEPS, Outcome
 from k8slab.runtime.registry import plugins
 from k8slab.shell.syntax import Node
 
@@ -18,6 +18,7 @@ if TYPE_CHECKING:
 
 ASKING = frozenset("ab curl dig getent hey host iperf3 kubectl nc ncat nslookup telnet wget wrk".split())
 """Network commands that send requests; plug-ins add their own clients."""
+LAST_STEPS = 5_000
 _TABLES = ("vars", "kinds", "exported", "readonly", "functions", "options", "traps", "partial")
 _VALUES = (
     *("pid", "cwd", "arguments", "dialect", "name", "scripted", "status", "now", "steps", "line"),
@@ -75,7 +76,9 @@ def main_loops(node: Node) -> dict[int, tuple[Node, ...]]:
 
 def checkpoint(shell: Shell, rest: Node) -> Checkpoint | None:
     """The state of a shell; None where it is known already what comes, or where something runs in the background."""
-    if shell.answered < len(shell.answers) or shell.jobs or any(map(callable, shell.outputs.values())):
+    # A replay of known answers needs a checkpoint only when it is about to run out of steps.
+    is_known = shell.answered < len(shell.answers) and shell.steps < max(MAX_STEPS, shell.max_steps - LAST_STEPS)
+    if is_known or shell.jobs or any(map(callable, shell.outputs.values())):
         return None
     state = {name: getattr(shell, name).copy() for name in _TABLES}
     state |= {name: getattr(shell, name) for name in _VALUES}

@@ -15,16 +15,16 @@ from pathlib import Path
 from typing import Any
 
 from k8slab import textfile
-from k8slab.api.codec import encode_json
 from k8slab.cluster.build import version
 from k8slab.cluster.cluster import Cluster, replay
 from k8slab.cluster.controlplane import audit_log
 from k8slab.cluster.extensions.components import Library
-from k8slab.cluster.persistence.dump import dump
+from k8slab.cluster.persistence.dump import dump, surroundings
+from k8slab.cluster.persistence.encoding import encode_record
 from k8slab.cluster.persistence.formats import SIMULATION, FormatError, header, read_header
 from k8slab.cluster.persistence.frozen import format1
 from k8slab.cluster.persistence.load import load, load_packed
-from k8slab.cluster.persistence.machines import logs_of
+from k8slab.cluster.persistence.machines import files_of, logs_of
 from k8slab.cluster.persistence.packing import pack, unpack
 from k8slab.errors import K8sLabError
 from k8slab.sim.journal import Journal, JournalError
@@ -40,7 +40,7 @@ def write(cluster: Cluster, path: Path) -> None:
         # A lab that has just been opened from a state is that state, which its journal begins with.
         is_there = cluster.origin is not None and cluster.clock.now == cluster.origin[0] and not cluster.journal.entries
         is_there = is_there and not _has_logs(cluster)
-        records = "" if is_there else pack(map(encode_json, dump(cluster)))
+        records = "" if is_there else pack(map(encode_record, dump(cluster)))
         state = {"kind": STATE, "digest": digest(cluster), "records": records}
     body = "".join(f"{line}\n" for line in [*lines, json.dumps(state, separators=(",", ":"))])
     facts = {"version": version(), "lines": len(lines) + 1, "sha256": _checksum(body)}
@@ -93,7 +93,9 @@ def _current(found: dict[str, Any], body: str, library: Library, name: str) -> C
     state = json.loads(lines[-1])
     if found["simulation"] == SIMULATION:
         cluster = _repeated("\n".join(lines[:-1]), library, state["digest"])
-        if cluster is not None:
+        # Another release may reach the same objects although its programs write other files.
+        is_own = found.get("version") == version() or not state["records"]
+        if cluster is not None and (is_own or _has_same_files(cluster, state["records"])):
             if state["records"] and _has_logs(cluster):
                 audit_log.resume(cluster, logs_of(unpack(state["records"])))
             return cluster
@@ -110,6 +112,12 @@ def _repeated(journal: str, library: Library, wanted: str) -> Cluster | None:
     return cluster if digest(cluster) == wanted else None
 
 
+def _has_same_files(cluster: Cluster, packed: str) -> bool:
+    """Check whether the nodes, volumes and containers of a replayed cluster have the files of the saved state."""
+    replayed = (json.loads(encode_record(record)) for record in surroundings(cluster))
+    return files_of(replayed) == files_of(unpack(packed))
+
+
 def _has_logs(cluster: Cluster) -> bool:
     """Whether API servers write audit logs, which also have what no journal has: who read, and who was refused."""
     return any(kubelet.growing for kubelet in cluster.kubelets.values())
@@ -119,7 +127,7 @@ def digest(cluster: Cluster) -> str:
     """What tells whether two clusters stand at the same place: their time, revision and objects."""
     total = hashlib.sha256(f"{cluster.clock.now} {cluster.store.revision}".encode())
     for kv in cluster.store.range("/"):
-        total.update(f"{kv.key} {kv.mod_revision} ".encode() + encode_json(kv.value))
+        total.update(f"{kv.key} {kv.mod_revision} ".encode() + encode_record(kv.value))
     return total.hexdigest()
 
 

@@ -68,6 +68,11 @@ class Sharing:
             self._settle(until)
         return [write for write in self._seen_by(reader, process.started) if write[0] <= until]
 
+    def writes_of_ended(self, reader: Container, until: int) -> list[Write]:
+        """Return the part of `writes` that comes from processes that have exited."""
+        self._settle(until)
+        return [write for write in self._seen_by(reader, reader.process.started, True) if write[0] <= until]
+
     def joined(self, newcomer: Container) -> None:
         """A container starts: the scripts that share volumes with it may go on otherwise than was thought."""
         if newcomer.process.shared is None:
@@ -80,12 +85,13 @@ class Sharing:
                 run.forget()
                 self.worker.watch_end(container)
 
-    def _seen_by(self, reader: Container, since: int) -> list[Write]:
+    def _seen_by(self, reader: Container, since: int, only_ended: bool = False) -> list[Write]:
         found: list[Write] = []
         for writer, run in self._runs():
             ended = writer.history is not None and writer.history[0] is run and writer.history[1] <= since
-            if writer is not reader and not ended:
-                known = self.known.get((writer.name, run.started), [])
+            runs = writer.process is run and writer.state == RUNNING
+            if writer is not reader and not ended and not (only_ended and runs):
+                known = _not_in_volumes(self.known.get((writer.name, run.started), []), run, since)
                 found.extend(seen_through(writer.spec, reader.spec, known))
         found.sort(key=_time)
         return found
@@ -131,6 +137,18 @@ class Sharing:
                 self.known[key] = writes
                 changed = True
         return changed
+
+
+def _not_in_volumes(writes: list[Write], run: Process, since: int) -> list[Write]:
+    """Drop the writes before a reader's start to each file that was last written from outside the script.
+
+    Such a write went into the volume at once, so the reader has started with that version or with a newer one.
+    """
+    outside = {(run.started + at, path) for at, path, _ in run.outside}
+    if not outside:
+        return writes
+    last = {path: at for at, path, _ in writes if at <= since}
+    return [write for write in writes if write[0] > since or (last[write[1]], write[1]) not in outside]
 
 
 def _is_shared(container: Container, path: str) -> bool:
