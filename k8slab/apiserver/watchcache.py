@@ -116,7 +116,8 @@ class Watcher:
 
     def _converted(self, event: WatchEvent) -> WatchEvent:
         """The event in the version of the request; an error where its object cannot be converted."""
-        if self.convert is None:
+        # A bookmark is created in the version of the request, not in the storage version.
+        if self.convert is None or event.type == BOOKMARK:
             return event
         try:
             return WatchEvent(event.type, self.convert(event.object), event.revision)

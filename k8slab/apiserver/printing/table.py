@@ -129,7 +129,10 @@ def table_of(
     else:
         is_scale = request.subresource == "scale"
         columns = list(definitions(*SCALES if is_scale else (resource.group, resource.plural)))
-        rows = [_row(item, now, include, api_version, as_text) for item in items]
+        # The object of a bookmark has no name and no spec, which the printers need.
+        is_bookmark = request.verb == "watch" and len(items) == 1 and not items[0].metadata.name
+        blank = ["" if column["type"] == "string" else None for column in columns] if is_bookmark else None
+        rows = [_row(item, now, include, api_version, as_text, blank) for item in items]
         if resource.plural == "storageclasses" and isinstance(body, ListBody):
             cluster.mark_default(items, rows)
     return {
