@@ -21,6 +21,7 @@ from k8slab.errors import bad_request
 from k8slab.serve.fieldnumbers import TABLE
 from k8slab.serve.wireformat import Value, WireError, fields
 from k8slab.sim.clock import SECOND
+from k8slab.sim.nesting import is_deep
 from k8slab.sim.timestamps import rfc3339, rfc3339_micro
 
 MEDIA_TYPE = "application/vnd.kubernetes.protobuf"
@@ -152,7 +153,7 @@ def _value(content: Content, values: list[Value], depth: int) -> Any:
 def _map(content: Content, values: Iterable[Value], depth: int) -> dict[str, Any]:
     if content.element.kind == "any":
         # FieldsV1: JSON text in a message of its own.
-        return json.loads(_bytes(_grouped(_raw(list(values)[-1])), 1) or b"{}")
+        return _json(_bytes(_grouped(_raw(list(values)[-1])), 1) or b"{}")
     result = {}
     for entry in values:
         parts = _grouped(_raw(entry))
@@ -202,7 +203,14 @@ def _int_or_string(parts: dict[int, list[Value]]) -> int | str:
 
 def _any(parts: dict[int, list[Value]]) -> Any:
     text = _bytes(parts, 1)
-    return json.loads(text) if text else None
+    return _json(text) if text else None
+
+
+def _json(data: bytes) -> Any:
+    text = data.decode()
+    if is_deep(text):
+        raise WireError("exceeded max depth")
+    return json.loads(text)
 
 
 _SPECIAL = {

@@ -54,6 +54,8 @@ class Compounds(Tokens):
             if self.dialect != BASH:
                 raise ShellSyntaxError("syntax error: bad for loop variable")
             end = self._arithmetic_end(self.at + 2)
+            if end is None:
+                raise ShellSyntaxError("syntax error: bad for loop variable")
             parts = [*self.text[self.at + 2 : end].split(";"), "", ""][:3]
             self.at = end + 2
             self.take(";")

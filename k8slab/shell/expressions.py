@@ -6,7 +6,7 @@ import re
 from typing import Any
 
 from k8slab.shell.tokens import Tokens
-from k8slab.shell.words import BASH, ENDS, Node, Word
+from k8slab.shell.words import BASH, ENDS, Node, Word, nested
 
 _BINARY = frozenset(["=", "==", "!=", "=~", "<", ">", "-eq", "-ne", "-lt", "-le", "-gt", "-ge", "-nt", "-ot", "-ef"])
 
@@ -32,6 +32,7 @@ class Expressions(Tokens):
             self.blank(newlines=True)
         return node
 
+    @nested
     def condition(self) -> Node:
         """One test, a negated one, or an expression in brackets."""
         self.blank(newlines=True)

@@ -20,7 +20,7 @@ from typing import Any
 from k8slab.shell.compounds import Compounds
 from k8slab.shell.expressions import Expressions
 from k8slab.shell.tokens import CLOSING, RESERVED
-from k8slab.shell.words import ASH, BASH, DASH, Node, ShellSyntaxError, UnfinishedScript, Word
+from k8slab.shell.words import ASH, BASH, DASH, Node, ShellSyntaxError, UnfinishedScript, Word, nested
 
 __all__ = ["ASH", "BASH", "DASH", "RESERVED", "Node", "ShellSyntaxError", "UnfinishedScript", "Word", "parse", "script"]
 
@@ -136,17 +136,22 @@ class Parser(Compounds, Expressions):
             self.blank(newlines=True)
             node = (joint, node, self.pipeline())
 
+    @nested
+    def prefixed(self) -> Node:
+        """The pipeline after `!` or `time`."""
+        return self.pipeline()
+
     def pipeline(self) -> Node:
         if self.peek() == "!":
             self.at += 1
-            return ("not", self.pipeline())
+            return ("not", self.prefixed())
         if self.peek() == "time" and self.dialect == BASH:
             self.at += 4
             posix = self.peek() == "-p"
             self.at = self.text.index("-p", self.at) + 2 if posix else self.at
             self.blank()
             alone = self._ended() or self.text[self.at] in ";&|"
-            return ("time", ("seq", ()) if alone else self.pipeline(), posix)
+            return ("time", ("seq", ()) if alone else self.prefixed(), posix)
         nodes = [self.command()]
         while True:
             self.blank()
@@ -161,6 +166,7 @@ class Parser(Compounds, Expressions):
 
     # -- commands ---------------------------------------------------------------------------------------------------
 
+    @nested
     def command(self) -> Node:
         word = self.peek()
         compound = {

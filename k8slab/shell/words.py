@@ -13,8 +13,10 @@ A word is a tuple of pieces `(kind, value, quoted)`:
 
 from __future__ import annotations
 
+import functools
 import re
-from typing import Any
+from collections.abc import Callable
+from typing import Any, TypeVar
 
 from k8slab.runtime.globs import closing
 
@@ -24,6 +26,9 @@ Word = tuple[tuple[str, Any, bool], ...]
 ASH, DASH, BASH = "ash", "dash", "bash"
 """Which shell it is: busybox's, Debian's `sh`, or bash. They differ in what they understand and say."""
 ENDS = frozenset(";&|()<> \t\n")
+#: Levels of nested commands, expansions and conditions. The parser recurses, and Python's stack holds little more.
+MAX_DEPTH = 64
+_Read = TypeVar("_Read")
 _NAME = re.compile(r"[A-Za-z_]\w*")
 _PARAMETER = re.compile(r"[A-Za-z_]\w*|\d+|[?#@*!$-]")
 _OPERATOR = re.compile(r":?[-=+?]|%%?|##?|//?|:|\^\^?|,,?|@[A-Za-z]")
@@ -45,6 +50,22 @@ class UnfinishedScript(ShellSyntaxError):
     """The script ends too early: more lines could complete it."""
 
 
+def nested(read: Callable[..., _Read]) -> Callable[..., _Read]:
+    """Count a method of the parser as one level of nesting."""
+
+    @functools.wraps(read)
+    def counted(self: Words, *arguments: Any) -> _Read:
+        if self.depth >= MAX_DEPTH:
+            raise ShellSyntaxError(f"syntax error: nested too deeply (k8slab: at most {MAX_DEPTH} levels)")
+        self.depth += 1
+        try:
+            return read(self, *arguments)
+        finally:
+            self.depth -= 1
+
+    return counted
+
+
 class Words:
     """Reads words from a script, from `at` on.
 
@@ -64,6 +85,9 @@ class Words:
         self.skips: dict[int, int] = {}
         self.line_end = -1
         self.unended = False
+        self.depth = 0
+        # Where a `${` is known to be wrong. Without this, nested wrong ones take exponential time.
+        self._wrong: set[tuple[int, bool]] = set()
 
     def unclosed(self, at: int) -> ShellSyntaxError:
         """The error that nothing closes the quote at a place."""
@@ -174,6 +198,7 @@ class Words:
             raise self.unclosed(start - 1)
         return pieces
 
+    @nested
     def expansion(self, quoted: bool) -> tuple[str, Any, bool]:
         """What begins with a dollar sign or a backquote."""
         text = self.text
@@ -203,7 +228,9 @@ class Words:
 
     def inside(self, text: str) -> Words:
         """A reader of the same kind for a part of the script."""
-        return type(self)(text, self.dialect)
+        reader = type(self)(text, self.dialect)
+        reader.depth = self.depth
+        return reader
 
     def _backquoted(self) -> Node:
         end = self.at + 1
@@ -235,13 +262,14 @@ class Words:
 
     def _braced(self, quoted: bool) -> tuple[str, Any, str, tuple[Word, ...]]:
         """`${...}`, from after its bracket on."""
-        start = self.at
+        start, end = self.at, self.text.find("}", self.at)
         try:
-            return self._parameter(quoted)
+            if (start, quoted) not in self._wrong:
+                return self._parameter(quoted)
         except ShellSyntaxError as error:
-            end = self.text.find("}", start)
             if "bad substitution" not in str(error) or end < 0:
                 raise
+        self._wrong.add((start, quoted))
         self.at = end + 1  # shells find it wrong only when they come to it
         return self.text[start - 2 : self.at], None, "bad", ()
 

@@ -27,10 +27,15 @@ from k8slab.cluster.persistence.load import load, load_packed
 from k8slab.cluster.persistence.machines import logs_of
 from k8slab.cluster.persistence.packing import pack, unpack
 from k8slab.errors import K8sLabError
+from k8slab.sim.clock import HOUR
 from k8slab.sim.journal import Journal, JournalError
 
 LOG = logging.getLogger("k8slab.cluster")
 STATE = "state"
+#: What a missing field or a value of the wrong type raises. Records are not validated one by one.
+_MALFORMED = (LookupError, TypeError, ValueError, AttributeError, ArithmeticError, RecursionError)
+#: A journal that runs longer than this is not replayed, because that would not finish.
+MAX_YEARS = 100
 
 
 def write(cluster: Cluster, path: Path) -> None:
@@ -77,11 +82,16 @@ def read(path: Path, library: Library) -> Cluster:
     found = read_header(text, name)
     try:
         if found["format"] == 1:
+            if _is_endless(Journal.loads(text)):
+                raise FormatError(f"more than {MAX_YEARS} years of lab time pass in it")
             LOG.warning("%s was saved by an earlier release (format 1): it is opened as it was", name)
             return load(format1.records(text, library), library)
         return _current(found, text.partition("\n")[2], library, name)
     except FormatError as error:
         raise FormatError(f"{name} is damaged: {error}") from None
+    except _MALFORMED as error:
+        problem = f"a value is missing or invalid ({type(error).__name__}: {str(error)[:200]})"
+        raise FormatError(f"{name} is damaged: {problem}") from error
 
 
 def _current(found: dict[str, Any], body: str, library: Library, name: str) -> Cluster:
@@ -104,10 +114,17 @@ def _current(found: dict[str, Any], body: str, library: Library, name: str) -> C
 def _repeated(journal: str, library: Library, wanted: str) -> Cluster | None:
     """The cluster that lives through the journal again; None where that leads elsewhere by now."""
     try:
-        cluster = replay(Journal.loads(journal), library=library)
+        entries = Journal.loads(journal)
+        if _is_endless(entries):
+            return None
+        cluster = replay(entries, library=library)
     except K8sLabError:
         return None  # where the reason is missing code, opening the state says so
     return cluster if digest(cluster) == wanted else None
+
+
+def _is_endless(journal: Journal) -> bool:
+    return any(entry.kind == "advance" and entry.data["until"] > MAX_YEARS * 365 * 24 * HOUR for entry in journal)
 
 
 def _has_logs(cluster: Cluster) -> bool:
