@@ -172,21 +172,20 @@ class Exercise:
         namespace = shell.user_ns if shell else {}
         names = [name for name in self._names() if name != "journal"]
         try:
-            found = rehearse(notebook_path(self.folder, namespace), names)
+            found = rehearse(notebook_path(self.folder, namespace), names, self.folder, self.learner)
         except CannotRehearse as error:
             return Feedback([], {}, "", [str(error)])
         notes = [*found.errors, *_differences(found.answers, namespace)]
-        if found.verdicts is not None:
-            verdicts = [Verdict(one, *found.verdicts[one.name]) for one in self._checks]
-        else:
-            journal = Journal.loads(found.journal) if found.journal else None
-            verdicts = self._run(self._checks, found.answers, journal)
+        verdicts = [Verdict(one, *found.verdicts.get(one.name, (False, "it was not checked"))) for one in self._checks]
         return self._feedback(self._checks, verdicts, SAVED, notes)
 
-    def judge(self, answers: dict[str, Any], lab: Lab) -> list[Verdict]:
-        """The verdicts of all public checks on answers by name, and on the lab that was worked on."""
-        journal = Journal.loads(lab.cluster.dump_journal())
-        return self._run(self._checks, answers, journal, lab)
+    def judge(self, answers: dict[str, Any], lab: Lab | None, replay: bool = False) -> list[Verdict]:
+        """The verdicts of all public checks on answers by name, and on the lab that was worked on.
+
+        With ``replay`` they get only its journal, as in grading.
+        """
+        journal = Journal.loads(lab.cluster.dump_journal()) if lab is not None else None
+        return self._run(self._checks, answers, journal, None if replay else lab)
 
     def _run(
         self, checks: list[Check], answers: dict[str, Any], journal: Journal | None, lab: Lab | None = None

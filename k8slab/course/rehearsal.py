@@ -1,12 +1,14 @@
 """A learner's notebook, run from top to bottom in a process of its own: what its answers are when a grader runs it.
 
-In the session at hand a name may still hold what a cell gave it that has been changed or deleted since.
+In the session at hand a name may still hold what a cell gave it that has been changed or deleted since. On Linux the
+process is jailed as in grading (``k8slab.grader.rehearsal``), and it runs the public checks too.
 """
 
 from __future__ import annotations
 
 import json
 import os
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -15,11 +17,14 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from k8slab.course.content import is_handed_out
-from k8slab.course.shell import journal_of, make_shell, plain_answers
+from k8slab.course.own import LEARNER, learner_here
+from k8slab.course.shell import make_shell, plain_answers
 from k8slab.errors import K8sLabError
 
 #: Seconds for the whole notebook, as in grading.
 LIMIT = 60
+#: Files and bytes beside a notebook that are copied for it.
+MAX_FILES, MAX_BYTES = 1_000, 64 * 2**20
 RESTART = "Choose 'Restart Kernel and Run All Cells' in the menu 'Kernel' (or 'Run'), and look at your checks again."
 
 
@@ -28,17 +33,11 @@ class CannotRehearse(K8sLabError):
 
 
 class Rehearsed(NamedTuple):
-    """Answers by name, what is wrong with the others, the journal of `lab`, and the cells that ended with an error.
-
-    ``verdicts`` has each check's, with its reason, where a controller or plugin of the learner's works on `lab`: these
-    cannot leave the process.
-    """
+    """Answers by name, the cells that ended with an error, and each public check's verdict with its reason."""
 
     answers: dict[str, Any]
-    problems: dict[str, str]
-    journal: str | None
     errors: list[str]
-    verdicts: dict[str, tuple[bool, str]] | None = None
+    verdicts: dict[str, tuple[bool, str]]
 
 
 def session_notebook(namespace: dict[str, Any]) -> Path | None:
@@ -60,29 +59,73 @@ def notebook_path(folder: Path, namespace: dict[str, Any]) -> Path:
     raise CannotRehearse(f"The saved notebook cannot be found from here. {RESTART}")
 
 
-def rehearse(notebook: Path, names: Iterable[str]) -> Rehearsed:
-    """Run a saved notebook in a fresh process. Raises CannotRehearse where that is not possible, or takes too long."""
-    with tempfile.TemporaryDirectory(prefix="k8slab-") as folder:
-        out = Path(folder, "rehearsed.json")
-        command = [sys.executable, "-m", "k8slab.course.rehearsal", str(notebook), str(out), *names]
+def rehearse(notebook: Path, names: Iterable[str], exercise: Path, learner: str = "") -> Rehearsed:
+    """Run a saved notebook in a fresh process, in a copy of its folder, and then the checks of an exercise's folder.
+
+    Raises CannotRehearse where that is not possible, or takes too long.
+    """
+    with tempfile.TemporaryDirectory(prefix="k8slab-") as home:
+        work, out = Path(home, notebook.parent.name or "notebook"), Path(home, "rehearsed.json")
+        public = Path(home, exercise.name)
+        is_linux = sys.platform == "linux"
+        module = "k8slab.grader.rehearsal" if is_linux else "k8slab.course.rehearsal"
+        command = [sys.executable, "-P", "-m", module, str(work / notebook.name), str(out), str(public), learner]
         try:
-            subprocess.run(command, cwd=notebook.parent, capture_output=True, timeout=LIMIT, check=False)
+            _copy(notebook.parent, work)
+            _copy(exercise, public)
+            shutil.copyfile(notebook, work / notebook.name)
+            env = _environment(home) if is_linux else None
+            subprocess.run([*command, *names], cwd=work, env=env, capture_output=True, timeout=LIMIT, check=False)
             return Rehearsed(**json.loads(out.read_text(encoding="utf-8")))
         except subprocess.TimeoutExpired:
             raise CannotRehearse(
-                f"The notebook did not come to its end within {LIMIT} seconds, which is what grading gives it: "
-                "is there a loop that waits for something?"
+                f"The notebook and its checks did not finish within {LIMIT} seconds, which is what grading gives the "
+                "notebook: is there a loop that waits for something?"
             ) from None
-        except (OSError, ValueError):
+        except (OSError, ValueError, TypeError):
             # A browser cannot start processes; what else went wrong there, a restart shows.
             raise CannotRehearse(f"No second Python could run your notebook here. {RESTART}") from None
 
 
-def main(notebook: str, out: str, *names: str) -> None:
+def _environment(home: str) -> dict[str, str]:
+    """The variables that Python needs in order to start with this k8slab, and the learner's login."""
+    installed = [one for one in sys.path if Path(one).name in ("site-packages", "dist-packages")]
+    path = [str(Path(__file__).parents[2]), *installed]
+    inherited = {name: os.environ[name] for name in ("LANG", "LD_LIBRARY_PATH", "PYTHONHOME") if name in os.environ}
+    return inherited | {"HOME": home, "PYTHONPATH": os.pathsep.join(path), LEARNER: learner_here()}
+
+
+def _copy(source: Path, target: Path) -> None:
+    """Copy a folder up to the limits, upper levels first, without notebooks and hidden files."""
+    pending, files, room = [(source, target)], MAX_FILES, MAX_BYTES
+    for folder, copy in pending:
+        copy.mkdir(exist_ok=True)
+        for path in sorted(folder.glob("[!.]*")):
+            files -= 1
+            if files < 0:
+                return
+            if path.is_dir():
+                pending.append((path, copy / path.name))
+            elif path.suffix != ".ipynb" and path.is_file() and os.access(path, os.R_OK):
+                size = path.stat().st_size
+                if size <= room:
+                    room -= size
+                    shutil.copyfile(path, copy / path.name)
+
+
+def main(notebook: str, out: str, public: str, learner: str, *names: str) -> None:
     """In the fresh process: run the cells, one after another whatever happens, and write what came of it."""
+    from k8slab.course import exercise
+    from k8slab.lab import Lab
+
+    # The checks come afterwards, on what the cells leave.
+    exercise.REHEARSING = True
+    opened = exercise.Exercise(Path(public).name, public, learner)
     cells = json.loads(Path(notebook).read_text(encoding="utf-8-sig"))["cells"]
     shell = make_shell()
     shell.display_pub.publish = lambda *args, **options: None
+    # Modules beside the notebook can be imported, as in a kernel.
+    sys.path.insert(0, "")
     errors = []
     code = [cell["source"] for cell in cells if cell["cell_type"] == "code"]
     for number, source in enumerate(code, 1):
@@ -91,25 +134,16 @@ def main(notebook: str, out: str, *names: str) -> None:
         error = result.error_before_exec or result.error_in_exec
         if error is not None:
             errors.append(f"Code cell {number} ended with {type(error).__name__}: {str(error)[:300]}")
-    answers, problems = plain_answers(shell.user_ns, names)
-    verdicts = _judged_here(shell.user_ns, answers)
-    found = Rehearsed(answers, problems, journal_of(shell.user_ns.get("lab")), errors, verdicts)
-    Path(out).write_text(json.dumps(found._asdict()), encoding="utf-8")
-
-
-def _judged_here(namespace: dict[str, Any], answers: dict[str, Any]) -> dict[str, tuple[bool, str]] | None:
-    from k8slab.course.exercise import Exercise
-    from k8slab.lab import Lab
-
-    lab, opened = namespace.get("lab"), [one for one in namespace.values() if isinstance(one, Exercise)]
-    if not opened or not isinstance(lab, Lab) or not lab.cluster.extensions.brought:
-        return None
-    return {one.name: (one.passed, one.reason) for one in opened[-1].judge(answers, lab)}
+    answers, _ = plain_answers(shell.user_ns, names)
+    lab = shell.user_ns["lab"] if isinstance(shell.user_ns.get("lab"), Lab) else None
+    verdicts = {}
+    try:
+        for one in opened.judge(answers, lab, replay=lab is None or not lab.cluster.extensions.brought):
+            verdicts[one.name] = one.passed, one.reason
+    except Exception as error:
+        errors.append(f"A check ended with {type(error).__name__}: {str(error)[:300]}")
+    Path(out).write_text(json.dumps(Rehearsed(answers, errors, verdicts)._asdict()), encoding="utf-8")
 
 
 if __name__ == "__main__":
-    from k8slab.course import exercise
-
-    # The checks come afterwards, on what the cells leave.
-    exercise.REHEARSING = True
     main(*sys.argv[1:])

@@ -5,7 +5,7 @@ from __future__ import annotations
 import sys
 import tempfile
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor, as_completed
 from pathlib import Path
 from typing import NamedTuple
@@ -131,6 +131,9 @@ def grade_all(
     exercises, rubrics = Path(order.exercises), load_rubrics(Path(order.rubrics), Path(order.exercises))
     if order.exercise and order.exercise not in rubrics:
         raise K8sLabError(f"there is no rubric for {order.exercise!r}: {', '.join(rubrics)}")
+    places = [out, home or out, *(place for place in order.submissions if not is_address(place))]
+    private = tuple(Path(place).resolve() for place in places)
+    rubrics = {name: rubric._replace(private=private) for name, rubric in rubrics.items()}
     if not order.trust and not jail.shuts_in():
         raise K8sLabError(jail.WEAK)
     with tempfile.TemporaryDirectory(prefix="k8slab-") as unpacked:
@@ -148,8 +151,11 @@ def grade_all(
         by_hand = ByHand.read(home or out)
         settings = Settings(exercises, out, rubrics, order.exercise, order.timeout, trust=order.trust, late=order.late)
         settings = settings._replace(home=home, by_hand=by_hand, many=bool(dask) or len(found) >= MANY * workers)
-        settings = settings._replace(usual=_usual(found, settings), coming=len(found))
-        graded = grade_afar(dask, found, settings) if dask else _graded(found, settings, workers, template)
+        claims = {one.learner: "" if order.exercise or len(rubrics) == 1 else claimed(one.path) for one in found}
+        settings = settings._replace(usual=_usual(claims.values(), settings), coming=len(found))
+        # Only a few exercises have a warm bench at a time, so the submissions of each are graded together.
+        queue = sorted(found, key=lambda one: claims[one.learner])
+        graded = grade_afar(dask, queue, settings) if dask else _graded(queue, settings, workers, template)
         results = {result.learner: result for result in _progress(graded, len(found))}
     ordered = [results[one.learner] for one in found]
     if order.best_attempt:
@@ -162,11 +168,11 @@ def grade_all(
     return Graded(ordered, by_hand.unused() + absent)
 
 
-def _usual(found: list[Submission], settings: Settings) -> str:
+def _usual(claimed_names: Iterable[str], settings: Settings) -> str:
     """The exercise that most submissions answer."""
     if settings.exercise or len(settings.rubrics) == 1:
         return settings.exercise or next(iter(settings.rubrics))
-    claims = Counter(name for name in map(claimed, (one.path for one in found)) if name in settings.rubrics)
+    claims = Counter(name for name in claimed_names if name in settings.rubrics)
     return claims.most_common(1)[0][0] if claims else ""
 
 

@@ -150,14 +150,17 @@ def run(task: Task, settings: Settings, template: Template) -> Result:
     else:
         recall(task.rubric, exercise, template)
     best: tuple[Result, bytes] | None = None
+    tiers = []
     for learner in candidates(task.one, exercise):
         result, says_whose = _run_for(learner, task, settings, template)
+        tiers.append(result.isolation)
         if best is None or result.score > best[0].score:
             best = result, (settings.out / result.executed).read_bytes()
         if says_whose or result.score == result.max_score:
             break
     assert best is not None
     (settings.out / best[0].executed).write_bytes(best[1])
+    best[0].isolation = jail.weakest(tiers)
     return best[0]
 
 
@@ -178,7 +181,8 @@ def _run_for(learner: str, task: Task, settings: Settings, template: Template) -
         own = own_values(exercise, whose)
         journal = found.journal if rubric.journal else None
         evidence = Evidence(found.answers, found.files, journal, scenario_of(exercise, own), own, found.code)
-        tests = template.bench.judge(rubric, evidence, settings.check_seconds, lend=lend)
+        tests = template.bench.judge(rubric, evidence, settings.check_seconds, lend=lend, trust=settings.trust)
+    isolation = jail.weakest([session.tier, *(test.pop("isolation") for test in tests)])
     tests = excuse(tests, evidence, rubric, exercise, template)
     problems = [f"`{answer}`: {problem}" for answer, problem in found.problems.items()]
     cells = ", ".join(f"cell {number} ({status})" for number, status in session.guilty)
@@ -189,7 +193,7 @@ def _run_for(learner: str, task: Task, settings: Settings, template: Template) -
         submission_sha256=task.digest,
         rubric_sha256=rubric.digest(),
         seed=rubric.seed,
-        isolation=session.tier,
+        isolation=isolation,
         verdict=session.verdict,
         message=f"{cells}: the rest of the notebook was run without it" if cells else "",
         score=sum(test["score"] for test in tests),

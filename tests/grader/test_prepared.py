@@ -48,7 +48,7 @@ from pathlib import Path
 from k8slab.course import check, observe
 
 def emptied(case, workers):
-    with Path({counts!r}).open("a") as counts:
+    with (Path.home() / "counts").open("a") as counts:
         print(workers, file=counts)
     lab = case.lab(workers=workers)
     lab.kubectl("create configmap proof", echo=False)
@@ -70,6 +70,8 @@ def three(case): taken(case, 3)
 def three_again(case): taken(case, 3)
 @check("One at last")
 def last(case): taken(case, 1)
+@check("How often")
+def counts(case): case.expect(False, " ".join((Path.home() / "counts").read_text().split()))
 """
 
 TABLE = """
@@ -105,12 +107,10 @@ def test_no_check_finds_what_another_did_to_the_lab(template, quota, tmp_path):
 
 
 def test_what_several_checks_begin_with_is_made_once(template, quota, tmp_path):
-    counts = tmp_path / "counts"
-    (tmp_path / "checks.py").write_text(BEGUN.format(counts=str(counts)))
+    (tmp_path / "checks.py").write_text(BEGUN)
     rubric = quota.rubrics["quota"]._replace(folder=tmp_path)
     result = grade(template, quota._replace(rubrics={"quota": rubric}), notebook("", base={}))
-    assert lost(result) == dict.fromkeys(("three", "three_again"), "too many workers")
-    assert counts.read_text().split() == ["1", "3"]
+    assert lost(result) == dict.fromkeys(("three", "three_again"), "too many workers") | {"counts": "1 3"}
 
 
 def test_names_in_the_reference_solution_keep_no_file_from_later_checks(template, quota, tmp_path):

@@ -45,8 +45,9 @@ class Shelf:
             kept = memoryview(path.read_bytes())
             content = kept[_SUM.size :]
             if len(kept) >= _SUM.size and _SUM.unpack_from(kept)[0] == zlib.crc32(content):
-                # The oldest files go first, and this one is in use.
-                os.utime(path)
+                # The oldest files go first, and this one is in use. A jailed process sets its time only by writing.
+                with path.open("r+b") as file:
+                    file.write(kept[: _SUM.size])
                 return content
         return None
 

@@ -1,7 +1,7 @@
 """Grading on a Dask cluster: its workers run notebooks and checks, and everything that is written is written here.
 
 They need k8slab of the same release, and no common disk: exercises, checks and submissions are sent to them. On each of
-their machines the notebooks run in a jail as they do here.
+their machines the notebooks and checks run in a jail as they do here.
 """
 
 from __future__ import annotations
@@ -134,7 +134,8 @@ def _grade(course: Course, task: Task, handed: list[tuple[str, bytes | str]]) ->
             (out / str(number)).write_bytes(data)
             files.append((name, out / str(number)))
         one = task.one._replace(files=tuple(files), left_out=tuple(left_out))
-        rubric = task.rubric._replace(folder=place / "checks" / task.rubric.exercise)
+        name = task.rubric.exercise
+        rubric = task.rubric._replace(folder=place / "checks" / name, public=place / "exercises" / name, private=())
         settings = course.settings._replace(exercises=place / "exercises", out=out)
         result = run(task._replace(one=one, rubric=rubric), settings, template)
         return msgspec.json.encode(result), (out / result.executed).read_bytes()

@@ -13,7 +13,7 @@ from k8slab.course.prepared import FOREIGN, since
 from k8slab.errors import K8sLabError
 from k8slab.grader.checks import replay as pastlab
 from k8slab.grader.checks.extension_proxy import Borrowed
-from k8slab.grader.checks.messages import APPLIED, Evidence
+from k8slab.grader.checks.messages import APPLIED, CODE, Evidence
 from k8slab.lab import Lab
 from k8slab.sim.journal import Journal, JournalError
 
@@ -21,23 +21,25 @@ Value = TypeVar("Value")
 
 
 class Begun(NamedTuple):
-    """What a check began with: what it got, or why it failed there; its labs, and what it looked at."""
+    """What a check began with: what it got, or why it failed there, and its labs."""
 
     value: Any
     error: K8sLabError | None
     labs: list[Lab]
-    seen: set[str]
 
 
 class Together:
     """What the checks on one submission have in common.
 
     ``later`` are those that come after the one that runs. Where they begin with the same labs as this one, it leaves:
-    it calls ``apart``, after which nothing that it does reaches them.
+    it calls ``apart``, after which nothing that it does reaches them. ``announce`` is called with the name of an
+    answer, with "journal" or with ``CODE`` before a check uses it.
     """
 
-    def __init__(self, apart: Callable[[], object] = lambda: None) -> None:
-        self._apart = apart
+    def __init__(
+        self, apart: Callable[[], object] = lambda: None, announce: Callable[[str], object] = lambda _: None
+    ) -> None:
+        self._apart, self.announce = apart, announce
         self.later: Sequence[Check] = ()
         self.relived: list[Lab] = []
         self.begun: dict[tuple[Callable[..., Any], str], Begun] = {}
@@ -69,25 +71,23 @@ class PastCase(Case):
         self._lent, self._code = lent, evidence.code
         self.borrowed: Borrowed | None = None
         """The learner's controllers and plugins, where the check has them work."""
-        self.seen: set[str] = set()
-        """Names of the answers that the check has looked at, and "journal" where it looked at that."""
         self._text = evidence.journal
 
     def answer(self, name: str, kind: type | tuple[type, ...] = object) -> Any:
         """The answer of this name, as in every case."""
-        self.seen.add(name)
+        self._together.announce(name)
         return super().answer(name, kind)
 
     def manifest(self, name: str = "manifest") -> str:
         """The text in this answer, as in every case."""
-        self.seen.add(APPLIED + name)
+        self._together.announce(APPLIED + name)
         text: str = super().answer(name, str)
         return text
 
     @property
     def journal(self) -> Journal | None:
         """What the learner did on the lab, read when a check asks for it. Fails the check where it cannot be."""
-        self.seen.add("journal")
+        self._together.announce("journal")
         try:
             journal = _journal(self._text)
         except JournalError as error:
@@ -113,6 +113,7 @@ class PastCase(Case):
         super().expect(condition, f"{reason}. The last error was: {trouble}" if trouble else reason)
 
     def _join(self, lab: Lab) -> None:
+        self._together.announce(CODE)
         if self._lent is None:
             raise Failed(NO_CODE)
         self.borrowed = Borrowed(self._lent, self._code)
@@ -125,7 +126,6 @@ class PastCase(Case):
         if begun is None:
             together.begun[key] = begun = self._begun(prepare, arguments, setup)
         self.labs[:] = begun.labs
-        self.seen |= begun.seen
         if begun.error is not None:
             raise begun.error
         if together.later:
@@ -142,7 +142,7 @@ class PastCase(Case):
             error = problem
         finally:
             self._together.later = later
-        return Begun(value, error, self.labs[:], set(self.seen))
+        return Begun(value, error, self.labs[:])
 
     def replay(self) -> Lab:
         """A lab that lives through what the learner did, without what only components do."""

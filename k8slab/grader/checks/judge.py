@@ -1,16 +1,17 @@
-"""Hidden checks on one submission's answers, in a process of their own with limits on time and memory.
+"""Run hidden checks on one submission's answers, in a jailed process with limits on time and memory.
 
-Only data of the learner comes here. A check that takes too long (an absurd manifest) ends its process; those after it
-get another one. The supervisor's side is in ``bench.py``.
+The bench holds the checks of one exercise and is jailed itself. It simulates only the reference solution. For each
+submission it forks a process with a narrower jail, which cannot reach the cache or another submission's scratch folder.
+A check that takes too long ends its process; those after it get another one. The supervisor's side is in ``bench.py``.
 """
 
 from __future__ import annotations
 
-import base64
 import contextlib
 import functools
 import os
 import resource
+import shutil
 import signal
 import socket
 import sys
@@ -27,11 +28,11 @@ from k8slab.course.exercise import load_checks
 from k8slab.errors import K8sLabError
 from k8slab.grader.checks import submitted_files
 from k8slab.grader.checks.case import PastCase, Together
-from k8slab.grader.checks.messages import PATIENCE, Learnt, Question
-from k8slab.grader.sandbox import frames, jail, warm
+from k8slab.grader.checks.messages import PATIENCE, Answer, Question
+from k8slab.grader.sandbox import frames, jail, seccomp, warm
 from k8slab.sim.garbage import seldom
 
-MEMORY = 4 * 2**30
+MEMORY, FILE_SIZE = 4 * 2**30, 2**28
 #: Bytes of a lab's file that goes with a failed check.
 MAX_LAB = 2 * 2**20
 #: What a failed check's picture and lab need, and the reference solution therefore does not.
@@ -40,11 +41,15 @@ FOR_FAILURES = ("k8slab.cluster.persistence.savedlab", "k8slab.views.charts", "k
 
 def serve(control: socket.socket) -> None:
     """Be the bench: fork for each question until the channel closes."""
-    warm.bring_in(FOR_FAILURES)
-    supervisor = frames.receive(control)
-    os.environ.clear()
-    os.environ.update(supervisor["environment"])
-    sys.path[:] = supervisor["path"]
+    setup = frames.receive(control)
+    sys.path[:] = setup["path"]
+    # The checks are loaded before the jail closes, because they may import the instructor's own modules.
+    checks = _load(Path(setup["folder"], "checks.py"))
+    scratch, access = setup["scratch"], jail.Access(*setup["access"])
+    cache = [str(booted.SHELF.folder)] if booted.SHELF else []
+    jail.close_standard_streams()
+    namespaces = jail.enter_namespaces(processes=False)
+    tier = jail.lock(scratch, namespaces, access._replace(writable=cache), (seccomp.FORK, seccomp.SUPERVISE))
     # Only the reference solution shows what others will ask for.
     booted.FORESEEING = False
     with contextlib.suppress(frames.ChannelClosed):
@@ -53,20 +58,39 @@ def serve(control: socket.socket) -> None:
             if "labs" in request:
                 warm.lay_in(request["labs"])
                 continue
-            channel, *lent = frames.receive_sockets(control, 1 + request["lent"])
-            path = Path(request["folder"], "checks.py")
-            checks = _load(path, path.read_bytes() if path.is_file() else b"")
+            leash, *channels = frames.receive_sockets(control, 2 + request["lent"])
             if request["learn"]:
                 if _is_successor():
                     booted.FORESEEING = True
-                    _answer(checks, channel, *lent)
+                    _answer(checks, tier, *channels)
                     booted.FORESEEING = False
             elif os.fork() == 0:
-                control.close()
-                _answer(checks, channel, *lent)
-                os._exit(0)
-            for one in (channel, *lent):
-                one.close()
+                try:
+                    control.close()
+                    _answer_in_jail(checks, scratch, access, leash, channels)
+                finally:
+                    os._exit(0)
+            _close([leash, *channels])
+
+
+def _answer_in_jail(
+    checks: list[Check] | str, scratch: str, access: jail.Access, leash: socket.socket, channels: list[socket.socket]
+) -> None:
+    """Answer one question in a child process that can write only to a new folder below ``scratch``."""
+    home = tempfile.mkdtemp(dir=scratch)
+
+    def run(namespaces: bool) -> None:
+        booted.SHELF = None
+        jail.exit_on(signal.SIGPROF, signal.SIGALRM)
+        _answer(checks, jail.lock(home, namespaces, access, (seccomp.FORK,)), *channels)
+
+    jail.run_on_leash(leash, run, lambda _: _close(channels))
+    shutil.rmtree(home, ignore_errors=True)
+
+
+def _close(sockets: Sequence[socket.socket]) -> None:
+    for one in sockets:
+        one.close()
 
 
 def _is_successor() -> bool:
@@ -82,16 +106,15 @@ def _is_successor() -> bool:
     return pid == 0
 
 
-@functools.cache
-def _load(path: Path, _content: bytes) -> list[Check] | str:
-    """The checks, or why they do not load; read anew where the file has changed."""
+def _load(path: Path) -> list[Check] | str:
+    """The checks, or why they do not load."""
     try:
         return load_checks(path)
     except K8sLabError as error:
         return str(error)
 
 
-def _answer(checks: list[Check] | str, channel: socket.socket, lent: socket.socket | None = None) -> None:
+def _answer(checks: list[Check] | str, tier: str, channel: socket.socket, lent: socket.socket | None = None) -> None:
     """In a fork: answer one question; ``lent`` leads to the learner's code, where there is any.
 
     Returns where this process is as good as new. Otherwise this is its end.
@@ -101,14 +124,16 @@ def _answer(checks: list[Check] | str, channel: socket.socket, lent: socket.sock
     try:
         jail.die_with_parent()
         jail.limit(resource.RLIMIT_AS, MEMORY)
+        jail.limit(resource.RLIMIT_FSIZE, FILE_SIZE)
+        jail.limit(resource.RLIMIT_CORE, 0)
+        frames.send(channel, tier)
         question = msgspec.convert(frames.receive(channel), Question)
         if isinstance(checks, str):
             frames.send(channel, checks)
             code = 0
             return
         asked = [one for one in checks if one.name in question.checks or not question.checks]
-        late = f"it took longer than {question.seconds:g} s on the grader's clusters"
-        frames.send(channel, [_failed(check, late) for check in asked])
+        frames.send(channel, [_described(check) for check in asked])
         submitted_files.keep_to(question.evidence.files, question.evidence.answers)
         with seldom():
             code = 0 if judge(asked, question, channel, lent) else 1
@@ -116,39 +141,39 @@ def _answer(checks: list[Check] | str, channel: socket.socket, lent: socket.sock
         if code:
             os._exit(code)
         _give_time(0)
+        submitted_files.keep_to({}, {})
         signal.signal(signal.SIGCHLD, reap)
 
 
 def judge(
     checks: Sequence[Check], question: Question, channel: socket.socket, lent: socket.socket | None = None
 ) -> bool:
-    """Send the verdict of each check as plain data with what was learnt; None where the next needs a new process.
+    """Send an ``Answer`` for each check; None where the next needs a new process.
 
-    A failed one's picture is under ``picture``. ``trouble`` is what the check met that it did not expect: the cluster
-    refused something, or (``stumbled``) Python did. The kernel ends this process with a check that takes too long.
-    Returns whether this process has come to the end of all checks, and may do more.
+    The name of each input is sent before it is first used. The kernel ends this process with a check that takes too
+    long. Returns whether this process has come to the end of all checks, and may do more.
     """
-    together = Together(functools.partial(_go_on_elsewhere, question.seconds))
+    announce = functools.cache(functools.partial(frames.send, channel))
+    together = Together(functools.partial(_go_on_elsewhere, question.seconds), announce)
     process = os.getpid()
     for number, check in enumerate(checks):
         _give_time(question.seconds)
         together.later = checks[number + 1 :]
         case = PastCase(question.evidence, question.seed, question.known, together, lent)
         try:
-            verdict = _verdict(check, case)
+            answer = _run(check, case)
         except _Elsewhere as fork:
             if os.waitpid(fork.pid, 0)[1]:
                 return False
             booted.asked()
             continue
-        if verdict is None and number:
+        if answer is None and number:
             # What ran before may have used the memory: alone it has a fair chance.
             frames.send(channel, None)
             return False
-        is_by_answers = verdict is not None and not verdict["trouble"] and case.borrowed is None
-        seen = sorted(case.seen) if is_by_answers else None
-        verdict = verdict or _failed(check, "it needs more memory than a grader's cluster has")
-        frames.send(channel, [verdict, Learnt(case.known, booted.asked(), seen)])
+        answer = answer or Answer(False, "it needs more memory than a grader's cluster has")
+        answer.measured, answer.labs = case.known, booted.asked()
+        frames.send(channel, msgspec.to_builtins(answer))
         if os.getpid() != process:
             os._exit(0)
     return True
@@ -176,37 +201,34 @@ def _give_time(seconds: float) -> None:
     signal.setitimer(signal.ITIMER_REAL, PATIENCE * seconds)
 
 
-def _verdict(check: Check, case: Case) -> dict[str, Any] | None:
-    """The verdict; None where there was too little memory for one."""
+def _run(check: Check, case: Case) -> Answer | None:
+    """Run a check. Returns None where there was too little memory for it."""
     try:
         check.function(case)
     except (MemoryError, RecursionError):
         return None
     except K8sLabError as error:
         trouble = "" if isinstance(error, Failed) else str(error)
-        return _failed(check, str(error), trouble, picture=case.picture(), lab=_saved(case))
+        return Answer(False, str(error), case.picture(), _saved(case), trouble, cacheable=not trouble)
     except Exception as error:
         name = type(error).__name__
         reason = f"the check could not be completed on this answer ({name})"
-        return _failed(check, reason, f"{name}: {error}", stumbled=True)
-    return _plain(Verdict(check, True), check)
+        return Answer(False, reason, trouble=f"{name}: {error}", stumbled=True)
+    return Answer(True, cacheable=True)
 
 
-def _saved(case: Case) -> str:
-    """The last lab's file (``Lab.load``) in base64; nothing where no time passed on one, or where it is too large."""
+def _saved(case: Case) -> bytes:
+    """The last lab's file (``Lab.load``); nothing where no time passed on one, or where it is too large."""
     if not case.labs or not case.labs[-1].cluster.clock.now:
-        return ""
+        return b""
     with tempfile.TemporaryDirectory(prefix="k8slab-") as folder:
         path = Path(folder, "lab.k8slab")
         case.labs[-1].save(path)
         data = path.read_bytes()
-    return base64.b64encode(data).decode() if len(data) <= MAX_LAB else ""
+    return data if len(data) <= MAX_LAB else b""
 
 
-def _failed(check: Check, reason: str, trouble: str = "", *, picture: str = "", **more: Any) -> dict[str, Any]:
-    return _plain(Verdict(check, False, reason, picture), check, trouble=trouble[:500], **more)
-
-
-def _plain(verdict: Verdict, check: Check, **more: Any) -> dict[str, Any]:
-    usual = {"picture": verdict.picture, "trouble": "", "stumbled": False, "asks": list(check.answers)}
-    return verdict.as_dict() | usual | more
+def _described(check: Check) -> dict[str, Any]:
+    """A check's name, title, points and hint, as a failed verdict."""
+    usual = {"picture": "", "trouble": "", "stumbled": False, "asks": list(check.answers)}
+    return Verdict(check, False).as_dict() | usual

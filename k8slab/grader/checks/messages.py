@@ -10,6 +10,8 @@ import msgspec
 PATIENCE = 10
 #: Before the name of an answer that a check has only applied: how it is written decided nothing.
 APPLIED = "applied "
+#: Announced by a check that calls the learner's controllers and plugins: no verdict on these is cached.
+CODE = "the code"
 
 
 class Evidence(NamedTuple):
@@ -40,12 +42,20 @@ class Question(msgspec.Struct):
     known: dict[str, Any] = {}
 
 
-class Learnt(NamedTuple):
-    """What others need as well: measurements by name, clusters by order, and which answers decided the verdict.
+class Answer(msgspec.Struct):
+    """What a process reports of one check. It has simulated a learner's input, so none of this is trusted.
 
-    ``seen`` is None where something else decided it: a limit, or a mistake.
+    ``trouble`` is what the check met that it did not expect: the cluster refused something, or (``stumbled``) Python
+    did. ``cacheable`` is False where a limit or a mistake decided the verdict. ``measured`` (by name) and ``labs`` (by
+    order) are used only if the input was the reference solution.
     """
 
-    measured: dict[str, Any]
-    labs: dict[str, int]
-    seen: list[str] | None
+    passed: bool
+    output: str = ""
+    picture: str = ""
+    lab: bytes = b""
+    trouble: str = ""
+    stumbled: bool = False
+    cacheable: bool = False
+    measured: dict[str, Any] = {}
+    labs: dict[str, int] = {}

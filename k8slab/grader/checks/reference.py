@@ -87,7 +87,7 @@ def _recalled(rubric: Rubric, exercise: Path, template: Template) -> Reference |
         if known:
             template.lay_in(known.labs, known.modules)
             template.bench.known(rubric).measured |= known.measured
-            template.bench.lay_in(known.begun)
+            template.bench.lay_in(rubric, known.begun)
     return template.references[key]
 
 

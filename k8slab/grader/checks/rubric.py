@@ -18,7 +18,10 @@ class RubricError(K8sLabError):
 
 
 class Rubric(NamedTuple):
-    """How one exercise is graded; ``folder`` has the checks that count."""
+    """How one exercise is graded; ``folder`` has the checks that count, ``public`` the exercise's own files.
+
+    ``private`` are the paths of submissions and grades, which checks must not read even inside these folders.
+    """
 
     exercise: str
     title: str
@@ -26,6 +29,15 @@ class Rubric(NamedTuple):
     journal: bool
     seed: int
     folder: Path
+    public: Path | None = None
+    private: tuple[Path, ...] = ()
+
+    def access(self) -> tuple[tuple[str, ...], tuple[str, ...]]:
+        """The paths that jailed checks may read, and the folders that they may list. No notebook is among them."""
+        folders = {one.resolve() for one in (self.folder, self.public) if one and one.is_dir()} - set(self.private)
+        entries = [path.resolve() for folder in folders for path in folder.iterdir() if path.suffix != ".ipynb"]
+        readable = [path for path in entries if not any(one.is_relative_to(path) for one in self.private)]
+        return tuple(sorted(map(str, readable))), tuple(sorted(map(str, folders)))
 
     def checks(self) -> list[Check]:
         """The hidden checks, read anew. Raises ExerciseError where they do not load."""
@@ -65,4 +77,4 @@ def _rubric(path: Path, exercises: Path, name: str, table: dict[str, Any]) -> Ru
     folder = (exercises if checks == "public" else path.parent) / name
     if not (folder / "checks.py").is_file():
         raise RubricError(f"{path}: [exercises.{name}] has no checks: {folder / 'checks.py'} is missing")
-    return Rubric(name, str(table.get("title", name)), answers, journal, seed, folder)
+    return Rubric(name, str(table.get("title", name)), answers, journal, seed, folder, exercises / name)

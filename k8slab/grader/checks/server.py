@@ -1,27 +1,49 @@
 """The check server: a process that holds the hidden checks and forks for each submission.
 
-It is a fork of the template (``template.py``), and so as warm as that.
+Each exercise has its own. It is a fork of the template (``template.py``), and so as warm as that.
+
+A process that has simulated a learner's input is not trusted. What it says before is: its tier, the names and points of
+the checks, and which input it is about to use. So a verdict is cached under all inputs that its process had announced
+by then, and a forged one can reach only submissions that have the same input.
 """
 
 from __future__ import annotations
 
+import base64
 import contextlib
+import functools
 import os
+import shutil
 import socket
 import sys
+import tempfile
 import threading
 import time
+import weakref
 from collections import Counter
 from collections.abc import Callable, Iterator
-from typing import Any
+from typing import Any, NamedTuple
 
 import msgspec
 
 from k8slab.errors import K8sLabError
-from k8slab.grader.checks.messages import PATIENCE, Evidence, Learnt, Question
+from k8slab.grader.checks.messages import APPLIED, CODE, PATIENCE, Answer, Evidence, Question
 from k8slab.grader.checks.rubric import Rubric
 from k8slab.grader.checks.verdict_cache import Verdicts
-from k8slab.grader.sandbox import frames
+from k8slab.grader.sandbox import frames, jail
+
+#: Benches that run at a time; the one that was used least recently ends first.
+MAX_BENCHES = 4
+
+Lend = Callable[[], socket.socket] | None
+
+
+class Judged(NamedTuple):
+    """A check's verdict, the answer that it was made from, and the inputs that its process had announced."""
+
+    verdict: dict[str, Any]
+    answer: Answer
+    seen: set[str]
 
 
 class Bench:
@@ -29,9 +51,11 @@ class Bench:
 
     def __init__(self, start: Callable[[], socket.socket]) -> None:
         self._start = start
-        self._control: socket.socket | None = None
+        self._controls: dict[object, socket.socket] = {}
         self._lock = threading.Lock()
         self._known: dict[str, Verdicts] = {}
+        self._scratch = tempfile.mkdtemp(prefix="k8slab-")
+        self._remove_scratch = weakref.finalize(self, shutil.rmtree, self._scratch, ignore_errors=True)
 
     def judge(
         self,
@@ -40,91 +64,136 @@ class Bench:
         seconds: float = 30,
         *,
         learn: bool = False,
-        lend: Callable[[], socket.socket] | None = None,
+        lend: Lend = None,
+        trust: bool = True,
     ) -> list[dict[str, Any]]:
-        """The verdict of every hidden check (``judge.judge``). Raises K8sLabError where the checks do not load.
+        """The verdict of every hidden check, with the tier of its process under ``isolation``.
 
         ``learn``: the evidence is the reference solution's, so keep ready for later what these checks had to make.
         ``lend`` gives a channel to the learner's controllers and plugins (``lent.py``).
+
+        Raises K8sLabError where the checks do not load, or cannot be jailed and there is no ``trust``.
         """
-        folder, known = str(rubric.folder.resolve()), self.known(rubric)
+        known = self.known(rubric)
         verdicts = {name: known.find(name, evidence) for name in known.checks}
         question = Question(evidence, rubric.seed, seconds, known=known.measured)
         question.checks = [name for name, verdict in verdicts.items() if verdict is None]
+        answers = {*rubric.answers, *evidence.answers}
+        inputs = {"journal", *answers, *(APPLIED + name for name in answers)}
         wanted = Counter[str]()
-        for verdict, learnt in self._judged(folder, question, lend, learn) if question.checks or not verdicts else ():
+        fork = functools.partial(self._fork, rubric, lend, learn)
+        for verdict, answer, seen in self._judged(fork, question, trust) if question.checks or not verdicts else ():
             verdicts[verdict["name"]] = verdict
-            wanted.update(learnt.labs)
-            if learnt.seen is not None:
-                known.keep(verdict["name"], evidence, learnt.seen, verdict)
+            if answer.cacheable and CODE not in seen:
+                known.keep(verdict["name"], evidence, sorted(seen & inputs), verdict)
             if learn:
-                known.measured |= learnt.measured
+                wanted.update(answer.labs)
+                known.measured |= answer.measured
         known.checks = list(verdicts)
         if learn:
-            known.labs = dict(wanted)
-            self.lay_in(known.labs)
+            self.lay_in(rubric, dict(wanted))
         return [dict(verdict or {}) for verdict in verdicts.values()]
 
     def known(self, rubric: Rubric) -> Verdicts:
         """What was found out for a rubric's checks."""
         return self._known.setdefault(f"{rubric.folder.resolve()} {rubric.digest()}", Verdicts())
 
-    def lay_in(self, labs: dict[str, int]) -> None:
-        """Keep so many labs of each order ready for the checks to come (``warm.py``)."""
-        self._tell({"labs": labs})
+    def lay_in(self, rubric: Rubric, labs: dict[str, int]) -> None:
+        """Keep so many labs of each order ready for a rubric's checks (``warm.py``)."""
+        self._tell(rubric, {"labs": labs})
+        self.known(rubric).labs = labs
 
     def _judged(
-        self, folder: str, question: Question, lend: Callable[[], socket.socket] | None, learn: bool
-    ) -> Iterator[tuple[dict[str, Any], Learnt]]:
-        """Verdicts of the checks in this folder, from as many forks as that takes."""
+        self, fork: Callable[[], contextlib.AbstractContextManager[socket.socket]], question: Question, trust: bool
+    ) -> Iterator[Judged]:
+        """Verdicts of a rubric's checks, from as many forks as that takes."""
+        late = Answer(False, f"it took longer than {question.seconds:g} s on the grader's clusters")
         while True:
-            with self._fork(folder, lend, learn) as channel:
+            with fork() as channel:
+                tier = frames.receive(channel)
+                if tier == jail.TIERS[-1] and not trust:
+                    raise K8sLabError(jail.WEAK)
                 frames.send(channel, msgspec.to_builtins(question))
-                late = frames.receive(channel)
-                if isinstance(late, str):
-                    raise K8sLabError(late)
-                for verdict in late:
+                checks = frames.receive(channel)
+                if isinstance(checks, str):
+                    raise K8sLabError(checks)
+                seen: set[str] = set()
+                for number, check in enumerate(tuple(checks)):
                     try:
-                        answer = frames.receive(channel, time.monotonic() + 2 * PATIENCE * question.seconds)
+                        answer = _receive(channel, time.monotonic() + 2 * PATIENCE * question.seconds, seen)
                     except (frames.ChannelClosed, frames.ChannelTimeout):
-                        yield verdict, Learnt({}, {}, None)
-                        late = late[1:]
+                        answer = late
+                    if answer is None and number:
                         break
-                    if answer is None:
+                    yield Judged(_verdict(check, answer or late, tier), answer or late, set(seen))
+                    del checks[0]
+                    if answer is None or answer is late:
                         break
-                    yield answer[0], Learnt(*answer[1])
-                    late = late[1:]
-            if not late:
+            if not checks:
                 return
-            question.checks = [verdict["name"] for verdict in late]
+            question.checks = [check["name"] for check in checks]
 
-    def _fork(self, folder: str, lend: Callable[[], socket.socket] | None, learn: bool) -> socket.socket:
-        """A channel to a new fork that holds the checks in this folder."""
-        ours, theirs = socket.socketpair()
-        with contextlib.ExitStack() as given:
-            sockets = [given.enter_context(one) for one in (theirs, *([lend()] if lend else []))]
-            self._tell({"folder": folder, "lent": len(sockets) - 1, "learn": learn}, *sockets)
-        return ours
+    @contextlib.contextmanager
+    def _fork(self, rubric: Rubric, lend: Lend, learn: bool) -> Iterator[socket.socket]:
+        """A channel to a new fork that holds a rubric's checks. The fork is killed at the end of the block."""
+        (ours, theirs), (leash, end) = socket.socketpair(), socket.socketpair()
+        with ours, leash:
+            with contextlib.ExitStack() as given:
+                sockets = [given.enter_context(one) for one in (end, theirs, *([lend()] if lend else []))]
+                self._tell(rubric, {"lent": len(sockets) - 2, "learn": learn}, *sockets)
+            yield ours
 
-    def _tell(self, message: Any, *sockets: socket.socket) -> None:
+    def _tell(self, rubric: Rubric, message: Any, *sockets: socket.socket) -> None:
+        access = rubric.access()
+        key = rubric.folder.resolve(), rubric.digest(), access
         with self._lock:
-            if self._control is None:
-                self._control = self._start()
-                # What the instructor's own checks need of this process: the template must not know it.
-                path = [os.path.abspath(one) for one in sys.path]
-                frames.send(self._control, {"environment": dict(os.environ), "path": path})
-            try:
-                frames.send(self._control, message)
-                if sockets:
-                    frames.send_sockets(self._control, *sockets)
-            except frames.ChannelClosed:
-                # One that died must not fail everybody after it.
-                self._control = None
-                raise
+            # A bench that died is not put back, so it does not fail the submissions after this one.
+            control = self._controls.pop(key, None) or self._started(rubric, access)
+            frames.send(control, message)
+            if sockets:
+                frames.send_sockets(control, *sockets)
+            self._controls[key] = control
+            if len(self._controls) > MAX_BENCHES:
+                self._controls.pop(next(iter(self._controls))).close()
+
+    def _started(self, rubric: Rubric, access: object) -> socket.socket:
+        control = self._start()
+        path = [os.path.abspath(one) for one in sys.path]
+        folder = str(rubric.folder.resolve())
+        frames.send(control, {"path": path, "folder": folder, "access": access, "scratch": self._scratch})
+        if labs := self.known(rubric).labs:
+            frames.send(control, {"labs": labs})
+        return control
 
     def close(self) -> None:
-        """Let the process end."""
-        with self._lock, contextlib.suppress(OSError):
-            if self._control is not None:
-                self._control.close()
-            self._control = None
+        """Let the processes end."""
+        with self._lock:
+            while self._controls:
+                self._controls.popitem()[1].close()
+        # A jailed process can nest folders deeper than rmtree recurses.
+        with contextlib.suppress(RecursionError):
+            self._remove_scratch()
+
+
+def _receive(channel: socket.socket, deadline: float, seen: set[str]) -> Answer | None:
+    """The next answer; the inputs that are announced before it are added to ``seen``.
+
+    Raises ChannelClosed (also for a malformed answer) and ChannelTimeout.
+    """
+    while isinstance(message := frames.receive(channel, deadline), str):
+        seen.add(message[:1_000])
+        if time.monotonic() > deadline or len(seen) > 1_000:
+            raise frames.ChannelTimeout("no answer in time")
+    try:
+        return None if message is None else msgspec.convert(message, Answer)
+    except (ValueError, RecursionError):
+        raise frames.ChannelClosed("what came is no answer") from None
+
+
+def _verdict(check: dict[str, Any], answer: Answer, tier: str) -> dict[str, Any]:
+    """A check's verdict. Its name, title, points and hint do not come from the untrusted answer."""
+    if answer.passed:
+        return check | {"status": "passed", "score": check["max_score"], "hint": "", "isolation": tier}
+    told = {"output": answer.output, "picture": answer.picture, "trouble": answer.trouble[:500]}
+    lab = {"lab": base64.b64encode(answer.lab).decode()} if answer.lab else {}
+    return check | told | lab | {"stumbled": answer.stumbled and bool(answer.trouble), "isolation": tier}

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import functools
+import re
 from typing import Any
 
 from jinja2 import Environment, Template
@@ -40,6 +41,8 @@ footer { margin-top: 2.5rem; font-size: .82rem; color: var(--soft); overflow-wra
 
 _PAGE = """<!doctype html>
 <html lang="en"><head><meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy"
+ content="default-src 'none'; style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>{{ title }}: {{ name }}</title>
 <style>
@@ -87,6 +90,9 @@ HEADINGS = {
     "error": "This notebook could not be graded.",
 }
 
+#: Elements that no picture needs.
+_ACTIVE = re.compile(r"<(script|meta|link|base|i?frame|object|embed|form)\b", re.IGNORECASE)
+
 
 @functools.cache
 def _template() -> Template:
@@ -124,5 +130,6 @@ def page(result: Result, title: str) -> str:
 
 
 def _picture(test: dict[str, Any]) -> Markup:
-    # The board's HTML is made by the supervisor from cluster objects, whose texts the view escapes.
-    return Markup(test["picture"])
+    # The HTML comes from a process that simulated the learner's input. The page's Content-Security-Policy stops scripts
+    # and requests in it, but not a redirect or a prefetch.
+    return Markup("" if _ACTIVE.search(test["picture"]) else test["picture"])

@@ -1,7 +1,7 @@
 """The jail around an untrusted process: limits on what it can see, use and reach.
 
 Tiers, best first: ``full`` (own network, process and IPC namespaces, Landlock, system-call filter, limits),
-``landlock`` (without namespaces), ``process`` (limits alone). The tier that was reached is written into every result.
+``landlock`` (without namespaces), ``process`` (limits alone). A result has the weakest tier of its processes.
 """
 
 from __future__ import annotations
@@ -13,8 +13,11 @@ import os
 import resource
 import signal
 import site
+import socket
 import sys
 import sysconfig
+import tempfile
+from collections.abc import Callable, Collection, Iterable, Sequence
 from typing import NamedTuple
 
 from k8slab.grader.sandbox import landlock, seccomp
@@ -30,6 +33,7 @@ WEAK = (
 
 _NEWIPC, _NEWUSER, _NEWPID, _NEWNET = 0x08000000, 0x10000000, 0x20000000, 0x40000000
 _PR_SET_PDEATHSIG = 1
+_CAPABILITY_VERSION, _CAP_DAC_OVERRIDE = 0x20080522, 1 << 1
 
 
 class Limits(NamedTuple):
@@ -41,15 +45,59 @@ class Limits(NamedTuple):
     open_files: int = 128
 
 
-def enter_namespaces() -> bool:
-    """Go into new network, IPC and process namespaces; the next fork is the first process there.
+class Access(NamedTuple):
+    """Paths that a jailed process may use besides its home and the libraries (``landlock.restrict``)."""
+
+    readable: Sequence[str] = ()
+    listable: Sequence[str] = ()
+    writable: Sequence[str] = ()
+
+
+def weakest(tiers: Iterable[str]) -> str:
+    """The weakest of some tiers.
+
+    >>> weakest(["full", "process", "landlock"])
+    'process'
+    """
+    return max(tiers, key=lambda tier: TIERS.index(tier) if tier in TIERS else len(TIERS))
+
+
+def run_on_leash(leash: socket.socket, run: Callable[[bool], object], started: Callable[[int], object]) -> None:
+    """Run a function in a child process, and kill that when the other end of ``leash`` is closed.
+
+    ``run`` is told whether the child has namespaces of its own; ``started`` is called here with the child's PID. The
+    child cannot leave its process group once it is locked, so every process that it forks is killed with it.
+    """
+    signal.signal(signal.SIGCHLD, signal.SIG_DFL)
+    os.setsid()
+    namespaces = enter_namespaces()
+    child = os.fork()
+    if child == 0:
+        try:
+            leash.close()
+            die_with_parent()
+            os.setsid()
+            run(namespaces)
+        finally:
+            os._exit(0)
+    started(child)
+    with contextlib.suppress(OSError):
+        leash.recv(1)
+    for end in (os.killpg, os.kill):
+        with contextlib.suppress(ProcessLookupError, PermissionError):
+            end(child, signal.SIGKILL)
+    os.waitpid(child, 0)
+
+
+def enter_namespaces(processes: bool = True) -> bool:
+    """Go into new network and IPC namespaces; with ``processes`` the next fork is the first of a new PID namespace.
 
     Returns False where the machine does not allow it.
     """
     if not LINUX:
         return False
     libc = ctypes.CDLL(None, use_errno=True)
-    wanted = _NEWNET | _NEWIPC | _NEWPID
+    wanted = _NEWNET | _NEWIPC | (_NEWPID if processes else 0)
     if libc.unshare(wanted) == 0:
         return True
     uid, gid = os.getuid(), os.getgid()
@@ -73,25 +121,59 @@ def die_with_parent() -> None:
         ctypes.CDLL(None).prctl(_PR_SET_PDEATHSIG, signal.SIGKILL, 0, 0, 0)
 
 
-def lock(home: str, limits: Limits, namespaces: bool) -> str:
-    """Close the jail around this process: files, system calls, limits. Returns the tier. Cannot be undone.
+def exit_on(*signals: int) -> None:
+    """Let these signals end this process even if it is the first of a PID namespace, which ignores default actions."""
+    if LINUX:
+        libc = ctypes.CDLL(None)
+        for number in signals:
+            # A handler in Python would not run during a long call into C.
+            libc.signal(number, libc._exit)
 
-    ``home`` is the only folder that can be written; the interpreter and its libraries can be read.
+
+def lock(home: str, namespaces: bool, access: Access | None = None, allowed: Collection[str] = ()) -> str:
+    """Close the jail around this process: environment, files, system calls. Returns the tier. Cannot be undone.
+
+    ``home`` can be written, and the interpreter and its libraries can be read; ``access`` names further paths.
+    ``allowed`` are groups of system calls (``seccomp.restrict``).
     """
-    _set_limits(limits)
+    os.environ.clear()
+    os.environ.update(HOME=home, PATH="", TMPDIR=home, LANG="C.UTF-8", IPYTHONDIR=home)
+    tempfile.tempdir = None
     if not LINUX:
         return "process"
-    files = _restrict_files(home)
-    calls = seccomp.restrict()
-    if files and calls:
+    files = _restrict_files(home, access or Access())
+    calls = seccomp.restrict(allowed)
+    if files and calls and (seccomp.SUPERVISE in allowed or _drop_capabilities()):
         return "full" if namespaces else "landlock"
     return "process"
 
 
-def _restrict_files(home: str) -> bool:
+def close_standard_streams() -> None:
+    """Point standard input, output and error at /dev/null: the inherited ones are shared with other processes."""
+    null = os.open("/dev/null", os.O_RDWR)
+    for fd in (0, 1, 2):
+        os.dup2(null, fd)
+
+
+def _restrict_files(home: str, access: Access) -> bool:
+    installed = [path for path in sys.path if os.path.basename(path) in ("site-packages", "dist-packages")]
     with contextlib.suppress(OSError):
-        return landlock.restrict(readable_paths(), [home, "/dev/null"])
+        readable = [*readable_paths(), *installed, *access.readable]
+        return landlock.restrict(readable, [home, "/dev/null", *access.writable], access.listable)
     return False
+
+
+def _drop_capabilities() -> bool:
+    """Give up root's privileges, such as creating devices and raising limits.
+
+    CAP_DAC_OVERRIDE stays, because root may run a Python that another user installed. Landlock applies regardless.
+    """
+    libc = ctypes.CDLL(None)
+    header, sets = (ctypes.c_uint32 * 2)(_CAPABILITY_VERSION, 0), (ctypes.c_uint32 * 6)()
+    if libc.capget(header, sets):
+        return False
+    kept = sets[0] & _CAP_DAC_OVERRIDE
+    return bool(libc.capset(header, (ctypes.c_uint32 * 6)(kept, kept)) == 0)
 
 
 @functools.cache
@@ -105,7 +187,8 @@ def readable_paths() -> list[str]:
     return sorted(path for path in paths if path)
 
 
-def _set_limits(limits: Limits) -> None:
+def set_limits(limits: Limits) -> None:
+    """Limit what this process may use. Call it before ``lock``, which hides the size of the process."""
     limit(resource.RLIMIT_CPU, limits.cpu_seconds)
     limit(resource.RLIMIT_AS, _address_space() + limits.memory)
     limit(resource.RLIMIT_FSIZE, limits.file_size)

@@ -17,6 +17,7 @@ _PR_SET_NO_NEW_PRIVS = 38
 
 # Rights by the ABI version that brought them; a right that the kernel does not know must not be asked for.
 _READ = 0b1101  # execute, read_file, read_dir
+_READ_DIR = 0b1000
 _ALL_V1 = (1 << 13) - 1
 _REFER, _TRUNCATE, _IOCTL = 1 << 13, 1 << 14, 1 << 15
 _FILE_ONLY = 0b111 | _TRUNCATE | _IOCTL
@@ -42,11 +43,11 @@ def abi() -> int:
     return max(version, 0)
 
 
-def restrict(readable: Iterable[str], writable: Iterable[str]) -> bool:
+def restrict(readable: Iterable[str], writable: Iterable[str], listable: Iterable[str] = ()) -> bool:
     """Let this process read only under ``readable`` and write only under ``writable``; no TCP, no signals out.
 
-    Paths that do not exist are passed over. Returns False where the kernel offers no Landlock. Raises OSError where it
-    refuses.
+    Under ``listable`` it can read the names of files. Paths that do not exist are passed over. Returns False where the
+    kernel offers no Landlock. Raises OSError where it refuses.
     """
     version = abi()
     if not version:
@@ -59,6 +60,8 @@ def restrict(readable: Iterable[str], writable: Iterable[str]) -> bool:
     try:
         for path in readable:
             _allow(fd, path, _READ & handled)
+        for path in listable:
+            _allow(fd, path, _READ_DIR)
         for path in writable:
             _allow(fd, path, handled)
         if _libc().prctl(_PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0):
@@ -77,8 +80,8 @@ def _allow(ruleset: int, path: str, access: int) -> None:
     try:
         if not stat.S_ISDIR(os.fstat(fd).st_mode):
             access &= _FILE_ONLY
-        rule = _PathBeneath(access, fd)
-        _call(_ADD, ruleset, _PATH_BENEATH, ctypes.byref(rule), 0)
+        if access:
+            _call(_ADD, ruleset, _PATH_BENEATH, ctypes.byref(_PathBeneath(access, fd)), 0)
     finally:
         os.close(fd)
 

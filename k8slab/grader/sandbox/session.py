@@ -16,7 +16,7 @@ from k8slab.grader.checks import submitted_files
 from k8slab.grader.reports.plaintext import clean
 from k8slab.grader.sandbox import frames, outputs
 from k8slab.grader.sandbox.forks import Fork, Template
-from k8slab.grader.sandbox.jail import Limits
+from k8slab.grader.sandbox.jail import TIERS, Limits, weakest
 from k8slab.grader.sandbox.meter import Allowance
 
 __all__ = ["Found", "Session", "Template"]
@@ -50,8 +50,8 @@ class Session:
     ``timeout`` bounds the whole run: so many seconds of CPU, and ``meter.PATIENCE`` times as many of waiting.
     ``names`` are the answers that are looked for after each cell. The cells run in ``folder`` of the worker's home, and
     work for ``learner``.
-    ``verdict`` is "graded" unless a cell timed out, used too much memory, or killed its process; ``tier`` is the jail
-    that was reached.
+    ``verdict`` is "graded" unless a cell timed out, used too much memory, or killed its process; ``tier`` is the
+    weakest jail of its workers.
     """
 
     def __init__(
@@ -70,7 +70,7 @@ class Session:
         self._done: list[str] = []
         self._whole = True
         self._reboots = 0
-        self.verdict = "graded"
+        self.verdict, self.tier = "graded", TIERS[0]
         self.guilty: list[tuple[int, str]] = []
         self.errors: list[str] = []
         self.told: dict[int, dict[str, Any]] = {}
@@ -90,7 +90,7 @@ class Session:
 
     def _boot(self) -> None:
         self._fork = self._template.fork(self._home, self._limits, self._folder, self._learner)
-        self.tier = self._fork.tier
+        self.tier = weakest((self.tier, self._fork.tier))
 
     def provide(self, name: str, data: bytes) -> None:
         """Put a file into the worker's home; ``name`` may have folders in it."""

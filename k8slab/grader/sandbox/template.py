@@ -4,12 +4,13 @@ It is started (``child.py``) with a clean environment, so neither its memory nor
 request is ``{"home": ..., "folder": ..., "learner": ..., "limits": [...]}`` with two sockets attached: the worker's
 channel, and the leash on which the supervisor holds it. The answer is ``{"pid": ..., "tier": ...}``.
 ``{"labs": {order: number}, "modules": [...]}`` has it keep labs and modules ready for workers (``warm.py``),
-``{"bench": true}`` with a socket forks the bench (``bench.py``).
+``{"bench": true}`` with a socket forks a bench (``bench.py``).
 """
 
 from __future__ import annotations
 
 import contextlib
+import functools
 import gc
 import os
 import signal
@@ -49,12 +50,13 @@ def main(fd: int) -> None:
 
 def _start_bench(control: socket.socket) -> None:
     (channel,) = frames.receive_sockets(control, 1)
+    # Workers do not need these modules, so they are imported with the first bench.
+    from k8slab.grader.checks import judge
+
+    warm.bring_in(judge.FOR_FAILURES)
     if os.fork() == 0:
         try:
             control.close()
-            # Not before: no worker needs it.
-            from k8slab.grader.checks import judge
-
             judge.serve(channel)
         finally:
             os._exit(0)
@@ -111,52 +113,31 @@ def _keep(shell: Any, request: dict[str, Any], channel: socket.socket, leash: so
     The worker cannot reach its keeper, so it cannot outlive its submission. In namespaces of its own it is the first
     process, and takes with it whatever it started.
     """
-    signal.signal(signal.SIGCHLD, signal.SIG_DFL)
-    os.setsid()
-    namespaces = jail.enter_namespaces()
-    worker = os.fork()
-    if worker == 0:
-        leash.close()
-        jail.die_with_parent()
-        os.setsid()
-        _serve(shell, request, channel, report, namespaces)
-    channel.close()
-    os.write(report, f"{worker} ".encode())
-    os.close(report)
-    with contextlib.suppress(OSError):
-        leash.recv(1)
-    for end in (os.killpg, os.kill):
-        with contextlib.suppress(ProcessLookupError, PermissionError):
-            end(worker, signal.SIGKILL)
-    os.waitpid(worker, 0)
-    os._exit(0)
+
+    def started(worker: int) -> None:
+        channel.close()
+        os.write(report, f"{worker} ".encode())
+        os.close(report)
+
+    try:
+        jail.run_on_leash(leash, functools.partial(_serve, shell, request, channel, report), started)
+    finally:
+        os._exit(0)
 
 
 def _serve(shell: Any, request: dict[str, Any], channel: socket.socket, report: int, namespaces: bool) -> None:
     from k8slab.grader.sandbox import worker
 
-    code = 1
-    try:
-        booted.SHELF, booted.FORESEEING = None, False
-        _close_standard_streams()
-        home = request["home"]
-        os.environ.clear()
-        os.environ.update(HOME=home, PATH="", TMPDIR=home, LANG="C.UTF-8", IPYTHONDIR=home)
-        os.environ[LEARNER] = request["learner"]
-        tier = jail.lock(home, jail.Limits(*request["limits"]), namespaces)
-        os.write(report, f"{tier} ".encode())
-        os.close(report)
-        os.chdir(os.path.join(home, request["folder"]))
-        worker.serve(channel, shell, home)
-        code = 0
-    finally:
-        os._exit(code)
-
-
-def _close_standard_streams() -> None:
-    null = os.open("/dev/null", os.O_RDWR)
-    for fd in (0, 1, 2):
-        os.dup2(null, fd)
+    booted.SHELF, booted.FORESEEING = None, False
+    jail.close_standard_streams()
+    home = request["home"]
+    jail.set_limits(jail.Limits(*request["limits"]))
+    tier = jail.lock(home, namespaces)
+    os.environ[LEARNER] = request["learner"]
+    os.write(report, f"{tier} ".encode())
+    os.close(report)
+    os.chdir(os.path.join(home, request["folder"]))
+    worker.serve(channel, shell, home)
 
 
 def _reap(*_: object) -> None:
