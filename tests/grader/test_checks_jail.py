@@ -12,6 +12,7 @@ from pathlib import Path
 import pytest
 
 from k8slab.course.exercise import Exercise
+from k8slab.errors import K8sLabError
 from k8slab.grader.authoring.selfcheck import check_exercise
 from k8slab.grader.batch import grade_folder
 from k8slab.grader.checks import server
@@ -246,10 +247,18 @@ def test_a_submission_without_a_controller_does_not_fail_the_next(template, cour
     assert template.bench.known(course.rubric).find("runs", evidence._replace(code=[{"name": "mine"}])) is None
 
 
-def test_an_endless_check_is_stopped_with_the_processes_that_it_forked(template, course):
+def test_an_endless_check_is_stopped_even_if_it_has_forked(template, course):
     code = "import os, time\nif os.fork() == 0: time.sleep(600)\nsum(iter(int, 1))"
     found = template.bench.judge(course.rubric, Evidence({"code": code, "number": 3}, {}, None), seconds=0.3)
     assert [one["output"] for one in found] == ["it took longer than 0.3 s on the grader's clusters", ""]
+
+
+def test_closing_the_template_stops_a_running_check(course, monkeypatch):
+    with Template() as template:
+        receive = server._receive
+        monkeypatch.setattr(server, "_receive", lambda *arguments: template.close() or receive(*arguments))
+        with pytest.raises(K8sLabError, match="grading was stopped"):
+            judged(template, course, "import time; time.sleep(600)")
 
 
 def test_isolation_is_the_weakest_tier(template, settings, monkeypatch):

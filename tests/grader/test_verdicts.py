@@ -39,6 +39,9 @@ def test_another_way_to_write_the_same_objects_is_not_judged_again(judged, setti
     first, _ = judged(settings, GOOD)
     second, asked = judged(settings, BLOCKS)
     assert (first.score, second.score, asked) == (6, 6, [])
+    # The other checks ran in a process that had applied the manifest, so they run once more, this time before it.
+    _, asked = judged(settings, BLOCKS.replace("replicas: 3", "replicas: 1"))
+    assert asked[:3] == ["measured", "replaced_quickly", "scaled_to_five"]
     third, asked = judged(settings, BLOCKS.replace("replicas: 3", "replicas: 2"))
     assert (third.score, asked) == (0, ["three_copies_run", "any_pod_comes_back", "survives_a_dead_worker"])
 

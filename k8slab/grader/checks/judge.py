@@ -132,7 +132,7 @@ def _answer(checks: list[Check] | str, tier: str, channel: socket.socket, lent: 
             frames.send(channel, checks)
             code = 0
             return
-        asked = [one for one in checks if one.name in question.checks or not question.checks]
+        asked = [one for name in question.checks for one in checks if one.name == name] if question.checks else checks
         frames.send(channel, [_described(check) for check in asked])
         submitted_files.keep_to(question.evidence.files, question.evidence.answers)
         with seldom():

@@ -30,7 +30,7 @@ class Evidence(NamedTuple):
 
 
 class Question(msgspec.Struct):
-    """What is to be judged: the checks of these names (none: all) with the seed of their clusters.
+    """What is to be judged: the checks of these names in this order (none: all), with the seed of their clusters.
 
     ``seconds`` of CPU time are what a check may take; ``known`` are earlier measurements.
     """

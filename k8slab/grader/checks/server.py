@@ -54,6 +54,8 @@ class Bench:
         self._controls: dict[object, socket.socket] = {}
         self._lock = threading.Lock()
         self._known: dict[str, Verdicts] = {}
+        self._leashes: weakref.WeakSet[socket.socket] = weakref.WeakSet()
+        self._closed = False
         self._scratch = tempfile.mkdtemp(prefix="k8slab-")
         self._remove_scratch = weakref.finalize(self, shutil.rmtree, self._scratch, ignore_errors=True)
 
@@ -77,7 +79,9 @@ class Bench:
         known = self.known(rubric)
         verdicts = {name: known.find(name, evidence) for name in known.checks}
         question = Question(evidence, rubric.seed, seconds, known=known.measured)
-        question.checks = [name for name, verdict in verdicts.items() if verdict is None]
+        # Checks whose answers recur run first, so that their verdicts are not cached under the other answers.
+        missing = [name for name, verdict in verdicts.items() if verdict is None]
+        question.checks = sorted(missing, key=lambda name: not known.has_met(name, evidence))
         answers = {*rubric.answers, *evidence.answers}
         inputs = {"journal", *answers, *(APPLIED + name for name in answers)}
         wanted = Counter[str]()
@@ -122,6 +126,8 @@ class Bench:
                     try:
                         answer = _receive(channel, time.monotonic() + 2 * PATIENCE * question.seconds, seen)
                     except (frames.ChannelClosed, frames.ChannelTimeout):
+                        if self._closed:
+                            raise frames.ChannelClosed("grading was stopped") from None
                         answer = late
                     if answer is None and number:
                         break
@@ -137,6 +143,8 @@ class Bench:
     def _fork(self, rubric: Rubric, lend: Lend, learn: bool) -> Iterator[socket.socket]:
         """A channel to a new fork that holds a rubric's checks. The fork is killed at the end of the block."""
         (ours, theirs), (leash, end) = socket.socketpair(), socket.socketpair()
+        with self._lock:
+            self._leashes.add(leash)
         with ours, leash:
             with contextlib.ExitStack() as given:
                 sockets = [given.enter_context(one) for one in (end, theirs, *([lend()] if lend else []))]
@@ -166,8 +174,12 @@ class Bench:
         return control
 
     def close(self) -> None:
-        """Let the processes end."""
+        """End the processes, also those in which a check is running."""
+        self._closed = True
         with self._lock:
+            for leash in self._leashes:
+                with contextlib.suppress(OSError):
+                    leash.shutdown(socket.SHUT_WR)
             while self._controls:
                 self._controls.popitem()[1].close()
         # A jailed process can nest folders deeper than rmtree recurses.

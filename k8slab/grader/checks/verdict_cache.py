@@ -23,7 +23,7 @@ _UNUSUAL = re.compile(r"\A\s*\{|^---.*\S|\*[\w-]", re.MULTILINE)
 class Verdicts:
     """The checks' names in their order, what they measured, labs that they began with (by order), and verdicts.
 
-    Verdicts are found by the answers that they rest on.
+    Verdicts are found by the answers that their process had used (``bench.py``).
     """
 
     def __init__(self) -> None:
@@ -32,17 +32,25 @@ class Verdicts:
         self.labs: dict[str, int] = {}
         self._looks: dict[str, dict[tuple[str, ...], None]] = {}
         self._verdicts: dict[bytes, dict[str, Any]] = {}
+        self._asks: dict[str, tuple[str, ...]] = {}
+        self._met: set[bytes] = set()
 
     def find(self, check: str, evidence: Evidence) -> dict[str, Any] | None:
         """The verdict on the same answers, where somebody gave them before."""
         found = (self._verdicts.get(_digest(check, evidence, names)) for names in tuple(self._looks.get(check, ())))
         return next(filter(None, found), None)
 
+    def has_met(self, check: str, evidence: Evidence) -> bool:
+        """Whether a check has run before with the same answers to what it asks for, whatever the other answers were."""
+        return check in self._asks and _digest(check, evidence, self._asks[check]) in self._met
+
     def keep(self, check: str, evidence: Evidence, names: Iterable[str], verdict: dict[str, Any]) -> None:
         """Keep a verdict that rests on the answers of these names."""
         if len(self._verdicts) < MAX:
             self._looks.setdefault(check, {})[tuple(names)] = None
             self._verdicts[_digest(check, evidence, tuple(names))] = verdict
+            self._asks[check] = tuple(name if name == "journal" else APPLIED + name for name in verdict["asks"])
+            self._met.add(_digest(check, evidence, self._asks[check]))
 
 
 def _digest(check: str, evidence: Evidence, names: tuple[str, ...]) -> bytes:
