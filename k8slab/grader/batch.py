@@ -131,7 +131,7 @@ def grade_all(
     exercises, rubrics = Path(order.exercises), load_rubrics(Path(order.rubrics), Path(order.exercises))
     if order.exercise and order.exercise not in rubrics:
         raise K8sLabError(f"there is no rubric for {order.exercise!r}: {', '.join(rubrics)}")
-    places = [out, home or out, *(place for place in order.submissions if not is_address(place))]
+    places: list[str | Path] = [out, home or out, *(place for place in order.submissions if not is_address(place))]
     private = tuple(Path(place).resolve() for place in places)
     rubrics = {name: rubric._replace(private=private) for name, rubric in rubrics.items()}
     if not order.trust and not jail.shuts_in():

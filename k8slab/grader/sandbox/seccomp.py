@@ -74,7 +74,7 @@ def restrict(allowed: Collection[str] = ()) -> bool:
     if not supported() or os.name != "posix":
         return False
     program = _program(platform.machine(), _rules(allowed))
-    instructions = (_Instruction * len(program))(*program)
+    instructions = (_Instruction * len(program))(*(_Instruction(*line) for line in program))
     libc = ctypes.CDLL(None, use_errno=True)
     if libc.prctl(_PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0):
         return False
