@@ -7,7 +7,7 @@ from typing import Any
 
 from k8slab.runtime.dialects import BASH
 from k8slab.shell.tokens import Tokens
-from k8slab.shell.words import ENDS, Node, Word
+from k8slab.shell.words import ENDS, Node, Word, nested
 
 _BINARY = frozenset(["=", "==", "!=", "=~", "<", ">", "-eq", "-ne", "-lt", "-le", "-gt", "-ge", "-nt", "-ot", "-ef"])
 
@@ -33,6 +33,7 @@ class Expressions(Tokens):
             self.blank(newlines=True)
         return node
 
+    @nested
     def condition(self) -> Node:
         """One test, a negated one, or an expression in brackets."""
         self.blank(newlines=True)
