@@ -10,8 +10,10 @@ one that fits best counts, for the whole scenario. How many fit at one steady pa
 
 from __future__ import annotations
 
+import sys
 from pathlib import Path
 
+from tests.golden.controllers.actions import UnknownActionError
 from tests.golden.controllers.compare import compare
 from tests.golden.controllers.recording import Scenario, load
 from tests.golden.controllers.replay import replay
@@ -43,18 +45,24 @@ FIRST = ("deployment", "replicaset", "node", "gc", "namespace", "service", "repl
 
 
 def main(folder: Path, *only: str) -> int:
-    """Compare all files of a folder, or those files or scenarios that are named. 0 if all is equal.
+    """Compare all files of a folder, or those files or scenarios that are named.
 
+    Returns 0 if all is equal, 1 if something differs, 2 if a scenario has an action that the runner does not know.
     An item is one object (equal Pods count as one) or the events about it; a scenario is equal if all its items are.
     """
     files = sorted(folder.glob("*.jsonl"), key=lambda path: (path.stem not in FIRST, path.stem))
-    equal = total = passed = scenarios = steady = 0
+    equal = total = passed = scenarios = steady = errors = 0
     for path in files:
         here, there = 0, 0
         for recorded in load(path):
             if only and path.stem not in only and recorded.name not in only:
                 continue
-            results = best(recorded)
+            try:
+                results = best(recorded)
+            except UnknownActionError as error:
+                print(f"error: {path.name}, scenario {recorded.name}: {error}", file=sys.stderr)
+                errors, scenarios = errors + 1, scenarios + 1
+                continue
             if any(results.values()) and recorded.name in EXCEPTIONS:
                 print(f"{path.stem} {recorded.name}: exception: {EXCEPTIONS[recorded.name]}")
             for subject, differences in results.items():
@@ -70,7 +78,7 @@ def main(folder: Path, *only: str) -> int:
     print(f"items: {equal}/{total}")
     print(f"at one steady pace: {steady}/{scenarios}")
     print(f"controllers: {passed}/{scenarios}")
-    return int(equal != total)
+    return 2 if errors else int(equal != total)
 
 
 def best(recorded: Scenario) -> dict[str, list[str]]:

@@ -13,6 +13,10 @@ BY_EVICTION = "EvictionByEvictionAPI"
 Lines = list[dict[str, Any]]
 
 
+class UnknownActionError(Exception):
+    """An action that the runner cannot replay. Skipping it would cause differences that are not the controllers'."""
+
+
 def options(text: str) -> dict[str, Any]:
     """Options of a deletion as actions name them: `propagationPolicy=Background gracePeriodSeconds=0`."""
     named = dict(word.split("=") for word in text.split())
@@ -27,10 +31,14 @@ def target(action: str, body: Any, before: list[dict[str, Any]], later: list[dic
     """
     if found := PATCH.match(action):
         return found[1], found[2]
-    wanted = [path.split("[")[0] for path in flatten(body)]
+    values = flatten(body)
+    wanted = [path.split("[")[0] for path in values]
     held = {(line["kind"], line["name"]) for line in before if "metadata.finalizers" in json.dumps(_paths(line))}
     frees = "metadata.finalizers" in wanted
     for line in later:
+        # The watch may report the result of an earlier patch after this one was sent: it has another value.
+        if any(_contradicts(change, values) for change in line.get("changes", ())):
+            continue
         if line["type"] == "MODIFIED" and any(
             change["path"].startswith((path, path.rsplit(".", 1)[0] + "["))
             for change in line["changes"]
@@ -43,7 +51,13 @@ def target(action: str, body: Any, before: list[dict[str, Any]], later: list[dic
         if "name" in line and line["name"].rpartition("/")[2] in action.split():
             kind, _, name = line["name"].rpartition("/")
             return kind or line["kind"], name
-    raise AssertionError(f"nothing changed after {body}")
+    raise UnknownActionError(f"cannot tell which object the action {action!r} patches: nothing changed after it")
+
+
+def _contradicts(change: dict[str, Any], values: dict[str, Any]) -> bool:
+    """Whether a change gives a field another value than a patch does. List entries may move, so they are not judged."""
+    path = change["path"]
+    return path in values and "[" not in path and change.get("to") != values[path] and "<" not in str(change.get("to"))
 
 
 def _paths(line: dict[str, Any]) -> list[str]:

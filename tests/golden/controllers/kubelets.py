@@ -16,6 +16,10 @@ from k8slab.sim.clock import MILLISECOND, SECOND
 GENERATED = re.compile(r"-\(\d+\)$")
 LEASES = "leases.coordination.k8s.io"
 KILLED = 143
+PROBE_DELAY = 200 * MILLISECOND
+"""How long the fake kubelets took to act on a change of `fake/ready`."""
+RESTART_DELAY = 10 * SECOND
+"""The back-off before a restart that the recording does not show."""
 GOOD = {
     "MemoryPressure": ("False", "KubeletHasSufficientMemory", "kubelet has sufficient memory available"),
     "DiskPressure": ("False", "KubeletHasNoDiskPressure", "kubelet has no disk pressure"),
@@ -149,11 +153,15 @@ class World:
     def _added(self, pod: Any) -> None:
         name = self.name_of(pod)
         scripts = self.scripts.get(name, [])
-        script = self.mine[pod.metadata.uid] = scripts.pop(0) if scripts else Script()
+        self.mine[pod.metadata.uid] = scripts.pop(0) if scripts else Script()
         if pod.spec.nodeName:
             self._plan(pod)
-        elif not pod.spec.schedulingGates:
-            when = self._at(script, "bound", 30 * MILLISECOND)
+        else:
+            self._schedule(pod)
+
+    def _schedule(self, pod: Any) -> None:
+        if not pod.spec.schedulingGates:
+            when = self._at(self.mine[pod.metadata.uid], "bound", 30 * MILLISECOND)
             self.clock.call_at(when, self._bind, pod.metadata.namespace, pod.metadata.name, pod.metadata.uid)
 
     def _at(self, script: Script, what: str, default: int) -> int:
@@ -232,6 +240,10 @@ class World:
             old.spec.nodeName != new.spec.nodeName or old.metadata.deletionTimestamp != new.metadata.deletionTimestamp
         ):
             self._plan(new)
+        if old.spec.schedulingGates and not new.spec.schedulingGates:
+            self._schedule(new)
+        if _passes_probe(old) != _passes_probe(new):
+            self.clock.call_after(PROBE_DELAY, self._probe, new)
 
     def _gone(self, pod: Any) -> None:
         self.mine.pop(pod.metadata.uid, None)
@@ -277,18 +289,44 @@ class World:
             return
         self.stages[pod.metadata.uid] = "running"
         notes = pod.metadata.annotations or {}
-        ready = notes.get("fake/ready") != "false" and "fake/ready-after" not in notes
+        ready = _passes_probe(pod) and "fake/ready-after" not in notes
         self.addresses += 1
         address = f"10.9.{self.addresses // 250}.{self.addresses % 250 + 1}"
         self._status(pod, "Running", ready, self._running(), {"podIP": address, "podIPs": [{"ip": address}]})
         script = self.mine[pod.metadata.uid]
         if "fake/ready-after" in notes:
             delay = int(float(notes["fake/ready-after"]) * SECOND)
-            self.clock.call_at(self._at(script, "ready", delay), self._ready, pod)
+            self.clock.call_at(self._at(script, "ready", delay), self._probe, pod)
         if "fake/run" in notes:
-            delay = int(float(notes["fake/run"]) * SECOND)
+            self._plan_exit(pod, 0)
+
+    def _plan_exit(self, pod: Any, restarts: int) -> None:
+        script, code = self.mine[pod.metadata.uid], self._exit_code(pod)
+        delay = int(float(pod.metadata.annotations["fake/run"]) * SECOND)
+        if code and pod.spec.restartPolicy == "OnFailure":
+            self.clock.call_at(self._at(script, f"crash {restarts + 1}", delay), self._crash, pod, restarts + 1)
+        else:
             when = self.clock.now + delay if script.was_deleted else self._at(script, "ended", delay)
-            self.clock.call_at(when, self._end, pod, self._exit_code(pod))
+            self.clock.call_at(when, self._end, pod, code)
+
+    def _crash(self, pod: Any, restarts: int) -> None:
+        """The containers fail, and the Pod stays Running: its restart policy has them started again."""
+        if pod := self._in_stage(pod, "running"):
+            self.stages[pod.metadata.uid] = "crashed"
+            self._status(pod, "Running", False, {"waiting": {"reason": "CrashLoopBackOff"}}, {}, restarts)
+            when = self._at(self.mine[pod.metadata.uid], f"restart {restarts}", RESTART_DELAY)
+            self.clock.call_at(when, self._restart, pod, restarts)
+
+    def _restart(self, pod: Any, restarts: int) -> None:
+        if pod := self._in_stage(pod, "crashed"):
+            self.stages[pod.metadata.uid] = "running"
+            self._status(pod, "Running", _passes_probe(pod), self._running(), {}, restarts)
+            self._plan_exit(pod, restarts)
+
+    def _in_stage(self, pod: Any, stage: str) -> Any:
+        """The Pod as it is now, if it has not finished and is in this stage; otherwise None."""
+        pod = self._current(pod)
+        return pod if pod and not self._finished(pod) and self.stages.get(pod.metadata.uid) == stage else None
 
     def _finished(self, pod: Any) -> bool:
         return pod.status.phase in ("Succeeded", "Failed")
@@ -300,10 +338,9 @@ class World:
             return 1
         return int(notes.get("fake/exit", "0"))
 
-    def _ready(self, pod: Any) -> None:
-        pod = self._current(pod)
-        if pod is not None and not self._finished(pod) and self.stages.get(pod.metadata.uid) == "running":
-            self._status(pod, "Running", True, None, {})
+    def _probe(self, pod: Any) -> None:
+        if pod := self._in_stage(pod, "running"):
+            self._status(pod, "Running", _passes_probe(pod), None, {})
 
     def _running(self) -> dict[str, Any]:
         return {"running": {"startedAt": self.clock.rfc3339()}}
@@ -323,7 +360,8 @@ class World:
         state: dict[str, Any] = {"waiting": {"reason": "ContainerCreating"}}
         more: dict[str, Any] = {}
         if statuses:
-            started = statuses[0].state.running.startedAt
+            running = statuses[0].state.running
+            started = running.startedAt if running else self.clock.rfc3339()
             state = {
                 "terminated": {
                     "exitCode": code,
@@ -346,7 +384,7 @@ class World:
         except ApiError:
             return
 
-    def _status(self, pod: Any, phase: str, ready: bool, state: Any, more: dict[str, Any]) -> None:
+    def _status(self, pod: Any, phase: str, ready: bool, state: Any, more: dict[str, Any], restarts: int = 0) -> None:
         now = self.clock.rfc3339()
         old = {c.type: c for c in pod.status.conditions or ()}
         conditions = []
@@ -384,7 +422,7 @@ class World:
                     "containerID": "containerd://x",
                     "lastState": {},
                     "ready": ready,
-                    "restartCount": 0,
+                    "restartCount": restarts or (known.restartCount if known else 0),
                     "started": running,
                     "state": current,
                 }
@@ -403,6 +441,10 @@ class World:
             self.client.patch("pods", pod.metadata.name, {"status": status}, pod.metadata.namespace, "status")
         except ApiError:
             return
+
+
+def _passes_probe(pod: Any) -> bool:
+    return (pod.metadata.annotations or {}).get("fake/ready") != "false"
 
 
 def _ends(scripts: dict[str, list[Script]]) -> dict[str, list[dict[str, float]]]:

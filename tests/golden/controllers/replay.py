@@ -7,6 +7,7 @@ import re
 from math import exp
 from typing import Any
 
+from k8slab import kubectl
 from k8slab.api.codec import from_dict, to_dict
 from k8slab.apiserver import APIServer
 from k8slab.client import Client
@@ -16,7 +17,7 @@ from k8slab.etcd.store import Store
 from k8slab.sim.causes import Trace
 from k8slab.sim.clock import EPOCH_US, SECOND, Clock
 from k8slab.sim.seed import Streams
-from tests.golden.controllers.actions import deleted, evicted, is_eviction, options, target
+from tests.golden.controllers.actions import UnknownActionError, deleted, evicted, is_eviction, options, target
 from tests.golden.controllers.kubelets import Script, World
 from tests.golden.controllers.recording import ABSENT, Scenario, flatten
 
@@ -29,6 +30,8 @@ SIGNAL = re.compile(r"^signal (\d+) to the leading controller-manager$")
 LEAVES = re.compile(r"^node (\S+) leaves")
 CREATE = re.compile(r"^create (\w+) (\S+)$")
 DELETE = re.compile(r"^delete (\w+) (\S+)((?: \w+=\w+)*)$")
+DELETES = re.compile(r"\b(delete|remove)", re.IGNORECASE)
+"""A deletion in free words, such as `delete one pod`."""
 UID = re.compile(r"<uid:(\w+)/([^<>]*(?:<[^<>]*>[^<>]*)*)>")
 NEVER_MADE = re.compile(r'(pods \\"[^"\\]*)-[bcdfghjklmnpqrstvwxz2456789]{5}(\\")')
 """Names of Pods whose creation was refused."""
@@ -61,6 +64,8 @@ def replay(recorded: Scenario, latency: int, write_cost: int, seed: int = 7, une
         write_cost: how long a controller is busy with each write, in microseconds.
         seed: of chance, such as when a candidate for a Lease looks at it.
         uneven: writes take now more, now less time, as on a busy machine; the seed says when.
+
+    Raises UnknownActionError.
     """
     return Replay(recorded, latency, write_cost, seed, uneven).run()
 
@@ -173,10 +178,10 @@ class Replay:
             self._kubectl(action)
         elif body is not None:
             self._patch(action, body, position)
-        elif gone := deleted(self._around(position)[1]):
+        elif DELETES.search(action) and (gone := deleted(self._around(position)[1])):
             self._delete(*gone, {})
         else:
-            self.result.problems.append(f"unsupported: {action}")
+            raise UnknownActionError(f"unknown action {action!r}: add it to Replay._do")
 
     def _around(self, position: int) -> tuple[list[dict[str, Any]], list[dict[str, Any]]]:
         """What was recorded before and after an action."""
@@ -229,11 +234,6 @@ class Replay:
         return self.client.scheme.resource(kind.lower())
 
     def _kubectl(self, command: str) -> None:
-        try:
-            from k8slab import kubectl
-        except ImportError as error:
-            self.result.problems.append(f"no kubectl: {error}")
-            return
         result = kubectl.run(self.names.actual(command.removeprefix("kubectl ")), Session(self))
         text = "\n".join(part.strip() for part in (result.stdout, result.stderr) if part.strip())
         line = {"type": "RESULT", "t": self.now, "action": f"exit {result.exit_code}: {text}", "of": command}
@@ -443,6 +443,11 @@ def _note(script: Script, before: dict[str, Any], state: dict[str, Any], time: f
         script.times["running"] = time
     if became("status.conditions[Ready].status", "True"):
         script.times["ready"] = time
+    for path, count in state.items():
+        if path.endswith("].restartCount") and count:
+            script.times.setdefault(f"crash {count}", time)
+            if path.replace("restartCount", "state.running.startedAt") in state:
+                script.times.setdefault(f"restart {count}", time)
     if (became("status.phase", "Failed") or became("status.phase", "Succeeded")) and "status.reason" not in state:
         script.times["ended"] = time
     if state.get("metadata.deletionTimestamp") and not before.get("metadata.deletionTimestamp"):
