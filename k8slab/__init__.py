@@ -8,24 +8,18 @@ Importing this package is cheap: what draws, serves or grades is imported when f
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from k8slab.errors import K8sLabError
+from k8slab.lazy import lazy_exports
 
-if TYPE_CHECKING:
+with lazy_exports(globals()):
     from k8slab.lab import Lab
+    from k8slab.runtime.program import Program
 
 __version__ = "0.1.0"
 
-__all__ = ["K8sLabError", "Lab", "__version__", "load_ipython_extension"]
-
-
-def __getattr__(name: str) -> Any:
-    if name == "Lab":
-        from k8slab.lab import Lab
-
-        return Lab
-    raise AttributeError(f"module 'k8slab' has no attribute {name!r}")
+__all__ = ["K8sLabError", "Lab", "Program", "__version__", "load_ipython_extension"]
 
 
 def load_ipython_extension(ipython: Any) -> None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Callable
-from functools import partial
+from functools import cache, lru_cache, partial
 from typing import Annotated, Any, ClassVar, NoReturn, Self, dataclass_transform
 
 from msgspec import Meta, Struct, StructMeta, field
@@ -138,3 +138,39 @@ class KubeObject(KubeStruct):
         metadata = self.metadata  # type: ignore[attr-defined]
         name = metadata.name or f"{metadata.generateName or ''}*"
         return f"<{type(self).__name__} {metadata.namespace + '/' if metadata.namespace else ''}{name}>"
+
+
+@lru_cache(maxsize=256)
+def type_name(cls: Any) -> str:
+    """An API type's name, such as `core_v1.Pod`: a key for tables that must not import every API group."""
+    return f"{cls.__module__.removeprefix('k8slab.api.')}.{cls.__qualname__}"
+
+
+@cache
+def field_types(cls: Any) -> dict[str, Any]:
+    """The types of an API type's fields, by JSON name; several times faster than `msgspec.structs.fields`."""
+    hints: dict[str, Any] = {}
+    for base in reversed(cls.__mro__):
+        if isinstance(base, _FriendlyMeta):
+            hints.update(base.__annotations__.items())
+    return {key: hints[name] for name, key in zip(cls.__struct_fields__, cls.__struct_encode_fields__, strict=True)}
+
+
+@cache
+def formats_within(cls: Any) -> frozenset[str]:
+    """The values of `FORMAT` in an API type and in all types that it contains, at any depth."""
+    found, pending = {cls}, [cls]
+    while pending:
+        new = _contained(pending.pop()) - found
+        found |= new
+        pending += new
+    return frozenset(form for each in found for form in each.FORMAT.values())
+
+
+@cache
+def _contained(cls: Any) -> set[Any]:
+    """The API types that the fields of one name directly."""
+    hints = list(field_types(cls).values())
+    for hint in hints:
+        hints += getattr(hint, "__args__", ())
+    return {hint for hint in hints if type(hint) is _FriendlyMeta}

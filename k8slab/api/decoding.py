@@ -15,7 +15,7 @@ from typing import Any
 from msgspec import Struct
 
 from k8slab.api import gojson, timestamps
-from k8slab.api.base import KubeStruct
+from k8slab.api.base import KubeStruct, field_types, formats_within
 from k8slab.api.gotypes import FIELD_TYPES
 from k8slab.api.quantity import QuantityError, parse
 from k8slab.errors import K8sLabError, go_number
@@ -45,9 +45,7 @@ _ANY = Content("any")
 @cache
 def contents(cls: Any) -> dict[str, Content]:
     """JSON field name -> Content, for a generated class."""
-    hints = typing.get_type_hints(cls)
-    names = zip(cls.__struct_fields__, cls.__struct_encode_fields__, strict=True)
-    return {name: _content(hints[field], cls, name) for field, name in names}
+    return {name: _content(hint, cls, name) for name, hint in field_types(cls).items()}
 
 
 def _content(hint: Any, cls: Any, name: str) -> Content:
@@ -264,17 +262,15 @@ def _formatted(cls: Any) -> tuple[tuple[str, Content], ...]:
     """The attributes of a class which hold formatted texts at some depth: (attribute, Content)."""
     fields = zip(cls.__struct_fields__, cls.__struct_encode_fields__, strict=True)
     table = contents(cls)
-    return tuple((field, table[name]) for field, name in fields if _has_format(table[name], frozenset({cls})))
+    return tuple((field, table[name]) for field, name in fields if _has_format(table[name]))
 
 
-def _has_format(content: Content, above: frozenset[type]) -> bool:
+def _has_format(content: Content) -> bool:
     if content.kind in _CHECKS:
         return True
     if content.element is not None:
-        return _has_format(content.element, above)
-    if content.cls is None or content.cls in above:
-        return False
-    return any(_has_format(field, above | {content.cls}) for field in contents(content.cls).values())
+        return _has_format(content.element)
+    return content.cls is not None and not formats_within(content.cls).isdisjoint(_CHECKS)
 
 
 def formats_fit(obj: Any) -> bool:

@@ -11,10 +11,14 @@ from functools import lru_cache
 from typing import TYPE_CHECKING
 
 from k8slab.api.request import UserInfo
-from k8slab.apiserver.bootstraptokens import bootstrap_user
 from k8slab.apiserver.impersonation import AUTHENTICATED
-from k8slab.apiserver.tokens import AUDIENCE, Authenticated, TokenError, authenticated
-from k8slab.pki.holder import credential_id, holder
+from k8slab.apiserver.tokens import AUDIENCE, TokenError
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.apiserver.bootstraptokens import bootstrap_user
+    from k8slab.apiserver.tokens import Authenticated, authenticated
+    from k8slab.pki.holder import credential_id, holder
 
 if TYPE_CHECKING:
     from k8slab.apiserver.surroundings import Surroundings

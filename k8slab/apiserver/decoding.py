@@ -18,13 +18,16 @@ from k8slab.api.request import JSON, YAML
 from k8slab.api.scheme import SCHEME
 from k8slab.api.unstructured import Unstructured
 from k8slab.apiserver.call import Call
-from k8slab.apiserver.conversion import wrong_custom_type, wrong_type
-from k8slab.apiserver.crd.strategy import pruned
-from k8slab.apiserver.crd.strategy import with_defaults as with_schema_defaults
 from k8slab.apiserver.meta import has_field
 from k8slab.apiserver.pruning import prune
 from k8slab.errors import bad_request, quote, unsupported_media_type
+from k8slab.lazy import lazy_imports
 from k8slab.rules.defaults import set_defaults, set_status_defaults
+
+with lazy_imports(globals()):
+    from k8slab.apiserver.conversion import wrong_custom_type, wrong_type
+    from k8slab.apiserver.crd.strategy import pruned
+    from k8slab.apiserver.crd.strategy import with_defaults as with_schema_defaults
 
 REPEATS = "yaml: unmarshal errors:\n"
 ACCEPTED = (JSON, YAML, "application/vnd.kubernetes.protobuf")

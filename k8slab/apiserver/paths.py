@@ -12,14 +12,17 @@ from typing import TYPE_CHECKING, Any
 from k8slab.api.request import Response, UserInfo
 from k8slab.apiserver.authorization import Attributes, refusal
 from k8slab.apiserver.discovery import discover
-from k8slab.apiserver.exposition import text
-from k8slab.apiserver.figures import stored
 from k8slab.apiserver.health import CHECKS
 from k8slab.apiserver.impersonation import AUTHENTICATED, MASTERS
 from k8slab.apiserver.negotiation import JSON, choose
 from k8slab.apiserver.profiling import is_profile, profile
 from k8slab.apiserver.tokens.issuer import CONFIGURATION_PATH, JWKS_PATH
 from k8slab.errors import method_not_allowed
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.apiserver.exposition import text
+    from k8slab.apiserver.figures import stored
 
 if TYPE_CHECKING:
     from k8slab.api.scheme import Scheme

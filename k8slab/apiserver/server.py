@@ -23,7 +23,6 @@ from k8slab.apiserver.call import Call
 from k8slab.apiserver.crd.registration import CustomResources
 from k8slab.apiserver.impersonation import acting_as
 from k8slab.apiserver.localservices import LocalServices
-from k8slab.apiserver.outage import hang_up, interrupt, refused
 from k8slab.apiserver.rbac import RBAC
 from k8slab.apiserver.registry.allocator import ServiceAllocators
 from k8slab.apiserver.registry.endpoint import Endpoint
@@ -35,7 +34,6 @@ from k8slab.apiserver.tokens import Issuer
 from k8slab.apiserver.upkeep import Upkeep
 from k8slab.apiserver.verbs.create import create
 from k8slab.apiserver.verbs.delete import delete
-from k8slab.apiserver.verbs.deletecollection import delete_collection
 from k8slab.apiserver.verbs.patch import patch
 from k8slab.apiserver.verbs.read import get, list_
 from k8slab.apiserver.verbs.update import update
@@ -43,7 +41,12 @@ from k8slab.apiserver.verbs.watch import watch
 from k8slab.apiserver.versions import inward, outward
 from k8slab.apiserver.watchcache import Broadcaster
 from k8slab.errors import ApiError, method_not_allowed, no_such_resource, not_found
+from k8slab.lazy import lazy_imports
 from k8slab.sim.clock import MILLISECOND
+
+with lazy_imports(globals()):
+    from k8slab.apiserver.outage import hang_up, interrupt, refused
+    from k8slab.apiserver.verbs.deletecollection import delete_collection
 
 if TYPE_CHECKING:
     from k8slab.apiserver.audit import Auditor, Note

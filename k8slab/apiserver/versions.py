@@ -9,7 +9,10 @@ from msgspec.structs import replace
 from k8slab.api.request import ListBody, Request, Response
 from k8slab.apiserver.meta import stamp
 from k8slab.apiserver.watchcache import Watcher
-from k8slab.etcd.numbering import Numbering
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.etcd.numbering import Numbering
 
 
 def inward(request: Request, numbering: Numbering) -> Request:

@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 import inspect
-import traceback
 from collections.abc import Callable, Sequence
 from typing import Any
 
 from k8slab.errors import ApiError, K8sLabError
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    import traceback
 
 
 class CodeError(K8sLabError):

@@ -5,8 +5,6 @@ from __future__ import annotations
 from functools import cache
 from typing import Any
 
-from msgspec.structs import fields as struct_fields
-
 from k8slab.api import quantity
 from k8slab.controllers import gofields
 from k8slab.controllers.gofields import Field
@@ -73,8 +71,8 @@ def _get(owner: Any, json: str) -> Any:
 
 
 @cache
-def _attributes(cls: type) -> dict[str, str]:
-    return {field.encode_name.lower(): field.name for field in struct_fields(cls)}
+def _attributes(cls: Any) -> dict[str, str]:
+    return dict(zip(map(str.lower, cls.__struct_encode_fields__), cls.__struct_fields__, strict=True))
 
 
 def _quantity(value: Any) -> str:

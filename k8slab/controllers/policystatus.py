@@ -13,8 +13,11 @@ from k8slab.api.request import APPLY_PATCH
 from k8slab.api.scheme import SCHEME, Resource
 from k8slab.client import Request, Result
 from k8slab.controllers.controller import Controller
-from k8slab.rules.admission import ExpressionError, composed, expression
-from k8slab.rules.objectkinds import kind_of
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.rules import admission
+    from k8slab.rules.objectkinds import kind_of
 
 RESOURCE = "validatingadmissionpolicies.admissionregistration.k8s.io"
 MOST_TYPES = 10
@@ -77,10 +80,10 @@ def check(policy: Any) -> list[dict[str, str]]:
 def _problem(policy: Any, text: str, resource: Resource) -> str:
     """What is wrong with an expression on such objects, "" for nothing."""
     has_params, objects = policy.spec.paramKind is not None, kind_of(resource.cls)
-    variables, _ = composed(policy.spec.variables or (), has_params, objects=objects)
+    variables, _ = admission.composed(policy.spec.variables or (), has_params, objects=objects)
     try:
-        expression(text, (), has_params, True, variables, objects=objects)
-    except ExpressionError as error:
+        admission.expression(text, (), has_params, True, variables, objects=objects)
+    except admission.ExpressionError as error:
         what = str(error).removeprefix("compilation failed: ")
         return f"{resource.group}/{resource.version}, Kind={resource.kind}: {what}\n"
     return ""

@@ -8,6 +8,9 @@ It talks to the API server like any other client. Where the real kubectl waits f
 `delete`, `get -w`), this one lets virtual time pass.
 """
 
-from k8slab.kubectl.program import Result, run
+from k8slab.lazy import lazy_exports
+
+with lazy_exports(globals()):
+    from k8slab.kubectl.program import Result, run
 
 __all__ = ["Result", "run"]

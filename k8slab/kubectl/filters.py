@@ -9,10 +9,13 @@ import re
 import shlex
 from collections.abc import Sequence
 
-from k8slab.containers.commandline import command_node
 from k8slab.kubectl.failure import CommandError
-from k8slab.shell import Shell
+from k8slab.lazy import lazy_imports
 from k8slab.shell.builtin.table import COMMANDS
+
+with lazy_imports(globals()):
+    from k8slab.containers.commandline import command_node
+    from k8slab.shell import Shell
 
 _SHELL = {">": "redirection", ">>": "redirection", "<": "redirection", "&&": "chains", "||": "chains", ";": "chains"}
 _QUOTED = re.compile(r"""'[^']*'|"(?:\\.|[^"\\])*"|\\.""", re.DOTALL)

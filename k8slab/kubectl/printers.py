@@ -7,11 +7,15 @@ from collections.abc import Sequence
 from typing import Any
 
 from k8slab.api.jsonpath import JSONPath, PathError, compact, go_syntax
-from k8slab.kubectl import goyaml, kyaml
+from k8slab.kubectl import goyaml
 from k8slab.kubectl.access import without_managed_fields
 from k8slab.kubectl.columns import CustomColumns, go_sprint
 from k8slab.kubectl.failure import CommandError, system_reason
 from k8slab.kubectl.gotemplate import GoTemplate, TemplateError
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.kubectl import kyaml
 
 _TEMPLATES = ("go-template", "go-template-file", "template", "templatefile")
 _PATHS = ("jsonpath", "jsonpath-as-json", "jsonpath-file")

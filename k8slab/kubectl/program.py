@@ -10,9 +10,12 @@ from k8slab.errors import ApiError, K8sLabError
 from k8slab.kubectl import command as commands
 from k8slab.kubectl import filters
 from k8slab.kubectl.failure import CommandError, Exit, ManyErrors, describe_failure
-from k8slab.kubectl.help import help_text, options_text
 from k8slab.kubectl.invocation import Invocation
 from k8slab.kubectl.verbs import ROOT
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.kubectl.help import help_text, options_text
 
 _BAD_TIMEOUT = (
     "Invalid timeout value. Timeout must be a single integer in seconds, or an integer followed by a corresponding "

@@ -8,14 +8,19 @@ from typing import TYPE_CHECKING, Any, Self
 from k8slab.cluster.cluster import Cluster
 from k8slab.cluster.extensions.methods import LearnersCode
 from k8slab.cluster.history import History
-from k8slab.cluster.readiness import Readiness, Stillness
 from k8slab.kubectl.places import own
-from k8slab.lab.background import Background
 from k8slab.lab.naming import CommandError
-from k8slab.sim.clock import SECOND
+from k8slab.lazy import lazy_imports
+from k8slab.sim.clock import SECOND, Clock
 from k8slab.sim.duration import format_duration, parse_duration
 
+with lazy_imports(globals()):
+    from k8slab.cluster.readiness import Readiness, Stillness
+    from k8slab.lab.background import Background
+
 if TYPE_CHECKING:
+    from threading import RLock  # noqa: TID251 (only the type)
+
     from k8slab.apiserver.audit import AuditLog
     from k8slab.client import Client
     from k8slab.cluster.faults.cloud_console import Console
@@ -79,12 +84,12 @@ class Core(LearnersCode):
         return self.cluster.client
 
     @property
-    def clock(self) -> Any:
+    def clock(self) -> Clock:
         """The virtual clock (read it; let time pass with ``run``)."""
         return self.cluster.clock
 
     @property
-    def lock(self) -> Any:
+    def lock(self) -> RLock:
         """The gate's lock: held while somebody changes the cluster."""
         return self.cluster.gate.lock
 

@@ -5,17 +5,20 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from k8slab.cluster.convergence import desired_actual
 from k8slab.cluster.topology import NodeShape
 from k8slab.lab.core import Duration
-from k8slab.lab.lookup import meant
 from k8slab.lab.naming import CommandError, split
 from k8slab.lab.network import Networked
 from k8slab.lab.travel import Travel
+from k8slab.lazy import lazy_imports
 from k8slab.scheduler.shorthand import title
 from k8slab.views.display import Display
-from k8slab.widgets.decision import Decision
-from k8slab.widgets.decision import Source as DecisionSource
+
+with lazy_imports(globals()):
+    from k8slab.cluster.convergence import desired_actual
+    from k8slab.lab.lookup import meant
+    from k8slab.widgets.decision import Decision
+    from k8slab.widgets.decision import Source as DecisionSource
 
 
 class Explanation(Networked, Travel):

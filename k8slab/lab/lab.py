@@ -21,6 +21,7 @@ from k8slab.views.display import Display
 if TYPE_CHECKING:
     from k8slab.lab.machine import Machine
     from k8slab.serve.server import Server
+    from k8slab.widgets.view import ClusterView
 
 SERVES_NOBODY = (
     "a page in a browser cannot be a server. Install k8slab on a machine, save this lab with lab.save('mine.k8slab'), "
@@ -130,10 +131,9 @@ class Lab(Stage):
         self.faults.shutdown_node(name)
 
     def node(self, name: str) -> Machine:
-        """A machine: its shell (`sh("systemctl status kubelet")`), files, services, static Pods (`manifests`), "
-        "`reboot()`.
+        """A machine: its shell (`sh("systemctl status kubelet")`), files, services, static Pods and `reboot()`.
 
-        Raises NoSuchTargetError for an unknown name.
+        The static Pods are in `manifests`. Raises NoSuchTargetError for an unknown name.
         """
         from k8slab.lab.machine import Machine
 
@@ -176,7 +176,7 @@ class Lab(Stage):
         theme: str = "auto",
         height: int = 640,
         **options: Any,
-    ) -> Any:
+    ) -> ClusterView | Display:
         """The cluster as it lives: a live view where there is a front end, a picture of its board elsewhere.
 
         ``mode`` is ``"board"`` (nodes and their Pods), ``"traffic"`` (requests between them), ``"owners"`` (who made

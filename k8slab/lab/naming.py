@@ -9,7 +9,10 @@ from typing import Any
 from k8slab import textfile
 from k8slab.errors import K8sLabError
 from k8slab.kubectl import failure
-from k8slab.kubectl.manifests import STDIN, Joined, files_of
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.kubectl import manifests
 
 
 class CommandError(K8sLabError):
@@ -28,12 +31,12 @@ def split(target: str, name: str | None) -> tuple[str, str]:
     return resource, name
 
 
-def stream(manifest: Any, opened: Callable[[str], str] = textfile.read) -> Joined:
+def stream(manifest: Any, opened: Callable[[str], str] = textfile.read) -> manifests.Joined:
     """What ``kubectl apply -f -`` reads for a path, YAML text, dict, typed object, or list of these.
 
     ``opened`` reads the file that a text names. Raises CommandError.
     """
-    return Joined(_parts(manifest, opened))
+    return manifests.Joined(_parts(manifest, opened))
 
 
 def _parts(manifest: Any, opened: Callable[[str], str]) -> Iterable[tuple[str, str]]:
@@ -45,10 +48,10 @@ def _parts(manifest: Any, opened: Callable[[str], str]) -> Iterable[tuple[str, s
     if isinstance(manifest, Path):
         yield from _read_all(manifest, textfile.read)
     elif isinstance(manifest, str):
-        yield from _read_all(manifest, opened) if _names_path(manifest) else [(STDIN, _ended(manifest))]
+        yield from _read_all(manifest, opened) if _names_path(manifest) else [(manifests.STDIN, _ended(manifest))]
     elif isinstance(manifest, (dict, msgspec.Struct)):
         try:
-            yield STDIN, encode_yaml(manifest)
+            yield manifests.STDIN, encode_yaml(manifest)
         except (TypeError, RecursionError) as error:
             raise CommandError(f"cannot apply this {type(manifest).__name__}: {str(error).lower()}") from None
     elif isinstance(manifest, (list, tuple)):
@@ -61,7 +64,7 @@ def _parts(manifest: Any, opened: Callable[[str], str]) -> Iterable[tuple[str, s
 def _read_all(path: str | Path, opened: Callable[[Any], str]) -> Iterable[tuple[str, str]]:
     """The file, or the manifests in the folder."""
     try:
-        names = files_of(str(path))
+        names = manifests.files_of(str(path))
     except OSError as error:
         raise CommandError(f'the path "{path}" cannot be read: {error.strerror}') from None
     except failure.CommandError as error:

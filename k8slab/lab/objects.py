@@ -10,9 +10,12 @@ from k8slab.apiserver.registry.endpoint import storage_prefix
 from k8slab.kubectl.output import Output
 from k8slab.lab.core import Core
 from k8slab.lab.naming import CommandError, split, stream
-from k8slab.lab.session import Session
 from k8slab.lab.showing import Listing
+from k8slab.lazy import lazy_imports
 from k8slab.sim.clock import MILLISECOND
+
+with lazy_imports(globals()):
+    from k8slab.lab.session import Session
 
 #: What a kubectl command that changes something takes.
 COMMAND_TIME = 100 * MILLISECOND

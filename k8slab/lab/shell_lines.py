@@ -9,15 +9,18 @@ from __future__ import annotations
 
 import os
 import re
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from k8slab.kubectl.command import Modules
-from k8slab.kubectl.disk import HERE, InShell
 from k8slab.kubectl.filters import FILTERS
 from k8slab.kubectl.output import Output
 from k8slab.kubectl.verbs import ROOT
-from k8slab.lab.machine import Machine, MachineSession
+from k8slab.lazy import lazy_imports
 from k8slab.runtime.packages import commands_of, packages_of
+
+with lazy_imports(globals()):
+    from k8slab.lab import terminal_session
+    from k8slab.lab.machine import Machine
 
 if TYPE_CHECKING:
     from k8slab.lab.lab import Lab
@@ -146,42 +149,4 @@ def typed(lab: Lab, line: str, stdin: str) -> Output:
     first = _FIRST.match(line)
     plain = is_own(line) or _was_defined(line, lab) or (first is not None and first[1] == "kubectl")
     script = line if plain else f"kubectl {line}"
-    return Machine(lab, first_machine(lab)).run(script, stdin, TypedSession)
-
-
-class TypedSession(MachineSession):
-    """kubectl in the terminal of a notebook: its namespace, its context, and its files beside the machine's."""
-
-    def __init__(self, lab: Lab, shell: Any) -> None:
-        super().__init__(lab, shell)
-        self.kubeconfigs = []
-        self.disk: BothDisks = BothDisks(shell)
-
-    def read_file(self, path: str) -> str:
-        """The text of a file. Raises OSError."""
-        return self.disk.read(path) if self.disk.is_here(path) else self.files(path)
-
-
-class BothDisks(InShell):
-    """The machine's disk, and where it has nothing the notebook's."""
-
-    def is_here(self, path: str) -> bool:
-        """Whether it is the machine that has a file or folder."""
-        return super().exists(path)
-
-    def resolve(self, path: str) -> str:
-        """A path from the root, without links."""
-        full = super().resolve(path)
-        return full if self._shell.files.exists(full) or not HERE.exists(path) else HERE.resolve(path)
-
-    def is_directory(self, path: str) -> bool:
-        """Whether there is a folder."""
-        return super().is_directory(path) if self.is_here(path) else HERE.is_directory(path)
-
-    def exists(self, path: str) -> bool:
-        """Whether there is a file or a folder."""
-        return self.is_here(path) or HERE.exists(path)
-
-    def names(self, path: str) -> list[str]:
-        """What is in a folder, sorted."""
-        return super().names(path) if self.is_here(path) else HERE.names(path)
+    return Machine(lab, first_machine(lab)).run(script, stdin, terminal_session.TypedSession)

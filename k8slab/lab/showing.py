@@ -12,11 +12,14 @@ from k8slab.api.codec import to_dict
 from k8slab.api.documents import dump
 from k8slab.api.request import ListBody, Request
 from k8slab.api.unstructured import Unstructured
-from k8slab.apiserver.printing import table_of
 from k8slab.cluster.cluster import Cluster
-from k8slab.kubectl.tables import TableView
-from k8slab.views.frame import details, esc, frame, table
-from k8slab.views.object import object_card, object_html, object_text
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.apiserver.printing import table_of
+    from k8slab.kubectl.tables import TableView
+    from k8slab.views.frame import details, esc, frame, table
+    from k8slab.views.object import object_card, object_html, object_text
 
 
 class Listing(list[Any]):

@@ -4,12 +4,20 @@ from __future__ import annotations
 
 import json
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from k8slab.lab.explanation import Explanation
 from k8slab.lab.naming import CommandError
+from k8slab.lazy import lazy_imports
 from k8slab.views.display import Display
-from k8slab.views.theme import Theme
+
+with lazy_imports(globals()):
+    from k8slab.views.theme import Theme
+
+if TYPE_CHECKING:
+    from k8slab.lab.scenario import Performance
+    from k8slab.widgets.forms import Form, Palette, Sliders
+    from k8slab.widgets.present import Presentation
 
 
 class Charts(Display):
@@ -57,7 +65,7 @@ class Stage(Explanation):
         with self.lock:
             return Charts(charts_of(self.cluster, names), theme)
 
-    def present(self, scenario: str | Path, theme: str = "auto") -> Any:
+    def present(self, scenario: str | Path, theme: str = "auto") -> Presentation | Performance:
         """Play a scenario for an audience, in this lab: big type, the board below, next and back on keys.
 
         ``scenario`` is the name of one that comes along (``"self-healing"``, ``"worker-dies"``, ...) or a file of your
@@ -74,7 +82,7 @@ class Stage(Explanation):
             return performance
         return Presentation(performance, theme)
 
-    def form(self, kind: str = "deployment") -> Any:
+    def form(self, kind: str = "deployment") -> Form:
         """A form that makes a Deployment, Service or Job; its YAML and its kubectl line follow what is filled in."""
         forms = _forms()
         known = {name.lower(): name for name in forms.FIELDS}
@@ -82,14 +90,14 @@ class Stage(Explanation):
             raise CommandError(f"there is no form for {kind!r}: choose from {', '.join(known)}")
         return forms.Form(self, known[kind.lower()])
 
-    def sliders(self, target: str, namespace: str | None = None) -> Any:
+    def sliders(self, target: str, namespace: str | None = None) -> Sliders:
         """Sliders for a Deployment's copies, and for requests to the Service of its name: ``"deployment/web"``."""
         found = self.get(target, namespace=namespace)
         if found.kind != "Deployment":
             raise CommandError(f"sliders are for deployments, not for {target!r}")
         return _forms().Sliders(self, found.metadata.name, found.spec.replicas, found.metadata.namespace)
 
-    def palette(self) -> Any:
+    def palette(self) -> Palette:
         """Faults to choose and do, each with its line of Python."""
         return _forms().Palette(self)
 

@@ -12,12 +12,15 @@ from k8slab.cluster.controlplane import audit_log
 from k8slab.cluster.extensions.components import Library
 from k8slab.cluster.history import Snapshot
 from k8slab.lab.core import Core, Duration
-from k8slab.lab.moment import Moment
 from k8slab.lab.naming import CommandError
+from k8slab.lazy import lazy_imports
 from k8slab.sim.duration import format_duration, parse_duration
 from k8slab.sim.journal import Journal
-from k8slab.sim.twins import twin
 from k8slab.views.display import Display
+
+with lazy_imports(globals()):
+    from k8slab.lab.moment import Moment
+    from k8slab.sim.twins import twin
 
 
 class Travel(Core):

@@ -14,7 +14,10 @@ from __future__ import annotations
 import re
 from typing import Any
 
-from k8slab.patterns.letters import Letters, bracket, class_escape
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.patterns.letters import Letters, bracket, class_escape
 
 MOST = 1000
 """The largest number of repetitions, also of those within others, multiplied."""

@@ -9,7 +9,10 @@ from random import Random
 
 from msgspec import Struct
 
-from k8slab.pki import primes
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.pki import primes
 
 EXPONENT = 65537
 ROUNDS = 8

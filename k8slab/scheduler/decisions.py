@@ -9,8 +9,11 @@ from __future__ import annotations
 from typing import Any
 
 from k8slab.api.core_v1 import Pod
+from k8slab.lazy import lazy_imports
 from k8slab.scheduler.cache import Entry
-from k8slab.scheduler.recall import Answers
+
+with lazy_imports(globals()):
+    from k8slab.scheduler.recall import Answers
 
 SCHEDULED, UNSCHEDULABLE, PREEMPTING, FAILED = "scheduled", "unschedulable", "preempting", "error"
 

@@ -7,14 +7,17 @@ candidates at once, and by default call the former for each.
 
 from __future__ import annotations
 
-import traceback
 from collections.abc import Sequence
 from enum import IntEnum
 from typing import TYPE_CHECKING, Any
 
 from k8slab.api.core_v1 import Pod
 from k8slab.client.calls import CodeError
+from k8slab.lazy import lazy_imports
 from k8slab.scheduler.events import ALL_EVENTS, EventHint
+
+with lazy_imports(globals()):
+    import traceback
 
 if TYPE_CHECKING:
     from k8slab.scheduler.nodeinfo import NodeInfo

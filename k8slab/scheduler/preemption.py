@@ -14,8 +14,8 @@ from k8slab.api.policy_v1 import PodDisruptionBudget
 from k8slab.api.selector import Selector, from_label_selector
 from k8slab.api.timestamps import parse
 from k8slab.errors import ApiError
+from k8slab.lazy import lazy_imports
 from k8slab.scheduler.diagnosis import Diagnosis, Reasons, fit_text
-from k8slab.scheduler.dryruns import Candidate, DryRuns, Shortlist
 from k8slab.scheduler.framework import (
     Code,
     CycleState,
@@ -28,6 +28,9 @@ from k8slab.scheduler.framework import (
 from k8slab.scheduler.nodeinfo import NodeInfo
 from k8slab.scheduler.podinfo import PodInfo
 from k8slab.scheduler.table import Table
+
+with lazy_imports(globals()):
+    from k8slab.scheduler.dryruns import Candidate, DryRuns, Shortlist
 
 BY_SCHEDULER = "PreemptionByScheduler"
 NOT_HELPFUL = unresolvable("Preemption is not helpful for scheduling")

@@ -16,6 +16,7 @@ from k8slab.client.informer import STEADY, Informers
 from k8slab.client.leaderelection import LeaderElector
 from k8slab.client.recorder import SeriesRecorder
 from k8slab.errors import ApiError
+from k8slab.lazy import lazy_imports
 from k8slab.scheduler import decisions as outcomes
 from k8slab.scheduler.binding import Binder
 from k8slab.scheduler.cache import LISTED, Cache
@@ -25,15 +26,17 @@ from k8slab.scheduler.decisions import Attempt, Decisions
 from k8slab.scheduler.diagnosis import NO_NODES, Diagnosis
 from k8slab.scheduler.eventhandlers import EventHandlers
 from k8slab.scheduler.events import EventHint
-from k8slab.scheduler.explanation import Explanation, explain
 from k8slab.scheduler.framework import CycleState, Plugin, PluginError, PostFilterResult, Status
 from k8slab.scheduler.nominator import Nominator
 from k8slab.scheduler.plugins import REGISTRY
 from k8slab.scheduler.queuedpod import QueuedPod
-from k8slab.scheduler.recall import answers_of
 from k8slab.scheduler.runtime import Framework
 from k8slab.scheduler.scheduling_queue import SchedulingQueue
 from k8slab.sim.clock import MILLISECOND
+
+with lazy_imports(globals()):
+    from k8slab.scheduler.explanation import Explanation, explain
+    from k8slab.scheduler.recall import answers_of
 
 CYCLE_COST = 1 * MILLISECOND
 """Lab time from one scheduling cycle to the next: about what the real scheduler needs per Pod in a large cluster."""

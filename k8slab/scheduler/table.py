@@ -9,9 +9,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from k8slab.lazy import lazy_imports
 from k8slab.scheduler.diagnosis import Reasons
-from k8slab.scheduler.dryruns import DryRuns
 from k8slab.scheduler.framework import Code, CycleState, PreFilterResult, Status, accused
+
+with lazy_imports(globals()):
+    from k8slab.scheduler.dryruns import DryRuns
 
 if TYPE_CHECKING:
     from k8slab.scheduler.nodeinfo import NodeInfo

@@ -5,25 +5,12 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any
 
-from k8slab.apiserver.admission.alwayspullimages import AlwaysPullImages
-from k8slab.apiserver.admission.certificateapproval import CertificateApproval
-from k8slab.apiserver.admission.certificatesigning import CertificateSigning
-from k8slab.apiserver.admission.certificatesubjectrestriction import CertificateSubjectRestriction
-from k8slab.apiserver.admission.clustertrustbundleattest import ClusterTrustBundleAttest
-from k8slab.apiserver.admission.defaultingressclass import DefaultIngressClass
-from k8slab.apiserver.admission.defaultstorageclass import DefaultStorageClass
 from k8slab.apiserver.admission.defaulttolerationseconds import DefaultTolerationSeconds
-from k8slab.apiserver.admission.dynamic.changes import Reinvocation
-from k8slab.apiserver.admission.imagepolicy import ImagePolicyWebhook
 from k8slab.apiserver.admission.limitranger import LimitRanger
-from k8slab.apiserver.admission.mutatingadmissionpolicy import MutatingAdmissionPolicy
-from k8slab.apiserver.admission.mutatingadmissionwebhook import MutatingAdmissionWebhook
-from k8slab.apiserver.admission.namespaceautoprovision import NamespaceAutoProvision
 from k8slab.apiserver.admission.namespacelifecycle import NamespaceLifecycle
 from k8slab.apiserver.admission.nodedeclaredfeatures import NodeDeclaredFeatureValidator
 from k8slab.apiserver.admission.noderestriction import NodeRestriction
-from k8slab.apiserver.admission.persistentvolumeclaimresize import PersistentVolumeClaimResize
-from k8slab.apiserver.admission.plugin import Plugin
+from k8slab.apiserver.admission.plugin import OnDemand, Plugin
 from k8slab.apiserver.admission.podresize import PodResizeValidator
 from k8slab.apiserver.admission.podsecurity import PodSecurity
 from k8slab.apiserver.admission.podtopologylabels import PodTopologyLabels
@@ -31,44 +18,66 @@ from k8slab.apiserver.admission.priority import Priority
 from k8slab.apiserver.admission.resourcequota import ResourceQuota
 from k8slab.apiserver.admission.runtimeclass import RuntimeClass
 from k8slab.apiserver.admission.serviceaccount import ServiceAccount
-from k8slab.apiserver.admission.storageobjectinuse import StorageObjectInUseProtection
 from k8slab.apiserver.admission.taintnodes import TaintNodesByCondition
-from k8slab.apiserver.admission.validatingadmissionpolicy import ValidatingAdmissionPolicy
-from k8slab.apiserver.admission.validatingadmissionwebhook import ValidatingAdmissionWebhook
 from k8slab.errors import K8sLabError
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.apiserver.admission.alwayspullimages import AlwaysPullImages
+    from k8slab.apiserver.admission.certificateapproval import CertificateApproval
+    from k8slab.apiserver.admission.certificatesigning import CertificateSigning
+    from k8slab.apiserver.admission.certificatesubjectrestriction import CertificateSubjectRestriction
+    from k8slab.apiserver.admission.clustertrustbundleattest import ClusterTrustBundleAttest
+    from k8slab.apiserver.admission.defaultingressclass import DefaultIngressClass
+    from k8slab.apiserver.admission.defaultstorageclass import DefaultStorageClass
+    from k8slab.apiserver.admission.dynamic.changes import Reinvocation
+    from k8slab.apiserver.admission.imagepolicy import ImagePolicyWebhook
+    from k8slab.apiserver.admission.mutatingadmissionpolicy import MutatingAdmissionPolicy
+    from k8slab.apiserver.admission.mutatingadmissionwebhook import MutatingAdmissionWebhook
+    from k8slab.apiserver.admission.namespaceautoprovision import NamespaceAutoProvision
+    from k8slab.apiserver.admission.persistentvolumeclaimresize import PersistentVolumeClaimResize
+    from k8slab.apiserver.admission.storageobjectinuse import StorageObjectInUseProtection
+    from k8slab.apiserver.admission.validatingadmissionpolicy import ValidatingAdmissionPolicy
+    from k8slab.apiserver.admission.validatingadmissionwebhook import ValidatingAdmissionWebhook
 
 if TYPE_CHECKING:
     from k8slab.apiserver.surroundings import Context
 
-PLUGINS: tuple[type[Plugin], ...] = (
-    NamespaceAutoProvision,
-    NamespaceLifecycle,
-    LimitRanger,
-    ServiceAccount,
-    NodeRestriction,
-    TaintNodesByCondition,
-    AlwaysPullImages,
-    ImagePolicyWebhook,
-    PodSecurity,
-    Priority,
-    DefaultTolerationSeconds,
-    DefaultStorageClass,
-    StorageObjectInUseProtection,
-    PersistentVolumeClaimResize,
-    RuntimeClass,
-    CertificateApproval,
-    CertificateSigning,
-    ClusterTrustBundleAttest,
-    CertificateSubjectRestriction,
-    DefaultIngressClass,
-    PodTopologyLabels,
-    NodeDeclaredFeatureValidator,
-    PodResizeValidator,
-    MutatingAdmissionPolicy,
-    MutatingAdmissionWebhook,
-    ValidatingAdmissionPolicy,
-    ValidatingAdmissionWebhook,
-    ResourceQuota,
+_CLAIMS = frozenset({("", "persistentvolumeclaims")})
+_VOLUMES = frozenset({("", "persistentvolumes")})
+_INGRESSES = frozenset({("networking.k8s.io", "ingresses")})
+_SIGNING_REQUESTS = frozenset({("certificates.k8s.io", "certificatesigningrequests")})
+_TRUST_BUNDLES = frozenset({("certificates.k8s.io", "clustertrustbundles")})
+
+PLUGINS: tuple[Plugin, ...] = (
+    OnDemand("NamespaceAutoProvision", NamespaceAutoProvision),
+    NamespaceLifecycle(),
+    LimitRanger(),
+    ServiceAccount(),
+    NodeRestriction(),
+    TaintNodesByCondition(),
+    OnDemand("AlwaysPullImages", AlwaysPullImages),
+    OnDemand("ImagePolicyWebhook", ImagePolicyWebhook),
+    PodSecurity(),
+    Priority(),
+    DefaultTolerationSeconds(),
+    OnDemand("DefaultStorageClass", DefaultStorageClass, _CLAIMS),
+    OnDemand("StorageObjectInUseProtection", StorageObjectInUseProtection, _CLAIMS | _VOLUMES),
+    OnDemand("PersistentVolumeClaimResize", PersistentVolumeClaimResize, _CLAIMS),
+    RuntimeClass(),
+    OnDemand("CertificateApproval", CertificateApproval, _SIGNING_REQUESTS),
+    OnDemand("CertificateSigning", CertificateSigning, _SIGNING_REQUESTS),
+    OnDemand("ClusterTrustBundleAttest", ClusterTrustBundleAttest, _TRUST_BUNDLES),
+    OnDemand("CertificateSubjectRestriction", CertificateSubjectRestriction, _SIGNING_REQUESTS),
+    OnDemand("DefaultIngressClass", DefaultIngressClass, _INGRESSES),
+    PodTopologyLabels(),
+    NodeDeclaredFeatureValidator(),
+    PodResizeValidator(),
+    OnDemand("MutatingAdmissionPolicy", MutatingAdmissionPolicy, is_configured=True),
+    OnDemand("MutatingAdmissionWebhook", MutatingAdmissionWebhook, is_configured=True),
+    OnDemand("ValidatingAdmissionPolicy", ValidatingAdmissionPolicy, is_configured=True),
+    OnDemand("ValidatingAdmissionWebhook", ValidatingAdmissionWebhook, is_configured=True),
+    ResourceQuota(),
 )
 """In the order of `pkg/kubeapiserver/options/plugins.go`. Plugins that wait for a feature which is off by default
 (PodGroupProtection, PodGroupWorkloadExists, JobValidation) are not there, as their resources are not served."""
@@ -95,13 +104,15 @@ class Chain:
     def __init__(
         self, names: Sequence[str] | None = None, extra: Sequence[str] = (), disabled: Sequence[str] = ()
     ) -> None:
-        known = {cls.name: cls for cls in PLUGINS}
+        known = {plugin.name: plugin for plugin in PLUGINS}
         unknown = [name for name in (*(names or ()), *extra) if name not in known]
         if unknown:
             raise K8sLabError(f'unknown admission plugin "{unknown[0]}", known are {", ".join(known)}')
         wanted = {*(known.keys() - OFF_BY_DEFAULT - set(disabled) if names is None else names), *extra}
-        self.plugins = tuple(cls() for cls in PLUGINS if cls.name in wanted)
-        self._guards = tuple(one for one in self.plugins if type(one).check_delete is not Plugin.check_delete)
+        self.plugins = tuple(plugin for plugin in PLUGINS if plugin.name in wanted)
+        self._guards = tuple(
+            one for one in self.plugins if one.is_configured or type(one).check_delete is not Plugin.check_delete
+        )
         self._admitting: dict[Key, tuple[Plugin, ...]] = {}
         self._validating: dict[Key, tuple[Plugin, ...]] = {}
 
@@ -140,18 +151,20 @@ class Chain:
         """Ask all plugins about a deletion. Raises ApiError where one refuses."""
         call.operation = "DELETE"
         call.reinvocation = Reinvocation()
+        idle = call.hooks.idle
         for plugin in self._guards:
-            plugin.check_delete(call, obj)
+            if not (idle and plugin.is_configured):
+                plugin.load().check_delete(call, obj)
 
     def _interested(self, key: Key, method: str) -> tuple[Plugin, ...]:
         idle, operation, group, plural, subresource = key
         guarded = subresource in OWN_KINDS or (subresource == "status" and method == "admit")
+        loaded = (plugin.load() for plugin in self.plugins if plugin.concerns(group, plural, idle))
         return tuple(
             plugin
-            for plugin in self.plugins
+            for plugin in loaded
             if operation in plugin.operations
-            and not (idle and plugin.is_configured)
+            and plugin.concerns(group, plural, idle)
             and (plugin.sees_subresources or not guarded)
-            and (plugin.resources is None or (group, plural) in plugin.resources)
             and getattr(type(plugin), method) is not getattr(Plugin, method)
         )

@@ -8,8 +8,11 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.api.admissionregistration_v1 import WebhookClientConfig
-from k8slab.apiserver.admission.dynamic.calls import CallFailed, send
 from k8slab.apiserver.admission.plugin import PODS, Plugin, refuse
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.apiserver.admission.dynamic import calls
 
 if TYPE_CHECKING:
     from k8slab.apiserver.surroundings import Context
@@ -49,10 +52,10 @@ class ImagePolicyWebhook(Plugin):
             "namespace": call.namespace,
         }
         try:
-            answer = send(
+            answer = calls.send(
                 call.server, self.name, WebhookClientConfig(url=policy.url), {**HEAD, "spec": asked}, PATIENCE
             )
-        except CallFailed as error:
+        except calls.CallFailed as error:
             if policy.allows:
                 return
             raise refuse(call, obj, str(error)) from None

@@ -5,10 +5,13 @@ from __future__ import annotations
 from collections import deque
 from typing import Any, NamedTuple, Protocol
 
-from k8slab.apiserver.audit.auditor import Auditor
 from k8slab.apiserver.audit.event import DECISION
 from k8slab.apiserver.audit.policy import Policy, load
 from k8slab.apiserver.surroundings import Surroundings
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.apiserver.audit.auditor import Auditor
 
 #: What is noted where no policy is given: everything, once, without the objects.
 EVERYTHING = {"omitStages": ["RequestReceived"], "rules": [{"level": "Metadata"}]}

@@ -9,9 +9,13 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from k8slab.api import core_v1, events_v1
+from k8slab.api import core_v1
 from k8slab.api.scheme import Resource
-from k8slab.apiserver.registry.autoscaling import scaler_from_v2, scaler_to_v2
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.api import events_v1
+    from k8slab.apiserver.registry.autoscaling import scaler_from_v2, scaler_to_v2
 
 Convert = Callable[[Any], Any]
 

@@ -11,12 +11,16 @@ from k8slab.api.core_v1 import PodCondition, PodSpec, PodStatus
 from k8slab.api.podphase import is_terminal
 from k8slab.api.resources import qos_class
 from k8slab.apiserver.registry.objectwarnings import pod_warnings
-from k8slab.apiserver.registry.podchanges import with_ephemeral, with_resources
 from k8slab.apiserver.registry.podwarnings import template_warnings
 from k8slab.apiserver.registry.strategy import Strategy
-from k8slab.rules.validation import podchanges, validate_update
+from k8slab.lazy import lazy_imports
+from k8slab.rules.validation import validate_update
 from k8slab.rules.validation.names import dns_label
 from k8slab.rules.validation.podspecs import alike
+
+with lazy_imports(globals()):
+    from k8slab.apiserver.registry.podchanges import with_ephemeral, with_resources
+    from k8slab.rules.validation.podchanges import ephemeral, resize
 
 if TYPE_CHECKING:
     from k8slab.apiserver.surroundings import Context
@@ -25,7 +29,7 @@ if TYPE_CHECKING:
 GATED = "Scheduling is blocked due to non-empty scheduling gates"
 _PENDING = {qos: PodStatus(phase="Pending", qosClass=qos) for qos in ("Guaranteed", "Burstable", "BestEffort")}
 
-_CHANGES = {"ephemeralcontainers": podchanges.ephemeral, "resize": podchanges.resize}
+_CHANGES = {"ephemeralcontainers": ephemeral, "resize": resize}
 
 
 @lru_cache(maxsize=256)

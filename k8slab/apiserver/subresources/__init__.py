@@ -6,24 +6,27 @@ from collections.abc import Callable
 
 from k8slab.api.request import Response
 from k8slab.apiserver.call import Call
-from k8slab.apiserver.componentstatus import component_statuses
-from k8slab.apiserver.subresources.binding import bind, bind_by_body
-from k8slab.apiserver.subresources.connecting import connect
-from k8slab.apiserver.subresources.eviction import evict
-from k8slab.apiserver.subresources.finalize import finalize
-from k8slab.apiserver.subresources.log import log
-from k8slab.apiserver.subresources.node import pass_on
-from k8slab.apiserver.subresources.proxying import pass_to_pod, pass_to_service
-from k8slab.apiserver.subresources.reviews import (
-    review_access,
-    review_local_access,
-    review_own_access,
-    review_own_rules,
-    review_self,
-    review_token,
-)
-from k8slab.apiserver.subresources.scale import get_scale, patch_scale, update_scale
 from k8slab.apiserver.subresources.tokenrequest import create_token
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.apiserver.componentstatus import component_statuses
+    from k8slab.apiserver.subresources.binding import bind, bind_by_body
+    from k8slab.apiserver.subresources.connecting import connect
+    from k8slab.apiserver.subresources.eviction import evict
+    from k8slab.apiserver.subresources.finalize import finalize
+    from k8slab.apiserver.subresources.log import log
+    from k8slab.apiserver.subresources.node import pass_on
+    from k8slab.apiserver.subresources.proxying import pass_to_pod, pass_to_service
+    from k8slab.apiserver.subresources.reviews import (
+        review_access,
+        review_local_access,
+        review_own_access,
+        review_own_rules,
+        review_self,
+        review_token,
+    )
+    from k8slab.apiserver.subresources.scale import get_scale, patch_scale, update_scale
 
 Handler = Callable[[Call], Response]
 PASSED = ("get", "create", "update", "patch", "delete")

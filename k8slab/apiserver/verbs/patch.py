@@ -11,7 +11,6 @@ from k8slab.api.codec import DecodeError, to_dict
 from k8slab.api.request import APPLY_PATCH, JSON_PATCH, MERGE_PATCH, STRATEGIC_MERGE_PATCH, Response
 from k8slab.api.wire import to_wire
 from k8slab.apiserver.call import Call
-from k8slab.apiserver.conversion import conversion_problem, wrong_custom_type
 from k8slab.apiserver.decoding import convert_data, strict_fault, with_defaults
 from k8slab.apiserver.grafting import grafted
 from k8slab.apiserver.merging import merge
@@ -19,7 +18,12 @@ from k8slab.apiserver.verbs.apply import apply_patch
 from k8slab.apiserver.verbs.read import invalid_options
 from k8slab.apiserver.verbs.update import check_name, update_object
 from k8slab.errors import ApiError, FieldError, bad_request, go_json, invalid, quote
-from k8slab.rules.patch import go_text, json_patch, merge_patch, strategic_merge_rest
+from k8slab.lazy import lazy_imports
+from k8slab.rules.patch import go_text, merge_patch, strategic_merge_rest
+
+with lazy_imports(globals()):
+    from k8slab.apiserver.conversion import conversion_problem, wrong_custom_type
+    from k8slab.rules.patch import json_patch
 
 OPERATION_FIELDS = ("op", "path", "from", "value")
 PATCH_TYPES = (JSON_PATCH, MERGE_PATCH, STRATEGIC_MERGE_PATCH, APPLY_PATCH)

@@ -16,7 +16,7 @@ import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import cache
-from importlib.resources import files
+from pathlib import Path
 from typing import Any
 
 import yaml
@@ -27,6 +27,7 @@ from k8slab.runtime.program_checks import ProgramError
 
 MIRRORS, NAMES = "mirrors.yaml", "names.yaml"
 EDITIONS = "editions"
+_FOLDER = Path(__file__).parent
 _LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 _NAME = re.compile(r"^([^\s#].*):$", re.MULTILINE)
 
@@ -78,7 +79,7 @@ def names() -> tuple[frozenset[str], frozenset[str]]:
 def _texts() -> dict[str, str]:
     """The part of a file that describes an image, by its name."""
     found: dict[str, str] = {}
-    for file in sorted(files(__name__).iterdir(), key=str):
+    for file in sorted(_FOLDER.iterdir(), key=str):
         if file.name.endswith(".yaml") and file.name not in (MIRRORS, NAMES):
             _, *parts = _NAME.split(file.read_text(encoding="utf-8"))
             found.update(zip(parts[::2], parts[1::2], strict=True))
@@ -91,7 +92,7 @@ def _mirrors() -> dict[str, str]:
 
 
 def _read(name: str) -> dict[str, Any]:
-    return yaml.load(files(__name__).joinpath(name).read_text(encoding="utf-8"), _LOADER)
+    return yaml.load((_FOLDER / name).read_text(encoding="utf-8"), _LOADER)
 
 
 @cache

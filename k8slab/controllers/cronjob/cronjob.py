@@ -5,22 +5,26 @@ from __future__ import annotations
 from collections.abc import Callable
 from datetime import UTC, datetime
 from typing import Any
-from zoneinfo import ZoneInfoNotFoundError
 
 from k8slab.api.batch_v1 import CronJob, CronJobStatus, Job
 from k8slab.api.core_v1 import ObjectReference
-from k8slab.api.cron import Schedule
 from k8slab.api.meta_v1 import ObjectMeta
 from k8slab.api.ownership import controller_of, controller_reference
 from k8slab.client import Request, Result
 from k8slab.controllers.controller import Controller
-from k8slab.controllers.cronjob.due import missed_times, until_next
 from k8slab.controllers.job.job import is_finished
 from k8slab.controllers.ownership import OWNER_INDEX, owner_uid
 from k8slab.controllers.pods import namespace_terminating
 from k8slab.errors import ApiError
+from k8slab.lazy import lazy_imports
 from k8slab.sim.clock import SECOND
 from k8slab.sim.timestamps import rfc3339
+
+with lazy_imports(globals()):
+    import zoneinfo
+
+    from k8slab.api.cron import Schedule
+    from k8slab.controllers.cronjob.due import missed_times, until_next
 
 TOO_MANY = 100
 SCHEDULED_ANNOTATION = "batch.kubernetes.io/cronjob-scheduled-timestamp"
@@ -48,7 +52,7 @@ class CronJobController(Controller):
         # What the new schedule would have asked for in the past is not made up for.
         try:
             delay = until_next(new, Schedule(new.spec.schedule, new.spec.timeZone), self.clock.unix_us)
-        except (ZoneInfoNotFoundError, IsADirectoryError, ValueError):
+        except (zoneinfo.ZoneInfoNotFoundError, IsADirectoryError, ValueError):
             text = f"unparseable schedule for cronjob: {new.spec.schedule}"
             self.recorder.event(new, "Warning", "UnParseableCronJobSchedule", text)
             return
@@ -185,7 +189,7 @@ class Sync:
         spec = self.cron.spec
         try:
             return Schedule(spec.schedule, spec.timeZone)
-        except (ZoneInfoNotFoundError, IsADirectoryError):
+        except (zoneinfo.ZoneInfoNotFoundError, IsADirectoryError):
             text = f'invalid timeZone: "{spec.timeZone}": unknown time zone {spec.timeZone}'
             self.recorder.event(self.cron, "Warning", "UnknownTimeZone", text)
         except ValueError as error:

@@ -16,10 +16,13 @@ from k8slab.client import Recorder, Request, Result
 from k8slab.controllers.controller import Controller
 from k8slab.controllers.csi.drivers import DRIVERS, Driver, brought
 from k8slab.controllers.csi.topology import reachable_from
-from k8slab.controllers.persistentvolume import matching
 from k8slab.controllers.persistentvolume.binder import PROVISIONER, SELECTED_NODE
 from k8slab.errors import ApiError
+from k8slab.lazy import lazy_imports
 from k8slab.sim.clock import SECOND
+
+with lazy_imports(globals()):
+    from k8slab.controllers.persistentvolume import matching
 
 FINALIZER = "external-provisioner.volume.kubernetes.io/finalizer"
 DELETION_SECRET = "volume.kubernetes.io/provisioner-deletion-secret"

@@ -15,13 +15,16 @@ from k8slab.client import Request, Result
 from k8slab.controllers import pods as podlib
 from k8slab.controllers.controller import Controller
 from k8slab.controllers.expectations import Expectations
-from k8slab.controllers.job import indexes
-from k8slab.controllers.job.failures import Backoff, judge
 from k8slab.controllers.job.sync import BATCH_PERIOD, FINALIZER, Sync
 from k8slab.controllers.ownership import Claims, add_owner_indexes, candidates, resolve
 from k8slab.controllers.podmatcher import PodMatcher
 from k8slab.controllers.replicaset.ranking import removal_order
 from k8slab.errors import ApiError
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.controllers.job import indexes
+    from k8slab.controllers.job.failures import Backoff, judge
 
 MAX_PODS_PER_SYNC = 500
 MANAGED_BY = "kubernetes.io/job-controller"

@@ -10,11 +10,14 @@ from k8slab.api.core_v1 import Pod
 from k8slab.client import Request, Result
 from k8slab.controllers import conditions
 from k8slab.controllers import pods as podlib
-from k8slab.controllers.job import indexes
-from k8slab.controllers.job.failures import Backoff, finished_at, judge, remaining
 from k8slab.errors import ApiError
+from k8slab.lazy import lazy_imports
 from k8slab.sim.clock import SECOND
 from k8slab.sim.timestamps import parse_rfc3339
+
+with lazy_imports(globals()):
+    from k8slab.controllers.job import indexes
+    from k8slab.controllers.job.failures import Backoff, finished_at, judge, remaining
 
 FINALIZER = "batch.kubernetes.io/job-tracking"
 MAX_UNCOUNTED = 500

@@ -12,10 +12,12 @@ from k8slab.api.storageclasses import default_class, has_class
 from k8slab.api.volumes import PROVISIONED_BY
 from k8slab.client import Request, Result
 from k8slab.controllers.controller import Controller
-from k8slab.controllers.persistentvolume import matching
-from k8slab.controllers.persistentvolume.recycler import LOOK, recycled
 from k8slab.controllers.pods import is_terminal
 from k8slab.errors import ApiError
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.controllers.persistentvolume import matching, recycler
 
 BIND_COMPLETED = "pv.kubernetes.io/bind-completed"
 BOUND_BY_CONTROLLER = "pv.kubernetes.io/bound-by-controller"
@@ -309,9 +311,9 @@ class PersistentVolumeBinder(Controller):
         if not _is_recyclable(volume):
             self._fail(volume, "VolumeFailedRecycle", "No recycler plugin found for the volume!")
             return
-        empty = recycled(self.client, volume)
+        empty = recycler.recycled(self.client, volume)
         if empty is None:
-            self.queue.add_after(Request("", volume.metadata.name), LOOK)
+            self.queue.add_after(Request("", volume.metadata.name), recycler.LOOK)
         elif empty:
             self.say(f"{volume.metadata.name} has been emptied")
             self.recorder.event(volume, "Normal", "VolumeRecycled", "Volume recycled")

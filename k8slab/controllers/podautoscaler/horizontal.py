@@ -19,12 +19,14 @@ from k8slab.api.selector import Selector, parse_labels
 from k8slab.client import Request, Result
 from k8slab.controllers.conditions import find
 from k8slab.controllers.controller import Context, Controller
-from k8slab.controllers.podautoscaler import behaviour
-from k8slab.controllers.podautoscaler.behaviour import Memory
-from k8slab.controllers.podautoscaler.calculator import Patience, Tolerance
-from k8slab.controllers.podautoscaler.measuring import Failed, Scaled, measure
 from k8slab.controllers.podautoscaler.metrics import Metrics, NoMetrics
 from k8slab.errors import ApiError
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.controllers.podautoscaler import behaviour, measuring
+    from k8slab.controllers.podautoscaler.behaviour import Memory
+    from k8slab.controllers.podautoscaler.calculator import Patience, Tolerance
 
 NO_SCALE = "the HPA controller was unable to get the target's current scale: "
 UNKNOWN = v2.MetricStatus(type="")
@@ -200,8 +202,8 @@ class Look:
         replicas, name = 0, ""
         for spec in specs:
             try:
-                found = measure(spec, scaled, self.controller.metrics)
-            except Failed as failure:
+                found = measuring.measure(spec, scaled, self.controller.metrics)
+            except measuring.Failed as failure:
                 self._event("Warning", failure.reason, failure.text)
                 failures.append(failure)
                 statuses.append(UNKNOWN)
@@ -220,10 +222,10 @@ class Look:
         self._set("ScalingActive", "True", "ValidMetricFound", text)
         return replicas, name
 
-    def _scaled(self, target: Target) -> Scaled:
+    def _scaled(self, target: Target) -> measuring.Scaled:
         options = self.controller.options
         present = target.scale.status.replicas if target.scale.status is not None else 0
-        return Scaled(
+        return measuring.Scaled(
             namespace=self.key.namespace,
             wanted=target.replicas,
             present=present or 0,

@@ -18,10 +18,13 @@ from k8slab.controllers import pods as podlib
 from k8slab.controllers.controller import Controller
 from k8slab.controllers.ownership import Claims, add_owner_indexes, candidates, resolve
 from k8slab.controllers.podmatcher import PodMatcher
-from k8slab.controllers.statefulset import identity
-from k8slab.controllers.statefulset.rollout import Rollout
 from k8slab.controllers.statefulset.storage import ClaimControl
 from k8slab.errors import ApiError
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.controllers.statefulset import identity
+    from k8slab.controllers.statefulset.rollout import Rollout
 
 HASH_LABEL = "controller.kubernetes.io/hash"
 

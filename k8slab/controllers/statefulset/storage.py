@@ -10,8 +10,11 @@ from k8slab.api.core_v1 import PersistentVolumeClaim, Pod
 from k8slab.api.meta_v1 import OwnerReference
 from k8slab.api.ownership import controller_reference
 from k8slab.client import Client, Informer, Recorder
-from k8slab.controllers.statefulset import identity
 from k8slab.errors import ApiError
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.controllers.statefulset import identity
 
 
 class ClaimControl:

@@ -17,6 +17,7 @@ from k8slab.cluster.cache import booted
 from k8slab.cluster.cluster import Cluster
 from k8slab.course.prepared import make
 from k8slab.lab import Lab
+from k8slab.lazy import load_all
 from k8slab.sim.garbage import undisturbed
 from k8slab.sim.twins import twin
 
@@ -46,6 +47,7 @@ def up() -> None:
     # Who applies a second version has it compared with the first.
     lab.apply(_MANIFEST.replace("replicas: 3", "replicas: 2"), echo=False)
     lab.kubectl("get pods -o wide", echo=False)
+    load_all()
 
 
 def bring_in(modules: Iterable[str]) -> None:

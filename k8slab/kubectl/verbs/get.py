@@ -14,9 +14,12 @@ from k8slab.kubectl.command import Command
 from k8slab.kubectl.failure import CommandError, UsageError, raise_all
 from k8slab.kubectl.flags import ALL_NAMESPACES, FILES, PRINT, SELECTOR, boolean, integer, several, text
 from k8slab.kubectl.printers import GET_FORMATS, Printer, compile_template, custom_columns, full_name
-from k8slab.kubectl.raw import raw_get
 from k8slab.kubectl.tables import TableView, metadata_of
 from k8slab.kubectl.watching import Collector, RowCollector, follow, goes_on
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.kubectl.raw import raw_get
 
 _NOTHING = (
     'You must specify the type of resource to get. Use "{root} api-resources" for a complete list of supported '

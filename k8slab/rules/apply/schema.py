@@ -10,9 +10,7 @@ from functools import cache
 from types import NoneType, UnionType
 from typing import Annotated, Any, NamedTuple, Union, get_args, get_origin
 
-from msgspec.structs import fields
-
-from k8slab.api.base import KubeObject, KubeStruct
+from k8slab.api.base import KubeObject, KubeStruct, field_types
 from k8slab.api.meta_v1 import ObjectMeta
 from k8slab.api.unstructured import Unstructured
 from k8slab.api.wire import listed
@@ -64,7 +62,7 @@ def fields_of(cls: Any) -> dict[str, Structure]:
     """The structures of a class's fields, by JSON name."""
     if cls is Unstructured:
         return {"apiVersion": STRING, "kind": STRING, "metadata": structure_of(ObjectMeta)}
-    return {item.encode_name: _field(cls, item.encode_name, item.type) for item in fields(cls)}
+    return {name: _field(cls, name, hint) for name, hint in field_types(cls).items()}
 
 
 def resolved(structure: Structure, value: Any) -> Structure:

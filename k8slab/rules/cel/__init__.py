@@ -1,15 +1,18 @@
 """The Common Expression Language as Kubernetes speaks it: with its libraries, its limits and the words of cel-go."""
 
-from k8slab.rules.cel.kinds import BOOL, DYN, INT, STRING, Kind, list_of, map_of, optional_of
-from k8slab.rules.cel.program import (
-    PER_CALL_LIMIT,
-    CelError,
-    CompileError,
-    CostExceeded,
-    Meter,
-    Program,
-    compile_expression,
-)
+from k8slab.lazy import lazy_exports
+
+with lazy_exports(globals()):
+    from k8slab.rules.cel.kinds import BOOL, DYN, INT, STRING, Kind, list_of, map_of, optional_of
+    from k8slab.rules.cel.program import (
+        PER_CALL_LIMIT,
+        CelError,
+        CompileError,
+        CostExceeded,
+        Meter,
+        Program,
+        compile_expression,
+    )
 
 __all__ = [
     "BOOL",

@@ -5,26 +5,16 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from k8slab.api import (
-    admissionregistration_v1,
-    apiextensions_v1,
-    apps_v1,
-    autoscaling_v1,
-    autoscaling_v2,
-    batch_v1,
-    core_v1,
-    discovery_v1,
-    networking_v1,
-    policy_v1,
-    rbac_v1,
-    resource_v1,
-    scheduling_v1,
-    storage_v1,
-)
-from k8slab.api.base import KubeObject
-from k8slab.rules.defaults import admission, core, devices, others, pods, workloads
+from k8slab.api import apps_v1, core_v1
+from k8slab.api.base import KubeObject, type_name
+from k8slab.lazy import lazy_imports
+from k8slab.rules.defaults import core, others, pods, workloads
 from k8slab.rules.defaults.pods import template_spec
 from k8slab.rules.defaults.resources import canonical_quantities, resource_list
+
+with lazy_imports(globals()):
+    from k8slab.rules.defaults.admission import binding, mutating_webhooks, policy, validating_webhooks
+    from k8slab.rules.defaults.devices import claim, claim_template
 
 __all__ = ["canonical_quantities", "resource_list", "set_defaults", "set_status_defaults", "template_spec"]
 
@@ -38,7 +28,7 @@ def set_defaults(obj: Any) -> Any:
     if not isinstance(obj, KubeObject):
         return obj
     obj = canonical_quantities(obj)
-    function = _BY_CLASS.get(type(obj))
+    function = _BY_TYPE.get(type_name(type(obj)))
     return obj if function is None else function(obj)
 
 
@@ -58,45 +48,45 @@ _STATUS_BY_CLASS: dict[type, Callable[[Any], Any]] = {
     apps_v1.ReplicaSet: workloads.replica_set_status,
 }
 """Of the kinds whose status is written most."""
-_BY_CLASS: dict[type, Callable[[Any], Any]] = {
-    admissionregistration_v1.ValidatingWebhookConfiguration: admission.validating_webhooks,
-    admissionregistration_v1.MutatingWebhookConfiguration: admission.mutating_webhooks,
-    admissionregistration_v1.ValidatingAdmissionPolicy: admission.policy,
-    admissionregistration_v1.ValidatingAdmissionPolicyBinding: admission.binding,
-    admissionregistration_v1.MutatingAdmissionPolicy: admission.policy,
-    admissionregistration_v1.MutatingAdmissionPolicyBinding: admission.binding,
-    apiextensions_v1.CustomResourceDefinition: others.custom_resource_definition,
-    core_v1.Pod: pods.pod,
-    core_v1.PodTemplate: pods.pod_template,
-    core_v1.Service: core.service,
-    core_v1.Namespace: core.namespace,
-    core_v1.Node: core.node,
-    core_v1.Secret: core.secret,
-    core_v1.Endpoints: core.endpoints,
-    core_v1.Event: core.event,
-    core_v1.ReplicationController: core.replication_controller,
-    core_v1.PersistentVolume: core.persistent_volume,
-    core_v1.PersistentVolumeClaim: core.persistent_volume_claim,
-    core_v1.LimitRange: core.limit_range,
-    core_v1.ResourceQuota: core.resource_quota,
-    apps_v1.Deployment: workloads.deployment,
-    apps_v1.ReplicaSet: workloads.replica_set,
-    apps_v1.StatefulSet: workloads.stateful_set,
-    apps_v1.DaemonSet: workloads.daemon_set,
-    batch_v1.Job: workloads.job,
-    batch_v1.CronJob: workloads.cron_job,
-    autoscaling_v1.HorizontalPodAutoscaler: others.scaler_v1,
-    autoscaling_v2.HorizontalPodAutoscaler: others.scaler,
-    resource_v1.ResourceClaim: devices.claim,
-    resource_v1.ResourceClaimTemplate: devices.claim_template,
-    discovery_v1.EndpointSlice: others.endpoint_slice,
-    networking_v1.NetworkPolicy: others.network_policy,
-    networking_v1.Ingress: others.ingress,
-    networking_v1.IngressClass: others.ingress_class,
-    policy_v1.PodDisruptionBudget: others.disruption_budget,
-    rbac_v1.RoleBinding: others.role_binding,
-    rbac_v1.ClusterRoleBinding: others.role_binding,
-    scheduling_v1.PriorityClass: others.priority_class,
-    storage_v1.StorageClass: others.storage_class,
-    storage_v1.CSIDriver: others.csi_driver,
+_BY_TYPE: dict[str, Callable[[Any], Any]] = {
+    "admissionregistration_v1.ValidatingWebhookConfiguration": validating_webhooks,
+    "admissionregistration_v1.MutatingWebhookConfiguration": mutating_webhooks,
+    "admissionregistration_v1.ValidatingAdmissionPolicy": policy,
+    "admissionregistration_v1.ValidatingAdmissionPolicyBinding": binding,
+    "admissionregistration_v1.MutatingAdmissionPolicy": policy,
+    "admissionregistration_v1.MutatingAdmissionPolicyBinding": binding,
+    "apiextensions_v1.CustomResourceDefinition": others.custom_resource_definition,
+    "core_v1.Pod": pods.pod,
+    "core_v1.PodTemplate": pods.pod_template,
+    "core_v1.Service": core.service,
+    "core_v1.Namespace": core.namespace,
+    "core_v1.Node": core.node,
+    "core_v1.Secret": core.secret,
+    "core_v1.Endpoints": core.endpoints,
+    "core_v1.Event": core.event,
+    "core_v1.ReplicationController": core.replication_controller,
+    "core_v1.PersistentVolume": core.persistent_volume,
+    "core_v1.PersistentVolumeClaim": core.persistent_volume_claim,
+    "core_v1.LimitRange": core.limit_range,
+    "core_v1.ResourceQuota": core.resource_quota,
+    "apps_v1.Deployment": workloads.deployment,
+    "apps_v1.ReplicaSet": workloads.replica_set,
+    "apps_v1.StatefulSet": workloads.stateful_set,
+    "apps_v1.DaemonSet": workloads.daemon_set,
+    "batch_v1.Job": workloads.job,
+    "batch_v1.CronJob": workloads.cron_job,
+    "autoscaling_v1.HorizontalPodAutoscaler": others.scaler_v1,
+    "autoscaling_v2.HorizontalPodAutoscaler": others.scaler,
+    "resource_v1.ResourceClaim": claim,
+    "resource_v1.ResourceClaimTemplate": claim_template,
+    "discovery_v1.EndpointSlice": others.endpoint_slice,
+    "networking_v1.NetworkPolicy": others.network_policy,
+    "networking_v1.Ingress": others.ingress,
+    "networking_v1.IngressClass": others.ingress_class,
+    "policy_v1.PodDisruptionBudget": others.disruption_budget,
+    "rbac_v1.RoleBinding": others.role_binding,
+    "rbac_v1.ClusterRoleBinding": others.role_binding,
+    "scheduling_v1.PriorityClass": others.priority_class,
+    "storage_v1.StorageClass": others.storage_class,
+    "storage_v1.CSIDriver": others.csi_driver,
 }

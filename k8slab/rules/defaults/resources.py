@@ -12,9 +12,7 @@ from operator import is_
 from types import NoneType
 from typing import Any, get_args, get_origin
 
-from msgspec.structs import fields
-
-from k8slab.api.base import KubeStruct, Quantity
+from k8slab.api.base import KubeStruct, Quantity, field_types, formats_within
 from k8slab.api.quantity import canonical, from_milli, milli, parse
 
 Step = tuple[str, Callable[[Any], Any]]
@@ -61,7 +59,8 @@ def _plan(cls: type) -> tuple[Step, ...]:
     """The fields of a class in which amounts can be, with what to do to each."""
     if not issubclass(cls, KubeStruct):
         return ()
-    steps = ((item.name, _action(cls, item.encode_name, item.type)) for item in fields(cls))
+    fields = zip(cls.__struct_fields__, field_types(cls).items(), strict=True)
+    steps = ((name, _action(cls, key, hint)) for name, (key, hint) in fields)
     return tuple((name, action) for name, action in steps if action is not None)
 
 
@@ -74,13 +73,5 @@ def _action(cls: type[KubeStruct], key: str, annotation: Any) -> Callable[[Any],
     return canonical_quantities if _has_quantities(kind) else None
 
 
-_recursive = {"JSONSchemaProps"}
-
-
 def _has_quantities(kind: Any) -> bool:
-    return (
-        isinstance(kind, type)
-        and issubclass(kind, KubeStruct)
-        and kind.__name__ not in _recursive
-        and bool(_plan(kind))
-    )
+    return isinstance(kind, type) and issubclass(kind, KubeStruct) and "quantity" in formats_within(kind)

@@ -3,11 +3,14 @@
 None of the functions changes its arguments. Documents are what JSON decodes to: dicts, lists and scalars.
 """
 
-from k8slab.rules.patch.diff import three_way, two_way
+from k8slab.lazy import lazy_exports
 from k8slab.rules.patch.failure import go_text
 from k8slab.rules.patch.merge import merge_diff, merge_patch, merge_three_way
-from k8slab.rules.patch.operations import json_patch
 from k8slab.rules.patch.strategic import strategic_merge, strategic_merge_rest
+
+with lazy_exports(globals()):
+    from k8slab.rules.patch.diff import three_way, two_way
+    from k8slab.rules.patch.operations import json_patch
 
 __all__ = [
     "go_text",

@@ -6,9 +6,7 @@ from functools import cache
 from types import NoneType, UnionType
 from typing import Any, NamedTuple, get_args, get_origin
 
-from msgspec.structs import fields
-
-from k8slab.api.base import KubeStruct
+from k8slab.api.base import KubeStruct, field_types
 from k8slab.rules.patch.failure import internal
 
 Schema = type[KubeStruct] | str
@@ -51,7 +49,7 @@ def lookup_list(schema: Schema, key: str) -> Field:
 
 @cache
 def _table(cls: type[KubeStruct]) -> dict[str, Field]:
-    return {item.encode_name: _field(cls, item.encode_name, item.type) for item in fields(cls)}
+    return {name: _field(cls, name, hint) for name, hint in field_types(cls).items()}
 
 
 def _field(cls: type[KubeStruct], key: str, annotation: Any) -> Field:

@@ -10,7 +10,7 @@ from __future__ import annotations
 from copy import deepcopy
 from typing import Any, NamedTuple
 
-from k8slab.rules.patch import order
+from k8slab.lazy import lazy_imports
 from k8slab.rules.patch.failure import (
     BAD_ELEMENT_ORDER,
     BAD_PRIMITIVE_LIST,
@@ -24,6 +24,9 @@ from k8slab.rules.patch.failure import (
 )
 from k8slab.rules.patch.merge import same
 from k8slab.rules.patch.schema import Field, Schema, lookup, lookup_list
+
+with lazy_imports(globals()):
+    from k8slab.rules.patch import order
 
 DIRECTIVE = "$patch"
 RETAIN_KEYS = "$retainKeys"

@@ -6,7 +6,6 @@ order and are all written, absent ones as null, "", 0 or false. Tables give name
 
 from __future__ import annotations
 
-import difflib
 import json
 from functools import cache
 from typing import Any
@@ -14,6 +13,10 @@ from typing import Any
 from msgspec import Struct
 
 from k8slab.errors import Verbatim
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    import difflib
 
 ZERO = {"*": None, "s": "", "i": 0, "b": False, "q": "0"}
 """Zero values: pointer, list or map; text; number; truth; quantity."""

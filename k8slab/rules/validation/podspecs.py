@@ -12,10 +12,14 @@ from k8slab.api.core_v1 import Pod, PodDNSConfig, PodSpec, PodTemplateSpec
 from k8slab.api.quantity import canonical, compare
 from k8slab.api.resources import pod_limits, pod_requests
 from k8slab.errors import FieldError
-from k8slab.rules.validation import affinity, containers, names, operatingsystem, resources, volumes
+from k8slab.lazy import lazy_imports
+from k8slab.rules.validation import affinity, containers, names, resources, volumes
 from k8slab.rules.validation.gostruct import quoted
 from k8slab.rules.validation.metadata import NO_METADATA, Errors, annotation_map, labels
 from k8slab.rules.validation.security import pod_security_context
+
+with lazy_imports(globals()):
+    from k8slab.rules.validation import operatingsystem
 
 NO_SPEC = PodSpec()
 RESTART = ("Always", "OnFailure", "Never")
