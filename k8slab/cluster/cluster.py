@@ -47,9 +47,8 @@ from k8slab.cluster.standins.generated_secrets import Suppliers
 from k8slab.cluster.standins.operators import Operators
 from k8slab.cluster.standins.webhooks import WebhookServers
 from k8slab.cluster.topology import NodeShape, machines, pod_network
-from k8slab.controllers import CloudControllerManager, ControllerManager, StorageDrivers
+from k8slab.controllers import ControllerManager, StorageDrivers
 from k8slab.controllers.cloud import Cloud
-from k8slab.controllers.cloud.roles import manifests as cloud_roles
 from k8slab.errors import K8sLabError
 from k8slab.etcd.leases import Lessor
 from k8slab.etcd.members import Members
@@ -57,8 +56,8 @@ from k8slab.etcd.store import Store
 from k8slab.kubelet import Kubelet
 from k8slab.kubelet.host.kubeadm_manifests import control_plane_manifests
 from k8slab.kubelet.node import KUBELET_PORT
-from k8slab.kubelet.server.endpoints import answer as kubelet_answer
 from k8slab.kubelet.volumes.backing_store import Storage
+from k8slab.lazy import lazy_imports
 from k8slab.network.network import Network
 from k8slab.network.plugins import BUILTIN
 from k8slab.network.plugins import checked as checked_network
@@ -71,6 +70,11 @@ from k8slab.sim.duration import parse_duration
 from k8slab.sim.garbage import undisturbed
 from k8slab.sim.journal import Entry, Journal, JournalError
 from k8slab.sim.seed import Streams
+
+with lazy_imports(globals()):
+    from k8slab.controllers import CloudControllerManager
+    from k8slab.controllers.cloud.roles import manifests as cloud_roles
+    from k8slab.kubelet.server.endpoints import answer as kubelet_answer
 
 #: How long a boot takes in virtual time; a cluster is handed over at lab time 0, when all nodes are Ready.
 BOOT = 60 * SECOND

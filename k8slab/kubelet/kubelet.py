@@ -29,24 +29,27 @@ from k8slab.kubelet.pod.admission import Room, admit, bytes_of
 from k8slab.kubelet.pod.backoff import Backoff
 from k8slab.kubelet.pod.container import Container
 from k8slab.kubelet.pod.etc_files import USUAL
-from k8slab.kubelet.pod.recovery import lose_power, reboot, resume
 from k8slab.kubelet.pod.stages import TERMINATED
 from k8slab.kubelet.pod.static_pods import Manifests, StaticPods, is_mirror
 from k8slab.kubelet.pod.worker import PodWorker
 from k8slab.kubelet.processes.launcher import Launcher
-from k8slab.kubelet.server.endpoints import front
-from k8slab.kubelet.server.logs import read_log
-from k8slab.kubelet.server.streaming import found_container, stream
 from k8slab.kubelet.volumes.attachments import Attachments
 from k8slab.kubelet.volumes.backing_store import Storage
 from k8slab.kubelet.volumes.hostpath import HostPaths
 from k8slab.kubelet.volumes.refresh import Refresher
+from k8slab.lazy import lazy_imports
 from k8slab.runtime.exchange import Answer, HTTPRequest
 from k8slab.runtime.numbers_text import quoted
 from k8slab.runtime.packages import INSTALLED
 from k8slab.runtime.program import Program
 from k8slab.sim.clock import SECOND, Clock
 from k8slab.sim.timestamps import rfc3339
+
+with lazy_imports(globals()):
+    from k8slab.kubelet.pod.recovery import lose_power, reboot, resume
+    from k8slab.kubelet.server.endpoints import front
+    from k8slab.kubelet.server.logs import read_log
+    from k8slab.kubelet.server.streaming import found_container, stream
 
 RELIST = 1 * SECOND
 """How often the kubelet asks the runtime what changed (PLEG)."""

@@ -8,11 +8,14 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.addons.coredns.server import CoreDNS
 from k8slab.api.core_v1 import Service
-from k8slab.network import ends
+from k8slab.lazy import lazy_imports
 from k8slab.network.hops import REACHED, Hop, Source, ended
 from k8slab.runtime import dns, resolver
 from k8slab.runtime.exchange import NO_ANSWER, Answer, HTTPRequest, Site
 from k8slab.runtime.resolver import Lookup, Query
+
+with lazy_imports(globals()):
+    from k8slab.network import ends
 
 if TYPE_CHECKING:
     from k8slab.network.network import Network

@@ -9,12 +9,12 @@ from typing import Any
 
 from k8slab.commands.network.downloads import published
 from k8slab.etcd.store import Store
+from k8slab.lazy import lazy_imports
 from k8slab.network.cni import CNI, POD_NETWORK
 from k8slab.network.flows import Flow
 from k8slab.network.hops import REACHED, End, Hop, Source
 from k8slab.network.links import Links
 from k8slab.network.names import Names
-from k8slab.network.packet import Packet
 from k8slab.network.plugins import BUILTIN, NONE, ROUTES, VXLAN
 from k8slab.network.proxy.rulebook import Rulebook
 from k8slab.network.routes import CARD, VXLAN_PORT, Route, to_pods
@@ -25,6 +25,9 @@ from k8slab.runtime.dns import OUTSIDE
 from k8slab.runtime.exchange import NO_ANSWER, NO_NAME, OTHER, REFUSED, Answer, HTTPRequest
 from k8slab.runtime.recent_requests import Sightings
 from k8slab.sim.clock import Clock
+
+with lazy_imports(globals()):
+    from k8slab.network.packet import Packet
 
 MOST_PAST = 100
 """So many earlier revisions are kept at hand."""

@@ -7,18 +7,21 @@ from collections.abc import Iterable
 from typing import TYPE_CHECKING, Any, Protocol
 
 from k8slab.addons.kubeproxy import mode_of
-from k8slab.network import console
+from k8slab.lazy import lazy_imports
 from k8slab.network.flows import MOST, Flow
 from k8slab.network.hops import REACHED, Source
 from k8slab.network.knowledge import Knowledge
 from k8slab.network.names import MACHINE
 from k8slab.network.plugins import PLUGINS, of_image
-from k8slab.network.proxy import health
 from k8slab.network.proxy.proxy import Proxy
 from k8slab.network.proxy.rules import choice
 from k8slab.runtime.dns import OUTSIDE
 from k8slab.runtime.exchange import NO_NAME, OTHER, Answer, HTTPRequest
 from k8slab.runtime.resolver import Lookup, is_address
+
+with lazy_imports(globals()):
+    from k8slab.network import console
+    from k8slab.network.proxy import health
 
 if TYPE_CHECKING:
     from k8slab.api.core_v1 import Node, Pod

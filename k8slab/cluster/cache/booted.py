@@ -14,7 +14,10 @@ from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
 from typing import TYPE_CHECKING, Any
 
-from k8slab.sim.twins import Mould
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.sim.twins import Mould
 
 if TYPE_CHECKING:
     from k8slab.cluster.cache.disk import Shelf

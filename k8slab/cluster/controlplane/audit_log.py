@@ -13,12 +13,16 @@ from typing import Any, NamedTuple
 import msgspec
 
 from k8slab.api import core_v1 as core
-from k8slab.apiserver.audit import Auditor, Policy, PolicyError, load
+from k8slab.apiserver.audit import Policy, PolicyError, load
 from k8slab.apiserver.audit.log import LIMIT
 from k8slab.cluster.controlplane.apiserver_files import file_of, on_machine
 from k8slab.cluster.controlplane.flags import flags_of
 from k8slab.errors import quote
+from k8slab.lazy import lazy_imports
 from k8slab.sim.clock import Clock
+
+with lazy_imports(globals()):
+    from k8slab.apiserver.audit import Auditor
 
 Lines = Iterable[tuple[int, str]]
 """Lines of a file, each with the lab time at which it was written."""

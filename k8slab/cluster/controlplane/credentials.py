@@ -13,13 +13,16 @@ from functools import lru_cache, partial
 from typing import Any, NamedTuple
 
 from k8slab.cluster.controlplane import etcd_endpoint
+from k8slab.lazy import lazy_imports
 from k8slab.nodetools.kubeadm.command import PKI, RENEWALS
 from k8slab.nodetools.kubeadm.phases import NAMES, parted
 from k8slab.pki import der, ecdsa, keys
 from k8slab.pki.request import DNS, IP
-from k8slab.pki.serving import private
 from k8slab.pki.x509 import EARLIER, TEN_YEARS, Authority, Template, pem, subject
 from k8slab.sim.clock import SECOND
+
+with lazy_imports(globals()):
+    from k8slab.pki.serving import private
 
 YEAR = 365 * 24 * 3600
 SERVICE = "10.96.0.1"

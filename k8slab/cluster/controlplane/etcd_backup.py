@@ -19,9 +19,12 @@ from k8slab.apiserver.watchcache import BOOKMARK_PERIOD
 from k8slab.cluster.controlplane.apiserver_files import on_machine
 from k8slab.cluster.controlplane.flags import flags_of
 from k8slab.cluster.parts import System
-from k8slab.etcd.numbering import Numbering
 from k8slab.etcd.store import Store
+from k8slab.lazy import lazy_imports
 from k8slab.raft.quorum import majority
+
+with lazy_imports(globals()):
+    from k8slab.etcd.numbering import Numbering
 
 DATA = "/var/lib/etcd"
 #: Where containerd shows what lies in the container alone.

@@ -24,12 +24,15 @@ from k8slab.errors import ApiError
 from k8slab.etcd.leases import NO_LEASE, Lessor
 from k8slab.etcd.members import Members
 from k8slab.etcd.store import FutureRevisionError, KeyValue
+from k8slab.lazy import lazy_imports
 from k8slab.nodetools.etcd import auth
 from k8slab.nodetools.etcd.ranges import holds
 from k8slab.nodetools.etcd.server import NO_KEY, facts, leased, refusal, version, with_leases
 from k8slab.nodetools.etcd.txn import transact
-from k8slab.pki.serving import serving
 from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Site
+
+with lazy_imports(globals()):
+    from k8slab.pki.serving import serving
 
 FOLDER = "/etc/kubernetes/pki/etcd/"
 READ_ONLY = "k8slab: this etcd is the lab's own store: change its objects with kubectl"

@@ -16,13 +16,16 @@ from k8slab.cluster.controlplane.component_log import said, stamped
 from k8slab.cluster.controlplane.flags import complaint, values_of
 from k8slab.cluster.controlplane.processes import SCHEDULER
 from k8slab.errors import ApiError, quote
-from k8slab.kubelet.processes.api_clients import account_of
+from k8slab.lazy import lazy_imports
 from k8slab.runtime.program import Program
 from k8slab.scheduler import Scheduler
 from k8slab.scheduler.cache import LISTED
 from k8slab.scheduler.configuration import API_VERSION, KIND, ConfigurationError
 from k8slab.scheduler.eventhandlers import QUALIFIED
 from k8slab.sim.clock import MILLISECOND, SECOND
+
+with lazy_imports(globals()):
+    from k8slab.kubelet.processes.api_clients import account_of
 
 if TYPE_CHECKING:
     from k8slab.client.candidate import Candidate

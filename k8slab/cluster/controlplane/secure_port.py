@@ -22,15 +22,18 @@ from k8slab.apiserver.health import Health
 from k8slab.apiserver.impersonation import IMPERSONATE, claimed, impersonated
 from k8slab.apiserver.negotiation import choose
 from k8slab.apiserver.paths import PUBLIC, TEXT, authorize_path, check_method, document, is_unknown_group
-from k8slab.apiserver.presentation import present
 from k8slab.apiserver.profiling import is_profile, profile
 from k8slab.apiserver.routes import locate, request_for
 from k8slab.apiserver.tokens import TokenError
 from k8slab.apiserver.tokens.legacy import note_use
 from k8slab.errors import ApiError, bad_request, too_many_requests, unauthorized
-from k8slab.pki.holder import certificate_in, is_signed
+from k8slab.lazy import lazy_imports
 from k8slab.runtime import exchange
 from k8slab.runtime.exchange import OTHER, OUTDATED, REFUSED, UNTRUSTED, Answer, Site
+
+with lazy_imports(globals()):
+    from k8slab.apiserver.presentation import present
+    from k8slab.pki.holder import certificate_in, is_signed
 
 SESSIONS = ("exec", "attach", "portforward")
 BODY_METHODS = ("POST", "PUT", "PATCH", "DELETE")

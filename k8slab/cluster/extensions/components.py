@@ -11,17 +11,20 @@ from typing import Any, NamedTuple, Protocol
 
 from k8slab.api.request import ADMIN, UserInfo
 from k8slab.client import Client
-from k8slab.cluster.extensions.webhooks import CustomWebhook
 from k8slab.cluster.parts import System
-from k8slab.controllers.custom import ControllerError, CustomController, Watching
-from k8slab.controllers.learnerclient import LearnerClient
 from k8slab.errors import K8sLabError
+from k8slab.lazy import lazy_imports
 from k8slab.scheduler import Scheduler
-from k8slab.scheduler.custom import CustomScheduler
 from k8slab.scheduler.framework import Plugin
-from k8slab.scheduler.learners import make_plugin
 from k8slab.sim.journal import JournalError
 from k8slab.sim.seed import Streams
+
+with lazy_imports(globals()):
+    from k8slab.cluster.extensions.webhooks import CustomWebhook
+    from k8slab.controllers.custom import ControllerError, CustomController, Watching
+    from k8slab.controllers.learnerclient import LearnerClient
+    from k8slab.scheduler.custom import CustomScheduler
+    from k8slab.scheduler.learners import make_plugin
 
 PLUGIN, SCHEDULER, CONTROLLER, WEBHOOK = "plugin", "scheduler", "controller", "webhook"
 

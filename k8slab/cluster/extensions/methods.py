@@ -6,9 +6,12 @@ import functools
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any
 
-from k8slab.cluster.extensions.webhooks import WebhookError
-from k8slab.scheduler.learners import make_plugin
+from k8slab.lazy import lazy_imports
 from k8slab.sim.duration import parse_duration
+
+with lazy_imports(globals()):
+    from k8slab.cluster.extensions.webhooks import WebhookError
+    from k8slab.scheduler.learners import make_plugin
 
 if TYPE_CHECKING:
     from k8slab.cluster.cluster import Cluster

@@ -20,12 +20,15 @@ from k8slab.controllers import ControllerManager
 from k8slab.controllers.cloud import APIS, Cloud
 from k8slab.controllers.cloud.provider import RUNNING, STOPPED, TERMINATED, UNAVAILABLE
 from k8slab.controllers.controller import Controller
-from k8slab.controllers.custom import CustomController
-from k8slab.kubelet.host import cri_actions
 from k8slab.kubelet.host.services import ACTIVE, Service
-from k8slab.kubelet.pod import recovery
 from k8slab.kubelet.prober.probes import Probe
-from k8slab.pki.holder import acknowledge
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.controllers.custom import CustomController
+    from k8slab.kubelet.host import cri_actions
+    from k8slab.kubelet.pod import recovery
+    from k8slab.pki.holder import acknowledge
 
 
 class Breakable(System, Protocol):

@@ -11,16 +11,19 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from k8slab.apiserver.outage import interrupt
 from k8slab.cluster.controlplane.etcd_backup import check, put_back
 from k8slab.cluster.controlplane.etcd_log import LOST
 from k8slab.cluster.controlplane.processes import ETCD
 from k8slab.errors import K8sLabError
 from k8slab.etcd.links import PERFECT, Link
+from k8slab.lazy import lazy_imports
 from k8slab.network.links import pair
 from k8slab.runtime.exchange import HTTPRequest
 from k8slab.runtime.numbers_text import duration
 from k8slab.sim.clock import MILLISECOND
+
+with lazy_imports(globals()):
+    from k8slab.apiserver.outage import interrupt
 
 
 class NoSuchTargetError(K8sLabError):

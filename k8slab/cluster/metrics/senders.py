@@ -11,11 +11,14 @@ from typing import Any, Protocol
 from k8slab.cluster.metrics.load import Loads
 from k8slab.cluster.parts import System
 from k8slab.kubelet.processes.cpu_shares import ceiling
+from k8slab.lazy import lazy_imports
 from k8slab.network.hops import Source
-from k8slab.network.journey import parse
-from k8slab.network.load import Load
 from k8slab.network.names import MACHINE, client_files
 from k8slab.network.network import Network
+
+with lazy_imports(globals()):
+    from k8slab.network.journey import parse
+    from k8slab.network.load import Load
 
 OUTSIDE = "198.51.100.99"
 """The address of a client in the Internet."""

@@ -12,7 +12,6 @@ from typing import TYPE_CHECKING, Any
 from k8slab.api.apiregistration_v1 import APIService, APIServiceSpec, ServiceReference
 from k8slab.api.core_v1 import Pod
 from k8slab.api.meta_v1 import ObjectMeta
-from k8slab.api.metrics_v1beta1 import ContainerMetrics, NodeMetrics, PodMetrics
 from k8slab.api.rbac_v1 import ClusterRole, PolicyRule
 from k8slab.api.request import ListBody
 from k8slab.api.scheme import Resource
@@ -22,8 +21,12 @@ from k8slab.controllers.podautoscaler import MetricsError, NoMetrics, Sample
 from k8slab.errors import not_found
 from k8slab.kubelet import Kubelet
 from k8slab.kubelet.processes.cpu_shares import SYSTEM_CPU, Got, processors, system_memory
+from k8slab.lazy import lazy_imports
 from k8slab.sim.clock import SECOND, Clock
 from k8slab.sim.timestamps import rfc3339
+
+with lazy_imports(globals()):
+    from k8slab.api.metrics_v1beta1 import ContainerMetrics, NodeMetrics, PodMetrics
 
 if TYPE_CHECKING:
     from k8slab.apiserver import APIServer

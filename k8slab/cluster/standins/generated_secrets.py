@@ -16,10 +16,13 @@ from k8slab.api.meta_v1 import ObjectMeta
 from k8slab.client import Client
 from k8slab.containers.images import Image, ImageRegistry
 from k8slab.errors import ApiError
-from k8slab.kubelet.processes.api_clients import client_of
 from k8slab.kubelet.volumes.setup import sources
-from k8slab.pki.serving import serving
+from k8slab.lazy import lazy_imports
 from k8slab.sim.clock import SECOND
+
+with lazy_imports(globals()):
+    from k8slab.kubelet.processes.api_clients import client_of
+    from k8slab.pki.serving import serving
 
 MADE_BY = "k8slab.io/made-by"
 """Names the stand-in on what it made."""

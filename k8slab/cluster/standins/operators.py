@@ -9,12 +9,15 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from k8slab.api.authorization_v1 import ResourceAttributes, SubjectAccessReview, SubjectAccessReviewSpec
 from k8slab.api.core_v1 import Pod
-from k8slab.apiserver.tokens.validator import account_groups
 from k8slab.client import Client, Informer, Recorder
 from k8slab.errors import ApiError
+from k8slab.lazy import lazy_imports
 from k8slab.sim.clock import SECOND
+
+with lazy_imports(globals()):
+    from k8slab.api.authorization_v1 import ResourceAttributes, SubjectAccessReview, SubjectAccessReviewSpec
+    from k8slab.apiserver.tokens.validator import account_groups
 
 NOT_SIMULATED = "NotSimulated"
 """The reason of these Events."""

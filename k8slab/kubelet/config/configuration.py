@@ -11,9 +11,12 @@ import yaml
 
 from k8slab.api import documents, quantity
 from k8slab.errors import K8sLabError
-from k8slab.kubelet.config import field_types
 from k8slab.kubelet.eviction.thresholds import thresholds
 from k8slab.kubelet.node import CLUSTER_DNS, NodeSpec
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.kubelet.config import field_types
 
 PATH = "/var/lib/kubelet/config.yaml"
 VERSION, KIND = "kubelet.config.k8s.io/v1beta1", "KubeletConfiguration"

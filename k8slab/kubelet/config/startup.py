@@ -13,17 +13,20 @@ import yaml
 
 from k8slab.api.documents import map_at
 from k8slab.errors import quote
-from k8slab.kubelet.config import flags
 from k8slab.kubelet.config.configuration import AUTHORITY, PATH, ConfigurationError, read
 from k8slab.kubelet.host.addon_manifests import ADDRESS
 from k8slab.kubelet.host.installed_files import CERTIFICATE, DROP_IN, UNIT
 from k8slab.kubelet.pod.etc_files import NODE_SERVER
 from k8slab.kubelet.volumes.hostpath import RUNTIME
+from k8slab.lazy import lazy_imports
 from k8slab.machine import containerd_config, unit_command
 from k8slab.machine.units import RECORDS
 from k8slab.nodetools.system.resources import SWAPS, swaps
 from k8slab.nodetools.systemd.unit_files import WANTED
 from k8slab.runtime.filesystem import MARK, WHITEOUT, Attributes
+
+with lazy_imports(globals()):
+    from k8slab.kubelet.config import flags
 
 PROGRAM = "/usr/bin/kubelet"
 BOOTSTRAP, KUBECONFIG = "/etc/kubernetes/bootstrap-kubelet.conf", "/etc/kubernetes/kubelet.conf"

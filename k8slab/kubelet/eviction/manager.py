@@ -11,14 +11,17 @@ from typing import Any, Protocol
 from k8slab.api import quantity
 from k8slab.api.resources import pod_requests
 from k8slab.kubelet.eviction.disk_usage import may_fill
-from k8slab.kubelet.eviction.evictor import evict, message, over_its_limits
 from k8slab.kubelet.eviction.thresholds import Observation, Threshold, amount, thresholds
 from k8slab.kubelet.parts import Host, Worker
 from k8slab.kubelet.pod.admission import is_critical
 from k8slab.kubelet.pod.container import RUNNING, Container
 from k8slab.kubelet.pod.stages import ACTIVE
 from k8slab.kubelet.processes.cpu_shares import system_memory
+from k8slab.lazy import lazy_imports
 from k8slab.sim.clock import SECOND
+
+with lazy_imports(globals()):
+    from k8slab.kubelet.eviction.evictor import evict, message, over_its_limits
 
 TRANSITION = 300 * SECOND
 """So long a condition stays after the pressure is over (evictionPressureTransitionPeriod)."""

@@ -9,7 +9,10 @@ from k8slab.api import quantity
 from k8slab.api.nodeselector import node_matches
 from k8slab.api.resources import pod_requests
 from k8slab.kubelet.node import Amounts
-from k8slab.kubelet.pod import sysctls
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.kubelet.pod import sysctls
 
 Refusal = tuple[str, str]
 """Reason and message of a Pod that the node does not take."""

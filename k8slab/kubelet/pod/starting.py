@@ -13,16 +13,19 @@ from k8slab.errors import ApiError
 from k8slab.kubelet.parts import Worker
 from k8slab.kubelet.pod.container import EXITED, RUNNING, Container
 from k8slab.kubelet.pod.environment import ConfigError
-from k8slab.kubelet.pod.lifecycle import HookResult, lasting, run_hook
 from k8slab.kubelet.pod.security_context import home_of, identity, machine_of, oom_score
 from k8slab.kubelet.pod.status import restarts
 from k8slab.kubelet.processes.confinement import ConfinementError, confinement
 from k8slab.kubelet.processes.standin import chosen, user
 from k8slab.kubelet.volumes.setup import with_subpaths
+from k8slab.lazy import lazy_imports
 from k8slab.runtime.exchange import Answer
 from k8slab.runtime.identity import Identity
 from k8slab.runtime.numbers_text import go_duration, quoted
 from k8slab.sim.clock import MILLISECOND, SECOND
+
+with lazy_imports(globals()):
+    from k8slab.kubelet.pod.lifecycle import HookResult, lasting, run_hook
 
 MOST_TOLD = 50
 """Failed pulls of an image that the kubelet's log tells of."""

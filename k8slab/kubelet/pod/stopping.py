@@ -9,10 +9,13 @@ from k8slab.containers.process import Ending
 from k8slab.kubelet.eviction.disk_usage import written_into
 from k8slab.kubelet.parts import Worker
 from k8slab.kubelet.pod.container import RUNNING, SIDECAR, Container
-from k8slab.kubelet.pod.lifecycle import HookResult, lasting, run_hook
 from k8slab.kubelet.pod.stages import TERMINATING
 from k8slab.kubelet.volumes.mounts import take
+from k8slab.lazy import lazy_imports
 from k8slab.sim.clock import SECOND
+
+with lazy_imports(globals()):
+    from k8slab.kubelet.pod.lifecycle import HookResult, lasting, run_hook
 
 LEAST_GRACE = 2 * SECOND
 """A container gets at least this long between SIGTERM and SIGKILL, however long its hook took."""

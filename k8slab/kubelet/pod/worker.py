@@ -27,13 +27,16 @@ from k8slab.kubelet.pod.status_manager import SYNC_RETRY, Reporter
 from k8slab.kubelet.pod.stopping import Stopper
 from k8slab.kubelet.prober.probes import LIVENESS, READINESS, STARTUP, Probe, probes_of
 from k8slab.kubelet.processes.incoming_requests import Callers
-from k8slab.kubelet.processes.queries import ask, is_own
 from k8slab.kubelet.volumes.sharing import Sharing
 from k8slab.kubelet.volumes.writes import write_file
+from k8slab.lazy import lazy_imports
 from k8slab.runtime.exchange import Answer, HTTPRequest
 from k8slab.runtime.program import Program
 from k8slab.runtime.resolver import HOSTS
 from k8slab.sim.clock import MILLISECOND, SECOND
+
+with lazy_imports(globals()):
+    from k8slab.kubelet.processes.queries import ask, is_own
 
 CLEANUP_TIME = 1300 * MILLISECOND
 """From the end of the last container until the API server may forget the Pod: the kubelet hears of the end once a

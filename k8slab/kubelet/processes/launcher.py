@@ -18,13 +18,16 @@ from k8slab.kubelet.parts import Host, Worker
 from k8slab.kubelet.pod.container import Container
 from k8slab.kubelet.pod.environment import Lookup, environment
 from k8slab.kubelet.pod.service_variables import from_services
-from k8slab.kubelet.pod.slow_hooks import Hook
-from k8slab.kubelet.processes.api_clients import worked
 from k8slab.kubelet.processes.cri import command_line, make_process
 from k8slab.kubelet.processes.ports import taken_ports
-from k8slab.kubelet.processes.sampling import Sampler
 from k8slab.kubelet.processes.standin import chosen, fitted, set_up
 from k8slab.kubelet.volumes.setup import with_subpaths
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.kubelet.pod.slow_hooks import Hook
+    from k8slab.kubelet.processes.api_clients import worked
+    from k8slab.kubelet.processes.sampling import Sampler
 
 
 class Launching(Host, Protocol):

@@ -12,8 +12,11 @@ from k8slab.api import core_v1 as core
 from k8slab.api.volumes import claim_name, claim_names, unique_name
 from k8slab.errors import ApiError
 from k8slab.kubelet.pod.environment import Lookup
-from k8slab.kubelet.volumes import expansion
+from k8slab.lazy import lazy_imports
 from k8slab.sim.clock import MILLISECOND, SECOND
+
+with lazy_imports(globals()):
+    from k8slab.kubelet.volumes import expansion
 
 if TYPE_CHECKING:
     from k8slab.kubelet.parts import Host, Worker

@@ -11,15 +11,18 @@ from k8slab.api import quantity
 from k8slab.api.volumes import PROVISIONED_BY
 from k8slab.containers.process import Process
 from k8slab.errors import ApiError
-from k8slab.kubelet.host.log_files import logs
-from k8slab.kubelet.host.runtime_files import live_files
 from k8slab.kubelet.pod.container import RUNNING, Container
 from k8slab.kubelet.volumes.backing_store import FOLDER, ROOT, Storage, updated
 from k8slab.kubelet.volumes.hostpath import HostPaths
 from k8slab.kubelet.volumes.setup import ITSELF, Files, inside_of, mounted, written_back
 from k8slab.kubelet.volumes.writes import deliver
+from k8slab.lazy import lazy_imports
 from k8slab.runtime.filesystem import MARK, Attributes
 from k8slab.runtime.mounts import on_disks
+
+with lazy_imports(globals()):
+    from k8slab.kubelet.host.log_files import logs
+    from k8slab.kubelet.host.runtime_files import live_files
 
 if TYPE_CHECKING:
     from k8slab.kubelet.parts import Worker

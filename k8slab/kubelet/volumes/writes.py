@@ -5,12 +5,15 @@ from __future__ import annotations
 from k8slab.commands.unix.stress import WRITTEN_OUT
 from k8slab.kubelet.parts import Worker
 from k8slab.kubelet.pod.container import RUNNING, Container
-from k8slab.kubelet.server.sessions import Session
 from k8slab.kubelet.volumes.setup import shared_paths
+from k8slab.lazy import lazy_imports
 from k8slab.runtime.appended_files import sizes
 from k8slab.runtime.mounts import mount_of
 from k8slab.runtime.process_files import SHARED
 from k8slab.runtime.resolver import CONFIGURATION, HOSTS
+
+with lazy_imports(globals()):
+    from k8slab.kubelet.server.sessions import Session
 
 
 def write_file(worker: Worker, container: Container, path: str, text: str | None, by: Session | None = None) -> None:
