@@ -5,6 +5,7 @@ from __future__ import annotations
 import sys
 from collections.abc import Callable
 from functools import cache, lru_cache, partial
+from types import GenericAlias
 from typing import Annotated, Any, ClassVar, NoReturn, Self, dataclass_transform
 
 from msgspec import Meta, Struct, StructMeta, field
@@ -61,8 +62,17 @@ class _Annotations(dict[str, Any]):
         names = vars(sys.modules[self._module])
         for name, text in super().items():
             if type(text) is str:
-                self[name] = _USUAL.get(text) or eval(text, names)
+                self[name] = _USUAL.get(text) or _evaluate(text, names)
         return super().items()
+
+
+def _evaluate(text: str, names: dict[str, Any]) -> Any:
+    """The type that an annotation names. Most are `A | None` or `tuple[A, ...] | None`, which need no compiler."""
+    name = text.removesuffix(" | None")
+    element = name.removeprefix("tuple[").removesuffix(", ...]")
+    if name == text or element not in names:
+        return eval(text, names)
+    return (names[name] if name == element else GenericAlias(tuple, (names[element], ...))) | None
 
 
 _USUAL: dict[str, Any] = {

@@ -5,7 +5,10 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable
 
 from k8slab.api.core_v1 import Taint, Toleration
-from k8slab.api.resource_v1 import DeviceTaint, DeviceToleration
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.api.resource_v1 import DeviceTaint, DeviceToleration
 
 NO_SCHEDULE, PREFER_NO_SCHEDULE, NO_EXECUTE = "NoSchedule", "PreferNoSchedule", "NoExecute"
 

@@ -9,20 +9,17 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from k8slab.api.core_v1 import Pod
-from k8slab.api.resource_v1 import (
-    Device,
-    DeviceRequestAllocationResult,
-    DeviceTaint,
-    ResourceClaim,
-    ResourceSlice,
-)
 from k8slab.api.taints import NO_EXECUTE, tolerates
 from k8slab.client import Request, Result
 from k8slab.controllers import pods as podlib
 from k8slab.controllers.controller import Controller
 from k8slab.controllers.resourceclaim import claim_name
+from k8slab.lazy import lazy_imports
 from k8slab.sim.clock import SECOND
 from k8slab.sim.timestamps import parse_rfc3339
+
+with lazy_imports(globals()):
+    from k8slab.api.resource_v1 import Device, DeviceRequestAllocationResult, DeviceTaint, ResourceClaim, ResourceSlice
 
 EVICTION = "DeviceTaintManagerEviction"
 """Reason of the events."""

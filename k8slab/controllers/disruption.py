@@ -7,7 +7,6 @@ from typing import Any, NamedTuple
 from k8slab.api.core_v1 import Pod
 from k8slab.api.meta_v1 import Condition
 from k8slab.api.ownership import controller_of
-from k8slab.api.policy_v1 import PodDisruptionBudget, PodDisruptionBudgetStatus
 from k8slab.api.selector import as_go_prints
 from k8slab.client import Request, Result
 from k8slab.controllers import pods as podlib
@@ -15,8 +14,12 @@ from k8slab.controllers.controller import Controller
 from k8slab.controllers.deployment.arithmetic import scaled_value
 from k8slab.controllers.podmatcher import PodMatcher
 from k8slab.errors import ApiError
+from k8slab.lazy import lazy_imports
 from k8slab.sim.clock import MINUTE
 from k8slab.sim.timestamps import parse_rfc3339
+
+with lazy_imports(globals()):
+    from k8slab.api.policy_v1 import PodDisruptionBudget, PodDisruptionBudgetStatus
 
 DELETION_TIMEOUT = 2 * MINUTE
 SCALES = {

@@ -10,13 +10,16 @@ from typing import Any
 from k8slab.api.core_v1 import Pod, PodResourceClaim
 from k8slab.api.meta_v1 import ObjectMeta
 from k8slab.api.ownership import controller_of, controller_reference
-from k8slab.api.resource_v1 import ResourceClaim
 from k8slab.client import Request, Result
 from k8slab.client.client import STRATEGIC_PATCH
 from k8slab.controllers.controller import Controller
 from k8slab.controllers.ownership import OWNER_INDEX, owner_uid
 from k8slab.controllers.pods import is_terminal
 from k8slab.errors import ApiError
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.api.resource_v1 import ResourceClaim
 
 POD_CLAIM = "resource.kubernetes.io/pod-claim-name"
 """Annotation: which of its Pod's claims it is."""

@@ -10,7 +10,10 @@ from k8slab.api.scheme import Resource
 from k8slab.api.wire import to_wire
 from k8slab.errors import ApiError, ConnectionRefused
 from k8slab.kubectl.failure import CommandError, is_lost
-from k8slab.kubectl.verbose_log import Talk, method_of, path_of
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.kubectl.verbose_log import Talk, method_of, path_of
 
 USER_AGENT = "kubectl/v1.36.2"
 

@@ -12,7 +12,10 @@ from k8slab.api.scheme import Resource
 from k8slab.api.selector import Selector, parse_labels
 from k8slab.errors import ApiError
 from k8slab.kubectl.failure import CommandError
-from k8slab.kubectl.manifests import Info, Manifests
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.kubectl.manifests import Info, Manifests
 
 MUST_PROVIDE = """You must provide one or more resources by argument or filename.
 Example resource specifications include:

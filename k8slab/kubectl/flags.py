@@ -7,7 +7,10 @@ from dataclasses import dataclass
 from typing import Any
 
 from k8slab.api.booleans import FALSE, TRUE
-from k8slab.kubectl import duration
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.kubectl import duration
 
 
 @dataclass(frozen=True)

@@ -15,7 +15,10 @@ from k8slab.apiserver.authentication import certified, credential
 from k8slab.kubectl.failure import CommandError, system_reason
 from k8slab.kubectl.kubeconfig import FILES, OWN, Entry, decoded
 from k8slab.kubectl.places import CLUSTER, SERVER, InFiles, InLab, content, own
-from k8slab.pki.holder import certificate_in, is_signed
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.pki.holder import certificate_in, is_signed
 
 CLUSTERS = (CLUSTER, "kubernetes", "minikube", "kind-kind")
 """Names that lead to the lab's cluster also where no kubeconfig has them: those of other tools' clusters."""

@@ -5,18 +5,20 @@ from __future__ import annotations
 from typing import Any
 
 from k8slab.api.request import MERGE_PATCH, UserInfo
-from k8slab.kubectl import duration
 from k8slab.kubectl.access import Access
 from k8slab.kubectl.command import Parsed
-from k8slab.kubectl.disk import Disk, disk_of
 from k8slab.kubectl.failure import CommandError, UsageError, system_reason
 from k8slab.kubectl.identity import Identity, Way
 from k8slab.kubectl.kubeconfig import Kubeconfig
-from k8slab.kubectl.manifests import Info
 from k8slab.kubectl.places import InFiles, place
-from k8slab.kubectl.revisions import CHANGE_CAUSE
-from k8slab.kubectl.verbose_log import Talk
+from k8slab.lazy import lazy_imports
 from k8slab.sim.timestamps import parse_rfc3339
+
+with lazy_imports(globals()):
+    from k8slab.kubectl import duration, revisions
+    from k8slab.kubectl.disk import Disk, disk_of
+    from k8slab.kubectl.manifests import Info
+    from k8slab.kubectl.verbose_log import Talk
 
 FOREVER_US = 24 * 3600 * 1_000_000
 """How long a command without `--timeout` waits in virtual time: real kubectl would wait for ever."""
@@ -148,13 +150,13 @@ class Invocation:
         if not self.flags.get("record"):
             return obj
         metadata = obj.get("metadata") or {}
-        annotations = {**(metadata.get("annotations") or {}), CHANGE_CAUSE: self.line}
+        annotations = {**(metadata.get("annotations") or {}), revisions.CHANGE_CAUSE: self.line}
         return {**obj, "metadata": {**metadata, "annotations": annotations}}
 
     def record(self, info: Info) -> None:
         """With `--record`, keep this command line with an object that was changed already."""
         if self.flags.get("record") and self.dry_run == "none":
-            patch = {"metadata": {"annotations": {CHANGE_CAUSE: self.line}}}
+            patch = {"metadata": {"annotations": {revisions.CHANGE_CAUSE: self.line}}}
             self.access.patch(info.resource, info.name, info.namespace, patch, MERGE_PATCH)
 
     # -- common flags ----------------------------------------------------------------------------------------------

@@ -6,16 +6,14 @@ import json
 from collections.abc import Sequence
 from typing import Any
 
-from k8slab.api.jsonpath import JSONPath, PathError, compact, go_syntax
-from k8slab.kubectl import goyaml
 from k8slab.kubectl.access import without_managed_fields
-from k8slab.kubectl.columns import CustomColumns, go_sprint
 from k8slab.kubectl.failure import CommandError, system_reason
-from k8slab.kubectl.gotemplate import GoTemplate, TemplateError
 from k8slab.lazy import lazy_imports
 
 with lazy_imports(globals()):
-    from k8slab.kubectl import kyaml
+    from k8slab.api import jsonpath
+    from k8slab.kubectl import gotemplate, goyaml, kyaml
+    from k8slab.kubectl.columns import CustomColumns, go_sprint
 
 _TEMPLATES = ("go-template", "go-template-file", "template", "templatefile")
 _PATHS = ("jsonpath", "jsonpath-as-json", "jsonpath-file")
@@ -78,11 +76,11 @@ class Printer:
         """The template's text; what a Go template fails with is printed beside the data as well."""
         try:
             return fill(self.template, self.form, obj)
-        except TemplateError as error:
+        except gotemplate.TemplateError as error:
             source = self.template.source
             self.inv.write(
                 f"Error executing template: {error}. Printing more information for debugging the template:\n"
-                f"\ttemplate was:\n\t\t{source}\n\traw data was:\n\t\t{compact(obj)}\n"
+                f"\ttemplate was:\n\t\t{source}\n\traw data was:\n\t\t{jsonpath.compact(obj)}\n"
                 f"\tobject given to template engine was:\n\t\t{go_sprint(obj)}\n\n"
             )
             raise CommandError(f"error executing template {json.dumps(source)}: {error}") from None
@@ -94,14 +92,14 @@ def compile_template(inv: Any, form: str, argument: str) -> Any:
     if form in _PATHS:
         source = _source(inv, form, argument, "jsonpath")
         try:
-            return JSONPath(source, lenient)
-        except PathError as error:
+            return jsonpath.JSONPath(source, lenient)
+        except jsonpath.PathError as error:
             raise CommandError(f"error parsing jsonpath {source}, {error}") from None
     if form in _TEMPLATES:
         source = _source(inv, form, argument, "template")
         try:
-            return GoTemplate(source, lenient)
-        except TemplateError as error:
+            return gotemplate.GoTemplate(source, lenient)
+        except gotemplate.TemplateError as error:
             raise CommandError(f"error parsing template {source}, {error}") from None
     return None
 
@@ -128,11 +126,11 @@ def fill(template: Any, form: str, obj: dict[str, Any]) -> str:
         if form == "jsonpath-as-json":
             return json.dumps(template.first(obj), indent=4, sort_keys=True, ensure_ascii=False) + "\n"
         return template.text(obj)
-    except PathError as error:
+    except jsonpath.PathError as error:
         raise CommandError(
             f"error executing jsonpath {json.dumps(template.template)}: Error executing template: {error}. "
             f"Printing more information for debugging the template:\n\ttemplate was:\n\t\t{template.template}\n"
-            f"\tobject given to jsonpath engine was:\n\t\t{go_syntax(obj)}\n\n"
+            f"\tobject given to jsonpath engine was:\n\t\t{jsonpath.go_syntax(obj)}\n\n"
         ) from None
 
 

@@ -6,8 +6,11 @@ from dataclasses import dataclass
 from typing import Any
 
 from k8slab.kubectl.failure import CommandError
-from k8slab.kubectl.manifests import Info
+from k8slab.lazy import lazy_imports
 from k8slab.rules import patch as patches
+
+with lazy_imports(globals()):
+    from k8slab.kubectl.manifests import Info
 
 REVISION = "deployment.kubernetes.io/revision"
 CHANGE_CAUSE = "kubernetes.io/change-cause"

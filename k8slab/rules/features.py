@@ -10,7 +10,7 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any
 
-from k8slab.api import apps_v1, batch_v1, coordination_v1, core_v1
+from k8slab.api.base import type_name
 from k8slab.rules.defaults.fill import change, each
 
 _CONTAINERS = ("containers", "initContainers", "ephemeralContainers")
@@ -19,7 +19,7 @@ _CERTIFICATES = ("clusterTrustBundle", "podCertificate")
 
 def without_disabled(obj: Any, old: Any = None) -> Any:
     """The object without what is switched off; `old` is the stored one."""
-    rule = _RULES.get(type(obj))
+    rule = _RULES.get(type_name(type(obj)))
     return obj if rule is None or obj.spec is None else change(obj, spec=rule(obj.spec, old.spec if old else None))
 
 
@@ -105,15 +105,15 @@ def _claim(spec: Any, old: Any) -> Any:
     return spec.replace(dataSourceRef=None)
 
 
-_RULES: dict[type, Callable[[Any, Any], Any]] = {
-    core_v1.Pod: _pod,
-    apps_v1.Deployment: _template,
-    apps_v1.DaemonSet: _template,
-    apps_v1.ReplicaSet: _template,
-    core_v1.ReplicationController: _template,
-    apps_v1.StatefulSet: _stateful,
-    batch_v1.Job: _template,
-    batch_v1.CronJob: _cron,
-    coordination_v1.Lease: _lease,
-    core_v1.PersistentVolumeClaim: _claim,
+_RULES: dict[str, Callable[[Any, Any], Any]] = {
+    "core_v1.Pod": _pod,
+    "apps_v1.Deployment": _template,
+    "apps_v1.DaemonSet": _template,
+    "apps_v1.ReplicaSet": _template,
+    "core_v1.ReplicationController": _template,
+    "apps_v1.StatefulSet": _stateful,
+    "batch_v1.Job": _template,
+    "batch_v1.CronJob": _cron,
+    "coordination_v1.Lease": _lease,
+    "core_v1.PersistentVolumeClaim": _claim,
 }

@@ -10,7 +10,6 @@ from itertools import compress, count, islice
 from typing import Any
 
 from k8slab.api.core_v1 import Pod
-from k8slab.api.policy_v1 import PodDisruptionBudget
 from k8slab.api.selector import Selector, from_label_selector
 from k8slab.api.timestamps import parse
 from k8slab.errors import ApiError
@@ -30,6 +29,7 @@ from k8slab.scheduler.podinfo import PodInfo
 from k8slab.scheduler.table import Table
 
 with lazy_imports(globals()):
+    from k8slab.api.policy_v1 import PodDisruptionBudget
     from k8slab.scheduler.dryruns import Candidate, DryRuns, Shortlist
 
 BY_SCHEDULER = "PreemptionByScheduler"

@@ -7,11 +7,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from k8slab.api.admissionregistration_v1 import WebhookClientConfig
 from k8slab.apiserver.admission.plugin import PODS, Plugin, refuse
 from k8slab.lazy import lazy_imports
 
 with lazy_imports(globals()):
+    from k8slab.api.admissionregistration_v1 import WebhookClientConfig
     from k8slab.apiserver.admission.dynamic import calls
 
 if TYPE_CHECKING:

@@ -4,28 +4,22 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from k8slab.api.apiextensions_v1 import (
-    CustomResourceDefinitionCondition as Condition,
-)
-from k8slab.api.apiextensions_v1 import (
-    CustomResourceDefinitionNames as Names,
-)
-from k8slab.api.apiextensions_v1 import (
-    CustomResourceDefinitionStatus as Status,
-)
 from k8slab.api.conditions import is_true, set_condition
-from k8slab.apiserver.crd.registration import CLEANUP
 from k8slab.apiserver.registry.strategy import Strategy
 from k8slab.errors import FieldError
 from k8slab.lazy import lazy_imports
 
 with lazy_imports(globals()):
+    from k8slab.api.apiextensions_v1 import CustomResourceDefinitionCondition as Condition
+    from k8slab.api.apiextensions_v1 import CustomResourceDefinitionNames as Names
+    from k8slab.api.apiextensions_v1 import CustomResourceDefinitionStatus as Status
     from k8slab.apiserver.crd.validation import definition_errors, update_errors
 
 if TYPE_CHECKING:
     from k8slab.apiserver.surroundings import Context
     from k8slab.etcd.store import KeyValue
 
+CLEANUP = "customresourcecleanup.apiextensions.k8s.io"
 PENDING = "CustomResourceDefinition marked for deletion; CustomResource deletion will begin soon"
 
 

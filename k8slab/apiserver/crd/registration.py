@@ -8,15 +8,16 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from k8slab.api.apiextensions_v1 import CustomResourceDefinitionCondition as Condition
 from k8slab.api.conditions import find, is_true, set_condition
 from k8slab.api.request import LOOPBACK, Request
 from k8slab.api.scheme import Resource
+from k8slab.apiserver.crd.definition import CLEANUP
 from k8slab.apiserver.registry.endpoint import Endpoint
 from k8slab.lazy import lazy_imports
 from k8slab.sim.clock import MILLISECOND, MINUTE, SECOND
 
 with lazy_imports(globals()):
+    from k8slab.api.apiextensions_v1 import CustomResourceDefinitionCondition as Condition
     from k8slab.apiserver.crd.conversion import WebhookConverter
     from k8slab.apiserver.crd.names import settle
     from k8slab.apiserver.crd.priority import version_order
@@ -28,7 +29,6 @@ if TYPE_CHECKING:
     from k8slab.etcd.store import Event
 
 GROUP, PLURAL = "apiextensions.k8s.io", "customresourcedefinitions"
-CLEANUP = "customresourcecleanup.apiextensions.k8s.io"
 POLL = 5 * SECOND
 PATIENCE = MINUTE
 RETRY = 5 * MILLISECOND

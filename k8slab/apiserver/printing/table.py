@@ -10,13 +10,16 @@ import msgspec
 from k8slab.api.codec import encode_json, to_dict
 from k8slab.api.request import ListBody, Request, Response
 from k8slab.api.wire import to_wire
-from k8slab.apiserver.crd.columns import cells, column_definitions
 from k8slab.apiserver.printing import cluster, network, pods, policies, workloads
 from k8slab.apiserver.printing.cells import Now
 from k8slab.apiserver.printing.columns import definitions
-from k8slab.apiserver.registry.autoscaling import scaler_to_v2
 from k8slab.apiserver.registry.conversion import event_to_core
 from k8slab.apiserver.registry.workload import TEMPLATE_GENERATION
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.apiserver.crd.columns import cells, column_definitions
+    from k8slab.apiserver.registry.autoscaling import scaler_to_v2
 
 if TYPE_CHECKING:
     from k8slab.apiserver.call import Call

@@ -7,9 +7,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from k8slab.api.certificates_v1 import CertificateSigningRequestSpec, CertificateSigningRequestStatus
 from k8slab.apiserver.registry.strategy import Strategy
+from k8slab.lazy import lazy_imports
 from k8slab.rules.validation import certificates
+
+with lazy_imports(globals()):
+    from k8slab.api.certificates_v1 import CertificateSigningRequestSpec, CertificateSigningRequestStatus
 
 if TYPE_CHECKING:
     from k8slab.apiserver.surroundings import Context

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 from typing import Any
 
-from k8slab.api.certificates_v1 import CertificateSigningRequestCondition, CertificateSigningRequestStatus
 from k8slab.client import Request, Result
 from k8slab.controllers.certificates.kubelet import KUBELET_CLIENT, client_problem, conditions, parsed
 from k8slab.controllers.controller import Controller
@@ -15,6 +14,7 @@ from k8slab.lazy import lazy_imports
 
 with lazy_imports(globals()):
     from k8slab.api.authorization_v1 import ResourceAttributes, SubjectAccessReview, SubjectAccessReviewSpec
+    from k8slab.api.certificates_v1 import CertificateSigningRequestCondition, CertificateSigningRequestStatus
 
 OWN, ANY = "selfnodeclient", "nodeclient"
 MESSAGES = {

@@ -5,7 +5,6 @@ from __future__ import annotations
 import base64
 from typing import Any
 
-from k8slab.api.certificates_v1 import CertificateSigningRequestCondition
 from k8slab.client import Request, Result
 from k8slab.controllers.certificates.kubelet import (
     API_CLIENT,
@@ -18,9 +17,13 @@ from k8slab.controllers.certificates.kubelet import (
     serving_problem,
 )
 from k8slab.controllers.controller import Controller
+from k8slab.lazy import lazy_imports
 from k8slab.pki.request import CertificateRequest
 from k8slab.pki.x509 import Template, pem
 from k8slab.sim.clock import SECOND
+
+with lazy_imports(globals()):
+    from k8slab.api.certificates_v1 import CertificateSigningRequestCondition
 
 SIGNERS = (KUBELET_SERVING, KUBELET_CLIENT, API_CLIENT, LEGACY_UNKNOWN)
 BACKDATE = 5 * 60

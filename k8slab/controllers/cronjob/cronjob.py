@@ -6,7 +6,6 @@ from collections.abc import Callable
 from datetime import UTC, datetime
 from typing import Any
 
-from k8slab.api.batch_v1 import CronJob, CronJobStatus, Job
 from k8slab.api.core_v1 import ObjectReference
 from k8slab.api.meta_v1 import ObjectMeta
 from k8slab.api.ownership import controller_of, controller_reference
@@ -23,6 +22,7 @@ from k8slab.sim.timestamps import rfc3339
 with lazy_imports(globals()):
     import zoneinfo
 
+    from k8slab.api.batch_v1 import CronJob, CronJobStatus, Job
     from k8slab.api.cron import Schedule
     from k8slab.controllers.cronjob.due import missed_times, until_next
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from k8slab.api.batch_v1 import Job
 from k8slab.api.core_v1 import (
     EnvVar,
     EnvVarSource,
@@ -23,6 +22,7 @@ from k8slab.errors import ApiError
 from k8slab.lazy import lazy_imports
 
 with lazy_imports(globals()):
+    from k8slab.api.batch_v1 import Job
     from k8slab.controllers.job import indexes
     from k8slab.controllers.job.failures import Backoff, judge
 

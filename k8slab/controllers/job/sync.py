@@ -5,7 +5,6 @@ from __future__ import annotations
 from itertools import islice
 from typing import Any
 
-from k8slab.api.batch_v1 import Job, JobCondition, JobStatus, UncountedTerminatedPods
 from k8slab.api.core_v1 import Pod
 from k8slab.client import Request, Result
 from k8slab.controllers import conditions
@@ -16,6 +15,7 @@ from k8slab.sim.clock import SECOND
 from k8slab.sim.timestamps import parse_rfc3339
 
 with lazy_imports(globals()):
+    from k8slab.api.batch_v1 import Job, JobCondition, JobStatus, UncountedTerminatedPods
     from k8slab.controllers.job import indexes
     from k8slab.controllers.job.failures import Backoff, finished_at, judge, remaining
 

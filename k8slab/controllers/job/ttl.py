@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
-from k8slab.api.batch_v1 import Job
 from k8slab.client import Request, Result
 from k8slab.controllers.controller import Controller
 from k8slab.controllers.job.job import is_finished
 from k8slab.errors import ApiError
+from k8slab.lazy import lazy_imports
 from k8slab.sim.clock import MILLISECOND, SECOND
 from k8slab.sim.timestamps import parse_rfc3339
+
+with lazy_imports(globals()):
+    from k8slab.api.batch_v1 import Job
 
 PAUSE = 500 * MILLISECOND
 """A finished Job stays at least so long: who waits for it, as Helm does for hooks, sees it complete."""

@@ -9,8 +9,11 @@ from k8slab.errors import ApiError
 from k8slab.kubectl.command import Command
 from k8slab.kubectl.failure import CommandError
 from k8slab.kubectl.flags import DRY_RUN, PRINT, VALIDATE, Flag, boolean, manager
-from k8slab.kubectl.lastapplied import with_annotation
 from k8slab.kubectl.printers import Printer
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.kubectl.lastapplied import with_annotation
 
 Object = dict[str, Any]
 COMMON = (*PRINT, *DRY_RUN, *VALIDATE, manager("kubectl-create"), boolean("save-config"))

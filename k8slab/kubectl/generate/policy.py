@@ -6,13 +6,16 @@ from typing import Any
 
 from k8slab.api import quantity
 from k8slab.errors import ApiError
-from k8slab.kubectl import duration
 from k8slab.kubectl.command import Command
 from k8slab.kubectl.failure import CommandError
 from k8slab.kubectl.flags import PRINT, array, boolean, integer, period, text
 from k8slab.kubectl.generate.base import Object, generator, meta, one_name
 from k8slab.kubectl.printers import Printer
+from k8slab.lazy import lazy_imports
 from k8slab.sim.clock import SECOND
+
+with lazy_imports(globals()):
+    from k8slab.kubectl import duration
 
 
 def _namespace(inv: Any) -> Object:

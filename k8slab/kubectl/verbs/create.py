@@ -12,12 +12,12 @@ from k8slab.kubectl.command import Command
 from k8slab.kubectl.failure import CommandError, UsageError, raise_all, with_source
 from k8slab.kubectl.flags import DRY_RUN, FILES, PRINT, RECORD, SELECTOR, VALIDATE, boolean, manager, text
 from k8slab.kubectl.generate import config, policy, rbac, service, workload
-from k8slab.kubectl.lastapplied import with_annotation
-from k8slab.kubectl.manifests import Info
 from k8slab.kubectl.printers import Printer
 from k8slab.lazy import lazy_imports
 
 with lazy_imports(globals()):
+    from k8slab.kubectl.lastapplied import with_annotation
+    from k8slab.kubectl.manifests import Info
     from k8slab.kubectl.raw import raw_send
     from k8slab.kubectl.verbs.edit import before_creation
 

@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from typing import Any
 
-from k8slab.api.jsonpath import PathError
 from k8slab.api.scheme import Resource
 from k8slab.errors import ApiError
-from k8slab.kubectl import builder, ordering
+from k8slab.kubectl import builder
 from k8slab.kubectl.access import plain, with_kind, without_managed_fields
 from k8slab.kubectl.builder import Target
 from k8slab.kubectl.command import Command
@@ -15,11 +14,13 @@ from k8slab.kubectl.failure import CommandError, UsageError, raise_all
 from k8slab.kubectl.flags import ALL_NAMESPACES, FILES, PRINT, SELECTOR, boolean, integer, several, text
 from k8slab.kubectl.printers import GET_FORMATS, Printer, compile_template, custom_columns, full_name
 from k8slab.kubectl.tables import TableView, metadata_of
-from k8slab.kubectl.watching import Collector, RowCollector, follow, goes_on
 from k8slab.lazy import lazy_imports
 
 with lazy_imports(globals()):
+    from k8slab.api import jsonpath
+    from k8slab.kubectl import ordering
     from k8slab.kubectl.raw import raw_get
+    from k8slab.kubectl.watching import Collector, RowCollector, follow, goes_on
 
 _NOTHING = (
     'You must specify the type of resource to get. Use "{root} api-resources" for a complete list of supported '
@@ -148,7 +149,7 @@ class _Human:
             return table
         try:
             rows = ordering.by_field(table.get("rows") or [], field, lambda row: plain(row["object"]))
-        except (PathError, CommandError):
+        except (jsonpath.PathError, CommandError):
             # kubectl shows no rows for an expression that is no path, or leads nowhere.
             rows = []
         return {**table, "rows": rows}

@@ -4,19 +4,19 @@ from __future__ import annotations
 
 from typing import Any
 
-from k8slab.api import autoscaling_v2, discovery_v1, networking_v1, policy_v1, rbac_v1, storage_v1
-from k8slab.api.apiextensions_v1 import (
-    CustomResourceConversion,
-    CustomResourceDefinitionNames,
-    CustomResourceDefinitionSpec,
-)
+from k8slab.api import autoscaling_v2, discovery_v1, networking_v1, rbac_v1, storage_v1
 from k8slab.api.meta_v1 import LabelSelector
 from k8slab.api.scheduling_v1 import PriorityClass
 from k8slab.lazy import lazy_imports
 from k8slab.rules.defaults.fill import change, each, fill, fill_absent
 
 with lazy_imports(globals()):
-    from k8slab.api import autoscaling_v1
+    from k8slab.api import autoscaling_v1, policy_v1
+    from k8slab.api.apiextensions_v1 import (
+        CustomResourceConversion,
+        CustomResourceDefinitionNames,
+        CustomResourceDefinitionSpec,
+    )
 
 RBAC = "rbac.authorization.k8s.io"
 CPU_80 = autoscaling_v2.MetricSpec(

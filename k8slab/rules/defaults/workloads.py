@@ -23,23 +23,26 @@ from k8slab.api.apps_v1 import (
     StatefulSetStatus,
     StatefulSetUpdateStrategy,
 )
-from k8slab.api.batch_v1 import (
-    CronJob,
-    CronJobSpec,
-    CronJobStatus,
-    Job,
-    JobSpec,
-    JobStatus,
-    JobTemplateSpec,
-    PodFailurePolicy,
-    PodFailurePolicyOnPodConditionsPattern,
-    PodFailurePolicyRule,
-)
 from k8slab.api.core_v1 import PersistentVolumeClaim
 from k8slab.api.meta_v1 import ObjectMeta
+from k8slab.lazy import lazy_imports
 from k8slab.rules.defaults.core import persistent_volume_claim
 from k8slab.rules.defaults.fill import change, each, fill, fill_absent
 from k8slab.rules.defaults.pods import template_spec
+
+with lazy_imports(globals()):
+    from k8slab.api.batch_v1 import (
+        CronJob,
+        CronJobSpec,
+        CronJobStatus,
+        Job,
+        JobSpec,
+        JobStatus,
+        JobTemplateSpec,
+        PodFailurePolicy,
+        PodFailurePolicyOnPodConditionsPattern,
+        PodFailurePolicyRule,
+    )
 
 QUARTER = RollingUpdateDeployment(maxUnavailable="25%", maxSurge="25%")
 ONE_BY_ONE = RollingUpdateDaemonSet(maxUnavailable=1, maxSurge=0)

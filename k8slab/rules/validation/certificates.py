@@ -6,15 +6,18 @@ import base64
 import binascii
 from typing import Any
 
-from k8slab.api.certificates_v1 import (
-    CertificateSigningRequest,
-    CertificateSigningRequestSpec,
-    CertificateSigningRequestStatus,
-)
 from k8slab.errors import FieldError, quote
+from k8slab.lazy import lazy_imports
 from k8slab.pki import request as pki
 from k8slab.rules.validation import names
 from k8slab.rules.validation.metadata import Errors, object_meta, object_meta_update
+
+with lazy_imports(globals()):
+    from k8slab.api.certificates_v1 import (
+        CertificateSigningRequest,
+        CertificateSigningRequestSpec,
+        CertificateSigningRequestStatus,
+    )
 
 LEGACY_UNKNOWN = "kubernetes.io/legacy-unknown"
 APPROVED, DENIED, FAILED = "Approved", "Denied", "Failed"

@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
-from k8slab.api.node_v1 import RuntimeClass
 from k8slab.api.scheduling_v1 import PriorityClass
 from k8slab.errors import FieldError
+from k8slab.lazy import lazy_imports
 from k8slab.rules.validation import names
 from k8slab.rules.validation.affinity import tolerations
 from k8slab.rules.validation.metadata import Errors, immutable, labels, object_meta, object_meta_update
 from k8slab.rules.validation.resources import container_resource_name, quantity_value
+
+with lazy_imports(globals()):
+    from k8slab.api.node_v1 import RuntimeClass
 
 MAX_USER_PRIORITY = 1_000_000_000
 SYSTEM_CLASSES = {"system-node-critical": 2_000_001_000, "system-cluster-critical": 2_000_000_000}

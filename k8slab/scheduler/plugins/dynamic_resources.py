@@ -11,7 +11,7 @@ from typing import Any
 
 from k8slab.api.core_v1 import Pod
 from k8slab.api.nodeselector import NodeTerm
-from k8slab.api.resource_v1 import DeviceRequest, DeviceSubRequest, ExactDeviceRequest
+from k8slab.lazy import lazy_imports
 from k8slab.scheduler.cache import Cache
 from k8slab.scheduler.events import DEVICE_CLASS, NODE, RESOURCE_CLAIM, UNSCHEDULED_POD, Action, EventHint
 from k8slab.scheduler.framework import (
@@ -25,6 +25,9 @@ from k8slab.scheduler.framework import (
     unschedulable,
 )
 from k8slab.scheduler.nodeinfo import NodeInfo
+
+with lazy_imports(globals()):
+    from k8slab.api.resource_v1 import DeviceRequest, DeviceSubRequest, ExactDeviceRequest
 
 STATE = "DynamicResources"
 
