@@ -28,7 +28,9 @@ def watch(call: Call) -> Response:
     watcher = Watcher(broadcaster, call.request.sink, bucket, selection, 0)
     watcher.steady = options.steady
     watcher.convert = endpoint.from_storage
-    watcher.empty = endpoint.resource.empty()
+    if options.allow_watch_bookmarks:
+        # Only bookmarks need this object, and creating it imports the API group.
+        watcher.empty = endpoint.resource.empty()
     if start and not _has_since(call, broadcaster, start):
         _refuse(watcher, server.store.number(start), server.store.number())
     else:
