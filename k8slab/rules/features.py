@@ -19,7 +19,7 @@ _CERTIFICATES = ("clusterTrustBundle", "podCertificate")
 
 def without_disabled(obj: Any, old: Any = None) -> Any:
     """The object without what is switched off; `old` is the stored one."""
-    rule = _RULES.get(type_name(type(obj)))
+    rule = _RULES.get(type_name(obj.__class__))
     return obj if rule is None or obj.spec is None else change(obj, spec=rule(obj.spec, old.spec if old else None))
 
 

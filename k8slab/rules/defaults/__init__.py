@@ -28,7 +28,7 @@ def set_defaults(obj: Any) -> Any:
     if not isinstance(obj, KubeObject):
         return obj
     obj = canonical_quantities(obj)
-    function = _BY_TYPE.get(type_name(type(obj)))
+    function = _BY_TYPE.get(type_name(obj.__class__))
     return obj if function is None else function(obj)
 
 

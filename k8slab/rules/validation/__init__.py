@@ -26,7 +26,7 @@ def validate_create(obj: Any, namespaced: bool | None = None) -> list[FieldError
     `namespaced` says whether objects of the kind live in namespaces, for kinds that the scheme does not know.
     """
     errors: Errors = []
-    rules = rules_of(type(obj))
+    rules = rules_of(obj.__class__)
     if rules is not None:
         rules.create(obj, errors)
     else:
@@ -44,7 +44,7 @@ def validate_update(
     errors: Errors = []
     metadata.object_meta_general(new.metadata, _namespaced(new, namespaced), names.segment_name, errors)
     metadata.object_meta_update(new.metadata, old.metadata, errors)
-    rules = rules_of(type(new))
+    rules = rules_of(new.__class__)
     if rule is not None:
         rule(new, old, errors)
     elif rules is not None:
@@ -70,7 +70,7 @@ def validate_status_update(new: Any, old: Any, namespaced: bool | None = None) -
     if new.metadata is not old.metadata:
         metadata.object_meta_general(new.metadata, _namespaced(new, namespaced), names.segment_name, errors)
         metadata.object_meta_update(new.metadata, old.metadata, errors)
-    rules = rules_of(type(new))
+    rules = rules_of(new.__class__)
     if rules is not None and rules.status is not None:
         rules.status(new, old, errors)
     return errors
@@ -79,4 +79,4 @@ def validate_status_update(new: Any, old: Any, namespaced: bool | None = None) -
 def _namespaced(obj: Any, known: bool | None) -> bool:
     if known is not None:
         return known
-    return SCHEME.of(obj).namespaced if rules_of(type(obj)) else bool(obj.metadata.namespace)
+    return SCHEME.of(obj).namespaced if rules_of(obj.__class__) else bool(obj.metadata.namespace)
