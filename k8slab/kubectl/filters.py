@@ -10,9 +10,13 @@ import shlex
 from collections.abc import Sequence
 
 from k8slab.kubectl.failure import CommandError
+from k8slab.lazy import lazy_imports
 from k8slab.runtime.registry import plugins
-from k8slab.shell import Shell
 from k8slab.shell.commandline import command_node
+
+with lazy_imports(globals()):
+    from k8slab.shell import Shell
+    from k8slab.shell.commandline import command_node
 
 _SHELL = {">": "redirection", ">>": "redirection", "<": "redirection", "&&": "chains", "||": "chains", ";": "chains"}
 _QUOTED = re.compile(r"""'[^']*'|"(?:\\.|[^"\\])*"|\\.""", re.DOTALL)

@@ -26,9 +26,12 @@ from k8slab.etcd.members import Members
 from k8slab.etcd.requests import NO_KEY, facts, holds, leased, refusal, version, with_leases
 from k8slab.etcd.store import FutureRevisionError, KeyValue
 from k8slab.etcd.transactions import transact
+from k8slab.lazy import lazy_imports
 from k8slab.pki import certificates
-from k8slab.pki.serving import serving
 from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Site
+
+with lazy_imports(globals()):
+    from k8slab.pki.serving import serving
 
 FOLDER = "/etc/kubernetes/pki/etcd/"
 READ_ONLY = "k8slab: this etcd is the lab's own store: change its objects with kubectl"

@@ -18,7 +18,7 @@ import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import cache
-from importlib.resources import files
+from pathlib import Path
 from typing import Any
 
 import yaml
@@ -30,6 +30,7 @@ from k8slab.runtime.registry import manifests
 
 MIRRORS, NAMES = "mirrors.yaml", "names.yaml"
 EDITIONS = "editions"
+_FOLDER = Path(__file__).parent
 _LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 _NAME = re.compile(r"^([^\s#].*):$", re.MULTILINE)
 
@@ -81,8 +82,8 @@ def names() -> tuple[frozenset[str], frozenset[str]]:
 def _texts() -> dict[str, str]:
     """The part of a file that describes an image, by its name."""
     found: dict[str, str] = {}
-    own = sorted((file for file in files(__name__).iterdir() if file.name not in (MIRRORS, NAMES)), key=str)
-    for file in (*own, *(files(package) / "images.yaml" for package in manifests())):
+    own = sorted(file for file in _FOLDER.iterdir() if file.name not in (MIRRORS, NAMES))
+    for file in (*own, *(_FOLDER.parents[2].joinpath(*package.split("."), "images.yaml") for package in manifests())):
         if file.name.endswith(".yaml") and file.is_file():
             _, *parts = _NAME.split(file.read_text(encoding="utf-8"))
             found.update(zip(parts[::2], parts[1::2], strict=True))
@@ -95,7 +96,7 @@ def _mirrors() -> dict[str, str]:
 
 
 def _read(name: str) -> dict[str, Any]:
-    return yaml.load(files(__name__).joinpath(name).read_text(encoding="utf-8"), _LOADER)
+    return yaml.load((_FOLDER / name).read_text(encoding="utf-8"), _LOADER)
 
 
 @cache
