@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from k8slab.runtime.outcome import Pipe
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import TerminalContext
 
 HELD = -1
 """In place of the time after which a command is asked again: it goes on until somebody ends it."""
@@ -17,7 +17,7 @@ AWAITS = re.compile(rf"{BEFORE_VERB}(wait|rollout status|exec|attach|debug|run\b
 """What speaks when it has waited, or for as long as somebody types."""
 
 
-def is_followed(shell: Shell) -> bool:
+def is_followed(shell: TerminalContext) -> bool:
     """Whether what a command in the background prints later can still reach its reader: a terminal's, or a file."""
     return shell.background and shell.attended and not isinstance(shell.outputs.get(1), Pipe)
 

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from k8slab.runtime.filesystem import LINK, Attributes
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 UNITS, OWN = "/usr/lib/systemd/system", "/etc/systemd/system"
 FOLDERS = (OWN, "/run/systemd/system", "/usr/local/lib/systemd/system", UNITS, "/lib/systemd/system")
@@ -100,12 +100,12 @@ def plain(name: str) -> str:
     return ALIASES.get(short, short)
 
 
-def path(shell: Shell, name: str) -> str:
+def path(shell: Context, name: str) -> str:
     """A service's unit file; "" where it has none."""
     return next((f"{folder}/{name}.service" for folder in FOLDERS if f"{folder}/{name}.service" in shell.files), "")
 
 
-def bring(shell: Shell, package: str) -> None:
+def bring(shell: JobContext, package: str) -> None:
     """Begin the service of a package that was just installed, now and with the machine."""
     for name, known in PACKAGED.items():
         if known.package == package:
@@ -115,19 +115,19 @@ def bring(shell: Shell, package: str) -> None:
             steer(shell, name, "start")
 
 
-def lead(shell: Shell, link: str, place: str) -> None:
+def lead(shell: Context, link: str, place: str) -> None:
     """Make a link that leads to a place."""
     shell.store(link, place)
     shell.describe(link, Attributes(LINK | 0o777))
 
 
-def is_masked(shell: Shell, name: str) -> bool:
+def is_masked(shell: Context, name: str) -> bool:
     """Whether nobody may start a service."""
     unit = f"{OWN}/{name}.service"
     return shell.files.stat(unit).is_link and shell.files.get(unit, "") in ("", NULL)
 
 
-def mask(shell: Shell, action: str, name: str) -> None:
+def mask(shell: Context, action: str, name: str) -> None:
     """`mask` and `unmask`: a link to nothing hides a unit file."""
     unit = f"{OWN}/{name}.service"
     if action == "mask" and not is_masked(shell, name):
@@ -143,7 +143,7 @@ def _setting(unit: str, name: str) -> str:
     return next(iter(re.findall(rf"^{name}=[-@!+]*(.*(?:\\\n.*)*)", unit, re.M)[::-1]), "").strip()
 
 
-def found(shell: Shell, name: str) -> dict[str, Any] | None:
+def found(shell: Context, name: str) -> dict[str, Any] | None:
     """How a service stands, with the same facts as those that `Host` tells; None where there is none."""
     from k8slab.runtime.packages import INSTALLED
 
@@ -178,7 +178,7 @@ def running(written: Callable[[str], str | None]) -> list[tuple[int, str]]:
     return rows
 
 
-def steer(shell: Shell, name: str, action: str) -> int:
+def steer(shell: JobContext, name: str, action: str) -> int:
     """`start`, `stop` and `restart`; a program that is not there ends the service at once."""
     now, state, ended = shell.wall + shell.now, "inactive", ""
     simple, log = False, []
@@ -221,7 +221,7 @@ def _unstarted(name: str, program: str, now: int) -> list[tuple[int, str]]:
     return [(now, f"{name}.service: {each}") for each in said]
 
 
-def _runs(shell: Shell, program: str) -> bool:
+def _runs(shell: JobContext, program: str) -> bool:
     """Whether a program is on this machine."""
     from k8slab.runtime.path_lookup import found_in_path
 
@@ -230,7 +230,7 @@ def _runs(shell: Shell, program: str) -> bool:
     )
 
 
-def names(shell: Shell) -> list[str]:
+def names(shell: Context) -> list[str]:
     """All services of a machine besides its own two."""
     from k8slab.runtime.packages import INSTALLED
 

@@ -15,7 +15,7 @@ from k8slab.runtime.program import Program
 from k8slab.sim.clock import MILLISECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, TerminalContext
 
 TOKEN = "/var/run/secrets/kubernetes.io/serviceaccount/token"
 FOLLOWS = re.compile(rf"{BEFORE_VERB}(attach|logs\b.* (-f|--follow)|(?P<watched>get|events)\b.* (-w|--watch))\b")
@@ -33,14 +33,14 @@ TOOK = 100 * MILLISECOND
 """What a command takes to start and to find out what the server serves."""
 
 
-def _reads(shell: Shell, argv: list[str]) -> bool:
+def _reads(shell: TerminalContext, argv: list[str]) -> bool:
     """Whether it hands on its standard input: a manifest (`-f -`), or what a program in a container is to read."""
     own = argv[: argv.index("--")] if "--" in argv else argv
     passes = any(re.fullmatch(r"-[a-z]*i[a-z]*|--stdin(=true)?", word) for word in own[1:])
     return "-" in argv or (passes and not at_terminal(shell))
 
 
-def kubectl(shell: Shell, argv: list[str]) -> int:
+def kubectl(shell: TerminalContext, argv: list[str]) -> int:
     """Ask the cluster; a command that waits for something is asked again later."""
     if argv[1:2] == ["proxy"] and TOKEN in shell.files:
         return _proxy(shell, argv)
@@ -57,7 +57,7 @@ def kubectl(shell: Shell, argv: list[str]) -> int:
     return _run(shell, argv, stdin, follows)
 
 
-def _delete_beside(shell: Shell, argv: list[str], stdin: str) -> int:
+def _delete_beside(shell: Context, argv: list[str], stdin: str) -> int:
     """Delete in the background, and last as long as it takes where nobody interferes.
 
     To wait for its end would take the whole cluster along, past what the foreground wants to see meanwhile.
@@ -70,7 +70,7 @@ def _delete_beside(shell: Shell, argv: list[str], stdin: str) -> int:
     return code
 
 
-def _run(shell: Shell, argv: list[str], stdin: str, follows: bool) -> int:
+def _run(shell: Context, argv: list[str], stdin: str, follows: bool) -> int:
     began = shell.now
     while True:
         code, out, err, again, *written = shell.ask(queries.Kubectl(argv[1:], shell, stdin, shell.now - began))
@@ -92,13 +92,13 @@ def _run(shell: Shell, argv: list[str], stdin: str, follows: bool) -> int:
     return int(code)
 
 
-def _follows(shell: Shell, argv: list[str]) -> bool:
+def _follows(shell: TerminalContext, argv: list[str]) -> bool:
     """Whether it goes on until somebody ends it. In a terminal's foreground it ends when nothing more comes."""
     found = FOLLOWS.match(" ".join(argv[1:]))
     return found is not None and (shell.background or (not shell.attended and found["watched"] is not None))
 
 
-def plugins(shell: Shell) -> list[str]:
+def plugins(shell: Context) -> list[str]:
     """The programs named `kubectl-...` in the folders of PATH."""
     folders = shell.vars.get("PATH", "").split(":")
     return sorted(
@@ -108,7 +108,7 @@ def plugins(shell: Shell) -> list[str]:
     )
 
 
-def _plugin(shell: Shell, argv: list[str]) -> list[str]:
+def _plugin(shell: Context, argv: list[str]) -> list[str]:
     """The command line of the plugin that is meant by words which are no command of kubectl's; empty where none is."""
     words = list(takewhile(lambda word: not word.startswith("-"), argv[1:]))
     for count in range(len(words), 0, -1):
@@ -131,7 +131,7 @@ class Relay(NamedTuple):
         return Answer(*site.ask(queries.Exchange(host, port, sent)))
 
 
-def _proxy(shell: Shell, argv: list[str]) -> int:
+def _proxy(shell: Context, argv: list[str]) -> int:
     origin = Origin("", tuple(argv))
     port = origin.option("port", "p") or "8001"
     if not port.isdigit():
@@ -139,6 +139,6 @@ def _proxy(shell: Shell, argv: list[str]) -> int:
         return 1
     shell.write(f"Starting to serve on {origin.option('address') or '127.0.0.1'}:{port}\n")
     program = Program(ready_after=0, ports=(int(port),), memory="18Mi", cpu=1, server=Relay())
-    shell.effects.append((shell.now, "serve", program, argv))
+    shell.emit("serve", program, argv)
     shell.block()
     return 0

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 import yaml
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 VERSION = "v5.8.1"
 FILES = ("kustomization.yaml", "kustomization.yml", "Kustomization")
@@ -15,7 +15,7 @@ HEAD = {"apiVersion": "kustomize.config.k8s.io/v1beta1", "kind": "Kustomization"
 FIELDS = {"namespace": "namespace", "nameprefix": "namePrefix", "namesuffix": "nameSuffix"}
 
 
-def kustomize(shell: Shell, argv: list[str]) -> int:
+def kustomize(shell: Context, argv: list[str]) -> int:
     """`kustomize build|create|edit|version`."""
     words = argv[1:]
     if words[:1] == ["build"]:
@@ -35,7 +35,7 @@ def kustomize(shell: Shell, argv: list[str]) -> int:
     return int(bool(words) and words[0] not in ("help", "-h", "--help"))
 
 
-def _create(shell: Shell, words: list[str]) -> int:
+def _create(shell: Context, words: list[str]) -> int:
     if any(shell.path(name) in shell.files for name in FILES):
         shell.complain("Error: kustomization file already exists")
         return 1
@@ -53,7 +53,7 @@ def _create(shell: Shell, words: list[str]) -> int:
     return 0
 
 
-def _edit(shell: Shell, words: list[str]) -> int:
+def _edit(shell: Context, words: list[str]) -> int:
     file = next((name for name in FILES if shell.path(name) in shell.files), "")
     if not file:
         shell.complain(f"Error: Missing kustomization file '{FILES[0]}'.")
@@ -103,5 +103,5 @@ def _set(entries: list[dict[str, Any]], new: dict[str, Any]) -> None:
     entries[:] = sorted([*others, new], key=lambda each: str(each["name"]))
 
 
-def _write(shell: Shell, file: str, value: dict[str, Any]) -> None:
+def _write(shell: Context, file: str, value: dict[str, Any]) -> None:
     shell.store(shell.path(file), yaml.safe_dump(value, sort_keys=False))

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from k8slab.runtime import queries
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 MAKING = frozenset("build buildx tag push pull login logout save load import compose builder bake".split())
@@ -19,7 +19,7 @@ STEPS = (
 )
 
 
-def chosen(shell: Shell, name: str) -> None:
+def chosen(shell: Context, name: str) -> None:
     """Lead a context with this name to the cluster, and use it."""
     _, text, *_ = shell.ask(queries.Kubectl(["config", "view", "--minify", "-o", "json"], shell, "", 0))
     now = json.loads(text)["contexts"][0]["context"]
@@ -28,19 +28,19 @@ def chosen(shell: Shell, name: str) -> None:
         shell.ask(queries.Kubectl(words, shell, "", 0))
 
 
-def stays(shell: Shell, what: str) -> int:
+def stays(shell: Context, what: str) -> int:
     """Say that the cluster goes on."""
     shell.complain(f"k8slab: `{what}` leaves the lab's cluster as it is: a new Lab() is a new cluster")
     return 0
 
 
-def loaded(shell: Shell, what: str) -> int:
+def loaded(shell: Context, what: str) -> int:
     """Say why an image that nobody has built can be used."""
     shell.complain(f"k8slab: `{what}` makes no image here: Pods can use its name, and a stand-in answers for it")
     return 0
 
 
-def docker(shell: Shell, argv: Argv) -> int:
+def docker(shell: Context, argv: Argv) -> int:
     """`docker build` and its like are passed over, for their images can be used; containers are Kubernetes' here."""
     verb = next((word for word in argv[1:] if not word.startswith("-")), "")
     if verb in MAKING or argv[1:3] in (["image", "build"], ["image", "push"], ["image", "pull"]):
@@ -52,7 +52,7 @@ def docker(shell: Shell, argv: Argv) -> int:
     return 1
 
 
-def kind(shell: Shell, argv: Argv) -> int:
+def kind(shell: Context, argv: Argv) -> int:
     """`kind create|get|load|delete`."""
     words = [word for word in argv[1:] if not word.startswith("-")]
     name = next((argv[at + 1] for at, word in enumerate(argv[:-1]) if word in ("--name", "-n")), "kind")
@@ -79,7 +79,7 @@ def kind(shell: Shell, argv: Argv) -> int:
     return stays(shell, " ".join(["kind", *words[:2]]))
 
 
-def k3d(shell: Shell, argv: Argv) -> int:
+def k3d(shell: Context, argv: Argv) -> int:
     """`k3d cluster create|list|delete` and `k3d image import`."""
     words = [word for word in argv[1:] if not word.startswith("-")]
     if words[:1] == ["image"]:
@@ -92,7 +92,7 @@ def k3d(shell: Shell, argv: Argv) -> int:
     return stays(shell, " ".join(["k3d", *words[:2]]))
 
 
-def microk8s(shell: Shell, argv: Argv) -> int:
+def microk8s(shell: Context, argv: Argv) -> int:
     """`microk8s kubectl ...` and `k3s kubectl ...`; `microk8s status|enable|start`."""
     verb = next((word for word in argv[1:] if not word.startswith("-")), "")
     if verb == "kubectl":
@@ -105,12 +105,12 @@ def microk8s(shell: Shell, argv: Argv) -> int:
     return stays(shell, " ".join(argv[:2]))
 
 
-def kubectl(shell: Shell, argv: Argv) -> int:
+def kubectl(shell: Context, argv: Argv) -> int:
     """`k` and `microk8s.kubectl`, as many call kubectl."""
     return shell.command(["kubectl", *argv[1:]])
 
 
-def kubens(shell: Shell, argv: Argv) -> int:
+def kubens(shell: Context, argv: Argv) -> int:
     """`kubens`: lists namespaces, or makes one the usual one."""
     if len(argv) < 2:
         return shell.command(["kubectl", "get", "namespaces", "-o", "custom-columns=:metadata.name", "--no-headers"])
@@ -120,7 +120,7 @@ def kubens(shell: Shell, argv: Argv) -> int:
     return code
 
 
-def kubectx(shell: Shell, argv: Argv) -> int:
+def kubectx(shell: Context, argv: Argv) -> int:
     """`kubectx`: lists contexts, or chooses one."""
     if len(argv) < 2:
         return shell.command(["kubectl", "config", "get-contexts", "-o", "name"])

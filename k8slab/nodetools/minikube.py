@@ -10,7 +10,7 @@ from k8slab.nodetools.local_clusters import chosen, loaded, stays
 from k8slab.runtime import node_queries, queries
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 VERSION = "v1.37.0"
@@ -66,7 +66,7 @@ spec:
 """
 
 
-def minikube(shell: Shell, argv: Argv) -> int:
+def minikube(shell: Context, argv: Argv) -> int:
     """`minikube ip|service|status|start|addons|ssh|cp|kubectl|tunnel|image|version`, and what names the cluster."""
     for at in [at for at, word in enumerate(argv) if word in ("-p", "--profile")]:
         argv = [*argv[:at], *argv[at + 2 :]]
@@ -98,29 +98,29 @@ def minikube(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def _start(shell: Shell, argv: Argv, rest: Argv) -> int:
+def _start(shell: Context, argv: Argv, rest: Argv) -> int:
     shell.write(f'😄  minikube {VERSION}\n🏃  Updating the running "minikube" node ...\n')
     chosen(shell, "minikube")
     shell.write('🏄  Done! kubectl is now configured to use "minikube" cluster and "default" namespace by default\n')
     return 0
 
 
-def _stop(shell: Shell, argv: Argv, rest: Argv) -> int:
+def _stop(shell: Context, argv: Argv, rest: Argv) -> int:
     return stays(shell, f"minikube {argv[1]}")
 
 
-def _asked(shell: Shell, *words: str) -> dict[str, Any]:
+def _asked(shell: Context, *words: str) -> dict[str, Any]:
     code, out, *_ = shell.ask(queries.Kubectl([*words, "-o", "json"], shell, "", 0))
     return json.loads(out) if code == 0 else {}
 
 
-def _nodes(shell: Shell) -> list[tuple[str, str]]:
+def _nodes(shell: Context) -> list[tuple[str, str]]:
     """Names and addresses."""
     nodes = _asked(shell, "get", "nodes").get("items", [])
     return [(node["metadata"]["name"], str(node["status"]["addresses"][0]["address"])) for node in nodes]
 
 
-def _address(shell: Shell) -> str:
+def _address(shell: Context) -> str:
     """The first node's."""
     return next((address for _, address in _nodes(shell)), "")
 
@@ -146,7 +146,7 @@ def framed(heads: Argv, rows: list[Argv]) -> str:
     return "\n".join([top, lines[0], middle, *lines[1:], bottom, ""])
 
 
-def _service(shell: Shell, argv: Argv, rest: Argv) -> int:
+def _service(shell: Context, argv: Argv, rest: Argv) -> int:
     found = re.search(r" (?:-n|--namespace)[ =]?(\S+)", " ".join(argv))
     place = found[1] if found else ""
     names = [word for word in rest if word != place]
@@ -180,7 +180,7 @@ def _service(shell: Shell, argv: Argv, rest: Argv) -> int:
     return 0
 
 
-def _addons(shell: Shell, argv: Argv, rest: Argv) -> int:
+def _addons(shell: Context, argv: Argv, rest: Argv) -> int:
     if rest[:1] == ["list"]:
         rows = [[name, "minikube", "enabled ✅" if name != "ingress" else "disabled"] for name in ADDONS]
         shell.write(framed(["ADDON NAME", "PROFILE", "STATUS"], rows))
@@ -196,7 +196,7 @@ def _addons(shell: Shell, argv: Argv, rest: Argv) -> int:
     return 0
 
 
-def _tunnel(shell: Shell, argv: Argv, rest: Argv) -> int:
+def _tunnel(shell: Context, argv: Argv, rest: Argv) -> int:
     """Each Service that waits for a load balancer gets its own address as that of one, as with the real tunnel."""
     for service in _asked(shell, "get", "services", "-A").get("items", []):
         about, spec = service["metadata"], service["spec"]
@@ -210,14 +210,14 @@ def _tunnel(shell: Shell, argv: Argv, rest: Argv) -> int:
     return 0
 
 
-def _image(shell: Shell, argv: Argv, rest: Argv) -> int:
+def _image(shell: Context, argv: Argv, rest: Argv) -> int:
     if rest[:1] in (["ls"], ["list"]):
         shell.write("".join(f"{each['name']}\n" for each in shell.ask(node_queries.Images())))
         return 0
     return loaded(shell, f"minikube {argv[1]} {' '.join(rest[:1])}".strip())
 
 
-def _profile(shell: Shell, argv: Argv, rest: Argv) -> int:
+def _profile(shell: Context, argv: Argv, rest: Argv) -> int:
     nodes = _nodes(shell)
     row = ["minikube", "docker", "containerd", nodes[0][1], "8443", VERSION, "OK", str(len(nodes)), "*", "*"]
     heads = ["PROFILE", "DRIVER", "RUNTIME", "IP", "PORT", "VERSION", "STATUS", "NODES", "ACTIVE PROFILE"]
@@ -225,7 +225,7 @@ def _profile(shell: Shell, argv: Argv, rest: Argv) -> int:
     return 0
 
 
-def _node(shell: Shell, argv: Argv, rest: Argv) -> int:
+def _node(shell: Context, argv: Argv, rest: Argv) -> int:
     if rest[:1] != ["list"]:
         shell.complain("k8slab: this lab keeps the machines that it began with: Lab(workers=3) has three workers")
         return 1

@@ -20,7 +20,7 @@ from k8slab.runtime.server_files import Disk
 from k8slab.sim.clock import MILLISECOND, SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 PEER = "-peer"
@@ -181,7 +181,7 @@ def neighbours(site: Site, *names: str) -> list[str]:
     return sorted(found) or ["127.0.0.1"]
 
 
-def handed(shell: Shell, module: str, argv: Argv, host: str = "127.0.0.1", port: int = 0, **more: Any) -> int | None:
+def handed(shell: Context, module: str, argv: Argv, host: str = "127.0.0.1", port: int = 0, **more: Any) -> int | None:
     """Hand a command line to a server and print what it says; None where it cannot be reached.
 
     Args:

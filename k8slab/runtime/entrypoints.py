@@ -6,16 +6,16 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
-Command = Callable[["Shell", Argv], int]
+Command = Callable[["Context", Argv], int]
 
 
 def program(name: str, file: str = "\0") -> Command:
     """An entrypoint that starts `name` where it is given nothing but options, or a file whose name ends in `file`."""
 
-    def entrypoint(shell: Shell, argv: Argv) -> int:
+    def entrypoint(shell: Context, argv: Argv) -> int:
         words = argv[1:]
         if not words or words[0].startswith("-") or words[0].endswith(file):
             words = [name, *words]
@@ -24,7 +24,7 @@ def program(name: str, file: str = "\0") -> Command:
     return entrypoint
 
 
-def replaced(shell: Shell, words: Argv, script: str = "/usr/local/bin/docker-entrypoint.sh", line: int = 31) -> int:
+def replaced(shell: Context, words: Argv, script: str = "/usr/local/bin/docker-entrypoint.sh", line: int = 31) -> int:
     """`exec "$@"` on a line of a script."""
     if not words:
         return 0

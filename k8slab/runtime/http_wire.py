@@ -9,7 +9,7 @@ from k8slab.runtime.numbers_text import encoded_length
 from k8slab.runtime.origin import web_date
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 REASONS = {
     302: "Moved Temporarily",
@@ -21,7 +21,7 @@ REASONS = {
 """What nginx says otherwise than others."""
 
 
-def head_of(answer: Answer, shell: Shell) -> list[str]:
+def head_of(answer: Answer, shell: Context) -> list[str]:
     """Status line and headers as they come over the wire."""
     headers = headers_of(answer, shell.wall + shell.now)
     if answer.header(TWO):

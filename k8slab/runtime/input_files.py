@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from k8slab.sim.clock import MILLISECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, TerminalContext
 
 AT_ONCE = 10 * MILLISECOND
 """What comes in this time is read together."""
@@ -16,7 +16,7 @@ CANNOT_OPEN = "{tool}: can't open '{name}': {reason}"
 PLAIN = "{tool}: {name}: {reason}"
 
 
-def text_of(shell: Shell, tool: str, name: str, busybox: str = PLAIN, gnu: str = PLAIN) -> str | None:
+def text_of(shell: Context, tool: str, name: str, busybox: str = PLAIN, gnu: str = PLAIN) -> str | None:
     """The text of a file or, for `-`, of standard input; None, with a complaint, where it cannot be read."""
     if name == "-":
         return shell.slurp()
@@ -41,7 +41,7 @@ def text_of(shell: Shell, tool: str, name: str, busybox: str = PLAIN, gnu: str =
     return None
 
 
-def lines_of(shell: Shell, text: str | None) -> Iterator[str]:
+def lines_of(shell: TerminalContext, text: str | None) -> Iterator[str]:
     """The lines of a text with their ends; None: of standard input, each when it comes."""
     if text is None and (
         shell.input.endless or ((known := shell.input.known_by()) is not None and known <= shell.now + AT_ONCE)
@@ -63,7 +63,7 @@ def split_lines(text: str) -> Iterator[str]:
 
 
 def inputs(
-    shell: Shell, tool: str, names: list[str], busybox: str = PLAIN, gnu: str = PLAIN
+    shell: TerminalContext, tool: str, names: list[str], busybox: str = PLAIN, gnu: str = PLAIN
 ) -> Iterator[tuple[str, Iterator[str] | None]]:
     """Each file with its lines, or standard input where none is named; None for one that cannot be read."""
     for name in names or ["-"]:

@@ -8,19 +8,19 @@ from typing import TYPE_CHECKING, Any
 from k8slab.sim.clock import MILLISECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext, TerminalContext
 
 HANDLER = "program-handler"
 LUMP = 64
 """So many questions of a client take their time together, for each new moment means another look at all it has done."""
 
 
-def at_terminal(shell: Shell) -> bool:
+def at_terminal(shell: TerminalContext) -> bool:
     """Whether standard input and output are a terminal."""
     return shell.input is not None and shell.input.terminal and not shell.captures
 
 
-def typed(shell: Shell, prompt: str, more: str, whole: Callable[[str], bool]) -> str:
+def typed(shell: Context, prompt: str, more: str, whole: Callable[[str], bool]) -> str:
     """What somebody types at a prompt, up to the line with which it is whole; "" where there is no more input.
 
     Args:
@@ -38,7 +38,7 @@ def typed(shell: Shell, prompt: str, more: str, whole: Callable[[str], bool]) ->
             return text
 
 
-def pause(shell: Shell, count: int, each: int = MILLISECOND) -> None:
+def pause(shell: Context, count: int, each: int = MILLISECOND) -> None:
     """Let the time pass that a client's question takes.
 
     Args:
@@ -50,7 +50,7 @@ def pause(shell: Shell, count: int, each: int = MILLISECOND) -> None:
         shell.sleep(each * (LUMP if count else 1))
 
 
-def on_end(shell: Shell, action: Callable[..., Any], *values: Any) -> None:
+def on_end(shell: JobContext, action: Callable[..., Any], *values: Any) -> None:
     """Call something when the container is asked to end."""
     shell.functions[HANDLER] = ("callback", action, *values)
     shell.builtins["trap"](shell, ["trap", HANDLER, "TERM"])

@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING, Any
 from k8slab.runtime.outcome import Job
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import JobContext
 
 
-def named(shell: Shell, word: str) -> Job | None:
+def named(shell: JobContext, word: str) -> Job | None:
     """The job that `%1`, `%%`, `%-`, `%name` or a process number stands for."""
     running = [job for job in shell.children if job.end > shell.now]
     if word in ("%%", "%+", "%"):

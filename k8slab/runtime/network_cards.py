@@ -10,14 +10,14 @@ from k8slab.runtime import node_queries, queries
 from k8slab.runtime.resolver import peer_of
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 ADDRESS = re.compile(r"\d+\.\d+\.\d+\.\d+")
 CHANGED = "/proc/sys/net/changes"
 """What somebody has told `ip` to change, a line each: a setting of the Pod that only its lists follow."""
 
 
-def address_of(shell: Shell) -> tuple[str, str]:
+def address_of(shell: Context) -> tuple[str, str]:
     """The container's own address and full name, as /etc/hosts has them."""
     name = shell.hostname
     for line in shell.files.get("/etc/hosts", "").splitlines():
@@ -79,13 +79,13 @@ def cards_of(address: str) -> tuple[Card, Card]:
     )  # fmt: skip
 
 
-def changes_of(shell: Shell) -> list[str]:
+def changes_of(shell: JobContext) -> list[str]:
     """Return the changes that `ip` has made, one per line."""
     found = shell.ask(queries.Sysctl(CHANGED)) if shell.ask_outside else ""
     return found.splitlines() if isinstance(found, str) else []
 
 
-def changed_cards(shell: Shell) -> list[Card]:
+def changed_cards(shell: JobContext) -> list[Card]:
     """The cards, with those that somebody has added, removed, set up or down, or given addresses."""
     cards = {card.device: card for card in cards_of(address_of(shell)[0])}
     for line in changes_of(shell):
@@ -109,6 +109,6 @@ def changed_cards(shell: Shell) -> list[Card]:
     return list(cards.values())
 
 
-def mtu_of(shell: Shell, device: str) -> int:
+def mtu_of(shell: JobContext, device: str) -> int:
     """How many bytes a packet of a card may have."""
     return next((card.mtu for card in changed_cards(shell) if card.device == device), 0)

@@ -9,7 +9,7 @@ from k8slab.runtime.long_options import letter_of
 from k8slab.runtime.outcome import Leave
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 
@@ -43,7 +43,7 @@ class WrongOption(Leave):
 
 
 def parse(
-    shell: Shell, argv: Argv, letters: str, long: dict[str, str] | None = None, until_word: bool = False
+    shell: Context, argv: Argv, letters: str, long: dict[str, str] | None = None, until_word: bool = False
 ) -> Options:
     """Take options apart.
 
@@ -92,7 +92,7 @@ def _begun(name: str, long: dict[str, str]) -> str:
     return found.pop() if len(found) == 1 and name not in ("help", "version") else ""
 
 
-def usage(shell: Shell, name: str, missing: str, form: str) -> int:
+def usage(shell: Context, name: str, missing: str, form: str) -> int:
     """Say how a command is used, where words are missing; returns the exit code."""
     if shell.gnu:
         shell.complain(f"{name}: {missing}\nTry '{name} --help' for more information.")
@@ -110,7 +110,7 @@ GNU_VERSIONS = {
 }  # fmt: skip
 
 
-def _described(shell: Shell, name: str, what: str) -> WrongOption:
+def _described(shell: Context, name: str, what: str) -> WrongOption:
     """`--help` and `--version`, which all tools of GNU know; busybox shows how a command is used for both."""
     if not shell.gnu:
         usage(shell, name, "", "")
@@ -122,12 +122,12 @@ def _described(shell: Shell, name: str, what: str) -> WrongOption:
     return WrongOption(0)
 
 
-def is_musl(shell: Shell) -> bool:
+def is_musl(shell: Context) -> bool:
     """Whether getopt is that of Alpine's C library, which has words of its own."""
     return shell.commands is not None and "apk" in shell.commands and not shell.gnu
 
 
-def _cluster(shell: Shell, tool: str, cluster: str, letters: str, left: Argv, values: dict[str, str]) -> None:
+def _cluster(shell: Context, tool: str, cluster: str, letters: str, left: Argv, values: dict[str, str]) -> None:
     for index, letter in enumerate(cluster):
         at = letters.find(letter) if letter != ":" else -1
         if at < 0:
@@ -144,7 +144,7 @@ def _cluster(shell: Shell, tool: str, cluster: str, letters: str, left: Argv, va
         return
 
 
-def _unknown(shell: Shell, tool: str, said: str) -> WrongOption:
+def _unknown(shell: Context, tool: str, said: str) -> WrongOption:
     name = tool.rpartition("/")[2]
     shell.complain(f"{name}: {said}")
     if shell.gnu:

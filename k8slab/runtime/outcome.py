@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any, NamedTuple
+from typing import Any, Literal, NamedTuple
 
 from k8slab.sim.clock import MILLISECOND
 
@@ -17,6 +17,11 @@ HOARD, CHUNK = 16 << 30, 64 << 20
 """Bytes that a program asks for that keeps all it reads, and how many at once."""
 WRITTEN_OUT = 1 << 16
 """Files up to this size have their bytes."""
+
+Effect = tuple[int, str, Any, Any]
+"""Offset, kind, value and detail; `Outcome` describes them."""
+EffectKind = Literal["cpu", "follow", "listen", "memory", "pids", "quit", "reload", "serve", "signal", "size"]
+"""The effects that programs emit; the shell records output and files itself."""
 
 
 class Outcome(NamedTuple):

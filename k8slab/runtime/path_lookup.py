@@ -8,7 +8,7 @@ from k8slab.runtime.options import is_musl
 from k8slab.runtime.registry import plugins
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import JobContext
 
 _IN_SBIN = frozenset("nginx nginx-debug mysqld iptables nft conntrack useradd groupadd usermod service".split())
 _IN_BIN = frozenset(
@@ -78,7 +78,7 @@ _IN_BIN = frozenset(
 )
 
 
-def found_in_path(shell: Shell, name: str) -> str:
+def found_in_path(shell: JobContext, name: str) -> str:
     """Where PATH leads for a name, "" where nothing is."""
     from k8slab.runtime.packages import PACKAGES
 

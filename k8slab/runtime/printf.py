@@ -13,7 +13,7 @@ from k8slab.runtime.escapes import quoted, unescape
 from k8slab.runtime.outcome import MAX_TEXT
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import JobContext
 
 _FORM = re.compile(
     r"%(?P<flags>[-+ #0']*)(?P<width>\*|\d*)(?:\.(?P<precision>\*|\d*))?"
@@ -29,7 +29,7 @@ class Printer:
         values: what to print: texts, or numbers of awk.
     """
 
-    def __init__(self, shell: Shell | None, values: list[Any]) -> None:
+    def __init__(self, shell: JobContext | None, values: list[Any]) -> None:
         self.shell, self.values = shell, values
         self.used = self.status = self.padding = 0
         self.ended = False

@@ -12,7 +12,7 @@ from k8slab.runtime.http_wire import head_of
 from k8slab.runtime.registry import plugins
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 
 class Conversation(Input):
@@ -33,7 +33,7 @@ class Connection(Conversation):
 
     __slots__ = ("host", "port")
 
-    def __init__(self, shell: Shell, host: str, port: int) -> None:
+    def __init__(self, shell: Context, host: str, port: int) -> None:
         super().__init__(shell)
         self.host, self.port = host, port
 
@@ -48,7 +48,7 @@ class Connection(Conversation):
         return super().following()
 
 
-def talk(shell: Shell, host: str, port: int, text: str) -> str:
+def talk(shell: Context, host: str, port: int, text: str) -> str:
     """Send a text over an open connection, and return what comes back."""
     lines = text.splitlines()
     found = re.fullmatch(r"([A-Z]+) (\S+)(?: HTTP/(1\.[01]))?", lines[0].strip()) if lines else None
@@ -63,7 +63,7 @@ def talk(shell: Shell, host: str, port: int, text: str) -> str:
     return next(filter(None, (send(shell, host, port, lines) for send in plugins().line_protocols.values())), "")
 
 
-def _http(shell: Shell, host: str, port: int, asked: HTTPRequest, lines: list[str]) -> str:
+def _http(shell: Context, host: str, port: int, asked: HTTPRequest, lines: list[str]) -> str:
     head, _, body = "\n".join(line.strip() for line in lines).partition("\n\n")
     pairs = [line.partition(":") for line in head.splitlines() if ":" in line]
     headers = tuple((name.strip(), value.strip()) for name, _, value in pairs)

@@ -9,7 +9,7 @@ from k8slab.runtime import queries
 from k8slab.runtime.registry import process_spec
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 EVERY = "0.0.0.0"
 SIX = "[::]"
@@ -25,7 +25,7 @@ def opened(address: str, port: int, program: str, pid: int) -> list[tuple[str, i
     return [(each, port, program, pid) for each in ((EVERY, SIX) if both else (address,))]
 
 
-def table(shell: Shell, six: bool) -> str:
+def table(shell: Context, six: bool) -> str:
     """`/proc/net/tcp`, or `tcp6` for the sockets that also take addresses of IPv6; numbers are hexadecimal.
 
     What a program opens whose code nobody has is in both, since it may be either.

@@ -15,8 +15,8 @@ from k8slab.runtime.users import group, living_at, passwd, shadow, user
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
+    from k8slab.runtime.context import Context, JobContext
     from k8slab.runtime.mounts import Mount
-    from k8slab.shell.run import Shell
 
 KERNEL, BUILD = "6.1.0-41-amd64", "#1 SMP PREEMPT_DYNAMIC Debian 6.1.158-1 (2025-11-09)"
 """The machines' kernel, as `uname -r` and `uname -v` tell it."""
@@ -48,7 +48,7 @@ class Memory(NamedTuple):
 USUAL_MEMORY = Memory(MEMORY_KB, 4_210_544, 2_392_212)
 
 
-def memory_of(shell: Shell) -> Memory:
+def memory_of(shell: Context) -> Memory:
     """The memory of a container's machine, of which as much is in use as usual."""
     total = shell.identity.machine.memory // 1024
     return Memory(*(amount * total // MEMORY_KB for amount in USUAL_MEMORY))
@@ -99,7 +99,7 @@ OF_MACHINE = tuple(f"/proc/{name}" for name in ("cpuinfo", "loadavg", "meminfo",
 """What a container also sees below a mount of its machine's whole disk."""
 
 
-def virtual_files(shell: Shell, files: Mapping[str, Any]) -> dict[str, Callable[[], str]]:
+def virtual_files(shell: JobContext, files: Mapping[str, Any]) -> dict[str, Callable[[], str]]:
     """What each file holds when it is read; `files` are those on disk."""
     every: dict[str, Callable[[], str]] = {path: partial(read, shell) for path, read in _READERS.items()}
     for mount in shell.mounts:
@@ -127,7 +127,7 @@ MACHINE_MOUNTS = (
 """Where what is mounted, of which type and how."""
 
 
-def place_of(shell: Shell, mount: Mount) -> str:
+def place_of(shell: Context, mount: Mount) -> str:
     """Where a volume is once links are followed: /var/run leads to /run in all images but the smallest."""
     linked = shell.commands is not None and ("bash" in shell.commands or "apk" in shell.commands)
     return mount.path.removeprefix("/var") if linked and mount.path.startswith("/var/run/") else mount.path
@@ -139,7 +139,7 @@ def machine_mounts(*further: tuple[str, str, str, str]) -> str:
     return "".join(f"{device} {place} {kind} {flags} 0 0\n" for place, device, kind, flags in rows)
 
 
-def mount_table(shell: Shell) -> str:
+def mount_table(shell: Context) -> str:
     """/proc/mounts."""
     if shell.is_machine:
         return str(dict.get(shell.files, "/proc/mounts", machine_mounts()))
@@ -156,24 +156,24 @@ def mount_table(shell: Shell) -> str:
     return "".join(line + "\n" for line in lines)
 
 
-def tasks_of(shell: Shell) -> Mapping[int, titles.Task]:
+def tasks_of(shell: Context) -> Mapping[int, titles.Task]:
     """What is known of a container's processes besides their titles; a machine tells that otherwise."""
     found = None if shell.is_machine else shell.ask(queries.Tasks())
     return found if isinstance(found, dict) else {}
 
 
-def kind_at(shell: Shell, path: str) -> str:
+def kind_at(shell: Context, path: str) -> str:
     """The type of the file system in which a path is, as `stat -f` names it."""
     rows = (line.split()[1:3] for line in mount_table(shell).splitlines())
     _, kind = max((len(place), kind) for place, kind in rows if f"{path}/".startswith(place.rstrip("/") + "/"))
     return {"cgroup2": "cgroup2fs", "overlay": "overlayfs", "ext4": "ext2/ext3"}.get(kind, kind)
 
 
-def _release(shell: Shell) -> str:
+def _release(shell: Context) -> str:
     return str(shell.files.get("/etc/os-release", ""))
 
 
-def _first(shell: Shell) -> str:
+def _first(shell: Context) -> str:
     """What the container's first process is called."""
     return str(shell.ask(queries.Processes())[0][1])
 
@@ -185,7 +185,7 @@ _SIZES = {
 """What `/proc/PID/status` tells of a process' memory, in KiB."""
 
 
-def _status(shell: Shell) -> str:
+def _status(shell: Context) -> str:
     who = tasks_of(shell).get(1, titles.Task()).identity or shell.identity
     uid, gid, groups = who[:3]
     if not uid and (server := user(shell, titles.owner(1, _first(shell)))):
@@ -203,7 +203,7 @@ def _status(shell: Shell) -> str:
     )
 
 
-def _uptime(shell: Shell) -> str:
+def _uptime(shell: Context) -> str:
     seconds = shell.wall % (86_400 * 30 * SECOND) / SECOND + shell.now / SECOND
     return f"{seconds:.2f} {seconds * shell.identity.machine.cores * 0.9:.2f}\n"
 
@@ -231,11 +231,11 @@ def processor_list(cores: int) -> str:
     )
 
 
-def _environment(shell: Shell) -> str:
+def _environment(shell: Context) -> str:
     return "".join(f"{name}={value}\0" for name, value in shell.env.items())
 
 
-def _first_environment(shell: Shell) -> str:
+def _first_environment(shell: JobContext) -> str:
     """That of the first process, which is another container's for who debugs it."""
     theirs = shell.ask(queries.Environment(1)) if shell.ask_outside and not shell.is_machine else None
     if not isinstance(theirs, dict) or theirs.items() <= shell.env.items():
@@ -243,13 +243,13 @@ def _first_environment(shell: Shell) -> str:
     return "".join(f"{name}={value}\0" for name, value in theirs.items())
 
 
-def _version(shell: Shell) -> str:
+def _version(shell: Context) -> str:
     if shell.identity.confinement.is_gvisor:
         return f"Linux version {GVISOR[0]} {GVISOR[1]}\n"
     return f"Linux version {KERNEL} (debian-kernel) (gcc-12 (Debian 12.2.0-14+deb12u1) 12.2.0) {BUILD}\n"
 
 
-def _memory_limit(shell: Shell) -> str:
+def _memory_limit(shell: Context) -> str:
     return f"{shell.identity.memory or 'max'}\n"
 
 
@@ -259,11 +259,11 @@ def cpu_weight(request: int) -> int:
     return min(10_000, ceil(round(float(10 ** ((power * power + 125 * power) / 612 - 7 / 34)), 6)))
 
 
-def _cpu_limit(shell: Shell) -> str:
+def _cpu_limit(shell: Context) -> str:
     return f"{shell.identity.cpu * 100 or 'max'} 100000\n"
 
 
-def _memory_kinds(shell: Shell) -> str:
+def _memory_kinds(shell: Context) -> str:
     """What the memory of a container is used for, in pages."""
     used = int(shell.ask(queries.MemoryUsage())) // 4096 * 4096
     kernel = used // 16 // 4096 * 4096
@@ -272,12 +272,12 @@ def _memory_kinds(shell: Shell) -> str:
     return "".join(f"{name} {size}\n" for name, size in kinds.items())
 
 
-def _setting(path: str, value: str, shell: Shell) -> str:
+def _setting(path: str, value: str, shell: Context) -> str:
     """A setting of the kernel; a machine has those that were changed among its files, a container asks for them."""
     return (not shell.is_machine and shell.ask(queries.Sysctl(path))) or value + "\n"
 
 
-def _limits(shell: Shell) -> str:
+def _limits(shell: Context) -> str:
     """/proc/1/limits."""
     rows = (
         ("Max cpu time", "unlimited", "seconds"), ("Max file size", "unlimited", "bytes"),
@@ -289,7 +289,7 @@ def _limits(shell: Shell) -> str:
     return head + "".join(f"{name:<26}{value:<21}{value:<21}{unit:<10}\n" for name, value, unit in rows)
 
 
-def _maps(shell: Shell) -> str:
+def _maps(shell: Context) -> str:
     """/proc/1/maps: where the first process' program and its stack are in memory."""
     own = f"fe:00 260386                     /usr/bin/{name_of(_first(shell))}\n"
     parts = ("000-55b67bce0000 r--p 00000000", "000-55b67bce6000 r-xp 00002000", "000-55b67bcea000 rw-p 0000a000")
@@ -298,7 +298,7 @@ def _maps(shell: Shell) -> str:
     return f"{lines}7ffd5a5c8000-7ffd5a5e9000 rw-p 00000000 00:00 0                          [stack]\n"
 
 
-def _cards(shell: Shell) -> str:
+def _cards(shell: Context) -> str:
     """/proc/net/dev."""
     head = (
         "Inter-|   Receive                                                |  Transmit\n"
@@ -310,7 +310,7 @@ def _cards(shell: Shell) -> str:
     return head + form.format("lo", 0, 0, 0, 0) + form.format("eth0", 1086, 13, 726, 9)
 
 
-def _processor_time(shell: Shell) -> str:
+def _processor_time(shell: Context) -> str:
     """cpu.stat of a container's cgroup; who has a limit also sees how often it was held back."""
     tasks, limit = tasks_of(shell).values(), shell.identity.cpu
     age, cpu = max((task.age for task in tasks), default=0), sum(task.cpu for task in tasks)
@@ -337,7 +337,7 @@ def _mtu(device: str, shell: Any) -> str:
     return f"{mtu_of(shell, device)}\n"
 
 
-def _mount_info(shell: Shell) -> str:
+def _mount_info(shell: Context) -> str:
     return mount_info(mount_table(shell), {mount.path: mount.source for mount in shell.mounts})
 
 
@@ -353,7 +353,7 @@ def mount_info(table: str, sources: Mapping[str, str]) -> str:
     return "".join(rows)
 
 
-def _processor_use(shell: Shell) -> str:
+def _processor_use(shell: Context) -> str:
     """/proc/stat."""
     spent = (shell.wall + shell.now) // 10_000 % 10**8
     idle = spent * 98 // 100
@@ -373,7 +373,7 @@ def _turned(address: str) -> str:
     return "".join(f"{int(part):02X}" for part in reversed(address.split(".")))
 
 
-def _routes(shell: Shell) -> str:
+def _routes(shell: Context) -> str:
     """/proc/net/route."""
     network = _address(shell).rpartition(".")[0]
     head = "Iface\tDestination\tGateway \tFlags\tRefCnt\tUse\tMetric\tMask\t\tMTU\tWindow\tIRTT\n"
@@ -381,7 +381,7 @@ def _routes(shell: Shell) -> str:
     return f"{head}{first}eth0\t{_turned(network + '.0')}\t00000000\t0001\t0\t0\t0\t00FFFFFF\t0\t0\t0\n"
 
 
-def _neighbours(shell: Shell) -> str:
+def _neighbours(shell: Context) -> str:
     """/proc/net/arp."""
     from k8slab.runtime.network_cards import hardware
 
@@ -390,7 +390,7 @@ def _neighbours(shell: Shell) -> str:
     return f"{head}{gateway:<16} 0x1         0x2         {hardware(gateway)}     *        eth0\n"
 
 
-_OF_PROCESSES: dict[str, Callable[[Shell], str]] = {
+_OF_PROCESSES: dict[str, Callable[[Context], str]] = {
     "mountinfo": _mount_info,
     "oom_score": lambda shell: "0\n",
     "oom_score_adj": lambda shell: f"{shell.identity.oom_score}\n",
@@ -402,7 +402,7 @@ _OF_PROCESSES: dict[str, Callable[[Shell], str]] = {
 }
 """Files of each process."""
 
-_READERS: dict[str, Callable[[Shell], str]] = {
+_READERS: dict[str, Callable[[JobContext], str]] = {
     "/etc/passwd": lambda shell: passwd(shell.commands, _release(shell)) + living_at(shell.env.get("HOME", ""))[0],
     "/etc/group": lambda shell: group(shell.commands, _release(shell)) + living_at(shell.env.get("HOME", ""))[1],
     "/etc/shadow": shadow,

@@ -11,7 +11,7 @@ from zoneinfo import ZoneInfo
 from k8slab.runtime.options import is_musl
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 
 def named_zone(name: str) -> tzinfo | None:
@@ -22,7 +22,7 @@ def named_zone(name: str) -> tzinfo | None:
     return None
 
 
-def zone_of(shell: Shell) -> tzinfo:
+def zone_of(shell: Context) -> tzinfo:
     """A name such as Europe/Berlin counts only where the zones are installed, as in Debian; `CET-1` does anywhere."""
     from k8slab.runtime.packages import INSTALLED
 

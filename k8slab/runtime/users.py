@@ -11,7 +11,7 @@ from k8slab.runtime.plugin import User
 from k8slab.runtime.registry import plugins
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 _DEBIAN = (
     "root:0:0:root:/root:/bin/bash daemon:1:1:daemon:/usr/sbin bin:2:2:bin:/bin sys:3:3:sys:/dev "
@@ -165,7 +165,7 @@ def _root_groups(kind: int) -> tuple[int, ...]:
     return tuple(int(gid) for _, _, gid, members in lines if "root" in members.split(","))
 
 
-def users(shell: Shell) -> tuple[User, ...]:
+def users(shell: Context) -> tuple[User, ...]:
     """Everybody whom a container knows."""
     text = shell.files.get("/etc/passwd", "")
     shell.budget.spend(len(text) // 64)
@@ -182,13 +182,13 @@ def _users(text: str) -> tuple[User, ...]:
     return tuple(found)
 
 
-def shadow(shell: Shell) -> str:
+def shadow(shell: Context) -> str:
     """/etc/shadow: nobody in an image has a password."""
     form = ("{}:*:20430:0:99999:7:::\n", "{}:!::0:::::\n", "{}:*:10933:0:99999:7:::\n")[_kind(shell.commands) % 3]
     return "".join(form.format(each.name) for each in users(shell))
 
 
-def groups(shell: Shell) -> dict[str, tuple[int, list[str]]]:
+def groups(shell: Context) -> dict[str, tuple[int, list[str]]]:
     """The groups that a container knows: number and members by name."""
     found = {}
     for line in shell.files.get("/etc/group", "").splitlines():
@@ -198,21 +198,21 @@ def groups(shell: Shell) -> dict[str, tuple[int, list[str]]]:
     return found
 
 
-def user(shell: Shell, word: str) -> User | None:
+def user(shell: Context, word: str) -> User | None:
     """A user by name or number."""
     return next((each for each in users(shell) if word in (each.name, str(each.uid))), None)
 
 
-def user_names(shell: Shell) -> dict[int, str]:
+def user_names(shell: Context) -> dict[int, str]:
     """Names of users by their numbers."""
     return {each.uid: each.name for each in reversed(users(shell))}
 
 
-def group_names(shell: Shell) -> dict[int, str]:
+def group_names(shell: Context) -> dict[int, str]:
     """Names of groups by their numbers."""
     return {number: name for name, (number, _) in reversed(groups(shell).items())}
 
 
-def memberships(shell: Shell, name: str, gid: int) -> tuple[int, ...]:
+def memberships(shell: Context, name: str, gid: int) -> tuple[int, ...]:
     """The numbers of a user's groups, its own first."""
     return tuple(dict.fromkeys((gid, *(number for number, members in groups(shell).values() if name in members))))

@@ -16,7 +16,18 @@ from k8slab.runtime.filesystem import MARK, Attributes, FileSystem
 from k8slab.runtime.host_barrier import unconfined
 from k8slab.runtime.identity import ROOT, Identity
 from k8slab.runtime.mounts import Mount
-from k8slab.runtime.outcome import FOREVER, MAX_STEPS, MAX_TEXT, STEP, Blocked, Horizon, Interrupted, Job, Pipe
+from k8slab.runtime.outcome import (
+    FOREVER,
+    MAX_STEPS,
+    MAX_TEXT,
+    STEP,
+    Blocked,
+    EffectKind,
+    Horizon,
+    Interrupted,
+    Job,
+    Pipe,
+)
 from k8slab.runtime.process_files import USUAL_MASK, Disk, time_of
 from k8slab.runtime.queries import Ask, Query, T
 from k8slab.runtime.raw_tcp import Conversation
@@ -319,6 +330,10 @@ class Surroundings(Disk):
             self.budget.spend(costs.of_keeping(text) + 4 * text.count("\n") + len(self.partial[target]) // 4096)
             *lines, self.partial[target] = (self.partial[target] + text).split("\n")
             self.effects.extend((self.now, "log", line, ERR if target == ERR else None) for line in lines)
+
+    def emit(self, kind: EffectKind, value: Any, detail: Any = None) -> None:
+        """Record an effect at the present time."""
+        self.effects.append((self.now, kind, value, detail))
 
     def complain(self, text: str) -> None:
         """A line on standard error."""

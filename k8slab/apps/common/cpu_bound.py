@@ -8,7 +8,7 @@ from k8slab.runtime.outcome import FOREVER
 from k8slab.sim.clock import MILLISECOND, SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 CORE = 1000
 TAKES = 2 * SECOND
@@ -19,9 +19,9 @@ GLANCES = 100
 STEP = 20 * MILLISECOND
 
 
-def computed(shell: Shell, endless: bool) -> int:
+def computed(shell: Context, endless: bool) -> int:
     """Let a script compute, for ever or for a while; returns its exit code."""
-    shell.effects.append((shell.now, "cpu", CORE, FOREVER if endless else shell.now + TAKES))
+    shell.emit("cpu", CORE, FOREVER if endless else shell.now + TAKES)
     if endless:
         shell.block()
     shell.sleep(TAKES)
@@ -32,7 +32,7 @@ def computed(shell: Shell, endless: bool) -> int:
 class Watch:
     """A script's clock: it goes on where the script computes until a certain time."""
 
-    def __init__(self, shell: Shell) -> None:
+    def __init__(self, shell: Context) -> None:
         self.shell, self.at, self.glances = shell, -1, 0
 
     def look(self) -> bool:
@@ -42,7 +42,7 @@ class Watch:
         self.at = shell.now
         if self.glances < GLANCES:
             return False
-        shell.effects.append((shell.now, "cpu", CORE, shell.now + STEP))
+        shell.emit("cpu", CORE, shell.now + STEP)
         shell.sleep(STEP)
         self.at = shell.now
         return True

@@ -14,7 +14,7 @@ from k8slab.runtime.mounts import Mount
 from k8slab.runtime.outcome import FOREVER
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 
 PROBES = "kube-probe"
@@ -35,13 +35,13 @@ class Start(NamedTuple):
     learned: tuple[Any, ...] = ()
 
 
-def started(shell: Shell, at: int, asked: int) -> Start:
+def started(shell: JobContext, at: int, asked: int) -> Start:
     """How the script of a shell was started that serves from now on: when, and after how many answers."""
     learned = () if shell.background else frozen(shell.answers[asked : shell.answered])
     return Start(shell.cwd, at, learned)
 
 
-def back_to(start: Start, site: Site, limit: int | None = None) -> Shell:
+def back_to(start: Start, site: Site, limit: int | None = None) -> Context:
     """A shell at the script's start, which runs up to now, or up to a `limit` in microseconds."""
     from k8slab.shell.run import Shell
 
@@ -56,7 +56,7 @@ def back_to(start: Start, site: Site, limit: int | None = None) -> Shell:
     )
 
 
-def to_present(shell: Shell, site: Site) -> None:
+def to_present(shell: JobContext, site: Site) -> None:
     """It is now, with the files that there are now."""
     shell.now, shell.limit, shell.asking_until = max(shell.now, site.wall - shell.wall), FOREVER, FOREVER
     shell.answers, shell.answered, shell.background, shell.steps = [], 0, False, 0

@@ -15,7 +15,7 @@ from k8slab.runtime.exchange import Answer, HTTPRequest, Site
 from k8slab.runtime.origin import Origin, own_address
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 PARTITIONS_SINCE = (1, 11)
@@ -204,7 +204,7 @@ def web(request: HTTPRequest, site: Site, origin: Origin) -> Answer:
     return Answer(200, json.dumps(found[request.route], separators=(",", ":")), json_)
 
 
-def command(shell: Shell, argv: Argv) -> int:
+def command(shell: Context, argv: Argv) -> int:
     """`consul members`, `consul kv ...`."""
     code = handed(shell, "consul", argv, port=8500)
     if code is None:

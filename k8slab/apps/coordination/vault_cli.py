@@ -13,7 +13,7 @@ from k8slab.runtime.admin_protocol import handed
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 NUMBERS = ("version", "key-shares", "key-threshold")
@@ -24,7 +24,7 @@ class Mistake(Exception):
     """A command line that is not sent: what is wrong with it, and the exit code."""
 
 
-def entry(shell: Shell, argv: Argv) -> int:
+def entry(shell: JobContext, argv: Argv) -> int:
     """The image's entrypoint: a development server leaves its token where `vault` looks for it."""
     words = argv[1:] if argv[1:2] != ["vault"] else argv[2:]
     if words and words[0] not in ("server", "agent") and not words[0].startswith("-"):
@@ -35,7 +35,7 @@ def entry(shell: Shell, argv: Argv) -> int:
     return command(shell, ["vault", *(words if len(words) > 1 else [*words, "-config=/vault/config"])])
 
 
-def start(shell: Shell, config: str) -> int:
+def start(shell: JobContext, config: str) -> int:
     """`vault server -config=PATH`: a server that begins sealed."""
     path = shell.path(config)
     paths = sorted(str(name) for name in shell.files if name == path or str(name).startswith(path.rstrip("/") + "/"))
@@ -60,12 +60,12 @@ def start(shell: Shell, config: str) -> int:
     lines = ["==> Vault server configuration:", "", *(f"{name:>28}: {value}" for name, value in told.items()), "",
              "==> Vault server started! Log data will stream in below:", ""]  # fmt: skip
     program = shell.programs["vault-server"]
-    shell.effects.append((shell.now, "serve", program.but(logs=tuple((0, line) for line in lines)), ["vault"]))
+    shell.emit("serve", program.but(logs=tuple((0, line) for line in lines)), ["vault"])
     shell.block()
     return 0
 
 
-def _read(shell: Shell, name: str, failed: str) -> str:
+def _read(shell: Context, name: str, failed: str) -> str:
     """The text of a file, or of standard input (`-`). Raises Mistake."""
     text = shell.slurp() if name == "-" else shell.files.get(shell.path(name))
     if text is None:
@@ -73,7 +73,7 @@ def _read(shell: Shell, name: str, failed: str) -> str:
     return str(text)
 
 
-def _pair(shell: Shell, word: str) -> Argv:
+def _pair(shell: Context, word: str) -> Argv:
     """`KEY=VALUE`, `KEY=@FILE`, `KEY=-`; `@FILE` and `-` have several as JSON. Raises Mistake."""
     wrong = f'Failed to parse K=V data: invalid key/value pair "{word}"'
     if word == "-" or word.startswith("@"):
@@ -90,7 +90,7 @@ def _pair(shell: Shell, word: str) -> Argv:
     return [word]
 
 
-def _prepared(shell: Shell, words: Argv, options: dict[str, str]) -> tuple[Argv, str]:
+def _prepared(shell: JobContext, words: Argv, options: dict[str, str]) -> tuple[Argv, str]:
     """The words with the files that they name read in, and the text of a policy. Raises Mistake."""
     for name in NUMBERS:
         if not options.get(name, "0").isdecimal():
@@ -106,7 +106,7 @@ def _prepared(shell: Shell, words: Argv, options: dict[str, str]) -> tuple[Argv,
     return words[:start] + [pair for word in words[start:] for pair in _pair(shell, word)], ""
 
 
-def command(shell: Shell, argv: Argv) -> int:
+def command(shell: JobContext, argv: Argv) -> int:
     """`vault COMMAND`, with `VAULT_ADDR` and the token of the last login."""
     options: dict[str, str] = {}
     words: Argv = []

@@ -20,7 +20,7 @@ from k8slab.sim.clock import SECOND
 from k8slab.sim.timestamps import rfc3339
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, TerminalContext
 
 Argv = list[str]
 FIRST = 0x100000001
@@ -229,7 +229,7 @@ def wire(request: HTTPRequest, site: Site, origin: Origin) -> Answer:
 # -- its tools ------------------------------------------------------------------------------------------------------
 
 
-def command(shell: Shell, argv: Argv) -> int:
+def command(shell: TerminalContext, argv: Argv) -> int:
     """`zkCli.sh`, `zkServer.sh`, `zookeeper-ready`, `start-zookeeper`, and the official image's entrypoint."""
     name = argv[0].rpartition("/")[2]
     if name == "start-zookeeper":
@@ -241,7 +241,7 @@ def command(shell: Shell, argv: Argv) -> int:
     return _server(shell, argv) if name == "zkServer.sh" else _client(shell, argv)
 
 
-def _start(shell: Shell, argv: Argv) -> int:
+def _start(shell: Context, argv: Argv) -> int:
     given = dict(word[2:].partition("=")[::2] for word in argv[1:] if re.match(r"--\w+=", word))
     options = {**DEFAULTS, **given}
     name = shell.vars.get("HOSTNAME", "")
@@ -272,7 +272,7 @@ def _start(shell: Shell, argv: Argv) -> int:
     return _run(shell, argv, number, int(options["client_port"]))
 
 
-def _entrypoint(shell: Shell, argv: Argv) -> int:
+def _entrypoint(shell: Context, argv: Argv) -> int:
     if argv[1:2] not in ([], ["zkServer.sh"]):
         return shell.command(argv[1:])
     number, servers = shell.vars.get("ZOO_MY_ID", "1"), shell.vars.get("ZOO_SERVERS", "").split()
@@ -288,7 +288,7 @@ def _entrypoint(shell: Shell, argv: Argv) -> int:
     return _run(shell, argv, int(number), 2181)
 
 
-def _run(shell: Shell, argv: Argv, number: int, port: int) -> int:
+def _run(shell: Context, argv: Argv, number: int, port: int) -> int:
     """Serve."""
     head = f"{{iso}} [myid:{number}] - INFO  "
     origin = Origin("zookeeper:3.4.10" if argv[0].endswith("start-zookeeper") else "zookeeper", tuple(argv))
@@ -299,12 +299,12 @@ def _run(shell: Shell, argv: Argv, number: int, port: int) -> int:
               ("2s", f"{head}[main:NIOServerCnxnFactory@89] - binding to port 0.0.0.0/0.0.0.0:{port}"),
               ("2s", f"{head}[main:QuorumPeerMain@127] - Starting quorum peer")),
     )  # fmt: skip
-    shell.effects.append((shell.now, "serve", program, argv))
+    shell.emit("serve", program, argv)
     shell.block()
     return 0
 
 
-def _server(shell: Shell, argv: Argv) -> int:
+def _server(shell: Context, argv: Argv) -> int:
     """`zkServer.sh status`."""
     if argv[1:2] != ["status"]:
         return _entrypoint(shell, ["docker-entrypoint.sh", *argv])
@@ -317,7 +317,7 @@ def _server(shell: Shell, argv: Argv) -> int:
     return int(mode is None)
 
 
-def _client(shell: Shell, argv: Argv) -> int:
+def _client(shell: TerminalContext, argv: Argv) -> int:
     """`zkCli.sh [-server HOST:PORT] command`."""
     words, host, port = list(argv[1:]), "localhost", 2181
     while words and words[0].startswith("-"):
@@ -342,7 +342,7 @@ def _client(shell: Shell, argv: Argv) -> int:
             _sent(shell, shlex.split(line), host, port)
 
 
-def _sent(shell: Shell, words: Argv, host: str, port: int) -> int:
+def _sent(shell: Context, words: Argv, host: str, port: int) -> int:
     code = handed(shell, "zookeeper", words, host, port)
     if code is None:
         shell.complain(

@@ -25,10 +25,10 @@ from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
     from k8slab.apps.javascript.node import Script
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 
-def _people(shell: Shell) -> dict[str, Callable[[], Any]]:
+def _people(shell: Context) -> dict[str, Callable[[], Any]]:
     """Who the process is."""
     own = shell.identity
     groups = sorted({own.gid, *own.groups})

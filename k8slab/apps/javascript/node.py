@@ -29,7 +29,7 @@ from k8slab.runtime.program import Program
 from k8slab.sim.clock import MILLISECOND, SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 START = 40 * MILLISECOND
@@ -50,7 +50,7 @@ class Script:
         argv: `process.argv` from the script's name on.
     """
 
-    def __init__(self, shell: Shell, name: str, argv: Argv) -> None:
+    def __init__(self, shell: JobContext, name: str, argv: Argv) -> None:
         self.shell, self.name, self.argv = shell, name, argv
         self.began, self.asked = shell.now, shell.answered
         self.servers: dict[int, Any] = {}
@@ -142,7 +142,7 @@ class Script:
         self.walker.call(action, UNDEFINED, [thrown.value])
 
 
-def node(shell: Shell, argv: Argv) -> int:
+def node(shell: JobContext, argv: Argv) -> int:
     """`node -e SCRIPT`, `node -p VALUE`, `node FILE`, `node -v`, and a script on standard input."""
     from k8slab.apps.javascript.modules import furnish
 
@@ -167,12 +167,12 @@ def node(shell: Shell, argv: Argv) -> int:
     return run(script, source, argv, "p" in letters)
 
 
-def version(shell: Shell) -> str:
+def version(shell: Context) -> str:
     """Node's version."""
     return str(shell.vars.get("NODE_VERSION") or "24.12.0")
 
 
-def _file(shell: Shell, words: Argv) -> tuple[str, str | None]:
+def _file(shell: Context, words: Argv) -> tuple[str, str | None]:
     if not words or words[0] == "-":
         return "[stdin]", shell.slurp()
     path = shell.path(words[0])
@@ -204,7 +204,7 @@ def run(script: Script, source: str, argv: Argv, shows: bool = False) -> int:
             program = Program(
                 ready_after=0, ports=tuple(script.servers), memory="38Mi", cpu=1, stop_code=stop, server=served
             )
-            shell.effects.append((shell.now, "serve", program, argv))
+            shell.emit("serve", program, argv)
         return script.finish()
     except ScriptError as error:
         line = _line_of(source, error.line)
@@ -219,7 +219,7 @@ def run(script: Script, source: str, argv: Argv, shows: bool = False) -> int:
         ending = "a plain server stands in for the script" if port else "the script was ended here with code 1"
         shell.complain(f"k8slab: this lab's node does not know {error}: {ending}")
         if port:
-            shell.effects.append((shell.now, "serve", Program(ready_after=0, stop_code=None), argv))
+            shell.emit("serve", Program(ready_after=0, stop_code=None), argv)
             shell.block()
     return 1
 
@@ -245,7 +245,7 @@ def _uncaught(script: Script, thrown: Thrown, source: str) -> str:
     return f"{script.name}:{at}\n{line}\n{caret}\n{said}{hint}{tail}"
 
 
-def _converse(shell: Shell) -> int:
+def _converse(shell: JobContext) -> int:
     """The prompt at a terminal."""
     from k8slab.apps.javascript.modules import furnish
 

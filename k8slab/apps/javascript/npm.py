@@ -9,7 +9,7 @@ from k8slab.apps.javascript.node import version
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 VERSIONS = {14: "6.14.18", 16: "8.19.4", 18: "10.8.2", 20: "10.8.2", 22: "10.9.4", 24: "11.6.2"}
@@ -19,7 +19,7 @@ USUAL = {"prefix": "/usr/local", "loglevel": "notice"}
 SHORT = ("start", "test", "stop", "restart")
 
 
-def npm(shell: Shell, argv: Argv) -> int:
+def npm(shell: Context, argv: Argv) -> int:
     """`npm -v`, `npm install`, `npm run SCRIPT`, `npm start`."""
     name, words = argv[0].rpartition("/")[2], argv[1:]
     if words[:1] in (["-v"], ["--version"]):
@@ -59,14 +59,14 @@ def npm(shell: Shell, argv: Argv) -> int:
     return shell.command(["sh", "-c", line])
 
 
-def _package(shell: Shell) -> dict[str, Any] | None:
+def _package(shell: Context) -> dict[str, Any] | None:
     try:
         return dict(json.loads(str(shell.files[shell.path("package.json")])))
     except (KeyError, ValueError):
         return None
 
 
-def _configure(shell: Shell, words: Argv) -> int:
+def _configure(shell: Context, words: Argv) -> int:
     """`npm config set|get|delete|list`: settings lie in the user's `.npmrc`."""
     path = f"{shell.vars.get('HOME', '/root')}/.npmrc"
     lines = str(shell.files[path]).splitlines() if path in shell.files else []
@@ -91,7 +91,7 @@ def _configure(shell: Shell, words: Argv) -> int:
     return 0
 
 
-def _install(shell: Shell, names: Argv) -> int:
+def _install(shell: Context, names: Argv) -> int:
     """Modules arrive by name: what a lab knows of them is in `k8slab.apps.javascript.express`."""
     package: dict[str, Any] = _package(shell) or {}
     wanted = [name.rpartition("@")[0] or name for name in names] or list(package.get("dependencies", {}))

@@ -10,13 +10,13 @@ from k8slab.runtime.plugin import Argv
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 VERSION = "2.13.2"
 REFERENCE = "/usr/share/jenkins/ref/plugins"
 
 
-def plugins(shell: Shell, argv: list[str]) -> int:
+def plugins(shell: Context, argv: list[str]) -> int:
     """`jenkins-plugin-cli --plugins git:5.7.0 workflow-aggregator`, `--plugin-file plugins.txt`."""
     if "--version" in argv:
         shell.write(f"{VERSION}\n")
@@ -51,7 +51,7 @@ HOME_OF_JENKINS = (
 """What is in its directory after the first start."""
 
 
-def jenkins(shell: Shell, argv: Argv) -> int:
+def jenkins(shell: Context, argv: Argv) -> int:
     """Jenkins' start-up: it makes a first password, and says where it is."""
     words = [word for word in argv[1:] if word != "--"]
     if words[:1] and not words[0].endswith("jenkins.sh"):

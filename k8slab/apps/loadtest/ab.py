@@ -14,7 +14,7 @@ from k8slab.runtime.options import parse
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 LETTERS = "n:c:t:s:b:B:p:u:T:v:wix:y:z:C:H:A:P:X:kVhdSqlm:rf:Z:g:e:"
@@ -28,7 +28,7 @@ MOST_CLIENTS = 20_000
 """Requests that `ab` sends at once."""
 
 
-def ab(shell: Shell, argv: Argv) -> int:
+def ab(shell: Context, argv: Argv) -> int:
     """`ab`, with -n, -c, -t, -k, -H, -m, -p, -u, -T, -C, -A and -i."""
     options = parse(shell, argv, LETTERS)
     if "V" in options:
@@ -68,7 +68,7 @@ def ab(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def _request(shell: Shell, argv: Argv) -> HTTPRequest | None:
+def _request(shell: Context, argv: Argv) -> HTTPRequest | None:
     """What the command line says of each request; None, with a complaint, where the data to send is not there."""
     options = taken_apart(argv[1:], VALUED, frozenset())
     headers = [("User-Agent", "ApacheBench/2.3"), ("Accept", "*/*")]
@@ -96,7 +96,7 @@ def _sent(request: HTTPRequest) -> int:
     return len(request.method) + 30 + headers + len(request.body)
 
 
-def _report(shell: Shell, url: Url, run: Run, clients: int, request: HTTPRequest) -> None:
+def _report(shell: Context, url: Url, run: Run, clients: int, request: HTTPRequest) -> None:
     answer, failed = run.answers[-1], sum(each.status >= 300 for each in run.answers) * run.total // len(run.answers)
     rate, head = run.total / run.seconds, 200
     one = run.seconds / run.total * 1000

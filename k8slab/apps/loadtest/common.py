@@ -14,7 +14,7 @@ from k8slab.runtime.numbers_text import encoded_length
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 SAMPLE = 40
 """So many requests are really sent."""
@@ -39,7 +39,7 @@ class Run(NamedTuple):
 
 
 def run(
-    shell: Shell, url: Url, request: HTTPRequest, count: int, clients: int, period: int, most: float = 0
+    shell: Context, url: Url, request: HTTPRequest, count: int, clients: int, period: int, most: float = 0
 ) -> Run | str:
     """Send a request again and again; a text says why nobody answers.
 

@@ -11,7 +11,7 @@ from k8slab.runtime.exchange import HTTPRequest
 from k8slab.runtime.numbers_text import duration
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 USAGE = "Usage: hey [options...] <url>"
@@ -44,7 +44,7 @@ def _last(given: dict[str, list[str]], name: str, usual: str = "") -> str:
     return given.get(name, [usual])[-1]
 
 
-def _request(shell: Shell, given: dict[str, list[str]]) -> HTTPRequest:
+def _request(shell: Context, given: dict[str, list[str]]) -> HTTPRequest:
     """What the options say of each request. Raises ValueError."""
     body = _last(given, "d")
     if path := _last(given, "D"):
@@ -72,7 +72,7 @@ def _refusal(count: int, clients: int, period: int) -> str:
     return "" if clients <= count else "-n cannot be less than -c."
 
 
-def hey(shell: Shell, argv: Argv) -> int:
+def hey(shell: Context, argv: Argv) -> int:
     """`hey`, with -n, -c, -z, -q, -m, -H, -d, -D, -T, -A, -a and -host."""
     try:
         given, words = _read(argv[1:])

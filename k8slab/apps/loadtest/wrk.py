@@ -11,7 +11,7 @@ from k8slab.runtime.numbers_text import duration
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 USAGE = """Usage: wrk <options> <url>
   Options:
@@ -38,7 +38,7 @@ def _count(text: str) -> int:
     return int(text[:-1]) * UNITS[text[-1]] if text[-1:] in UNITS else int(text)
 
 
-def wrk(shell: Shell, argv: list[str]) -> int:
+def wrk(shell: Context, argv: list[str]) -> int:
     """`wrk`, with -c, -d, -t, -H and --latency."""
     options = parse(argv[1:], "cdtsH", LONG)
     if options.has("v", "version"):

@@ -20,7 +20,7 @@ from k8slab.sim.clock import SECOND
 from k8slab.sim.timestamps import rfc3339
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 Sample = tuple[dict[str, str], str]
@@ -179,7 +179,7 @@ def _told(status: int, found: dict[str, Any]) -> Answer:
     return Answer(status, json.dumps(found, separators=(",", ":")), (("Content-Type", "application/json"),))
 
 
-def command(shell: Shell, argv: Argv) -> int:
+def command(shell: Context, argv: Argv) -> int:
     """`promtool check config FILE`."""
     if argv[1:3] != ["check", "config"] or len(argv) < 4:
         shell.complain("usage: promtool [<flags>] <command> [<args> ...]")

@@ -18,10 +18,10 @@ from k8slab.runtime.interaction import at_terminal
 from k8slab.runtime.outcome import Interrupted
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import JobContext
 
 
-def irb(shell: Shell, argv: list[str]) -> int:
+def irb(shell: JobContext, argv: list[str]) -> int:
     """Read lines and show their values until the end of input or `exit`."""
     if not at_terminal(shell):
         return ruby(shell, ["ruby", *argv[1:]])

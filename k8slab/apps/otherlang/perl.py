@@ -12,7 +12,7 @@ from k8slab.apps.python.session import Session
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 OPENING, CLOSING = "([{", ")]}"
@@ -153,7 +153,7 @@ def inspect(value):
 """
 
 
-def walk(shell: Shell, name: str, source: str, statement: Callable[[str, str], str], ending: str) -> int:
+def walk(shell: JobContext, name: str, source: str, statement: Callable[[str, str], str], ending: str) -> int:
     """Run a script of another language as Python; `ending` is what its `print` puts at the end."""
     try:
         text = block(source, statement)
@@ -164,7 +164,7 @@ def walk(shell: Shell, name: str, source: str, statement: Callable[[str, str], s
     return run(session, f"{PRELUDE}ending, digits = {ending!r}, {14 if name == 'php' else 15}\n{text}")
 
 
-def given(shell: Shell, argv: Argv) -> tuple[str, str | None]:
+def given(shell: Context, argv: Argv) -> tuple[str, str | None]:
     """The letters of the options, and the script; None where there is none."""
     letters = ""
     if argv[1:] in ([], ["-"]):
@@ -178,7 +178,7 @@ def given(shell: Shell, argv: Argv) -> tuple[str, str | None]:
     return letters, None
 
 
-def perl(shell: Shell, argv: Argv) -> int:
+def perl(shell: JobContext, argv: Argv) -> int:
     """`perl -e SCRIPT`, and the digits of pi that the Job of the Kubernetes documentation prints."""
     digits = re.search(r"bpi\((\d+)\)", " ".join(argv))
     if digits:

@@ -10,7 +10,7 @@ from k8slab.apps.python.limits import Unfollowed
 from k8slab.sim.clock import MILLISECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import JobContext
 
 Argv = list[str]
 ASSIGNMENT = r"(\w+)\s*([-+*/]?=)\s*([^=~>].*)"
@@ -91,7 +91,7 @@ def ruby_statement(text: str, indent: str) -> str:
     raise Unfollowed(text[:60])
 
 
-def ruby(shell: Shell, argv: Argv) -> int:
+def ruby(shell: JobContext, argv: Argv) -> int:
     """`ruby -e SCRIPT`, `ruby FILE`, `ruby -v`."""
     shell.sleep(40 * MILLISECOND)
     if argv[1:2] in (["-v"], ["--version"]):

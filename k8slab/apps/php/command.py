@@ -16,13 +16,13 @@ from k8slab.runtime.exchange import Answer, HTTPRequest, Site
 from k8slab.sim.clock import MILLISECOND, SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import JobContext
 
 Argv = list[str]
 TYPE = "text/html; charset=UTF-8"
 
 
-def php(shell: Shell, argv: Argv) -> int:
+def php(shell: JobContext, argv: Argv) -> int:
     """`php -r SCRIPT`, `php FILE`, `php -v`, `php -m`, `php -i`."""
     from k8slab.apps.php.script import BUILTIN, run
 

@@ -13,7 +13,7 @@ from k8slab.runtime.program import Program
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 BUILDS = 9 * SECOND
@@ -55,7 +55,7 @@ def moment(wall: int) -> str:
     return datetime.fromtimestamp(wall // SECOND, UTC).ctime()
 
 
-def develop(shell: Shell, words: Argv) -> int:
+def develop(shell: JobContext, words: Argv) -> int:
     """`php -S ADDRESS:PORT [-t DIRECTORY] [SCRIPT]`."""
     place, rest, root, router = words[0], words[1:], shell.cwd, ""
     if rest[:1] == ["-t"]:
@@ -67,12 +67,12 @@ def develop(shell: Shell, words: Argv) -> int:
     shell.complain(f"[{moment(shell.wall + shell.now)}] PHP {version} Development Server (http://{place}) started")
     server = Development(root.rstrip("/"), router)
     program = Program(ready_after=0, ports=(port,), memory="16Mi", cpu=1, stop_code=None, server=server)
-    shell.effects.append((shell.now, "serve", program, ["php", "-S", *words]))
+    shell.emit("serve", program, ["php", "-S", *words])
     shell.block()
     return 0
 
 
-def install(shell: Shell, argv: Argv) -> int:
+def install(shell: Context, argv: Argv) -> int:
     """`docker-php-ext-install`, `docker-php-ext-enable`: a file for each extension, which `php` reads."""
     words = [word for word in argv[1:] if not word.startswith("-")]
     builds = argv[0].endswith("install")

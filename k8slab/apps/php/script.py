@@ -22,7 +22,7 @@ from k8slab.runtime.budget import OverBudget
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import JobContext
 
 BUILTIN = (
     "Core date libxml pcre sqlite3 zlib ctype curl dom fileinfo filter hash iconv json mbstring SPL session openssl "
@@ -272,7 +272,7 @@ class Script(Walker):
         return 1
 
 
-def run(shell: Shell, source: str, file: str, argv: list[str], page: Page | None = None, inside: bool = False,
+def run(shell: JobContext, source: str, file: str, argv: list[str], page: Page | None = None, inside: bool = False,
         server: str = "Command Line Interface") -> tuple[Script, int]:  # fmt: skip
     """Run a script to its end; what it printed and its exit code."""
     script = Script(shell, file, page)

@@ -11,7 +11,7 @@ from k8slab.apps.php.values import Array, Kind, Thing, text
 from k8slab.runtime.meter import Meter
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import JobContext
 
 Cell = list[Any]
 """A variable: references are several names for one."""
@@ -75,7 +75,7 @@ class Machine:
         page: the request, where a server runs the script.
     """
 
-    def __init__(self, shell: Shell, file: str, page: Page | None = None) -> None:
+    def __init__(self, shell: JobContext, file: str, page: Page | None = None) -> None:
         self.shell, self.file, self.page = shell, file, page
         self.meter = Meter(shell.budget)
         self.line = self.silent = self.turns = 0

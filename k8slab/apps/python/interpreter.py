@@ -23,19 +23,19 @@ from k8slab.runtime.program import Program
 from k8slab.sim.clock import MILLISECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 START = 20 * MILLISECOND
 
 
-def python(shell: Shell, argv: Argv) -> int:
+def python(shell: JobContext, argv: Argv) -> int:
     """`python -c CODE`, `python FILE`, `python -m MODULE`, `python` at a terminal."""
     with own_precision():
         return _python(shell, argv)
 
 
-def _python(shell: Shell, argv: Argv) -> int:
+def _python(shell: JobContext, argv: Argv) -> int:
     from k8slab.apps.python.prompt import converse
     from k8slab.apps.python.run_module import run_module
 
@@ -75,7 +75,7 @@ SERVES = re.compile(r"\b(?:app|uvicorn|server|socketio)\.run\(|\bserve_forever\(
 """What scripts do that answer requests."""
 
 
-def _source(shell: Shell, words: Argv, program: str) -> tuple[str, str | None]:
+def _source(shell: Context, words: Argv, program: str) -> tuple[str, str | None]:
     """The script's name and text; None where there is none, after a complaint."""
     if words[:1] == ["-c"]:
         if len(words) < 2:
@@ -203,7 +203,7 @@ def _refused(session: Session, what: str, node: Any = None) -> int:
     session.stderr.write(f"k8slab: this lab's Python does not know {what}{where}: {ending}\n")
     if serves:
         program = Program(ready_after=0, stop_code=None)
-        session.shell.effects.append((session.shell.now, "serve", program, session.line))
+        session.shell.emit("serve", program, session.line)
         session.shell.block()
     return 1
 
@@ -232,7 +232,7 @@ def misspelt(error: BaseException, name: str) -> str:
     return text + f"{type(error).__name__}: {error.msg}\n"
 
 
-def begun(argv: Sequence[str], shell: Shell) -> Session:
+def begun(argv: Sequence[str], shell: JobContext) -> Session:
     """Walk a script that serves up to the place where it waits for requests, or to the limit of its shell."""
     flags, words = _options(argv)
     name, source = _source(shell, words, argv[0])

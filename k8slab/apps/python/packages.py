@@ -23,7 +23,7 @@ from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
     from k8slab.apps.python.session import Session
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 PLACE = "/usr/local/lib/python3/site-packages"
@@ -50,7 +50,7 @@ NEEDED = {"flask": ("blinker-1.9.0", "click-8.3.1", "itsdangerous-2.2.0", "jinja
           "requests": ("certifi-2025.11.12", "charset_normalizer-3.4.4", "idna-3.11", "urllib3-2.6.1")}  # fmt: skip
 
 
-def pip(shell: Shell, argv: Argv) -> int:
+def pip(shell: Context, argv: Argv) -> int:
     """`pip install NAME...`, `-r FILE`, `pip list`, `pip --version`."""
     words = argv[1:]
     if words[:1] in (["--version"], ["-V"]):
@@ -117,7 +117,7 @@ def pip(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def has_package(shell: Shell, top: str) -> bool:
+def has_package(shell: Context, top: str) -> bool:
     """Whether a package that brings this module was installed."""
     names = (top, top.replace("_", "-"), *BRINGS.get(top, ()))
     return any(f"{PLACE}/{each}/__init__.py" in shell.files for each in names)

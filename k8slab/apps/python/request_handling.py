@@ -27,7 +27,7 @@ from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
     from k8slab.apps.python.session import Session
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import JobContext
 
 PATIENCE = 3600 * SECOND
 
@@ -49,7 +49,7 @@ class Place(NamedTuple):
     mounts: tuple[Mount, ...] = ()
 
     @classmethod
-    def of(cls, shell: Shell, host: str) -> Place:
+    def of(cls, shell: JobContext, host: str) -> Place:
         """That of one which a shell starts at an address."""
         target = shell.outputs.get(2, NULL)
         log = target[1] if isinstance(target, tuple) else "/dev/null" * (target is NULL)
@@ -71,7 +71,7 @@ class Place(NamedTuple):
 ANYWHERE = Place()
 
 
-def is_taken(shell: Shell, port: int) -> bool:
+def is_taken(shell: JobContext, port: int) -> bool:
     """Whether somebody in the Pod listens on a port already."""
     return shell.ask_outside is not None and bool(shell.ask(queries.Connect("127.0.0.1", port))[0] > 0)
 

@@ -15,7 +15,7 @@ from k8slab.runtime.options import parse
 from k8slab.runtime.program import Program
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 INPUT = """import sys
@@ -41,7 +41,7 @@ SCRIPTS = {
 """Modules of the library that are short scripts."""
 
 
-def run_module(shell: Shell, start: Argv, words: Argv) -> int:
+def run_module(shell: JobContext, start: Argv, words: Argv) -> int:
     """Run a module with its arguments; `start` is Python with its own options."""
     name, *rest = words or [""]
     root = name.replace(".", "/")
@@ -76,7 +76,7 @@ PATH="$VIRTUAL_ENV/bin:$PATH"; export PATH
 """
 
 
-def _environment(shell: Shell, folders: Argv) -> int:
+def _environment(shell: Context, folders: Argv) -> int:
     """`python -m venv FOLDER`: its programs are copies, and all environments share their packages."""
     if not folders:
         missing = "venv: error: the following arguments are required: ENV_DIR"
@@ -92,7 +92,7 @@ def _environment(shell: Shell, folders: Argv) -> int:
     return 0
 
 
-def _serve_files(shell: Shell, words: Argv, unbuffered: bool) -> int:
+def _serve_files(shell: JobContext, words: Argv, unbuffered: bool) -> int:
     options = parse(shell, words, "b:d:p:", {"bind": "b", "directory": "d", "protocol": "p"})
     if not (given := next(iter(options.words), "8000")).isdigit():
         shell.complain(f"server.py: error: argument port: invalid int value: '{given}'")
@@ -105,6 +105,6 @@ def _serve_files(shell: Shell, words: Argv, unbuffered: bool) -> int:
         shell.write(f"Serving HTTP on {host} port {port} (http://{host}:{port}/) ...\n")
     served = Placed(Folder(shell.path(options.get("d") or shell.cwd).rstrip("/")), Place.of(shell, host))
     program = Program(ready_after=0, ports=(port,), memory="14Mi", cpu=1, stop_code=None, server=served)
-    shell.effects.append((shell.now, "serve", program, ["python3", "-m", *words]))
+    shell.emit("serve", program, ["python3", "-m", *words])
     shell.block()
     return 0

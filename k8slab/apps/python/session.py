@@ -29,7 +29,7 @@ from k8slab.sim.clock import MILLISECOND, SECOND
 if TYPE_CHECKING:
     from k8slab.apps.python.evaluator import Walker
     from k8slab.apps.python.stdlib.threading_module import Task
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import JobContext
 
 MOMENT = 100 * MILLISECOND
 FILE_STEPS = 50
@@ -57,7 +57,7 @@ class Session:
         unbuffered: `-u` was given.
     """
 
-    def __init__(self, shell: Shell, name: str, argv: list[str], unbuffered: bool) -> None:
+    def __init__(self, shell: JobContext, name: str, argv: list[str], unbuffered: bool) -> None:
         self.shell, self.name, self.argv = shell, name, argv
         terminal = at_terminal(shell)
         at_once = unbuffered or terminal or bool(shell.vars.get("PYTHONUNBUFFERED"))
@@ -166,7 +166,7 @@ class Session:
         if self.over:
             return
         self.held += amount
-        self.shell.effects.append((self.shell.now, "memory", amount, None))
+        self.shell.emit("memory", amount)
         if amount > 0:
             self.most = max(self.most, self.held)
             self.shell.sleep(amount // MEMORY_SPEED)
@@ -280,7 +280,7 @@ class Session:
             shell.effects.append((shell.now, "serve" if first else "reload", program, self.line))
         self.pause(until)
         if not self.answers:
-            shell.effects.append((shell.now, "quit", program, None))
+            shell.emit("quit", program)
 
     def exists(self, path: str) -> bool:
         """Whether there is such a file or directory."""

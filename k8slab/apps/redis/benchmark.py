@@ -10,7 +10,7 @@ from k8slab.runtime.options import parse
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 RATE = 88_000
@@ -31,7 +31,7 @@ TESTS = {
 """By its title: what a test sends, and how much slower it is than the quickest."""
 
 
-def benchmark(shell: Shell, argv: Argv) -> int:
+def benchmark(shell: Context, argv: Argv) -> int:
     """`redis-benchmark`, with -h, -p, -a, -n, -c, -d, -t and -q."""
     options = parse(shell, argv, "h:p:a:n:c:d:t:P:r:k:qle", {"csv": "q"})
     count, clients = options.number("n", 100_000), options.number("c", 50)

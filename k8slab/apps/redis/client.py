@@ -18,7 +18,7 @@ from k8slab.runtime.outcome import Interrupted
 from k8slab.sim.clock import MILLISECOND, SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, TerminalContext
 
 Argv = list[str]
 VALUED = frozenset(
@@ -36,7 +36,7 @@ FAILED = {0: "Connection refused", -1: "Name or service not known", -2: "Connect
 
 
 def reply_of(
-    shell: Shell, host: str, port: int, argv: Argv, db: str = "0", password: str = "", user: str = "", count: int = 0
+    shell: Context, host: str, port: int, argv: Argv, db: str = "0", password: str = "", user: str = "", count: int = 0
 ) -> Any:
     """A server's reply to a command, or Unreached."""
     body = json.dumps({"argv": argv, "db": db, "auth": password, "user": user})
@@ -59,7 +59,7 @@ class Session:
         formatted: replies are shown with their types, as at a terminal.
     """
 
-    def __init__(self, shell: Shell, options: dict[str, str], formatted: bool) -> None:
+    def __init__(self, shell: Context, options: dict[str, str], formatted: bool) -> None:
         self.shell, self.formatted = shell, formatted
         self.host, self.port = options.get("-h", "127.0.0.1"), int(leading(options.get("-p", "6379")))
         self.db = options.get("-n", "0")
@@ -216,7 +216,7 @@ def _escaped(byte: int) -> str:
     return special.get(byte) or (chr(byte) if 32 <= byte < 127 else f"\\x{byte:02x}")
 
 
-def redis_cli(shell: Shell, argv: Argv) -> int:
+def redis_cli(shell: TerminalContext, argv: Argv) -> int:
     """`redis-cli [options] [command]`, without a command: one a line, from a terminal or a pipe."""
     options: dict[str, str] = {}
     words = list(argv[1:])
@@ -286,7 +286,7 @@ def _fetched(session: Session, path: str) -> int:
     return 0
 
 
-def _converse(shell: Shell, session: Session, terminal: bool) -> int:
+def _converse(shell: Context, session: Session, terminal: bool) -> int:
     """Commands from standard input."""
     session.typed = True
     code = 0

@@ -20,7 +20,7 @@ from k8slab.runtime.program import Program
 from k8slab.sim.clock import MILLISECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 SYNCHRONIZED = (
@@ -38,12 +38,12 @@ INCLUDE = re.compile(r"^[ \t]*include[ \t]+\"?([^\s\"]+).*", re.MULTILINE)
 WATCHING = "--sentinel"
 
 
-def redis_sentinel(shell: Shell, argv: Argv) -> int:
+def redis_sentinel(shell: Context, argv: Argv) -> int:
     """`redis-sentinel file`, which is `redis-server file --sentinel`."""
     return redis_server(shell, [*argv, WATCHING])
 
 
-def redis_server(shell: Shell, argv: Argv) -> int:
+def redis_server(shell: Context, argv: Argv) -> int:
     """`redis-server [file] [--name value ...]`."""
     version = shell.vars.get("REDIS_VERSION") or VERSION
     words = argv[1:]
@@ -80,7 +80,7 @@ def redis_server(shell: Shell, argv: Argv) -> int:
     )
 
 
-def _watch(shell: Shell, argv: Argv, given: dict[str, str], version: str) -> int:
+def _watch(shell: Context, argv: Argv, given: dict[str, str], version: str) -> int:
     """A sentinel's start."""
     given = {"port": PORT, **given}
     _log(shell, "X", "*", f"Running mode=sentinel, port={given['port']}.")
@@ -102,7 +102,7 @@ def resumed(program: Program, files: Mapping[str, str]) -> Program:
     return program.but(logs=(*before, *((last[0], f"1:M {{redis}} * {line}") for line in lines), last))
 
 
-def _start(shell: Shell, argv: Argv, server: Redis) -> int:
+def _start(shell: Context, argv: Argv, server: Redis) -> int:
     given, version, settings = dict(server.given), server.version, server.settings({})
     port = int(given.get("port", "6379"))
     _log(shell, "C", "*", "oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo")
@@ -145,23 +145,23 @@ def _start(shell: Shell, argv: Argv, server: Redis) -> int:
     return _serve(shell, argv, given, server)
 
 
-def _has_room(shell: Shell, folder: str, version: str) -> bool:
+def _has_room(shell: Context, folder: str, version: str) -> bool:
     """Whether it can keep files in a directory; before version 8 its image declares a volume for that."""
     path = shell.path(folder)
     declared = path == "/data" and bool(re.match(r"[2-7]\.", version))
     return not shell.identity.read_only or declared or room(shell.mounts, path)
 
 
-def _serve(shell: Shell, argv: Argv, given: dict[str, str], server: Redis) -> int:
+def _serve(shell: Context, argv: Argv, given: dict[str, str], server: Redis) -> int:
     port = int(given.get("port", "6379"))
     program = Program(ready_after=0, ports=(port,), memory="10Mi", cpu=3, status=0, server=server)
-    shell.effects.append((shell.now, "serve", program, argv))
+    shell.emit("serve", program, argv)
     if given.get("daemonize") != "yes":
         shell.block()
     return 0
 
 
-def _join(shell: Shell, given: dict[str, str], port: int, path: str) -> None:
+def _join(shell: Context, given: dict[str, str], port: int, path: str) -> None:
     """A replica finds its master and copies what that has."""
     host, number = given["replicaof"].split()[:2]
     _log(shell, "S", "*", f"Connecting to MASTER {host}:{number}")
@@ -191,6 +191,6 @@ def _join(shell: Shell, given: dict[str, str], port: int, path: str) -> None:
         shell.save(path, data, False)
 
 
-def _log(shell: Shell, role: str, mark: str, text: str) -> None:
+def _log(shell: Context, role: str, mark: str, text: str) -> None:
     """A line of redis' log."""
     shell.write(f"{shell.pid}:{role} {redis_date(shell.wall + shell.now)} {mark} {text}\n")

@@ -10,15 +10,15 @@ from k8slab.runtime import queries
 from k8slab.runtime.exchange import Answer, HTTPRequest
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 
-def send(shell: Shell, host: str, port: int, lines: list[str]) -> str:
+def send(shell: Context, host: str, port: int, lines: list[str]) -> str:
     """Send each line as a command, and return the replies in the wire format."""
     return "".join(_reply(shell, host, port, line) for line in lines if line.strip())
 
 
-def _reply(shell: Shell, host: str, port: int, line: str) -> str:
+def _reply(shell: Context, host: str, port: int, line: str) -> str:
     try:
         argv = shlex.split(line)
     except ValueError:

@@ -18,7 +18,7 @@ from k8slab.sim.clock import SECOND
 from k8slab.sim.timestamps import rfc3339_micro
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 SICK_AFTER = 10 * SECOND
 """From this time on `liveness` answers 500."""
@@ -169,7 +169,7 @@ def _settings(resolver: str, word: str) -> str:
     return ",".join(found) + "\n" if word else ""
 
 
-def agnhost(shell: Shell, argv: list[str]) -> int:
+def agnhost(shell: Context, argv: list[str]) -> int:
     """`agnhost connect HOST:PORT`, and the subcommands that serve."""
     if len(argv) == 1 or argv[1] in ("help", "-h", "--help"):
         names = "".join(f"  {name}\n" for name in sorted({*WHOLE, *TOLD}))
@@ -181,7 +181,7 @@ def agnhost(shell: Shell, argv: list[str]) -> int:
         for _, line in made.logs:
             shell.write(line.replace("{klog}", klog(shell.wall + shell.now, "")) + "\n")
         if made.runs_for is None:
-            shell.effects.append((shell.now, "serve", made.but(logs=()), argv))
+            shell.emit("serve", made.but(logs=()), argv)
             shell.block()
         return made.exit_code
     if (action := subcommand(origin)) in TOLD:

@@ -6,7 +6,7 @@ from textwrap import wrap
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 WHALE = r"""    \
      \     ## ## ##
@@ -17,7 +17,7 @@ WHALE = r"""    \
 """
 
 
-def cowsay(shell: Shell, argv: list[str]) -> int:
+def cowsay(shell: Context, argv: list[str]) -> int:
     """Say what is given, or what stands on standard input."""
     lines = wrap(" ".join(argv[1:]) or shell.slurp(), 39) or [""]
     width = max(map(len, lines))

@@ -13,7 +13,7 @@ from k8slab.runtime.exchange import Answer, HTTPRequest
 from k8slab.sim.clock import MILLISECOND, SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 PORTS = {"postgres": 5432, "mysql": 3306}
 PLACE = re.compile(r"\$(\d+)|%\((\w+)\)s|%s|\?|(?<![:\w]):([a-zA-Z_]\w*)|%%")
@@ -55,7 +55,7 @@ class Connection:
         host, port, user, password, db: as the program names them.
     """
 
-    def __init__(self, shell: Shell, kind: str, host: str, port: Any, user: str, password: str, db: str) -> None:
+    def __init__(self, shell: Context, kind: str, host: str, port: Any, user: str, password: str, db: str) -> None:
         self.shell, self.kind, self.host, self.port = shell, kind, host, int(port or PORTS[kind])
         self.known: dict[str, Any] = {
             "user": user,

@@ -17,7 +17,7 @@ from k8slab.runtime.servers import IN_USE, giving_up
 from k8slab.sim.clock import MILLISECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import JobContext
 
 Argv = list[str]
 TYPES = {"html": "text/html", "css": "text/css", "js": "text/javascript", "json": "application/json",
@@ -132,7 +132,7 @@ def _wordpress(request: HTTPRequest, site: Site) -> Answer:
                   "process!</p>\n</body>\n</html>\n")  # fmt: skip
 
 
-def wordpress(shell: Shell, argv: Argv) -> int:
+def wordpress(shell: JobContext, argv: Argv) -> int:
     """WordPress' entrypoint: its files are copied into the directory that is served, unless they are there."""
     words = argv[1:]
     if words[:1] and words[0] not in ("apache2-foreground", "php-fpm"):

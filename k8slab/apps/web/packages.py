@@ -13,7 +13,7 @@ from k8slab.runtime.procfs import name_of
 from k8slab.runtime.program import Program
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 WELCOME = """\
@@ -86,7 +86,7 @@ RELEASES = {"ubuntu": "1.24.0 (Ubuntu)", "bookworm": "1.22.1", "trixie": "1.26.3
 """nginx' versions in the distributions."""
 
 
-def arrive(shell: Shell, package: str) -> None:
+def arrive(shell: Context, package: str) -> None:
     """Put a package's files into the container, apart from those that are there already."""
     if re.fullmatch(r"nginx(-(light|full|core|extras))?", package):
         _nginx(shell)
@@ -94,7 +94,7 @@ def arrive(shell: Shell, package: str) -> None:
         _put(shell, {f"{_root(shell)}/index.html": WELCOME.format("It works!"), "/var/log/apache2/": ""})
 
 
-def _nginx(shell: Shell) -> None:
+def _nginx(shell: Context) -> None:
     files = {"/etc/nginx/mime.types": TYPES, "/etc/nginx/conf.d/": "", "/var/log/nginx/": ""}
     if not shell.gnu:
         files |= {
@@ -119,23 +119,23 @@ def _nginx(shell: Shell) -> None:
         shell.command(["ln", "-s", "/etc/nginx/sites-available/default", "/etc/nginx/sites-enabled/default"])
 
 
-def _put(shell: Shell, files: dict[str, str]) -> None:
+def _put(shell: Context, files: dict[str, str]) -> None:
     for path, text in files.items():
         if path not in shell.files:
             shell.change(path, text)
 
 
-def release(shell: Shell) -> str:
+def release(shell: Context) -> str:
     """The version of nginx that the container's distribution has."""
     about = str(shell.files.get("/etc/os-release", ""))
     return next((version for name, version in RELEASES.items() if name in about), "")
 
 
-def _root(shell: Shell) -> str:
+def _root(shell: Context) -> str:
     return "/var/www/html" if shell.gnu else "/var/www/localhost/htdocs"
 
 
-def control(shell: Shell, argv: Argv) -> int:
+def control(shell: JobContext, argv: Argv) -> int:
     """`apachectl start`, `stop`, `restart`, `configtest`, `-D FOREGROUND` and `-v`; `httpd` and `apache2` alike."""
     words = [word.strip("-") for word in argv[1:]]
     name = "apache2" if "apt-get" in (shell.commands or ()) and "HTTPD_VERSION" not in shell.vars else "httpd"
@@ -163,14 +163,14 @@ def control(shell: Shell, argv: Argv) -> int:
         return 0
     server = Apache(_root(shell), f"Apache/2.4.65 ({maker})")
     program = Program(ready_after=0, ports=(80,), memory="8Mi", cpu=1, server=server)
-    shell.effects.append((shell.now, "serve", program, [f"/usr/sbin/{name}", "-k", "start"]))
+    shell.emit("serve", program, [f"/usr/sbin/{name}", "-k", "start"])
     if "FOREGROUND" in words or "DFOREGROUND" in words:
         shell.block()
     shell.sleep(STARTS)  # it listens before it leaves its caller
     return 0
 
 
-def module(shell: Shell, argv: Argv) -> int:
+def module(shell: Context, argv: Argv) -> int:
     """`a2enmod`, `a2ensite` and their opposites."""
     kind = "site" if argv[0].endswith("site") else "module"
     done = "Enabling" if "en" in argv[0] else "Disabling"

@@ -16,7 +16,7 @@ from k8slab.sim.clock import MILLISECOND, SECOND
 from k8slab.sim.timestamps import rfc3339
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 HOME = "/usr/local/tomcat"
@@ -89,7 +89,7 @@ class Tomcat:
         return text.replace("${pageContext.servletContext.serverInfo}", f"Apache Tomcat/{self.version}")
 
 
-def catalina(shell: Shell, argv: Argv) -> int:
+def catalina(shell: Context, argv: Argv) -> int:
     """`catalina.sh run|start|version`."""
     version, verb = shell.vars.get("TOMCAT_VERSION") or "11.0.14", argv[1] if len(argv) > 1 else "run"
     if verb == "version":
@@ -116,7 +116,7 @@ def catalina(shell: Shell, argv: Argv) -> int:
         _log(shell, day, ((300, f"{text} {what} [{HOME}/webapps/{app}]"),), version, port, 0)
     _log(shell, day, STARTED, version, port, (shell.now - begun) // MILLISECOND)
     server = Program(ready_after=0, ports=(port,), memory="110Mi", cpu=3, stop_code=143, server=Tomcat(version))
-    shell.effects.append((shell.now, "serve", server, argv))
+    shell.emit("serve", server, argv)
     shell.block()
     return 0
 
@@ -125,7 +125,7 @@ def _is_app(path: str) -> bool:
     return path.startswith(f"{HOME}/webapps/") and path[-1:] != "\0" and len(path) > len(HOME) + 9
 
 
-def _log(shell: Shell, day: str, lines: tuple[tuple[int, str], ...], version: str, port: int, took: int) -> None:
+def _log(shell: Context, day: str, lines: tuple[tuple[int, str], ...], version: str, port: int, took: int) -> None:
     """Write to the standard output and to the log file of the day."""
     path = f"{HOME}/logs/catalina.{day}.log"
     for after, text in lines:

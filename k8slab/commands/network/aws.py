@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from k8slab.runtime.registry import plugins
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 USAGE = """
 usage: aws [options] <command> <subcommand> [<subcommand> ...] [parameters]
@@ -21,7 +21,7 @@ aws: error: """
 MISUSED, UNCONFIGURED, UNREACHED = 252, 253, 255
 
 
-def aws(shell: Shell, argv: list[str]) -> int:
+def aws(shell: Context, argv: list[str]) -> int:
     """Refuse what is no command of it, such as `sh` after the image's entrypoint, and who shows no credentials."""
     command = next((word for word in argv[1:] if not word.startswith("-")), "")
     if not command:

@@ -17,7 +17,7 @@ from k8slab.runtime.sockets import opened
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext, TerminalContext
 
 Argv = list[str]
 MOST_PORTS = 1024
@@ -41,7 +41,7 @@ NCAT = {
 """Options of `nc`, and the long ones that Nmap's `ncat` has for them."""
 
 
-def connect(shell: Shell, argv: Argv) -> int:
+def connect(shell: JobContext, argv: Argv) -> int:
     """`nc` and `telnet`: does a port answer? With -l it listens."""
     name = argv[0].rpartition("/")[2]
     options = parse(shell, argv, *(("", {}) if name == "telnet" else (NETCAT, NCAT)))
@@ -66,7 +66,7 @@ def connect(shell: Shell, argv: Argv) -> int:
     return min(codes, default=1)
 
 
-def _dial(shell: Shell, name: str, options: Options, host: str, number: int, bsd: bool) -> int:
+def _dial(shell: TerminalContext, name: str, options: Options, host: str, number: int, bsd: bool) -> int:
     """Connect to one port. `nc` says what came of it only with -v."""
     from k8slab.commands.network.http_client import patience
 
@@ -96,7 +96,7 @@ def _dial(shell: Shell, name: str, options: Options, host: str, number: int, bsd
     return int(status <= 0)
 
 
-def _tell(shell: Shell, who: str, host: str, number: int, status: int, kind: str) -> None:
+def _tell(shell: Context, who: str, host: str, number: int, status: int, kind: str) -> None:
     """What came of a connection, in the words of `telnet`, of OpenBSD's `nc` or of busybox's."""
     address, reason = (
         shell.ask(queries.AddressOf(host)) or host,
@@ -121,7 +121,7 @@ MTU = 1500
 MOST_HOPS = 255
 
 
-def ping(shell: Shell, argv: Argv) -> int:
+def ping(shell: Context, argv: Argv) -> int:
     """`ping`, with -c, -W, -w and -i. A Service's own address answers no ping, as with iptables."""
     more = "M:Q:S:l:m:p:T:F:aAbBdDfhLnOrRUvV"
     options = parse(shell, argv, "c:W:w:i:s:q46I:t:" + more * shell.gnu, {})
@@ -180,7 +180,7 @@ def ping(shell: Shell, argv: Argv) -> int:
     return 0 if alive else 1
 
 
-def _waited(shell: Shell, delay: int, is_endless: bool) -> bool:
+def _waited(shell: Context, delay: int, is_endless: bool) -> bool:
     """Pause between two pings; False where Ctrl-C ends an endless one, which then sums up."""
     try:
         shell.sleep(delay)
@@ -191,11 +191,11 @@ def _waited(shell: Shell, delay: int, is_endless: bool) -> bool:
     return True
 
 
-def _opens_raw_sockets(shell: Shell) -> bool:
+def _opens_raw_sockets(shell: Context) -> bool:
     return not shell.identity.uid and bool(shell.identity.capabilities & NET_RAW)
 
 
-def netstat(shell: Shell, argv: Argv) -> int:
+def netstat(shell: JobContext, argv: Argv) -> int:
     """`netstat` and `ss` in a container, which may have the network of its machine."""
     if shares_machine(shell):
         from k8slab.nodetools.netfilter import conntrack
@@ -204,7 +204,7 @@ def netstat(shell: Shell, argv: Argv) -> int:
     return sockets(shell, argv)
 
 
-def sockets(shell: Shell, argv: Argv) -> int:
+def sockets(shell: JobContext, argv: Argv) -> int:
     """`netstat` and `ss`: who listens. Connections are over before one can look."""
     flags = set("".join(word.lstrip("-") for word in argv[1:] if word.startswith("-")))
     if "r" in flags and argv[0].endswith("netstat"):
@@ -244,7 +244,7 @@ def sockets(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def ping6(shell: Shell, argv: Argv) -> int:
+def ping6(shell: Context, argv: Argv) -> int:
     """`ping6`: Pods reach nothing but themselves over IPv6 here."""
     if "::1" in argv or "localhost" in argv:
         return ping(shell, ["ping", *("127.0.0.1" if word in ("::1", "localhost") else word for word in argv[1:])])
@@ -252,7 +252,7 @@ def ping6(shell: Shell, argv: Argv) -> int:
     return 2 if shell.gnu else 1
 
 
-def socat(shell: Shell, argv: Argv) -> int:
+def socat(shell: JobContext, argv: Argv) -> int:
     """`socat - TCP:HOST:PORT`: what it reads goes to a server, and its answer comes back; or a server of its own."""
     listening = next((word for word in argv[1:] if re.match(r"(?i)tcp[46]?-l(isten)?:\d+", word)), "")
     if listening:
@@ -274,7 +274,7 @@ def socat(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def trace(shell: Shell, argv: Argv) -> int:
+def trace(shell: Context, argv: Argv) -> int:
     """`traceroute`. No host has a Service's own address, so that beyond the gateway nobody answers."""
     options = parse(shell, argv, "FIlnrdvU46m:q:p:w:t:s:i:z:f:g:AeTN:")
     host = options.words[0] if options.words else ""
@@ -301,6 +301,6 @@ def trace(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def answers_at_all(shell: Shell, address: str) -> bool:
+def answers_at_all(shell: Context, address: str) -> bool:
     """Whether there is a host at an address; whether one of its ports answers is another question."""
     return bool(shell.ask(queries.Connect(address, 1))[0] != -2)

@@ -30,7 +30,7 @@ from k8slab.runtime.raw_tcp import talk
 from k8slab.sim.clock import MILLISECOND, SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, TerminalContext
 
 Argv = list[str]
 MAX_REDIRECTS = 50
@@ -45,7 +45,7 @@ establish a secure connection to it. To learn more about this situation and
 how to fix it, please visit the webpage mentioned above."""
 
 
-def curl(shell: Shell, argv: Argv) -> int:
+def curl(shell: TerminalContext, argv: Argv) -> int:
     """`curl [options] URL...`: returns the exit code of the last transfer."""
     options = http_client.parse(argv[1:], curl_request.VALUED, curl_request.NAMES)
     if options.has("V", "version"):
@@ -74,12 +74,12 @@ def curl(shell: Shell, argv: Argv) -> int:
     return code
 
 
-def older(shell: Shell, argv: Argv) -> int:
+def older(shell: TerminalContext, argv: Argv) -> int:
     """Before 7.66 it took whatever a server says for an answer, such as MySQL's greeting: scripts wait that way."""
     return curl(shell, [argv[0], "--http0.9", *argv[1:]] if argv[1:] else argv)
 
 
-def _complain(shell: Shell, options: Options, code: int, text: str) -> int:
+def _complain(shell: Context, options: Options, code: int, text: str) -> int:
     if code and (not options.has("s", "silent") or options.has("S", "show-error")):
         shell.complain(f"curl: ({code}) {text}")
     return code
@@ -95,7 +95,7 @@ class Transfer:
         file: where the page goes; "": to the standard output.
     """
 
-    def __init__(self, shell: Shell, options: Options, url: Url, file: str) -> None:
+    def __init__(self, shell: TerminalContext, options: Options, url: Url, file: str) -> None:
         self.shell, self.options, self.url, self.first = shell, options, url, url
         self.file = file or (http_client.file_of(url, "curl_response") if options.has("O", "remote-name") else "")
         self.most = http_client.patience(options.value("m", "max-time"))
@@ -336,7 +336,7 @@ class Transfer:
         shell.write(re.sub(r"%\{(\w+)\}", lambda found: str(values.get(found[1], "")), form))
 
 
-def entrypoint(shell: Shell, argv: Argv) -> int:
+def entrypoint(shell: Context, argv: Argv) -> int:
     """Run the entrypoint of curlimages/curl: a command if one has that name, else curl with these arguments."""
     words = argv[1:]
     known = words and (shell.commands is None or words[0].rpartition("/")[2] in shell.commands)

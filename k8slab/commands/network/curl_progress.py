@@ -8,7 +8,7 @@ from k8slab.commands.network.http_client import Options
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import TerminalContext
 
 HEAD = (
     "  % Total    % Received % Xferd  Average Speed   Time    Time     Time  Current\n"
@@ -25,7 +25,7 @@ class Meter:
         options: the command's.
     """
 
-    def __init__(self, shell: Shell, options: Options) -> None:
+    def __init__(self, shell: TerminalContext, options: Options) -> None:
         self._shell, self._began = shell, shell.now
         in_file = options.has("O", "remote-name") or options.value("o", "output") not in ("", "-")
         quiet = options.has("s", "silent", "no-progress-meter", "#", "progress-bar")

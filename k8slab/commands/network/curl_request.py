@@ -13,7 +13,7 @@ from k8slab.runtime.exchange import Answer, HTTPRequest
 from k8slab.runtime.numbers_text import encoded_length
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 VERSION = "8.17.0"
 VALUED = "omwXHdueAbcxFTrEKyYzDCPQtU"
@@ -98,14 +98,14 @@ def address(target: str) -> Url:
     return url
 
 
-def _read(shell: Shell, name: str) -> str:
+def _read(shell: Context, name: str) -> str:
     """A file that is sent, or the standard input. Raises Failure."""
     if name != "-" and shell.path(name) not in shell.files:
         raise Failure(26, f"Failed to open {name}")
     return shell.slurp() if name == "-" else str(shell.files[shell.path(name)])
 
 
-def _body(shell: Shell, options: Options) -> tuple[str, str]:
+def _body(shell: Context, options: Options) -> tuple[str, str]:
     """What is sent, and its type. Raises Failure."""
     if options.has("T", "upload-file"):
         return _read(shell, options.value("T", "upload-file")), ""
@@ -121,7 +121,7 @@ def _body(shell: Shell, options: Options) -> tuple[str, str]:
     return "&".join(parts), "application/x-www-form-urlencoded" if parts else ""
 
 
-def request_of(shell: Shell, options: Options, url: Url) -> HTTPRequest:
+def request_of(shell: Context, options: Options, url: Url) -> HTTPRequest:
     """What the options make of a request. Raises Failure."""
     (body, kind), path = _body(shell, options), url.path
     method = "HEAD" if options.has("I", "head") else "POST" if kind else "GET"
@@ -150,7 +150,7 @@ def request_of(shell: Shell, options: Options, url: Url) -> HTTPRequest:
     return _secured(shell, options, request._replace(version=version))
 
 
-def _secured(shell: Shell, options: Options, request: HTTPRequest) -> HTTPRequest:
+def _secured(shell: Context, options: Options, request: HTTPRequest) -> HTTPRequest:
     """A request with what the options say of TLS. Raises Failure."""
     authorities, own = options.value("cacert"), options.value("E", "cert").partition(":")[0]
     if authorities and shell.path(authorities) not in shell.files:
@@ -169,19 +169,19 @@ def _secured(shell: Shell, options: Options, request: HTTPRequest) -> HTTPReques
     )
 
 
-def _jar(shell: Shell, options: Options) -> list[list[str]]:
+def _jar(shell: Context, options: Options) -> list[list[str]]:
     """The lines of the file that `-b` names: host, four attributes, name, value."""
     name = options.value("b", "cookie")
     text = str(shell.files.get(shell.path(name), "")) if name and "=" not in name else ""
     return [line.split("\t") for line in text.splitlines() if line.count("\t") == 6]
 
 
-def _cookies(shell: Shell, options: Options, url: Url) -> str:
+def _cookies(shell: Context, options: Options, url: Url) -> str:
     kept = [f"{each[5]}={each[6]}" for each in _jar(shell, options) if each[0].removeprefix("#HttpOnly_") == url.host]
     return "; ".join((*kept, *(text for text in options.all("b", "cookie") if "=" in text)))
 
 
-def jar(shell: Shell, options: Options, url: Url, answer: Answer) -> str:
+def jar(shell: Context, options: Options, url: Url, answer: Answer) -> str:
     """What `-c` writes: the cookies that were known, and those that an answer sets."""
     lines = {each[5]: "\t".join(each) for each in _jar(shell, options)}
     for text in (value for name, value in answer.headers if name.lower() == "set-cookie"):

@@ -10,13 +10,13 @@ from k8slab.runtime.exchange import OUTDATED, UNTRUSTED, HTTPRequest
 
 if TYPE_CHECKING:
     from k8slab.commands.network.http_client import Url
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 CIPHERS = {"1.3": "TLS_AES_256_GCM_SHA384 / x25519", "1.2": "ECDHE-ECDSA-AES256-GCM-SHA384 / x25519"}
 STEPS = (("IN", "Server hello (2)"), ("IN", "Certificate (11)"), ("IN", "Finished (20)"), ("OUT", "Finished (20)"))
 
 
-def told(shell: Shell, url: Url, request: HTTPRequest, status: int, why: str = "") -> list[str]:
+def told(shell: Context, url: Url, request: HTTPRequest, status: int, why: str = "") -> list[str]:
     """The lines between the connection and the request; none where a server says nothing of itself."""
     version = request.newest_tls if request.newest_tls in CIPHERS else "1.3"
     hello = f"* TLSv{version} (OUT), TLS handshake, Client hello (1):"

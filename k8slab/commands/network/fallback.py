@@ -5,10 +5,10 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, TerminalContext
 
 
-def fetch(shell: Shell, argv: list[str]) -> int:
+def fetch(shell: TerminalContext, argv: list[str]) -> int:
     """Run `wget` or `curl`."""
     from k8slab.commands.network.curl import curl
     from k8slab.commands.network.wget import busybox
@@ -16,7 +16,7 @@ def fetch(shell: Shell, argv: list[str]) -> int:
     return (curl if argv[0].rpartition("/")[2] == "curl" else busybox)(shell, argv)
 
 
-def look_up(shell: Shell, argv: list[str]) -> int:
+def look_up(shell: Context, argv: list[str]) -> int:
     """Run `nslookup`, `dig`, `host` or `getent`."""
     from k8slab.commands.network.dns import dig, getent, host, nslookup
 

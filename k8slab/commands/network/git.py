@@ -9,14 +9,14 @@ from k8slab.runtime.exchange import Answer, HTTPRequest
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 VALUED = frozenset(("-b", "--branch", "--depth", "-o", "--origin", "-c", "--config", "-j", "--jobs"))
 PAGE = "<!doctype html>\n<title>{0}</title>\n<h1>{0}</h1>\n"
 
 
-def git(shell: Shell, argv: Argv) -> int:
+def git(shell: Context, argv: Argv) -> int:
     """`git clone URL [DIRECTORY]`: the repository has a README and a page that name it; `git --version`."""
     if argv[1:2] in (["--version"], ["version"]):
         shell.write("git version 2.49.1\n")

@@ -15,7 +15,7 @@ from k8slab.runtime.resolver import is_address
 from k8slab.sim.clock import MILLISECOND, SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 KERNEL_TIMEOUT = 127 * SECOND
@@ -139,7 +139,7 @@ def file_of(url: Url, otherwise: str) -> str:
     return url.path.partition("?")[0].rpartition("/")[2] or otherwise
 
 
-def save(shell: Shell, name: str, text: str, folders: bool = False) -> None:
+def save(shell: Context, name: str, text: str, folders: bool = False) -> None:
     """Write a page to a file, or to the output (`-`); with `folders` they are made as needed. Raises Refused."""
     path = shell.path(name)
     for end in [end for end, letter in enumerate(path) if letter == "/" and end and folders and name != "-"]:
@@ -158,7 +158,7 @@ def patience(text: str) -> int:
 
 
 def send(
-    shell: Shell,
+    shell: Context,
     url: Url,
     request: HTTPRequest,
     wait: int = KERNEL_TIMEOUT,

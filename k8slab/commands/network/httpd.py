@@ -11,7 +11,7 @@ from k8slab.runtime.program import Program
 from k8slab.sim.clock import MILLISECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 USAGE = "Usage: httpd [-ifv[v]] [-c CONFFILE] [-p [IP:]PORT] [-u USER[:GRP]] [-r REALM] [-h HOME]"
@@ -48,7 +48,7 @@ class Home:
         return Answer(404, page, (("Content-type", "text/html"), ("Connection", "close")))
 
 
-def httpd(shell: Shell, argv: Argv) -> int:
+def httpd(shell: Context, argv: Argv) -> int:
     """`httpd -f -p 8080 -h /www`; without `-f` it goes on in the background."""
     port, home, flags = "80", shell.cwd, ""
     words = argv[1:]
@@ -71,7 +71,7 @@ def httpd(shell: Shell, argv: Argv) -> int:
         return 1
     server = Home(shell.path(home).rstrip("/"), "v" in flags and "f" in flags)
     program = Program(ready_after=0, ports=(int(number),), memory="1Mi", cpu=0, stop_code=143, server=server)
-    shell.effects.append((shell.now, "serve", program, argv))
+    shell.emit("serve", program, argv)
     if "f" in flags:
         shell.block()
     shell.sleep(STARTS)  # it listens before it leaves its caller

@@ -10,7 +10,7 @@ from k8slab.runtime.network_cards import ADDRESS, CHANGED, Card, address_of, cha
 from k8slab.runtime.resolver import gateway_of, peer_of
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 CHANGES = ("add", "del", "delete", "set", "replace", "change", "flush")
@@ -19,12 +19,12 @@ NET_ADMIN = 1 << 12
 VALID = "valid_lft forever preferred_lft forever"
 
 
-def may_change(shell: Shell) -> bool:
+def may_change(shell: Context) -> bool:
     """Whether somebody may change cards, routes and the rules for packets."""
     return shell.identity.uid == 0 and bool(shell.identity.capabilities & NET_ADMIN)
 
 
-def shares_machine(shell: Shell) -> bool:
+def shares_machine(shell: Context) -> bool:
     """Whether its Pod has the network of its machine, as the kubelet notes it."""
     return "(host network)" in str(shell.files.get("/etc/hosts", "")).partition("\n")[0]
 
@@ -34,7 +34,7 @@ def is_show(word: str) -> bool:
     return any(each.startswith(word) for each in ("show", "list")) or word in ("ls", "lst")
 
 
-def ip(shell: Shell, argv: Argv) -> int:
+def ip(shell: JobContext, argv: Argv) -> int:
     """`ip addr|link|route|neigh|rule`, with -4, -6, -o, -br, -d and -s."""
     if shares_machine(shell):
         from k8slab.nodetools.netfilter import iptables as machine
@@ -69,12 +69,12 @@ def ip(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def _is_whole(shell: Shell) -> bool:
+def _is_whole(shell: Context) -> bool:
     """Whether `ip` is that of iproute2, which always comes with `ss`."""
     return shell.commands is not None and shell.installed("ss") is not None
 
 
-def _show(shell: Shell, addresses: bool, flags: set[str], words: Argv) -> int:
+def _show(shell: JobContext, addresses: bool, flags: set[str], words: Argv) -> int:
     names = [word for word in words if word not in ("show", "list", "ls", "dev", "up")]
     shown = [card for card in changed_cards(shell) if not names or card.device in names]
     if not shown:
@@ -97,7 +97,7 @@ def _show(shell: Shell, addresses: bool, flags: set[str], words: Argv) -> int:
     return 0
 
 
-def _in_full(shell: Shell, card: Card, addresses: list[tuple[str, str]], flags: set[str]) -> str:
+def _in_full(shell: Context, card: Card, addresses: list[tuple[str, str]], flags: set[str]) -> str:
     whole = _is_whole(shell)
     outer = "@" in card.name
     group = " group default qlen 1000" if whole else "" if outer else " qlen 1000"
@@ -117,7 +117,7 @@ def _in_full(shell: Shell, card: Card, addresses: list[tuple[str, str]], flags: 
     return text
 
 
-def _route(shell: Shell, flags: set[str], words: Argv) -> int:
+def _route(shell: JobContext, flags: set[str], words: Argv) -> int:
     address = address_of(shell)[0]
     network = address.rpartition(".")[0]
     whole = _is_whole(shell)
@@ -148,7 +148,7 @@ def _route(shell: Shell, flags: set[str], words: Argv) -> int:
     return 0
 
 
-def interfaces(shell: Shell, argv: Argv) -> int:
+def interfaces(shell: JobContext, argv: Argv) -> int:
     """`ifconfig`, `route` and `arp`."""
     if shares_machine(shell) and not argv[0].endswith("ifconfig"):
         from k8slab.nodetools.netfilter import conntrack
@@ -177,7 +177,7 @@ def interfaces(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def _routes(shell: Shell, network: str, numbers: bool) -> int:
+def _routes(shell: Context, network: str, numbers: bool) -> int:
     shell.write(
         "Kernel IP routing table\nDestination     Gateway         Genmask         Flags Metric Ref    Use Iface\n"
         f"{'0.0.0.0' if numbers else 'default':<15} {network + '.1':<15} 0.0.0.0         UG    0      0        0 eth0\n"
@@ -215,7 +215,7 @@ def _net_tools(address: str, network: str) -> dict[str, str]:
     }
 
 
-def ethtool(shell: Shell, argv: Argv) -> int:
+def ethtool(shell: Context, argv: Argv) -> int:
     """`ethtool`: a container's card is one of a pair, whose other end `-S` tells."""
     device = next((word for word in argv[1:] if not word.startswith("-")), "")
     if device not in ("eth0", "lo"):

@@ -17,7 +17,7 @@ from k8slab.runtime.program import Program
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 PROTOCOL, PORT = "iperf3", 5201
 HERE, THERE = 34.2e9, 9.38e9
@@ -58,7 +58,7 @@ def _head(port: int, test: int) -> tuple[str, str, str]:
     return LINE, f"Server listening on {port} (test #{test})", LINE
 
 
-def iperf3(shell: Shell, argv: list[str]) -> int:
+def iperf3(shell: Context, argv: list[str]) -> int:
     """`iperf3 -s`, and `iperf3 -c HOST` with -t, -i, -p, -P, -R, -u, -b and -J."""
     options = parse(argv[1:], "cptiPbnlwB", NAMES)
     port = options.value("p", "port") or str(PORT)
@@ -69,7 +69,7 @@ def iperf3(shell: Shell, argv: list[str]) -> int:
         if not options.has("D", "daemon"):
             shell.write("".join(f"{line}\n" for line in _head(int(port), 1)))
         program = Program(ready_after=0, ports=(int(port),), memory="2Mi", cpu=1, server=Iperf(int(port)))
-        shell.effects.append((shell.now, "serve", program, argv))
+        shell.emit("serve", program, argv)
         if not options.has("D", "daemon"):
             shell.block()
         return 0
@@ -89,7 +89,7 @@ class Measurement:
         host, port: the server.
     """
 
-    def __init__(self, shell: Shell, options: Options, host: str, port: int) -> None:
+    def __init__(self, shell: Context, options: Options, host: str, port: int) -> None:
         self.shell, self.options, self.host, self.port = shell, options, host, port
         self.seconds = int(leading(options.value("t", "time") or "10"))
         self.streams = max(int(leading(options.value("P", "parallel"))), 1)

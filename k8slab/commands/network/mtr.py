@@ -13,7 +13,7 @@ from k8slab.sim.clock import MILLISECOND, SECOND
 from k8slab.sim.timestamps import rfc3339
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 TRIP = 0.08
@@ -23,13 +23,13 @@ TRIES = 4
 """How long `fping` waits for an answer, and how often it asks."""
 
 
-def _hops(shell: Shell, address: str) -> list[str]:
+def _hops(shell: Context, address: str) -> list[str]:
     """The addresses on the way, the last one's included."""
     own = address_of(shell)[0]
     return [address] if address in (own, "127.0.0.1") else [gateway_of(own), address]
 
 
-def mtr(shell: Shell, argv: Argv) -> int:
+def mtr(shell: Context, argv: Argv) -> int:
     """`mtr --report HOST`: the way and its losses; without a report its picture needs a terminal."""
     long = {"report": "r", "report-wide": "w", "report-cycles": "c", "no-dns": "n", "show-ips": "b", "tcp": "T",
             "udp": "u", "port": "P", "interval": "i", "max-ttl": "m"}  # fmt: skip
@@ -58,7 +58,7 @@ def mtr(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def fping(shell: Shell, argv: Argv) -> int:
+def fping(shell: Context, argv: Argv) -> int:
     """`fping [-a | -u] HOST...`, `fping -c COUNT HOST...`; with -q only the summary of the latter."""
     long = {"alive": "a", "unreach": "u", "count": "c", "quiet": "q", "retry": "r", "timeout": "t", "period": "p"}
     options = parse(shell, argv, "auc:qr:t:p:46n", long)
@@ -88,7 +88,7 @@ def fping(shell: Shell, argv: Argv) -> int:
     return status
 
 
-def _counted(shell: Shell, name: str, count: int, alive: bool, quiet: bool) -> str:
+def _counted(shell: Context, name: str, count: int, alive: bool, quiet: bool) -> str:
     """Ask a host so many times; returns its line of the summary."""
     for number in range(count):
         shell.tick()
@@ -101,7 +101,7 @@ def _counted(shell: Shell, name: str, count: int, alive: bool, quiet: bool) -> s
     return f"{name} : xmt/rcv/%loss = {count}/{count}/0%, min/avg/max = {TRIP:.3f}/{TRIP:.3f}/{TRIP:.3f}"
 
 
-def nping(shell: Shell, argv: Argv) -> int:
+def nping(shell: Context, argv: Argv) -> int:
     """`nping --tcp-connect -p PORT HOST`: connections to a port."""
     words = [word for word in argv[1:] if word != "--tcp-connect"]
     if any(word.startswith("--") and word not in ("--count", "--dest-port") for word in words):

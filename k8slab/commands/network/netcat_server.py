@@ -16,7 +16,7 @@ from k8slab.runtime.raw_tcp import talk
 from k8slab.runtime.sockets import ACCEPTED
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import JobContext, TerminalContext
 
 
 @dataclass(frozen=True)
@@ -74,7 +74,7 @@ class Forwarding:
         return Answer(*site.ask(queries.Exchange(self.host, self.port, sent)))._replace(log=(), files=(), exits=None)
 
 
-def forward(shell: Shell, argv: list[str], listening: str) -> int:
+def forward(shell: JobContext, argv: list[str], listening: str) -> int:
     """`socat` with an address at which it listens, and one that answers: a server, or a command."""
     port, *options = re.split(r"[:,]", listening)[1:]
     other = next(word for word in (*argv[1:], "-") if word != listening and not re.match(r"-.", word))
@@ -91,12 +91,12 @@ def forward(shell: Shell, argv: list[str], listening: str) -> int:
         stop_code=143,
         server=Forwarding(target[1], int(target[2])),
     )
-    shell.effects.append((shell.now, "serve", program, argv))
+    shell.emit("serve", program, argv)
     shell.block()
     return 0
 
 
-def listen(shell: Shell, argv: list[str], port: int, command: list[str], keeps: bool) -> int:
+def listen(shell: JobContext, argv: list[str], port: int, command: list[str], keeps: bool) -> int:
     """`nc -l`, whose standard input or command (`-e`) says what it sends; it `keeps` listening after a client."""
     stays = keeps or bool(shell.repeats)
     if command:
@@ -107,30 +107,30 @@ def listen(shell: Shell, argv: list[str], port: int, command: list[str], keeps: 
     target = shell.outputs.get(1)
     server = Netcat(text, stays, target[1] if isinstance(target, tuple) else "")
     program = Program(ready_after=0, ports=(port,), memory=0, cpu=0, stop_code=None, server=server)
-    shell.effects.append((shell.now, "serve", program, argv))
+    shell.emit("serve", program, argv)
     for at, path, said in () if stays else shell.coming[shell.seen :]:
         if path == ACCEPTED and str(said).startswith(f"{port} "):
             shell.sleep(max(0, at - shell.now))
-            shell.effects.append((shell.now, "quit", program, None))
+            shell.emit("quit", program)
             shell.write("" if command else str(said).partition(" ")[2])
             return 0
     if stays and not keeps and not server.into and _goes_round(shell):
-        shell.effects.append((shell.now, "quit", program, None))
+        shell.emit("quit", program)
         return 0
     shell.block()
     return 0
 
 
-def _goes_round(shell: Shell) -> bool:
+def _goes_round(shell: JobContext) -> bool:
     """Wait until others change a file: only then does it show that a loop goes round with each client."""
-    shell.effects.append((shell.now, "follow", "", None))
+    shell.emit("follow", "")
     changes = (at for at, path, _ in shell.coming[shell.seen :] if at > shell.now and not path.endswith(MARK))
     if (at := next(changes, None)) is not None:
         shell.sleep(at - shell.now)
     return at is not None
 
 
-def converse(shell: Shell, host: str, port: int, telnet: bool) -> None:
+def converse(shell: TerminalContext, host: str, port: int, telnet: bool) -> None:
     """Lines from a terminal, until the server or whoever types ends it; what has no answer yet goes on in the next."""
     if not at_terminal(shell):
         return

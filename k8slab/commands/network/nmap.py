@@ -10,7 +10,7 @@ from k8slab.sim.clock import SECOND
 from k8slab.sim.timestamps import rfc3339
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 SERVICES = {22: "ssh", 53: "domain", 80: "http", 443: "https", 2379: "etcd-client", 3000: "ppp", 3306: "mysql",
             5432: "postgresql", 5672: "amqp", 6379: "redis", 6443: "sun-sr-https", 8000: "http-alt", 8080: "http-proxy",
@@ -19,7 +19,7 @@ STATES = {0: "closed", -2: "filtered"}
 MOST = 2000
 
 
-def nmap(shell: Shell, argv: list[str]) -> int:
+def nmap(shell: Context, argv: list[str]) -> int:
     """`nmap [-p PORTS] HOST...`: the usual ports where none are named."""
     words, ports = [], list(SERVICES)
     rest = argv[1:]

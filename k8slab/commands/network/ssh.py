@@ -9,7 +9,7 @@ from k8slab.runtime import queries
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 FAILED = 255
 PATIENCE = 127
@@ -18,7 +18,7 @@ TAKING = "bcDEeFIiJLlmOopPQRSWw"
 """Options with a value."""
 
 
-def ssh(shell: Shell, argv: list[str]) -> int:
+def ssh(shell: Context, argv: list[str]) -> int:
     """Connect, as far as that can be shown: nobody can log in, since no container here runs a real sshd."""
     name, words, settings = argv[0].rpartition("/")[2], list(argv[1:]), {"p": "22", "P": "22"}
     while words and words[0].startswith("-"):

@@ -18,7 +18,7 @@ from k8slab.sim.clock import MILLISECOND
 from k8slab.sim.timestamps import rfc3339_micro
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import TerminalContext
 
 LOOK = 200 * MILLISECOND
 TRIP = 30
@@ -152,7 +152,7 @@ def packets(passed: tuple[Any, ...]) -> Iterator[Packet]:
         yield Packet(when, *way, "tcp", about, load)
 
 
-def tcpdump(shell: Shell, argv: list[str]) -> int:
+def tcpdump(shell: TerminalContext, argv: list[str]) -> int:
     """`tcpdump`, with -i, -n, -c, -A, -q, -t, -w, -r, -D and an expression."""
     options = parse(argv[1:], "icwrsBCEFGjMTVWyzZ", frozenset(("interface", "count")))
     if options.has("D", "list-interfaces"):
@@ -194,7 +194,7 @@ def tcpdump(shell: Shell, argv: list[str]) -> int:
     return 0
 
 
-def _read(shell: Shell, name: str, passes: Test, most: int, flags: frozenset[str]) -> int:
+def _read(shell: TerminalContext, name: str, passes: Test, most: int, flags: frozenset[str]) -> int:
     """`tcpdump -r FILE`."""
     text = shell.slurp() if name == "-" else shell.files.get(shell.path(name))
     if text is None:
@@ -234,7 +234,7 @@ class Shown:
         flags: the options of the command line.
     """
 
-    def __init__(self, shell: Shell, card: str, flags: frozenset[str]) -> None:
+    def __init__(self, shell: TerminalContext, card: str, flags: frozenset[str]) -> None:
         self.shell, self.card, self.flags = shell, card, flags
         self.count = 0
 
@@ -275,7 +275,7 @@ class Shown:
 class Saved(Shown):
     """Writes packets into a file (`-w`)."""
 
-    def __init__(self, shell: Shell, card: str, target: str) -> None:
+    def __init__(self, shell: TerminalContext, card: str, target: str) -> None:
         super().__init__(shell, card, frozenset())
         link = COOKED if card == "any" else ETHERNET
         self.target, self.writer = "/dev/stdout" if target == "-" else target, pcap.Writer(link)

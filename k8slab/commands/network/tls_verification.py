@@ -15,7 +15,7 @@ from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
     from k8slab.commands.network.http_client import Url
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 OWN_JUDGE = "kube-apiserver"
 """The API server tells by itself whether a client can trust it."""
@@ -24,7 +24,7 @@ PUBLIC = "R11"
 END = "-----END CERTIFICATE-----"
 
 
-def refused(shell: Shell, url: Url, request: HTTPRequest) -> Answer | None:
+def refused(shell: Context, url: Url, request: HTTPRequest) -> Answer | None:
     """The failed handshake with a server that a client does not trust; None where it does, or nothing is shown.
 
     The answer's body says why, its header `Issuer` who signed the certificate.

@@ -12,7 +12,7 @@ from k8slab.runtime.options import is_musl
 from k8slab.runtime.outcome import Refused
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 VALUED = "OoTtPUYewain"
@@ -37,7 +37,7 @@ def parsed(argv: Argv) -> Options:
     return http_client.parse(argv[1:], VALUED, NAMES)
 
 
-def busybox(shell: Shell, argv: Argv) -> int:
+def busybox(shell: Context, argv: Argv) -> int:
     """busybox's `wget`."""
     options = parsed(argv)
     strange = max(sorted(options.flags - LETTERS - LONG), key=str.isalnum, default="")
@@ -62,7 +62,7 @@ def _unknown(name: str) -> str:
     return f"wget: unrecognized option '--{name}'" if len(name) > 1 else f"wget: invalid option -- '{name}'"
 
 
-def request_of(shell: Shell, options: Options, url: Url, agent: str) -> HTTPRequest:
+def request_of(shell: Context, options: Options, url: Url, agent: str) -> HTTPRequest:
     """What the options make of a request."""
     body = options.value("post-data", "body-data")
     if options.has("post-file"):
@@ -83,12 +83,12 @@ def request_of(shell: Shell, options: Options, url: Url, agent: str) -> HTTPRequ
     return HTTPRequest(url.path, method, tuple(headers.items()), body, tls=url.scheme == "https", trusts=trusts)
 
 
-def _verifies(shell: Shell, agent: str) -> bool:
+def _verifies(shell: Context, agent: str) -> bool:
     """Whether a wget looks at certificates: GNU's and Alpine's do, busybox' own says that it does not."""
     return agent != "Wget" or "apk" in (shell.commands or ())
 
 
-def _plain(shell: Shell, options: Options, url: Url) -> int:
+def _plain(shell: Context, options: Options, url: Url) -> int:
     """Fetch one address, through its redirections."""
     if url.scheme not in ("http", "https", "ftp"):
         shell.complain(f"wget: not an http or ftp url: {url.scheme}://{url.host}")
@@ -115,7 +115,7 @@ def _plain(shell: Shell, options: Options, url: Url) -> int:
     return _kept(shell, answer.body, target, loud, options.has("O", "output-document", "c", "continue"))
 
 
-def _asked(shell: Shell, options: Options, url: Url) -> Answer:
+def _asked(shell: Context, options: Options, url: Url) -> Answer:
     """Send one request, and say how far it came."""
     loud, wait = not options.has("q", "quiet"), http_client.patience(options.value("T", "timeout"))
     if url.host == "localhost" and is_musl(shell) and _only_ipv4(shell, url.port):
@@ -144,7 +144,7 @@ def _asked(shell: Shell, options: Options, url: Url) -> Answer:
     return answer
 
 
-def _only_ipv4(shell: Shell, port: int) -> bool:
+def _only_ipv4(shell: Context, port: int) -> bool:
     """Whether nginx has a port open, and not for IPv6; of other programs that is not known."""
     own = [
         address for address, number, program, _ in shell.ask(queries.Ports()) if (number, program) == (port, "nginx")
@@ -162,7 +162,7 @@ def _unreached(options: Options, address: str, answer: Answer) -> str:
     return f"{UNREACHED} ({address}): Connection timed out"
 
 
-def _kept(shell: Shell, body: str, target: str, loud: bool, named: bool) -> int:
+def _kept(shell: Context, body: str, target: str, loud: bool, named: bool) -> int:
     """Write a page to a file or to the output, with busybox's words around it."""
     size = f"{len(body.encode('utf-8', 'surrogateescape')):>5}"
     bar = f"{target.rpartition('/')[2]:<20.20} 100% |********************************| {size}  0:00:00 ETA"

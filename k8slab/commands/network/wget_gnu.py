@@ -15,14 +15,14 @@ from k8slab.sim.clock import SECOND
 from k8slab.sim.timestamps import rfc3339
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 VERSION = "1.25.0"
 TRIES, MOST_TRIES = 20, 200
 UNVERIFIED = "Unable to locally verify the issuer's authority"
 
 
-def wget(shell: Shell, argv: list[str]) -> int:
+def wget(shell: Context, argv: list[str]) -> int:
     """`wget [options] URL...`."""
     options = parsed(argv)
     if options.has("V", "version"):
@@ -44,7 +44,7 @@ class Download:
         url: the address; it follows redirections.
     """
 
-    def __init__(self, shell: Shell, options: Options, url: Url) -> None:
+    def __init__(self, shell: Context, options: Options, url: Url) -> None:
         self.shell, self.options, self.url = shell, options, url
         self.brief = options.has("no-verbose") or "v" in options.all("n")
         self.name = http_client.file_of(url, "index.html")

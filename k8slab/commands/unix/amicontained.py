@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from k8slab.runtime.identity import CAPABILITIES
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 NEEDING = (
     "SYSLOG SETSID VHANGUP PIVOT_ROOT ACCT SETTIMEOFDAY UMOUNT2 SWAPON SWAPOFF REBOOT SETHOSTNAME SETDOMAINNAME "
@@ -24,7 +24,7 @@ FILTERED = (
 """Those that the container runtime's own seccomp profile refuses besides."""
 
 
-def amicontained(shell: Shell, argv: list[str]) -> int:
+def amicontained(shell: Context, argv: list[str]) -> int:
     """Namespaces, AppArmor's profile, capabilities and blocked system calls."""
     who, limits = shell.identity, shell.identity.confinement
     own = [name.lower() for number, name in enumerate(CAPABILITIES) if who.capabilities >> number & 1]

@@ -9,7 +9,7 @@ from k8slab.runtime.console import NULL
 from k8slab.runtime.filesystem import Attributes
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 HELD = "/var/lib/apt/held"
@@ -18,7 +18,7 @@ LISTS = "/var/lib/apt/lists/lock"
 """There once `apt-get update` has run; images come without the lists."""
 
 
-def new_and_missing(shell: Shell, names: Argv) -> tuple[list[str], list[str]]:
+def new_and_missing(shell: Context, names: Argv) -> tuple[list[str], list[str]]:
     """Packages that are not installed yet, and names of which there is no package."""
     from k8slab.runtime.packages import INSTALLED, exists
 
@@ -28,7 +28,7 @@ def new_and_missing(shell: Shell, names: Argv) -> tuple[list[str], list[str]]:
     return new, missing
 
 
-def _in_image(shell: Shell, name: str) -> bool:
+def _in_image(shell: Context, name: str) -> bool:
     """Whether a container's image has a package already; busybox' commands of the same names are not that."""
     from k8slab.runtime.packages import commands_of, parts
 
@@ -39,7 +39,7 @@ def _in_image(shell: Shell, name: str) -> bool:
     return is_own and all(shell.installed(command) is not None for command in brought)
 
 
-def _refused(shell: Shell, tool: str) -> int:
+def _refused(shell: Context, tool: str) -> int:
     """Only root may install; 0 where one may."""
     if not shell.identity.uid:
         return 0
@@ -58,7 +58,7 @@ def _refused(shell: Shell, tool: str) -> int:
 # -- Debian -----------------------------------------------------------------------------------------------------------
 
 
-def apt(shell: Shell, argv: Argv) -> int:
+def apt(shell: JobContext, argv: Argv) -> int:
     """`apt-get` and `apt`: update, install, remove; `apt-cache`; `apt-mark`."""
     argv = _without_settings(argv)
     words = [word for word in argv[1:] if not word.startswith("-")]
@@ -119,7 +119,7 @@ def _without_settings(argv: Argv) -> Argv:
     return kept
 
 
-def _unpacked(shell: Shell, tool: str, path: str) -> str:
+def _unpacked(shell: JobContext, tool: str, path: str) -> str:
     """Install the package in a file, and return its name; "" after a complaint where it is none."""
     from k8slab.commands.network.downloads import PACKAGE, program
     from k8slab.runtime.packages import exists
@@ -146,7 +146,7 @@ def _unpacked(shell: Shell, tool: str, path: str) -> str:
     return name
 
 
-def _install(shell: Shell, names: Argv, flags: Argv) -> int:
+def _install(shell: JobContext, names: Argv, flags: Argv) -> int:
     files = [name for name in names if "/" in name and name.endswith(".deb")]
     if files:
         if "" in [_unpacked(shell, "apt", file) for file in files]:
@@ -195,7 +195,7 @@ def _agreed(flags: Argv) -> bool:
     return any(re.fullmatch(r"-\w*y\w*|--yes|--assume-yes|-qq", flag) for flag in flags)
 
 
-def _asked(shell: Shell) -> bool:
+def _asked(shell: Context) -> bool:
     """Whether somebody wants to go on."""
     shell.write("Do you want to continue? [Y/n] ")
     answer = shell.readline()
@@ -205,7 +205,7 @@ def _asked(shell: Shell) -> bool:
     return False
 
 
-def _upgrade(shell: Shell, names: Argv, flags: Argv) -> int:
+def _upgrade(shell: Context, names: Argv, flags: Argv) -> int:
     """Other versions of Kubernetes' own packages, on a machine; those that somebody has held stay as they are."""
     from k8slab.nodetools.system.kubernetes_packages import REVISION, installed, wanted
     from k8slab.nodetools.system.package_removal import restore
@@ -240,7 +240,7 @@ def _upgrade(shell: Shell, names: Argv, flags: Argv) -> int:
     return 0
 
 
-def _planned(shell: Shell, names: Argv, flags: Argv, plan: str = "") -> int:
+def _planned(shell: Context, names: Argv, flags: Argv, plan: str = "") -> int:
     """Tell what is to change; returns an exit code where packages that somebody has held keep it from that."""
     kept = [name for name in names if name in shell.files.get(HELD, "").split()]
     shell.write(f"The following held packages will be changed:\n  {' '.join(kept)}\n" * bool(kept) + plan)
@@ -252,7 +252,7 @@ def _planned(shell: Shell, names: Argv, flags: Argv, plan: str = "") -> int:
     return int(not _asked(shell))
 
 
-def _remove(shell: Shell, names: Argv, flags: Argv) -> int:
+def _remove(shell: Context, names: Argv, flags: Argv) -> int:
     from k8slab.nodetools.system.kubernetes_packages import PACKAGES
     from k8slab.nodetools.system.package_removal import remove
     from k8slab.runtime.packages import INSTALLED, parts
@@ -273,7 +273,7 @@ def _remove(shell: Shell, names: Argv, flags: Argv) -> int:
     return 0
 
 
-def _published(shell: Shell, verb: str, name: str) -> str:
+def _published(shell: Context, verb: str, name: str) -> str:
     """What `apt-cache` tells of one of Kubernetes' own packages."""
     from k8slab.nodetools.system.kubernetes_packages import NEWEST, PUBLISHED, REVISION, installed
 
@@ -287,7 +287,7 @@ def _published(shell: Shell, verb: str, name: str) -> str:
     return f"{name}:\n  Installed: {now}\n  Candidate: {NEWEST}{REVISION}\n  Version table:\n{rows}"
 
 
-def _told(shell: Shell, verb: str, names: Argv, flags: Argv) -> int:
+def _told(shell: Context, verb: str, names: Argv, flags: Argv) -> int:
     from k8slab.nodetools.system.kubernetes_packages import PACKAGES, listed
     from k8slab.runtime.packages import INSTALLED, exists
 
@@ -310,7 +310,7 @@ def _told(shell: Shell, verb: str, names: Argv, flags: Argv) -> int:
     return 0
 
 
-def _searched(shell: Shell, paths: Argv) -> int:
+def _searched(shell: Context, paths: Argv) -> int:
     """`dpkg -S`: which package a file is from; a command's has its name."""
     from k8slab.runtime.packages import INSTALLED
 
@@ -327,7 +327,7 @@ def _searched(shell: Shell, paths: Argv) -> int:
     return code
 
 
-def _hold(shell: Shell, verb: str, names: Argv) -> int:
+def _hold(shell: Context, verb: str, names: Argv) -> int:
     """`apt-mark` keeps packages as they are: Kubernetes' own from the beginning, as its installation advises."""
     held = set(shell.files.get(HELD, " ".join(_released(shell))).split())
     if verb == "showhold":
@@ -342,7 +342,7 @@ def _hold(shell: Shell, verb: str, names: Argv) -> int:
     return 0
 
 
-def dpkg(shell: Shell, argv: Argv) -> int:
+def dpkg(shell: JobContext, argv: Argv) -> int:
     """`dpkg`, with -l, -s and -S."""
     from k8slab.runtime.packages import INSTALLED
 
@@ -383,7 +383,7 @@ def dpkg(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def _released(shell: Shell) -> dict[str, tuple[str, str]]:
+def _released(shell: Context) -> dict[str, tuple[str, str]]:
     """Kubernetes' own packages on a machine: version, and what each is."""
     if not shell.is_machine:
         return {}
@@ -395,7 +395,7 @@ def _released(shell: Shell) -> dict[str, tuple[str, str]]:
 # -- Alpine -----------------------------------------------------------------------------------------------------------
 
 
-def apk(shell: Shell, argv: Argv) -> int:
+def apk(shell: JobContext, argv: Argv) -> int:
     """`apk`: add, del, update, info."""
     words = [word for word in argv[1:] if not word.startswith("-")]
     verb, names = (words[0], words[1:]) if words else ("", [])
@@ -439,7 +439,7 @@ def apk(shell: Shell, argv: Argv) -> int:
     return 1
 
 
-def remove(shell: Shell, name: str) -> None:
+def remove(shell: Context, name: str) -> None:
     """Remove a package without a word."""
     from k8slab.runtime.packages import INSTALLED, parts
 

@@ -11,7 +11,7 @@ from k8slab.runtime.budget import Budget
 from k8slab.runtime.input_files import text_of
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import TerminalContext
 
 Argv = list[str]
 _TOKEN = re.compile(
@@ -455,7 +455,7 @@ _LIBRARY: dict[str, Callable[[Decimal, int], Decimal]] = {
 }  # fmt: skip
 
 
-def bc(shell: Shell, argv: Argv) -> int:
+def bc(shell: TerminalContext, argv: Argv) -> int:
     """`bc`, with -l and -q."""
     names = [word for word in argv[1:] if not word.startswith("-")]
     texts = [text_of(shell, "bc", name) for name in names]

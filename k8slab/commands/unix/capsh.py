@@ -8,7 +8,7 @@ from k8slab.runtime.identity import CAPABILITIES
 from k8slab.runtime.users import group_names, user_names
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 BITS = """\
@@ -29,14 +29,14 @@ def names(mask: int) -> str:
     return ",".join(f"cap_{name.lower()}" for number, name in enumerate(CAPABILITIES) if mask >> number & 1)
 
 
-def _held(shell: Shell) -> str:
+def _held(shell: Context) -> str:
     mask = 0 if shell.identity.uid else shell.identity.capabilities
     if mask == (1 << len(CAPABILITIES)) - 1:
         return "=ep"
     return f"{names(mask)}=ep" if mask else "="
 
 
-def capsh(shell: Shell, argv: Argv) -> int:
+def capsh(shell: Context, argv: Argv) -> int:
     """`capsh --print`, `capsh --decode=MASK`, `capsh --has-p=cap_net_admin`."""
     for word in argv[1:]:
         option, _, value = word.partition("=")
@@ -60,7 +60,7 @@ def capsh(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def _print(shell: Shell) -> None:
+def _print(shell: Context) -> None:
     who, bound = shell.identity, shell.identity.capabilities
     lacking = names(~bound & ((1 << len(CAPABILITIES)) - 1))
     users, groups = user_names(shell), group_names(shell)
@@ -75,7 +75,7 @@ def _print(shell: Shell) -> None:
     )
 
 
-def of_processes(shell: Shell, argv: Argv) -> int:
+def of_processes(shell: Context, argv: Argv) -> int:
     """`getpcaps 1`."""
     shell.write("".join(f"{pid}: {_held(shell)}\n" for pid in argv[1:]))
     return 0

@@ -9,7 +9,7 @@ from k8slab.runtime.options import parse
 from k8slab.runtime.users import user
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 SHADOW = "/etc/shadow"
 USUAL = ["!", "20430", "0", "99999", "7", "", ""]
@@ -21,7 +21,7 @@ LONG = {
 BEGINNING = date(1970, 1, 1)
 
 
-def change_aging(shell: Shell, argv: list[str]) -> int:
+def change_aging(shell: Context, argv: list[str]) -> int:
     """`chage -l USER`, and -d, -m, -M, -W, -I and -E with a value."""
     options = parse(shell, argv, "ld:m:M:W:I:E:", LONG)
     name = options.words[0] if options.words else ""

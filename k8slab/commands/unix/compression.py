@@ -10,7 +10,7 @@ from k8slab.runtime.input_files import text_of
 from k8slab.runtime.options import Options, parse
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 MAX_UNPACKED = 64 << 20
@@ -79,7 +79,7 @@ def _unpacked(data: bytes, kind: str) -> bytes:
         raise ValueError(str(error)) from None
 
 
-def gzip(shell: Shell, argv: Argv) -> int:
+def gzip(shell: Context, argv: Argv) -> int:
     """`gzip`, `bzip2` and `xz`, with what unpacks and what only shows: `gunzip`, `zcat`, `xzcat`, ..."""
     name = argv[0].rpartition("/")[2]
     kind = "bz2" if "bz" in name else "xz" if "xz" in name else "gz"
@@ -97,7 +97,7 @@ def gzip(shell: Shell, argv: Argv) -> int:
     return status
 
 
-def _file(shell: Shell, options: Options, tool: str, kind: str, given: str, unpacks: bool, shows: bool) -> int:
+def _file(shell: Context, options: Options, tool: str, kind: str, given: str, unpacks: bool, shows: bool) -> int:
     full = shell.path(given)
     if unpacks and given != "-" and not shell.files.exists(full) and shell.files.exists(f"{full}.{kind}"):
         given = f"{given}.{kind}"
@@ -145,7 +145,7 @@ def _file(shell: Shell, options: Options, tool: str, kind: str, given: str, unpa
     return 0
 
 
-def _listed(shell: Shell, names: Argv) -> int:
+def _listed(shell: Context, names: Argv) -> int:
     """`gzip -l`."""
     status, rows = 0, []
     for given in names:
@@ -163,7 +163,7 @@ def _listed(shell: Shell, names: Argv) -> int:
     return status
 
 
-def zgrep(shell: Shell, argv: Argv) -> int:
+def zgrep(shell: JobContext, argv: Argv) -> int:
     """`zgrep`: `grep` in packed files."""
     files = [word for word in argv[2:] if shell.path(word) in shell.files]
     words = [word for word in argv[1:] if word not in files]

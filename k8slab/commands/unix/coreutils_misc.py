@@ -10,13 +10,13 @@ from k8slab.runtime.input_files import text_of
 from k8slab.runtime.options import parse, usage
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 PAGE, MARGIN = 66, 5
 
 
-def pages(shell: Shell, argv: Argv) -> int:
+def pages(shell: JobContext, argv: Argv) -> int:
     """`pr`: text in pages with a title; -t leaves that out, -h says another one, -m sets files side by side."""
     options = parse(shell, argv, "tmn:h:l:w:0:d", {"header": "h", "length": "l", "omit-header": "t", "merge": "m"})
     names, width = options.words or ["-"], options.number("w", 72)
@@ -49,7 +49,7 @@ def pages(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def shred(shell: Shell, argv: Argv) -> int:
+def shred(shell: Context, argv: Argv) -> int:
     """`shred`, with -u: other bytes in a file's place, and the file gone."""
     options = parse(shell, argv, "uzvfn:s:x", {"remove": "u", "zero": "z", "verbose": "v", "iterations": "n"})
     if not options.words:
@@ -70,7 +70,7 @@ def shred(shell: Shell, argv: Argv) -> int:
     return status
 
 
-def order(shell: Shell, argv: Argv) -> int:
+def order(shell: Context, argv: Argv) -> int:
     """`tsort`: pairs of words in an order in which the first of each comes first."""
     words = (text_of(shell, "tsort", (argv[1:] or ["-"])[0]) or "").split()
     if len(words) % 2:
@@ -89,6 +89,6 @@ def order(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def domain(shell: Shell, argv: Argv) -> int:
+def domain(shell: JobContext, argv: Argv) -> int:
     """`dnsdomainname`: what stands behind the name of a Pod that has a subdomain."""
     return shell.perform("hostname", shell.installed("hostname"), ["hostname", "-d"])

@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
     from datetime import datetime
 
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 TABLES = "/var/spool/cron/crontabs"
@@ -26,7 +26,7 @@ AHEAD = 10 * MINUTE
 """How far it is told at first what one in the background will do."""
 
 
-def crond(shell: Shell, argv: Argv) -> int:
+def crond(shell: JobContext, argv: Argv) -> int:
     """`crond`, and Debian's `cron`: run each user's commands at their minutes; with -f in the foreground."""
     options = parse(shell, argv, "fbSPnd:l:L:c:")
     folder = options.get("c") or _tables(shell)
@@ -46,7 +46,7 @@ def crond(shell: Shell, argv: Argv) -> int:
                 shell.start("crond", ["sh", "-c", fields[5]])
 
 
-def _lines(shell: Shell, folder: str, debian: bool) -> Iterator[str]:
+def _lines(shell: Context, folder: str, debian: bool) -> Iterator[str]:
     """The lines of all tables: the users', and in Debian the system's, which name a user before the command."""
     for name in shell.files.names(folder) if shell.files.is_directory(folder) else ():
         yield from shell.files[f"{folder}/{name}"].splitlines()
@@ -60,7 +60,7 @@ def _lines(shell: Shell, folder: str, debian: bool) -> Iterator[str]:
                 yield " ".join([*fields[:5], fields[6]])
 
 
-def _tables(shell: Shell) -> str:
+def _tables(shell: Context) -> str:
     return ALPINE if shell.files.is_directory(ALPINE) else TABLES
 
 
@@ -86,7 +86,7 @@ def _fits(field: str, value: int) -> bool:
     return False
 
 
-def crontab(shell: Shell, argv: Argv) -> int:
+def crontab(shell: Context, argv: Argv) -> int:
     """`crontab -l`, `-r`, or a new table from a file or from standard input."""
     options = parse(shell, argv, "lreu:c:", {})
     path = f"{options.get('c') or _tables(shell)}/{options.get('u', 'root')}"

@@ -11,7 +11,7 @@ from k8slab.runtime.input_files import split_lines, text_of
 from k8slab.runtime.options import parse, usage
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 LONG = {
     "suffix-format": "b", "prefix": "f", "keep-files": "k", "suppress-matched": "m", "digits": "n", "quiet": "s",
@@ -44,7 +44,7 @@ class Cut(NamedTuple):
     times: int | None = 0
 
 
-def csplit(shell: Shell, argv: list[str]) -> int:
+def csplit(shell: Context, argv: list[str]) -> int:
     """`csplit`, with -f, -b, -n, -k, -s, -z and --suppress-matched."""
     options = parse(shell, argv, "b:f:kmn:sqz", LONG)
     if len(options.words) < 2:
@@ -74,7 +74,7 @@ def csplit(shell: Shell, argv: list[str]) -> int:
     return int(bool(fault))
 
 
-def cuts_of(shell: Shell, words: list[str]) -> list[Cut]:
+def cuts_of(shell: Context, words: list[str]) -> list[Cut]:
     """Read the patterns of a command line. Raises Fault."""
     found: list[Cut] = []
     last = 0

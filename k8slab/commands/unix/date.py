@@ -14,7 +14,7 @@ from k8slab.runtime.time_zones import zone_of
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 _FORMS = (
@@ -35,13 +35,13 @@ AHEAD = "/proc/sys/kernel/.clock"
 """What `date -s` leaves for later calls of `date` in the same place. The lab's own clock stays as it is."""
 
 
-def _ahead(shell: Shell) -> int:
+def _ahead(shell: Context) -> int:
     """By how many microseconds the clock was set forward."""
     text = str(dict.get(shell.files, AHEAD, ""))
     return int(text) if re.fullmatch(r"-?\d{1,16}", text) else 0
 
 
-def date(shell: Shell, argv: Argv) -> int:
+def date(shell: Context, argv: Argv) -> int:
     """`date`."""
     long = {
         "date": "d",
@@ -143,7 +143,7 @@ def interval(text: str) -> int:
     return round(float(found[1]) * {"m": 60, "h": 3600, "d": 86400}.get(found[2], 1) * SECOND)
 
 
-def sleep(shell: Shell, argv: Argv) -> int:
+def sleep(shell: Context, argv: Argv) -> int:
     """`sleep`, and `usleep`."""
     words = [word for word in argv[1:] if word != "--"]
     if not words:
@@ -163,7 +163,7 @@ def sleep(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def calendar(shell: Shell, argv: Argv) -> int:
+def calendar(shell: Context, argv: Argv) -> int:
     """`cal`."""
     now = moment(shell.wall + shell.now)
     shell.write(TextCalendar(6).formatmonth(now.year, now.month))

@@ -9,12 +9,12 @@ from k8slab.runtime.input_files import text_of
 from k8slab.runtime.outcome import FOREVER, WRITTEN_OUT, Refused
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 DEVICES = ("/dev/zero", "/dev/urandom", "/dev/random")
 
 
-def dd(shell: Shell, argv: list[str]) -> int:
+def dd(shell: JobContext, argv: list[str]) -> int:
     """`dd if=/dev/zero of=/data/big bs=1M count=500`, with skip, seek, conv and status."""
     words = dict(word.split("=", 1) for word in argv[1:] if "=" in word)
     unknown = next((word for word in argv[1:] if word.partition("=")[0] not in _OPERANDS), None)
@@ -67,7 +67,7 @@ def dd(shell: Shell, argv: list[str]) -> int:
     return _told(shell, words, amount, block)
 
 
-def _unopened(shell: Shell, target: str, refusal: Refused) -> int:
+def _unopened(shell: Context, target: str, refusal: Refused) -> int:
     verb = "failed to open" if shell.gnu else "can't open"
     shell.complain(f"dd: {verb} '{target}': {refusal.reason}")
     return 1
@@ -84,7 +84,7 @@ def _converted(data: bytes, how: str, block: int) -> bytes:
     return data + bytes(-len(data) % block) if "sync" in how.split(",") else data
 
 
-def _write(shell: Shell, words: dict[str, str], target: str, data: bytes, at: int) -> None:
+def _write(shell: JobContext, words: dict[str, str], target: str, data: bytes, at: int) -> None:
     if not target:
         shell.write(data.decode("utf-8", "surrogateescape"))
         return
@@ -95,7 +95,7 @@ def _write(shell: Shell, words: dict[str, str], target: str, data: bytes, at: in
     shell.save(target, whole.decode("utf-8", "surrogateescape"), False)
 
 
-def _told(shell: Shell, words: dict[str, str], amount: int, block: int, full: bool = False) -> int:
+def _told(shell: Context, words: dict[str, str], amount: int, block: int, full: bool = False) -> int:
     """What was copied, and how quickly; `full`: one more block was read that found no room."""
     if words.get("status") == "none":
         return 0

@@ -10,7 +10,7 @@ from k8slab.runtime.options import parse, usage
 from k8slab.runtime.system_files import MOUNTED
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 MKNOD = 1 << 27
@@ -18,7 +18,7 @@ MKNOD = 1 << 27
 BLOCK, CHARACTERS = 0o060000, 0o020000
 
 
-def make_fifo(shell: Shell, argv: Argv) -> int:
+def make_fifo(shell: JobContext, argv: Argv) -> int:
     """`mkfifo`, with -m."""
     options = parse(shell, argv, "m:", {"mode": "m"})
     if not options.words:
@@ -37,7 +37,7 @@ def make_fifo(shell: Shell, argv: Argv) -> int:
     return status
 
 
-def make_node(shell: Shell, argv: Argv) -> int:
+def make_node(shell: JobContext, argv: Argv) -> int:
     """`mknod`: a pipe, or a device, which cannot be used where the container has no access to it."""
     options = parse(shell, argv, "m:", {"mode": "m"})
     if len(options.words) < 2:
@@ -57,7 +57,7 @@ def make_node(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def unmount(shell: Shell, argv: Argv) -> int:
+def unmount(shell: Context, argv: Argv) -> int:
     """`umount`, which needs privileges."""
     options = parse(shell, argv, "lfart:Rdnv")
     if not options.words:
@@ -78,7 +78,7 @@ def unmount(shell: Shell, argv: Argv) -> int:
     return 1
 
 
-def swaps(shell: Shell, argv: Argv) -> int:
+def swaps(shell: Context, argv: Argv) -> int:
     """`swapon` and `swapoff`: machines of a cluster have no swap."""
     name = argv[0].rpartition("/")[2]
     options = parse(shell, argv, "asevp:d", {"all": "a", "show": "s"})

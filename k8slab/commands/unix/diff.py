@@ -14,7 +14,7 @@ from k8slab.runtime.input_files import text_of
 from k8slab.runtime.options import Options, parse, usage
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 LONG = {
@@ -37,7 +37,7 @@ class Sides(NamedTuple):
     labels: list[str]
 
 
-def diff(shell: Shell, argv: Argv) -> int:
+def diff(shell: Context, argv: Argv) -> int:
     """`diff`, with -u, -c, -y, -q, -s, -r, -N and what it may overlook: -i, -w, -b, -B."""
     options = parse(shell, _counted(argv), "uqrNsbwBaiU:C:cyW:tdT1x:pL:S:", LONG)
     if len(options.words) < 2:
@@ -65,7 +65,7 @@ def _counted(argv: Argv) -> Argv:
     return [re.sub(r"^(?:-u?(\d+)|--unified=(\d+))$", lambda hit: f"-U{hit[1] or hit[2]}", word) for word in argv]
 
 
-def _folders(shell: Shell, options: Options, one: str, other: str) -> int:
+def _folders(shell: Context, options: Options, one: str, other: str) -> int:
     """Two directories, name by name."""
     status = 0
     own, others = (set(shell.files.names(shell.path(each))) for each in (one, other))
@@ -86,7 +86,7 @@ def _folders(shell: Shell, options: Options, one: str, other: str) -> int:
     return status
 
 
-def _files(shell: Shell, options: Options, one: str, other: str, title: str = "") -> int:
+def _files(shell: Context, options: Options, one: str, other: str, title: str = "") -> int:
     texts = []
     for given in (one, other):
         absent = "N" in options and given != "-" and not shell.files.exists(shell.path(given))
@@ -124,11 +124,11 @@ def _files(shell: Shell, options: Options, one: str, other: str, title: str = ""
     return 1
 
 
-def _hunks(shell: Shell, options: Options) -> bool:
+def _hunks(shell: Context, options: Options) -> bool:
     return _is_unified(shell, options) or bool(options.values.keys() & {"c", "C"})
 
 
-def _is_unified(shell: Shell, options: Options) -> bool:
+def _is_unified(shell: Context, options: Options) -> bool:
     return bool(options.values.keys() & {"u", "U"}) or not shell.gnu
 
 
@@ -168,13 +168,13 @@ def _grouped(found: list[Change], context: int) -> Iterator[list[Change]]:
     yield group
 
 
-def _titles(shell: Shell, sides: Sides, marks: tuple[str, str]) -> str:
+def _titles(shell: Context, sides: Sides, marks: tuple[str, str]) -> str:
     stamp = strftime("\t%Y-%m-%d %H:%M:%S.000000000 +0000", shell.wall + shell.now) if shell.gnu else ""
     names = [*sides.labels, *(sides.one + stamp, sides.other + stamp)[len(sides.labels) :]]
     return f"{marks[0]} {names[0]}\n{marks[1]} {names[1]}\n"
 
 
-def _unified(shell: Shell, sides: Sides, found: list[Change], context: int) -> Iterator[str]:
+def _unified(shell: Context, sides: Sides, found: list[Change], context: int) -> Iterator[str]:
     def span(start: int, end: int) -> str:
         return f"{start + 1 if end > start else start}" + (f",{end - start}" if end - start != 1 else "")
 
@@ -191,7 +191,7 @@ def _unified(shell: Shell, sides: Sides, found: list[Change], context: int) -> I
         yield from (_ended(" ", line) for line in sides.a[i:i_end])
 
 
-def _context(shell: Shell, sides: Sides, found: list[Change], context: int) -> Iterator[str]:
+def _context(shell: Context, sides: Sides, found: list[Change], context: int) -> Iterator[str]:
     yield _titles(shell, sides, ("***", "---"))
     for group in _grouped(found, context):
         yield "***************\n"
@@ -216,7 +216,7 @@ def _marked(lines: list[str], parts: list[tuple[int, int, bool]], at: int, end: 
 # -- side by side -----------------------------------------------------------------------------------------------------
 
 
-def _beside(shell: Shell, options: Options, sides: Sides, found: list[Change]) -> None:
+def _beside(shell: Context, options: Options, sides: Sides, found: list[Change]) -> None:
     width = options.number("W", 130)
     shell.budget.spend(max(width, 0) * (len(sides.a) + len(sides.b)) // 16)
     second = (width + TAB + 3) // (2 * TAB) * TAB
@@ -236,7 +236,7 @@ def _beside(shell: Shell, options: Options, sides: Sides, found: list[Change]) -
         i = i2
 
 
-def _pair(shell: Shell, half: int, second: int, left: str, mark: str, right: str) -> None:
+def _pair(shell: Context, half: int, second: int, left: str, mark: str, right: str) -> None:
     text = left.rstrip("\n").expandtabs()[:half]
     if mark != " ":
         text = _filled(text, (half + second - 1) // 2) + mark
@@ -257,7 +257,7 @@ def _filled(text: str, end: int) -> str:
 # -- bytes ------------------------------------------------------------------------------------------------------------
 
 
-def compare_bytes(shell: Shell, argv: Argv) -> int:
+def compare_bytes(shell: Context, argv: Argv) -> int:
     """`cmp`, with -s, -l and -n."""
     options = parse(shell, argv, "slbn:i:", {"silent": "s", "quiet": "s", "verbose": "l", "bytes": "n"})
     if not options.words:

@@ -11,7 +11,7 @@ from k8slab.sim.clock import SECOND
 from k8slab.sim.timestamps import rfc3339
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 #: What every image has in its root, and what is in there that nobody wrote.
@@ -19,14 +19,14 @@ STANDARD = ("/bin", "/dev", "/etc", "/home", "/lib", "/proc", "/root", "/sys", "
 _MONTHS = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"]
 
 
-def is_directory(shell: Shell, path: str) -> bool:
+def is_directory(shell: Context, path: str) -> bool:
     """Whether there is a directory at a full path."""
     root = path.rstrip("/") + "/"
     known = (*shell.files, *shell.mounts)
     return root == "/" or path.rstrip("/") in STANDARD or any(name.startswith(root) for name in known)
 
 
-def entries(shell: Shell, path: str) -> list[str]:
+def entries(shell: Context, path: str) -> list[str]:
     """The names in a directory, sorted."""
     root = path.rstrip("/") + "/"
     known = (*shell.files, *shell.mounts)
@@ -36,7 +36,7 @@ def entries(shell: Shell, path: str) -> list[str]:
     return sorted(found - {""})
 
 
-def ls(shell: Shell, argv: Argv) -> int:
+def ls(shell: Context, argv: Argv) -> int:
     """`ls [-l] [-a] [-1] [-d] [PATH...]`: one name a line, as where the output is no terminal."""
     flags = "".join(word[1:] for word in argv[1:] if word.startswith("-") and not word.startswith("--"))
     paths = [word for word in argv[1:] if not word.startswith("-")] or ["."]
@@ -58,7 +58,7 @@ def ls(shell: Shell, argv: Argv) -> int:
     return status
 
 
-def _long(shell: Shell, base: str, names: list[str]) -> str:
+def _long(shell: Context, base: str, names: list[str]) -> str:
     lines = [f"total {4 * len(names)}"] if base else []
     stamp = rfc3339(shell.wall)
     day = f"{_MONTHS[int(stamp[5:7]) - 1]} {int(stamp[8:10]):>2} {stamp[11:16]}"
@@ -72,7 +72,7 @@ def _long(shell: Shell, base: str, names: list[str]) -> str:
     return "".join(line + "\n" for line in lines)
 
 
-def cd(shell: Shell, argv: Argv) -> int:
+def cd(shell: Context, argv: Argv) -> int:
     """Change the working directory."""
     given = argv[1] if len(argv) > 1 else shell.vars.get("HOME", "/root")
     path = shell.path(shell.vars.get("OLDPWD", shell.cwd) if given == "-" else given).rstrip("/") or "/"
@@ -86,13 +86,13 @@ def cd(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def pwd(shell: Shell, argv: Argv) -> int:
+def pwd(shell: Context, argv: Argv) -> int:
     """Print the working directory."""
     shell.write(shell.cwd + "\n")
     return 0
 
 
-def mkdir(shell: Shell, argv: Argv) -> int:
+def mkdir(shell: Context, argv: Argv) -> int:
     """Make directories."""
     status = 0
     parents = any(re.match(r"-[a-z]*p", word) for word in argv[1:])
@@ -110,7 +110,7 @@ def mkdir(shell: Shell, argv: Argv) -> int:
 # -- tar: what `kubectl cp` runs in the container ---------------------------------------------------------------------
 
 
-def tar(shell: Shell, argv: Argv) -> int:
+def tar(shell: JobContext, argv: Argv) -> int:
     """`tar cf - PATH...` and `tar xf - [-C DIRECTORY]`, through standard output and input or a file."""
     flags, target, place, paths = _tar_arguments(argv)
     if "c" in flags:
@@ -140,7 +140,7 @@ def _tar_arguments(argv: Argv) -> tuple[str, str, str, list[str]]:
     return flags, target, place, paths
 
 
-def _pack(shell: Shell, target: str, place: str, paths: list[str]) -> int:
+def _pack(shell: Context, target: str, place: str, paths: list[str]) -> int:
     buffer, status = io.BytesIO(), 0
     root = shell.path(place) if place else shell.cwd
     with tarfile.open(fileobj=buffer, mode="w", format=tarfile.USTAR_FORMAT) as archive:
@@ -163,7 +163,7 @@ def _pack(shell: Shell, target: str, place: str, paths: list[str]) -> int:
     return status
 
 
-def _add(shell: Shell, archive: tarfile.TarFile, path: str, name: str) -> None:
+def _add(shell: Context, archive: tarfile.TarFile, path: str, name: str) -> None:
     data = shell.files[path].encode("utf-8", "surrogateescape")
     member = tarfile.TarInfo(name.rstrip("/"))
     member.mtime, member.uname, member.gname = shell.wall // SECOND, "root", "root"
@@ -175,7 +175,7 @@ def _add(shell: Shell, archive: tarfile.TarFile, path: str, name: str) -> None:
         archive.addfile(member, io.BytesIO(data))
 
 
-def _unpack(shell: Shell, text: str, place: str) -> int:
+def _unpack(shell: JobContext, text: str, place: str) -> int:
     try:
         with tarfile.open(fileobj=io.BytesIO(text.encode("utf-8", "surrogateescape")), mode="r:*") as archive:
             members = (member for member in archive if member.isfile() or member.isdir())

@@ -5,12 +5,12 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 
 
-def edit(shell: Shell, argv: Argv) -> int:
+def edit(shell: Context, argv: Argv) -> int:
     """`vi` and its relatives: show the file, and say how to change it here."""
     name = argv[0].rpartition("/")[2]
     if "--version" in argv:

@@ -14,12 +14,12 @@ from k8slab.runtime.options import parse
 from k8slab.runtime.outcome import MAX_TEXT
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 
 
-def base64(shell: Shell, argv: Argv) -> int:
+def base64(shell: Context, argv: Argv) -> int:
     """`base64` and `base32`, with -d and -w."""
     name = argv[0].rpartition("/")[2]
     options = parse(shell, argv, "dDw:i", {"decode": "d", "wrap": "w", "ignore-garbage": "i"} if shell.gnu else {})
@@ -56,7 +56,7 @@ def base64(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def checksum(shell: Shell, argv: Argv, kind: str = "") -> int:
+def checksum(shell: Context, argv: Argv, kind: str = "") -> int:
     """`sha256sum` and its relatives, with -c; of an endless device it computes for ever.
 
     `kind` says which sum it is where the command's name does not.
@@ -82,7 +82,7 @@ def checksum(shell: Shell, argv: Argv, kind: str = "") -> int:
     status = 0
     for given in options.words or ["-"]:
         if shell.path(given) in ("/dev/zero", "/dev/urandom", "/dev/random"):
-            shell.effects.append((shell.now, "cpu", 1000, 1 << 62))
+            shell.emit("cpu", 1000, 1 << 62)
             shell.block()
         text = _content(shell, name, given)
         if text is None:
@@ -96,7 +96,7 @@ def checksum(shell: Shell, argv: Argv, kind: str = "") -> int:
     return status
 
 
-def shasum(shell: Shell, argv: Argv) -> int:
+def shasum(shell: Context, argv: Argv) -> int:
     """`shasum`, Perl's one for all: -a says which (1 where nothing does), with -c the length of the sums."""
     options = parse(shell, argv, "a:cbtsqUp", {"algorithm": "a", "check": "c", "binary": "b", "status": "s"})
     kind = options.get("a", "1")
@@ -110,7 +110,7 @@ def shasum(shell: Shell, argv: Argv) -> int:
     return checksum(shell, ["shasum", *flags, *options.words], f"sha{kind}sum")
 
 
-def _content(shell: Shell, tool: str, given: str) -> str | None:
+def _content(shell: Context, tool: str, given: str) -> str | None:
     """What is summed up; of a large file only the size is kept."""
     text = text_of(shell, tool, given, CANNOT_OPEN)
     return "\0" * min(shell.files.stat(shell.path(given)).size, MAX_TEXT) if text == "" else text
@@ -122,7 +122,7 @@ def _digest(name: str, text: str) -> str:
     return hashlib.new(name.removesuffix("sum"), text.encode("utf-8", "surrogateescape")).hexdigest()
 
 
-def _checked(shell: Shell, name: str, kind: str, text: str, quiet: str = "") -> int:
+def _checked(shell: Context, name: str, kind: str, text: str, quiet: str = "") -> int:
     """`-c`; `quiet`: "s" says nothing, "q" only what is wrong."""
     wrong = 0
     for line in text.splitlines():
@@ -142,7 +142,7 @@ def _checked(shell: Shell, name: str, kind: str, text: str, quiet: str = "") -> 
     return int(bool(wrong))
 
 
-def crc(shell: Shell, argv: Argv) -> int:
+def crc(shell: Context, argv: Argv) -> int:
     """`cksum`: the CRC of POSIX, which also counts the length."""
     options = parse(shell, argv, "a:", {"algorithm": "a"})
     status = 0
@@ -170,7 +170,7 @@ def _crc_table() -> tuple[int, ...]:
     return tuple(found)
 
 
-def block_sum(shell: Shell, argv: Argv) -> int:
+def block_sum(shell: Context, argv: Argv) -> int:
     """`sum`, as BSD had it."""
     options, status = parse(shell, argv, "rs"), 0
     for given in options.words or ["-"]:
@@ -186,7 +186,7 @@ def block_sum(shell: Shell, argv: Argv) -> int:
     return status
 
 
-def strings(shell: Shell, argv: Argv) -> int:
+def strings(shell: Context, argv: Argv) -> int:
     """`strings`."""
     text = text_of(shell, "strings", next((word for word in argv[1:] if not word.startswith("-")), "-")) or ""
     shell.write("".join(found + "\n" for found in re.findall(r"[ -~\t]{4,}", text)))

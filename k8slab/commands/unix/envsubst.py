@@ -6,12 +6,12 @@ import re
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 _REFERENCE = re.compile(r"\$(?:\{([A-Za-z_]\w*)\}|([A-Za-z_]\w*))")
 
 
-def envsubst(shell: Shell, argv: list[str]) -> int:
+def envsubst(shell: Context, argv: list[str]) -> int:
     """`envsubst`; a first word says which variables alone are replaced."""
     if argv[1:2] in (["-v"], ["--variables"]):
         shell.write("".join(f"{hit[1] or hit[2]}\n" for hit in _REFERENCE.finditer("".join(argv[2:]))))

@@ -11,7 +11,7 @@ from k8slab.runtime.globs import regex
 from k8slab.runtime.options import parse, usage
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 _LEVELS = (("|",), ("&",), ("<", "<=", "=", "==", "!=", ">=", ">"), ("+", "-"), ("*", "/", "%"), (":",))
@@ -24,7 +24,7 @@ class _Fault(ValueError):
     """An expression that `expr` does not understand."""
 
 
-def expr(shell: Shell, argv: Argv) -> int:
+def expr(shell: Context, argv: Argv) -> int:
     """`expr`: its status is 1 where the result is empty or 0."""
     words = argv[2:] if argv[1:2] == ["--"] and shell.gnu else argv[1:]
     try:
@@ -102,7 +102,7 @@ def _applied(left: str, operator: str, right: str) -> str:
     return str({"+": one + other, "-": one - other, "*": one * other}[operator])
 
 
-def seq(shell: Shell, argv: Argv) -> int:
+def seq(shell: Context, argv: Argv) -> int:
     """`seq`, with -s and -w."""
     words, separator, wide, form = list(argv[1:]), "\n", False, ""
     while words and re.match(r"-[swf-]", words[0]):
@@ -147,7 +147,7 @@ def seq(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def factor(shell: Shell, argv: Argv) -> int:
+def factor(shell: Context, argv: Argv) -> int:
     """`factor`, of numbers up to a million million."""
     for word in argv[1:]:
         number, factors, divisor = int(word) if word.isdigit() else 0, [], 2

@@ -18,7 +18,7 @@ from k8slab.runtime.outcome import Refused
 from k8slab.runtime.users import group_names, groups, user_names, users
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 MISSING = "No such file or directory"
@@ -34,7 +34,7 @@ _COPY = {
 }
 
 
-def touch(shell: Shell, argv: Argv) -> int:
+def touch(shell: JobContext, argv: Argv) -> int:
     """`touch`, with -c, -d, -t and -r."""
     options = parse(shell, argv, "acmhfd:t:r:", {"no-create": "c", "date": "d", "reference": "r"})
     if not options.words:
@@ -65,7 +65,7 @@ def touch(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def _untouchable(shell: Shell, path: str, other_time: bool) -> str:
+def _untouchable(shell: JobContext, path: str, other_time: bool) -> str:
     """Why the time of a file cannot be set: to now by whoever may write it, to another by its owner."""
     reason, uid = shell.denial(path), shell.identity.uid
     if reason == "Read-only file system":
@@ -75,7 +75,7 @@ def _untouchable(shell: Shell, path: str, other_time: bool) -> str:
     return "Operation not permitted" if other_time else reason
 
 
-def remove(shell: Shell, argv: Argv) -> int:
+def remove(shell: JobContext, argv: Argv) -> int:
     """`rm`, with -r and -f."""
     options = parse(shell, argv, "rRfivd", _COPY)
     status = 0
@@ -86,7 +86,7 @@ def remove(shell: Shell, argv: Argv) -> int:
     return status
 
 
-def _remove(shell: Shell, options: Options, given: str) -> int:
+def _remove(shell: JobContext, options: Options, given: str) -> int:
     path = shell.path(given).rstrip("/") or "/"
     verb = "cannot remove" if shell.gnu else "can't remove"
     files = shell.files
@@ -117,7 +117,7 @@ def _remove(shell: Shell, options: Options, given: str) -> int:
     return 0
 
 
-def _remove_all(shell: Shell, path: str, given: str, verb: str, tells: bool) -> int:
+def _remove_all(shell: JobContext, path: str, given: str, verb: str, tells: bool) -> int:
     mounted = any(mount.path == path for mount in shell.mounts)
     for each in sorted(shell.files.walk(path), reverse=True):
         if each == path and mounted:
@@ -132,7 +132,7 @@ def _remove_all(shell: Shell, path: str, given: str, verb: str, tells: bool) -> 
     return 0
 
 
-def _erase(shell: Shell, path: str) -> None:
+def _erase(shell: JobContext, path: str) -> None:
     """Remove a file, a link or an empty directory. Raises Refused."""
     if dict.__contains__(shell.files, path) or not shell.files.is_directory(path):
         if shell.files.stat(path).is_link:
@@ -144,7 +144,7 @@ def _erase(shell: Shell, path: str) -> None:
         raise Refused(path, reason)
 
 
-def remove_directory(shell: Shell, argv: Argv) -> int:
+def remove_directory(shell: JobContext, argv: Argv) -> int:
     """`rmdir`."""
     options = parse(shell, argv, "pv", {"parents": "p", "ignore-fail-on-non-empty": "i"})
     if not options.words:
@@ -171,7 +171,7 @@ def remove_directory(shell: Shell, argv: Argv) -> int:
     return status
 
 
-def make_directory(shell: Shell, argv: Argv) -> int:
+def make_directory(shell: Context, argv: Argv) -> int:
     """`mkdir`, with -p and -m."""
     options = parse(shell, argv, "pm:v", {"parents": "p", "mode": "m", "verbose": "v"})
     verb, status = "cannot create" if shell.gnu else "can't create", 0
@@ -205,7 +205,7 @@ def make_directory(shell: Shell, argv: Argv) -> int:
     return status
 
 
-def _told_of(shell: Shell, options: Options, given: str, path: str, made: str) -> None:
+def _told_of(shell: Context, options: Options, given: str, path: str, made: str) -> None:
     """`mkdir -v`: which directory was made on the way to the one that is `given`."""
     if "v" in options:
         name = given.rstrip("/")[: len(made) - len(path) or None]
@@ -215,7 +215,7 @@ def _told_of(shell: Shell, options: Options, given: str, path: str, made: str) -
 # -- copies -----------------------------------------------------------------------------------------------------------
 
 
-def copy(shell: Shell, argv: Argv) -> int:
+def copy(shell: JobContext, argv: Argv) -> int:
     """`cp` and `mv`."""
     name = argv[0].rpartition("/")[2]
     kept = {"preserve": "p", "no-preserve": "x", "one-file-system": "x", "reflink": "x", "remove-destination": "f"}
@@ -263,7 +263,7 @@ def copy(shell: Shell, argv: Argv) -> int:
     return status
 
 
-def _copy(shell: Shell, options: Options, name: str, given: str, path: str, target: str, shown: str) -> int:
+def _copy(shell: JobContext, options: Options, name: str, given: str, path: str, target: str, shown: str) -> int:
     files, moves = shell.files, name == "mv"
     if path == "/dev/null" and not moves:
         shell.store(target, "")
@@ -309,7 +309,7 @@ def _copy(shell: Shell, options: Options, name: str, given: str, path: str, targ
     return 0
 
 
-def _copy_one(shell: Shell, path: str, target: str, links: bool, keeps: bool) -> None:
+def _copy_one(shell: JobContext, path: str, target: str, links: bool, keeps: bool) -> None:
     files, new_time = shell.files, shell.tick_of_files
     attributes = files.stat(path)
     if attributes.is_link and (links or not files.exists(path)):
@@ -336,7 +336,7 @@ def _copy_one(shell: Shell, path: str, target: str, links: bool, keeps: bool) ->
         shell.describe(target, wanted)
 
 
-def link(shell: Shell, argv: Argv) -> int:
+def link(shell: JobContext, argv: Argv) -> int:
     """`ln`, with -s and -f; a hard link is a copy here."""
     options = parse(shell, argv, "sfnvrTit:", {"symbolic": "s", "force": "f", "no-dereference": "n"})
     if not options.words:
@@ -346,7 +346,7 @@ def link(shell: Shell, argv: Argv) -> int:
     return max([_link(shell, options, given, shown) for given in sources])
 
 
-def _link(shell: Shell, options: Options, given: str, shown: str) -> int:
+def _link(shell: JobContext, options: Options, given: str, shown: str) -> int:
     target = shell.path(shown)
     itself = options.values.keys() & {"n", "T"} and shell.files.stat(target.rstrip("/")).is_link
     if shell.files.is_directory(target) and not itself:
@@ -382,7 +382,7 @@ def _link(shell: Shell, options: Options, given: str, shown: str) -> int:
 # -- who may do what --------------------------------------------------------------------------------------------------
 
 
-def set_attributes(shell: Shell, path: str, **changes: Any) -> None:
+def set_attributes(shell: Context, path: str, **changes: Any) -> None:
     """Change what is known of a file."""
     shell.describe(path.rstrip("/"), shell.files.stat(path)._replace(**changes))
 
@@ -392,7 +392,7 @@ def _tells(argv: Argv, differs: bool) -> bool:
     return any(re.fullmatch("-R?vR?|--verbose" + "|-R?cR?|--changes" * differs, word) for word in argv[1:])
 
 
-def change_mode(shell: Shell, argv: Argv) -> int:
+def change_mode(shell: Context, argv: Argv) -> int:
     """`chmod`, with -R."""
     flags = argv.index("--") if "--" in argv else len(argv)
     words = [word for word in argv[1:flags] if not re.fullmatch(r"-[Rvcf]+|--(recursive|verbose|changes)", word)]
@@ -421,7 +421,7 @@ def change_mode(shell: Shell, argv: Argv) -> int:
         return 1
 
 
-def change_owner(shell: Shell, argv: Argv) -> int:
+def change_owner(shell: Context, argv: Argv) -> int:
     """`chown` and `chgrp`, with -R."""
     name = argv[0].rpartition("/")[2]
     words = [word for word in argv[1:] if not re.fullmatch(r"-[RvchfHLP]+|--[-\w]*|--from=.*", word)]
@@ -459,7 +459,7 @@ def change_owner(shell: Shell, argv: Argv) -> int:
     return _each(shell, name, argv, words[1:], change)
 
 
-def _ownership(shell: Shell, path: str, given: str, old: Attributes, new: Attributes) -> str:
+def _ownership(shell: Context, path: str, given: str, old: Attributes, new: Attributes) -> str:
     if not shell.gnu:
         return f"changed ownership of '{path}' to {new.uid}:{new.gid}\n"
     if old == new:
@@ -468,7 +468,7 @@ def _ownership(shell: Shell, path: str, given: str, old: Attributes, new: Attrib
     return f"changed ownership of '{path}' from {user_names(shell).get(old.uid, old.uid)}{group} to {given}\n"
 
 
-def _each(shell: Shell, name: str, argv: Argv, names: Argv, change: object) -> int:
+def _each(shell: Context, name: str, argv: Argv, names: Argv, change: object) -> int:
     """Change each file; with -R also what is below."""
     recursive = any(re.fullmatch(r"-\w*R\w*|--recursive", word) for word in argv[1:])
     who, status = shell.identity, 0

@@ -17,7 +17,7 @@ from k8slab.runtime.outcome import FOREVER, MAX_TEXT, WRITTEN_OUT, Pipe, Refused
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext, TerminalContext
 
 Argv = list[str]
 _HEAD = "{tool}: cannot open '{name}' for reading: {reason}"
@@ -25,7 +25,7 @@ _COUNT = re.compile(r"([-+]?\d+)([bkKmMG]?)")
 _UNITS = {"b": 512, "k": 1024, "K": 1024, "m": 1 << 20, "M": 1 << 20, "G": 1 << 30, "": 1}
 
 
-def cat(shell: Shell, argv: Argv) -> int:
+def cat(shell: JobContext, argv: Argv) -> int:
     """`cat`, with -n, -b, -A, -e, -t, -v and -s."""
     options = parse(shell, argv, "nbAetvsEuT")
     status = number = 0
@@ -64,12 +64,12 @@ def cat(shell: Shell, argv: Argv) -> int:
     return status
 
 
-def _endless(shell: Shell, path: str) -> int:
+def _endless(shell: TerminalContext, path: str) -> int:
     if isinstance(shell.outputs.get(1), Pipe):
         shell.outputs[1].endless = True
         shell.write(shell.device(path, 1 << 16))
     else:
-        shell.effects.append((shell.now, "cpu", 1000, 1 << 62))
+        shell.emit("cpu", 1000, 1 << 62)
     shell.block()
     return 0
 
@@ -85,7 +85,7 @@ def _obsolete(argv: Argv) -> Argv:
 _LONG = {"lines": "n", "bytes": "c", "quiet": "q", "verbose": "v", "follow": "f", "retry": "r", "silent": "q"}
 
 
-def _miscounted(shell: Shell, name: str, options: Options) -> bool:
+def _miscounted(shell: Context, name: str, options: Options) -> bool:
     """Complain of a count that is no number; whether there is one."""
     wrong = next((text for text in map(options.get, "nc") if text and not _COUNT.fullmatch(text)), "")
     if wrong:
@@ -95,7 +95,7 @@ def _miscounted(shell: Shell, name: str, options: Options) -> bool:
     return bool(wrong)
 
 
-def head(shell: Shell, argv: Argv) -> int:
+def head(shell: JobContext, argv: Argv) -> int:
     """`head`, with -n and -c."""
     options = parse(shell, _obsolete(argv), "n:c:qv", _LONG)
     status = 0
@@ -126,7 +126,7 @@ def head(shell: Shell, argv: Argv) -> int:
     return status
 
 
-def _poured(shell: Shell, name: str, count: int) -> bool:
+def _poured(shell: JobContext, name: str, count: int) -> bool:
     """Many bytes of what never ends fill a file or a pipe without being written out; False for all else."""
     endless = shell.input.endless if name == "-" else shell.path(name) in DEVICES
     target = shell.outputs.get(1)
@@ -140,7 +140,7 @@ def _poured(shell: Shell, name: str, count: int) -> bool:
     return True
 
 
-def _first(shell: Shell, lines: Iterator[str], wanted: str) -> None:
+def _first(shell: Context, lines: Iterator[str], wanted: str) -> None:
     count = _count(wanted)
     if count < 0:
         shell.write("".join(list(lines)[:count]))
@@ -150,7 +150,7 @@ def _first(shell: Shell, lines: Iterator[str], wanted: str) -> None:
         count -= 1
 
 
-def _title(shell: Shell, options: Options, name: str, index: int) -> None:
+def _title(shell: Context, options: Options, name: str, index: int) -> None:
     if "v" in options or (len(options.words) > 1 and "q" not in options):
         shell.write("\n" * bool(index) + f"==> {name if name != '-' else 'standard input'} <==\n")
 
@@ -166,7 +166,7 @@ def _bytes(text: str, count: int) -> str:
     return text.encode("utf-8", "surrogateescape")[:count].decode("utf-8", "surrogateescape")
 
 
-def tail(shell: Shell, argv: Argv) -> int:
+def tail(shell: JobContext, argv: Argv) -> int:
     """`tail`; with -f it stays, and the log goes on with what others write into the file."""
     options = parse(shell, _obsolete(argv), "n:c:qvfFrs:" + "P:" * shell.gnu, {**_LONG, "pid": "P"})
     if _miscounted(shell, "tail", options):
@@ -207,7 +207,7 @@ def _last(text: str, wanted: str, in_bytes: bool) -> str:
     return "".join(parts[max(count - 1, 0) :] if wanted.startswith("+") else parts[-count:] if count else [])
 
 
-def _follow(shell: Shell, paths: Argv, end: int = FOREVER) -> None:
+def _follow(shell: JobContext, paths: Argv, end: int = FOREVER) -> None:
     """Go on with what is written to files, as far as that is known, up to the `end` of the process of `--pid`."""
     if end == FOREVER and shell.glance < FOREVER and not shell.background:
         # A machine's logs are not known beforehand.
@@ -233,7 +233,7 @@ def _follow(shell: Shell, paths: Argv, end: int = FOREVER) -> None:
     shell.block()
 
 
-def follow_lines(shell: Shell, read: Callable[[], list[str]]) -> None:
+def follow_lines(shell: TerminalContext, read: Callable[[], list[str]]) -> None:
     """Print the lines that a log gains, for as long as somebody watches it."""
     seen, end = Counter(read()), shell.now + 3 * shell.glance
     while shell.now < end:
@@ -243,17 +243,17 @@ def follow_lines(shell: Shell, read: Callable[[], list[str]]) -> None:
         seen |= lines
 
 
-def tac(shell: Shell, argv: Argv) -> int:
+def tac(shell: Context, argv: Argv) -> int:
     """`tac`: lines from the last to the first."""
     return _whole(shell, argv, lambda text: "".join(reversed(list(split_lines(text)))))
 
 
-def rev(shell: Shell, argv: Argv) -> int:
+def rev(shell: Context, argv: Argv) -> int:
     """`rev`: each line from its end."""
     return _whole(shell, argv, lambda text: "".join(line.rstrip("\n")[::-1] + "\n" for line in split_lines(text)))
 
 
-def _whole(shell: Shell, argv: Argv, change: object) -> int:
+def _whole(shell: Context, argv: Argv, change: object) -> int:
     status = 0
     for name in [word for word in argv[1:] if word == "-" or not word.startswith("-")] or ["-"]:
         tac = "{tool}: failed to open '{name}' for reading: {reason}"
@@ -266,7 +266,7 @@ def _whole(shell: Shell, argv: Argv, change: object) -> int:
     return status
 
 
-def number_lines(shell: Shell, argv: Argv) -> int:
+def number_lines(shell: JobContext, argv: Argv) -> int:
     """`nl`."""
     options = parse(shell, argv, "b:w:s:v:i:n:")
     number, width, status = options.number("v", 1), options.number("w", 6), 0
@@ -283,7 +283,7 @@ def number_lines(shell: Shell, argv: Argv) -> int:
     return status
 
 
-def wc(shell: Shell, argv: Argv) -> int:
+def wc(shell: TerminalContext, argv: Argv) -> int:
     """`wc`, with -l, -w, -c, -m and -L."""
     options = parse(shell, argv, "lwcmL", {"lines": "l", "words": "w", "bytes": "c", "chars": "m"})
     wanted = [letter for letter in "lwcmL" if letter in options] or list("lwc")
@@ -324,7 +324,7 @@ def wc(shell: Shell, argv: Argv) -> int:
     return status
 
 
-def tee(shell: Shell, argv: Argv) -> int:
+def tee(shell: TerminalContext, argv: Argv) -> int:
     """`tee`, with -a."""
     options = parse(shell, argv, "ai", {"append": "a"})
     names = [name for name in options.words if _opened(shell, name, "a" in options)]
@@ -338,7 +338,7 @@ def tee(shell: Shell, argv: Argv) -> int:
     return int(names != options.words)
 
 
-def _opened(shell: Shell, name: str, appends: bool) -> bool:
+def _opened(shell: Context, name: str, appends: bool) -> bool:
     """Whether `tee` can write a file; it goes on without those that it cannot."""
     try:
         if not appends or not shell.path(name).startswith("/proc/sys/"):
@@ -349,7 +349,7 @@ def _opened(shell: Shell, name: str, appends: bool) -> bool:
     return True
 
 
-def _chunks(shell: Shell) -> Iterator[str]:
+def _chunks(shell: TerminalContext) -> Iterator[str]:
     """What comes at one time, together."""
     held, at = "", shell.now
     for line in shell.lines():

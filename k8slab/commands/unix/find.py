@@ -21,7 +21,7 @@ from k8slab.runtime.users import group_names, user_names
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 Test = Callable[[str, str], bool]
@@ -37,7 +37,7 @@ class _Quit(Exception):
 
 
 class _Search:
-    def __init__(self, shell: Shell, words: Argv) -> None:
+    def __init__(self, shell: JobContext, words: Argv) -> None:
         self.shell, self.words, self.at = shell, words, 0
         self.acts = self.pruned = self.deep = self.failed = False
         self.least, self.most = 0, 1 << 30
@@ -321,7 +321,7 @@ def _compared(value: int, sign: str, amount: int) -> bool:
     return value > amount if sign == "+" else value < amount if sign == "-" else value == amount
 
 
-def find(shell: Shell, argv: Argv) -> int:
+def find(shell: JobContext, argv: Argv) -> int:
     """`find`."""
     words = argv[1:]
     roots: Argv = []
@@ -367,7 +367,7 @@ def _replacing(argv: Argv) -> Argv:
     return [*words, *left]
 
 
-def xargs(shell: Shell, argv: Argv) -> int:
+def xargs(shell: Context, argv: Argv) -> int:
     """`xargs`, with -n, -I, -0, -r, -d, -L, -t and -P."""
     long = {
         "no-run-if-empty": "r",

@@ -9,7 +9,7 @@ from k8slab.runtime.identity import CAPABILITIES
 from k8slab.runtime.options import parse
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 NAMES = [f"cap_{name.lower()}" for name in CAPABILITIES]
@@ -57,7 +57,7 @@ def written(held: dict[str, str]) -> str:
     return " ".join(f"{'' if names == NAMES else ','.join(names)}={flags}" for flags, names in groups.items())
 
 
-def getcap(shell: Shell, argv: Argv) -> int:
+def getcap(shell: Context, argv: Argv) -> int:
     """`getcap`, with -r and -v."""
     options = parse(shell, argv, "hlnrv")
     if not options.words:
@@ -82,7 +82,7 @@ def getcap(shell: Shell, argv: Argv) -> int:
     return status
 
 
-def setcap(shell: Shell, argv: Argv) -> int:
+def setcap(shell: Context, argv: Argv) -> int:
     """`setcap CAPABILITIES FILE ...` and `setcap -r FILE`; with -v it only compares."""
     words = [word for word in argv[1:] if word not in ("-q", "-v")]
     if not words or len(words) % 2 or "-h" in words:
@@ -109,7 +109,7 @@ def setcap(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def _given(shell: Shell, path: str, held: dict[str, str]) -> tuple[str, str] | None:
+def _given(shell: Context, path: str, held: dict[str, str]) -> tuple[str, str] | None:
     """Give a file its capabilities; else a remark, and why that cannot be."""
     if path not in shell.files:
         there = shell.files.is_directory(path)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 _OWN = {"options": "o", "longoptions": "l", "name": "n", "quiet": "q", "quiet-output": "Q", "unquoted": "u",
@@ -14,7 +14,7 @@ ENHANCED = 4
 """What `getopt --test` ends with where options may have long names."""
 
 
-def getopt(shell: Shell, argv: Argv) -> int:
+def getopt(shell: Context, argv: Argv) -> int:
     """`getopt ab: "$@"`, and `getopt -o ab: -l alpha,beta: -n NAME -- "$@"`."""
     own, words = _settings(argv[1:])
     if "T" in own:

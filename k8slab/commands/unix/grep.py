@@ -16,7 +16,7 @@ from k8slab.runtime.numbers_text import encoded_length
 from k8slab.runtime.options import Options, is_musl, parse, usage
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import TerminalContext
 
 Argv = list[str]
 _LONG = {
@@ -30,7 +30,7 @@ _LONG = {
 }  # fmt: skip
 
 
-def grep(shell: Shell, argv: Argv) -> int:
+def grep(shell: TerminalContext, argv: Argv) -> int:
     """`grep`, `egrep` and `fgrep`."""
     name = argv[0].rpartition("/")[2]
     patterns = [word for flag, word in pairwise(argv[1:]) if flag in ("-e", "--regexp")]
@@ -106,7 +106,7 @@ class _Search:
 
     wanted: dict[str, Argv] = {}
 
-    def __init__(self, shell: Shell, options: Options, finder: _Finder) -> None:
+    def __init__(self, shell: TerminalContext, options: Options, finder: _Finder) -> None:
         self.shell, self.options, self.finder = shell, options, finder
         self.found = self.trouble = self.is_binary = False
         self.asks = shell.gnu and not options.values.keys() & {"a", "z", "9"}

@@ -11,7 +11,7 @@ from k8slab.runtime.input_files import text_of
 from k8slab.runtime.options import Options, parse
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext, TerminalContext
 
 Argv = list[str]
 ROW = 16
@@ -22,7 +22,7 @@ ASCII = (
 ).split()
 
 
-def _data(shell: Shell, tool: str, names: Argv, skip: int, count: int | None) -> bytes | None:
+def _data(shell: TerminalContext, tool: str, names: Argv, skip: int, count: int | None) -> bytes | None:
     """The bytes of files or of standard input; None where none can be read."""
     parts = []
     for given in names or ["-"]:
@@ -59,7 +59,7 @@ def _limit(options: Options, letter: str) -> int | None:
 # -- xxd --------------------------------------------------------------------------------------------------------------
 
 
-def xxd(shell: Shell, argv: Argv) -> int:
+def xxd(shell: JobContext, argv: Argv) -> int:
     """`xxd`, with -p, -r, -l, -s, -c, -g, -u, -b and -i."""
     letters = [re.sub(r"^-(ps|plain|postscript)$", "-p", word) for word in argv]
     options = parse(shell, letters, "pl:c:s:ug:rbiae", {})
@@ -106,7 +106,7 @@ def _reversed(text: str, plain: bool) -> bytes:
     return bytes(found)
 
 
-def _included(shell: Shell, options: Options, data: bytes) -> int:
+def _included(shell: Context, options: Options, data: bytes) -> int:
     cells = [f"0x{byte:02x}" for byte in data]
     lines = ",\n".join("  " + ", ".join(cells[at : at + 12]) for at in range(0, len(cells), 12))
     if not options.words:
@@ -120,7 +120,7 @@ def _included(shell: Shell, options: Options, data: bytes) -> int:
 # -- hexdump ----------------------------------------------------------------------------------------------------------
 
 
-def hexdump(shell: Shell, argv: Argv) -> int:
+def hexdump(shell: TerminalContext, argv: Argv) -> int:
     """`hexdump` and `hd`, with -C, -c, -d, -x, -n, -s, -v and -e."""
     options = parse(shell, argv, "Cvn:s:bcdoxe:", {"canonical": "C", "length": "n", "skip": "s", "no-squeezing": "v"})
     name = argv[0].rpartition("/")[2]
@@ -210,7 +210,7 @@ def _unit(found: list[str], text: str, data: bytes, at: int, size: int) -> int:
 # -- od ---------------------------------------------------------------------------------------------------------------
 
 
-def od(shell: Shell, argv: Argv) -> int:
+def od(shell: TerminalContext, argv: Argv) -> int:
     """`od`, with -A, -t, -N, -j, -v, -w and the old letters."""
     long = {"address-radix": "A", "format": "t", "read-bytes": "N", "skip-bytes": "j", "width": "w"}
     widths = [re.sub(r"^-w$", "-w32", word) for word in argv]

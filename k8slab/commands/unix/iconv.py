@@ -9,12 +9,12 @@ from k8slab.runtime.input_files import inputs, text_of
 from k8slab.runtime.options import parse
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, TerminalContext
 
 Argv = list[str]
 
 
-def iconv(shell: Shell, argv: Argv) -> int:
+def iconv(shell: Context, argv: Argv) -> int:
     """`iconv -f latin1 -t utf8`."""
     options = parse(shell, argv, "f:t:o:cs", {"from-code": "f", "to-code": "t", "output": "o"})
     text = text_of(shell, "iconv", options.words[0] if options.words else "-")
@@ -40,7 +40,7 @@ def iconv(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def line_ends(shell: Shell, argv: Argv) -> int:
+def line_ends(shell: Context, argv: Argv) -> int:
     """`dos2unix` and `unix2dos`: files in place, or standard input."""
     to_dos = argv[0].endswith("unix2dos")
     options = parse(shell, argv, "udqkno")
@@ -57,7 +57,7 @@ def line_ends(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def unexpand(shell: Shell, argv: Argv) -> int:
+def unexpand(shell: TerminalContext, argv: Argv) -> int:
     """`unexpand`: tabs in place of the blanks that lines begin with; of all with -a."""
     options = parse(shell, argv, "at:f", {"all": "a", "tabs": "t", "first-only": "f"})
     width = options.number("t", 8)

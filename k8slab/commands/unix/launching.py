@@ -10,7 +10,7 @@ from k8slab.runtime import node_queries, queries
 from k8slab.runtime.options import parse, usage
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext, TerminalContext
 
 Argv = list[str]
 SYS_ADMIN = 1 << 21
@@ -19,7 +19,7 @@ _KINDS = {"mount": "m", "uts": "u", "ipc": "i", "net": "n", "pid": "p", "user": 
 _NAMES = {letter: {"mount": "mnt"}.get(name, name) for name, letter in _KINDS.items()}
 
 
-def flock(shell: Shell, argv: Argv) -> int:
+def flock(shell: TerminalContext, argv: Argv) -> int:
     """`flock FILE COMMAND`: nobody else holds the lock here."""
     long = {"exclusive": "x", "shared": "s", "nonblock": "n", "nb": "n", "unlock": "u", "wait": "w", "timeout": "w",
             "command": "c", "close": "o", "conflict-exit-code": "E"}  # fmt: skip
@@ -42,7 +42,7 @@ def flock(shell: Shell, argv: Argv) -> int:
     return shell.start("flock", words)
 
 
-def run_parts(shell: Shell, argv: Argv) -> int:
+def run_parts(shell: JobContext, argv: Argv) -> int:
     """`run-parts DIRECTORY`: every program in it, by its name."""
     options = parse(shell, argv, "a:tvlu:", {"arg": "a", "test": "t", "verbose": "v", "list": "l", "report": "v"})
     given = options.words[-1] if options.words else "."
@@ -84,7 +84,7 @@ def _by_number(argv: Argv) -> Argv:
     return [*words, *left]
 
 
-def nsenter(shell: Shell, argv: Argv) -> int:
+def nsenter(shell: JobContext, argv: Argv) -> int:
     """`nsenter -t 1 -m -u -n -i sh`: a command among another process' files, as privileged Pods enter their machine."""
     long = {**_KINDS, "target": "t", "all": "a", "root": "r", "wd": "w", "preserve-credentials": "F"}
     words = [argv[0], *_by_number(argv[1:])]
@@ -121,7 +121,7 @@ def nsenter(shell: Shell, argv: Argv) -> int:
     return shell.start("nsenter", command)
 
 
-def unshare(shell: Shell, argv: Argv) -> int:
+def unshare(shell: Context, argv: Argv) -> int:
     """`unshare`, which containers may not do without privileges."""
     long = {**_KINDS, "fork": "f", "map-root-user": "r", "mount-proc": "P", "map-user": "M"}
     options = parse(shell, argv, "muinpUCTfrP", long, until_word=True)

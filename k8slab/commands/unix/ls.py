@@ -14,7 +14,7 @@ from k8slab.runtime.options import Options, parse
 from k8slab.runtime.users import group_names, user_names
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, TerminalContext
 
 Argv = list[str]
 _LONG = {
@@ -48,7 +48,7 @@ MERGED = ("/bin", "/lib", "/lib64", "/sbin")
 """What leads below /usr in the images of distributions with GNU's tools."""
 
 
-def ls(shell: Shell, argv: Argv) -> int:
+def ls(shell: TerminalContext, argv: Argv) -> int:
     """`ls`, in columns at a terminal."""
     options = parse(shell, argv, "laA1dhRrtSFinpqsLUXxCgoZTNw:mkcuHbBQvGY:W:DE:f", _LONG)
     status, files, folders = 0, [], []
@@ -76,7 +76,7 @@ def ls(shell: Shell, argv: Argv) -> int:
     return status
 
 
-def _folder(shell: Shell, options: Options, given: str, titled: bool, later: bool) -> int:
+def _folder(shell: TerminalContext, options: Options, given: str, titled: bool, later: bool) -> int:
     path = shell.path(given).rstrip("/") or "/"
     who = shell.identity
     if who.uid and not shell.files.allows(path, who.uid, (who.gid, *who.groups), 4):
@@ -112,13 +112,13 @@ def _folder(shell: Shell, options: Options, given: str, titled: bool, later: boo
     return 0
 
 
-def _blocks(shell: Shell, path: str) -> int:
+def _blocks(shell: Context, path: str) -> int:
     """How many KiB something takes on the disk; directories in memory take none."""
     size = size_of(shell, path)
     return 0 if size != 4096 and shell.files.is_directory(path) else -(-size // 4096) * 4
 
 
-def _show(shell: Shell, options: Options, base: str, names: Argv) -> None:
+def _show(shell: TerminalContext, options: Options, base: str, names: Argv) -> None:
     shell.budget.spend(20 + len(names) * (60 if "l" in options else 8))
 
     def full(name: str) -> str:
@@ -152,7 +152,7 @@ def _show(shell: Shell, options: Options, base: str, names: Argv) -> None:
         shell.write(number + " ".join([*cells, *row[5:]]) + "\n")
 
 
-def _mark(shell: Shell, options: Options, path: str) -> str:
+def _mark(shell: Context, options: Options, path: str) -> str:
     """What -F and -p put behind a name."""
     attributes = shell.files.stat(path)
     if "F" in options and attributes.is_link:
@@ -164,7 +164,7 @@ def _mark(shell: Shell, options: Options, path: str) -> str:
     return "*" * ("F" in options and bool(attributes.mode & 0o111))
 
 
-def _sorted(shell: Shell, options: Options, paths: dict[str, str]) -> Argv:
+def _sorted(shell: Context, options: Options, paths: dict[str, str]) -> Argv:
     """Names in the order that is asked for; they come in that of the alphabet."""
     names, files = list(paths), shell.files
     if "S" in options or options.get("W") == "size":
@@ -180,7 +180,7 @@ def _sorted(shell: Shell, options: Options, paths: dict[str, str]) -> Argv:
     return names
 
 
-def _short(shell: Shell, options: Options, cells: Argv) -> None:
+def _short(shell: TerminalContext, options: Options, cells: Argv) -> None:
     """Names alone: one a line, in columns at a terminal and with -C, in one line with -m."""
     columns = shell.is_terminal and not shell.captures and "1" not in options
     if "m" in options:
@@ -217,7 +217,7 @@ def in_columns(cells: Argv, width: int, own_widths: bool, across: bool = False) 
     return ["".join(cell.ljust(width) for cell, width in zip(line, widths, strict=False)).rstrip() for line in lines]
 
 
-def _row(shell: Shell, options: Options, spelt: str, name: str) -> list[str]:
+def _row(shell: Context, options: Options, spelt: str, name: str) -> list[str]:
     follows = "L" in options
     path = shell.files.real(shell.path(spelt)) if follows else shell.path(spelt)
     if spelt in MERGED and not follows and "bash" in (shell.commands or ()) and not shell.files.stat(spelt).is_link:
@@ -250,7 +250,7 @@ def _row(shell: Shell, options: Options, spelt: str, name: str) -> list[str]:
     ]
 
 
-def _numbers(shell: Shell, options: Options, paths: Argv) -> Argv:
+def _numbers(shell: Context, options: Options, paths: Argv) -> Argv:
     """What stands before each file: its number with -i, how many KiB it takes on the disk with -s."""
     numbers = [f"{inode(path)} " if "i" in options else "" for path in paths]
     if "s" not in options:
@@ -260,7 +260,7 @@ def _numbers(shell: Shell, options: Options, paths: Argv) -> Argv:
     return [f"{number}{size:>{width}} " for number, size in zip(numbers, sizes, strict=True)]
 
 
-def _moment(shell: Shell, options: Options, at: int) -> str:
+def _moment(shell: Context, options: Options, at: int) -> str:
     style = options.get("Y")
     if "T" in options or style:
         form = _STYLES["full-iso"] if shell.gnu else "%Y-%m-%d %H:%M:%S +0000"
@@ -268,7 +268,7 @@ def _moment(shell: Shell, options: Options, at: int) -> str:
     return stamp(at, shell.wall + shell.now)
 
 
-def disk_usage(shell: Shell, argv: Argv) -> int:
+def disk_usage(shell: Context, argv: Argv) -> int:
     """`du`, with -s, -h, -a, -c and -d."""
     options = parse(
         shell,

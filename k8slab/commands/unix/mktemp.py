@@ -11,13 +11,13 @@ from k8slab.runtime.options import parse, usage
 from k8slab.runtime.outcome import Refused
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import JobContext
 
 Argv = list[str]
 _LETTERS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
 
 
-def make_temporary(shell: Shell, argv: Argv) -> int:
+def make_temporary(shell: JobContext, argv: Argv) -> int:
     """`mktemp`, with -d, -p, -t, -u and --suffix."""
     argv = ["-t" if word == "--tmpdir" else word for word in argv]
     options = parse(
@@ -46,7 +46,7 @@ def make_temporary(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def install(shell: Shell, argv: Argv) -> int:
+def install(shell: JobContext, argv: Argv) -> int:
     """`install`, with -d, -D, -t, and the mode, owner and group."""
     options = parse(shell, argv, "dm:o:g:t:DvcCpsT", {"directory": "d", "mode": "m", "owner": "o", "group": "g"})
     words = [*options.words, options.get("t") + "/"] if "t" in options else options.words

@@ -9,12 +9,12 @@ from typing import TYPE_CHECKING
 from k8slab.runtime.options import parse
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 LETTERS = "KMGTPE"
 
 
-def numfmt(shell: Shell, argv: list[str]) -> int:
+def numfmt(shell: Context, argv: list[str]) -> int:
     """`numfmt`, with --from, --to, --suffix and --field."""
     long = {"from": "f", "to": "t", "suffix": "s", "field": "d", "grouping": "g"}
     options = parse(shell, argv, "f:t:s:d:g", long)

@@ -6,13 +6,13 @@ import re
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 VALUED = re.compile(r"-[a-zA-Z]*[pPxbhjkotTyz]|--(pattern|tabs|buffers|jump-target|prompt)")
 """Options whose value may be the next word."""
 
 
-def page(shell: Shell, argv: list[str]) -> int:
+def page(shell: Context, argv: list[str]) -> int:
     """`less [-SRNFX] [-p PATTERN] [+COMMAND] [FILE...]`."""
     files: list[str] = []
     left = argv[1:]

@@ -10,12 +10,12 @@ from k8slab.runtime.input_files import text_of
 from k8slab.runtime.options import Options, parse, usage
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 
 
-def paste(shell: Shell, argv: Argv) -> int:
+def paste(shell: Context, argv: Argv) -> int:
     """`paste`, with -d and -s; `-` takes the next line of standard input each time."""
     options = parse(shell, argv, "d:sz", {"delimiters": "d", "serial": "s"})
     separators = unescape(options.get("d", "\t"))[0] or [""]
@@ -37,7 +37,7 @@ def paste(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def common(shell: Shell, argv: Argv) -> int:
+def common(shell: Context, argv: Argv) -> int:
     """`comm`: lines only here, only there, and in both, of sorted files."""
     options = parse(shell, argv, "123z", {"output-delimiter": "z", "nocheck-order": "z", "check-order": "z"})
     if len(options.words) < 2:
@@ -65,7 +65,7 @@ def common(shell: Shell, argv: Argv) -> int:
     return status
 
 
-def join(shell: Shell, argv: Argv) -> int:
+def join(shell: Context, argv: Argv) -> int:
     """`join`: lines of two sorted files with the same field, with -1, -2, -j, -t, -a, -v, -o, -e and -i."""
     rows_of = [(word, argv[at + 1]) for at, word in enumerate(argv[:-1]) if word in ("-a", "-v")]
     rows_of += [(word[:2], word[2:]) for word in argv if word[:2] in ("-a", "-v") and len(word) > 2]
@@ -85,7 +85,7 @@ def join(shell: Shell, argv: Argv) -> int:
 
 
 def _joined(
-    shell: Shell, options: Options, files: list[list[tuple[str, Argv]]], fields: list[int], alone: list[int]
+    shell: Context, options: Options, files: list[list[tuple[str, Argv]]], fields: list[int], alone: list[int]
 ) -> int:
     one, other = ([(key, [row for _, row in rows]) for key, rows in groupby(file, _key_of)] for file in files)
     blank, separator = options.get("e"), options.get("t", " ")

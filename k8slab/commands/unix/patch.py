@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from k8slab.runtime.options import Options, parse
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 _LONG = {"strip": "p", "reverse": "R", "input": "i", "output": "o", "backup": "b", "forward": "N", "dry-run": "1",
@@ -53,7 +53,7 @@ class Hunk(NamedTuple):
         return Hunk(self.to, self.at, [marks.get(line[0], " ") + line[1:] for line in self.lines])
 
 
-def patch(shell: Shell, argv: Argv) -> int:
+def patch(shell: Context, argv: Argv) -> int:
     """`patch`, with -p, -R, -i, -o, -b, -N, -d and --dry-run."""
     options = parse(shell, argv, "p:Ri:o:bNd:sfuvtE", _LONG)
     if "d" in options:
@@ -131,7 +131,7 @@ def _normal(lines: list[str], at: int, found: re.Match[str]) -> tuple[Hunk, int]
     return Hunk(int(found[1]) - (found[3] != "a"), int(found[4]) - (found[3] != "d"), part), at
 
 
-def _named(shell: Shell, names: list[str], options: Options) -> str:
+def _named(shell: Context, names: list[str], options: Options) -> str:
     """The file that a patch is for: the first of its names that is there; "" where none is."""
     return next((name for name in _stripped(names, options) if shell.path(name) in shell.files), "")
 
@@ -148,7 +148,7 @@ def _stripped(names: list[str], options: Options) -> list[str]:
     return [name for name, whole in zip(shown, names, strict=True) if name and whole != "/dev/null"]
 
 
-def _apply(shell: Shell, options: Options, name: str, hunks: list[Hunk]) -> int:
+def _apply(shell: Context, options: Options, name: str, hunks: list[Hunk]) -> int:
     path = shell.path(name)
     text = shell.files.get(path, "")
     hunks = [each.turned() for each in hunks] if "R" in options else hunks
@@ -172,7 +172,7 @@ def _apply(shell: Shell, options: Options, name: str, hunks: list[Hunk]) -> int:
     return _rejected(shell, name, failed, f"{_many(failed, hunks)} FAILED", tries) if failed else 0
 
 
-def _change(shell: Shell, lines: list[str], hunks: list[Hunk]) -> list[Hunk]:
+def _change(shell: Context, lines: list[str], hunks: list[Hunk]) -> list[Hunk]:
     """Make the changes in the lines; returns those for which there is no place."""
     shift, grown, failed = 0, 0, []
     for number, hunk in enumerate(hunks, 1):
@@ -219,7 +219,7 @@ def _many(some: list[Hunk], hunks: list[Hunk]) -> str:
     return f"{len(some)} out of {len(hunks)} hunk{'s' * (len(hunks) != 1)}"
 
 
-def _rejected(shell: Shell, name: str, failed: list[Hunk], said: str, tries: bool) -> int:
+def _rejected(shell: Context, name: str, failed: list[Hunk], said: str, tries: bool) -> int:
     """Keep the changes that could not be made beside the file."""
     shell.write(said + f" -- saving rejects to file {name}.rej" * (not tries) + "\n")
     if not tries:

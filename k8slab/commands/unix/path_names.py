@@ -9,12 +9,12 @@ from k8slab.runtime import atomic_writer
 from k8slab.runtime.options import parse, usage
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 
 
-def readlink(shell: Shell, argv: Argv) -> int:
+def readlink(shell: Context, argv: Argv) -> int:
     """`readlink`, with -f, and `realpath`."""
     options = parse(shell, argv, "fenmsqzv1:", {"canonicalize": "f", "no-newline": "n", "relative-to": "1"})
     end = "" if "n" in options and len(options.words) < 2 else "\n"
@@ -53,7 +53,7 @@ def readlink(shell: Shell, argv: Argv) -> int:
     return status
 
 
-def basename(shell: Shell, argv: Argv) -> int:
+def basename(shell: Context, argv: Argv) -> int:
     """`basename`."""
     options = parse(shell, argv, "as:z", {"multiple": "a", "suffix": "s", "zero": "z"}, until_word=True)
     several, words = "a" in options or "s" in options, options.words
@@ -67,7 +67,7 @@ def basename(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def dirname(shell: Shell, argv: Argv) -> int:
+def dirname(shell: Context, argv: Argv) -> int:
     """`dirname`."""
     if len(argv) < 2:
         return usage(shell, "dirname", "missing operand", "FILENAME")

@@ -14,13 +14,13 @@ from k8slab.runtime.system_files import memory_of
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 _HEAD = f"{'COMMAND':<9} {'PID':>4} {'USER':>5}   {'FD':<5}{'TYPE':>6} {'DEVICE':>6} {'SIZE/OFF':>8} {'NODE':>8} NAME\n"
 
 
-def open_files(shell: Shell, argv: Argv) -> int:
+def open_files(shell: JobContext, argv: Argv) -> int:
     """`lsof`: the directories, programs and sockets that processes have open; with -i, -p, -t, -u, -c or of a file."""
     if not shell.gnu:
         for pid, command in table(shell):
@@ -60,12 +60,12 @@ def open_files(shell: Shell, argv: Argv) -> int:
     return 0 if rows else 1
 
 
-def _program(shell: Shell, command: str) -> str:
+def _program(shell: Context, command: str) -> str:
     first = command.split()[0].rstrip(":") if command.split() else "sh"
     return first if first.startswith("/") else f"{'/usr' * shell.gnu}/bin/{first}"
 
 
-def _held(shell: Shell, command: str) -> list[str]:
+def _held(shell: Context, command: str) -> list[str]:
     """What every process has open: its directory, the root, its program and the three standard files."""
     folder = f"{'DIR':>6} {'0,300':>6} {4096:>8} {1572866:>8}"
     pipe = f"{'FIFO':>6} {'0,14':>6} {'0t0':>8} {31337:>8} pipe"
@@ -79,7 +79,7 @@ def _held(shell: Shell, command: str) -> list[str]:
     ]
 
 
-def tree(shell: Shell, argv: Argv) -> int:
+def tree(shell: JobContext, argv: Argv) -> int:
     """`pstree`, with -p: who has started whom."""
     rows = table(shell)
     numbers = any(word.startswith("-") and "p" in word for word in argv[1:])
@@ -118,7 +118,7 @@ def tree(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def directories(shell: Shell, argv: Argv) -> int:
+def directories(shell: JobContext, argv: Argv) -> int:
     """`pwdx`: in which directory processes work."""
     known, status = dict(table(shell)), 0
     for word in argv[1:]:
@@ -130,7 +130,7 @@ def directories(shell: Shell, argv: Argv) -> int:
     return status
 
 
-def memory_map(shell: Shell, argv: Argv) -> int:
+def memory_map(shell: JobContext, argv: Argv) -> int:
     """`pmap`: what a process has in its memory, in large."""
     known = dict(table(shell))
     for word in (word for word in argv[1:] if not word.startswith("-")):
@@ -149,7 +149,7 @@ def memory_map(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def statistics(shell: Shell, argv: Argv) -> int:
+def statistics(shell: Context, argv: Argv) -> int:
     """`vmstat [DELAY [COUNT]]`."""
     numbers = [int(word) for word in argv[1:] if word.isdigit()]
     rounds = numbers[1] if len(numbers) > 1 else 1 << 40 if numbers else 1

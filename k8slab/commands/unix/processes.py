@@ -24,13 +24,13 @@ from k8slab.runtime.system_files import tasks_of
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 KILL = SIGNALS["KILL"]
 
 
-def table(shell: Shell) -> list[tuple[int, str]]:
+def table(shell: JobContext) -> list[tuple[int, str]]:
     """The processes of the container: number and command line."""
     rows = [(int(pid), command.replace("\n", " ")) for pid, command in shell.ask(queries.Processes())]
     known, jobs = dict(rows), [*shell.inherited, *shell.jobs]
@@ -38,7 +38,7 @@ def table(shell: Shell) -> list[tuple[int, str]]:
     return rows
 
 
-def kill(shell: Shell, argv: Argv) -> int:
+def kill(shell: JobContext, argv: Argv) -> int:
     """Send a signal. The kernel lets nobody in the container kill its first process with SIGKILL."""
     words = list(argv[1:])
     if words and words[0] == "-l":
@@ -64,7 +64,7 @@ def kill(shell: Shell, argv: Argv) -> int:
     return status
 
 
-def _unaimed(shell: Shell) -> int:
+def _unaimed(shell: JobContext) -> int:
     """`kill` without anybody to send the signal to."""
     if shell.dialect == "ash":
         shell.complain("sh: you need to specify whom to kill")
@@ -106,7 +106,7 @@ def _signal(words: list[str]) -> int | None:
     return SIGNALS.get(name.upper().removeprefix("SIG"))
 
 
-def _send(shell: Shell, word: str, number: int) -> int:
+def _send(shell: JobContext, word: str, number: int) -> int:
     if word.startswith("%"):
         job = named(shell, word)
         if job is None:
@@ -141,7 +141,7 @@ def _send(shell: Shell, word: str, number: int) -> int:
             shell.tool_fault(f"{whom}Operation not permitted", "kill")
         return 1
     if is_fatal(number) and not (pid == 1 and number == KILL):
-        shell.effects.append((shell.now, "signal", (pid, number), None))
+        shell.emit("signal", (pid, number))
         if _sees_neighbours(shell):  # no session is there that would pass it on to them
             shell.ask(queries.SendSignal(pid, number))
         for job in earlier:
@@ -149,12 +149,12 @@ def _send(shell: Shell, word: str, number: int) -> int:
     return 0
 
 
-def _sees_neighbours(shell: Shell) -> bool:
+def _sees_neighbours(shell: Context) -> bool:
     """Whether it is a container's own script among the processes of others, where it has not the number 1."""
     return any(task.line and pid != 1 for pid, task in tasks_of(shell).items())
 
 
-def _may_signal(shell: Shell, pid: int, command: str) -> bool:
+def _may_signal(shell: Context, pid: int, command: str) -> bool:
     """Only root, with the capability for it, sends signals to others' processes."""
     who = shell.identity
     if not who.uid and who.capabilities & identity.KILL:
@@ -162,7 +162,7 @@ def _may_signal(shell: Shell, pid: int, command: str) -> bool:
     return uid_of(shell, pid, command, tasks_of(shell).get(pid)) == who.uid
 
 
-def _itself(shell: Shell, pid: int, number: int) -> int:
+def _itself(shell: JobContext, pid: int, number: int) -> int:
     name = NAMES.get(number, "")
     if shell.background and shell.launcher == pid:  # `$$` of a job is the shell that has started it
         shell.effects += [(shell.now, "file", OWN, name)] * is_fatal(number)
@@ -176,7 +176,7 @@ def _itself(shell: Shell, pid: int, number: int) -> int:
     raise Leave(128 + number)
 
 
-def _nobody(shell: Shell, pid: int) -> int:
+def _nobody(shell: JobContext, pid: int) -> int:
     if shell.dialect == "bash":
         shell.fault(f"({pid}) - No such process", "kill")
     elif shell.dialect == "dash":
@@ -186,7 +186,7 @@ def _nobody(shell: Shell, pid: int) -> int:
     return 1
 
 
-def _called(shell: Shell, wanted: list[str], whole_line: bool, exactly: bool) -> list[tuple[int, str]]:
+def _called(shell: JobContext, wanted: list[str], whole_line: bool, exactly: bool) -> list[tuple[int, str]]:
     """The processes whose names are among some words, or else match one of them. Raises PatternError."""
     found = []
     for pid, command in table(shell):
@@ -197,7 +197,7 @@ def _called(shell: Shell, wanted: list[str], whole_line: bool, exactly: bool) ->
     return found
 
 
-def pgrep(shell: Shell, argv: Argv) -> int:
+def pgrep(shell: JobContext, argv: Argv) -> int:
     """`pgrep`, `pkill`, `pidof` and `killall`."""
     name = argv[0].rpartition("/")[2]
     signals = [word for word in argv[1:] if re.fullmatch(r"-(\d+|[A-Z][A-Z0-9]+)", word)]
@@ -234,17 +234,17 @@ def pgrep(shell: Shell, argv: Argv) -> int:
     return kill(shell, ["kill", *signals, *(str(pid) for pid, _ in found)])
 
 
-def kill_everybody(shell: Shell, argv: Argv) -> int:
+def kill_everybody(shell: JobContext, argv: Argv) -> int:
     """`killall5`: SIGTERM for all processes but the first one and the caller's own."""
     others = [str(pid) for pid, _ in table(shell) if pid not in (1, shell.pid)]
-    shell.effects.append((shell.now, "signal", (EVERYBODY, 15), None))  # also those that no table lists
+    shell.emit("signal", (EVERYBODY, 15))  # also those that no table lists
     return kill(shell, ["kill", *others]) if others else 0
 
 
 # -- commands that run others -----------------------------------------------------------------------------------------
 
 
-def timeout(shell: Shell, argv: Argv) -> int:
+def timeout(shell: JobContext, argv: Argv) -> int:
     """`timeout`, with -s and -k: 124 (GNU) or 143 (busybox) where the time was over."""
     options = parse(
         shell,
@@ -298,7 +298,7 @@ def timeout(shell: Shell, argv: Argv) -> int:
 _VALUED = ("-n", "-c", "-p", "-u", "-g", "--reuid", "--regid")
 
 
-def with_words(shell: Shell, argv: Argv) -> int:
+def with_words(shell: JobContext, argv: Argv) -> int:
     """`nohup`, `nice`, `setsid`, `time`, `ionice` and others that only run a command."""
     words = list(argv[1:])
     while words and words[0].startswith("-"):
@@ -318,7 +318,7 @@ def with_words(shell: Shell, argv: Argv) -> int:
     return status
 
 
-def applet(shell: Shell, argv: Argv) -> int:
+def applet(shell: JobContext, argv: Argv) -> int:
     """`busybox COMMAND ...`, `busybox --list`."""
     if len(argv) > 1 and not argv[1].startswith("-"):
         if shell.installed(argv[1]) is not None:
@@ -339,7 +339,7 @@ def applet(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def change_root(shell: Shell, argv: Argv) -> int:
+def change_root(shell: JobContext, argv: Argv) -> int:
     """`chroot`."""
     options = parse(shell, argv, "u:g:s", {"userspec": "u", "groups": "g", "skip-chdir": "s"}, until_word=True)
     words = options.words
@@ -354,7 +354,7 @@ def change_root(shell: Shell, argv: Argv) -> int:
     return shell.command(words[1:] or ["sh"])
 
 
-def elsewhere(shell: Shell, root: str, words: Argv) -> int:
+def elsewhere(shell: JobContext, root: str, words: Argv) -> int:
     """`chroot`: a command that takes another directory for the root; `/host` of a debugging Pod is its machine."""
     from k8slab.runtime.filesystem import FileSystem
     from k8slab.runtime.packages import commands_of, packages_of
@@ -383,7 +383,7 @@ _AGE = re.compile(r"\b(\d+[dhms])+\b|\b(About )?(an?|\d+) (second|minute|hour|da
 """What differs from one screen to the next because time has passed; with the room that it takes."""
 
 
-def watch(shell: Shell, argv: Argv) -> int:
+def watch(shell: JobContext, argv: Argv) -> int:
     """`watch`: a command again and again."""
     options = parse(shell, argv, "n:td", {"interval": "n"}, until_word=True)
     pause, begun, before, quiet = duration(options.get("n", "2")), shell.now, "", 0

@@ -15,7 +15,7 @@ from k8slab.runtime.titles import Task
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 Rows = list[tuple[int, str]]
@@ -30,7 +30,7 @@ PTS = 136
 """The major number of terminals, by which busybox names them."""
 
 
-def census(shell: Shell, argv: Argv) -> tuple[Rows, dict[int, Load]]:
+def census(shell: JobContext, argv: Argv) -> tuple[Rows, dict[int, Load]]:
     """The processes with the command that asks and those that read what it prints, and what is known of each."""
     rows, tasks = dict(table(shell)), dict(tasks_of(shell))
     # A container's first process has another number where it sees its neighbours.
@@ -59,12 +59,12 @@ def census(shell: Shell, argv: Argv) -> tuple[Rows, dict[int, Load]]:
     return sorted(rows.items()), {number: load_of(task, total, number == pid) for number, task in tasks.items()}
 
 
-def _is_procps(shell: Shell) -> bool:
+def _is_procps(shell: Context) -> bool:
     """Whether `ps` and `top` are those of procps, which takes busybox' place where somebody installs it."""
     return bool(shell.installed("vmstat")) if shell.commands is not None and "apk" in shell.commands else shell.gnu
 
 
-def ps(shell: Shell, argv: Argv) -> int:
+def ps(shell: JobContext, argv: Argv) -> int:
     """The processes that run in the container, as busybox or procps print them."""
     rows, loads = census(shell, argv)
     if _is_procps(shell):
@@ -74,7 +74,7 @@ def ps(shell: Shell, argv: Argv) -> int:
     return _chosen(shell, rows, loads, (wanted or "pid,user,time,args").split(","))
 
 
-def _chosen(shell: Shell, rows: Rows, loads: dict[int, Load], names: Argv) -> int:
+def _chosen(shell: Context, rows: Rows, loads: dict[int, Load], names: Argv) -> int:
     """`-o pid,comm` of busybox."""
     wanted = []
     for name in names:
@@ -93,7 +93,7 @@ def _chosen(shell: Shell, rows: Rows, loads: dict[int, Load], names: Argv) -> in
     return 0
 
 
-def _values(shell: Shell, pid: int, command: str, loads: dict[int, Load]) -> dict[str, str]:
+def _values(shell: Context, pid: int, command: str, loads: dict[int, Load]) -> dict[str, str]:
     """What busybox writes in its own way: times, terminals, and sizes of more than four digits."""
     values = values_of(shell, pid, command, loads)
     minutes, seconds = divmod(int(values["etimes"]), 60)
@@ -103,7 +103,7 @@ def _values(shell: Shell, pid: int, command: str, loads: dict[int, Load]) -> dic
     return values | sizes | {"time": values["bsdtime"], "etime": age, "tty": terminal, "stat": values["s"]}
 
 
-def top(shell: Shell, argv: Argv) -> int:
+def top(shell: JobContext, argv: Argv) -> int:
     """`top -b -n 1`, with -d; without an end it goes on."""
     text = " ".join(argv[1:])
     rounds = int(found[1]) if (found := re.search(r"-\w*n\s*(\d+)", text)) else 0
@@ -123,7 +123,7 @@ def top(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def _picture(shell: Shell, rows: Rows, loads: dict[int, Load]) -> None:
+def _picture(shell: Context, rows: Rows, loads: dict[int, Load]) -> None:
     """One picture of busybox' `top`, which counts all processors together as 100 %."""
     memory, cores = memory_of(shell), shell.identity.machine.cores
     busy = min(98, 1 + round(sum(load.cpu for load in loads.values()) / cores))

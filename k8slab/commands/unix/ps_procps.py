@@ -19,7 +19,7 @@ from k8slab.runtime.users import group_names, user_names
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 
@@ -80,7 +80,7 @@ def load_of(task: titles.Task, total: int, runs: bool) -> Load:
     return Load(task.cpu // 10 * 1.0, 100 * size * 1024 / total, size, task, runs or task.cpu >= 100)
 
 
-def uid_of(shell: Shell, pid: int, command: str, task: titles.Task | None = None) -> int:
+def uid_of(shell: Context, pid: int, command: str, task: titles.Task | None = None) -> int:
     """As whom a process runs: servers that begin as root go on as users of their own."""
     name = titles.owner(pid, command)
     numbers = {each[0]: each[1] for each in (*plugins().accounts.values(), ("www-data", 33))} | {
@@ -89,13 +89,13 @@ def uid_of(shell: Shell, pid: int, command: str, task: titles.Task | None = None
     return (task or shell.identity).uid or int(numbers.get(name, 0))
 
 
-def user_of(shell: Shell, pid: int, command: str, task: titles.Task | None = None) -> str:
+def user_of(shell: Context, pid: int, command: str, task: titles.Task | None = None) -> str:
     """The same by name, where the container knows it."""
     uid = uid_of(shell, pid, command, task)
     return user_names(shell).get(uid, str(uid) if uid else "root")[:8]
 
 
-def parent(shell: Shell, pid: int) -> int:
+def parent(shell: Context, pid: int) -> int:
     """Who started a process: the container's program, the runtime (0) or the shell that asks."""
     if any(pid == number for number, _ in shell.ask(queries.Processes())):
         parents = shell.ask(node_queries.Parents()) if shell.is_machine else {}
@@ -103,7 +103,7 @@ def parent(shell: Shell, pid: int) -> int:
     return shell.pid if pid != shell.pid else 0
 
 
-def values_of(shell: Shell, pid: int, command: str, loads: Mapping[int, Load]) -> dict[str, str]:
+def values_of(shell: Context, pid: int, command: str, loads: Mapping[int, Load]) -> dict[str, str]:
     """What each column says of a process."""
     load, now = loads.get(pid, SLIGHT), shell.wall + shell.now
     task = load.task or titles.Task(
@@ -147,7 +147,7 @@ def ordered(rows: list[tuple[int, str]], order: str, loads: Mapping[int, Load]) 
     return sorted(rows, key=lambda row: amounts[row[0]], reverse=order.startswith("-"))
 
 
-def ps(shell: Shell, rows: list[tuple[int, str]], argv: Argv, loads: Mapping[int, Load] = UNKNOWN) -> int:
+def ps(shell: Context, rows: list[tuple[int, str]], argv: Argv, loads: Mapping[int, Load] = UNKNOWN) -> int:
     """`ps`, with BSD's letters (`aux`) and Unix' options (-e, -f, -o, -p, -u, -C, --sort, --no-headers).
 
     Args:
@@ -196,7 +196,7 @@ def _forest(rows: list[tuple[int, str]], values: dict[int, dict[str, str]]) -> l
     return placed
 
 
-def _chosen(shell: Shell, rows: list[dict[str, str]], form: str, heads: bool) -> None:
+def _chosen(shell: Context, rows: list[dict[str, str]], form: str, heads: bool) -> None:
     """`-o pid,comm` and `-o pid= -o comm=`."""
     wanted = []
     for word in re.split(r"[, ]+", form):
@@ -214,7 +214,7 @@ def _chosen(shell: Shell, rows: list[dict[str, str]], form: str, heads: bool) ->
 
 
 def top(
-    shell: Shell,
+    shell: Context,
     rows: list[tuple[int, str]],
     loads: Mapping[int, Load] = UNKNOWN,
     memory: Memory = USUAL_MEMORY,

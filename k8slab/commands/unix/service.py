@@ -9,7 +9,7 @@ from k8slab.runtime.console import NULL
 from k8slab.runtime.procfs import name_of
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import JobContext
 
 Argv = list[str]
 _VERBS = {"start": "Starting", "stop": "Stopping", "restart": "Restarting", "reload": "Reloading"}
@@ -20,7 +20,7 @@ _SERVERS = {"nginx": "nginx", "apache2": "apachectl", "cron": "cron"}
 _TITLES = {"apache2": "Apache httpd web server", "cron": "periodic command scheduler"}
 
 
-def service(shell: Shell, argv: Argv) -> int:
+def service(shell: JobContext, argv: Argv) -> int:
     """`service NAME start|stop|restart|reload|status`."""
     if argv[1:2] == ["--status-all"]:
         titles = {name_of(title).removesuffix("d") for _, title in table(shell)}

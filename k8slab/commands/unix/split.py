@@ -10,7 +10,7 @@ from k8slab.runtime.input_files import split_lines, text_of
 from k8slab.runtime.options import parse
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import JobContext
 
 UNITS = {"": 1, "b": 512, "K": 1024, "k": 1024, "M": 1 << 20, "m": 1 << 20, "G": 1 << 30}
 LONG = {
@@ -19,7 +19,7 @@ LONG = {
 }  # fmt: skip
 
 
-def split(shell: Shell, argv: list[str]) -> int:
+def split(shell: JobContext, argv: list[str]) -> int:
     """`split`, with -l, -b, -n, -a, -d and --additional-suffix."""
     options = parse(shell, argv, "l:b:n:a:dx:C:ve", LONG)
     given, prefix = (*options.words, "-", "x")[:2] if len(options.words) != 1 else (options.words[0], "x")

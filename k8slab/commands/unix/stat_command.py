@@ -19,7 +19,7 @@ from k8slab.runtime.users import group_names, user_names
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 RECENT = 15_778_476 * SECOND
@@ -30,7 +30,7 @@ _TYPES = {"p": FIFO, "l": 0o120000, "d": 0o040000, "c": 0o020000, "b": 0o060000,
 _LETTERS = {FIFO: "p", 0o140000: "s", 0o020000: "c", 0o060000: "b"}
 
 
-def size_of(shell: Shell, path: str) -> int:
+def size_of(shell: Context, path: str) -> int:
     """Bytes of a file; a directory has its own."""
     if shell.files.is_directory(path) and not shell.files.stat(path).is_link:
         mount = mount_of(shell.mounts, path)
@@ -48,7 +48,7 @@ def size_of(shell: Shell, path: str) -> int:
     return grown or len(text) if text.isascii() else encoded_length(text)
 
 
-def permissions(shell: Shell, path: str) -> str:
+def permissions(shell: Context, path: str) -> str:
     """`drwxr-xr-x`."""
     attributes = shell.files.stat(path)
     mode = attributes.mode
@@ -95,7 +95,7 @@ def inode(path: str) -> int:
     return 1_048_577 + crc32(path.encode("utf-8", "surrogateescape")) % 1_000_000
 
 
-def stat(shell: Shell, argv: Argv) -> int:
+def stat(shell: JobContext, argv: Argv) -> int:
     """`stat`, with -c, --printf, -L and -t."""
     options = parse(shell, argv, "c:fLtP:", {"format": "c", "printf": "P", "dereference": "L", "terse": "t"})
     if not options.words:
@@ -131,7 +131,7 @@ Change: %z
 """
 
 
-def _filled(shell: Shell, form: str, values: dict[str, str]) -> str:
+def _filled(shell: JobContext, form: str, values: dict[str, str]) -> str:
     def one(found: re.Match[str]) -> str:
         text = values.get(found[2], found[0])
         if found[1] in ("<", ">"):
@@ -142,7 +142,7 @@ def _filled(shell: Shell, form: str, values: dict[str, str]) -> str:
     return re.sub(r"%([<>]|\d*)([A-Za-z%@])", one, form)
 
 
-def _values(shell: Shell, path: str, given: str, own: bool) -> dict[str, str]:
+def _values(shell: Context, path: str, given: str, own: bool) -> dict[str, str]:
     """What stands for each letter of a format; `own`: a link's own values."""
     files, attributes = shell.files, shell.files.stat(path)
     leads = atomic_writer.target(shell.mounts, shell.spelt(given).rstrip("/"), shell.wall) if own else ""

@@ -15,7 +15,7 @@ from k8slab.runtime.process_files import SHARED
 from k8slab.sim.clock import MILLISECOND, SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 CORE = 1000
@@ -39,7 +39,7 @@ ALIASES = {
 }
 
 
-def stress(shell: Shell, argv: Argv) -> int:
+def stress(shell: JobContext, argv: Argv) -> int:
     """`stress --cpu 2 --vm 1 --vm-bytes 250M --timeout 60s`, and the same of stress-ng and vish/stress."""
     try:
         return _stress(shell, argv)
@@ -48,7 +48,7 @@ def stress(shell: Shell, argv: Argv) -> int:
         return 1
 
 
-def _stress(shell: Shell, argv: Argv) -> int:
+def _stress(shell: JobContext, argv: Argv) -> int:
     flags = _flags(argv)
     cpu, vm, io, hdd = (int(flags.get(f"--{name}", 0)) for name in ("cpu", "vm", "io", "hdd"))
     if argv[0] == "/stress" or "-mem-total" in flags or any(word.startswith("-cpus") for word in argv):
@@ -61,23 +61,23 @@ def _stress(shell: Shell, argv: Argv) -> int:
     shell.write(f"stress: info: [{shell.pid}] dispatching hogs: {cpu} cpu, {io} io, {vm} vm, {hdd} hdd\n")
     busy = CORE * cpu + (CORE // 20 if "--vm-hang" in flags else CORE) * vm
     until = shell.now + duration(flags["--timeout"]) if "--timeout" in flags else FOREVER
-    shell.effects.append((shell.now, "cpu", busy, until))
-    shell.effects.append((shell.now, "pids", cpu + vm + io + hdd, until))
+    shell.emit("cpu", busy, until)
+    shell.emit("pids", cpu + vm + io + hdd, until)
     if vm:
         shell.sleep(300 * MILLISECOND)
-        shell.effects.append((shell.now, "memory", vm * amount_of(flags.get("--vm-bytes", "256M")), None))
+        shell.emit("memory", vm * amount_of(flags.get("--vm-bytes", "256M")))
     if hdd:
         take(shell, "/stress.data", hdd * amount_of(flags.get("--hdd-bytes", "1G")), is_written=False)
     if until == FOREVER:
         shell.block()
     shell.sleep(until - shell.now)
     if vm:
-        shell.effects.append((shell.now, "memory", -vm * amount_of(flags.get("--vm-bytes", "256M")), None))
+        shell.emit("memory", -vm * amount_of(flags.get("--vm-bytes", "256M")))
     shell.write(f"stress: info: [{shell.pid}] successful run completed in {duration(flags['--timeout']) // SECOND}s\n")
     return 0
 
 
-def _vish(shell: Shell, flags: dict[str, str], cpu: int) -> int:
+def _vish(shell: Context, flags: dict[str, str], cpu: int) -> int:
     """The stress of the Kubernetes documentation: `-cpus 2`, `-mem-total 250Mi -mem-alloc-size 10Mi ...`."""
     total = flags.get("-mem-total", "0")
     chunk, pause = flags.get("-mem-alloc-size", "4Ki"), flags.get("-mem-alloc-sleep", "1ms")
@@ -86,25 +86,25 @@ def _vish(shell: Shell, flags: dict[str, str], cpu: int) -> int:
         shell.write(
             f"Spawning {cpu} threads to consume CPU\n" if cpu > 1 else "Spawning a thread to consume CPU\n" * cpu
         )
-        shell.effects.append((shell.now, "cpu", cpu * CORE, FOREVER))
+        shell.emit("cpu", cpu * CORE, FOREVER)
     left = size(total)
     while left > 0:
         shell.tick()
-        shell.effects.append((shell.now, "memory", min(left, max(size(chunk), 1 << 20)), None))
+        shell.emit("memory", min(left, max(size(chunk), 1 << 20)))
         left -= max(size(chunk), 1 << 20)
         shell.sleep(duration(pause))
     shell.block()
     return 0
 
 
-def hoard(shell: Shell, amount: int = HOARD) -> None:
+def hoard(shell: Context, amount: int = HOARD) -> None:
     """Keep so many bytes for a moment; all of what never ends, as `tail /dev/zero` does, until the kernel kills it."""
     for begun in range(0, min(amount, HOARD), CHUNK):
-        shell.effects.append((shell.now, "memory", min(CHUNK, amount - begun), None))
+        shell.emit("memory", min(CHUNK, amount - begun))
         shell.sleep(20 * MILLISECOND)
     if amount >= HOARD:
         shell.block()
-    shell.effects.append((shell.now, "memory", -amount, None))
+    shell.emit("memory", -amount)
 
 
 def _flags(argv: Argv) -> dict[str, str]:
@@ -121,7 +121,7 @@ def amount_of(text: str) -> int:
         raise ValueError(f"'{text}'") from None
 
 
-def fallocate(shell: Shell, argv: Argv) -> int:
+def fallocate(shell: JobContext, argv: Argv) -> int:
     """`fallocate -l 1G /data/big`; `truncate -s 1G /data/big` makes a hole and takes no room."""
     flags = _flags(argv)
     try:
@@ -136,7 +136,7 @@ def fallocate(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def truncate(shell: Shell, argv: Argv) -> int:
+def truncate(shell: Context, argv: Argv) -> int:
     """`truncate -s 1G /data/big`: a file with a hole, which takes no room."""
     given, path = _flags(argv).get("-s", ""), shell.path(argv[-1])
     if not given:
@@ -157,7 +157,7 @@ def truncate(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def take(shell: Shell, path: str, amount: int, is_written: bool = True, appends: bool = False) -> int:
+def take(shell: JobContext, path: str, amount: int, is_written: bool = True, appends: bool = False) -> int:
     """Let a file have that many bytes, or so many more, as far as there is room: how many fit. To write takes time."""
     if not is_file(("file", path)):
         shell.sleep(amount * SECOND // DISK_SPEED)
@@ -173,10 +173,10 @@ def take(shell: Shell, path: str, amount: int, is_written: bool = True, appends:
     for begun in range(0, amount, step):
         part = min(step, amount - begun)
         if in_memory:
-            shell.effects.append((shell.now, "memory", part, None))
+            shell.emit("memory", part)
         if in_memory or is_written:
             shell.sleep(part * SECOND // DISK_SPEED)
-        shell.effects.append((shell.now, "size", path, before + begun + part))
+        shell.emit("size", path, before + begun + part)
         shell.describe(path, shell.files.stat(path)._replace(size=before + begun + part))
     return amount
 
@@ -187,7 +187,7 @@ def is_file(target: object) -> bool:
     return bool(path) and (not path.startswith("/dev/") or path.startswith(SHARED))
 
 
-def pour(shell: Shell, amount: int) -> int:
+def pour(shell: JobContext, amount: int) -> int:
     """Write to standard output more bytes than are worth keeping: how many fit."""
     target = shell.outputs.get(1)
     if isinstance(target, Pipe) and amount <= MAX_TEXT:
@@ -199,14 +199,14 @@ def pour(shell: Shell, amount: int) -> int:
     return amount
 
 
-def burn(shell: Shell, argv: Argv) -> int:
+def burn(shell: Context, argv: Argv) -> int:
     """A command that computes for ever: `yes > /dev/null`, `sha256sum /dev/zero`."""
-    shell.effects.append((shell.now, "cpu", CORE, FOREVER))
+    shell.emit("cpu", CORE, FOREVER)
     shell.block()
     return 0
 
 
-def yes(shell: Shell, argv: Argv) -> int:
+def yes(shell: JobContext, argv: Argv) -> int:
     """`yes`, as long as somebody reads."""
     if isinstance(shell.outputs.get(1), Pipe):
         shell.outputs[1].endless = True

@@ -29,7 +29,7 @@ from k8slab.runtime.system_files import (
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext, TerminalContext
 
 SYS_ADMIN, SYSLOG = 1 << 21, 1 << 34
 """Capabilities that privileged containers have."""
@@ -39,7 +39,7 @@ INODE_KB, FILE_KB = 16, 64
 """File systems have a place for a file every 16 KiB; files are of 64 KiB on the average."""
 
 
-def uname(shell: Shell, argv: Argv) -> int:
+def uname(shell: Context, argv: Argv) -> int:
     """`uname`, and `arch`."""
     if argv[0].endswith("arch"):
         shell.write("x86_64\n")
@@ -59,7 +59,7 @@ def uname(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def kernel_log(shell: Shell, argv: Argv) -> int:
+def kernel_log(shell: Context, argv: Argv) -> int:
     """`dmesg`: the machine's kernel tells containers nothing; gVisor has a log of its own for each."""
     if shell.identity.capabilities & SYSLOG and not shell.identity.uid:
         from k8slab.nodetools.netfilter.conntrack import messages
@@ -74,13 +74,13 @@ def kernel_log(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def processors(shell: Shell, argv: Argv, cores: int = 0) -> int:
+def processors(shell: Context, argv: Argv, cores: int = 0) -> int:
     """`nproc`."""
     shell.write(f"{cores or shell.identity.machine.cores}\n")
     return 0
 
 
-def processor_table(shell: Shell, argv: Argv, cores: int = 0) -> int:
+def processor_table(shell: Context, argv: Argv, cores: int = 0) -> int:
     """`lscpu`."""
     cores = cores or shell.identity.machine.cores
     numbers = ",".join(map(str, range(cores)))
@@ -97,7 +97,7 @@ def processor_table(shell: Shell, argv: Argv, cores: int = 0) -> int:
     return 0
 
 
-def free(shell: Shell, argv: Argv, memory: Memory | None = None) -> int:
+def free(shell: Context, argv: Argv, memory: Memory | None = None) -> int:
     """`free`, with -b, -m, -g, -k, -t and -h."""
     options = parse(shell, argv, "bkmghtw", {"human": "h", "mega": "m", "giga": "g", "total": "t"})
     memory = memory or memory_of(shell)
@@ -121,12 +121,12 @@ def free(shell: Shell, argv: Argv, memory: Memory | None = None) -> int:
     return 0
 
 
-def booted(shell: Shell) -> int:
+def booted(shell: Context) -> int:
     """When the machine was started, in Unix microseconds."""
     return (shell.wall + shell.now) // SECOND * SECOND - int(float(shell.files["/proc/uptime"].split()[0])) * SECOND
 
 
-def uptime(shell: Shell, argv: Argv) -> int:
+def uptime(shell: Context, argv: Argv) -> int:
     """`uptime`, with -s and -p."""
     now = shell.wall + shell.now
     minutes = (now - booted(shell)) // SECOND // 60
@@ -142,7 +142,7 @@ def uptime(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def standing(shell: Shell) -> str:
+def standing(shell: Context) -> str:
     """The time, for how long the machine has run, and its load: the line of `uptime`, with which `top` begins."""
     now = shell.wall + shell.now
     hours, minutes = divmod((now - booted(shell)) // SECOND // 60, 60)
@@ -152,7 +152,7 @@ def standing(shell: Shell) -> str:
     return f"{strftime('%T', now)} up {since},  0 users,  load average: 0.12, 0.08, 0.05"
 
 
-def disk_free(shell: Shell, argv: Argv) -> int:
+def disk_free(shell: JobContext, argv: Argv) -> int:
     """`df`, with -h, -m, -T and -i."""
     options = parse(shell, argv, "hHkmTiaPt:x:B:", {"human-readable": "h", "print-type": "T"})
     memory, disk = (amount // 1024 for amount in shell.identity.machine[1:])
@@ -179,7 +179,7 @@ def disk_free(shell: Shell, argv: Argv) -> int:
     return disks(shell, options, rows)
 
 
-def disks(shell: Shell, options: Options, rows: list[tuple[str, str, int, int, str]]) -> int:
+def disks(shell: Context, options: Options, rows: list[tuple[str, str, int, int, str]]) -> int:
     """Show file systems: device, kind, size and use (KiB), place."""
     code, every = 0, rows
     if options.words:
@@ -219,7 +219,7 @@ def disks(shell: Shell, options: Options, rows: list[tuple[str, str, int, int, s
     return code
 
 
-def mount(shell: Shell, argv: Argv) -> int:
+def mount(shell: Context, argv: Argv) -> int:
     """`mount`: what is mounted. Only privileged containers may mount something themselves: a file system in memory."""
     options = parse(shell, argv, "t:o:arwnv", {})
     kind = options.get("t")
@@ -242,7 +242,7 @@ def mount(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def mountpoint(shell: Shell, argv: Argv) -> int:
+def mountpoint(shell: Context, argv: Argv) -> int:
     """`mountpoint`, with -q."""
     options = parse(shell, argv, "qdnx", {"quiet": "q"})
     if len(options.words) != 1:
@@ -257,7 +257,7 @@ def mountpoint(shell: Shell, argv: Argv) -> int:
 # -- who one is -------------------------------------------------------------------------------------------------------
 
 
-def hostname(shell: Shell, argv: Argv) -> int:
+def hostname(shell: Context, argv: Argv) -> int:
     """`hostname`, with -f, -i, -s, -I and -d."""
     options = parse(
         shell, argv, "fisIdA", {"fqdn": "f", "ip-address": "i", "short": "s", "all-ip-addresses": "I", "domain": "d"}
@@ -283,7 +283,7 @@ def hostname(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def which(shell: Shell, argv: Argv) -> int:
+def which(shell: JobContext, argv: Argv) -> int:
     """`which`."""
     status = 0
     for name in [word for word in argv[1:] if not word.startswith("-")]:
@@ -295,7 +295,7 @@ def which(shell: Shell, argv: Argv) -> int:
     return status
 
 
-def stty(shell: Shell, argv: Argv) -> int:
+def stty(shell: TerminalContext, argv: Argv) -> int:
     """`stty size`: the rows and columns of the terminal."""
     if not shell.is_terminal:
         quote = "'" if shell.gnu else ""
@@ -309,13 +309,13 @@ def stty(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def terminal(shell: Shell, argv: Argv) -> int:
+def terminal(shell: TerminalContext, argv: Argv) -> int:
     """`tty`."""
     shell.write("/dev/pts/0\n" if shell.is_terminal else "not a tty\n")
     return 0 if shell.is_terminal else 1
 
 
-def _settings(shell: Shell, paths: Argv, everything: bool) -> Argv:
+def _settings(shell: Context, paths: Argv, everything: bool) -> Argv:
     """What files set, one `name=value` a line."""
     if everything:
         paths = sorted(path for path in shell.files if path.startswith("/etc/sysctl.d/") and path.endswith(".conf"))
@@ -324,7 +324,7 @@ def _settings(shell: Shell, paths: Argv, everything: bool) -> Argv:
     return ["=".join(map(str.strip, line.split("=", 1))) for line in lines if "=" in line and line[0] not in "#;"]
 
 
-def load_modules(shell: Shell, argv: Argv) -> int:
+def load_modules(shell: Context, argv: Argv) -> int:
     """`modprobe` of busybox: the kernel takes modules from privileged containers that mount the machine's."""
     if not any(mount.path in ("/lib", "/lib/modules", "/") for mount in shell.mounts):
         shell.complain("modprobe: can't change directory to '/lib/modules': No such file or directory")
@@ -336,7 +336,7 @@ def load_modules(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def kernel_settings(shell: Shell, argv: Argv) -> int:
+def kernel_settings(shell: Context, argv: Argv) -> int:
     """`sysctl`: reads; most may not be changed from a container."""
     status, words = 0, [word for word in argv[1:] if not word.startswith("-")]
     bare = any(re.fullmatch(r"-\w*n\w*|--values", word) for word in argv)

@@ -10,7 +10,7 @@ from k8slab.runtime.options import parse, usage
 from k8slab.runtime.system_files import CORES
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 _LIMITS = {
@@ -24,7 +24,7 @@ _CATEGORIES = (
 )
 
 
-def getconf(shell: Shell, argv: Argv) -> int:
+def getconf(shell: Context, argv: Argv) -> int:
     """`getconf PAGE_SIZE`."""
     words = [word for word in argv[1:] if not word.startswith("-")]
     if not words:
@@ -37,13 +37,13 @@ def getconf(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def hostid(shell: Shell, argv: Argv) -> int:
+def hostid(shell: Context, argv: Argv) -> int:
     """`hostid`."""
     shell.write(f"{crc32(shell.hostname.encode()):08x}\n")
     return 0
 
 
-def locale(shell: Shell, argv: Argv) -> int:
+def locale(shell: Context, argv: Argv) -> int:
     """`locale`, and `locale -a`."""
     if "-a" in argv:
         shell.write("".join(f"{name}\n" for name in _LOCALES))
@@ -55,7 +55,7 @@ def locale(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def logged_in(shell: Shell, argv: Argv) -> int:
+def logged_in(shell: Context, argv: Argv) -> int:
     """`who`, `users` and `w`: nobody logs into a container."""
     if argv[0].endswith("w") and shell.gnu:
         uptime(shell, ["uptime"])
@@ -65,20 +65,20 @@ def logged_in(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def login_name(shell: Shell, argv: Argv) -> int:
+def login_name(shell: Context, argv: Argv) -> int:
     """`logname`."""
     shell.complain("logname: no login name" if shell.gnu else "logname: getlogin: No such device or address")
     return 1
 
 
-def last_logins(shell: Shell, argv: Argv) -> int:
+def last_logins(shell: Context, argv: Argv) -> int:
     """`last`."""
     verb = "cannot open" if shell.gnu else "can't open"
     shell.complain(f"last: {verb} '/var/log/wtmp': No such file or directory".replace("'", "" if shell.gnu else "'"))
     return 1
 
 
-def log(shell: Shell, argv: Argv) -> int:
+def log(shell: Context, argv: Argv) -> int:
     """`logger`: no log daemon runs in a container."""
     options = parse(shell, argv, "st:p:i", {"stderr": "s", "tag": "t", "priority": "p"})
     if "s" in options and shell.gnu:
@@ -88,7 +88,7 @@ def log(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def libraries(shell: Shell, argv: Argv) -> int:
+def libraries(shell: Context, argv: Argv) -> int:
     """`ldd`: what a program needs of the C library."""
     if len(argv) < 2:
         return usage(shell, "ldd", "missing file arguments", "FILE...")

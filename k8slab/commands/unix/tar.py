@@ -19,7 +19,7 @@ from k8slab.runtime.users import group_names, user_names
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 LONG = {
@@ -105,7 +105,7 @@ class Order:
         return found or (name.rpartition(".")[2].replace("tgz", "gz") if "a" in self.flags else "")
 
 
-def tar(shell: Shell, argv: Argv) -> int:
+def tar(shell: JobContext, argv: Argv) -> int:
     """`tar`, with c, x, t, r, z, j, J, v, f, O, -C, --exclude and --strip-components."""
     order = Order(argv[1:])
     if order.listed:
@@ -126,12 +126,12 @@ def tar(shell: Shell, argv: Argv) -> int:
     return 1 if not shell.gnu else 2
 
 
-def _archive(shell: Shell, name: str) -> str | None:
+def _archive(shell: Context, name: str) -> str | None:
     gnu = "tar: {name}: Cannot open: {reason}\ntar: Error is not recoverable: exiting now"
     return text_of(shell, "tar", name, "tar: can't open '{name}': {reason}", gnu)
 
 
-def _pack(shell: Shell, order: Order) -> int:
+def _pack(shell: Context, order: Order) -> int:
     buffer, status = io.BytesIO(), 0
     if not order.files:
         gnu = (
@@ -183,7 +183,7 @@ def _pack(shell: Shell, order: Order) -> int:
     return status
 
 
-def _add(shell: Shell, archive: tarfile.TarFile, path: str, name: str, owners: dict[str, str]) -> None:
+def _add(shell: Context, archive: tarfile.TarFile, path: str, name: str, owners: dict[str, str]) -> None:
     shell.budget.spend(80)
     attributes = shell.files.stat(path)
     member = tarfile.TarInfo(name)
@@ -209,7 +209,7 @@ def _number(who: str, names: dict[int, str], own: int) -> int:
     return int(who) if who.isdigit() else next((number for number, name in names.items() if name == who), own)
 
 
-def _unpack(shell: Shell, order: Order, text: str) -> int:
+def _unpack(shell: JobContext, order: Order, text: str) -> int:
     data = text.encode("utf-8", "surrogateescape")
     root = (shell.path(order.place) if order.place else shell.cwd).rstrip("/")
     if order.place and not shell.files.is_directory(root or "/"):
@@ -247,7 +247,7 @@ def _unpack(shell: Shell, order: Order, text: str) -> int:
 
 
 def _member(
-    shell: Shell, order: Order, archive: tarfile.TarFile, member: tarfile.TarInfo, root: str, wanted: dict[str, bool]
+    shell: Context, order: Order, archive: tarfile.TarFile, member: tarfile.TarInfo, root: str, wanted: dict[str, bool]
 ) -> None:
     """List or unpack one member, if it is asked for."""
     name = member.name.rstrip("/")
@@ -271,7 +271,7 @@ def _member(
         _put(shell, order, archive, member, shell.path(f"{root}/{inside}"))
 
 
-def _described(shell: Shell, member: tarfile.TarInfo) -> str:
+def _described(shell: Context, member: tarfile.TarInfo) -> str:
     kind = "d" if member.isdir() else "l" if member.issym() else "-"
     mode = "".join(letter if member.mode >> (8 - at) & 1 else "-" for at, letter in enumerate("rwxrwxrwx"))
     owner = f"{member.uname or member.uid}/{member.gname or member.gid}"
@@ -280,7 +280,7 @@ def _described(shell: Shell, member: tarfile.TarInfo) -> str:
     return f"{kind}{mode} {owner} {member.size:>{width}} {stamp} "
 
 
-def _put(shell: Shell, order: Order, archive: tarfile.TarFile, member: tarfile.TarInfo, path: str) -> None:
+def _put(shell: Context, order: Order, archive: tarfile.TarFile, member: tarfile.TarInfo, path: str) -> None:
     folder = path.rstrip("/") if member.isdir() else path.rpartition("/")[0]
     for above in accumulate(folder.split("/")[1:], "{}/{}".format, initial=""):
         if above and not shell.files.is_directory(above):

@@ -13,7 +13,7 @@ from k8slab.runtime.input_files import CANNOT_OPEN, PLAIN, inputs, lines_of, spl
 from k8slab.runtime.options import Options, parse, usage
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext, TerminalContext
 
 Argv = list[str]
 MANY = 1_000_000
@@ -29,7 +29,7 @@ _CUT = {
 }
 
 
-def cut(shell: Shell, argv: Argv) -> int:
+def cut(shell: TerminalContext, argv: Argv) -> int:
     """`cut`, with -d, -f, -c, -b and -s."""
     options = parse(shell, argv, "d:f:c:b:snO:", _CUT)
     listed = options.get("f") or options.get("c") or options.get("b")
@@ -74,7 +74,7 @@ def _picked(parts: list[str], ranges: list[tuple[int, int]], others: bool) -> li
     ]
 
 
-def translate(shell: Shell, argv: Argv) -> int:
+def translate(shell: TerminalContext, argv: Argv) -> int:
     """`tr`, with -d, -s and -c."""
     options = parse(shell, argv, "dscCt", {"delete": "d", "squeeze-repeats": "s", "complement": "c"})
     if not options.words:
@@ -154,7 +154,7 @@ _SORT = {
 }  # fmt: skip
 
 
-def sort(shell: Shell, argv: Argv) -> int:
+def sort(shell: Context, argv: Argv) -> int:
     """`sort`, with -n, -r, -u, -k, -t, -h, -V, -f, -b and -o."""
     keys = []
     left: Argv = [argv[0]]
@@ -200,7 +200,7 @@ def sort(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def _checked(shell: Shell, names: Argv, lines: list[str], compare: Any, quiet: bool) -> int:
+def _checked(shell: Context, names: Argv, lines: list[str], compare: Any, quiet: bool) -> int:
     """`sort -c`: where the order is broken."""
     for number, (one, other) in enumerate(pairwise(lines), 2):
         if compare(one, other) > 0 and quiet:
@@ -269,7 +269,7 @@ def _worth(text: str, letters: str) -> Any:
     return text.lower() if "f" in letters else text
 
 
-def unique(shell: Shell, argv: Argv) -> int:
+def unique(shell: Context, argv: Argv) -> int:
     """`uniq`, with -c, -d, -u, -i and -f."""
     long = {"count": "c", "repeated": "d", "unique": "u", "ignore-case": "i", "all-repeated": "D"}
     options = parse(shell, argv, "cduiDf:s:w:", long)
@@ -302,7 +302,7 @@ def unique(shell: Shell, argv: Argv) -> int:
 # -- others -----------------------------------------------------------------------------------------------------------
 
 
-def fold(shell: Shell, argv: Argv) -> int:
+def fold(shell: TerminalContext, argv: Argv) -> int:
     """`fold`, with -w."""
     options = parse(shell, argv, "w:sb", {"width": "w", "spaces": "s"})
     width = max(1, options.number("w", 80))
@@ -318,7 +318,7 @@ def fold(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def shuffle(shell: Shell, argv: Argv) -> int:
+def shuffle(shell: JobContext, argv: Argv) -> int:
     """`shuf`, with -n, -i and -e."""
     options = parse(shell, argv, "n:i:e", {"head-count": "n", "input-range": "i", "echo": "e"})
     if "i" in options:
@@ -338,7 +338,7 @@ def shuffle(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def _drawn(shell: Shell, numbers: range, count: int) -> int:
+def _drawn(shell: JobContext, numbers: range, count: int) -> int:
     """Print some different numbers of a range that is too large to shuffle."""
     found: dict[int, None] = {}
     draws = 0
@@ -351,7 +351,7 @@ def _drawn(shell: Shell, numbers: range, count: int) -> int:
     return 0
 
 
-def expand_tabs(shell: Shell, argv: Argv) -> int:
+def expand_tabs(shell: JobContext, argv: Argv) -> int:
     """`expand`."""
     options = parse(shell, argv, "t:i", {"tabs": "t"})
     for _, lines in inputs(shell, "expand", options.words):
@@ -361,7 +361,7 @@ def expand_tabs(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def columnate(shell: Shell, argv: Argv) -> int:
+def columnate(shell: Context, argv: Argv) -> int:
     """`column -t`."""
     options = parse(shell, argv, "ts:")
     rows = [

@@ -8,12 +8,12 @@ from typing import TYPE_CHECKING
 from k8slab.runtime.options import Options, parse
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 DEEPEST = 64
 
 
-def tree(shell: Shell, argv: list[str]) -> int:
+def tree(shell: Context, argv: list[str]) -> int:
     """`tree`, with -a, -d, -f and -L."""
     options = parse(shell, argv, "adfCnFL:", {"noreport": "N", "dirsfirst": "C"})
     counted: Counter[bool] = Counter()
@@ -34,7 +34,7 @@ def tree(shell: Shell, argv: list[str]) -> int:
     return status
 
 
-def _below(shell: Shell, options: Options, given: str, indent: str, counted: Counter[bool]) -> None:
+def _below(shell: Context, options: Options, given: str, indent: str, counted: Counter[bool]) -> None:
     """Draw what is in a directory, and count it: directories as True."""
     path = shell.path(given or "/").rstrip("/")
     names = [name for name in shell.files.names(path or "/") if "a" in options or not name.startswith(".")]

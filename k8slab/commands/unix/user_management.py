@@ -11,12 +11,12 @@ from k8slab.runtime.plugin import User
 from k8slab.runtime.users import group_names, groups, memberships, user, user_names, users
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 
 
-def identify(shell: Shell, argv: Argv) -> int:
+def identify(shell: Context, argv: Argv) -> int:
     """`id`, with -u, -g, -G and -n."""
     options = parse(shell, argv, "ugGnrZa", {"user": "u", "group": "g", "groups": "G", "name": "n"})
     uid, gid, every = shell.identity[:3]
@@ -43,14 +43,14 @@ def _named(number: int, names: dict[int, str]) -> str:
     return f"{number}({names[number]})" if number in names else str(number)
 
 
-def own_groups(shell: Shell, argv: Argv) -> int:
+def own_groups(shell: Context, argv: Argv) -> int:
     """`groups`."""
     if len(argv) > 1 and shell.gnu:
         shell.write(f"{argv[1]} : ")
     return identify(shell, ["id", "-Gn", *argv[1:]])
 
 
-def whoami(shell: Shell, argv: Argv) -> int:
+def whoami(shell: Context, argv: Argv) -> int:
     """The name of who runs the container."""
     uid = shell.identity.uid
     name = user_names(shell).get(uid)
@@ -64,7 +64,7 @@ def whoami(shell: Shell, argv: Argv) -> int:
 # -- as somebody else -------------------------------------------------------------------------------------------------
 
 
-def become(shell: Shell, argv: Argv) -> int:
+def become(shell: JobContext, argv: Argv) -> int:
     """`su`, `runuser`, `sudo`, `gosu` and `su-exec`: a command, or a shell, as somebody else."""
     name = argv[0].rpartition("/")[2]
     if name == "sudo":
@@ -88,7 +88,7 @@ def become(shell: Shell, argv: Argv) -> int:
     return as_user(shell, name, who, [runs, "-c", options.get("c")] if "c" in options else [runs], login)
 
 
-def _sudo(shell: Shell, argv: Argv) -> int:
+def _sudo(shell: JobContext, argv: Argv) -> int:
     options = parse(shell, argv, "u:g:iEHsknSA", {"user": "u", "login": "i", "preserve-env": "E"}, until_word=True)
     words = list(options.words)
     with shell.apart():
@@ -113,7 +113,7 @@ def _sudo(shell: Shell, argv: Argv) -> int:
             shell.identity = held
 
 
-def as_user(shell: Shell, tool: str, who: str, words: Argv, login: bool) -> int:
+def as_user(shell: JobContext, tool: str, who: str, words: Argv, login: bool) -> int:
     """Run a command as a user, who is named or numbered."""
     found = user(shell, who)
     if found is None and not who.isdigit():
@@ -146,7 +146,7 @@ def as_user(shell: Shell, tool: str, who: str, words: Argv, login: bool) -> int:
 # -- new ones ---------------------------------------------------------------------------------------------------------
 
 
-def add_user(shell: Shell, argv: Argv) -> int:
+def add_user(shell: Context, argv: Argv) -> int:
     """`useradd` and `adduser`."""
     name = argv[0].rpartition("/")[2]
     words = [word for word in argv[1:] if word != "--gecos" and word != "--disabled-password"]
@@ -186,7 +186,7 @@ def add_user(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def add_group(shell: Shell, argv: Argv) -> int:
+def add_group(shell: Context, argv: Argv) -> int:
     """`groupadd` and `addgroup`."""
     name = argv[0].rpartition("/")[2]
     options = parse(shell, argv, "g:rSf", {"gid": "g", "system": "r"})
@@ -203,7 +203,7 @@ def add_group(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def remove_group(shell: Shell, argv: Argv) -> int:
+def remove_group(shell: Context, argv: Argv) -> int:
     """`groupdel` and `delgroup`."""
     names = [word for word in argv[1:] if not word.startswith("-")]
     known = groups(shell)
@@ -221,7 +221,7 @@ def remove_group(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def remove_user(shell: Shell, argv: Argv) -> int:
+def remove_user(shell: Context, argv: Argv) -> int:
     """`userdel` and `deluser`."""
     names = [word for word in argv[1:] if not word.startswith("-")]
     if not names or user(shell, names[0]) is None:
@@ -233,11 +233,11 @@ def remove_user(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def _append(shell: Shell, path: str, line: str) -> None:
+def _append(shell: Context, path: str, line: str) -> None:
     shell.store(path, shell.files[path] + line)
 
 
-def change_user(shell: Shell, argv: Argv) -> int:
+def change_user(shell: Context, argv: Argv) -> int:
     """`usermod`: -aG for more groups, -s, -d and -u."""
     long = {"append": "a", "groups": "G", "shell": "s", "home": "d", "uid": "u", "gid": "g", "lock": "L", "unlock": "U"}
     options = parse(shell, argv, "aG:s:d:u:g:LUm", long)
@@ -262,7 +262,7 @@ def change_user(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def change_members(shell: Shell, argv: Argv) -> int:
+def change_members(shell: Context, argv: Argv) -> int:
     """`gpasswd -a USER GROUP` and `gpasswd -d USER GROUP`."""
     options = parse(shell, argv, "a:d:", {"add": "a", "delete": "d"})
     group = options.words[0] if options.words else ""
@@ -285,7 +285,7 @@ def change_members(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def _join(shell: Shell, name: str, group: str, leave: bool = False) -> None:
+def _join(shell: Context, name: str, group: str, leave: bool = False) -> None:
     """Make a user a member of a group, or no longer."""
     lines = shell.files["/etc/group"].splitlines()
     for at, line in enumerate(lines):
@@ -296,7 +296,7 @@ def _join(shell: Shell, name: str, group: str, leave: bool = False) -> None:
     shell.store("/etc/group", "".join(line + "\n" for line in lines))
 
 
-def change_passwords(shell: Shell, argv: Argv) -> int:
+def change_passwords(shell: Context, argv: Argv) -> int:
     """`chpasswd`: `user:password` by lines."""
     for line in shell.slurp().splitlines():
         if user(shell, line.partition(":")[0]) is None:
@@ -305,7 +305,7 @@ def change_passwords(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def change_password(shell: Shell, argv: Argv) -> int:
+def change_password(shell: Context, argv: Argv) -> int:
     """`passwd`, which asks twice."""
     words = [word for word in argv[1:] if not word.startswith("-")]
     name = words[0] if words else user_names(shell).get(shell.identity.uid, "root")

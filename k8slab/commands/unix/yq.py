@@ -14,7 +14,7 @@ from k8slab.commands.unix.jq.values import JqFault, written
 from k8slab.runtime.options import parse
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 VERSION = "yq (https://github.com/mikefarah/yq/) version v4.50.1"
 _LONG = {
@@ -30,7 +30,7 @@ class _Dumper(yaml.SafeDumper):
         super().increase_indent(flow, False)
 
 
-def yq(shell: Shell, argv: list[str]) -> int:
+def yq(shell: Context, argv: list[str]) -> int:
     """`yq EXPRESSION FILE...`, with `-i`, `-o json`, `-n` and `eval` before them."""
     words = [word for word in argv if word not in ("e", "eval", "ea", "eval-all")]
     options = parse(shell, words, "io:PrNp:nejVCMI:", _LONG)
@@ -60,7 +60,7 @@ def yq(shell: Shell, argv: list[str]) -> int:
     return 0
 
 
-def _texts(program: Any, source: str, as_json: bool, shell: Shell) -> list[str]:
+def _texts(program: Any, source: str, as_json: bool, shell: Context) -> list[str]:
     """What the expression makes of each document."""
     found = []
     for document in _documents(source):

@@ -8,12 +8,12 @@ from typing import TYPE_CHECKING
 from k8slab.commands.unix.apt import MOMENT, new_and_missing, remove
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 
 
-def yum(shell: Shell, argv: Argv) -> int:
+def yum(shell: JobContext, argv: Argv) -> int:
     """`yum`, `dnf`, `microdnf`: install, remove, update, makecache, clean, list."""
     verb, *names = [word for word in argv[1:] if not word.startswith("-")] or [""]
     if shell.identity.uid and verb in ("install", "remove", "erase", "update", "upgrade"):
@@ -38,7 +38,7 @@ def yum(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def _install(shell: Shell, names: Argv, agreed: bool) -> int:
+def _install(shell: JobContext, names: Argv, agreed: bool) -> int:
     new, missing = new_and_missing(shell, names)
     if missing:
         shell.write("".join(f"No match for argument: {name}\n" for name in missing))
@@ -62,7 +62,7 @@ def _install(shell: Shell, names: Argv, agreed: bool) -> int:
     return 0
 
 
-def rpm(shell: Shell, argv: Argv) -> int:
+def rpm(shell: Context, argv: Argv) -> int:
     """`rpm -q NAME`, `rpm -qa`."""
     from k8slab.runtime.packages import INSTALLED
 

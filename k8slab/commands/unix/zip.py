@@ -13,7 +13,7 @@ from k8slab.runtime.globs import glob
 from k8slab.runtime.options import parse
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 _NO_ZIP = """\
@@ -26,7 +26,7 @@ _NO_ZIP = """\
 _HEAD = "  Length      Date    Time    Name\n---------  ---------- -----   ----\n"
 
 
-def pack(shell: Shell, argv: Argv) -> int:
+def pack(shell: Context, argv: Argv) -> int:
     """`zip`, with -r, -j, -q, -m and -x."""
     words = argv[1:]
     excluded = words[words.index("-x") + 1 :] if "-x" in words else []
@@ -72,7 +72,7 @@ def pack(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def unpack(shell: Shell, argv: Argv) -> int:
+def unpack(shell: Context, argv: Argv) -> int:
     """`unzip`, with -l, -o, -n, -q, -p, -t, -j and -d; `zipinfo`."""
     options = parse(shell, argv, "lonqpd:jtvZ1")
     name = argv[0].rpartition("/")[2]
@@ -143,7 +143,7 @@ def _stamp(entry: zipfile.ZipInfo) -> str:
     return f"{year}-{month:02}-{day:02} {hour:02}:{minute:02}"
 
 
-def _told(shell: Shell, given: str, size: int, entries: list[zipfile.ZipInfo]) -> int:
+def _told(shell: Context, given: str, size: int, entries: list[zipfile.ZipInfo]) -> int:
     """`zipinfo`."""
     count = len(entries)
     shell.write(f"Archive:  {given}\nZip file size: {size} bytes, number of entries: {count}\n")

@@ -13,7 +13,7 @@ from k8slab.runtime.tabwriter import table
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, TerminalContext
 
 Argv = list[str]
 RELEASE = "2.1.5"
@@ -25,7 +25,7 @@ SPACES = "/var/lib/containerd/namespaces"
 ALONE = "k8slab: containers run in Pods here: kubectl run NAME --image={}"
 
 
-def containerd(shell: Shell, argv: Argv) -> int:
+def containerd(shell: Context, argv: Argv) -> int:
     """`containerd --version` and `containerd config default|dump`."""
     words = [word for word in argv[1:] if not word.startswith("-")]
     if words[:1] == ["config"]:
@@ -36,7 +36,7 @@ def containerd(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def runc(shell: Shell, argv: Argv) -> int:
+def runc(shell: Context, argv: Argv) -> int:
     """`runc --version` and `runc list`."""
     words = [word for word in argv[1:] if not word.startswith("-")]
     if words[:1] == ["list"]:
@@ -46,7 +46,7 @@ def runc(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def ctr(shell: Shell, argv: Argv) -> int:
+def ctr(shell: Context, argv: Argv) -> int:
     """`ctr version|containers|tasks|images|namespaces`, with -n."""
     space, quiet, words = _read(argv)
     if not words or words[0] == "help":
@@ -86,20 +86,20 @@ def ctr(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def _stored_in(shell: Shell, space: str) -> list[dict[str, Any]]:
+def _stored_in(shell: Context, space: str) -> list[dict[str, Any]]:
     """The images of a namespace: the kubelet sees only those of its own."""
     if space == KUBERNETES:
         return list(shell.ask(node_queries.Images()))
     return [json.loads(line) for line in shell.files.get(f"{SPACES}/{space}", "").splitlines()]
 
 
-def _keep(shell: Shell, space: str, images: list[dict[str, Any]]) -> None:
+def _keep(shell: Context, space: str, images: list[dict[str, Any]]) -> None:
     """Have these images in a namespace that is not the kubelet's."""
     lines = sorted(json.dumps(each) for each in images)
     shell.store(f"{SPACES}/{space}", "".join(f"{line}\n" for line in lines) or None)
 
 
-def _images(shell: Shell, action: str, names: Argv, space: str, quiet: bool) -> int:
+def _images(shell: Context, action: str, names: Argv, space: str, quiet: bool) -> int:
     if action == "pull" and names:
         before = list_commands.known_image(shell, names[0])
         refused = shell.ask(node_queries.PullImage(names[0]))
@@ -145,7 +145,7 @@ def _images(shell: Shell, action: str, names: Argv, space: str, quiet: bool) -> 
     return 0
 
 
-def nerdctl(shell: Shell, argv: Argv) -> int:
+def nerdctl(shell: TerminalContext, argv: Argv) -> int:
     """`nerdctl -n k8s.io ps|images|...`: containerd in Docker's words."""
     space, quiet, words = _read(argv)
     if not words or words[0] == "version" or "--version" in argv:
@@ -173,7 +173,7 @@ def nerdctl(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def _running(shell: Shell, found: list[dict[str, Any]]) -> str:
+def _running(shell: Context, found: list[dict[str, Any]]) -> str:
     now = shell.wall + shell.now
     rows = []
     for each in found:
@@ -194,7 +194,7 @@ def _running(shell: Shell, found: list[dict[str, Any]]) -> str:
     return _aligned(["CONTAINER ID", "IMAGE", "COMMAND", "CREATED", "STATUS", "PORTS", "NAMES"], rows)
 
 
-def _stored(shell: Shell, found: list[dict[str, Any]]) -> str:
+def _stored(shell: Context, found: list[dict[str, Any]]) -> str:
     rows = []
     for each in found:
         name, _, tag = each["name"].removeprefix("docker.io/library/").rpartition(":")
@@ -203,7 +203,7 @@ def _stored(shell: Shell, found: list[dict[str, Any]]) -> str:
     return _aligned(["REPOSITORY", "TAG", "IMAGE ID", "CREATED", "PLATFORM", "SIZE", "BLOB SIZE"], rows)
 
 
-_LISTED: dict[str, Callable[[Shell, list[dict[str, Any]]], str]] = {"ps": _running, "images": _stored}
+_LISTED: dict[str, Callable[[Context, list[dict[str, Any]]], str]] = {"ps": _running, "images": _stored}
 
 
 def _read(argv: Argv) -> tuple[str, bool, Argv]:

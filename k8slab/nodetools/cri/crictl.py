@@ -16,7 +16,7 @@ from k8slab.sim.clock import SECOND
 from k8slab.sim.timestamps import rfc3339
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, TerminalContext
 
 Argv = list[str]
 Options = dict[str, str]
@@ -64,7 +64,7 @@ def _read(argv: Argv) -> tuple[Argv, Options]:
     return words + left, options
 
 
-def _unreached(shell: Shell, options: Options) -> str:
+def _unreached(shell: Context, options: Options) -> str:
     """Why the runtime does not answer where crictl looks for it; "" where it does."""
     written = re.search(r"^runtime-endpoint: *[\"']?([^\s\"']+)", str(shell.files.get(SETTINGS, "")), re.M)
     endpoint = options.get("-r") or options.get("--runtime-endpoint") or shell.env.get("CONTAINER_RUNTIME_ENDPOINT")
@@ -79,7 +79,7 @@ def _unreached(shell: Shell, options: Options) -> str:
     return UNREACHED.format(endpoint, NO_CRI) if is_without_cri(shell.files) else ""
 
 
-def crictl(shell: Shell, argv: Argv) -> int:
+def crictl(shell: TerminalContext, argv: Argv) -> int:
     """`crictl ps|pods|images|logs|inspect|stop|rm|exec|pull|stats|...`."""
     words, options = _read(argv)
     if "--version" in options or ("-v" in options and not words):
@@ -112,7 +112,7 @@ def crictl(shell: Shell, argv: Argv) -> int:
     return ACTIONS[action](shell, words[1:], options)
 
 
-def _config(shell: Shell, words: Argv, options: Options) -> int:
+def _config(shell: Context, words: Argv, options: Options) -> int:
     """`crictl config --set NAME=VALUE`, `--get NAME`, `--list`, and `NAME VALUE` as it once was."""
     found = dict(line.split(": ", 1) for line in str(shell.files.get(SETTINGS, "")).splitlines() if ": " in line)
     if "--list" in options:
@@ -138,10 +138,10 @@ NAMES = ("runtime-endpoint", "image-endpoint", "timeout", "debug", "pull-image-o
 # -- orders -----------------------------------------------------------------------------------------------------------
 
 
-def _ordered(verb: str) -> Callable[[Shell, Argv, Options], int]:
+def _ordered(verb: str) -> Callable[[Context, Argv, Options], int]:
     """`stop`, `rm`, `stopp` and `rmp`: the runtime does it, and the kubelet will see what has become of its Pods."""
 
-    def order(shell: Shell, words: Argv, options: Options) -> int:
+    def order(shell: Context, words: Argv, options: Options) -> int:
         pods = verb in _DONE
         every = [each["id"] for each in shell.ask(node_queries.Sandboxes() if pods else node_queries.Containers())]
         wanted = every if "-a" in options or "--all" in options else words
@@ -168,7 +168,7 @@ def _ordered(verb: str) -> Callable[[Shell, Argv, Options], int]:
 _DONE = {"stopp": "Stopped", "rmp": "Removed"}
 
 
-def _pull(shell: Shell, words: Argv, options: Options) -> int:
+def _pull(shell: Context, words: Argv, options: Options) -> int:
     if not words:
         return list_commands.fatal(shell, "Image name cannot be empty")
     refused = shell.ask(node_queries.PullImage(words[0]))
@@ -180,7 +180,7 @@ def _pull(shell: Shell, words: Argv, options: Options) -> int:
     return 0
 
 
-def _remove_image(shell: Shell, words: Argv, options: Options) -> int:
+def _remove_image(shell: Context, words: Argv, options: Options) -> int:
     status, prunes = 0, bool({"-q", "--prune"} & options.keys())
     if prunes or {"-a", "--all"} & options.keys():
         words = [each["name"] for each in shell.ask(node_queries.Images()) if not (prunes and each["used"])]
@@ -194,7 +194,7 @@ def _remove_image(shell: Shell, words: Argv, options: Options) -> int:
     return status
 
 
-def _exec(shell: Shell, words: Argv, options: Options) -> int:
+def _exec(shell: TerminalContext, words: Argv, options: Options) -> int:
     """`crictl exec`: whatever the command's exit code is, crictl's own is 1 unless that is 0."""
     found = list_commands.found_container(shell, words, "ExecSync")
     if found is None:
@@ -217,12 +217,12 @@ def _exec(shell: Shell, words: Argv, options: Options) -> int:
     return 0
 
 
-def _version(shell: Shell, words: Argv, options: Options) -> int:
+def _version(shell: Context, words: Argv, options: Options) -> int:
     shell.write("Version:  0.1.0\nRuntimeName:  containerd\nRuntimeVersion:  v2.1.5\nRuntimeApiVersion:  v1\n")
     return 0
 
 
-def _info(shell: Shell, words: Argv, options: Options) -> int:
+def _info(shell: Context, words: Argv, options: Options) -> int:
     """`crictl info`: how the runtime is, and what its configuration says."""
     written = str(shell.files.get(CONFIGURATION, ""))
     sandbox = re.search(r"^\s*sandbox(?:_image)? = ['\"](.*)['\"]", written, re.M)
@@ -243,7 +243,7 @@ def _info(shell: Shell, words: Argv, options: Options) -> int:
     return inspect_commands.shown(shell, options, {"config": config, **loaded})
 
 
-def _disk(shell: Shell, words: Argv, options: Options) -> int:
+def _disk(shell: Context, words: Argv, options: Options) -> int:
     """`crictl imagefsinfo`."""
     used = sum(each["size"] for each in shell.ask(node_queries.Images()))
     place = {"mountpoint": "/var/lib/containerd/io.containerd.snapshotter.v1.overlayfs"}
@@ -251,7 +251,7 @@ def _disk(shell: Shell, words: Argv, options: Options) -> int:
     return inspect_commands.shown(shell, options, {"status": {"imageFilesystems": [system]}})
 
 
-def _start(shell: Shell, words: Argv, options: Options) -> int:
+def _start(shell: Context, words: Argv, options: Options) -> int:
     """`crictl start`: only what was just created can be started, never what has run."""
     found = list_commands.found_container(shell, words, "StartContainer")
     if found is None:
@@ -264,12 +264,12 @@ def _start(shell: Shell, words: Argv, options: Options) -> int:
     return list_commands.fatal(shell, f'starting the container \\"{words[0]}\\": {text}')
 
 
-def _own(shell: Shell, words: Argv, options: Options) -> int:
+def _own(shell: Context, words: Argv, options: Options) -> int:
     """`runp`, `create` and `run`: what the kubelet has not asked for, it removes again."""
     return list_commands.fatal(shell, "k8slab: containers run in Pods here: kubectl run NAME --image=IMAGE")
 
 
-ACTIONS: dict[str, Callable[[Shell, Argv, Options], int]] = {
+ACTIONS: dict[str, Callable[[TerminalContext, Argv, Options], int]] = {
     **dict.fromkeys(("images", "image", "img"), list_commands.image_list),
     "ps": list_commands.container_list, "pods": list_commands.pod_list, "logs": list_commands.logs,
     "inspect": inspect_commands.inspecting(inspect_commands.container),

@@ -12,7 +12,7 @@ from k8slab.runtime import node_queries
 from k8slab.sim.timestamps import rfc3339_nano
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 Options = dict[str, str]
@@ -24,7 +24,7 @@ FIELD = re.compile(r"\{\{-?\s*(json\s+)?((?:\.[\w-]+)+)\s*-?\}\}")
 """A field in a template, such as `{{.info.pid}}`."""
 
 
-def shown(shell: Shell, options: Options, data: Any) -> int:
+def shown(shell: Context, options: Options, data: Any) -> int:
     """Print all about something: as JSON, as YAML, or what `--template` takes out of it."""
     form = options.get("-o") or options.get("--output") or "json"
     if form == "yaml":
@@ -46,10 +46,10 @@ def _taken(data: Any, field: re.Match[str]) -> str:
     return "<no value>" if data is None else f"[{' '.join(map(str, data))}]" if isinstance(data, list) else str(data)
 
 
-def inspecting(describe: Callable[[Shell, str], Data | None]) -> Callable[[Shell, Argv, Options], int]:
+def inspecting(describe: Callable[[Context, str], Data | None]) -> Callable[[Context, Argv, Options], int]:
     """A command that tells of each thing that it is given; several make a list."""
 
-    def inspect(shell: Shell, words: Argv, options: Options) -> int:
+    def inspect(shell: Context, words: Argv, options: Options) -> int:
         found = []
         for word in words or [""]:
             if (each := describe(shell, word)) is None:
@@ -60,7 +60,7 @@ def inspecting(describe: Callable[[Shell, str], Data | None]) -> Callable[[Shell
     return inspect
 
 
-def container(shell: Shell, word: str) -> Data | None:
+def container(shell: Context, word: str) -> Data | None:
     """A container; None, with a complaint, where there is none."""
     found = list_commands.found_container(shell, [word])
     if found is None:
@@ -101,7 +101,7 @@ def _status(found: Data, spec: Data) -> Data:
     }  # fmt: skip
 
 
-def pod(shell: Shell, word: str) -> Data | None:
+def pod(shell: Context, word: str) -> Data | None:
     """A sandbox; None, with a complaint, where there is none."""
     found = next((each for each in shell.ask(node_queries.Sandboxes()) if word and each["id"].startswith(word)), None)
     if found is None:
@@ -115,7 +115,7 @@ def pod(shell: Shell, word: str) -> Data | None:
     return {"status": status, "info": {"pid": found["pid"], "image": image, "runtimeType": RUNC, "runtimeSpec": spec}}
 
 
-def image(shell: Shell, word: str) -> Data | None:
+def image(shell: Context, word: str) -> Data | None:
     """An image; None, with a complaint, where there is none."""
     found = list_commands.known_image(shell, word)
     if found is None:

@@ -14,7 +14,7 @@ from k8slab.sim.clock import SECOND
 from k8slab.sim.timestamps import rfc3339, rfc3339_nano
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 Options = dict[str, str]
@@ -41,7 +41,7 @@ def since(span: int) -> str:
     return f"{seconds // 3600} hours ago" if seconds < 172_800 else f"{seconds // 86400} days ago"
 
 
-def fatal(shell: Shell, text: str) -> int:
+def fatal(shell: Context, text: str) -> int:
     """What crictl says when it gives up; returns the exit code."""
     shell.complain(f'time="{rfc3339(shell.wall + shell.now)}" level=fatal msg="{text}"')
     return 1
@@ -50,7 +50,7 @@ def fatal(shell: Shell, text: str) -> int:
 # -- lists ------------------------------------------------------------------------------------------------------------
 
 
-def chosen(shell: Shell, options: Options) -> list[dict[str, Any]]:
+def chosen(shell: Context, options: Options) -> list[dict[str, Any]]:
     """The containers that the options ask for."""
     found = shell.ask(node_queries.Containers())
     state = (options.get("--state") or options.get("-s") or "").lower()
@@ -74,7 +74,7 @@ def _filtered(found: list[dict[str, Any]], options: Options, labels: Callable[[A
     return found[: int(last)] if last.isdigit() else found
 
 
-def _verbose(shell: Shell, options: Options, records: Iterable[dict[str, Any]]) -> bool:
+def _verbose(shell: Context, options: Options, records: Iterable[dict[str, Any]]) -> bool:
     """Print one paragraph for each thing, where `-v` asks for that."""
     if not {"-v", "--verbose"} & options.keys():
         return False
@@ -86,7 +86,7 @@ def _verbose(shell: Shell, options: Options, records: Iterable[dict[str, Any]]) 
     return True
 
 
-def as_json(shell: Shell, options: Options, key: str, items: list[dict[str, Any]]) -> bool:
+def as_json(shell: Context, options: Options, key: str, items: list[dict[str, Any]]) -> bool:
     """Print a list as JSON or YAML, where that is asked for."""
     form = options.get("-o") or options.get("--output") or ""
     if form == "json":
@@ -98,7 +98,7 @@ def as_json(shell: Shell, options: Options, key: str, items: list[dict[str, Any]
     return form in ("json", "yaml")
 
 
-def container_list(shell: Shell, words: Argv, options: Options) -> int:
+def container_list(shell: Context, words: Argv, options: Options) -> int:
     """`crictl ps`."""
     found = chosen(shell, options)
     if as_json(shell, options, "containers", list(map(summary, found))):
@@ -154,7 +154,7 @@ def summary(each: dict[str, Any]) -> dict[str, Any]:
     }  # fmt: skip
 
 
-def pod_list(shell: Shell, words: Argv, options: Options) -> int:
+def pod_list(shell: Context, words: Argv, options: Options) -> int:
     """`crictl pods`."""
     now = shell.wall + shell.now
     state = (options.get("--state") or options.get("-s") or "").lower()
@@ -190,7 +190,7 @@ def pod_data(each: dict[str, Any]) -> dict[str, Any]:
     return {"createdAt": str(each["created"] * 1000), "id": each["id"], "metadata": metadata, "state": state, **about}
 
 
-def image_list(shell: Shell, words: Argv, options: Options) -> int:
+def image_list(shell: Context, words: Argv, options: Options) -> int:
     """`crictl images`."""
     every = [each for each in shell.ask(node_queries.Images()) if not words or words[0] in each["name"]]
     if as_json(shell, options, "images", [image_data(each) for each in every]):
@@ -219,7 +219,7 @@ def image_data(each: dict[str, Any]) -> dict[str, Any]:
     return {"id": f"sha256:{each['id']}", **names, "size": str(each["size"]), "pinned": each["pinned"]}
 
 
-def stats(shell: Shell, words: Argv, options: Options) -> int:
+def stats(shell: Context, words: Argv, options: Options) -> int:
     """`crictl stats`."""
     loads = {each["id"]: each for each in shell.ask(node_queries.ContainerLoads())}
     found = [each for each in chosen(shell, options) if not words or each["id"].startswith(words[0])]
@@ -244,7 +244,7 @@ def _use(each: dict[str, Any], load: dict[str, Any]) -> dict[str, Any]:
     }
 
 
-def pod_stats(shell: Shell, words: Argv, options: Options) -> int:
+def pod_stats(shell: Context, words: Argv, options: Options) -> int:
     """`crictl statsp`."""
     totals: dict[str, list[int]] = {}
     for each in shell.ask(node_queries.ContainerLoads()):
@@ -270,13 +270,13 @@ def _size(amount: float, digits: int = 4) -> str:
 # -- one of them ------------------------------------------------------------------------------------------------------
 
 
-def complain(shell: Shell, text: str) -> None:
+def complain(shell: Context, text: str) -> None:
     """A line of crictl's own log."""
     now = rfc3339(shell.wall + shell.now)
     shell.complain(f"E{now[5:7]}{now[8:10]} {now[11:19]}.000000    2211 log.go:32] {text}")
 
 
-def found_container(shell: Shell, words: Argv, asked: str = "ContainerStatus") -> dict[str, Any] | None:
+def found_container(shell: Context, words: Argv, asked: str = "ContainerStatus") -> dict[str, Any] | None:
     """The container that a word begins the ID of; None, with a complaint, where there is none."""
     wanted = words[0] if words else ""
     found = [each for each in shell.ask(node_queries.Containers()) if wanted and each["id"].startswith(wanted)]
@@ -289,7 +289,7 @@ def found_container(shell: Shell, words: Argv, asked: str = "ContainerStatus") -
     return found[0] if found else None
 
 
-def logs(shell: Shell, words: Argv, options: Options) -> int:
+def logs(shell: Context, words: Argv, options: Options) -> int:
     """`crictl logs`: what went to stderr goes there again, and so into no pipe."""
     found = found_container(shell, words)
     if found is None:
@@ -315,7 +315,7 @@ def logs(shell: Shell, words: Argv, options: Options) -> int:
     return 0
 
 
-def known_image(shell: Shell, wanted: str) -> dict[str, Any] | None:
+def known_image(shell: Context, wanted: str) -> dict[str, Any] | None:
     """An image by its name or the beginning of its ID; None where there is none."""
     plain = wanted.removeprefix("sha256:")
     full = wanted if ":" in wanted.rpartition("/")[2] else f"{wanted}:latest"

@@ -15,7 +15,7 @@ from k8slab.runtime.outcome import FOREVER
 from k8slab.sim.clock import MILLISECOND, SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import JobContext
 
 Argv = list[str]
 MEMBER = 0x8E9E05C52164694D
@@ -30,7 +30,7 @@ LATE = -1
 class Client:
     """One call of `etcdctl`."""
 
-    def __init__(self, shell: Shell, argv: Argv) -> None:
+    def __init__(self, shell: JobContext, argv: Argv) -> None:
         """Raises FlagError for flags that cannot be."""
         line = Line(argv[1:], GLOBAL if argv[0].endswith("etcdctl") else UTILITY)
         self.shadowed = line.take_variables(shell.vars) if argv[0].endswith("etcdctl") else ""

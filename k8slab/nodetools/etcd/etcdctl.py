@@ -17,7 +17,7 @@ from k8slab.nodetools.etcd.ranges import complaint, meant
 from k8slab.runtime.origin import Origin
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 NO_KEY = "{} command needs one argument as key and an optional argument as range_end"
 MOVED = ("snapshot status", "snapshot restore")
@@ -29,7 +29,7 @@ PLAIN = ("snapshot save", "snapshot restore", "defrag", "compaction", "lock", "e
 """What says the same in every format."""
 
 
-def release_of(shell: Shell) -> str:
+def release_of(shell: Context) -> str:
     """The version of the container's etcd, by its image; machines have the last one that restores backups itself."""
     if shell.is_machine:
         return "3.5.24"
@@ -37,7 +37,7 @@ def release_of(shell: Shell) -> str:
     return version(origin.tag if "etcd" in origin.image.rpartition("/")[2] else "")
 
 
-def command(shell: Shell, argv: Argv) -> int:
+def command(shell: JobContext, argv: Argv) -> int:
     """`etcdctl`, `etcdutl`."""
     name = argv[0].rpartition("/")[2]
     release = release_of(shell)

@@ -13,7 +13,7 @@ from k8slab.sim.clock import MILLISECOND
 from k8slab.sim.timestamps import rfc3339
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 
 def save(client: Client, words: Argv) -> int:
@@ -41,7 +41,7 @@ def save(client: Client, words: Argv) -> int:
     return 0
 
 
-def _is_new(shell: Shell, found: dict[str, Any]) -> bool:
+def _is_new(shell: Context, found: dict[str, Any]) -> bool:
     """Whether the tool is one of 3.6, as an etcd's own container has; machines have tools of 3.5."""
     return str(found["release"]) >= "3.6" and not shell.is_machine
 
@@ -50,7 +50,7 @@ def _storage(found: dict[str, Any]) -> str:
     return str(found["release"]).rpartition(".")[0] + ".0"
 
 
-def _stamp(shell: Shell) -> str:
+def _stamp(shell: Context) -> str:
     return rfc3339(shell.wall + shell.now)
 
 

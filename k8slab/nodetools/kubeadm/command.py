@@ -19,7 +19,7 @@ from k8slab.runtime.tabwriter import table
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 AUTHORITIES = ("ca", "etcd-ca", "front-proxy-ca")
@@ -54,7 +54,7 @@ VALUED = frozenset(
 """Flags that take a value."""
 
 
-def kubeadm(shell: Shell, argv: Argv) -> int:
+def kubeadm(shell: JobContext, argv: Argv) -> int:
     """`kubeadm version|token|certs|upgrade|config|init|join|reset`."""
     flags = {word.partition("=")[0]: word.partition("=")[2] for word in argv[1:] if word.startswith("-")}
     words = [word for word in argv[1:] if not word.startswith("-")]
@@ -78,12 +78,12 @@ def kubeadm(shell: Shell, argv: Argv) -> int:
     return 1
 
 
-def _completion(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
+def _completion(shell: Context, words: Argv, flags: dict[str, str]) -> int:
     shell.write(help_text.COMPLETION)
     return 0
 
 
-def _validate(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
+def _validate(shell: Context, words: Argv, flags: dict[str, str]) -> int:
     """`config validate --config FILE`."""
     path = flags.get("--config", "")
     if shell.path(path) not in shell.files:
@@ -93,7 +93,7 @@ def _validate(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
     return 0
 
 
-def _version(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
+def _version(shell: Context, words: Argv, flags: dict[str, str]) -> int:
     form = flags.get("-o") or flags.get("--output")
     version = "v" + installed(shell.files, "kubeadm")
     major, minor = version[1:].split(".")[:2]
@@ -121,11 +121,11 @@ def _path(name: str) -> str:
     return f"/etc/kubernetes/{name}" if name.endswith(".conf") else f"{PKI}/{CERTIFICATES[name]}.crt"
 
 
-def _renewed(shell: Shell) -> dict[str, int]:
+def _renewed(shell: Context) -> dict[str, int]:
     return dict(json.loads(shell.files.get(RENEWALS, "{}")))
 
 
-def _expiration(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
+def _expiration(shell: Context, words: Argv, flags: dict[str, str]) -> int:
     if not any(_path(name) in shell.files for name in SIGNERS):
         shell.complain("the control plane is not on this machine: run it on a control plane's")
         return 1
@@ -145,7 +145,7 @@ def _expiration(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
     return 0
 
 
-def _expiry_row(shell: Shell, name: str, *signer: str) -> Argv:
+def _expiry_row(shell: Context, name: str, *signer: str) -> Argv:
     end = expires_at(str(shell.files.get(_path(name), "")))
     if end is None:
         return [f"!MISSING! {name}", *[""] * (3 + len(signer))]
@@ -154,7 +154,7 @@ def _expiry_row(shell: Shell, name: str, *signer: str) -> Argv:
     return [name, f"{datetime.fromtimestamp(end, UTC):%b %d, %Y %H:%M} UTC", left, *signer, "no"]
 
 
-def _renew(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
+def _renew(shell: Context, words: Argv, flags: dict[str, str]) -> int:
     names = list(SIGNERS) if words[:1] == ["all"] else words
     wrong = [name for name in names if name not in SIGNERS]
     if wrong or not names:
@@ -180,7 +180,7 @@ def _renew(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
 # -- the cluster ------------------------------------------------------------------------------------------------------
 
 
-def _images(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
+def _images(shell: Context, words: Argv, flags: dict[str, str]) -> int:
     code, out, _ = kubectl(shell, ["get", "pods", "-n", "kube-system", "-o", "json"])
     found = {} if code else {
         container["image"]: None for pod in json.loads(out)["items"] for container in pod["spec"]["containers"]
@@ -192,7 +192,7 @@ def _images(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
     return 0
 
 
-def _print(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
+def _print(shell: Context, words: Argv, flags: dict[str, str]) -> int:
     """`config print init-defaults|join-defaults`."""
     if words[:1] not in (["init-defaults"], ["join-defaults"]):
         shell.complain('missing subcommand; "print" is not meant to be run on its own: init-defaults, join-defaults')
@@ -263,12 +263,12 @@ kind: JoinConfiguration
 %(node)s"""
 
 
-def _certificate_key(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
+def _certificate_key(shell: JobContext, words: Argv, flags: dict[str, str]) -> int:
     shell.write(shell.chance(f"key{shell.steps}").hex() + "\n")
     return 0
 
 
-ACTIONS: dict[str, Callable[[Shell, Argv, dict[str, str]], int]] = {
+ACTIONS: dict[str, Callable[[JobContext, Argv, dict[str, str]], int]] = {
     "version": _version, "token create": tokens.create, "token generate": tokens.generate,
     "token list": tokens.listed,
     "token delete": tokens.delete, "certs check-expiration": _expiration, "certs renew": _renew,

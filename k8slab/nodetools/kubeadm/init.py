@@ -19,7 +19,7 @@ from k8slab.runtime import node_queries
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 PARTS = ("kube-apiserver", "kube-controller-manager", "kube-scheduler", "etcd")
@@ -52,7 +52,7 @@ Then you can join any number of worker nodes by running the following on each as
 PLUGIN = "/etc/kubernetes/network.yaml"
 
 
-def init(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
+def init(shell: JobContext, words: Argv, flags: dict[str, str]) -> int:
     """`init`, and `init phase NAME`."""
     if words[:2] == ["phase", "certs"] or not words:
         note_names(shell, flags)
@@ -86,7 +86,7 @@ def init(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
     return int(not (_bring_up(shell) and _furnish(shell, given)))
 
 
-def _leftovers(shell: Shell) -> Argv:
+def _leftovers(shell: Context) -> Argv:
     """What is in the way of a new control plane."""
     errors = in_use(shell, 6443, 10259, 10257)
     errors += [error for part in PARTS for error in taken(shell, f"{MANIFESTS}/{part}.yaml")]
@@ -96,11 +96,11 @@ def _leftovers(shell: Shell) -> Argv:
     return errors
 
 
-def _has_data(shell: Shell) -> bool:
+def _has_data(shell: Context) -> bool:
     return any(path.startswith(f"{DATA}/member/") and not path.endswith("/") for path in shell.files)
 
 
-def _bring_up(shell: Shell) -> bool:
+def _bring_up(shell: JobContext) -> bool:
     """Write all files, and wait for the API server."""
     if not _has_data(shell):
         shell.store(f"{DATA}/member/snap/db", json.dumps({"revision": 1}))  # a database without any objects
@@ -121,7 +121,7 @@ def _bring_up(shell: Shell) -> bool:
     return False
 
 
-def _furnish(shell: Shell, given: dict[str, str]) -> bool:
+def _furnish(shell: JobContext, given: dict[str, str]) -> bool:
     """Make what kubeadm leaves in a cluster, and say how to go on."""
     words = [
         "--kubeconfig",

@@ -20,7 +20,7 @@ from k8slab.runtime.filesystem import MARK
 from k8slab.sim.clock import MILLISECOND, SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 AUTHORITY = "/etc/kubernetes/pki/ca.crt"
@@ -68,13 +68,13 @@ def authority_hash(text: str) -> str:
     return hashlib.sha256(parts[6].raw).hexdigest()
 
 
-def taken(shell: Shell, path: str) -> Argv:
+def taken(shell: Context, path: str) -> Argv:
     """The complaint about a file that is there already."""
     name = path.strip("/").replace("/", "-")
     return [f"FileAvailable--{name}]: {path} already exists"] if path in shell.files else []
 
 
-def preflight(shell: Shell, flags: dict[str, str], errors: Argv) -> bool:
+def preflight(shell: Context, flags: dict[str, str], errors: Argv) -> bool:
     """Whether a machine is fit to come into a cluster; it is said why not. `errors` are those found already."""
     forwards = "/proc/sys/net/ipv4/ip_forward"
     if not shell.ask(node_queries.RuntimeAlive()):
@@ -97,13 +97,13 @@ def preflight(shell: Shell, flags: dict[str, str], errors: Argv) -> bool:
     return not fatal
 
 
-def in_use(shell: Shell, *ports: int) -> Argv:
+def in_use(shell: Context, *ports: int) -> Argv:
     """The complaints about ports on which something listens."""
     there = {each.port for each in shell.ask(node_queries.NodePorts())}
     return [f"Port-{port}]: Port {port} is in use" for port in ports if port in there]
 
 
-def start_kubelet(shell: Shell) -> bool:
+def start_kubelet(shell: Context) -> bool:
     """Start the kubelet with its certificates; False, with kubeadm's complaint, where it ends at once."""
     for path in OWN:
         shell.store(path, shell.ask(node_queries.OriginalFile(path)))
@@ -135,7 +135,7 @@ def _configured(text: str, flags: dict[str, str]) -> tuple[Argv, dict[str, str]]
     return words, flags | {flag: str(value) for flag, value in found.items() if value}
 
 
-def join(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
+def join(shell: JobContext, words: Argv, flags: dict[str, str]) -> int:
     """`join HOST:PORT --token TOKEN --discovery-token-ca-cert-hash sha256:HASH`, or `join --config FILE`."""
     if "--config" in flags:
         try:
@@ -184,12 +184,12 @@ def join(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
     return 0
 
 
-def _failed(shell: Shell, why: str) -> int:
+def _failed(shell: Context, why: str) -> int:
     shell.complain(f"error execution phase {why}\n{TRACE}")
     return 1
 
 
-def _join_control_plane(shell: Shell, server: Argv) -> int:
+def _join_control_plane(shell: JobContext, server: Argv) -> int:
     """Write the files of a control plane node, and add its etcd member."""
     for step in ("certs all", "kubeconfig admin", "kubeconfig controller-manager", "kubeconfig scheduler"):
         phase(shell, step.split())
@@ -221,7 +221,7 @@ def _join_control_plane(shell: Shell, server: Argv) -> int:
     return 0
 
 
-def _distrust(shell: Shell, server: Argv, token: str, pinned: str) -> str:
+def _distrust(shell: Context, server: Argv, token: str, pinned: str) -> str:
     """Why the machine and the API server do not trust each other; "" where they do."""
     lead, (identity, _, secret) = "preflight: couldn't validate the identity of the API Server: ", token.partition(".")
     asked = [*server, "get", "secret", "-n", "kube-system", f"bootstrap-token-{identity}", "-o", "json"]
@@ -242,7 +242,7 @@ def _distrust(shell: Shell, server: Argv, token: str, pinned: str) -> str:
     return ""
 
 
-def _namesake(shell: Shell, server: Argv) -> str:
+def _namesake(shell: Context, server: Argv) -> str:
     """Why the name of the machine is taken; "" where it is free."""
     form = 'jsonpath={.status.conditions[?(@.type=="Ready")].status}'
     _, ready, _ = kubectl(shell, [*server, "get", "node", shell.hostname, "-o", form, "--ignore-not-found"])
@@ -254,7 +254,7 @@ def _namesake(shell: Shell, server: Argv) -> str:
     )
 
 
-def reset(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
+def reset(shell: JobContext, words: Argv, flags: dict[str, str]) -> int:
     """`reset`: the machine is as before `init` or `join`."""
     has_data = f"{MANIFESTS}/etcd.yaml" in shell.files
     founding = shell.ask(node_queries.InitObjects())

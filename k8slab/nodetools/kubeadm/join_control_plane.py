@@ -13,7 +13,7 @@ from k8slab.nodetools.kubeadm.upgrade import kubectl
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 SECRET = ["secret", "kubeadm-certs", "-n", "kube-system"]
 LIFETIME = 2 * 3600 * SECOND
@@ -22,7 +22,7 @@ PATIENCE = 120
 """Seconds that a new etcd member has to start."""
 
 
-def upload_certs(shell: Shell, flags: dict[str, str]) -> int:
+def upload_certs(shell: JobContext, flags: dict[str, str]) -> int:
     """Run `init phase upload-certs`. The lab generates all certificates, so the Secret only checks the key."""
     if "--upload-certs" not in flags:
         shell.write("[upload-certs] Skipping phase. Please see --upload-certs\n")
@@ -42,7 +42,7 @@ def _digest(key: str) -> str:
     return hashlib.sha256(key.encode()).hexdigest()
 
 
-def missing_certs(shell: Shell, server: list[str], key: str) -> str:
+def missing_certs(shell: Context, server: list[str], key: str) -> str:
     """Tell why a node has no access to the shared certificates; "" if it has. `server` are kubectl's flags."""
     if not key:
         lacking = next((path for path in (f"{PKI}/ca.crt", f"{PKI}/ca.key") if path not in shell.files), "")
@@ -74,7 +74,7 @@ class Etcd:
         host: the address of a member.
     """
 
-    def __init__(self, shell: Shell, host: str) -> None:
+    def __init__(self, shell: JobContext, host: str) -> None:
         files = {"cacert": "ca.crt", "cert": "healthcheck-client.crt", "key": "healthcheck-client.key"}
         self._client = Client(shell, ["etcdctl", *(f"--{flag}={PKI}/etcd/{file}" for flag, file in files.items())])
         self._shell, self._endpoint = shell, f"https://{host}:2379"

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from k8slab.runtime.numbers_text import duration
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import JobContext
 
 DAY = 24 * 3600
 PKI = "/etc/kubernetes/pki"
@@ -34,7 +34,7 @@ users:
 {holds}"""
 
 
-def user(shell: Shell, words: list[str], flags: dict[str, str]) -> int:
+def user(shell: JobContext, words: list[str], flags: dict[str, str]) -> int:
     """`kubeadm kubeconfig user --client-name NAME [--org GROUP] [--validity-period 24h] [--token TOKEN]`."""
     name = flags.get("--client-name")
     if not name:
@@ -55,7 +55,7 @@ def user(shell: Shell, words: list[str], flags: dict[str, str]) -> int:
     return 0
 
 
-def _signed(shell: Shell, name: str, flags: dict[str, str]) -> tuple[str, str]:
+def _signed(shell: JobContext, name: str, flags: dict[str, str]) -> tuple[str, str]:
     """A certificate and its key, made as one would by hand."""
     groups = "".join(f"/O={group}" for group in flags.get("--org", "").split(",") if group)
     days = max(1, duration(flags.get("--validity-period") or "8760h") // 1_000_000 // DAY)

@@ -16,7 +16,7 @@ from k8slab.runtime import node_queries
 from k8slab.runtime.plugin import Argv
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 PKI = "/etc/kubernetes/pki"
 COMPONENTS = {"apiserver": "kube-apiserver", "controller-manager": "kube-controller-manager",
@@ -42,7 +42,7 @@ ABOUT = {
 }  # fmt: skip
 
 
-def phase(shell: Shell, words: Argv) -> int:
+def phase(shell: JobContext, words: Argv) -> int:
     """One phase with its parts, such as `control-plane apiserver`."""
     name, rest = (words[0], words[1:]) if words else ("", [])
     if name not in PHASES:
@@ -53,7 +53,7 @@ def phase(shell: Shell, words: Argv) -> int:
     return PHASES[name](shell, rest)
 
 
-def _chosen(shell: Shell, name: str, known: Argv, words: Argv) -> Argv:
+def _chosen(shell: Context, name: str, known: Argv, words: Argv) -> Argv:
     """The parts that are meant; none, with a complaint, where there is no such part."""
     if words[:1] == ["all"]:
         return known
@@ -64,12 +64,12 @@ def _chosen(shell: Shell, name: str, known: Argv, words: Argv) -> Argv:
     return []
 
 
-def _manifest(shell: Shell, name: str) -> None:
+def _manifest(shell: Context, name: str) -> None:
     path = f"{MANIFESTS}/{name}.yaml"
     shell.store(path, shell.ask(node_queries.OriginalFile(path)))
 
 
-def _control_plane(shell: Shell, words: Argv) -> int:
+def _control_plane(shell: Context, words: Argv) -> int:
     chosen = _chosen(shell, "control-plane", list(COMPONENTS), words)
     for each in chosen:
         shell.write(f'[control-plane] Creating static Pod manifest for "{COMPONENTS[each]}"\n')
@@ -77,13 +77,13 @@ def _control_plane(shell: Shell, words: Argv) -> int:
     return int(not chosen)
 
 
-def _etcd(shell: Shell, words: Argv) -> int:
+def _etcd(shell: Context, words: Argv) -> int:
     shell.write(f'[etcd] Creating static Pod manifest for local etcd in "{MANIFESTS}"\n')
     _manifest(shell, "etcd")
     return 0
 
 
-def _certs(shell: Shell, words: Argv) -> int:
+def _certs(shell: JobContext, words: Argv) -> int:
     chosen = _chosen(shell, "certs", list(CERTIFICATES), words)
     for each in chosen:
         parts = ("key", "pub") if each == "sa" else ("crt", "key")
@@ -98,7 +98,7 @@ def _certs(shell: Shell, words: Argv) -> int:
     return int(not chosen)
 
 
-def note_names(shell: Shell, flags: dict[str, str]) -> None:
+def note_names(shell: Context, flags: dict[str, str]) -> None:
     """Take `--apiserver-cert-extra-sans`, and `apiServer.certSANs` of `--config`, for a certificate that is missing."""
     found = flags.get("--apiserver-cert-extra-sans", "").split(",")
     with suppress(yaml.YAMLError):
@@ -109,7 +109,7 @@ def note_names(shell: Shell, flags: dict[str, str]) -> None:
         shell.store(NAMES, " ".join(found))
 
 
-def _make(shell: Shell, *paths: str) -> None:
+def _make(shell: JobContext, *paths: str) -> None:
     """Write files as kubeadm writes them: what is secret, for root alone."""
     for path in paths:
         shell.store(path, shell.ask(node_queries.OriginalFile(path)))
@@ -117,7 +117,7 @@ def _make(shell: Shell, *paths: str) -> None:
             shell.execute(shell.parsed(f"chmod 600 {path}"))
 
 
-def _generated(shell: Shell, name: str) -> str:
+def _generated(shell: Context, name: str) -> str:
     """What is said of a new certificate, with the names that a server has."""
     if name == "sa":
         return '[certs] Generating "sa" key and public key\n'
@@ -137,7 +137,7 @@ def _generated(shell: Shell, name: str) -> str:
     return f"{said}[certs] {title} serving cert is signed for DNS names [{names}] and IPs [{addresses}]\n"
 
 
-def _kubeconfig(shell: Shell, words: Argv) -> int:
+def _kubeconfig(shell: JobContext, words: Argv) -> int:
     chosen = _chosen(shell, "kubeconfig", list(KUBECONFIGS), words)
     for each in chosen:
         path = f"/etc/kubernetes/{each}.conf"
@@ -149,7 +149,7 @@ def _kubeconfig(shell: Shell, words: Argv) -> int:
     return int(not chosen)
 
 
-def _upload(shell: Shell, words: Argv) -> int:
+def _upload(shell: Context, words: Argv) -> int:
     chosen = _chosen(shell, "upload-config", ["kubeadm", "kubelet"], words)
     place = 'in the "kube-system" Namespace'
     said = {
@@ -161,7 +161,7 @@ def _upload(shell: Shell, words: Argv) -> int:
     return int(not chosen)
 
 
-def _mark(shell: Shell, words: Argv) -> int:
+def _mark(shell: Context, words: Argv) -> int:
     role = "node-role.kubernetes.io/control-plane"
     unbalanced = "node.kubernetes.io/exclude-from-external-load-balancers"
     head = f"[mark-control-plane] Marking the node {shell.hostname} as control-plane by adding the"
@@ -175,7 +175,7 @@ def _mark(shell: Shell, words: Argv) -> int:
     return 0
 
 
-def _start(shell: Shell, words: Argv) -> int:
+def _start(shell: Context, words: Argv) -> int:
     for name in ("kubeadm-flags.env", "config.yaml"):
         what = "environment file with flags" if name.endswith("env") else "configuration"
         shell.write(f'[kubelet-start] Writing kubelet {what} to file "/var/lib/kubelet/{name}"\n')
@@ -185,19 +185,19 @@ def _start(shell: Shell, words: Argv) -> int:
     return shell.command(["systemctl", "restart", "kubelet"])
 
 
-def _token(shell: Shell, words: Argv) -> int:
+def _token(shell: Context, words: Argv) -> int:
     shell.write("[bootstrap-token] Configured RBAC rules to allow Node Bootstrap tokens to get nodes\n")
     return 0
 
 
-def _addon(shell: Shell, words: Argv) -> int:
+def _addon(shell: Context, words: Argv) -> int:
     chosen = _chosen(shell, "addon", ["coredns", "kube-proxy"], words)
     shell.write("".join(f"[addons] Applied essential addon: {_TITLES[each]}\n" for each in chosen))
     return int(not chosen)
 
 
 _TITLES = {"coredns": "CoreDNS", "kube-proxy": "kube-proxy"}
-PHASES: dict[str, Callable[[Shell, Argv], int]] = {
+PHASES: dict[str, Callable[[JobContext, Argv], int]] = {
     "control-plane": _control_plane, "etcd": _etcd, "certs": _certs, "kubeconfig": _kubeconfig,
     "upload-config": _upload, "mark-control-plane": _mark, "kubelet-start": _start,
     "bootstrap-token": _token, "addon": _addon,

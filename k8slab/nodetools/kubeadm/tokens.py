@@ -16,24 +16,24 @@ from k8slab.sim.clock import SECOND
 from k8slab.sim.timestamps import rfc3339
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 
 
-def new_token(shell: Shell) -> str:
+def new_token(shell: JobContext) -> str:
     """A token that nobody has yet."""
     text = base64.b32encode(shell.chance(f"token{shell.steps}")).decode().lower()
     return f"{text[:6]}.{text[6:22]}"
 
 
-def generate(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
+def generate(shell: JobContext, words: Argv, flags: dict[str, str]) -> int:
     """`token generate`: only says one."""
     shell.write(new_token(shell) + "\n")
     return 0
 
 
-def create(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
+def create(shell: JobContext, words: Argv, flags: dict[str, str]) -> int:
     """`token create`, which makes a Secret; with --print-join-command what a new machine has to run."""
     token = words[0] if words else new_token(shell)
     identity, dot, secret = token.partition(".")
@@ -69,7 +69,7 @@ def create(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
     return 0
 
 
-def listed(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
+def listed(shell: Context, words: Argv, flags: dict[str, str]) -> int:
     """`token list`, with -o json|yaml."""
     kind = "type=bootstrap.kubernetes.io/token"
     code, out, err = kubectl(shell, ["get", "secrets", "-n", "kube-system", "--field-selector", kind, "-o", "json"])
@@ -128,7 +128,7 @@ def time_left(seconds: int) -> str:
     return f"{seconds}s"
 
 
-def delete(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
+def delete(shell: Context, words: Argv, flags: dict[str, str]) -> int:
     """`token delete`."""
     for word in words:
         identity = word.partition(".")[0]

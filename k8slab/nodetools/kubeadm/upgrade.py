@@ -14,7 +14,7 @@ from k8slab.runtime.tabwriter import table
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 MANIFESTS, BACKUPS = "/etc/kubernetes/manifests", "/etc/kubernetes/tmp"
@@ -39,7 +39,7 @@ KUBELET = (
 )
 
 
-def kubectl(shell: Shell, words: Argv, stdin: str = "") -> tuple[int, str, str]:
+def kubectl(shell: Context, words: Argv, stdin: str = "") -> tuple[int, str, str]:
     """Exit code and outputs of a command of kubectl; like kubeadm, it finds `admin.conf` where root has no file."""
     if "/root/.kube/config" not in shell.files and ADMIN in shell.files and "--kubeconfig" not in words:
         words = ["--kubeconfig", ADMIN, *words]
@@ -47,18 +47,18 @@ def kubectl(shell: Shell, words: Argv, stdin: str = "") -> tuple[int, str, str]:
     return int(code), str(out), str(err)
 
 
-def _image(shell: Shell, name: str) -> str:
+def _image(shell: Context, name: str) -> str:
     """The image in the manifest of a component on this machine; "" where there is none."""
     found = re.search(rf"image: (\S*/{name}:\S+)", str(shell.files.get(f"{MANIFESTS}/{name}.yaml", "")))
     return found[1] if found else ""
 
 
-def _version(shell: Shell) -> str:
+def _version(shell: Context) -> str:
     """That of this machine's API server, without `v`; "" where it has none."""
     return _image(shell, "kube-apiserver").rpartition(":")[2].lstrip("v")
 
 
-def _tag(shell: Shell, kind: str, name: str) -> str:
+def _tag(shell: Context, kind: str, name: str) -> str:
     code, out, _ = kubectl(shell, ["get", kind, name, "-n", "kube-system", "-o", "json"])
     if code:
         return ""
@@ -68,7 +68,7 @@ def _tag(shell: Shell, kind: str, name: str) -> str:
 # -- plan -------------------------------------------------------------------------------------------------------------
 
 
-def plan(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
+def plan(shell: Context, words: Argv, flags: dict[str, str]) -> int:
     """`kubeadm upgrade plan`: what the newest release in this series would change."""
     now = _version(shell)
     if not now:
@@ -102,7 +102,7 @@ def plan(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
     return 0
 
 
-def _possible(shell: Shell, nodes: list[Any], now: str, target: str, series: str) -> str:
+def _possible(shell: Context, nodes: list[Any], now: str, target: str, series: str) -> str:
     old = [
         ["kubelet", each["metadata"]["name"], each["status"]["nodeInfo"]["kubeletVersion"], f"v{target}"]
         for each in nodes
@@ -142,7 +142,7 @@ def _configurations() -> str:
 # -- apply ------------------------------------------------------------------------------------------------------------
 
 
-def apply(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
+def apply(shell: JobContext, words: Argv, flags: dict[str, str]) -> int:
     """`kubeadm upgrade apply VERSION`: the control plane's Pods on this machine, kube-proxy, the configuration."""
     if not words:
         shell.complain("missing one or more required arguments. Required arguments: [version]")
@@ -200,7 +200,7 @@ def _refusals(now: str, own: str, target: str) -> tuple[list[str], list[str]]:
     return fatal, other
 
 
-def _carry_out(shell: Shell, now: str, target: str) -> int:
+def _carry_out(shell: JobContext, now: str, target: str) -> int:
     shell.write(
         "[upgrade/preflight] Pulling images required for setting up a Kubernetes cluster\n"
         "[upgrade/preflight] This might take a minute or two, depending on the speed of your internet connection\n"
@@ -226,7 +226,7 @@ def _carry_out(shell: Shell, now: str, target: str) -> int:
     return 0
 
 
-def _replace_all(shell: Shell, now: str, target: str) -> None:
+def _replace_all(shell: JobContext, now: str, target: str) -> None:
     """Have the kubelet run the new version of the control plane on this machine."""
     folder = f"{BACKUPS}/kubeadm-backup-manifests-{strftime('%Y-%m-%d-%H-%M-%S', shell.wall + shell.now)}"
     for name in COMPONENTS:
@@ -234,7 +234,7 @@ def _replace_all(shell: Shell, now: str, target: str) -> None:
     shell.write("[upgrade/control-plane] The control plane instance for this node was successfully upgraded!\n")
 
 
-def _replace(shell: Shell, name: str, now: str, target: str, folder: str) -> None:
+def _replace(shell: JobContext, name: str, now: str, target: str, folder: str) -> None:
     """Have the kubelet run a component's new version."""
     path, image = f"{MANIFESTS}/{name}.yaml", _image(shell, name)
     shell.write(f'[upgrade/staticpods] Preparing for "{name}" upgrade\n')
@@ -266,7 +266,7 @@ def _is_ready(pod: Any) -> bool:
     return any(each["type"] == "Ready" and each["status"] == "True" for each in pod["status"].get("conditions", ()))
 
 
-def _addons(shell: Shell, now: str, target: str) -> None:
+def _addons(shell: Context, now: str, target: str) -> None:
     """The new version of kube-proxy, and in the configuration that `kubeadm` keeps."""
     there = ["-n", "kube-system"]
     code, out, _ = kubectl(shell, ["get", "daemonset", "kube-proxy", *there, "-o", "json"])
@@ -282,7 +282,7 @@ def _addons(shell: Shell, now: str, target: str) -> None:
 # -- node and diff ----------------------------------------------------------------------------------------------------
 
 
-def _kubelet(shell: Shell, flags: dict[str, str]) -> int:
+def _kubelet(shell: Context, flags: dict[str, str]) -> int:
     """Have this machine's kubelet configured as the cluster says, from its next start on."""
     code, out, err = kubectl(shell, ["get", "configmap", "kubelet-config", "-n", "kube-system", "-o", "json"])
     if code:
@@ -297,7 +297,7 @@ def _kubelet(shell: Shell, flags: dict[str, str]) -> int:
     return 0
 
 
-def node(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
+def node(shell: JobContext, words: Argv, flags: dict[str, str]) -> int:
     """`kubeadm upgrade node`: the configuration of this machine's kubelet, and its part of the control plane.
 
     `phase NAME` does one step of it.
@@ -329,7 +329,7 @@ def node(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
     return code
 
 
-def diff(shell: Shell, words: Argv, flags: dict[str, str]) -> int:
+def diff(shell: Context, words: Argv, flags: dict[str, str]) -> int:
     """`kubeadm upgrade diff`: what an upgrade would change in the manifests of the control plane."""
     now, target = _version(shell), words[0].lstrip("v") if words else installed(shell.files, "kubeadm")
     if not now:

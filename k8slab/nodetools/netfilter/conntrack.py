@@ -17,7 +17,7 @@ from k8slab.runtime.date_format import strftime
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 FILTERS = {
@@ -31,7 +31,7 @@ WATCHED = 20 * SECOND
 """For so long `conntrack -E` watches, in place of until Ctrl-C."""
 
 
-def conntrack(shell: Shell, argv: Argv) -> int:
+def conntrack(shell: Context, argv: Argv) -> int:
     """`conntrack -L`, with a protocol, addresses and ports; -C counts, -E tells of new ones for a while."""
     words = argv[1:]
     action = next((word for word in words if word in ("-L", "--dump", "-C", "--count", "-E", "--event")), "")
@@ -55,7 +55,7 @@ def conntrack(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def _lasting(shell: Shell) -> list[str]:
+def _lasting(shell: Context) -> list[str]:
     """The connections that the machine's own programs keep open, as `conntrack` lists them."""
     found: dict[frozenset[str], str] = {}
     for own, peer, *_ in shell.ask(node_queries.Connections()):
@@ -66,14 +66,14 @@ def _lasting(shell: Shell) -> list[str]:
     return list(found.values())
 
 
-def _new_flows(shell: Shell) -> list[str]:
+def _new_flows(shell: Context) -> list[str]:
     """The connections that are opened while somebody watches."""
     known = {line.partition("src=")[2] for line in ask(shell, "flows")}
     shell.sleep(WATCHED)
     return [line for line in ask(shell, "flows") if line.partition("src=")[2] not in known]
 
 
-def bridge(shell: Shell, argv: Argv) -> int:
+def bridge(shell: Context, argv: Argv) -> int:
     """`bridge fdb` and `bridge link`, with `dev NAME` and `br NAME`."""
     words = [word for word in argv[1:] if not word.startswith("-")]
     kind = words[0] if words else ""
@@ -88,7 +88,7 @@ def bridge(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def ipvsadm(shell: Shell, argv: Argv) -> int:
+def ipvsadm(shell: Context, argv: Argv) -> int:
     """`ipvsadm -Ln`."""
     if not any(re.fullmatch(r"-[a-zA-Z]*[lL][a-zA-Z]*|--list", word) for word in argv[1:]) and argv[1:]:
         shell.complain(f"Can't initialize ipvs: Permission denied\n{MINE}")
@@ -97,7 +97,7 @@ def ipvsadm(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def arp(shell: Shell, argv: Argv) -> int:
+def arp(shell: Context, argv: Argv) -> int:
     """`arp -n` and `arp -a`, with the name or address of a neighbour."""
     found = [each for each in ask(shell, "neighbours") if each[3] == "REACHABLE"]
     wanted = next((word for word in argv[1:] if not word.startswith("-")), "")
@@ -119,7 +119,7 @@ def arp(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def route(shell: Shell, argv: Argv) -> int:
+def route(shell: Context, argv: Argv) -> int:
     """`route` and `netstat -r`, with -n."""
     shell.write(routing_table([*ask(shell, "routes"), *virtual_networks.Networks(shell).routes("")], argv))
     return 0
@@ -145,7 +145,7 @@ def routing_table(routes: list[str], argv: Argv) -> str:
     return text
 
 
-def netstat(shell: Shell, argv: Argv) -> int:
+def netstat(shell: JobContext, argv: Argv) -> int:
     """`netstat` and `ss`: who listens, and the connections that the cluster's parts keep open; `netstat -r`: routes."""
     flags, is_old = "".join(word.lstrip("-") for word in argv[1:] if word.startswith("-")), argv[0].endswith("netstat")
     if "r" in flags and is_old:
@@ -168,7 +168,7 @@ def netstat(shell: Shell, argv: Argv) -> int:
     return code
 
 
-def said(shell: Shell) -> list[tuple[int, str]]:
+def said(shell: Context) -> list[tuple[int, str]]:
     """What the kernel has said since the machine started, with Unix times in microseconds."""
     version, begun = shell.files.get("/proc/version", "").strip(), booted(shell)
     lines = (
@@ -181,7 +181,7 @@ def said(shell: Shell) -> list[tuple[int, str]]:
     return [*((begun + place * 731_000, line) for place, line in enumerate(lines)), *kills]
 
 
-def messages(shell: Shell, argv: Argv) -> int:
+def messages(shell: Context, argv: Argv) -> int:
     """`dmesg`; with -T its lines bear dates, and -l chooses levels."""
     is_dated, begun = any(re.fullmatch(r"-\w*T\w*|--ctime", word) for word in argv), booted(shell)
     levels = re.search(r"(?:-l|--level)[= ]?(\S+)", " ".join(argv))
@@ -192,7 +192,7 @@ def messages(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def fuser(shell: Shell, argv: Argv) -> int:
+def fuser(shell: Context, argv: Argv) -> int:
     """`fuser PORT/tcp`: who has a port open; -k ends them."""
     ports = [word.removesuffix("/tcp") for word in argv[1:] if re.fullmatch(r"\d+(/tcp)?", word)]
     if not ports:

@@ -13,7 +13,7 @@ from k8slab.nodetools.netfilter import netns, user_rules, virtual_networks
 from k8slab.runtime import node_queries
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 MINE = "k8slab: the lab's network is changed with lab.faults, for example lab.faults.take_route(...)"
@@ -34,12 +34,12 @@ DETAILS = " pkts bytes target     prot opt in     out     source               d
 KINDS = ("address", "link", "route", "neighbour")
 
 
-def ask(shell: Shell, what: str) -> Any:
+def ask(shell: Context, what: str) -> Any:
     """Learn something of the machine's network."""
     return shell.ask(node_queries.NetworkInfo(what))
 
 
-def ip(shell: Shell, argv: Argv) -> int:
+def ip(shell: Context, argv: Argv) -> int:
     """`ip addr`, `ip link`, `ip route`, `ip neigh`, with `-br` and `show`; `ip netns`."""
     if shell.is_machine and (done := netns.handled(shell, argv)) is not None:
         return done
@@ -79,7 +79,7 @@ def _is_of(card: Any, what: str, value: str) -> bool:
     return bool(card[4] == value if what == "master" else value in starts and card[0].startswith(starts[value]))
 
 
-def _route(shell: Shell, words: Argv) -> int:
+def _route(shell: Context, words: Argv) -> int:
     """The routing table, or with `get ADDRESS` the route that a packet takes."""
     routes = [*ask(shell, "routes"), *(virtual_networks.Networks(shell).routes("") if shell.is_machine else ())]
     if words[:1] == ["get"] and len(words) > 1:
@@ -101,7 +101,7 @@ def _route(shell: Shell, words: Argv) -> int:
     return 0
 
 
-def _cards(shell: Shell, addresses: bool, brief: bool, wanted: Argv, tunnel: str = "", single: bool = False) -> int:
+def _cards(shell: Context, addresses: bool, brief: bool, wanted: Argv, tunnel: str = "", single: bool = False) -> int:
     cards = [("lo", "127.0.0.1/8", "00:00:00:00:00:00", 65536, "", 1), *ask(shell, "interfaces")]
     numbered = sorted((card[5] or place, card[:5]) for place, card in enumerate(cards, 1))
     chosen = [(number, card) for number, card in numbered if not wanted or card[0].partition("@")[0] in wanted]
@@ -140,7 +140,7 @@ def _cards(shell: Shell, addresses: bool, brief: bool, wanted: Argv, tunnel: str
     return 0
 
 
-def save(shell: Shell, argv: Argv) -> int:
+def save(shell: Context, argv: Argv) -> int:
     """`iptables-save`, with `-t TABLE`."""
     text, table = user_rules.with_own(shell, ask(shell, "iptables")), _option(argv, "-t", "")
     for part in re.findall(r"^\*.*?^COMMIT\n", text, re.S | re.M):
@@ -149,7 +149,7 @@ def save(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def iptables(shell: Shell, argv: Argv) -> int:
+def iptables(shell: Context, argv: Argv) -> int:
     """`iptables`: -S and -L show rules, with `-t TABLE`, `-n` and a chain; -A, -I, -D and their like write some."""
     table, family = _option(argv, "-t", "filter"), "6" if argv[0].endswith("ip6tables") else ""
     if table not in user_rules.CHAINS:
@@ -193,7 +193,7 @@ def iptables(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def _rewrite(shell: Shell, argv: Argv, table: str, family: str) -> int:
+def _rewrite(shell: Context, argv: Argv, table: str, family: str) -> int:
     """A command of `iptables` that changes rules."""
     words = [word for word in argv[1:] if word not in ("-w", "--wait", "-v", "-n")]
     for option in ("-t", "--table"):
@@ -209,7 +209,7 @@ def _rewrite(shell: Shell, argv: Argv, table: str, family: str) -> int:
     return user_rules.change(shell, table, verb, words[1:], family)
 
 
-def restore(shell: Shell, argv: Argv) -> int:
+def restore(shell: Context, argv: Argv) -> int:
     """`iptables-restore`: rules as `iptables-save` prints them, without those that Kubernetes writes itself."""
     words = [word for word in argv[1:] if not word.startswith("-")]
     text = str(shell.files.get(shell.path(words[0]), "")) if words else shell.slurp()
@@ -222,7 +222,7 @@ def restore(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def nft(shell: Shell, argv: Argv) -> int:
+def nft(shell: Context, argv: Argv) -> int:
     """`nft list`: the `ruleset`, `tables`, or one `table`, `chain`, `map` or `set`."""
     words = [word for word in argv[1:] if not word.startswith("-")]
     if words[:1] != ["list"]:

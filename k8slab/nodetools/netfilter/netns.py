@@ -10,14 +10,14 @@ from k8slab.runtime import node_queries, queries
 from k8slab.runtime.queries import Query
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 USAGE = "Usage:\tip netns list\n\tip netns add NAME\n\tip netns delete NAME\n\tip netns exec NAME cmd ..."
 CHANGES = ("add", "del", "delete", "set", "replace", "append")
 
 
-def handled(shell: Shell, argv: Argv) -> int | None:
+def handled(shell: Context, argv: Argv) -> int | None:
     """What `ip` does with networks built by hand; None where the machine's own are meant."""
     space, words = "", [word for word in argv[1:] if not word.startswith("-")]
     for option in ("-n", "-netns"):
@@ -52,7 +52,7 @@ def handled(shell: Shell, argv: Argv) -> int | None:
     return 0
 
 
-def of_pods(shell: Shell) -> dict[str, int]:
+def of_pods(shell: Context) -> dict[str, int]:
     """The networks of the machine's Pods by the names that the runtime gives them, and a process in each."""
     if not shell.is_machine:
         return {}
@@ -61,7 +61,7 @@ def of_pods(shell: Shell) -> dict[str, int]:
     return {f"cni-{each['uid']}": each["pid"] for each in running}
 
 
-def _namespaces(shell: Shell, networks: Networks, words: Argv) -> int:
+def _namespaces(shell: Context, networks: Networks, words: Argv) -> int:
     """`ip netns`."""
     action, rest = (words[0], words[1:]) if words else ("list", [])
     if action in ("list", "show", "ls"):
@@ -93,7 +93,7 @@ def _namespaces(shell: Shell, networks: Networks, words: Argv) -> int:
     return networks.save()
 
 
-def _inside(shell: Shell, networks: Networks, space: str, command: Argv) -> int:
+def _inside(shell: Context, networks: Networks, space: str, command: Argv) -> int:
     """`ip netns exec`: a command that sees the namespace's network."""
     name = command[0].rpartition("/")[2] if command else ""
     if name == "ip":
@@ -117,7 +117,7 @@ def _inside(shell: Shell, networks: Networks, space: str, command: Argv) -> int:
     return shell.start("exec", command) if command else 0
 
 
-def ping(shell: Shell, argv: Argv, space: str = "") -> int:
+def ping(shell: Context, argv: Argv, space: str = "") -> int:
     """`ping` to what was built by hand; other addresses are those of the cluster and beyond."""
     from k8slab.commands.network import connections as network
 
@@ -160,7 +160,7 @@ def _after(words: Argv, name: str) -> str:
     return words[words.index(name) + 1] if name in words[:-1] else ""
 
 
-def _link(shell: Shell, networks: Networks, space: str, action: str, words: Argv) -> int | None:
+def _link(shell: Context, networks: Networks, space: str, action: str, words: Argv) -> int | None:
     """`ip link add|set|del`."""
     links = networks.spaces[space]["links"]
     name = _after(words, "dev") or _after(words, "name") * (action == "add" and words[:1] == ["name"])
@@ -203,12 +203,12 @@ def _link(shell: Shell, networks: Networks, space: str, action: str, words: Argv
     return networks.save()
 
 
-def _unknown(shell: Shell, name: str) -> int:
+def _unknown(shell: Context, name: str) -> int:
     shell.complain(f'Cannot find device "{name}"')
     return 1
 
 
-def _address(shell: Shell, networks: Networks, space: str, action: str, words: Argv) -> int | None:
+def _address(shell: Context, networks: Networks, space: str, action: str, words: Argv) -> int | None:
     """`ip addr add|del ADDRESS dev NAME`."""
     name, given = _after(words, "dev"), words[0] if words else ""
     link = networks.spaces[space]["links"].get(name)
@@ -229,7 +229,7 @@ def _address(shell: Shell, networks: Networks, space: str, action: str, words: A
     return networks.save()
 
 
-def _route(shell: Shell, networks: Networks, space: str, action: str, words: Argv) -> int | None:
+def _route(shell: Context, networks: Networks, space: str, action: str, words: Argv) -> int | None:
     """`ip route add|del TO via ADDRESS dev NAME`."""
     to, via, name = words[0] if words else "", _after(words, "via"), _after(words, "dev")
     for what, given in (("prefix", to if to != "default" else "0.0.0.0/0"), ("address", via or "0.0.0.0")):
@@ -264,6 +264,6 @@ def _is_network(text: str) -> bool:
         return False
 
 
-def _refused(shell: Shell, why: str) -> int:
+def _refused(shell: Context, why: str) -> int:
     shell.complain(f"RTNETLINK answers: {why}")
     return 2

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from k8slab.nodetools.netfilter.user_rules import close_ports
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 RULES, STATE = "/etc/ufw/user.rules", "/etc/ufw/ufw.conf"
 VERBS = ("allow", "deny", "reject", "limit")
@@ -37,7 +37,7 @@ class RuleError(ValueError):
     """What ufw says of a rule that is none."""
 
 
-def ufw(shell: Shell, argv: list[str]) -> int:
+def ufw(shell: Context, argv: list[str]) -> int:
     """`ufw status|enable|disable|reset|default|allow|deny|reject|limit|delete`."""
     before = _closed(shell)
     code = _changed(shell, argv)
@@ -45,26 +45,26 @@ def ufw(shell: Shell, argv: list[str]) -> int:
     return code
 
 
-def _rules(shell: Shell) -> list[Rule]:
+def _rules(shell: Context) -> list[Rule]:
     return [Rule(*line.split("\t")) for line in shell.files.get(RULES, "").splitlines()]
 
 
-def _keep(shell: Shell, rules: list[Rule]) -> None:
+def _keep(shell: Context, rules: list[Rule]) -> None:
     shell.store(RULES, "".join("\t".join(rule) + "\n" for rule in rules))
 
 
-def _is_active(shell: Shell) -> bool:
+def _is_active(shell: Context) -> bool:
     return "ENABLED=yes" in shell.files.get(STATE, "")
 
 
-def _closed(shell: Shell) -> set[int]:
+def _closed(shell: Context) -> set[int]:
     """The ports for which nothing is let in: those that a rule denies to everybody while the firewall is active."""
     rules = _rules(shell) if _is_active(shell) else []
     denied = [rule.place.partition("/")[0] for rule in rules if rule.verb in CLOSING and rule.source == ANYWHERE]
     return {int(port) for port in denied if port.isdigit()}
 
 
-def _changed(shell: Shell, argv: list[str]) -> int:
+def _changed(shell: Context, argv: list[str]) -> int:
     words = [word for word in argv[1:] if word not in ("--force", "--dry-run")]
     verb = words[0] if words else ""
     if verb == "status":
@@ -92,12 +92,12 @@ def _changed(shell: Shell, argv: list[str]) -> int:
     return 0
 
 
-def _tell(shell: Shell, rule: Rule, said: str) -> None:
+def _tell(shell: Context, rule: Rule, said: str) -> None:
     """Say what became of a rule, for each version of IP."""
     shell.write("".join(f"{said or 'Rules updated'}{FAMILIES[family]}\n" for family in rule.families))
 
 
-def _switched(shell: Shell, verb: str) -> int:
+def _switched(shell: Context, verb: str) -> int:
     kept = re.sub(r"ENABLED=.*\n", "", shell.files.get(STATE, ""))
     shell.store(STATE, f"ENABLED={'yes' if verb == 'enable' else 'no'}\n" + ("" if verb == "reset" else kept))
     if verb == "reset":
@@ -111,7 +111,7 @@ def _switched(shell: Shell, verb: str) -> int:
     return 0
 
 
-def _default(shell: Shell, words: list[str]) -> int:
+def _default(shell: Context, words: list[str]) -> int:
     """`ufw default deny [incoming|outgoing|routed]`: it is kept and told, and closes no port here."""
     policy, way = ([*words, "incoming"] if len(words) == 1 else [*words, "", ""])[:2]
     if policy not in VERBS[:3] or way not in ("incoming", "outgoing", "routed"):
@@ -154,7 +154,7 @@ def _rule(words: list[str]) -> Rule:
     return Rule(place or ANYWHERE, verb.upper(), source or ANYWHERE, families)
 
 
-def _deleted(shell: Shell, rules: list[Rule], words: list[str]) -> int:
+def _deleted(shell: Context, rules: list[Rule], words: list[str]) -> int:
     """By its number in `ufw status numbered`, for one version of IP; or as it was made."""
     said = "Rule deleted" if _is_active(shell) else ""
     if words[0].isdecimal():
@@ -178,7 +178,7 @@ def _listed(rules: list[Rule]) -> list[tuple[Rule, str]]:
     return [(rule, family) for family in FAMILIES for rule in rules if family in rule.families]
 
 
-def _status(shell: Shell, words: list[str]) -> int:
+def _status(shell: Context, words: list[str]) -> int:
     is_active, rules = _is_active(shell), _listed(_rules(shell))
     shell.write(f"Status: {'active' if is_active else 'inactive'}\n")
     if not is_active:

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any
 from k8slab.runtime import node_queries
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 KEPT = "/run/xtables.rules"
@@ -31,11 +31,11 @@ MISSING = "iptables: Bad rule (does a matching rule exist in that chain?)."
 CLOSING = re.compile(r"--(?:dport|destination-port) (\d+)\b.* -j (?:DROP|REJECT)\b")
 
 
-def _kept(shell: Shell, family: str) -> dict[str, Any]:
+def _kept(shell: Context, family: str) -> dict[str, Any]:
     return dict(json.loads(shell.files.get(KEPT + family, "{}")))
 
 
-def with_own(shell: Shell, text: str, family: str = "") -> str:
+def with_own(shell: Context, text: str, family: str = "") -> str:
     """The rules of all tables as `iptables-save` prints them, with those that people have written."""
     kept = _kept(shell, family)
     for table in kept:
@@ -66,7 +66,7 @@ def _written(words: Argv) -> str:
     return rule.replace("--jump", "-j").replace("--protocol", "-p").replace("--destination-port", "--dport")
 
 
-def change(shell: Shell, table: str, verb: str, words: Argv, family: str = "") -> int:
+def change(shell: Context, table: str, verb: str, words: Argv, family: str = "") -> int:
     """Carry out `iptables VERB CHAIN ...`; `family`: `6` for `ip6tables`."""
     verb = VERBS.get(verb, verb)
     kept = _kept(shell, family)
@@ -114,7 +114,7 @@ def _changed(own: dict[str, Any], verb: str, chain: str, rest: Argv) -> int:
     return 0
 
 
-def _close(shell: Shell, before: list[str], after: list[str]) -> None:
+def _close(shell: Context, before: list[str], after: list[str]) -> None:
     closed, now = (
         {int(found[1]) for rule in rules if rule.startswith("-A INPUT ") and (found := CLOSING.search(rule))}
         for rules in (before, after)
@@ -122,7 +122,7 @@ def _close(shell: Shell, before: list[str], after: list[str]) -> None:
     close_ports(shell, closed, now)
 
 
-def close_ports(shell: Shell, before: set[int], after: set[int]) -> None:
+def close_ports(shell: Context, before: set[int], after: set[int]) -> None:
     """Close the ports of a machine for which nothing is let in any more, and open again those that were closed."""
     if shell.is_machine:
         for verb, ports in (("close", after - before), ("open", before - after)):

@@ -12,7 +12,7 @@ from ipaddress import ip_address, ip_interface, ip_network
 from typing import TYPE_CHECKING, Any, TypedDict
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 STATE = "/run/network/namespaces"
@@ -44,7 +44,7 @@ class Networks:
         spaces: the namespaces by name.
     """
 
-    def __init__(self, shell: Shell) -> None:
+    def __init__(self, shell: Context) -> None:
         self._shell = shell
         text = str(shell.files.get(STATE, "")) or '{"": {"links": {}, "routes": []}}'
         self.spaces: dict[str, Space] = json.loads(text)

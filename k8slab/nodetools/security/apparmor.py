@@ -13,7 +13,7 @@ from k8slab.machine.apparmor import INSTALLED, PROFILES, profiles
 from k8slab.runtime.options import parse
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 CACHE = "/var/cache/apparmor"
@@ -26,7 +26,7 @@ RULE = re.compile(r"(?:audit\s+)?(deny\s+)?(?:owner\s+)?(?:file\s+)?(\"?/\S*|@\{
 GLOBS = {"**": ".*", "*": "[^/]*", "?": "[^/]", "{": "(?:", "}": ")", ",": "|"}
 
 
-def load(shell: Shell, argv: Argv) -> int:
+def load(shell: Context, argv: Argv) -> int:
     """`apparmor_parser`, with -r, -R and -q."""
     names = {"replace": "r", "remove": "R", "add": "a", "quiet": "q", "write-cache": "W"}
     options, status = parse(shell, argv, "raRqWTKvC", names), 0
@@ -61,15 +61,15 @@ def load(shell: Shell, argv: Argv) -> int:
     return status
 
 
-def _loaded(shell: Shell, folder: str = CACHE) -> set[str]:
+def _loaded(shell: Context, folder: str = CACHE) -> set[str]:
     return {path.removeprefix(f"{folder}/") for path in shell.files if path.startswith(f"{folder}/")} - {""}
 
 
-def _tell(shell: Shell) -> None:
+def _tell(shell: Context) -> None:
     shell.store(PROFILES, profiles({*INSTALLED, *_loaded(shell)}, _loaded(shell, WATCHED)))
 
 
-def mode(shell: Shell, argv: Argv) -> int:
+def mode(shell: Context, argv: Argv) -> int:
     """`aa-enforce`, `aa-complain` and `aa-disable`: for a profile, its file, or the program that it is for."""
     verb, status = argv[0].rpartition("aa-")[2], 0
     for given in (word for word in argv[1:] if not word.startswith("-")):
@@ -90,7 +90,7 @@ def mode(shell: Shell, argv: Argv) -> int:
     return status
 
 
-def learn(shell: Shell, argv: Argv) -> int:
+def learn(shell: Context, argv: Argv) -> int:
     """`aa-genprof` and `aa-logprof`, which ask about what a program did."""
     shell.complain(
         f"k8slab: {argv[0].rpartition('/')[2]} has nothing to ask about, for nobody notes here what programs do:\n"
@@ -121,7 +121,7 @@ def _pattern(glob: str) -> str:
     return "".join(GLOBS.get(part) or re.escape(part) for part in parts)
 
 
-def status(shell: Shell, argv: Argv) -> int:
+def status(shell: Context, argv: Argv) -> int:
     """`aa-status`, with --enabled, --profiled and --enforced."""
     names, watched = sorted({*INSTALLED, *_loaded(shell)}), sorted(_loaded(shell, WATCHED))
     words = set(argv[1:])
@@ -139,7 +139,7 @@ def status(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def enabled(shell: Shell, argv: Argv) -> int:
+def enabled(shell: Context, argv: Argv) -> int:
     """`aa-enabled`."""
     shell.write("Yes\n")
     return 0

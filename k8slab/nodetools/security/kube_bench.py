@@ -13,7 +13,7 @@ from k8slab.runtime import queries
 from k8slab.runtime.users import group_names, user_names
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 VERSION = "0.10.1"
@@ -29,7 +29,7 @@ HELP = f"""Usage:
 Result = tuple[Check, str]
 
 
-def kube_bench(shell: Shell, argv: Argv) -> int:
+def kube_bench(shell: Context, argv: Argv) -> int:
     """`kube-bench run`, with --targets, --check, --group, --json and --noremediations."""
     options, words = _options(argv)
     if options.keys() & {"--help", "-h"} or words[:1] == ["help"]:
@@ -84,7 +84,7 @@ def _options(argv: Argv) -> tuple[dict[str, str], Argv]:
 
 
 def _checked(
-    shell: Shell, target: Target, running: dict[str, Argv], options: dict[str, str]
+    shell: Context, target: Target, running: dict[str, Argv], options: dict[str, str]
 ) -> list[tuple[str, str, list[Result]]]:
     """The sections of a target that were asked for, with what became of each check."""
     import yaml
@@ -106,7 +106,7 @@ def _checked(
     return found
 
 
-def _file_holds(shell: Shell, check: Check) -> bool:
+def _file_holds(shell: Context, check: Check) -> bool:
     """Whether all files that a check means have the rights or the owner; nobody but a person decides what asks one."""
     if check.operator == "?":
         return False
@@ -158,7 +158,7 @@ def _setting(settings: Any, field: str) -> str | None:
 # -- reports ----------------------------------------------------------------------------------------------------------
 
 
-def _report(shell: Shell, name: str, sections: list[tuple[str, str, list[Result]]], options: dict[str, str]) -> None:
+def _report(shell: Context, name: str, sections: list[tuple[str, str, list[Result]]], options: dict[str, str]) -> None:
     target = TARGETS[name]
     shell.write(f"[INFO] {target.number} {target.title}\n")
     for number, title, results in sections:
@@ -174,7 +174,7 @@ def _report(shell: Shell, name: str, sections: list[tuple[str, str, list[Result]
         _summary(shell, name, [state for _, state in every])
 
 
-def _summary(shell: Shell, name: str, states: list[str]) -> None:
+def _summary(shell: Context, name: str, states: list[str]) -> None:
     count = Counter(states)
     shell.write(f"== Summary {name} ==\n" + "".join(f"{count[each]} checks {each}\n" for each in STATES) + "\n")
 

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 import yaml
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 VERSION = "2.14.2"
@@ -116,7 +116,7 @@ RULES = (
 )  # fmt: skip
 
 
-def kubesec(shell: Shell, argv: Argv) -> int:
+def kubesec(shell: Context, argv: Argv) -> int:
     """`kubesec scan FILE`; exits with 2 where something is dangerous."""
     words = [word for word in argv[1:] if not word.startswith("--")]
     if words[:1] == ["version"]:

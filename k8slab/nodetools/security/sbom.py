@@ -12,7 +12,7 @@ from k8slab.runtime.packages import packages_of
 from k8slab.sim.timestamps import rfc3339
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 CYCLONEDX, SPDX = "cyclonedx", "spdx-json"
@@ -20,7 +20,7 @@ TAGGED = "spdx"
 FORMS = (CYCLONEDX, SPDX, TAGGED)
 
 
-def refusal(shell: Shell, image: str) -> str:
+def refusal(shell: Context, image: str) -> str:
     """Why there is no such image, neither on the machine nor in its registry; "" where there is one."""
     if not shell.is_machine:
         return ""
@@ -28,7 +28,7 @@ def refusal(shell: Shell, image: str) -> str:
     return "" if there else str(shell.ask(node_queries.PullError(image)))
 
 
-def bill(shell: Shell, image: str, form: str, tool: str) -> str:
+def bill(shell: Context, image: str, form: str, tool: str) -> str:
     """The text of an image's bill of materials in one of `FORMS`."""
     now, packages = rfc3339(shell.wall + shell.now), sorted(packages_of(image))
     if form == CYCLONEDX:
@@ -57,7 +57,7 @@ def form_of(text: str) -> str:
     return next((form for key, form in known.items() if isinstance(data, dict) and key in data), "")
 
 
-def bom(shell: Shell, argv: Argv) -> int:
+def bom(shell: Context, argv: Argv) -> int:
     """`bom generate --image NAME`, with --format and --output, and `bom document outline FILE`."""
     options = parse(shell, argv, "i:o:f:l:n:c:d:", {
         "image": "i", "output": "o", "format": "f", "license": "l", "namespace": "n", "config": "c", "dirs": "d",
@@ -85,7 +85,7 @@ def bom(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def _outline(shell: Shell, name: str) -> int:
+def _outline(shell: Context, name: str) -> int:
     text = str(shell.files.get(shell.path(name), ""))
     if form_of(text) != SPDX:
         shell.complain(f"FATA opening doc: {name} is no SPDX document in JSON")

@@ -10,7 +10,7 @@ from k8slab.runtime.packages import packages_of
 from k8slab.sim.timestamps import rfc3339
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 TRIVY = "0.67.2"
@@ -25,7 +25,7 @@ HELM = (
 )
 
 
-def trivy(shell: Shell, argv: Argv) -> int:
+def trivy(shell: Context, argv: Argv) -> int:
     """`trivy image NAME`, with --severity, --format and --output: a report that says that nothing is known."""
     options: dict[str, str] = {}
     words, left = [], list(argv[1:])
@@ -62,7 +62,7 @@ def trivy(shell: Shell, argv: Argv) -> int:
     return _report(shell, image, "alpine" if "apk" in packages_of(image) else "debian", options)
 
 
-def _bill(shell: Shell, name: str, options: dict[str, str]) -> int:
+def _bill(shell: Context, name: str, options: dict[str, str]) -> int:
     """`trivy sbom FILE`."""
     form = sbom.form_of(str(shell.files.get(shell.path(name), "")))
     if not form:
@@ -72,7 +72,7 @@ def _bill(shell: Shell, name: str, options: dict[str, str]) -> int:
     return _report(shell, name, form, options)
 
 
-def _report(shell: Shell, image: str, system: str, options: dict[str, str]) -> int:
+def _report(shell: Context, image: str, system: str, options: dict[str, str]) -> int:
     _log(shell, "WARN", UNKNOWN)
     if (options.get("--format") or options.get("-f")) == "json":
         about = {"SchemaVersion": 2, "ArtifactName": image, "ArtifactType": "container_image"}
@@ -82,7 +82,7 @@ def _report(shell: Shell, image: str, system: str, options: dict[str, str]) -> i
     return _put(shell, options, report)
 
 
-def _put(shell: Shell, options: dict[str, str], report: str) -> int:
+def _put(shell: Context, options: dict[str, str], report: str) -> int:
     """Print a report, or write it where `--output` says."""
     place = options.get("--output") or options.get("-o")
     if place:
@@ -92,7 +92,7 @@ def _put(shell: Shell, options: dict[str, str], report: str) -> int:
     return 0
 
 
-def _log(shell: Shell, level: str, text: str) -> None:
+def _log(shell: Context, level: str, text: str) -> None:
     shell.complain(f"{rfc3339(shell.wall + shell.now)}\t{level}\t{text}")
 
 
@@ -116,13 +116,13 @@ UNSEEN = (
 )
 
 
-def watcher(shell: Shell, argv: Argv) -> int:
+def watcher(shell: Context, argv: Argv) -> int:
     """`falco`, `sysdig` and `tracee`, which look at system calls."""
     shell.complain(UNSEEN.format(argv[0].rpartition("/")[2]))
     return 1
 
 
-def helm(shell: Shell, argv: Argv) -> int:
+def helm(shell: Context, argv: Argv) -> int:
     """`helm`, which is a program of its own that needs a real connection."""
     shell.complain(HELM)
     return 1

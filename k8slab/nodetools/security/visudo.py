@@ -10,7 +10,7 @@ from k8slab.runtime.path_lookup import found_in_path
 from k8slab.runtime.users import group_names, user_names
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 RULES = "/etc/sudoers"
 _COMMAND = r"!*(?:[A-Z][A-Z0-9_]*|/[^\s,]*(?: [^,]*)?|sudoedit [^,]*|list)"
@@ -22,7 +22,7 @@ LINE = re.compile(
 """Remarks, settings, aliases, other files, and who may run what where; with single blanks only."""
 
 
-def visudo(shell: Shell, argv: list[str]) -> int:
+def visudo(shell: Context, argv: list[str]) -> int:
     """`visudo -c`, with -f FILE and -q; without -c the editor, who says what to do here."""
     options = parse(shell, argv, "cf:qsOP", {"check": "c", "file": "f", "quiet": "q", "strict": "s"})
     given = options.get("f") or next(iter(options.words), RULES)
@@ -44,7 +44,7 @@ def visudo(shell: Shell, argv: list[str]) -> int:
     return 0
 
 
-def allows(shell: Shell, words: list[str]) -> bool:
+def allows(shell: JobContext, words: list[str]) -> bool:
     """Whether the rules let who one is run a command as somebody else; nobody is asked for a password here."""
     if RULES not in shell.files:
         return False
@@ -61,7 +61,7 @@ def allows(shell: Shell, words: list[str]) -> bool:
     return False
 
 
-def _included(shell: Shell, path: str) -> list[str]:
+def _included(shell: Context, path: str) -> list[str]:
     """The files that one names, and those of its directories: not the ones with a dot in their name."""
     found: list[str] = []
     for folder, place in re.findall(r"^[@#]include(dir)?\s+(\S+)", shell.files[path], re.MULTILINE):

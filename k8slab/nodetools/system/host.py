@@ -16,12 +16,12 @@ from k8slab.runtime.path_lookup import found_in_path
 from k8slab.runtime.system_files import KERNEL
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext, TerminalContext
 
 Argv = list[str]
 
 
-def kubelet(shell: Shell, argv: Argv) -> int:
+def kubelet(shell: Context, argv: Argv) -> int:
     """`kubelet --version`; a second kubelet finds its port taken."""
     if argv[0].startswith("/usr/local/") and argv[0] not in shell.files.plain():
         shell.complain(f"bash: {argv[0]}: No such file or directory")  # a unit that names it there is a usual fault
@@ -41,7 +41,7 @@ def kubelet(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def hostname(shell: Shell, argv: Argv) -> int:
+def hostname(shell: Context, argv: Argv) -> int:
     """`hostname`, with -i and -I; a name changes it until `/etc/hostname` says otherwise."""
     words = [word for word in argv[1:] if not word.startswith("-")]
     if words:
@@ -53,7 +53,7 @@ def hostname(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def keys(shell: Shell, argv: Argv) -> int:
+def keys(shell: Context, argv: Argv) -> int:
     """`apt-key` and `add-apt-repository`, whose keys and sources nobody checks here."""
     if argv[0].endswith("apt-key"):
         shell.complain(
@@ -65,7 +65,7 @@ def keys(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def ssh(shell: Shell, argv: Argv) -> int:
+def ssh(shell: TerminalContext, argv: Argv) -> int:
     """`ssh [USER@]MACHINE [COMMAND]`: a command on another machine, as root where it has no such user."""
     words = list(argv[1:])
     user = ""
@@ -87,13 +87,13 @@ def ssh(shell: Shell, argv: Argv) -> int:
     return int(code)
 
 
-def reboot(shell: Shell, argv: Argv) -> int:
+def reboot(shell: Context, argv: Argv) -> int:
     """`reboot`: the machine goes down, and comes up again."""
     shell.ask(node_queries.Reboot())
     raise Leave(0)
 
 
-def release(shell: Shell, argv: Argv) -> int:
+def release(shell: Context, argv: Argv) -> int:
     """`lsb_release` and `hostnamectl`."""
     name = re.search(r'PRETTY_NAME="(.*)"', shell.files.get("/etc/os-release", ""))
     system = name[1] if name else "Linux"
@@ -119,7 +119,7 @@ def release(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def gpg(shell: Shell, argv: Argv) -> int:
+def gpg(shell: Context, argv: Argv) -> int:
     """`gpg --dearmor` and `gpg --import`: the keys of package sources, which nobody checks here."""
     options = parse(shell, argv, "o:", {"output": "o", "dearmor": "d", "import": "i", "yes": "y", "batch": "b",
                                         "version": "v"})  # fmt: skip
@@ -138,7 +138,7 @@ def gpg(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def whereis(shell: Shell, argv: Argv) -> int:
+def whereis(shell: JobContext, argv: Argv) -> int:
     """`whereis`: where programs are."""
     for name in argv[1:]:
         if not name.startswith("-"):

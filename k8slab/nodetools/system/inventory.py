@@ -16,7 +16,7 @@ from k8slab.runtime.system_files import mount_table
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 FILESYSTEM = "6d2c1f0e-5b7a-4c39-9e8d-1a2b3c4d5e6f"
@@ -36,7 +36,7 @@ def _columns(rows: list[list[str]], headed: bool = True) -> str:
     return "".join(line.rstrip() + "\n" for line in lines)
 
 
-def findmnt(shell: Shell, argv: Argv) -> int:
+def findmnt(shell: Context, argv: Argv) -> int:
     """`findmnt`: what is mounted; a place or device finds one, `-T` what a file is on, `-t` a type, `-o` columns."""
     options = parse(shell, argv, "no:T:t:lDAraS:M:iJm", {
         "noheadings": "n", "output": "o", "target": "T", "types": "t", "list": "l", "df": "D", "source": "S",
@@ -70,7 +70,7 @@ def findmnt(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def lsblk(shell: Shell, argv: Argv) -> int:
+def lsblk(shell: Context, argv: Argv) -> int:
     """`lsblk`: the disks; `-f` with their file systems, `-o` chooses columns."""
     options = parse(shell, argv, "fo:pndabJlrS", {
         "fs": "f", "output": "o", "paths": "p", "noheadings": "n", "nodeps": "d", "all": "a", "bytes": "b",
@@ -98,7 +98,7 @@ def lsblk(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def fdisk(shell: Shell, argv: Argv) -> int:
+def fdisk(shell: Context, argv: Argv) -> int:
     """`fdisk -l`: the disk and its partition; nobody changes them here."""
     names = [word for word in argv[1:] if not word.startswith("-")]
     if "-l" not in argv:
@@ -118,13 +118,13 @@ def fdisk(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def blkid(shell: Shell, argv: Argv) -> int:
+def blkid(shell: Context, argv: Argv) -> int:
     """`blkid`."""
     shell.write(f'/dev/sda1: UUID="{FILESYSTEM}" BLOCK_SIZE="4096" TYPE="ext4" PARTUUID="{PARTITION}"\n')
     return 0
 
 
-def timedatectl(shell: Shell, argv: Argv) -> int:
+def timedatectl(shell: Context, argv: Argv) -> int:
     """`timedatectl`: the machine's clock, which a lab moves itself."""
     words = [word for word in argv[1:] if not word.startswith("-")]
     if words[:1] == ["list-timezones"]:
@@ -141,7 +141,7 @@ def timedatectl(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def last(shell: Shell, argv: Argv) -> int:
+def last(shell: Context, argv: Argv) -> int:
     """`last` and `lastb`: only starts of the machine, since nobody logs in at its console."""
     begun = moment(booted(shell))
     day, stamp, clock = begun[:3], begun[4:14], begun[15:20]
@@ -152,7 +152,7 @@ def last(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def lsmem(shell: Shell, argv: Argv) -> int:
+def lsmem(shell: Context, argv: Argv) -> int:
     """`lsmem`: the machine's memory, in blocks of 128 MiB."""
     blocks = -(-shell.ask(node_queries.Resources())["memory"] // (128 << 20))
     size = f"{blocks / 8:.3g}G" if blocks >= 8 else f"{blocks * 128}M"
@@ -163,7 +163,7 @@ def lsmem(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def vmstat(shell: Shell, argv: Argv) -> int:
+def vmstat(shell: Context, argv: Argv) -> int:
     """`vmstat`, with a delay and a count."""
     numbers = [int(word) for word in argv[1:] if word.isdigit()]
     shell.write("procs -----------memory---------- ---swap-- -----io---- -system-- ------cpu-----\n")
@@ -178,7 +178,7 @@ def vmstat(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def resolvectl(shell: Shell, argv: Argv) -> int:
+def resolvectl(shell: Context, argv: Argv) -> int:
     """`resolvectl`: which servers the machine asks for names, and `query NAME`."""
     words = [word for word in argv[1:] if not word.startswith("-")]
     if words[:1] == ["query"]:
@@ -202,13 +202,13 @@ def resolvectl(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def loginctl(shell: Shell, argv: Argv) -> int:
+def loginctl(shell: Context, argv: Argv) -> int:
     """`loginctl`: nobody sits at the machine."""
     shell.write("No sessions.\n")
     return 0
 
 
-def analyze(shell: Shell, argv: Argv) -> int:
+def analyze(shell: Context, argv: Argv) -> int:
     """`systemd-analyze`, with `blame`."""
     if "blame" in argv:
         shell.write("1.204s containerd.service\n 412ms systemd-networkd.service\n 208ms apparmor.service\n")
@@ -217,7 +217,7 @@ def analyze(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def lsns(shell: Shell, argv: Argv) -> int:
+def lsns(shell: Context, argv: Argv) -> int:
     """`lsns`: the machine's own namespaces and those of its Pods; -t chooses a kind, -p those of a process."""
     options = parse(shell, argv, "t:p:no:lru", {"type": "t", "task": "p", "noheadings": "n", "output": "o"})
     kinds = [options.get("t")] if "t" in options else [kind for kind in HOSTS if kind not in ("time", "user")]

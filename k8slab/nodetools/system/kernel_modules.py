@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 PLACE = "/sys/module/"
@@ -26,7 +26,7 @@ LOADED = ("br_netfilter", "nf_tables", "nf_nat", "nf_conntrack", "bridge", "over
 USES = {"overlay": 12, "nf_tables": 184, "nf_nat": 2, "nf_conntrack": 5, "bridge": 1}
 
 
-def lsmod(shell: Shell, argv: Argv) -> int:
+def lsmod(shell: Context, argv: Argv) -> int:
     """`lsmod`: what is loaded, the newest first."""
     more = [path[len(PLACE) : -1] for path in shell.files if path.startswith(PLACE) and path.count("/") == 4]
     added = [name for name in more if path_of(name) in shell.files and name not in LOADED]
@@ -42,7 +42,7 @@ def path_of(name: str) -> str:
     return f"{PLACE}{name}/"
 
 
-def modprobe(shell: Shell, argv: Argv) -> int:
+def modprobe(shell: Context, argv: Argv) -> int:
     """`modprobe NAME`, or with -a several; -r takes them out."""
     names = [word.replace("-", "_") for word in argv[1:] if not word.startswith("-")]
     for name in names if "-a" in argv or "-r" in argv else names[:1]:
@@ -50,7 +50,7 @@ def modprobe(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def modinfo(shell: Shell, argv: Argv) -> int:
+def modinfo(shell: Context, argv: Argv) -> int:
     """`modinfo`: a module of the kernel."""
     code = 0
     for name in (word for word in argv[1:] if not word.startswith("-")):

@@ -11,12 +11,12 @@ from k8slab.runtime import node_queries
 from k8slab.runtime.filesystem import MARK
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 UNIT = f"{UNITS}/kubelet.service"
 
 
-def remove(shell: Shell, package: str) -> None:
+def remove(shell: Context, package: str) -> None:
     """Its program goes, and the kubelet's service with it; what kubeadm has written stays."""
     version = installed(shell.files, package) + REVISION
     shell.write(f"The following packages will be REMOVED:\n  {package}\nRemoving {package} ({version}) ...\n")
@@ -26,7 +26,7 @@ def remove(shell: Shell, package: str) -> None:
     shell.store(f"{REMOVED}/{package}", "")
 
 
-def restore(shell: Shell, package: str) -> None:
+def restore(shell: Context, package: str) -> None:
     """A package is unpacked: what is missing of it is there again. Nothing starts the kubelet."""
     program = f"/usr/bin/{package}"
     if program not in shell.files or not shell.files.stat(program).mode & 0o111:

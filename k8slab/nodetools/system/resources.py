@@ -16,23 +16,23 @@ from k8slab.sim.clock import SECOND
 from k8slab.sim.seed import uuid_text
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 
 
-def free(shell: Shell, argv: Argv) -> int:
+def free(shell: Context, argv: Argv) -> int:
     """`free`."""
     return system_info.free(shell, argv, memory(shell.ask(node_queries.Resources()), shell.files))
 
 
-def processors(shell: Shell, argv: Argv) -> int:
+def processors(shell: Context, argv: Argv) -> int:
     """`nproc` and `lscpu`."""
     tool = system_info.processors if argv[0].endswith("nproc") else system_info.processor_table
     return tool(shell, argv, shell.ask(node_queries.Resources())["cores"])
 
 
-def df(shell: Shell, argv: Argv) -> int:
+def df(shell: Context, argv: Argv) -> int:
     """`df`, with -h, -T and a path."""
     options = parse(shell, argv, "hHkmTiaPt:x:B:", {"human-readable": "h", "print-type": "T", "inodes": "i"})
     used = shell.ask(node_queries.Resources())
@@ -55,7 +55,7 @@ def _loads(used: Mapping[str, Any]) -> dict[int, ps_procps.Load]:
     }
 
 
-def ps(shell: Shell, argv: Argv) -> int:
+def ps(shell: JobContext, argv: Argv) -> int:
     """`ps aux` and `ps -ef`: the system, its services, and the containers' first processes.
 
     Those that read what it prints are among them: `ps aux | grep kubelet` finds itself.
@@ -70,7 +70,7 @@ def ps(shell: Shell, argv: Argv) -> int:
     )
 
 
-def top(shell: Shell, argv: Argv) -> int:
+def top(shell: Context, argv: Argv) -> int:
     """`top`, with `-n ROUNDS` and `-o %MEM`; without a number it is left after one picture."""
     text = " ".join(argv[1:])
     rounds, order = re.search(r"-\w*n\s*(\d+)", text), re.search(r"-\w*o\s*[-+]?(\S+)", text)
@@ -87,7 +87,7 @@ def top(shell: Shell, argv: Argv) -> int:
 # -- swap -------------------------------------------------------------------------------------------------------------
 
 
-def mkswap(shell: Shell, argv: Argv) -> int:
+def mkswap(shell: Context, argv: Argv) -> int:
     """`mkswap FILE`."""
     name = next((word for word in reversed(argv[1:]) if not word.startswith("-")), "")
     path = shell.path(name)
@@ -106,7 +106,7 @@ def mkswap(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def swap(shell: Shell, argv: Argv) -> int:
+def swap(shell: Context, argv: Argv) -> int:
     """`swapon` and `swapoff`: nothing is ever swapped out, but a kubelet minds that it could be."""
     name, found = argv[0].rpartition("/")[2], swaps(shell.files)
     options = parse(shell, argv, "asevp:d", {"all": "a", "show": "S", "summary": "s"})
@@ -130,7 +130,7 @@ def swap(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def _refusal(shell: Shell, name: str, path: str, found: Mapping[str, int]) -> str:
+def _refusal(shell: Context, name: str, path: str, found: Mapping[str, int]) -> str:
     if name == "swapoff":
         return "" if path in found else f"{path}: swapoff failed: Invalid argument"
     if path not in shell.files:

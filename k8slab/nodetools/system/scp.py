@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from k8slab.runtime import node_queries
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 Found = dict[str, str]
@@ -21,7 +21,7 @@ class NotCopied(Exception):
     """What scp says of something that it cannot copy."""
 
 
-def scp(shell: Shell, argv: Argv) -> int:
+def scp(shell: Context, argv: Argv) -> int:
     """`scp [-r] SOURCE... TARGET`, where each may be `MACHINE:PATH`."""
     words: Argv = []
     deep, left = False, list(argv[1:])
@@ -54,7 +54,7 @@ def _split(word: str) -> tuple[str, str]:
     return head.rpartition("@")[2], path.replace("~", "/root", 1) if path[:1] == "~" else path or "/root"
 
 
-def _there(shell: Shell, host: str, script: str) -> str:
+def _there(shell: Context, host: str, script: str) -> str:
     """What a script says on another machine. Raises NotCopied with what is wrong."""
     code, out, err = shell.ask(node_queries.Login(host, script))
     if code:
@@ -62,7 +62,7 @@ def _there(shell: Shell, host: str, script: str) -> str:
     return str(out)
 
 
-def _read(shell: Shell, word: str, deep: bool) -> Found:
+def _read(shell: Context, word: str, deep: bool) -> Found:
     host, path = _split(word)
     if host:
         quoted = shlex.quote(path)
@@ -88,14 +88,14 @@ def _read(shell: Shell, word: str, deep: bool) -> Found:
     }
 
 
-def _make(shell: Shell, folder: str) -> None:
+def _make(shell: Context, folder: str) -> None:
     """Have a folder here, with those above it."""
     if not shell.files.is_directory(folder or "/"):
         _make(shell, posixpath.dirname(folder))
         shell.store(folder + "/", "")
 
 
-def _write(shell: Shell, word: str, name: str, found: Found) -> None:
+def _write(shell: Context, word: str, name: str, found: Found) -> None:
     host, path = _split(word)
     if host:
         inside = _there(shell, host, f"[ -d {shlex.quote(path)} ] && echo yes || true")

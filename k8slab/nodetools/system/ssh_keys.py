@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from k8slab.runtime import node_queries
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 KINDS = {"rsa": ("ssh-rsa", "RSA 3072", 397), "ed25519": ("ssh-ed25519", "ED25519 256", 32),
          "ecdsa": ("ecdsa-sha2-nistp256", "ECDSA 256", 65)}  # fmt: skip
@@ -35,7 +35,7 @@ def _options(argv: list[str]) -> tuple[dict[str, str], list[str]]:
     return found, words
 
 
-def keygen(shell: Shell, argv: list[str]) -> int:
+def keygen(shell: JobContext, argv: list[str]) -> int:
     """`ssh-keygen`, with -t, -f, -N and -C: a pair of key files."""
     options, _ = _options(argv)
     kind = options.get("-t", "ed25519")
@@ -83,7 +83,7 @@ def picture(digest: bytes, title: str) -> str:
     return "\n".join((f"+{f'[{title}]':-^{WIDTH}}+", *rows, f"+{'[SHA256]':-^{WIDTH}}+"))
 
 
-def copy_id(shell: Shell, argv: list[str]) -> int:
+def copy_id(shell: Context, argv: list[str]) -> int:
     """`ssh-copy-id [-i FILE] USER@MACHINE`: the public key into the other machine's list."""
     options, words = _options(argv)
     if not words:

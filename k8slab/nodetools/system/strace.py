@@ -18,7 +18,7 @@ from k8slab.runtime.options import Options, parse
 from k8slab.runtime.path_lookup import found_in_path
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 COLUMN = 40
@@ -53,7 +53,7 @@ class Call(NamedTuple):
         return f"{f'{self.name}({self.given})':<{COLUMN - 1}} = {self.result}"
 
 
-def strace(shell: Shell, argv: Argv) -> int:
+def strace(shell: JobContext, argv: Argv) -> int:
     """`strace COMMAND` and `strace -p PID`, with -c, -f, -e and -o."""
     options = parse(shell, argv, "cCfFe:p:o:s:u:wqtTyvrikVS:", {"attach": "p", "trace": "e", "summary-only": "c",
                     "follow-forks": "f", "output": "o", "string-limit": "s"}, until_word=True)  # fmt: skip
@@ -72,7 +72,7 @@ def strace(shell: Shell, argv: Argv) -> int:
     return _followed(shell, options, _loaded(place, options.words))
 
 
-def _followed(shell: Shell, options: Options, started: list[Call]) -> int:
+def _followed(shell: JobContext, options: Options, started: list[Call]) -> int:
     """Run the command, and tell what it does."""
     before = len(shell.effects)
     chosen = _chosen(options.get("e"))
@@ -127,7 +127,7 @@ def _loaded(place: str, words: Argv) -> list[Call]:
     ]
 
 
-def _read(shell: Shell, words: Argv) -> list[Call]:
+def _read(shell: Context, words: Argv) -> list[Call]:
     """The files and directories that a command names; `ls` reads where one is."""
     given = [word for word in words[1:] if not word.startswith("-")]
     if words[0].rpartition("/")[2] == "ls" and not given:
@@ -155,7 +155,7 @@ def _read(shell: Shell, words: Argv) -> list[Call]:
     return calls
 
 
-def _changed(shell: Shell, before: int) -> list[Call]:
+def _changed(shell: JobContext, before: int) -> list[Call]:
     """What a command did to files and processes."""
     calls = []
     for _, kind, subject, value in shell.effects[before:]:
@@ -187,7 +187,7 @@ def _row(share: float, spent: int, count: int, errors: int, name: str) -> str:
     return f"{share:6.2f} {spent / 1e6:11.6f} {each:11} {count:9} {errors or '':>9} {name}\n"
 
 
-def _attached(shell: Shell, number: str, counts: bool) -> int:
+def _attached(shell: Context, number: str, counts: bool) -> int:
     """`-p PID`: what a process waits in; nobody can press Ctrl-C here, so that it ends at once."""
     line = next((line for pid, line in shell.ask(queries.Processes()) if str(pid) == number), None)
     if line is None:

@@ -21,12 +21,12 @@ from k8slab.sim.clock import SECOND
 from k8slab.sim.timestamps import rfc3339
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, TerminalContext
 
 Argv = list[str]
 
 
-def journalctl(shell: Shell, argv: Argv) -> int:
+def journalctl(shell: TerminalContext, argv: Argv) -> int:
     """`journalctl -u kubelet`, with -n, -r, -g, -p, -o, --since and --until; -f shows ten lines, and what comes."""
     names, rest = _names(argv[1:])
     options = parse(shell, [argv[0], *rest], "n:rg:p:o:S:U:fexbkaqlD:huvLF:", JOURNAL)
@@ -49,7 +49,7 @@ def journalctl(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def _lines(shell: Shell, log: list[Line], options: Options) -> list[str]:
+def _lines(shell: Context, log: list[Line], options: Options) -> list[str]:
     """Entries as they are printed."""
     return [_entry(each, shell.vars.get("HOSTNAME", ""), options.get("o")) + "\n" for each in log]
 
@@ -101,7 +101,7 @@ Line = tuple[int, str, str, int]
 """An entry: its time, text, service and process."""
 
 
-def _services(shell: Shell, names: list[str]) -> list[Line]:
+def _services(shell: Context, names: list[str]) -> list[Line]:
     """The entries of some services, or of all."""
     log: list[Line] = []
     for name in names or ["kubelet", "containerd", *units.names(shell)]:
@@ -115,7 +115,7 @@ def _services(shell: Shell, names: list[str]) -> list[Line]:
     return sorted(log, key=operator.itemgetter(0))
 
 
-def _kernel(shell: Shell) -> list[Line]:
+def _kernel(shell: Context) -> list[Line]:
     """What the kernel has said since the machine was started."""
     return [(at, text, "kernel", 0) for at, text in conntrack.said(shell)]
 

@@ -10,7 +10,7 @@ from k8slab.runtime import node_queries
 from k8slab.sim.clock import MILLISECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 KEPT = 100
 """So many lines of a service's earlier runs stay in the journal."""
@@ -21,7 +21,7 @@ CHANGED = (
 NOT_STARTED = "Failed to start containerd.service - containerd container runtime."
 
 
-def steer(shell: Shell, name: str, order: str) -> int:
+def steer(shell: Context, name: str, order: str) -> int:
     """`start`, `stop` or `restart`; returns the exit code."""
     if name == "kubelet" and (loaded := warn_of_changes(shell)):
         shell.store(unit_command.LOADED, loaded)
@@ -44,7 +44,7 @@ def steer(shell: Shell, name: str, order: str) -> int:
     return 0
 
 
-def warn_of_changes(shell: Shell) -> str:
+def warn_of_changes(shell: Context) -> str:
     """Say that the kubelet's unit on the disk is not what systemd knows; returns that one then, else ""."""
     loaded = str(shell.files.get(unit_command.LOADED) or shell.ask(node_queries.InstalledUnit()))
     if loaded == unit_command.whole(shell.files, "kubelet") or units.is_masked(shell, "kubelet"):
@@ -53,14 +53,14 @@ def warn_of_changes(shell: Shell) -> str:
     return loaded
 
 
-def reload(shell: Shell) -> None:
+def reload(shell: Context) -> None:
     """`daemon-reload`."""
     shell.store(unit_command.LOADED, unit_command.whole(shell.files, "kubelet"))
     if unit_command.STALE in shell.files:
         shell.store(unit_command.STALE, None)
 
 
-def _configure(shell: Shell) -> list[str]:
+def _configure(shell: Context) -> list[str]:
     """Have containerd read its configuration; returns what the journal says where it ends at that."""
     text = str(shell.files.get(containerd_config.CONFIGURATION, ""))
     if said := containerd_config.complaint(text):

@@ -15,7 +15,7 @@ from k8slab.nodetools.systemd.status import LINES, ago, moment, status, substate
 from k8slab.runtime import node_queries
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 Options = dict[str, str]
@@ -60,7 +60,7 @@ def read_options(argv: Argv) -> tuple[Argv, Options]:
     return words, options
 
 
-def systemctl(shell: Shell, argv: Argv) -> int:
+def systemctl(shell: JobContext, argv: Argv) -> int:
     """`systemctl status|start|stop|restart|enable|is-active UNIT`, `daemon-reload`, `list-units` and the like."""
     words, options = read_options(argv[1:])
     if "version" in options:
@@ -86,7 +86,7 @@ def systemctl(shell: Shell, argv: Argv) -> int:
     return min(codes) if action.startswith("is-") else max(codes)
 
 
-def service(shell: Shell, argv: Argv) -> int:
+def service(shell: JobContext, argv: Argv) -> int:
     """`service NAME start|stop|restart|status`, as before systemd."""
     if "--status-all" in argv:
         signs = {"active": "+"}
@@ -99,7 +99,7 @@ def service(shell: Shell, argv: Argv) -> int:
     return systemctl(shell, ["systemctl", argv[2], argv[1]])
 
 
-def service_of(shell: Shell, name: str) -> dict[str, Any] | None:
+def service_of(shell: Context, name: str) -> dict[str, Any] | None:
     """How a service stands; None where there is none of that name."""
     if f"{REMOVED}/{name}" in shell.files:
         return None
@@ -107,7 +107,7 @@ def service_of(shell: Shell, name: str) -> dict[str, Any] | None:
     return found
 
 
-def _matching(shell: Shell, pattern: str) -> list[str]:
+def _matching(shell: Context, pattern: str) -> list[str]:
     """The services that a pattern such as `kube*` or a process number means; a name is itself."""
     if pattern.isdecimal():
         own = [name for name in units.SERVICES if str(shell.ask(node_queries.ServiceStatus(name))["pid"]) == pattern]
@@ -121,7 +121,7 @@ def _matching(shell: Shell, pattern: str) -> list[str]:
 # -- about services ---------------------------------------------------------------------------------------------------
 
 
-def _unit(shell: Shell, action: str, name: str, options: Options) -> int:
+def _unit(shell: JobContext, action: str, name: str, options: Options) -> int:
     found = service_of(shell, name)
     masked = units.is_masked(shell, name)
     if found is None and not (masked and action in ("unmask", "status")):
@@ -143,7 +143,7 @@ def _unit(shell: Shell, action: str, name: str, options: Options) -> int:
     return ABOUT[action](shell, name, found or {}, options)
 
 
-def _no_unit(shell: Shell, action: str, name: str, options: Options) -> int:
+def _no_unit(shell: Context, action: str, name: str, options: Options) -> int:
     unit = name if re.search(r"\.(socket|target|timer|path|mount|slice)$", name) else f"{name}.service"
     if action == "status":
         shell.complain(f"Unit {unit} could not be found.")
@@ -164,43 +164,43 @@ def _no_unit(shell: Shell, action: str, name: str, options: Options) -> int:
     return NO_UNIT
 
 
-def _steered(shell: Shell, name: str, order: str) -> int:
+def _steered(shell: JobContext, name: str, order: str) -> int:
     if shell.ask(node_queries.ServiceStatus(name)) is None:
         return units.steer(shell, name, order)
     return start_stop.steer(shell, name, order)
 
 
-def _state(shell: Shell, name: str, found: dict[str, Any], options: Options) -> int:
+def _state(shell: Context, name: str, found: dict[str, Any], options: Options) -> int:
     shell.write("" if "quiet" in options else found["state"] + "\n")
     return 0 if found["state"] == "active" else INACTIVE
 
 
-def _failed(shell: Shell, name: str, found: dict[str, Any], options: Options) -> int:
+def _failed(shell: Context, name: str, found: dict[str, Any], options: Options) -> int:
     shell.write("" if "quiet" in options else found["state"] + "\n")
     return 0 if found["state"] == "failed" else 1
 
 
-def _enabled(shell: Shell, name: str, found: dict[str, Any], options: Options) -> int:
+def _enabled(shell: Context, name: str, found: dict[str, Any], options: Options) -> int:
     state = unit_files.state(shell, name)
     shell.write("" if "quiet" in options else state + "\n")
     return int(state not in ("enabled", "static"))
 
 
-def _change(action: str) -> Callable[[Shell, str, dict[str, Any], Options], int]:
+def _change(action: str) -> Callable[[Context, str, dict[str, Any], Options], int]:
     """`enable` and `disable`, `mask` and `unmask`."""
 
-    def change(shell: Shell, name: str, found: dict[str, Any], options: Options) -> int:
+    def change(shell: Context, name: str, found: dict[str, Any], options: Options) -> int:
         (units.mask if "mask" in action else unit_files.change)(shell, action, name)
         return 0
 
     return change
 
 
-def _accept(shell: Shell, name: str, found: dict[str, Any], options: Options) -> int:
+def _accept(shell: Context, name: str, found: dict[str, Any], options: Options) -> int:
     return 0
 
 
-def _show(shell: Shell, name: str, found: dict[str, Any], options: Options) -> int:
+def _show(shell: Context, name: str, found: dict[str, Any], options: Options) -> int:
     """`systemctl show`: facts, one a line; `-p` chooses, `--value` leaves their names out."""
     unit, ended = unit_command.whole(shell.files, name), found["ended"] if found["state"] != "active" else ""
     read = re.findall(r"^EnvironmentFile=-?(.+)", unit, re.M)
@@ -226,7 +226,7 @@ def _show(shell: Shell, name: str, found: dict[str, Any], options: Options) -> i
     return 0
 
 
-def _cat(shell: Shell, name: str, found: dict[str, Any], options: Options) -> int:
+def _cat(shell: Context, name: str, found: dict[str, Any], options: Options) -> int:
     """`systemctl cat`: the unit file, and the parts that add to it."""
     files = unit_command.sources(shell.files, name)
     if not files:
@@ -236,12 +236,12 @@ def _cat(shell: Shell, name: str, found: dict[str, Any], options: Options) -> in
     return 0
 
 
-def _parts(shell: Shell, name: str) -> list[str]:
+def _parts(shell: Context, name: str) -> list[str]:
     """The files that add to a service's unit file."""
     return [path for path in unit_command.sources(shell.files, name) if path.endswith(".conf")]
 
 
-def _revert(shell: Shell, name: str, found: dict[str, Any], options: Options) -> int:
+def _revert(shell: Context, name: str, found: dict[str, Any], options: Options) -> int:
     """`systemctl revert`: what people have added to a unit goes."""
     folder = f"{units.OWN}/{name}.service.d"
     if shell.files.is_directory(folder):
@@ -251,20 +251,20 @@ def _revert(shell: Shell, name: str, found: dict[str, Any], options: Options) ->
     return _reload(shell, [], options)
 
 
-def _edit(shell: Shell, name: str, found: dict[str, Any], options: Options) -> int:
+def _edit(shell: Context, name: str, found: dict[str, Any], options: Options) -> int:
     place = f"{units.OWN}/{name}.service.d/override.conf"
     shell.complain(f"k8slab: nobody can type here: write {place}, then run `systemctl daemon-reload`")
     return 1
 
 
-def _dependencies(shell: Shell, name: str, found: dict[str, Any], options: Options) -> int:
+def _dependencies(shell: Context, name: str, found: dict[str, Any], options: Options) -> int:
     needs = ("system.slice", "network-online.target", "sysinit.target")
     shell.write(f"{name}.service\n")
     shell.write("".join(f"● {'└' if each == needs[-1] else '├'}─{each}\n" for each in needs))
     return 0
 
 
-def _status(shell: Shell, name: str, found: dict[str, Any], options: Options) -> int:
+def _status(shell: Context, name: str, found: dict[str, Any], options: Options) -> int:
     if units.is_masked(shell, name):
         found = found or {"name": name, "about": "", "state": "inactive"}
         active = "active (running)" if found["state"] == "active" else "inactive (dead)"
@@ -281,7 +281,7 @@ def _status(shell: Shell, name: str, found: dict[str, Any], options: Options) ->
     return 0 if found["state"] == "active" else INACTIVE
 
 
-ABOUT: dict[str, Callable[[Shell, str, dict[str, Any], Options], int]] = {
+ABOUT: dict[str, Callable[[Context, str, dict[str, Any], Options], int]] = {
     "is-active": _state, "is-failed": _failed, "is-enabled": _enabled, "show": _show, "cat": _cat, "edit": _edit,
     "list-dependencies": _dependencies, "status": _status, "preset": _accept,
     "clean": _accept, "revert": _revert, "set-property": _accept, "reenable": _accept,
@@ -292,7 +292,7 @@ ABOUT: dict[str, Callable[[Shell, str, dict[str, Any], Options], int]] = {
 # -- about the machine ------------------------------------------------------------------------------------------------
 
 
-def _units(shell: Shell, names: Argv, options: Options) -> int:
+def _units(shell: Context, names: Argv, options: Options) -> int:
     """`systemctl list-units`: those that run or have failed, with `--all` the others too."""
     every = [service_of(shell, name) for name in sorted(["containerd", "kubelet", *units.names(shell)])]
     wanted = [state for state in options.get("state", "").split(",") if state]
@@ -321,33 +321,33 @@ def _units(shell: Shell, names: Argv, options: Options) -> int:
     return 0
 
 
-def _unit_files(shell: Shell, names: Argv, options: Options) -> int:
+def _unit_files(shell: Context, names: Argv, options: Options) -> int:
     unit_files.listed(shell, options.get("type", ""), options.get("state", ""), names)
     return 0
 
 
-def _reload(shell: Shell, names: Argv, options: Options) -> int:
+def _reload(shell: Context, names: Argv, options: Options) -> int:
     start_stop.reload(shell)
     return 0
 
 
-def _nothing(shell: Shell, names: Argv, options: Options) -> int:
+def _nothing(shell: Context, names: Argv, options: Options) -> int:
     return 0
 
 
-def _says(text: str) -> Callable[[Shell, Argv, Options], int]:
-    def say(shell: Shell, names: Argv, options: Options) -> int:
+def _says(text: str) -> Callable[[Context, Argv, Options], int]:
+    def say(shell: Context, names: Argv, options: Options) -> int:
         shell.write(text)
         return 0
 
     return say
 
 
-def _reboot(shell: Shell, names: Argv, options: Options) -> int:
+def _reboot(shell: Context, names: Argv, options: Options) -> int:
     return shell.command(["reboot"])
 
 
-def _overview(shell: Shell, names: Argv, options: Options) -> int:
+def _overview(shell: JobContext, names: Argv, options: Options) -> int:
     """`systemctl status`: of a service, or, without a name, of the machine."""
     if names:
         found = [each for name in names for each in _matching(shell, name)]
@@ -366,7 +366,7 @@ def _overview(shell: Shell, names: Argv, options: Options) -> int:
 
 
 TIMERS = "NEXT LEFT LAST PASSED UNIT ACTIVATES\n\n0 timers listed.\n"
-GENERAL: dict[str, Callable[[Shell, Argv, Options], int]] = {
+GENERAL: dict[str, Callable[[JobContext, Argv, Options], int]] = {
     "list-units": _units, "list-unit-files": _unit_files, "daemon-reload": _reload, "daemon-reexec": _reload,
     "reset-failed": _nothing, "set-default": _nothing, "isolate": _nothing, "import-environment": _nothing,
     "is-system-running": _says("running\n"), "get-default": _says("graphical.target\n"),

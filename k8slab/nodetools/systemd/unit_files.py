@@ -12,15 +12,15 @@ from k8slab.machine import units
 from k8slab.machine.units import SERVICES, UNITS, WANTED
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 
-def is_enabled(shell: Shell, name: str) -> bool:
+def is_enabled(shell: Context, name: str) -> bool:
     """Whether a service starts with its machine."""
     return shell.files.stat(f"{WANTED}/{name}.service").is_link
 
 
-def state(shell: Shell, name: str) -> str:
+def state(shell: Context, name: str) -> str:
     """`enabled`, `disabled`, `masked`, or `static` where nothing could enable it."""
     if units.is_masked(shell, name):
         return "masked"
@@ -29,7 +29,7 @@ def state(shell: Shell, name: str) -> str:
     return "enabled" if is_enabled(shell, name) else "disabled"
 
 
-def change(shell: Shell, action: str, name: str) -> None:
+def change(shell: Context, action: str, name: str) -> None:
     """`enable` and `disable`."""
     link, unit = f"{WANTED}/{name}.service", units.path(shell, name) or f"{UNITS}/{name}.service"
     if action == "enable" and not is_enabled(shell, name):
@@ -40,7 +40,7 @@ def change(shell: Shell, action: str, name: str) -> None:
         shell.complain(f'Removed "{link}".')
 
 
-def listed(shell: Shell, kind: str = "", wanted: str = "", patterns: list[str] | None = None) -> None:
+def listed(shell: Context, kind: str = "", wanted: str = "", patterns: list[str] | None = None) -> None:
     """`systemctl list-unit-files`: of one type or state, or whose names are like a pattern."""
     states = {f"{name}.service": state(shell, name) for name in (*SERVICES, *units.names(shell))}
     states |= {"getty@.service": "enabled", "multi-user.target": "static"}

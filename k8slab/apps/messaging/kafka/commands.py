@@ -16,7 +16,7 @@ from k8slab.runtime.outcome import Interrupted
 from k8slab.sim.clock import MILLISECOND, SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, TerminalContext
 
 __all__ = ["command", "kept", "serve"]
 Argv = list[str]
@@ -41,7 +41,7 @@ def serve(task: Task) -> int:
     return 0
 
 
-def command(shell: Shell, argv: Argv) -> int:
+def command(shell: TerminalContext, argv: Argv) -> int:
     """`kafka-topics.sh` and its relatives."""
     name = argv[0].rpartition("/")[2].removesuffix(".sh")
     words = [part for word in argv[1:] for part in (word.split("=", 1) if re.match(r"--[\w-]+=", word) else [word])]
@@ -95,7 +95,7 @@ def _misread(options: dict[str, str]) -> str:
     return ""
 
 
-def _storage(shell: Shell, words: Argv) -> int:
+def _storage(shell: Context, words: Argv) -> int:
     """`kafka-storage.sh random-uuid` and `format`."""
     if words[:1] == ["random-uuid"]:
         shell.write(identity(f"{shell.wall} {shell.now}") + "\n")
@@ -104,7 +104,7 @@ def _storage(shell: Shell, words: Argv) -> int:
     return 0
 
 
-def _measured(shell: Shell, name: str, options: dict[str, str], server: tuple[str, int]) -> int:
+def _measured(shell: Context, name: str, options: dict[str, str], server: tuple[str, int]) -> int:
     """`kafka-producer-perf-test.sh`: records of a size, as fast as one broker takes them."""
     count, size = (
         int(options.get("num-records") or options.get("messages") or 1000),
@@ -124,7 +124,7 @@ def _measured(shell: Shell, name: str, options: dict[str, str], server: tuple[st
     return 0
 
 
-def _sent(shell: Shell, name: str, options: dict[str, str], server: tuple[str, int], **more: Any) -> int:
+def _sent(shell: Context, name: str, options: dict[str, str], server: tuple[str, int], **more: Any) -> int:
     code = handed(shell, "kafka", [name], *server, options=options, **more)
     if code is None:
         from k8slab.sim.timestamps import rfc3339
@@ -137,7 +137,7 @@ def _sent(shell: Shell, name: str, options: dict[str, str], server: tuple[str, i
 
 
 def _write(
-    shell: Shell, name: str, options: dict[str, str], server: tuple[str, int], properties: dict[str, str]
+    shell: TerminalContext, name: str, options: dict[str, str], server: tuple[str, int], properties: dict[str, str]
 ) -> int:
     """What stands on each line of standard input is a message."""
     if not at_terminal(shell):
@@ -155,7 +155,9 @@ def _write(
             return code
 
 
-def _read(shell: Shell, name: str, options: dict[str, str], server: tuple[str, int], properties: dict[str, str]) -> int:
+def _read(
+    shell: Context, name: str, options: dict[str, str], server: tuple[str, int], properties: dict[str, str]
+) -> int:
     """Messages as they come, until there were enough or none came for too long."""
     most = int(options.get("max-messages") or 0)
     patience = int(options.get("timeout-ms") or 0) * MILLISECOND

@@ -13,7 +13,7 @@ from k8slab.runtime.exchange import Answer, HTTPRequest
 from k8slab.sim.clock import MILLISECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 VALUED = {"-u": "user", "--username": "user", "-p": "password", "--password": "password", "-H": "host",
@@ -26,7 +26,7 @@ COLUMNS = {"exchanges": ("name", "type"), "bindings": ("source", "destination", 
            "nodes": ("name",)}  # fmt: skip
 
 
-def command(shell: Shell, argv: Argv) -> int:
+def command(shell: Context, argv: Argv) -> int:
     """`rabbitmqadmin declare queue name=hello`, `publish`, `get`, `list`, `delete`, `purge`."""
     options = {"user": "guest", "password": "guest", "host": "localhost", "port": "15672", "vhost": "/"}
     words: Argv = []
@@ -68,7 +68,7 @@ def command(shell: Shell, argv: Argv) -> int:
     return 1
 
 
-def _asked(shell: Shell, options: dict[str, str], method: str, path: str, body: Any, said: Any) -> int:
+def _asked(shell: Context, options: dict[str, str], method: str, path: str, body: Any, said: Any) -> int:
     """Ask the server and print what came of it: a sentence, or a table with some columns."""
     if not options["port"].isdecimal():
         shell.complain("*** Could not connect: [Errno -8] Servname not supported for ai_socktype")

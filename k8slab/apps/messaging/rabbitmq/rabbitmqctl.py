@@ -13,12 +13,12 @@ from k8slab.runtime.exchange import Answer, HTTPRequest
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, TerminalContext
 
 Argv = list[str]
 
 
-def command(shell: Shell, argv: Argv) -> int:
+def command(shell: TerminalContext, argv: Argv) -> int:
     """`rabbitmqctl`, `rabbitmq-diagnostics`, `rabbitmq-plugins`, and `amqp-declare-queue` and its relatives."""
     name = argv[0].rpartition("/")[2]
     if name.startswith("amqp-"):
@@ -35,7 +35,7 @@ def command(shell: Shell, argv: Argv) -> int:
     return code
 
 
-def _offline(shell: Shell, words: Argv) -> int:
+def _offline(shell: Context, words: Argv) -> int:
     """`rabbitmq-plugins` before the server runs: it changes the file that the server will read."""
     if not words or words[0] not in ("enable", "disable", "set"):
         return 64
@@ -50,7 +50,7 @@ def _offline(shell: Shell, words: Argv) -> int:
     return 0
 
 
-def _program(shell: Shell, name: str, words: Argv) -> int:
+def _program(shell: TerminalContext, name: str, words: Argv) -> int:
     """The tools of `amqp-tools`, with which tutorials fill queues and work through them."""
     options: dict[str, str] = {}
     rest: Argv = []
@@ -76,12 +76,12 @@ def _program(shell: Shell, name: str, words: Argv) -> int:
     return _lost(shell) if code is None else code
 
 
-def _lost(shell: Shell) -> int:
+def _lost(shell: Context) -> int:
     shell.complain("opening socket: a socket error occurred")
     return 1
 
 
-def _consume(shell: Shell, queue: str, count: int, words: Argv, host: str, port: int) -> int:
+def _consume(shell: TerminalContext, queue: str, count: int, words: Argv, host: str, port: int) -> int:
     done = 0
     while not count or done < count:
         request = HTTPRequest(

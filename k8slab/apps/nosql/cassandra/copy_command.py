@@ -12,7 +12,7 @@ from k8slab.runtime import queries
 from k8slab.runtime.exchange import Answer, HTTPRequest
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 COPY = re.compile(
     r"\s*copy\s+([\w.\"]+)\s*(?:\(([^)]*)\))?\s*(from|to)\s+'([^']+)'(?:\s+with\s+(.*?))?\s*;?\s*",
@@ -28,7 +28,7 @@ def wanted(text: str) -> bool:
     return COPY.fullmatch(text) is not None
 
 
-def run(shell: Shell, text: str, keyspace: str, server: tuple[str, int]) -> int:
+def run(shell: Context, text: str, keyspace: str, server: tuple[str, int]) -> int:
     """Copy rows from a file into a table, or the other way; returns the exit code."""
     found = COPY.fullmatch(text)
     assert found is not None

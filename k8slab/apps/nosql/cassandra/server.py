@@ -15,7 +15,7 @@ from k8slab.sim.clock import SECOND
 from k8slab.sim.timestamps import rfc3339
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, TerminalContext
 
 Argv = list[str]
 SYSTEM = ("system", "system_auth", "system_distributed", "system_schema", "system_traces", "system_views",
@@ -176,7 +176,7 @@ def _netstats(task: Task, ring: list[str]) -> None:
     task.say("Mode: NORMAL", "Not sending any streams.", "Read Repair Statistics:", "Attempted: 0")
 
 
-def command(shell: Shell, argv: Argv) -> int:
+def command(shell: TerminalContext, argv: Argv) -> int:
     """`nodetool` and `cqlsh`."""
     name = argv[0].rpartition("/")[2]
     if name != "cqlsh":
@@ -189,7 +189,7 @@ def command(shell: Shell, argv: Argv) -> int:
     return _cqlsh(shell, list(argv[1:]))
 
 
-def _cqlsh(shell: Shell, words: Argv) -> int:
+def _cqlsh(shell: TerminalContext, words: Argv) -> int:
     text, places, keyspace = None, [], ""
     while words:
         word = words.pop(0)
@@ -236,7 +236,7 @@ def _is_whole(text: str) -> bool:
     return not text.strip() or text.rstrip().endswith(";") or text.split()[0].lower() in WITHOUT_END
 
 
-def _lost(shell: Shell, host: str, port: int) -> int:
+def _lost(shell: Context, host: str, port: int) -> int:
     shell.complain(
         f"Connection error: ('Unable to connect to any servers', {{'{host}:{port}': ConnectionRefusedError(111, "
         f"\"Tried connecting to [('{host}', {port})]. Last error: Connection refused\")}})"

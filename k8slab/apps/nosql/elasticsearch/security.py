@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 from k8slab.runtime.exchange import HTTPRequest, Site
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 HOME = "/usr/share/elasticsearch"
@@ -45,7 +45,7 @@ def refused(site: Site, request: HTTPRequest) -> tuple[int, dict[str, Any]] | No
     return 401, {"error": {"root_cause": [told], **told}, "status": 401}
 
 
-def reset_password(shell: Shell, argv: Argv) -> int:
+def reset_password(shell: Context, argv: Argv) -> int:
     """`elasticsearch-reset-password -u NAME [-b] [-i]`."""
     words = argv[1:]
     user = next((after for word, after in pairwise(words) if word in ("-u", "--username")), "")
@@ -67,7 +67,7 @@ def reset_password(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def service_tokens(shell: Shell, argv: Argv) -> int:
+def service_tokens(shell: Context, argv: Argv) -> int:
     """`elasticsearch-service-tokens create NAMESPACE/SERVICE TOKEN`, `list` and `delete`."""
     verb, *names = argv[1:] or ["list"]
     held = str(shell.files.get(TOKENS, "")).split()
@@ -90,7 +90,7 @@ def service_tokens(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def keystore(shell: Shell, argv: Argv) -> int:
+def keystore(shell: Context, argv: Argv) -> int:
     """`elasticsearch-keystore create | list | add [--stdin] SETTING... | show SETTING | remove SETTING...`."""
     options = {word for word in argv[1:] if word.startswith("-")}
     verb, *names = [word for word in argv[1:] if word not in options] or ["help"]

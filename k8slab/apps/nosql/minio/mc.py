@@ -13,7 +13,7 @@ from k8slab.sim.clock import MILLISECOND
 from k8slab.sim.timestamps import rfc3339
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 VALUED = frozenset(("--user", "--group", "--api", "--region", "--config-dir", "-C", "--attr", "--older-than", "--name"))
@@ -43,7 +43,7 @@ def sized(count: float) -> str:
 class Client:
     """One command line with the aliases that are kept."""
 
-    def __init__(self, shell: Shell, words: Argv) -> None:
+    def __init__(self, shell: Context, words: Argv) -> None:
         self.shell, self.flags, self.words = shell, dict[str, str](), list[str]()
         left = list(words)
         while left:
@@ -115,7 +115,7 @@ class Client:
         return f"{rfc3339(wall)[:19].replace('T', ' ')} UTC"
 
 
-def command(shell: Shell, argv: Argv) -> int:
+def command(shell: Context, argv: Argv) -> int:
     """`mc COMMAND ...`."""
     client = Client(shell, argv[1:])
     words = client.words

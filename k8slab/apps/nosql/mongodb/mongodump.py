@@ -14,7 +14,7 @@ from k8slab.sim.clock import SECOND
 from k8slab.sim.timestamps import rfc3339
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 FILE = ("--collection", "-c", "--out", "-o", "--file", "--type", "--fields", "-f", "--query", "-q")
@@ -31,7 +31,7 @@ STAT = (
 )
 
 
-def command(shell: Shell, argv: Argv) -> int:
+def command(shell: JobContext, argv: Argv) -> int:
     """`mongodump [--db=NAME] [--archive[=FILE] | --out=DIRECTORY]`, and the way back."""
     name = argv[0].rpartition("/")[2]
     if name in ("mongoexport", "mongoimport"):
@@ -59,7 +59,7 @@ def command(shell: Shell, argv: Argv) -> int:
         return 1
 
 
-def _file(shell: Shell, name: str, argv: Argv) -> int:
+def _file(shell: JobContext, name: str, argv: Argv) -> int:
     """`mongoexport` and `mongoimport`: a collection as lines of JSON."""
     options, connection = _parted(
         [part for word in argv[1:] for part in (word.split("=", 1) if re.match(r"--\w+=", word) else [word])]
@@ -146,7 +146,7 @@ def _import(session: Session, collection: str, options: dict[str, str]) -> None:
     shell.complain(f"{_stamp(shell)}\t{said}")
 
 
-def _looks(shell: Shell, name: str, argv: Argv) -> int:
+def _looks(shell: JobContext, name: str, argv: Argv) -> int:
     """`mongostat` and `mongotop`: a line a second."""
     given, _, _, _ = options_of(shell, list(argv[1:]))
     most = re.search(r"(?:--rowcount|-n)[= ]?(\d+)", " ".join(argv))
@@ -173,7 +173,7 @@ def _looks(shell: Shell, name: str, argv: Argv) -> int:
     return 0
 
 
-def _stamp(shell: Shell) -> str:
+def _stamp(shell: Context) -> str:
     return rfc3339(shell.wall + shell.now)[:19] + ".000+0000"
 
 

@@ -24,7 +24,7 @@ from k8slab.runtime.outcome import Leave
 from k8slab.sim.clock import MILLISECOND, SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 VERSION = "2.5.10"
@@ -36,7 +36,7 @@ _ADDRESS = re.compile(r"mongodb(?:\+srv)?://(?:([^:@/]*)(?::([^@/]*))?@)?([^/?]+
 class Session:
     """A connection to a server, and the script that uses it."""
 
-    def __init__(self, shell: Shell, given: dict[str, str], legacy: bool) -> None:
+    def __init__(self, shell: JobContext, given: dict[str, str], legacy: bool) -> None:
         self.shell, self.legacy = shell, legacy
         self.host, self.port = given.get("host", "127.0.0.1"), int(given.get("port") or 27017)
         self.db, self.user, self.password = given.get("db") or "test", given.get("user", ""), given.get("password", "")
@@ -314,7 +314,7 @@ def legacy(value: Any, indent: str = "") -> str:
     return re.sub(r"[\t\r\n]+", " ", whole) if len(whole) < 80 and not indent else whole
 
 
-def command(shell: Shell, argv: Argv) -> int:
+def command(shell: JobContext, argv: Argv) -> int:
     """`mongosh [--quiet] [--eval SCRIPT] [ADDRESS] [FILE.js]`."""
     old = argv[0].rpartition("/")[2] == "mongo"
     given, scripts, files, quiet = options_of(shell, list(argv[1:]))
@@ -365,7 +365,7 @@ def whole(lines: Argv) -> Argv:
     return found
 
 
-def options_of(shell: Shell, words: Argv) -> tuple[dict[str, str], Argv, Argv, bool]:
+def options_of(shell: Context, words: Argv) -> tuple[dict[str, str], Argv, Argv, bool]:
     """How to reach a server, what to run there, files to run, and whether to be quiet."""
     given: dict[str, str] = {}
     scripts: Argv = []

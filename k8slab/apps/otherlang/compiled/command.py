@@ -15,7 +15,7 @@ from k8slab.runtime.versions import TOLD, version_told
 from k8slab.sim.clock import MILLISECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 COMPILING = 400 * MILLISECOND
@@ -25,7 +25,7 @@ VERSIONS = {"GOLANG_VERSION": "1.24.4", "GCC_VERSION": "14.2.0", "JAVA_VERSION":
 """Those of Debian's packages, where the image names none."""
 
 
-def unfollowed(shell: Shell, argv: Argv) -> int:
+def unfollowed(shell: Context, argv: Argv) -> int:
     """A command that is there, and of which a lab knows nothing but its version."""
     name = argv[0].rpartition("/")[2]
     known = {told.variable for told in TOLD.get(name, ())} & VERSIONS.keys()
@@ -37,11 +37,11 @@ def unfollowed(shell: Shell, argv: Argv) -> int:
     return 1
 
 
-def _start(shell: Shell, python: str, language: Language, words: Argv) -> int:
+def _start(shell: JobContext, python: str, language: Language, words: Argv) -> int:
     return run(Session(shell, words[0], words, not language.held), python)
 
 
-def _compile(shell: Shell, path: str, language: Language) -> str | None:
+def _compile(shell: Context, path: str, language: Language) -> str | None:
     """A source as Python; None after a complaint."""
     shell.sleep(COMPILING)
     try:
@@ -52,7 +52,7 @@ def _compile(shell: Shell, path: str, language: Language) -> str | None:
         return None
 
 
-def _build(shell: Shell, source: str, language: Language, target: str, binary: bool = True) -> int:
+def _build(shell: Context, source: str, language: Language, target: str, binary: bool = True) -> int:
     python = _compile(shell, source, language)
     if python is None:
         return 1
@@ -63,7 +63,7 @@ def _build(shell: Shell, source: str, language: Language, target: str, binary: b
     return 0
 
 
-def _project(shell: Shell, place: str, files: dict[str, str]) -> None:
+def _project(shell: Context, place: str, files: dict[str, str]) -> None:
     """Write the files of a new project into a folder that may have to be made."""
     for name, text in files.items():
         path = shell.path(f"{place}/{name}")
@@ -74,13 +74,13 @@ def _project(shell: Shell, place: str, files: dict[str, str]) -> None:
         shell.store(path, text)
 
 
-def compiled(shell: Shell, argv: Argv) -> int:
+def compiled(shell: JobContext, argv: Argv) -> int:
     """Run a file that a compiler has made."""
     name, _, python = str(shell.files[shell.path(argv[0])])[len(BINARY) :].partition("\0")[2].partition("\n")
     return _start(shell, python, next(each for each in BY_ENDING.values() if each.name == name), argv)
 
 
-def _sources(shell: Shell, words: Argv, ending: str) -> Argv:
+def _sources(shell: Context, words: Argv, ending: str) -> Argv:
     """The files that are named, or those of the folder that is."""
     named = [word for word in words if word.endswith(ending)]
     folder = next((word for word in words if not word.startswith("-")), ".")
@@ -89,7 +89,7 @@ def _sources(shell: Shell, words: Argv, ending: str) -> Argv:
     return [f"{folder}/{name}" for name in shell.files.names(shell.path(folder).rstrip("/")) if name.endswith(ending)]
 
 
-def go(shell: Shell, argv: Argv) -> int:
+def go(shell: JobContext, argv: Argv) -> int:
     """`go run FILE`, `go build`, `go mod init`."""
     task, words, target = argv[1:2], argv[2:], ""
     if task == ["mod"] and words[:1] == ["init"] and len(words) == 2:
@@ -123,7 +123,7 @@ def go(shell: Shell, argv: Argv) -> int:
     return int(code != 0)
 
 
-def java(shell: Shell, argv: Argv) -> int:
+def java(shell: JobContext, argv: Argv) -> int:
     """`java FILE.java`, and `java CLASS` of a class that `javac` has made."""
     words, folder = argv[1:], "."
     if len(words) > 1 and words[0] in ("-cp", "-classpath", "--class-path"):
@@ -146,7 +146,7 @@ def java(shell: Shell, argv: Argv) -> int:
     return compiled(shell, [path, *words[1:]])
 
 
-def javac(shell: Shell, argv: Argv) -> int:
+def javac(shell: Context, argv: Argv) -> int:
     """`javac [-d FOLDER] FILE.java`."""
     words, folder = argv[1:], ""
     if len(words) > 1 and words[0] == "-d":
@@ -164,7 +164,7 @@ def javac(shell: Shell, argv: Argv) -> int:
     return _build(shell, words[0], JAVA, f"{place}/{name[1] if name else 'Main'}.class", binary=False)
 
 
-def gcc(shell: Shell, argv: Argv) -> int:
+def gcc(shell: Context, argv: Argv) -> int:
     """`gcc [-o PROGRAM] FILE.c`, `g++`."""
     words, target = [word for word in argv[1:] if not re.match(r"-(W|O|g|std=)", word)], "a.out"
     if "-o" in words[:-1]:
@@ -186,7 +186,7 @@ def gcc(shell: Shell, argv: Argv) -> int:
     return _build(shell, words[0], C, target)
 
 
-def rustc(shell: Shell, argv: Argv) -> int:
+def rustc(shell: Context, argv: Argv) -> int:
     """`rustc [-o PROGRAM] FILE.rs`."""
     words, target = argv[1:], ""
     if "-o" in words[:-1]:
@@ -201,7 +201,7 @@ def rustc(shell: Shell, argv: Argv) -> int:
     return _build(shell, words[0], RUST, target or words[0].rpartition("/")[2].removesuffix(".rs"))
 
 
-def cargo(shell: Shell, argv: Argv) -> int:
+def cargo(shell: JobContext, argv: Argv) -> int:
     """`cargo new NAME`, `cargo run`."""
     if argv[1:2] == ["new"] and len(argv) == 3:
         name = argv[2]
@@ -224,7 +224,7 @@ def cargo(shell: Shell, argv: Argv) -> int:
     return 1 if python is None else _start(shell, python, RUST, ["src/main.rs"])
 
 
-def dotnet(shell: Shell, argv: Argv) -> int:
+def dotnet(shell: JobContext, argv: Argv) -> int:
     """`dotnet new console`, `dotnet run`."""
     if argv[1:3] == ["new", "console"] and (len(argv) == 3 or (len(argv) == 5 and argv[3] in ("-o", "-n"))):
         place = argv[4] if len(argv) == 5 else "."

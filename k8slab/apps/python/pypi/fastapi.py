@@ -20,7 +20,7 @@ from k8slab.runtime.outcome import FOREVER
 
 if TYPE_CHECKING:
     from k8slab.apps.python.session import Session
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 METHODS = ("get", "post", "put", "delete", "patch", "head", "options")
 JSON, TEXT, HTML = "application/json", "text/plain; charset=utf-8", "text/html; charset=utf-8"
@@ -340,7 +340,7 @@ def _uvicorn(session: Session) -> Module:
     return Module("uvicorn", run=run)
 
 
-def uvicorn(shell: Shell, argv: list[str]) -> int:
+def uvicorn(shell: Context, argv: list[str]) -> int:
     """`uvicorn module:application --host 0.0.0.0 --port 80`."""
     words, options, target = list(argv[1:]), {"--host": "127.0.0.1", "--port": "8000"}, ""
     while words:

@@ -8,7 +8,7 @@ from k8slab.apps.python.packages import VERSIONS
 from k8slab.runtime.options import parse
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 VERSION = VERSIONS["gunicorn"]
 VALUED = ("-b", "--bind", "-w", "--workers", "-t", "--timeout", "-k", "--worker-class", "--threads", "--log-level")
@@ -44,7 +44,7 @@ UNFOUND = (
 )
 
 
-def gunicorn(shell: Shell, argv: list[str]) -> int:
+def gunicorn(shell: Context, argv: list[str]) -> int:
     """`gunicorn -b 0.0.0.0:5000 module:application`."""
     words, options, target = list(argv[1:]), {}, ""
     while words:
@@ -74,7 +74,7 @@ def gunicorn(shell: Shell, argv: list[str]) -> int:
     return shell.command(["python", "-c", code])
 
 
-def flask(shell: Shell, argv: list[str]) -> int:
+def flask(shell: Context, argv: list[str]) -> int:
     """`flask --app NAME run --host HOST --port PORT`."""
     options = parse(shell, argv, "A:h:p:dv", {"app": "A", "host": "h", "port": "p", "debug": "d", "version": "v"})
     if options.words != ["run"]:

@@ -39,7 +39,7 @@ from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
     from k8slab.apps.python.session import Session
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import JobContext
 
 
 FROZEN = {11: 679, 12: 685}
@@ -87,7 +87,7 @@ class Environment(dict[str, str]):
     """`os.environ`; what is set there is seen by the commands that the script starts."""
 
     ATTRIBUTES = ()
-    shell: Shell
+    shell: JobContext
 
     def __missing__(self, name: str) -> Any:
         minor = int(str(self.shell.vars.get("PYTHON_VERSION") or "3.14").split(".")[1])

@@ -128,7 +128,7 @@ class Signals:
         """Keep a processor busy until a handler has run; False where none can."""
         if "TERM" not in self._trapped or self.session.beside or self.session.answers:
             return False
-        self.shell.effects.append((self.shell.now, "cpu", CORE, self._next()))
+        self.shell.emit("cpu", CORE, self._next())
         self.pause()
         return True
 

@@ -109,7 +109,7 @@ class Socket:
 
     def listen(self, backlog: int = 0) -> None:
         """Accept connections."""
-        self.session.shell.effects.append((self.session.shell.now, "listen", self.address[1], None))
+        self.session.shell.emit("listen", self.address[1])
 
     def accept(self) -> Any:
         """Wait for a client; to answer one, the loop in which this is called takes a turn."""

@@ -90,7 +90,7 @@ class Task:
             if not self.waits:
                 session.shell.block()
         except Busy:
-            session.shell.effects.append((session.shell.now, "cpu", CORE, FOREVER))
+            session.shell.emit("cpu", CORE, FOREVER)
             session.shell.block()
         except Exception as error:
             if not ordinary(error) or isinstance(error, Unfollowed):

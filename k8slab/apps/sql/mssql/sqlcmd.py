@@ -14,7 +14,7 @@ from k8slab.runtime.outcome import Interrupted
 from k8slab.sim.clock import MILLISECOND, SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, TerminalContext
 
 Argv = list[str]
 LETTERS = "SUPdQqiohswtlacHvVyYmKfDuN"
@@ -29,7 +29,7 @@ MOST = 256
 """Characters that are shown of texts without a length."""
 
 
-def sqlcmd(shell: Shell, argv: Argv) -> int:
+def sqlcmd(shell: TerminalContext, argv: Argv) -> int:
     """`sqlcmd`, with -S, -U, -P, -d, -Q, -q, -i, -b, -h, -s, -W and -C; statements run at GO."""
     options = parse(argv[1:], LETTERS, frozenset())
     if options.has("?", "version"):
@@ -51,7 +51,7 @@ def sqlcmd(shell: Shell, argv: Argv) -> int:
     return session.batches(shell.slurp().splitlines())
 
 
-def _converse(shell: Shell, session: Session) -> int:
+def _converse(shell: Context, session: Session) -> int:
     """Lines that somebody types, until `exit`."""
     number, text = 1, ""
     while True:
@@ -79,7 +79,7 @@ class Session:
         newer: it is the one of mssql-tools18.
     """
 
-    def __init__(self, shell: Shell, options: Options, newer: bool = False) -> None:
+    def __init__(self, shell: Context, options: Options, newer: bool = False) -> None:
         self.shell, self.options = shell, options
         self.lead = ODBC.format(18 if newer else 17)
         self.trusts = not newer or options.has("C") or options.value("N") in ("o", "optional")

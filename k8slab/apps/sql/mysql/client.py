@@ -20,7 +20,7 @@ from k8slab.runtime.outcome import Interrupted
 from k8slab.runtime.procfs import name_of
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext, TerminalContext
 
 Argv = list[str]
 SHOWN = {
@@ -48,7 +48,7 @@ SOCKET = "/var/run/mysqld/mysqld.sock"
 class Connection:
     """A client's connection: how it connects, and what it says of answers."""
 
-    def __init__(self, shell: Shell, options: dict[str, str], db: str = "") -> None:
+    def __init__(self, shell: TerminalContext, options: dict[str, str], db: str = "") -> None:
         options = {**filed(shell, options), **options}
         self.shell, self.options, self.db = shell, options, db
         self.count, self.known = 0, dict[str, Any]()
@@ -144,7 +144,7 @@ def bare_rows(reply: dict[str, Any], heads: bool) -> str:
     return "".join("\t".join(row) + "\n" for row in ([reply["columns"]] if heads and rows else []) + rows)
 
 
-def mysql(shell: Shell, argv: Argv) -> int:
+def mysql(shell: TerminalContext, argv: Argv) -> int:
     """`mysql [options] [database]`."""
     options, words = options_of(argv[1:])
     maria = "MARIADB_VERSION" in shell.vars
@@ -211,7 +211,7 @@ def statements(text: str) -> Iterator[tuple[int, str]]:
         yield first, current.strip()
 
 
-def _say(shell: Shell, link: Connection, each: str, line: int, framed: bool) -> int:
+def _say(shell: TerminalContext, link: Connection, each: str, line: int, framed: bool) -> int:
     """Send a statement and print the answer."""
     options, text = link.options, each.removesuffix(VERTICAL[0]).rstrip()
     if text.lower() in ("status", "\\s"):
@@ -293,7 +293,7 @@ def counted(rows: dict[str, Any]) -> str:
     )
 
 
-def _converse(shell: Shell, link: Connection, maria: bool) -> int:
+def _converse(shell: TerminalContext, link: Connection, maria: bool) -> int:
     """Statements from a terminal."""
     product = "MariaDB" if maria else "MySQL"
     release = next(iter(link.ask("select version()").get("rows") or [["8.4.7"]]))[0]
@@ -331,7 +331,7 @@ def _converse(shell: Shell, link: Connection, maria: bool) -> int:
             _tell(shell, link.ask(each.removesuffix(VERTICAL[0]).rstrip()), each.endswith(VERTICAL[0]))
 
 
-def _tell(shell: Shell, reply: dict[str, Any], vertical: bool) -> None:
+def _tell(shell: Context, reply: dict[str, Any], vertical: bool) -> None:
     """An answer as the monitor shows it."""
     if "error" in reply:
         code, state, said = reply["error"]
@@ -349,7 +349,7 @@ def _tell(shell: Shell, reply: dict[str, Any], vertical: bool) -> None:
         shell.write(f"Query OK, {count} row{'' if count == 1 else 's'} affected (0.00 sec)\n{more}\n")
 
 
-def mysqladmin(shell: Shell, argv: Argv) -> int:
+def mysqladmin(shell: JobContext, argv: Argv) -> int:
     """`mysqladmin ping`, `status`, `create`, `version`."""
     options, words = options_of(argv[1:])
     if options.get("p") and "MARIADB_VERSION" not in shell.vars:
@@ -404,7 +404,7 @@ def _advice(link: Connection, code: int) -> str:
     return f"\nCheck that mysqld is running and that the socket: '{SOCKET}' exists!" if code == 2002 else ""
 
 
-def mysqlcheck(shell: Shell, argv: Argv) -> int:
+def mysqlcheck(shell: TerminalContext, argv: Argv) -> int:
     """`mysqlcheck [--all-databases | DATABASE [TABLE...]]`: no table of a lab is damaged."""
     options, words = options_of([word for word in argv[1:] if not word.startswith("--") or "=" in word])
     if options.get("p") and "MARIADB_VERSION" not in shell.vars:
@@ -425,7 +425,7 @@ def mysqlcheck(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def mysqlshow(shell: Shell, argv: Argv) -> int:
+def mysqlshow(shell: TerminalContext, argv: Argv) -> int:
     """`mysqlshow [DATABASE]`: databases, or a database's tables."""
     options, words = options_of(argv[1:])
     link = Connection(shell, options)

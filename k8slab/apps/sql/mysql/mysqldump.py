@@ -9,7 +9,7 @@ from k8slab.apps.sql.mysql.client import Connection
 from k8slab.apps.sql.mysql.options import options_of
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import TerminalContext
 
 Argv = list[str]
 KEPT = (
@@ -53,7 +53,7 @@ def _sorted_out(words: Argv) -> tuple[Argv, dict[str, str], Argv]:
     return connection, own, names
 
 
-def mysqldump(shell: Shell, argv: Argv) -> int:
+def mysqldump(shell: TerminalContext, argv: Argv) -> int:
     """`mysqldump [options] DATABASE [TABLE...]`, `--databases`, `--all-databases`, with mysql's options."""
     connection, own, names = _sorted_out(argv[1:])
     given, _ = options_of(connection)

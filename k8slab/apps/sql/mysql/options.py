@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from k8slab.apps.sql.mysql.variables import CONFIGURATION, grouped
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 LONG = {
@@ -19,7 +19,7 @@ VALUED = frozenset((*"uhPeDS", "connect-timeout", "connect_timeout", "protocol",
 FILES = ("defaults-file", "defaults-extra-file")
 
 
-def filed(shell: Shell, options: dict[str, str]) -> dict[str, str]:
+def filed(shell: Context, options: dict[str, str]) -> dict[str, str]:
     """What the group `[client]` says of the connection: in the machine's files, in those named, and in `~/.my.cnf`."""
     paths = sorted(path for path in shell.files if path.startswith(CONFIGURATION) and path.endswith(".cnf"))
     paths += [

@@ -20,7 +20,7 @@ from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
     from k8slab.apps.sql.mysql.server import Talk
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 Reply = dict[str, Any]
@@ -287,7 +287,7 @@ def logs(talk: Talk, found: re.Match[str]) -> dict[str, Any]:
     return table(columns, [] if off else [[*row, "", "", *[done] * (not maria)]])
 
 
-def xbstream(shell: Shell, argv: Argv) -> int:
+def xbstream(shell: Context, argv: Argv) -> int:
     """`xbstream -x -C DIRECTORY` unpacks the backup that another server sends."""
     folder = shell.path(argv[argv.index("-C") + 1] if "-C" in argv[:-1] else ".").rstrip("/")
     shell.slurp()
@@ -297,7 +297,7 @@ def xbstream(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def xtrabackup(shell: Shell, argv: Argv) -> int:
+def xtrabackup(shell: Context, argv: Argv) -> int:
     """`xtrabackup --prepare --target-dir=DIRECTORY`, and `--backup`."""
     shell.sleep(SECOND)
     shell.complain("xtrabackup version 2.4.4 based on MySQL server 5.7.13 Linux (x86_64) (revision id: df58cf2)")

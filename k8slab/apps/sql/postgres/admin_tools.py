@@ -10,7 +10,7 @@ from k8slab.commands.unix.fileops import make_directory
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext, TerminalContext
 
 Argv = list[str]
 LONG = {"pgdata": "D", "format": "F", "wal-method": "X", "checkpoint": "c", "write-recovery-conf": "R", "slot": "S",
@@ -29,7 +29,7 @@ renaming backup_manifest.tmp to backup_manifest
 base backup completed"""
 
 
-def pg_basebackup(shell: Shell, argv: Argv) -> int:
+def pg_basebackup(shell: TerminalContext, argv: Argv) -> int:
     """`pg_basebackup -D DIRECTORY [-R] [-P] [-v]`: all that a server has; with `-R` for a standby of it."""
     order = Order(shell, argv, "DFXcSlZrT", LONG)
     options, folder = order.options, shell.path(order.value("D")).rstrip("/")
@@ -65,7 +65,7 @@ def pg_basebackup(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def _fill(shell: Shell, order: Order, folder: str, files: dict[str, str]) -> None:
+def _fill(shell: Context, order: Order, folder: str, files: dict[str, str]) -> None:
     """Write a server's files, with what makes it a standby."""
     make_directory(shell, ["mkdir", "-p", *sorted({(folder + path).rpartition("/")[0] for path in files})])
     for path, text in files.items():
@@ -82,12 +82,12 @@ def _fill(shell: Shell, order: Order, folder: str, files: dict[str, str]) -> Non
         shell.store(f"{folder}/standby.signal", "")
 
 
-def _asked(shell: Shell, name: str, words: Argv, **asked: Any) -> dict[str, Any] | None:
+def _asked(shell: TerminalContext, name: str, words: Argv, **asked: Any) -> dict[str, Any] | None:
     """What the server in this container says."""
     return reached(shell, name, Options(shell, ["-d", "postgres", *words]), **asked)
 
 
-def pg_ctl(shell: Shell, argv: Argv) -> int:
+def pg_ctl(shell: JobContext, argv: Argv) -> int:
     """`pg_ctl status|reload|promote|stop [-D DIRECTORY]`."""
     if shell.identity.uid == 0:
         shell.complain(AS_ROOT)
@@ -127,7 +127,7 @@ def pg_ctl(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def maintained(shell: Shell, argv: Argv) -> int:
+def maintained(shell: TerminalContext, argv: Argv) -> int:
     """`vacuumdb` and `reindexdb`, with `-a` for all databases."""
     name = argv[0].rpartition("/")[2]
     order = Order(shell, argv, "tjnNP", {"all": "a", "table": "t", "analyze": "z", "quiet": "q", "jobs": "j"})
@@ -142,12 +142,12 @@ def maintained(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def _version(shell: Shell) -> str:
+def _version(shell: Context) -> str:
     full = shell.vars.get("PG_VERSION") or "18.1"
     return full.partition("-")[0] + (f" (Debian {full})" if "-" in full else "")
 
 
-def pg_config(shell: Shell, argv: Argv) -> int:
+def pg_config(shell: Context, argv: Argv) -> int:
     """`pg_config [--version]`, and where the server's files are."""
     home = f"/usr/lib/postgresql/{_version(shell).partition('.')[0]}"
     known = {"--bindir": f"{home}/bin", "--pkglibdir": f"{home}/lib", "--libdir": "/usr/lib/x86_64-linux-gnu",
@@ -161,7 +161,7 @@ def pg_config(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def pg_controldata(shell: Shell, argv: Argv) -> int:
+def pg_controldata(shell: Context, argv: Argv) -> int:
     """`pg_controldata [-D] [DIRECTORY]`: what a server's directory tells of it."""
     folder = shell.path(next((word for word in argv[1:] if word[:1] != "-"), shell.vars.get("PGDATA", "")))
     if f"{folder}/PG_VERSION" not in shell.files:

@@ -10,7 +10,7 @@ from k8slab.commands.unix.fileops import make_directory
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 LONG = {"pgdata": "D", "auth": "A", "encoding": "E", "pwfile": "P", "locale": "L", "data-checksums": "k"}
 BEGUN = """\
@@ -60,7 +60,7 @@ Success. You can now start the database server using:
 """
 
 
-def initdb(shell: Shell, argv: list[str]) -> int:
+def initdb(shell: Context, argv: list[str]) -> int:
     """`initdb [-D DIRECTORY] [--pwfile FILE]`."""
     order = Order(shell, argv, "DAEPL", LONG)
     if shell.identity.uid == 0:

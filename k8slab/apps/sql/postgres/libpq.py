@@ -16,7 +16,7 @@ from k8slab.runtime.options import WrongOption
 from k8slab.runtime.users import user_names
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, TerminalContext
 
 Argv = list[str]
 LONG = {
@@ -34,7 +34,7 @@ NO_PASSWORD = "no password supplied"
 class Options:
     """A command line of psql, with the variables that libpq reads."""
 
-    def __init__(self, shell: Shell, words: Argv) -> None:
+    def __init__(self, shell: Context, words: Argv) -> None:
         self.flags: dict[str, str] = {}
         self.variables: dict[str, str] = {}
         self.session, self.settings, self.count = 0, dict[str, str](), 0
@@ -75,7 +75,7 @@ class Options:
         self.password = self.password or self._filed(shell)
         self.superuser = True
 
-    def _filed(self, shell: Shell) -> str:
+    def _filed(self, shell: Context) -> str:
         """The password that `~/.pgpass` has for this connection, unless others may read that file."""
         path = shell.path(shell.vars.get("PGPASSFILE") or f"{shell.vars.get('HOME', '')}/.pgpass")
         if path not in shell.files or shell.files.stat(path).mode & 0o077:
@@ -119,7 +119,7 @@ class Order:
         long: letters by long name.
     """
 
-    def __init__(self, shell: Shell, words: Argv, valued: str, long: dict[str, str]) -> None:
+    def __init__(self, shell: Context, words: Argv, valued: str, long: dict[str, str]) -> None:
         self.own: dict[str, list[str]] = {}
         connection, left = list[str](), words[1:]
         while left:
@@ -152,7 +152,7 @@ class Order:
         return self.own.get(letter, [usual])[-1]
 
 
-def reached(shell: Shell, name: str, options: Options, **asked: Any) -> dict[str, Any] | None:
+def reached(shell: TerminalContext, name: str, options: Options, **asked: Any) -> dict[str, Any] | None:
     """What the server says to a tool; None where it says nothing, or refuses, of which the tool tells."""
     answer = ask(shell, options, **asked)
     if answer.status <= 0:
@@ -166,7 +166,7 @@ def reached(shell: Shell, name: str, options: Options, **asked: Any) -> dict[str
     return reply
 
 
-def ask(shell: Shell, options: Options, **asked: Any) -> Answer:
+def ask(shell: TerminalContext, options: Options, **asked: Any) -> Answer:
     """Ask the server."""
     if "W" in options.flags and not options.count and not options.password:
         _prompted(shell, options, "Password: ")
@@ -191,14 +191,14 @@ def ask(shell: Shell, options: Options, **asked: Any) -> Answer:
     return answer
 
 
-def _prompted(shell: Shell, options: Options, prompt: str) -> bool:
+def _prompted(shell: TerminalContext, options: Options, prompt: str) -> bool:
     """Ask whoever sits at a terminal for the password; whether there was one."""
     if "w" not in options.flags:
         options.password = shell.secret(prompt) or ""
     return bool(options.password)
 
 
-def where(shell: Shell, options: Options) -> str:
+def where(shell: Context, options: Options) -> str:
     """How psql names its connection."""
     if not options.host or options.host.startswith("/"):
         return f'connection to server on socket "{options.host or SOCKET}/.s.PGSQL.{options.port}" failed: '
@@ -207,7 +207,7 @@ def where(shell: Shell, options: Options) -> str:
     return f'connection to server at "{options.host}"{shown}, port {options.port} failed: '
 
 
-def unreached(shell: Shell, options: Options, status: int) -> str:
+def unreached(shell: Context, options: Options, status: int) -> str:
     """Why there is no connection."""
     if status == -1:
         return f'could not translate host name "{options.host}" to address: Name or service not known'

@@ -13,7 +13,7 @@ from k8slab.apps.sql.postgres.psql_session import loaded
 from k8slab.apps.sql.statements import split
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import TerminalContext
 
 Argv = list[str]
 MAGIC = "PGDMP"
@@ -94,7 +94,7 @@ def wanted(entries: list[Entry], order: Order) -> list[Entry]:
     return [each for each in entries if each.kind not in unwanted]
 
 
-def _archive(shell: Shell, order: Order, name: str) -> dict[str, Any] | None:
+def _archive(shell: TerminalContext, order: Order, name: str) -> dict[str, Any] | None:
     asked = {"tables": order.own.get("t", []), "schema": "s" in order}
     if "inserts" in order or "column-inserts" in order:
         asked["inserts"] = "columns" if "column-inserts" in order else "rows"
@@ -107,7 +107,7 @@ def _archive(shell: Shell, order: Order, name: str) -> dict[str, Any] | None:
     return {**reply, "db": order.options.db}
 
 
-def pg_dump(shell: Shell, argv: Argv) -> int:
+def pg_dump(shell: TerminalContext, argv: Argv) -> int:
     """`pg_dump [options] DATABASE`."""
     order = Order(shell, argv, "fFtnTNjZES", LONG)
     archive = _archive(shell, order, "pg_dump")
@@ -130,7 +130,7 @@ def pg_dump(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def pg_dumpall(shell: Shell, argv: Argv) -> int:
+def pg_dumpall(shell: TerminalContext, argv: Argv) -> int:
     """`pg_dumpall`: the roles, and all databases, one after another."""
     order = Order(shell, argv, "flE", LONG)
     options = order.options
@@ -166,12 +166,12 @@ def pg_dumpall(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def _of(shell: Shell, order: Order, name: str) -> dict[str, Any] | None:
+def _of(shell: TerminalContext, order: Order, name: str) -> dict[str, Any] | None:
     order.options.db = name
     return _archive(shell, order, "pg_dumpall")
 
 
-def pg_restore(shell: Shell, argv: Argv) -> int:
+def pg_restore(shell: TerminalContext, argv: Argv) -> int:
     """`pg_restore [-d DATABASE] [-l] FILE`: run an archive's statements, or list its parts."""
     valued = re.compile(r"-[dUhpjtnfFL]|--(dbname|username|host|port|jobs|table|file)")
     named = [at for at, word in enumerate(argv) if at and word[:1] != "-" and not valued.fullmatch(argv[at - 1])]
@@ -221,7 +221,7 @@ def _contents(archive: dict[str, Any]) -> str:
     return text
 
 
-def _restored(shell: Shell, order: Order, archive: dict[str, Any]) -> int:
+def _restored(shell: TerminalContext, order: Order, archive: dict[str, Any]) -> int:
     """Run an archive's statements; those that the server refuses are told and left out."""
     options, wrong = order.options, 0
     if reached(shell, "pg_restore", options) is None:

@@ -8,7 +8,7 @@ from k8slab.apps.sql.postgres.libpq import Options, Order, reached
 from k8slab.sim.clock import MILLISECOND, SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import TerminalContext
 
 Argv = list[str]
 MOST = 10_000
@@ -24,7 +24,7 @@ LATENCY = 0.9
 """Milliseconds that a transaction takes, and a third of that for one that only reads."""
 
 
-def pgbench(shell: Shell, argv: Argv) -> int:
+def pgbench(shell: TerminalContext, argv: Argv) -> int:
     """`pgbench -i [-s SCALE]`, and `pgbench [-c CLIENTS] [-j THREADS] [-t COUNT | -T SECONDS] [-S]`."""
     long = {"client": "c", "jobs": "j", "transactions": "t", "time": "T", "scale": "s", "initialize": "i",
             "select-only": "S", "progress": "P", "file": "f", "no-vacuum": "n", "protocol": "M", "quiet": "q",
@@ -45,7 +45,7 @@ def pgbench(shell: Shell, argv: Argv) -> int:
     return _measured(shell, order, int(counted["rows"][0][0]))
 
 
-def _filled(shell: Shell, options: Options, scale: int) -> int:
+def _filled(shell: TerminalContext, options: Options, scale: int) -> int:
     """Make the tables."""
     shell.complain("dropping old tables...")
     for name, columns in TABLES.items():
@@ -81,7 +81,7 @@ def _filled(shell: Shell, options: Options, scale: int) -> int:
     return 0
 
 
-def _measured(shell: Shell, order: Order, scale: int) -> int:
+def _measured(shell: TerminalContext, order: Order, scale: int) -> int:
     """Run transactions, and tell how fast they were."""
     clients, seconds, each = int(order.value("c", "1")), int(order.value("T", "0")), int(order.value("t", "10"))
     reads = "S" in order

@@ -19,7 +19,7 @@ from k8slab.runtime.origin import Origin
 from k8slab.runtime.outcome import Interrupted
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext, TerminalContext
 
 Argv = list[str]
 CREATING = {"owner": "O", "template": "T", "encoding": "E", "superuser": "s", "createrole": "r"}
@@ -30,18 +30,18 @@ STOPPED = 3
 """The exit code after a mistake with `ON_ERROR_STOP`."""
 
 
-def version(shell: Shell) -> str:
+def version(shell: Context) -> str:
     """The version of PostgreSQL's programs in an image, as its variables tell it."""
     own = shell.vars.get("APP_VERSION", "") if shell.vars.get("BITNAMI_APP_NAME") == "postgresql" else ""
     return str(shell.vars.get("PG_VERSION") or own.removesuffix(".0") or shell.vars.get("PG_MAJOR") or "18")
 
 
-def _about(shell: Shell) -> str:
+def _about(shell: Context) -> str:
     full = version(shell)
     return full.partition("-")[0] + (f" (Debian {full})" if "-" in full and "alpine" not in shell.image else "")
 
 
-def psql(shell: Shell, argv: Argv) -> int:
+def psql(shell: JobContext, argv: Argv) -> int:
     """`psql [options] [database [user]]`."""
     options = Options(shell, argv[1:])
     if "V" in options.flags:
@@ -72,7 +72,7 @@ def psql(shell: Shell, argv: Argv) -> int:
     return code
 
 
-def _command(shell: Shell, options: Options, text: str) -> int:
+def _command(shell: JobContext, options: Options, text: str) -> int:
     """What stands behind `-c`: a backslash command, or statements that are done together or not at all."""
     if text.lstrip().startswith("\\"):
         return psql_commands.special(shell, options, text.strip())
@@ -91,7 +91,7 @@ def _command(shell: Shell, options: Options, text: str) -> int:
     return code
 
 
-def run_file(shell: Shell, options: Options, name: str) -> int:
+def run_file(shell: JobContext, options: Options, name: str) -> int:
     """Run a file, or standard input; returns psql's exit code."""
     place = ""
     if name == "-":
@@ -127,7 +127,7 @@ def run_file(shell: Shell, options: Options, name: str) -> int:
     return 0
 
 
-def _made(shell: Shell, options: Options, query: str) -> int:
+def _made(shell: TerminalContext, options: Options, query: str) -> int:
     """`\\gexec`: what a query brings are statements."""
     reply = json.loads(ask(shell, options, sql=query).body)
     if "rows" not in reply:
@@ -176,7 +176,7 @@ def _filled(text: str, variables: dict[str, str]) -> str:
     return re.sub(r"(?<![:\w]):(['\"]?)(\w+)\1", value, text) if variables else text
 
 
-def created(shell: Shell, argv: Argv) -> int:
+def created(shell: TerminalContext, argv: Argv) -> int:
     """`createdb NAME`, `dropdb`, `createuser` and `dropuser`, with psql's options for the connection."""
     name = argv[0].rpartition("/")[2]
     verb, what = ("create" if name.startswith("create") else "drop"), ("database" if name.endswith("db") else "user")
@@ -196,7 +196,7 @@ def created(shell: Shell, argv: Argv) -> int:
     return int(bool(said))
 
 
-def _converse(shell: Shell, options: Options) -> int:
+def _converse(shell: JobContext, options: Options) -> int:
     """Statements from a terminal."""
     shell.write(f'psql ({_about(shell)})\nType "help" for help.\n\n')
     text = ""
@@ -229,7 +229,7 @@ def _deep(text: str) -> int:
     return text.count("(") - text.count(")")
 
 
-def pg_isready(shell: Shell, argv: Argv) -> int:
+def pg_isready(shell: TerminalContext, argv: Argv) -> int:
     """`pg_isready`: whether the server accepts connections."""
     limit = Origin("", tuple(argv)).option("t", "timeout") or next((w[2:] for w in argv if w[:2] == "-t"), "3")
     words = [word for last, word in pairwise(argv) if word[:2] != "-t" and last not in ("-t", "--timeout")]

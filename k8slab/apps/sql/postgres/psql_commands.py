@@ -10,7 +10,7 @@ from k8slab.apps.sql.postgres.libpq import SOCKET, Options, ask, where
 from k8slab.apps.sql.postgres.psql_session import rows_of, say, tell
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext, TerminalContext
 
 Argv = list[str]
 LISTS = frozenset("l dt d du dn dx di ds dv df dT db dp z".split())
@@ -30,7 +30,7 @@ SAID = {
 }
 
 
-def special(shell: Shell, options: Options, line: str) -> int:
+def special(shell: JobContext, options: Options, line: str) -> int:
     """Run a backslash command; returns psql's exit code."""
     name, *words = line.removeprefix("\\").rstrip(";").split() or [""]
     if name in ("c", "connect"):
@@ -84,7 +84,7 @@ def special(shell: Shell, options: Options, line: str) -> int:
     return 0
 
 
-def _connect(shell: Shell, options: Options, words: Argv) -> int:
+def _connect(shell: TerminalContext, options: Options, words: Argv) -> int:
     """`\\c DATABASE [USER]`."""
     held = options.db, options.user
     options.db = words[0].strip('"') if words and words[0] != "-" else options.db
@@ -98,7 +98,7 @@ def _connect(shell: Shell, options: Options, words: Argv) -> int:
     return 0
 
 
-def _list(shell: Shell, options: Options, name: str, words: Argv) -> int:
+def _list(shell: TerminalContext, options: Options, name: str, words: Argv) -> int:
     """What a server has."""
     plain = re.sub(r"[+S]+$", "", name)
     what = SAME.get(plain, plain)
@@ -114,7 +114,7 @@ def _list(shell: Shell, options: Options, name: str, words: Argv) -> int:
     return tell(shell, options, reply)
 
 
-def _toggle(shell: Shell, options: Options, name: str, words: Argv) -> int:
+def _toggle(shell: Context, options: Options, name: str, words: Argv) -> int:
     """Switch a way to print on or off."""
     letter, said = TOGGLES[name]
     if words[:1] == ["auto"]:
@@ -131,7 +131,7 @@ def _toggle(shell: Shell, options: Options, name: str, words: Argv) -> int:
     return 0
 
 
-def _form(shell: Shell, options: Options, words: Argv) -> None:
+def _form(shell: Context, options: Options, words: Argv) -> None:
     """`\\pset OPTION VALUE`."""
     name, value = words[0] if words else "", " ".join(words[1:]).strip("'")
     if name == "null":
@@ -147,7 +147,7 @@ def _form(shell: Shell, options: Options, words: Argv) -> None:
         shell.write(SAID[name][value] + "\n")
 
 
-def _copy(shell: Shell, options: Options, line: str) -> int:
+def _copy(shell: TerminalContext, options: Options, line: str) -> int:
     """`\\copy TABLE from|to 'FILE' ...`: the client reads and writes the file."""
     found = re.fullmatch(r"\\copy\s+(.*?)\s+(from|to)\s+(\S+)\s*(.*?);?", line, re.IGNORECASE | re.DOTALL)
     if not found:

@@ -12,12 +12,12 @@ from k8slab.apps.sql.postgres.libpq import Options, ask
 from k8slab.apps.sql.postgres.psql_output import aligned, expanded, separated, web
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, TerminalContext
 
 COPY = re.compile(r"copy\s+(.*?)\s+(from\s+stdin|to\s+stdout)\b(.*)", re.IGNORECASE | re.DOTALL)
 
 
-def say(shell: Shell, options: Options, text: str, place: str = "", source: str = "") -> int:
+def say(shell: TerminalContext, options: Options, text: str, place: str = "", source: str = "") -> int:
     """Send a statement and print what the server says.
 
     Args:
@@ -36,7 +36,7 @@ def say(shell: Shell, options: Options, text: str, place: str = "", source: str 
     return tell(shell, options, reply, place)
 
 
-def exported(shell: Shell, options: Options, order: str) -> tuple[str | None, int]:
+def exported(shell: TerminalContext, options: Options, order: str) -> tuple[str | None, int]:
     """The text and the number of rows of `COPY ... TO STDOUT`; no text where the server refuses it, which is said."""
     found = COPY.fullmatch(order.strip().rstrip(";"))
     what, how = (found[1], found[3]) if found else ("", "")
@@ -67,13 +67,13 @@ def tabbed(rows: list[list[Any]]) -> str:
     )
 
 
-def loaded(shell: Shell, options: Options, statement: str, rows: str, place: str = "") -> int:
+def loaded(shell: TerminalContext, options: Options, statement: str, rows: str, place: str = "") -> int:
     """`COPY ... FROM STDIN`; `place` stands before what is wrong."""
     reply = json.loads(ask(shell, options, sql=statement, rows=rows_of(rows, statement)).body)
     return tell(shell, options, reply, place)
 
 
-def tell(shell: Shell, options: Options, reply: dict[str, Any], place: str = "") -> int:
+def tell(shell: Context, options: Options, reply: dict[str, Any], place: str = "") -> int:
     """Print a reply; returns whether it is an error."""
     if "error" in reply:
         shell.complain(place + reply["error"])

@@ -18,20 +18,20 @@ from k8slab.runtime.program import Program
 from k8slab.runtime.resolver import is_address
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 PACKAGED = "2.6.12"
 """Debian's version."""
 
 
-def entrypoint(shell: Shell, argv: Argv) -> int:
+def entrypoint(shell: Context, argv: Argv) -> int:
     """The image's: HAProxy stays in the foreground, whatever its configuration says."""
     words = ["haproxy", *argv[1:]] if "".join(argv[1:2]).startswith("-") else argv[1:]
     return replaced(shell, ["haproxy", "-W", "-db", *words[1:]] if words[:1] == ["haproxy"] else words)
 
 
-def haproxy(shell: Shell, argv: Argv) -> int:
+def haproxy(shell: Context, argv: Argv) -> int:
     """`haproxy -f FILE`, and with `-c` only a check of it."""
     version = shell.vars.get("HAPROXY_VERSION") or PACKAGED
     release = tuple(map(int, re.findall(r"\d+", version)[:2]))
@@ -56,11 +56,11 @@ def haproxy(shell: Shell, argv: Argv) -> int:
     return _start(shell, argv, server)
 
 
-def _say(shell: Shell, level: str, text: str) -> None:
+def _say(shell: Context, level: str, text: str) -> None:
     shell.complain(f"{f'[{level}]':<11}({shell.pid}) : {text}")
 
 
-def _read(shell: Shell, path: str, release: tuple[int, ...]) -> list[Line]:
+def _read(shell: Context, path: str, release: tuple[int, ...]) -> list[Line]:
     """The lines of a file, or of a directory's. Raises Mistake."""
     if shell.files.is_directory(shell.path(path)):
         names = (name for name in shell.files.names(shell.path(path)) if name.endswith(".cfg"))
@@ -75,7 +75,7 @@ def _read(shell: Shell, path: str, release: tuple[int, ...]) -> list[Line]:
     return list(configuration.lines_of(path, text, shell.vars))
 
 
-def _tell_unfollowed(shell: Shell, proxies: tuple[Proxy, ...]) -> None:
+def _tell_unfollowed(shell: Context, proxies: tuple[Proxy, ...]) -> None:
     """Name the lines that would change its answers, and do not here. Raises Mistake."""
     left = (
         line
@@ -87,7 +87,7 @@ def _tell_unfollowed(shell: Shell, proxies: tuple[Proxy, ...]) -> None:
         shell.complain(f"k8slab: this lab's HAProxy does not follow {line.place}: {' '.join(line.words)}")
 
 
-def _addresses(shell: Shell, proxies: tuple[Proxy, ...]) -> dict[str, str]:
+def _addresses(shell: Context, proxies: tuple[Proxy, ...]) -> dict[str, str]:
     """The addresses of the servers, which it looks up once. Raises Mistake."""
     found: dict[str, str] = {}
     for proxy in proxies[1:]:
@@ -99,7 +99,7 @@ def _addresses(shell: Shell, proxies: tuple[Proxy, ...]) -> dict[str, str]:
     return found
 
 
-def _start(shell: Shell, argv: Argv, server: HAProxy) -> int:
+def _start(shell: Context, argv: Argv, server: HAProxy) -> int:
     ports = {port: proxy for proxy in server.proxies for port in proxy.binds}
     if not ports:
         _say(shell, "ALERT", "[haproxy.main()] No enabled listener found (check for 'bind' directives) ! Exiting.")
@@ -114,7 +114,7 @@ def _start(shell: Shell, argv: Argv, server: HAProxy) -> int:
         _say(shell, "NOTICE", f"New worker ({shell.pid + 7}) forked")
         _say(shell, "NOTICE", "Loading success.")
     program = Program(ready_after=0, ports=tuple(ports), memory="15Mi", cpu=1, server=server)
-    shell.effects.append((shell.now, "serve", program, argv))
+    shell.emit("serve", program, argv)
     if {"-db", "-d"} & {*argv} or not ("-D" in argv or server.proxies[0].all("daemon")):
         shell.block()
     shell.sleep(STARTS)  # it listens before it leaves its caller

@@ -32,7 +32,7 @@ from k8slab.sim.clock import MILLISECOND, SECOND
 from k8slab.sim.timestamps import rfc3339
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 CONFIGURATION = "/etc/nginx/nginx.conf"
@@ -54,7 +54,7 @@ UNPRIVILEGED = 'the "user" directive makes sense only if the master process runs
 NUMBERS = {"Permission denied": 13, "Read-only file system": 30}
 
 
-def nginx(shell: Shell, argv: Argv) -> int:
+def nginx(shell: JobContext, argv: Argv) -> int:
     """`nginx`, `nginx -g "daemon off;"`, `nginx -t`, `nginx -s reload`."""
     options = http_client.parse(argv[1:], "cegps", frozenset())
     if wrong := _misused(argv, options):
@@ -97,7 +97,7 @@ def _misused(argv: Argv, options: http_client.Options) -> str:
     return f'invalid option: "{strange[0]}"' if strange else ""
 
 
-def _packaged(shell: Shell) -> str:
+def _packaged(shell: Context) -> str:
     """The version of a distribution's own package, which somebody installed."""
     from k8slab.apps.web.packages import release
     from k8slab.runtime.packages import INSTALLED
@@ -105,7 +105,7 @@ def _packaged(shell: Shell) -> str:
     return release(shell) if f"{INSTALLED}/nginx" in shell.files else ""
 
 
-def _checked(shell: Shell, root: Entry, version: str) -> Nginx:
+def _checked(shell: Context, root: Entry, version: str) -> Nginx:
     """Check a configuration as nginx does before it starts, and look its names up. Raises Mistake."""
     addresses = resolve(root, lambda host: tuple(shell.ask(queries.Resolve(host)).addresses))
     unknown_to(root, version)
@@ -121,7 +121,7 @@ def _checked(shell: Shell, root: Entry, version: str) -> Nginx:
     return Nginx(root, version, addresses, worker)
 
 
-def _open_logs(shell: Shell, root: Entry) -> None:
+def _open_logs(shell: Context, root: Entry) -> None:
     """Make the log files other than the image's own. Raises Mistake."""
     hidden = any(mount.path == "/var/log" for mount in shell.mounts) and not shell.files.is_directory(LOGS)
     names = (each.args[0] for each in root.below() if each.name in ("access_log", "error_log") and each.args)
@@ -170,12 +170,12 @@ def _defined(root: Entry) -> list[str]:
     return found
 
 
-def _stamp(shell: Shell, level: str) -> str:
+def _stamp(shell: Context, level: str) -> str:
     now = rfc3339(shell.wall + shell.now)
     return f"{now[:10].replace('-', '/')} {now[11:19]} [{level}] {shell.pid}#{shell.pid}: "
 
 
-def _emergency(shell: Shell, text: str) -> None:
+def _emergency(shell: Context, text: str) -> None:
     shell.complain(_stamp(shell, "emerg") + text)
     shell.complain(f"nginx: [emerg] {text}")
 
@@ -186,7 +186,7 @@ def _program(server: Nginx) -> Program:
     return Program(ready_after=0, ports=ports, memory="8Mi", cpu=1, server=server)
 
 
-def _signal(shell: Shell, name: str, reread: Program, file: str) -> int:
+def _signal(shell: JobContext, name: str, reread: Program, file: str) -> int:
     if name not in ("reload", "stop", "quit", "reopen"):
         shell.complain(f'nginx: invalid option: "-s {name}"')
         return 1
@@ -196,14 +196,14 @@ def _signal(shell: Shell, name: str, reread: Program, file: str) -> int:
     if not _packaged(shell):
         shell.complain(_stamp(shell, "notice") + "signal process started")
     if name == "reload":
-        shell.effects.append((shell.now, "reload", reread, None))
+        shell.emit("reload", reread)
     elif name != "reopen":
         masters = [pid for pid, title in table(shell) if title.startswith("nginx") and " -s" not in title]
-        shell.effects.append((shell.now, "signal", ((masters or [1])[0], {"stop": 15, "quit": 3}[name]), None))
+        shell.emit("signal", ((masters or [1])[0], {"stop": 15, "quit": 3}[name]))
     return 0
 
 
-def _start(shell: Shell, argv: Argv, server: Nginx) -> int:
+def _start(shell: Context, argv: Argv, server: Nginx) -> int:
     program, root, version = _program(server), server.root, server.version
     taken = next((port for port in program.ports or () if shell.ask(queries.Connect("127.0.0.1", port))[0] > 0), None)
     if taken is not None:
@@ -222,14 +222,14 @@ def _start(shell: Shell, argv: Argv, server: Nginx) -> int:
         if noticed:
             shell.complain(_stamp(shell, "notice") + text)
     shell.store(shell.path(root.get("pid") or PID), f"{shell.pid}\n")
-    shell.effects.append((shell.now, "serve", program, argv))
+    shell.emit("serve", program, argv)
     if root.get("daemon") == "off":
         shell.block()
     shell.sleep(STARTS)  # it listens before it leaves its caller
     return 0
 
 
-def _refusal(shell: Shell, root: Entry) -> str:
+def _refusal(shell: Context, root: Entry) -> str:
     """What it says where it may not make the directory for requests' bodies, or the file with its number."""
     given = next((http.get("client_body_temp_path") for http in root.all("http")), "")
     who = shell.identity
@@ -245,7 +245,7 @@ def _refusal(shell: Shell, root: Entry) -> str:
     return ""
 
 
-def _in_use(shell: Shell, port: int) -> int:
+def _in_use(shell: Context, port: int) -> int:
     text = f"bind() to 0.0.0.0:{port} failed (98: Address already in use)"
     for _ in range(BIND_TRIES):
         _emergency(shell, text)

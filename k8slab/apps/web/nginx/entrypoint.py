@@ -10,7 +10,7 @@ from k8slab.runtime.mounts import mount_of
 from k8slab.runtime.plugin import Argv
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 TEMPLATES, SITES = "/etc/nginx/templates/", "/etc/nginx/conf.d/"
 FOLDER = "/docker-entrypoint.d/"
@@ -21,7 +21,7 @@ USUAL = (
 """The scripts that the image has there."""
 
 
-def nginx(shell: Shell, argv: Argv) -> int:
+def nginx(shell: Context, argv: Argv) -> int:
     """nginx': the scripts of a folder prepare the configuration, then the command runs."""
     if argv[1:2] in (["nginx"], ["nginx-debug"]):
         _say(shell, f"{FOLDER} is not empty, will attempt to perform configuration")
@@ -33,16 +33,16 @@ def nginx(shell: Shell, argv: Argv) -> int:
     return replaced(shell, argv[1:], "/docker-entrypoint.sh", 47)
 
 
-def _has_usual(shell: Shell) -> bool:
+def _has_usual(shell: Context) -> bool:
     return mount_of(shell.mounts, FOLDER.rstrip("/")) is None
 
 
-def _say(shell: Shell, text: str, who: str = "/docker-entrypoint.sh") -> None:
+def _say(shell: Context, text: str, who: str = "/docker-entrypoint.sh") -> None:
     if not shell.vars.get("NGINX_ENTRYPOINT_QUIET_LOGS"):
         shell.write(f"{who}: {text}\n")
 
 
-def _launch(shell: Shell, name: str) -> int:
+def _launch(shell: Context, name: str) -> int:
     """Run one file of the folder; returns its exit code."""
     path = FOLDER + name
     usual = name in USUAL and mount_of(shell.mounts, path) is None
@@ -61,12 +61,12 @@ def _launch(shell: Shell, name: str) -> int:
     return 0
 
 
-def _may_write(shell: Shell, path: str) -> bool:
+def _may_write(shell: Context, path: str) -> bool:
     who = shell.identity
     return not shell.files.refusal(path, who.uid, (who.gid, *who.groups), who.read_only)
 
 
-def _listening(shell: Shell, name: str) -> None:
+def _listening(shell: Context, name: str) -> None:
     path = f"{SITES}default.conf"
     if path not in shell.files:
         _say(shell, f"info: {path} is not a file or does not exist", name)
@@ -77,7 +77,7 @@ def _listening(shell: Shell, name: str) -> None:
         _say(shell, f"info: Enabled listen on IPv6 in {path}", name)
 
 
-def _substitute(shell: Shell, name: str) -> None:
+def _substitute(shell: Context, name: str) -> None:
     """Templates get the values of variables."""
     source, suffix, folder = (
         shell.vars.get(f"NGINX_ENVSUBST_{variable}") or usual
@@ -93,6 +93,6 @@ def _substitute(shell: Shell, name: str) -> None:
         shell.store(target, re.sub(r"\$\{(\w+)\}|\$(\w+)", lambda found: _value(shell, found), str(shell.files[path])))
 
 
-def _value(shell: Shell, found: re.Match[str]) -> str:
+def _value(shell: Context, found: re.Match[str]) -> str:
     """Only variables that the environment has are filled in: others are nginx' own."""
     return str(shell.vars.get(found[1] or found[2], found[0]))

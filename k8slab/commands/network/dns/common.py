@@ -11,18 +11,18 @@ from k8slab.runtime.resolver import Query, Settings
 from k8slab.sim.clock import MILLISECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 ATTEMPTS = 3
 UNREACHED = ";; no servers could be reached"
 
 
-def settings(shell: Shell) -> Settings:
+def settings(shell: Context) -> Settings:
     """The container's /etc/resolv.conf, with the patience of these programs."""
     return resolver.settings(str(shell.files.get(resolver.CONFIGURATION, "")))._replace(attempts=ATTEMPTS)
 
 
-def ask(shell: Shell, found: Settings, question: Question, tcp: bool = False) -> list[Query]:
+def ask(shell: Context, found: Settings, question: Question, tcp: bool = False) -> list[Query]:
     """Ask the servers, and let the time pass; the last query has the answer, if there is one."""
 
     def send(server: str, request: HTTPRequest) -> Answer:
@@ -33,7 +33,7 @@ def ask(shell: Shell, found: Settings, question: Question, tcp: bool = False) ->
     return lookups
 
 
-def server_of(shell: Shell, name: str) -> str:
+def server_of(shell: Context, name: str) -> str:
     """The address of a name server that the command line names; "" where it has none."""
     return name if resolver.is_address(name) else str(shell.ask(queries.AddressOf(name)))
 

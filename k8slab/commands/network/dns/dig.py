@@ -15,7 +15,7 @@ from k8slab.sim.clock import MILLISECOND, SECOND
 from k8slab.sim.timestamps import rfc3339
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 VERSION = "9.18.33"
@@ -78,7 +78,7 @@ def _option(word: str, options: dict[str, str]) -> None:
         options[each] = "no" if off else value
 
 
-def dig(shell: Shell, argv: Argv) -> int:
+def dig(shell: Context, argv: Argv) -> int:
     """`dig [@SERVER] [NAME] [TYPE] [+short] [+search] [+tcp] [+noall +answer]`."""
     try:
         wanted = read(argv)
@@ -91,7 +91,7 @@ def dig(shell: Shell, argv: Argv) -> int:
     return code
 
 
-def _ask(shell: Shell, argv: Argv, wanted: Wanted, first: bool) -> int:
+def _ask(shell: Context, argv: Argv, wanted: Wanted, first: bool) -> int:
     found = common.settings(shell)
     if wanted.server:
         address = common.server_of(shell, wanted.server)
@@ -123,7 +123,7 @@ def _ask(shell: Shell, argv: Argv, wanted: Wanted, first: bool) -> int:
     return 0
 
 
-def _search(shell: Shell, found: Settings, wanted: Wanted) -> list[list[Query]]:
+def _search(shell: Context, found: Settings, wanted: Wanted) -> list[list[Query]]:
     """The queries for each name: the one as it is, and with `+search` those in the domains of /etc/resolv.conf."""
     host, kind = wanted.question
     searches = wanted.has("search") or wanted.has("showsearch")
@@ -138,7 +138,7 @@ def _search(shell: Shell, found: Settings, wanted: Wanted) -> list[list[Query]]:
     return tried or [[]]
 
 
-def _told(shell: Shell, wanted: Wanted, query: Query, reply: Reply) -> str:
+def _told(shell: Context, wanted: Wanted, query: Query, reply: Reply) -> str:
     """An answer with its sections."""
     question, comments = query.question, wanted.has("comments")
     text = _header(question, reply) if comments else ""
@@ -173,7 +173,7 @@ def _header(question: Question, reply: Reply) -> str:
     return "\n".join(lines)
 
 
-def _stats(shell: Shell, wanted: Wanted, query: Query, reply: Reply) -> str:
+def _stats(shell: Context, wanted: Wanted, query: Query, reply: Reply) -> str:
     wall = shell.wall + shell.now
     now = rfc3339(wall)
     day = f"{weekday(wall)} {MONTHS[int(now[5:7]) - 1]} {now[8:10]}"

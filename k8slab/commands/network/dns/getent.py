@@ -7,14 +7,14 @@ from typing import TYPE_CHECKING
 from k8slab.runtime import queries
 
 if TYPE_CHECKING:
+    from k8slab.runtime.context import Context
     from k8slab.runtime.resolver import Lookup
-    from k8slab.shell.run import Shell
 
 Argv = list[str]
 HOSTS = ("hosts", "ahosts", "ahostsv4")
 
 
-def getent(shell: Shell, argv: Argv) -> int:
+def getent(shell: Context, argv: Argv) -> int:
     """`getent hosts NAME`, `getent passwd [NAME]`."""
     words = argv[1:]
     if words[:1] and words[0] in HOSTS and len(words) > 1:

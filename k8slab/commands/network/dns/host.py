@@ -11,7 +11,7 @@ from k8slab.runtime.dns import Question, Record, Reply
 from k8slab.runtime.options import parse
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 USUAL = ("A", "AAAA", "MX")
@@ -22,7 +22,7 @@ SAYS = {
 }  # fmt: skip
 
 
-def host(shell: Shell, argv: Argv) -> int:
+def host(shell: Context, argv: Argv) -> int:
     """`host [-t TYPE] NAME [SERVER]`."""
     options = parse(shell, argv, "t:W:R:c:N:m:avwrTCdilsV46", {})
     if not options.words:
@@ -54,7 +54,7 @@ def host(shell: Shell, argv: Argv) -> int:
     return _missing(shell, reverse.rstrip(".") or name, reply)
 
 
-def _in_full(shell: Shell, query: resolver.Query, reply: Reply) -> int:
+def _in_full(shell: Context, query: resolver.Query, reply: Reply) -> int:
     """What -v shows of an answer: its sections, as `dig` has them."""
     counts = f"QUERY: 1, ANSWER: {len(reply.answers)}, AUTHORITY: {len(reply.authority)}, ADDITIONAL: 0"
     question = dig.columns((f";{query.question.name}", 0), ("IN", 32), (query.question.type, 40))
@@ -68,12 +68,12 @@ def _in_full(shell: Shell, query: resolver.Query, reply: Reply) -> int:
     return 0
 
 
-def _missing(shell: Shell, name: str, reply: Reply) -> int:
+def _missing(shell: Context, name: str, reply: Reply) -> int:
     shell.write(f"Host {name} not found: {dns.CODES[reply.status]}({reply.status})\n")
     return 1
 
 
-def _tell(shell: Shell, found: resolver.Settings, name: str, kinds: tuple[str, ...], reply: Reply) -> int:
+def _tell(shell: Context, found: resolver.Settings, name: str, kinds: tuple[str, ...], reply: Reply) -> int:
     """The answer, and those for the other types that are asked for as well."""
     if reply.status != dns.NOERROR:
         return _missing(shell, name.rstrip("."), reply)

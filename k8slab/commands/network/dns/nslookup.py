@@ -13,7 +13,7 @@ from k8slab.runtime.resolver import Query, Settings
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 Argv = list[str]
 
@@ -30,7 +30,7 @@ def _kind(options: dict[str, str]) -> str:
     return next((options[name].upper() for name in ("type", "querytype", "query", "q", "ty") if name in options), "")
 
 
-def _found(shell: Shell, words: list[str], options: dict[str, str]) -> Settings:
+def _found(shell: Context, words: list[str], options: dict[str, str]) -> Settings:
     found = common.settings(shell)
     seconds = options.get("timeout") or options.get("t", "")
     if seconds.isdigit():
@@ -51,17 +51,17 @@ def _found(shell: Shell, words: list[str], options: dict[str, str]) -> Settings:
 # -- bind ------------------------------------------------------------------------------------------------------------
 
 
-def bind(shell: Shell, argv: Argv) -> int:
+def bind(shell: Context, argv: Argv) -> int:
     """`nslookup [-type=TYPE] NAME [SERVER]` of bind 9.18."""
     return _bind(shell, argv, True)
 
 
-def older(shell: Shell, argv: Argv) -> int:
+def older(shell: Context, argv: Argv) -> int:
     """The same of bind 9.9, which does not mind that CoreDNS offers no recursion."""
     return _bind(shell, argv, False)
 
 
-def _bind(shell: Shell, argv: Argv, minds: bool) -> int:
+def _bind(shell: Context, argv: Argv, minds: bool) -> int:
     words, options = _read(argv)
     if not words:
         shell.write("> ")  # it would wait for names to be typed
@@ -105,7 +105,7 @@ def _unoffered(query: Query, minds: bool) -> str:
 # -- busybox ---------------------------------------------------------------------------------------------------------
 
 
-def busybox(shell: Shell, argv: Argv) -> int:
+def busybox(shell: Context, argv: Argv) -> int:
     """busybox's: it asks for a name without dots in all domains at once, and for any other only as it is."""
     words, options = _read(argv)
     if not words:
@@ -127,7 +127,7 @@ def busybox(shell: Shell, argv: Argv) -> int:
     return 1
 
 
-def _ask_all(shell: Shell, found: Settings, questions: list[Question]) -> int | None:
+def _ask_all(shell: Context, found: Settings, questions: list[Question]) -> int | None:
     """Ask one server everything; None where it does not answer."""
     server, code = found.servers[0], 0
     for number, question in enumerate(questions):
@@ -148,7 +148,7 @@ def _ask_all(shell: Shell, found: Settings, questions: list[Question]) -> int | 
     return code
 
 
-def busybox_1_28(shell: Shell, argv: Argv) -> int:
+def busybox_1_28(shell: Context, argv: Argv) -> int:
     """busybox's up to 1.28, which tutorials pin because it tries the domains of /etc/resolv.conf."""
     words, options = _read(argv)
     if not words:
@@ -167,7 +167,7 @@ def busybox_1_28(shell: Shell, argv: Argv) -> int:
     return 0
 
 
-def _name_of(shell: Shell, found: Settings, address: str) -> str:
+def _name_of(shell: Context, found: Settings, address: str) -> str:
     """The name of an address, behind a blank; "" where it has none."""
     reply = common.ask(shell, found, Question(dns.reverse(address), "PTR"))[-1].reply
     return f" {reply.answers[0].data.rstrip('.')}" if reply is not None and reply.answers else ""

@@ -17,7 +17,7 @@ from k8slab.runtime.exchange import OUTDATED, Answer, HTTPRequest
 from k8slab.runtime.input_files import text_of
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 VERSION = "OpenSSL 3.0.17 1 Jul 2025 (Library: OpenSSL 3.0.17 1 Jul 2025)\n"
@@ -27,12 +27,12 @@ DIGESTS = {
 }  # fmt: skip
 
 
-def _version(shell: Shell, given: Given) -> int:
+def _version(shell: Context, given: Given) -> int:
     shell.write(VERSION)
     return 0
 
 
-def _rand(shell: Shell, given: Given) -> int:
+def _rand(shell: JobContext, given: Given) -> int:
     """Random bytes: `rand -hex 16`, `rand -base64 32`."""
     count = next((int(word) for word in given.words if word.isdigit()), 0)
     shell.expect_text(count)
@@ -48,7 +48,7 @@ def _rand(shell: Shell, given: Given) -> int:
     return 0
 
 
-def _digest(shell: Shell, given: Given, name: str = "") -> int:
+def _digest(shell: Context, given: Given, name: str = "") -> int:
     """`dgst -sha256 FILE`, `sha256 FILE`, with -hmac, -r and -binary."""
     name = next((each for each in DIGESTS if each in given), name or "sha256")
     status = 0
@@ -70,7 +70,7 @@ def _digest(shell: Shell, given: Given, name: str = "") -> int:
     return status
 
 
-def _base64(shell: Shell, given: Given) -> int:
+def _base64(shell: Context, given: Given) -> int:
     """`base64` and `enc -base64`, with -d and -A."""
     text = given.read("in", "input")
     if text is None:
@@ -86,14 +86,14 @@ def _base64(shell: Shell, given: Given) -> int:
     return 0
 
 
-def _encode(shell: Shell, given: Given) -> int:
+def _encode(shell: Context, given: Given) -> int:
     if not {"base64", "a"} & given.values.keys() or any(name.startswith(("aes", "des")) for name in given.values):
         shell.complain("k8slab: the lab's openssl encrypts nothing; enc -base64 works")
         return 1
     return _base64(shell, given)
 
 
-def _password(shell: Shell, given: Given) -> int:
+def _password(shell: JobContext, given: Given) -> int:
     """`passwd -apr1`."""
     from k8slab.commands.network.openssl.apr1 import apr1
 
@@ -110,7 +110,7 @@ VERSIONS = {"tls1": "1.0", "tls1_1": "1.1", "tls1_2": "1.2", "tls1_3": "1.3"}
 """The options with which a client speaks one version of TLS alone."""
 
 
-def _connect(shell: Shell, given: Given) -> int:
+def _connect(shell: Context, given: Given) -> int:
     """`s_client -connect HOST:PORT`: the beginning of a TLS connection."""
     target = given.get("connect") or (given.words[0] if given.words else "localhost:4433")
     host, _, port = target.rpartition(":")
@@ -136,7 +136,7 @@ def _connect(shell: Shell, given: Given) -> int:
     return _greeted(shell, given, answer, version or "1.3")
 
 
-def _greeted(shell: Shell, given: Given, answer: Answer, version: str) -> int:
+def _greeted(shell: Context, given: Given, answer: Answer, version: str) -> int:
     """What `s_client` tells of the server's part of the handshake."""
     shell.write("" if "brief" in given else "CONNECTED(00000003)\n")
     chain = answer.body if answer.status == 200 else ""
@@ -164,7 +164,7 @@ def _greeted(shell: Shell, given: Given, answer: Answer, version: str) -> int:
     return 0
 
 
-COMMANDS: dict[str, Callable[[Shell, Given], int]] = {
+COMMANDS: dict[str, Callable[[JobContext, Given], int]] = {
     "version": _version, "rand": _rand, "dgst": _digest, "base64": _base64, "enc": _encode, "passwd": _password,
     "s_client": _connect, "genrsa": keygen.genrsa, "genpkey": keygen.genpkey, "ecparam": keygen.ecparam,
     "rsa": keygen.key_file, "ec": keygen.key_file, "pkey": keygen.key_file,
@@ -172,7 +172,7 @@ COMMANDS: dict[str, Callable[[Shell, Given], int]] = {
 }  # fmt: skip
 
 
-def openssl(shell: Shell, argv: Argv) -> int:
+def openssl(shell: JobContext, argv: Argv) -> int:
     """`openssl COMMAND ...`."""
     name = argv[1] if len(argv) > 1 else ""
     flags = {"req": ("verify",), "x509": ("hash",)}.get(name, ())

@@ -15,13 +15,13 @@ from k8slab.runtime import node_queries
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 Config = dict[str, dict[str, str]]
 # -- requests ---------------------------------------------------------------------------------------------------------
 
 
-def req(shell: Shell, given: Given) -> int:
+def req(shell: JobContext, given: Given) -> int:
     """Make a request, or with -x509 a certificate that signs itself; show one."""
     if "new" not in given and "newkey" not in given and "x509" not in given:
         return _show_request(shell, given)
@@ -77,7 +77,7 @@ def req(shell: Shell, given: Given) -> int:
     return 0
 
 
-def _own_key(shell: Shell, given: Given, section: dict[str, str]) -> Key | None:
+def _own_key(shell: JobContext, given: Given, section: dict[str, str]) -> Key | None:
     """The key that a request is for: a given one, or a new one."""
     if "key" in given:
         text = given.read("key", "private key")
@@ -96,7 +96,7 @@ def _own_key(shell: Shell, given: Given, section: dict[str, str]) -> Key | None:
     return key
 
 
-def _distinguished(shell: Shell, config: Config, section: dict[str, str]) -> list[tuple[str, str]]:
+def _distinguished(shell: Context, config: Config, section: dict[str, str]) -> list[tuple[str, str]]:
     """The subject of a configuration file, or what somebody types."""
     named = config.get(section.get("distinguished_name", ""), {})
     if section.get("prompt") == "no":
@@ -134,7 +134,7 @@ def _extensions(wanted: dict[str, str], config: Config, spki: bytes, issuer: byt
     return [each for each in made if each is not None]
 
 
-def _show_request(shell: Shell, given: Given) -> int:
+def _show_request(shell: Context, given: Given) -> int:
     text = given.read("in", "X509 request")
     found = None if text is None else certificates.read_request(text)
     if found is None:
@@ -159,7 +159,7 @@ def is_signed(found: Certificate, spki: der.Value) -> bool:
 # -- certificates -----------------------------------------------------------------------------------------------------
 
 
-def x509(shell: Shell, given: Given) -> int:
+def x509(shell: JobContext, given: Given) -> int:
     """Show a certificate, or with -req sign a request."""
     if "req" in given:
         return _sign(shell, given)
@@ -175,7 +175,7 @@ def x509(shell: Shell, given: Given) -> int:
     return _show(shell, given, found, "CERTIFICATE")
 
 
-def _show(shell: Shell, given: Given, found: Certificate, kind: str) -> int:
+def _show(shell: Context, given: Given, found: Certificate, kind: str) -> int:
     status = 0
     for option in given.values:
         if option == "checkend":
@@ -233,7 +233,7 @@ TELLS = {
 }  # fmt: skip
 
 
-def _sign(shell: Shell, given: Given) -> int:
+def _sign(shell: JobContext, given: Given) -> int:
     """`x509 -req`: a certificate for a request, of an authority or signed with the own key."""
     text = given.read("in", "certificate request")
     wanted = None if text is None else certificates.read_request(text)
@@ -285,7 +285,7 @@ def _sign(shell: Shell, given: Given) -> int:
     return 0
 
 
-def verify(shell: Shell, given: Given) -> int:
+def verify(shell: Context, given: Given) -> int:
     """Whether an authority has signed certificates, and whether they are valid today."""
     trusted = []
     for option in ("CAfile", "untrusted"):

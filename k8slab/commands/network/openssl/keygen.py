@@ -11,7 +11,7 @@ from k8slab.pki.request import blocks
 from k8slab.pki.x509 import pem
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext
 
 CURVES = {
     "prime256v1": ecdsa.P256,
@@ -22,18 +22,18 @@ CURVES = {
 }
 
 
-def seed(shell: Shell) -> int:
+def seed(shell: JobContext) -> int:
     """A number that nobody guesses, and the same at every run."""
     return int.from_bytes(shell.chance(f"openssl{shell.steps}"), "big")
 
 
-def rsa_key(shell: Shell, bits: int) -> Key:
+def rsa_key(shell: JobContext, bits: int) -> Key:
     """A new RSA key."""
     shell.budget.spend(5000)
     return Key(rsa.ready(seed(shell), min(max(bits, 512), 4096)))
 
 
-def genrsa(shell: Shell, given: Given) -> int:
+def genrsa(shell: JobContext, given: Given) -> int:
     """Make an RSA key."""
     bits = next((int(word) for word in given.words if word.isdigit()), 2048)
     key = rsa_key(shell, bits)
@@ -41,7 +41,7 @@ def genrsa(shell: Shell, given: Given) -> int:
     return 0
 
 
-def genpkey(shell: Shell, given: Given) -> int:
+def genpkey(shell: JobContext, given: Given) -> int:
     """Make a key of any kind."""
     options = dict(each.split(":", 1) for each in given.values.get("pkeyopt", []) if ":" in each)
     if given.get("algorithm", "RSA").upper() == "RSA":
@@ -52,7 +52,7 @@ def genpkey(shell: Shell, given: Given) -> int:
     return 0
 
 
-def ecparam(shell: Shell, given: Given) -> int:
+def ecparam(shell: JobContext, given: Given) -> int:
     """Make a key on a curve."""
     curve = CURVES.get(given.get("name", "prime256v1"))
     if curve is None:
@@ -64,7 +64,7 @@ def ecparam(shell: Shell, given: Given) -> int:
     return 0
 
 
-def key_file(shell: Shell, given: Given) -> int:
+def key_file(shell: Context, given: Given) -> int:
     """`rsa`, `ec` and `pkey`: look at a key, or write its public half."""
     text = given.read("in", "private key")
     if "pubin" in given:

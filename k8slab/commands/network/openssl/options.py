@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context
 
 VALUED = frozenset(
     "in out key keyout inform outform subj days newkey config addext extensions extfile CA CAkey CAserial CAfile "
@@ -25,7 +25,7 @@ class Given:
         words: the rest.
     """
 
-    def __init__(self, shell: Shell, words: list[str], flags: tuple[str, ...] = (), command: str = "") -> None:
+    def __init__(self, shell: Context, words: list[str], flags: tuple[str, ...] = (), command: str = "") -> None:
         self.shell, self.command = shell, command
         self.values: dict[str, list[str]] = {}
         self.words: list[str] = []

@@ -14,7 +14,7 @@ from k8slab.runtime.escapes import unescape
 from k8slab.runtime.input_files import text_of
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import JobContext
 
 
 @lru_cache(maxsize=256)
@@ -22,7 +22,7 @@ def _program(text: str) -> Program:
     return Reader(text).program()
 
 
-def awk(shell: Shell, argv: list[str]) -> int:
+def awk(shell: JobContext, argv: list[str]) -> int:
     """`awk`, with -F, -v and -f."""
     words, variables, text = list(argv[1:]), dict[str, Any](), None
     while words and words[0].startswith("-") and len(words[0]) > 1:

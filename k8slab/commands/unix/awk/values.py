@@ -14,7 +14,7 @@ from k8slab.runtime.meter import MATCH_STEPS, Meter
 from k8slab.runtime.outcome import Pipe
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import JobContext
 
 PART_BYTES = 32
 """The most that a character takes after a text is split: every second one may become a string."""
@@ -36,8 +36,8 @@ class Values:
         variables: those that are set at the start.
     """
 
-    def __init__(self, shell: Shell, program: Program, variables: dict[str, Any]) -> None:
-        self.shell: Shell = shell
+    def __init__(self, shell: JobContext, program: Program, variables: dict[str, Any]) -> None:
+        self.shell: JobContext = shell
         self.program, self.meter = program, Meter(shell.budget)
         self.variables: dict[str, Any] = {
             "FS": " ", "OFS": " ", "ORS": "\n", "RS": "\n", "SUBSEP": "\x1c", "NR": 0.0, "FNR": 0.0, "NF": 0.0,

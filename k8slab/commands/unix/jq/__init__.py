@@ -19,7 +19,7 @@ from k8slab.commands.unix.jq.values import JqFault, true, written
 from k8slab.runtime.input_files import inputs
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, TerminalContext
 
 UNUSABLE, NOT_UNDERSTOOD, NO_OUTPUT, FAILED = 2, 3, 4, 5
 """Exit codes."""
@@ -31,7 +31,7 @@ def _program(text: str, names: frozenset[str]) -> Node:
     return Reader(text, names).program()
 
 
-def jq(shell: Shell, argv: list[str]) -> int:
+def jq(shell: TerminalContext, argv: list[str]) -> int:
     """`jq`, with its options but those for modules and colours."""
     try:
         settings = Settings(argv[1:], lambda name: shell.files.get(shell.path(name)))
@@ -59,7 +59,7 @@ def jq(shell: Shell, argv: list[str]) -> int:
     return _run(shell, program, variables, settings, names)
 
 
-def _run(shell: Shell, program: Node, variables: dict[str, Any], settings: Settings, names: list[str]) -> int:
+def _run(shell: TerminalContext, program: Node, variables: dict[str, Any], settings: Settings, names: list[str]) -> int:
     flags = settings.flags
     quiet = "n" in flags and not names and not _reads(program)
     texts = (
@@ -116,7 +116,7 @@ def _inputs(text: str, flags: set[str]) -> Iterator[tuple[int, Any]]:
         yield from documents(text)
 
 
-def _show(shell: Shell, value: Any, settings: Settings) -> None:
+def _show(shell: Context, value: Any, settings: Settings) -> None:
     flags = settings.flags
     if isinstance(value, str) and flags & {"r", "j"}:
         text = value

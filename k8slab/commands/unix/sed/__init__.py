@@ -13,7 +13,7 @@ from k8slab.runtime.input_files import lines_of, text_of
 from k8slab.runtime.options import Options, is_musl, parse, usage
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import Context, JobContext, TerminalContext
 
 Argv = list[str]
 _LONG = {
@@ -29,7 +29,7 @@ _LONG = {
 }
 
 
-def sed(shell: Shell, argv: Argv) -> int:
+def sed(shell: JobContext, argv: Argv) -> int:
     """`sed`, with -n, -e, -f, -i, -E, -r and -s."""
     scripts, words = _scripts(shell, argv)
     reader = Reader("", False)
@@ -73,7 +73,7 @@ def _in_busybox(fault: str) -> str:
     return said.get(fault, re.sub("unknown command: `(.)'", r"unsupported command \1", fault))
 
 
-def _scripts(shell: Shell, argv: Argv) -> tuple[Argv, Argv]:
+def _scripts(shell: Context, argv: Argv) -> tuple[Argv, Argv]:
     """The scripts of all -e and -f, and the other words."""
     scripts, rest, words = [], [argv[0]], list(argv[1:])
     while words:
@@ -89,7 +89,7 @@ def _scripts(shell: Shell, argv: Argv) -> tuple[Argv, Argv]:
     return scripts, rest
 
 
-def _parsed(shell: Shell, words: Argv) -> Options:
+def _parsed(shell: Context, words: Argv) -> Options:
     """The options; what stands right behind -i is the end of the backup's name."""
     suffix, rest = None, [words[0]]
     for word in words[1:]:
@@ -105,7 +105,7 @@ def _parsed(shell: Shell, words: Argv) -> Options:
     return options
 
 
-def _all(shell: Shell, names: Argv, status: list[int]) -> Iterator[str]:
+def _all(shell: TerminalContext, names: Argv, status: list[int]) -> Iterator[str]:
     for name in names or ["-"]:
         text = None if name == "-" else text_of(shell, "sed", name, gnu="{tool}: can't read {name}: {reason}")
         if text is None and name != "-":
@@ -114,7 +114,7 @@ def _all(shell: Shell, names: Argv, status: list[int]) -> Iterator[str]:
             yield from lines_of(shell, text)
 
 
-def _in_place(shell: Shell, editor: Editor, names: Argv, suffix: str) -> int:
+def _in_place(shell: JobContext, editor: Editor, names: Argv, suffix: str) -> int:
     status = 0
     for name in names:
         text = text_of(shell, "sed", name, gnu="{tool}: can't read {name}: {reason}")

@@ -10,7 +10,7 @@ from k8slab.commands.unix.sed.grammar import Command
 from k8slab.runtime.globs import BYTE, CONTROLS, Pattern
 
 if TYPE_CHECKING:
-    from k8slab.shell.run import Shell
+    from k8slab.runtime.context import JobContext
 
 _CASES = {"U": str.upper, "L": str.lower}
 
@@ -21,7 +21,7 @@ class Editor:
     ending = "\n"
     """What ends a line: with -z a zero byte."""
 
-    def __init__(self, shell: Shell, commands: list[Command], silent: bool) -> None:
+    def __init__(self, shell: JobContext, commands: list[Command], silent: bool) -> None:
         self.shell, self.commands, self.silent = shell, commands, silent
         self.held, self.space, self.number = "", "", 0
         self.last: Pattern | None = None
