@@ -199,7 +199,7 @@ class JobContext(TerminalContext, Protocol):
     interrupts: list[int]
     job: Any
     jobs: list[Job]
-    launcher: str
+    launcher: int
     limit: int
     line: int
     made: int

@@ -6,7 +6,7 @@ import hashlib
 import re
 from collections.abc import Iterable
 from contextlib import suppress
-from typing import Any
+from typing import TYPE_CHECKING, Any, cast
 
 from k8slab.runtime import costs
 from k8slab.runtime.appended_files import OMITTED, abridged, weight
@@ -20,6 +20,9 @@ from k8slab.shell.process_state import Surroundings
 from k8slab.shell.syntax import Node, Parser, ShellSyntaxError, Word
 from k8slab.shell.tracing import spelt
 from k8slab.sim.clock import SECOND
+
+if TYPE_CHECKING:
+    from k8slab.runtime.context import Context
 
 WEIGHTY = 1 << 20
 """The steps in which the memory of variables is counted, in bytes."""
@@ -170,7 +173,11 @@ class Expansion(Surroundings):
         found = re.match(r"(\w+=)?~([-\w]*)(?=/|$)", text) if "~" in text else None
         if found is None or (found[1] and self.dialect != "bash"):
             return text
-        homes = {each.name: each.home for each in users(self)} if found[2] else {"": self.vars.get("HOME", "/root")}
+        homes = (
+            {each.name: each.home for each in users(cast("Context", self))}
+            if found[2]
+            else {"": self.vars.get("HOME", "/root")}
+        )
         return (found[1] or "") + homes.get(found[2], f"~{found[2]}") + text[found.end() :]
 
     def _braces(self, word: Word) -> list[Word]:

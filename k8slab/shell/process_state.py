@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from typing import Any
+from typing import TYPE_CHECKING, Any, cast
 
 from k8slab.runtime import costs
 from k8slab.runtime.appended_files import Version, whole
@@ -35,6 +35,9 @@ from k8slab.runtime.signals import OWN, PENDING
 from k8slab.runtime.system_files import virtual_files
 from k8slab.runtime.users import is_furnished
 from k8slab.sim.clock import MILLISECOND, SECOND
+
+if TYPE_CHECKING:
+    from k8slab.runtime.context import JobContext
 
 MAIN = "main"
 """The output of the container's own program, into which others write through `/proc/1/fd/1`: it is the log."""
@@ -174,7 +177,9 @@ class Surroundings(Disk):
         self.cwd, self.pid, self.identity, self.mounts = cwd, pid, identity, mounts
         self.commands: Mapping[str, Any] | None = commands
         self.dialect = dialect
-        self.files: FileSystem = FileSystem(files, mounts, commands, virtual_files(self, files), begun or wall)
+        self.files: FileSystem = FileSystem(
+            files, mounts, commands, virtual_files(cast("JobContext", self), files), begun or wall
+        )
         self.files.user = identity[:2] if identity.uid else None
         if identity.uid and is_furnished(home := env.get("HOME", "")) and not self.files.is_directory(home):
             self.files.put(f"{home}/", "")

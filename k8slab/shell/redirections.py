@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable
-from typing import Any
+from typing import TYPE_CHECKING, Any, cast
 
 from k8slab.runtime import queries
 from k8slab.runtime.console import ERR, NULL, OUT, text_input
@@ -13,6 +13,9 @@ from k8slab.runtime.raw_tcp import Connection, Conversation
 from k8slab.shell.expansion import Expansion
 from k8slab.shell.process_state import MAIN
 from k8slab.sim.clock import SECOND
+
+if TYPE_CHECKING:
+    from k8slab.runtime.context import Context
 
 _DEVICES = {
     "/dev/null": NULL, "/dev/stdout": 1, "/dev/stderr": 2, "/proc/self/fd/1": 1, "/proc/self/fd/2": 2, "/dev/fd/1": 1,
@@ -139,7 +142,7 @@ class Redirections(Expansion):
         """`/dev/tcp/HOST/PORT`, which bash opens itself."""
         status = self.ask(queries.Connect(host, port))[0]
         if status > 0:
-            self.outputs[number] = self.inputs[number] = Connection(self, host, port)
+            self.outputs[number] = self.inputs[number] = Connection(cast("Context", self), host, port)
             return True
         reasons = {0: "Connection refused", -2: "Connection timed out"}
         if status == -1:

@@ -22,8 +22,8 @@ from k8slab.rules import defaults, features
 from k8slab.rules.validation import kinds
 
 ROOT = Path(__file__).parents[2]
-#: Modules of k8slab that `Lab()` may load, not counting those that begin with EXCLUDED.
-MAX_MODULES, EXCLUDED = 550, ("k8slab.containers",)
+#: Modules of k8slab that `Lab()` may load.
+MAX_MODULES = 650
 
 
 def output_of(program: str) -> str:
@@ -80,7 +80,7 @@ def sources(block: str) -> Iterator[tuple[Path, ast.Module]]:
 
 def test_a_lab_loads_few_modules():
     loaded = output_of("import sys, k8slab; k8slab.Lab(); print(*sys.modules)").split()
-    counted = [name for name in loaded if name.split(".")[0] == "k8slab" and not name.startswith(EXCLUDED)]
+    counted = [name for name in loaded if name.split(".")[0] == "k8slab"]
     assert len(counted) <= MAX_MODULES
 
 

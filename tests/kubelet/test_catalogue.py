@@ -3,10 +3,12 @@
 import copy
 import pickle
 from importlib.resources import files
+from pathlib import Path
 
 import pytest
 import yaml
 
+import k8slab
 from k8slab.containers import catalog
 from k8slab.containers.catalog import MIRRORS, NAMES, REPOSITORIES
 from k8slab.containers.images import Image, load_image
@@ -19,7 +21,7 @@ FILES = [
     file
     for file in files(catalog.__name__).iterdir()
     if file.name.endswith(".yaml") and file.name not in (MIRRORS, NAMES)
-]
+] + sorted(Path(k8slab.__file__).parent.rglob("images.yaml"))
 
 
 def test_cutting_the_files_at_names_reads_what_yaml_reads():

@@ -14,7 +14,7 @@ from k8slab.runtime.mounts import Mount
 from k8slab.runtime.outcome import FOREVER
 
 if TYPE_CHECKING:
-    from k8slab.runtime.context import Context, JobContext
+    from k8slab.runtime.context import JobContext
 
 
 PROBES = "kube-probe"
@@ -41,7 +41,7 @@ def started(shell: JobContext, at: int, asked: int) -> Start:
     return Start(shell.cwd, at, learned)
 
 
-def back_to(start: Start, site: Site, limit: int | None = None) -> Context:
+def back_to(start: Start, site: Site, limit: int | None = None) -> JobContext:
     """A shell at the script's start, which runs up to now, or up to a `limit` in microseconds."""
     from k8slab.shell.run import Shell
 

@@ -7,6 +7,7 @@ import hmac
 import posixpath
 from base64 import b64encode
 from collections.abc import Callable
+from functools import partial
 from typing import TYPE_CHECKING, Any
 from urllib.parse import parse_qsl, urlsplit
 
@@ -227,6 +228,10 @@ def _fs(script: Script) -> Thing:
             raise wrong("ENOENT", "no such file or directory", "scandir", text(path))
         return shell.files.names(place)
 
+    def unlink(path: Any) -> None:
+        read(path, "unlink")
+        shell.store(shell.path(text(path)), None)
+
     def status(path: Any, *_: Any) -> Thing:
         place = shell.path(text(path))
         if not shell.files.exists(place):
@@ -236,14 +241,14 @@ def _fs(script: Script) -> Thing:
         return module(size=size, isFile=lambda: not folder, isDirectory=lambda: folder, isSymbolicLink=lambda: False)
 
     actions: dict[str, Callable[..., Any]] = {
-        "readFile": coded, "writeFile": write, "readdir": names, "appendFile": lambda *a: write(*a, adds=True),
+        "readFile": coded, "writeFile": write, "readdir": names, "appendFile": partial(write, adds=True),
         "stat": status, "lstat": status, "access": silent(status),
         "exists": lambda path: shell.files.exists(shell.path(text(path))),
         "copyFile": lambda source, target, *_: write(target, read(source)),
         "rename": silent(lambda source, target: shell.command(["mv", text(source), text(target)])),
         "rm": silent(lambda path, *_: shell.command(["rm", "-rf", text(path)])),
         "rmdir": silent(lambda path, *_: shell.command(["rmdir", text(path)])),
-        "unlink": silent(lambda path: (read(path, "unlink"), shell.store(shell.path(text(path)), None))),
+        "unlink": silent(unlink),
         "mkdir": silent(make),
     }  # fmt: skip
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import logging
 from collections.abc import Iterable, Iterator
+from importlib import import_module
 from typing import Any
 
 from k8slab.cluster.persistence.processes import dump_process, own_files
@@ -108,11 +109,12 @@ def dump_disks(cluster: Any) -> Iterator[Record]:
 
 
 def _pod(worker: Any) -> Record:
-    from k8slab.kubelet.volumes.setup import is_followed
-
     sandbox = worker.sandbox
     # What is kept as disks, or follows from objects.
-    others = {*sandbox.mounts.places, *(one.name for one in worker.pod.spec.volumes or () if is_followed(one))}
+    others = {
+        *sandbox.mounts.places,
+        *(one.name for one in worker.pod.spec.volumes or () if _volumes().is_followed(one)),
+    }
     return {
         "uid": worker.uid,
         "name": worker.pod.metadata.name,
@@ -135,10 +137,8 @@ def _pod(worker: Any) -> Record:
 
 def _known_to_kubelet(worker: Any) -> Record:
     """Return the kubelet's own copy of API objects, which is out of date while it does not reach the API server."""
-    from k8slab.kubelet.volumes.setup import is_followed
-
     volumes = worker.sandbox.volumes
-    names = [one.name for one in worker.pod.spec.volumes or () if is_followed(one) and one.name in volumes]
+    names = [one.name for one in worker.pod.spec.volumes or () if _volumes().is_followed(one) and one.name in volumes]
     return {
         "pod": worker.pod.replace(metadata=worker.pod.metadata.replace(managedFields=None)),
         # Tokens are left out: they are signed when they are read.
@@ -151,14 +151,12 @@ def _known_to_kubelet(worker: Any) -> Record:
 
 def _volumes(worker: Any) -> dict[str, Files]:
     """The files in a Pod's volumes, with what running containers have written so far."""
-    from k8slab.kubelet.volumes.setup import written_back  # of the program that runs: an older one, perhaps
-
     found = dict(worker.sandbox.volumes)
     for container in worker.containers:
         process = container.process
         if container.state == RUNNING and process is not None and process.script is not None:
             with _skipped_on_error(worker, container):
-                written_back(container.spec, found, process.files_at(worker.clock.now))
+                _volumes().written_back(container.spec, found, process.files_at(worker.clock.now))
     return found
 
 
@@ -232,14 +230,12 @@ def _process(worker: Any, container: Any) -> Record:
 
 def _frozen_process(worker: Any, container: Any) -> Record:
     """Return what `dump_process` does, as far as the frozen engine knows it."""
-    from k8slab.kubelet.volumes.setup import is_followed
-
     process, mounts = container.process, container.spec.volumeMounts or ()
     if process.script is None:
         roots = tuple(one.mountPath.rstrip("/") + "/" for one in mounts)
         last = {write[1]: write for write in process.outside if not f"{write[1]}/".startswith(roots)}
         return {"written": sorted(last.values(), key=lambda write: write[0])}
-    from_api = {one.name for one in worker.pod.spec.volumes or () if is_followed(one)}
+    from_api = {one.name for one in worker.pod.spec.volumes or () if _volumes().is_followed(one)}
     roots = tuple(one.mountPath.rstrip("/") + "/" for one in mounts if one.name not in from_api)
     story = {
         "volumes": roots,
@@ -264,3 +260,8 @@ def _last(lines: list[tuple[int, str]]) -> list[tuple[int, str]]:
 def _texts(files: Files) -> Files:
     """Files as text: a token is signed when somebody reads it."""
     return {path: str(text) for path, text in files.items()}
+
+
+def _volumes() -> Any:
+    """Return the volume functions of the running engine, by the name that they also have in the frozen one."""
+    return import_module("k8slab.kubelet.volumes")

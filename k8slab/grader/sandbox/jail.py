@@ -18,9 +18,9 @@ import sys
 import sysconfig
 import tempfile
 from collections.abc import Callable, Collection, Iterable, Sequence
+from pathlib import Path
 from typing import NamedTuple
 
-import k8slab
 from k8slab.grader.sandbox import landlock, seccomp
 
 TIERS = ("full", "landlock", "process")
@@ -180,7 +180,7 @@ def _drop_capabilities() -> bool:
 @functools.cache
 def readable_paths() -> list[str]:
     """What the interpreter needs in order to import: its library folders, this package, and some of the system's."""
-    package = os.path.dirname(os.path.abspath(k8slab.__file__))
+    package = str(Path(__file__).absolute().parents[2])
     paths = {sysconfig.get_path(name) for name in ("stdlib", "platstdlib", "purelib", "platlib")}
     paths |= {os.path.join(sys.base_prefix, "lib"), os.path.join(sys.prefix, "lib"), *site.getsitepackages(), package}
     paths |= {"/usr/lib", "/usr/lib64", "/lib", "/lib64", "/usr/share/zoneinfo", "/etc/ld.so.cache", "/etc/localtime"}

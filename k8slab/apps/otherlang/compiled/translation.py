@@ -103,7 +103,7 @@ class Translation:
     def block(self, text: str, indent: str) -> str:
         """Statements as lines of Python."""
         pieces = cut(text, self.language.ends)
-        lines = []
+        lines: list[str] = []
         while pieces:
             piece = pieces.pop(0)
             if re.match(r"for\b[^({]*$", piece) and len(pieces) > 1:  # Go has no brackets around these three

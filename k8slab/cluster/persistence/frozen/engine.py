@@ -19,6 +19,7 @@ from typing import Any
 
 from k8slab import errors
 from k8slab.cluster.gate import all_shut
+from k8slab.lazy import load_all
 from k8slab.moved import table
 
 PACKAGE = "k8slab"
@@ -45,6 +46,7 @@ class Engine:
         That holds for every thread, so that other clusters of this process, which may be served or played meanwhile,
         stand still. Errors of the old program leave the block as those of this one.
         """
+        load_all()  # A lazy name that is first used within the block would stay bound to the old engine.
         with all_shut():
             failure: Exception | None = None
             ours = _take_modules()
