@@ -16,9 +16,12 @@ from msgspec import Struct
 
 from k8slab.api import gojson, timestamps
 from k8slab.api.base import KubeStruct, field_types, formats_within
-from k8slab.api.gotypes import FIELD_TYPES
 from k8slab.api.quantity import QuantityError, parse
 from k8slab.errors import K8sLabError, go_number
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.api import gotypes
 
 NO_KIND = "couldn't get version/kind; json parse error: "
 TYPE_META = 'struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }'
@@ -82,7 +85,7 @@ def _scalar_content(hint: Any, form: str, cls: Any, name: str) -> Content:
 
 
 def _renamed(cls: Any, name: str, plain: str) -> str:
-    return FIELD_TYPES.get(f"{cls.__name__}.{name}", plain)
+    return gotypes.FIELD_TYPES.get(f"{cls.__name__}.{name}", plain)
 
 
 class Walk:

@@ -5,7 +5,6 @@ Follows `pkg/kubeapiserver/authenticator` and `apiserver/pkg/authentication/requ
 
 from __future__ import annotations
 
-import csv
 import hashlib
 from functools import lru_cache
 from typing import TYPE_CHECKING
@@ -16,6 +15,8 @@ from k8slab.apiserver.tokens import AUDIENCE, TokenError
 from k8slab.lazy import lazy_imports
 
 with lazy_imports(globals()):
+    import csv
+
     from k8slab.apiserver.bootstraptokens import bootstrap_user
     from k8slab.apiserver.tokens import Authenticated, authenticated
     from k8slab.pki.holder import credential_id, holder

@@ -11,16 +11,16 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.api.request import Response, UserInfo
 from k8slab.apiserver.authorization import Attributes, refusal
-from k8slab.apiserver.discovery import discover
 from k8slab.apiserver.health import CHECKS
 from k8slab.apiserver.impersonation import AUTHENTICATED, MASTERS
-from k8slab.apiserver.negotiation import JSON, choose
 from k8slab.apiserver.profiling import is_profile, profile
 from k8slab.apiserver.tokens.issuer import CONFIGURATION_PATH, JWKS_PATH
 from k8slab.errors import method_not_allowed
 from k8slab.lazy import lazy_imports
 
 with lazy_imports(globals()):
+    from k8slab.apiserver import negotiation
+    from k8slab.apiserver.discovery import discover
     from k8slab.apiserver.exposition import text
     from k8slab.apiserver.figures import stored
 
@@ -70,12 +70,12 @@ def document(
     """
     path = path.rstrip("/")
     if not path:
-        return Response(200, {"paths": _index(server.scheme)}), JSON
+        return Response(200, {"paths": _index(server.scheme)}), negotiation.JSON
     # How others can check tokens of service accounts (`pkg/routes/openidmetadata.go`).
     if path == JWKS_PATH:
         return Response(200, server.tokens.jwks()), "application/jwk-set+json"
     if path == CONFIGURATION_PATH:
-        return Response(200, server.tokens.configuration(address)), JSON
+        return Response(200, server.tokens.configuration(address)), negotiation.JSON
     if path == "/metrics":
         return Response(200, text(stored(server))), TEXT
     if server.profiling and is_profile(path):
@@ -86,7 +86,7 @@ def document(
     root, group, version = (*path.strip("/").split("/"), "", "")[:3]
     if root == "apis" and version and server.aggregator.has_nothing(group, version):
         head = {"kind": "APIResourceList", "apiVersion": "v1", "groupVersion": f"{group}/{version}"}
-        return Response(200, {**head, "resources": []}), JSON
+        return Response(200, {**head, "resources": []}), negotiation.JSON
     response = discover(server.scheme, path, accept, address)
     return response, _discovery_type(response, accept)
 
@@ -118,5 +118,5 @@ def _discovery_type(response: Response, accept: str) -> str:
     if isinstance(body, dict):
         if body.get("kind") == "APIGroupDiscoveryList":
             return AGGREGATED
-        return choose(accept, "get")[0] if response.is_success else JSON
+        return negotiation.choose(accept, "get")[0] if response.is_success else negotiation.JSON
     return TEXT

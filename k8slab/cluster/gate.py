@@ -17,13 +17,16 @@ import msgspec
 
 from k8slab.api.codec import to_dict
 from k8slab.api.request import KNOCK, Options, Request, Response
-from k8slab.cluster.interrupts import Patience
 from k8slab.errors import K8sLabError
+from k8slab.lazy import lazy_imports
 from k8slab.runtime.numbers_text import valid_utf8
 from k8slab.sim.causes import Trace
 from k8slab.sim.clock import SECOND, Clock
 from k8slab.sim.garbage import seldom
 from k8slab.sim.journal import Journal
+
+with lazy_imports(globals()):
+    from k8slab.cluster.interrupts import Patience
 
 if TYPE_CHECKING:
     from k8slab.apiserver import APIServer

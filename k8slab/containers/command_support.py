@@ -6,10 +6,11 @@ import re
 from collections.abc import Collection, Iterator
 from typing import Any
 
+from k8slab.runtime.dialects import SHELLS
 from k8slab.runtime.registry import plugins
 from k8slab.shell import ShellSyntaxError, parse
 from k8slab.shell.builtin.table import BUILTINS
-from k8slab.shell.commandline import SHELLS, command_node
+from k8slab.shell.commandline import command_node
 
 PLAIN = frozenset(
     (

@@ -13,8 +13,8 @@ from typing import Any, Self
 from msgspec.structs import astuple
 from msgspec.structs import replace as replaced
 
-from k8slab.containers.response_samples import Samples
 from k8slab.containers.webserver import unhidden
+from k8slab.lazy import lazy_imports
 from k8slab.runtime import queries
 from k8slab.runtime.appended_files import Version, whole
 from k8slab.runtime.budget import MEMORY, PROCESS_STEPS, Budget
@@ -23,7 +23,7 @@ from k8slab.runtime.distribution import files_of
 from k8slab.runtime.exchange import Answer
 from k8slab.runtime.identity import ROOT, Identity
 from k8slab.runtime.mounts import Mount
-from k8slab.runtime.outcome import MAX_STEPS
+from k8slab.runtime.outcome import MAX_STEPS, Outcome
 from k8slab.runtime.packages import commands_of
 from k8slab.runtime.plugin import Command
 from k8slab.runtime.program import Program
@@ -32,12 +32,15 @@ from k8slab.runtime.registry import process_spec
 from k8slab.runtime.resolver import CONFIGURATION, HOSTS
 from k8slab.runtime.sockets import ACCEPTED
 from k8slab.runtime.titles import CHILD, RENEWAL, WORKER, becomes, children, pausing, started_by, titles
-from k8slab.shell import Outcome, Shell, endless
-from k8slab.shell.checkpoint import Checkpoint, asks, go_on, main_loops
-from k8slab.shell.endless import is_felt, only_asks
-from k8slab.shell.loop_analysis import Turn
-from k8slab.shell.pacing import COMPLETE, RECENT, SKIP, Pacer
+from k8slab.shell.endless import endless, is_felt, only_asks
 from k8slab.sim.clock import SECOND
+
+with lazy_imports(globals()):
+    from k8slab.containers.response_samples import Samples
+    from k8slab.shell import pacing
+    from k8slab.shell.checkpoint import Checkpoint, asks, go_on, main_loops
+    from k8slab.shell.loop_analysis import Turn
+    from k8slab.shell.run import Shell
 
 LOOK_AHEAD = 60 * SECOND
 EXPENSIVE = PROCESS_STEPS // 8
@@ -232,7 +235,7 @@ class Execution:
         self._point: tuple[Checkpoint, list[Any]] | None = None
         self._turn: Turn | None = None
         self._cost = 0
-        self._allowance = RECENT
+        self._allowance = pacing.RECENT
         self._complete: Any = None
         self._thin_at = MAX_WRITES
 
@@ -367,14 +370,14 @@ class Execution:
 
     def last_gap(self, until: int) -> int | None:
         """Return the lab time up to which turns of its loop were last skipped; None if none were."""
-        gaps = self._own_effects(SKIP, until) if self.samples is not None else ()
+        gaps = self._own_effects(pacing.SKIP, until) if self.samples is not None else ()
         return gaps[-1][0] if gaps else None
 
     def complete(self) -> Self:
         """Return a copy that skips fewer turns of a load generator, for a reader of the whole log."""
         if self._complete is None:
             twin = copy.copy(self)
-            twin.answers, twin._allowance = [], COMPLETE
+            twin.answers, twin._allowance = [], pacing.COMPLETE
             twin._outcome = twin._point = None
             twin._reach = twin._asked = -1
             self._complete = twin
@@ -532,11 +535,11 @@ class Execution:
             outcome = outcome._replace(effects=sorted([*echoes, *outcome.effects], key=when))
         return outcome, shell.budget
 
-    def _pacer(self) -> Pacer:
+    def _pacer(self) -> pacing.Pacer:
         """Create the pacer of one run; it may skip turns only where no server notices the requests."""
         if self.samples is None:
-            return Pacer()
-        return Pacer(self._allowance, [at - self.started for at in self.samples.changes()])
+            return pacing.Pacer()
+        return pacing.Pacer(self._allowance, [at - self.started for at in self.samples.changes()])
 
     def _glide(self, offset: int) -> bool:
         """Let time pass up to a question of the script, where nothing else happens before."""

@@ -11,26 +11,30 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
-from k8slab.containers.command_support import runs_here
 from k8slab.containers.execution import EXEC_LIMIT, LOOK_AHEAD
 from k8slab.containers.resource_usage import SHELL_MEMORY, Consumption, grows_to
 from k8slab.containers.webserver import respond
+from k8slab.lazy import lazy_imports
 from k8slab.runtime import queries
 from k8slab.runtime.appended_files import whole
 from k8slab.runtime.budget import REQUEST_STEPS, Budget, OutOfMemory, OutOfSteps
-from k8slab.runtime.console import INTERRUPT
-from k8slab.runtime.crash import crashed
+from k8slab.runtime.console import INTERRUPT, MAIN
 from k8slab.runtime.exchange import CHANGING, EMPTY, LOOPBACK, OTHER, OUT_OF_MEMORY, REFUSED, Answer, HTTPRequest
 from k8slab.runtime.identity import EVERYTHING
 from k8slab.runtime.origin import Origin, own_address
+from k8slab.runtime.outcome import Outcome
 from k8slab.runtime.program import Program
 from k8slab.runtime.queries import Query
 from k8slab.runtime.resolver import gateway_of
 from k8slab.runtime.servers import is_restless
-from k8slab.shell import Outcome, Shell, endless
-from k8slab.shell.commandline import command_node
-from k8slab.shell.process_state import MAIN
+from k8slab.shell.endless import endless
 from k8slab.sim.clock import MILLISECOND, SECOND
+
+with lazy_imports(globals()):
+    from k8slab.containers.command_support import runs_here
+    from k8slab.runtime.crash import crashed
+    from k8slab.shell.commandline import command_node
+    from k8slab.shell.run import Shell
 
 BESIDE = 7
 """The number of the process that a probe or a hook starts."""

@@ -6,8 +6,9 @@ from typing import Any
 
 from k8slab.containers.execution import Execution, when
 from k8slab.containers.webserver import site_of
+from k8slab.lazy import lazy_imports
 from k8slab.runtime.budget import OverBudget
-from k8slab.runtime.crash import crashed
+from k8slab.runtime.console import MAIN
 from k8slab.runtime.exchange import Answer, Talker
 from k8slab.runtime.host_barrier import as_server
 from k8slab.runtime.mounts import room
@@ -15,9 +16,11 @@ from k8slab.runtime.origin import Origin, apache_date, javascript_date, klog, ow
 from k8slab.runtime.outcome import FOREVER, LOST
 from k8slab.runtime.program import Program
 from k8slab.runtime.registry import server_spec
-from k8slab.shell.process_state import MAIN
 from k8slab.sim.clock import MILLISECOND, SECOND
 from k8slab.sim.timestamps import rfc3339, rfc3339_micro
+
+with lazy_imports(globals()):
+    from k8slab.runtime.crash import crashed
 
 MAX_SAID = 10_000
 """Lines about requests that a process keeps."""

@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 from k8slab.containers.process_output import Speech
+from k8slab.lazy import lazy_imports
 from k8slab.runtime.appended_files import sizes
 from k8slab.runtime.program import Program
-from k8slab.shell import endless
-from k8slab.shell.checkpoint import asks
-from k8slab.shell.endless import pours
-from k8slab.shell.loop_analysis import Turn, fetches, sending, turn_of
+from k8slab.shell.endless import endless, pours
 from k8slab.sim.clock import MILLISECOND, SECOND
+
+with lazy_imports(globals()):
+    from k8slab.shell.checkpoint import asks
+    from k8slab.shell.loop_analysis import Turn, fetches, sending, turn_of
 
 MIB = 1 << 20
 SHELL_MEMORY = MIB

@@ -10,9 +10,12 @@ from typing import Any
 from k8slab.api.core_v1 import ResourceQuota, ResourceQuotaStatus
 from k8slab.api.podphase import is_terminal
 from k8slab.api.quantity import compare
-from k8slab.apiserver.usage import Usage, in_scope, total, usage_of
 from k8slab.client import Request, Result
 from k8slab.controllers.controller import Controller
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.apiserver.usage import Usage, in_scope, total, usage_of
 
 EVALUATED = (
     "pods",

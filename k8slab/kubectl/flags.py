@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import csv
 from dataclasses import dataclass
 from typing import Any
 
@@ -10,6 +9,8 @@ from k8slab.api.booleans import FALSE, TRUE
 from k8slab.lazy import lazy_imports
 
 with lazy_imports(globals()):
+    import csv
+
     from k8slab.kubectl import duration
 
 

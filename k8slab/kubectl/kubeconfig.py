@@ -12,11 +12,11 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from k8slab.api.decoding import NO_KIND, TYPE_META, corrupt_base64, go_kind
-from k8slab.kubectl.failure import CommandError
 from k8slab.lazy import lazy_imports
 
 with lazy_imports(globals()):
     from k8slab.kubectl import goyaml
+    from k8slab.kubectl.failure import CommandError
 
 Entry = dict[str, Any]
 OWN = "OWN"

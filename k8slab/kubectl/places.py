@@ -6,13 +6,13 @@ import copy
 import posixpath
 from typing import Any
 
-from k8slab.kubectl.failure import CommandError, system_reason
 from k8slab.kubectl.kubeconfig import OWN, SECTIONS, Kubeconfig, beside, parse
 from k8slab.lazy import lazy_imports
 
 with lazy_imports(globals()):
     from k8slab.kubectl import goyaml
     from k8slab.kubectl.disk import disk_of
+    from k8slab.kubectl.failure import CommandError, system_reason
 
 USUAL = "~/.kube/config"
 CLUSTER, USER, CONTEXT = "kubernetes", "kubernetes-admin", "kubernetes-admin@kubernetes"

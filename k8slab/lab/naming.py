@@ -8,11 +8,10 @@ from typing import Any
 
 from k8slab import textfile
 from k8slab.errors import K8sLabError
-from k8slab.kubectl import failure
 from k8slab.lazy import lazy_imports
 
 with lazy_imports(globals()):
-    from k8slab.kubectl import manifests
+    from k8slab.kubectl import failure, manifests
 
 
 class CommandError(K8sLabError):

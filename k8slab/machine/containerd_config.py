@@ -2,8 +2,12 @@
 
 from __future__ import annotations
 
-import tomllib
 from collections.abc import Mapping
+
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    import tomllib
 
 NO_CRI = "Unimplemented desc = unknown service runtime.v1.RuntimeService"
 LOADED = "/run/containerd/config.toml"

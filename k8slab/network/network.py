@@ -16,19 +16,19 @@ from k8slab.network.links import Links
 from k8slab.network.names import Names
 from k8slab.network.plugins import BUILTIN, NONE, ROUTES, VXLAN
 from k8slab.network.proxy.rulebook import Rulebook
-from k8slab.network.routes import CARD, VXLAN_PORT, Route, to_pods
 from k8slab.network.stack import Machine, Stack
 from k8slab.network.storeview import PastView, StoreView
 from k8slab.network.tap import PATIENCE, Tap
 from k8slab.runtime import queries
 from k8slab.runtime.dns import OUTSIDE
 from k8slab.runtime.exchange import NO_ANSWER, NO_NAME, OTHER, REFUSED, Answer, HTTPRequest
-from k8slab.runtime.recent_requests import Sightings
 from k8slab.runtime.registry import plugins
 from k8slab.sim.clock import Clock
 
 with lazy_imports(globals()):
+    from k8slab.network import routes
     from k8slab.network.packet import Packet
+    from k8slab.runtime.recent_requests import Sightings
 
 MOST_PAST = 100
 """So many earlier revisions are kept at hand."""
@@ -138,11 +138,12 @@ class Network(CNI):
     def forwarding(self, here: Stack, there: Stack, to_pod: bool) -> tuple[str, str, str]:
         """How a packet gets from one machine to another: what is done, in words, and by which route."""
         if not to_pod:
-            return "forward", f"to {there.name} ({there.address})", str(Route(there.address, CARD))
+            return "forward", f"to {there.name} ({there.address})", str(routes.Route(there.address, routes.CARD))
         overlay = here.plugin == VXLAN
-        rule = str(to_pods(there.pods, there.address, overlay))
+        rule = str(routes.to_pods(there.pods, there.address, overlay))
         if overlay:
-            text = f"wrapped as UDP from {here.address} to {there.address}:{VXLAN_PORT}, where {there.name} unwraps it"
+            target = f"{there.address}:{routes.VXLAN_PORT}"
+            text = f"wrapped as UDP from {here.address} to {target}, where {there.name} unwraps it"
             return "tunnel", text, rule
         return "forward", f"to {there.name}, which has the Pods of {there.pods}", rule
 

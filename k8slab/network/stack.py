@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING, Any, Protocol
 
 from k8slab.lazy import lazy_imports
 from k8slab.machine.proxy_mode import mode_of
-from k8slab.network.flows import MOST, Flow
 from k8slab.network.hops import REACHED, Source
 from k8slab.network.knowledge import Knowledge
 from k8slab.network.names import MACHINE
@@ -22,7 +21,7 @@ from k8slab.runtime.queries import Query
 from k8slab.runtime.resolver import Lookup, is_address
 
 with lazy_imports(globals()):
-    from k8slab.network import console
+    from k8slab.network import console, flows
     from k8slab.network.proxy import health
 
 if TYPE_CHECKING:
@@ -92,7 +91,7 @@ class Stack:
         self._proxies: dict[str, None] = {}
         self._plugins: dict[str, None] = {}
         self.knowledge = Knowledge(network)
-        self.flows: deque[Flow] = deque(maxlen=MOST)
+        self.flows: deque[flows.Flow] = deque(maxlen=flows.MOST)
         self.sightings: Sightings | None = None
 
     @property

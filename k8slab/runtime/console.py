@@ -16,6 +16,8 @@ _ERASE = ("\x7f", "\b")
 MAX_LINE = 4096
 OUT, ERR, NULL = "out", "err", "null"
 """Where what is written goes: the container's outputs, or nowhere. Else to a `Pipe`, or to a file: ("file", path)."""
+MAIN = "main"
+"""The output of the container's own program, into which others write through `/proc/1/fd/1`: it is the log."""
 
 
 class Arrival(NamedTuple):

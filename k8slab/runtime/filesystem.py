@@ -11,9 +11,12 @@ import posixpath
 from collections.abc import Callable, Collection, Iterator, Mapping
 from typing import Any, NamedTuple
 
-from k8slab.runtime.data_directories import store_of
+from k8slab.lazy import lazy_imports
 from k8slab.runtime.mounts import Mount, mount_of
 from k8slab.runtime.users import owner_of
+
+with lazy_imports(globals()):
+    from k8slab.runtime.data_directories import store_of
 
 MARK = "\0"
 BINARY = "\x7fELF\x02\x01\x01" + "\0" * 9

@@ -4,6 +4,9 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+SHARED = "/dev/shm/"
+"""Where a container's shared memory is, 64 MiB unless a volume stands there."""
+
 
 class Mount(NamedTuple):
     """Something that is mounted into a container.

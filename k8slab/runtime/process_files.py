@@ -7,29 +7,29 @@ from bisect import insort
 from collections.abc import Mapping
 from typing import Any
 
-from k8slab.runtime import costs, node_queries, queries
+from k8slab.lazy import lazy_imports
+from k8slab.runtime import queries
 from k8slab.runtime.appended_files import HOLE, LENGTH, Version
-from k8slab.runtime.atomic_writer import behind
 from k8slab.runtime.budget import Budget, OutOfMemory
 from k8slab.runtime.confinement import CHANGES
 from k8slab.runtime.filesystem import FIFO, MARK, WHITEOUT, Attributes, FileSystem
 from k8slab.runtime.identity import DAC_OVERRIDE, Identity
-from k8slab.runtime.mounts import Mount, mount_of, twin
+from k8slab.runtime.mounts import SHARED, Mount, mount_of, twin
 from k8slab.runtime.outcome import MAX_TEXT, Refused
-from k8slab.runtime.procfs import foreign, visit
 from k8slab.runtime.queries import Ask, Query, T
 from k8slab.runtime.system_files import OWN_FILES
 from k8slab.sim.clock import MILLISECOND
+
+with lazy_imports(globals()):
+    from k8slab.runtime import costs, node_queries
+    from k8slab.runtime.atomic_writer import behind
+    from k8slab.runtime.procfs import foreign, visit
 
 USUAL_MASK = 0o022
 
 
 SECRETS = "/run/secrets/kubernetes.io/"
 """Images have /var/run as a link to /run, so that what the kubelet mounts is found below both."""
-
-
-SHARED = "/dev/shm/"
-"""Where a container's shared memory is, 64 MiB unless a volume stands there."""
 
 
 TAKEN = 9

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
-import difflib
 from typing import Any
 
 from k8slab.errors import K8sLabError
+from k8slab.lazy import lazy_imports
 from k8slab.runtime.numbers_text import duration, size
 from k8slab.runtime.registry import plugins
+
+with lazy_imports(globals()):
+    import difflib
 
 DURATIONS = (
     "ready_after",

@@ -10,13 +10,16 @@ from collections.abc import Callable, Mapping
 from contextlib import suppress
 from functools import lru_cache
 from ipaddress import ip_address
-from socket import inet_aton, inet_ntoa
 from typing import NamedTuple
 
+from k8slab.lazy import lazy_imports
 from k8slab.runtime import dns
 from k8slab.runtime.dns import Question, Reply
 from k8slab.runtime.exchange import REFUSED, Answer, HTTPRequest
 from k8slab.sim.clock import SECOND
+
+with lazy_imports(globals()):
+    from socket import inet_aton, inet_ntoa
 
 Send = Callable[[str, HTTPRequest], Answer]
 """Sends a request to port 53 of a name server's address."""

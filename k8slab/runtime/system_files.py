@@ -7,12 +7,15 @@ from functools import partial
 from math import ceil, log2
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from k8slab.lazy import lazy_imports
 from k8slab.runtime import queries, titles
-from k8slab.runtime.procfs import name_of
 from k8slab.runtime.resolver import gateway_of, peer_of
 from k8slab.runtime.sockets import table
 from k8slab.runtime.users import group, living_at, passwd, shadow, user
 from k8slab.sim.clock import SECOND
+
+with lazy_imports(globals()):
+    from k8slab.runtime.procfs import name_of
 
 if TYPE_CHECKING:
     from k8slab.runtime.context import Context, JobContext

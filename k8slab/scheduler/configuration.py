@@ -16,11 +16,11 @@ from k8slab.errors import K8sLabError
 from k8slab.lazy import lazy_imports
 from k8slab.scheduler.framework import EXTENSION_POINTS, Plugin, implements
 from k8slab.scheduler.plugins import DEFAULT_PLUGINS, REGISTRY
-from k8slab.scheduler.validation import check_args
 from k8slab.sim.clock import SECOND
 
 with lazy_imports(globals()):
     from k8slab.scheduler.decoding import json_name, problems, tidy
+    from k8slab.scheduler.validation import check_args
 
 API_VERSION = "kubescheduler.config.k8s.io/v1"
 KIND = "KubeSchedulerConfiguration"

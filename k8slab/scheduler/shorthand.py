@@ -6,8 +6,11 @@ import json
 from collections.abc import Mapping
 from typing import Any
 
+from k8slab.lazy import lazy_imports
 from k8slab.scheduler.configuration import API_VERSION, KIND, ConfigurationError
-from k8slab.scheduler.validation import STRATEGIES
+
+with lazy_imports(globals()):
+    from k8slab.scheduler import validation
 
 Source = str | Mapping[str, Any] | None
 """A KubeSchedulerConfiguration (YAML text or dict), the name of a strategy of NodeResourcesFit such as
@@ -26,7 +29,7 @@ def expand(source: Source) -> str | dict[str, Any] | None:
     if source is None or source == "default":
         return None
     if isinstance(source, str):
-        return _strategy(source) if source in STRATEGIES else source
+        return _strategy(source) if source in validation.STRATEGIES else source
     if not isinstance(source, Mapping):
         raise ConfigurationError(f"a scheduler configuration is YAML text or a dict, not {type(source).__name__}")
     if not source or any(key in source for key in ("apiVersion", "kind", "profiles")):
@@ -48,7 +51,7 @@ def title(source: Source) -> str:
     """A short name for a configuration, for headings."""
     if source is None or source == "default":
         return "default"
-    if isinstance(source, str) and source in STRATEGIES:
+    if isinstance(source, str) and source in validation.STRATEGIES:
         return source
     if isinstance(source, Mapping) and source and not any(key in source for key in ("apiVersion", "kind", "profiles")):
         return ", ".join(f"{name} ×{weight}" for name, weight in source.items())
@@ -58,7 +61,7 @@ def title(source: Source) -> str:
 def _strategy(name: str) -> dict[str, Any]:
     strategy: dict[str, Any] = {"type": name}
     strategy["resources"] = [{"name": "cpu", "weight": 1}, {"name": "memory", "weight": 1}]
-    if name == STRATEGIES[2]:
+    if name == validation.STRATEGIES[2]:
         shape = [{"utilization": 0, "score": 0}, {"utilization": 100, "score": 10}]
         strategy["requestedToCapacityRatio"] = {"shape": shape}
     return _configuration({"pluginConfig": [{"name": "NodeResourcesFit", "args": {"scoringStrategy": strategy}}]})

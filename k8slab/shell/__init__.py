@@ -1,8 +1,11 @@
 """A small POSIX shell on virtual time: the output, timing and exit code of `sh -c "..."` in a container."""
 
-from k8slab.runtime.outcome import Outcome
+from k8slab.lazy import lazy_exports
 from k8slab.shell.endless import endless
-from k8slab.shell.run import Shell
-from k8slab.shell.syntax import ShellSyntaxError, parse
+
+with lazy_exports(globals()):
+    from k8slab.runtime.outcome import Outcome
+    from k8slab.shell.run import Shell
+    from k8slab.shell.syntax import ShellSyntaxError, parse
 
 __all__ = ["Outcome", "Shell", "ShellSyntaxError", "endless", "parse"]

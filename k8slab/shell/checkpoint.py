@@ -11,10 +11,10 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.runtime.outcome import MAX_STEPS, Outcome
 from k8slab.runtime.registry import plugins
-from k8slab.shell.syntax import Node
 
 if TYPE_CHECKING:
     from k8slab.shell.run import Shell
+    from k8slab.shell.syntax import Node
 
 ASKING = frozenset("ab curl dig getent hey host iperf3 kubectl nc ncat nslookup telnet wget wrk".split())
 """Network commands that send requests; plug-ins add their own clients."""

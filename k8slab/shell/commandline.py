@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from typing import Any
 
+from k8slab.runtime.dialects import SHELLS
 from k8slab.shell.builtin.control import dialect, options_of
 from k8slab.shell.syntax import script
-
-SHELLS = frozenset(("sh", "bash", "ash", "dash"))
 
 
 def command_node(argv: list[str], commands: Any = None) -> tuple[Any, ...]:

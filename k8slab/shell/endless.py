@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import re
 from functools import lru_cache
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
-from k8slab.shell.syntax import Node
+if TYPE_CHECKING:
+    from k8slab.shell.syntax import Node
+
 
 #: Commands that leave nothing behind but what they print.
 _HARMLESS = (

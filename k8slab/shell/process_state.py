@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any, cast
 from k8slab.runtime import costs
 from k8slab.runtime.appended_files import Version, whole
 from k8slab.runtime.budget import Budget, OutOfMemory
-from k8slab.runtime.console import ERR, NULL, OUT, Input, text_input
+from k8slab.runtime.console import ERR, MAIN, NULL, OUT, Input, text_input
 from k8slab.runtime.crash import Unanswered, mistake
 from k8slab.runtime.dialects import ASH
 from k8slab.runtime.exchange import Answer
@@ -39,8 +39,6 @@ from k8slab.sim.clock import MILLISECOND, SECOND
 if TYPE_CHECKING:
     from k8slab.runtime.context import JobContext
 
-MAIN = "main"
-"""The output of the container's own program, into which others write through `/proc/1/fd/1`: it is the log."""
 TERMINAL = -1
 """In place of a descriptor: `/dev/tty`."""
 RAPID, RAPID_SERIES, AHEAD_OF_TIME = 50 * MILLISECOND, 100, 5 * SECOND

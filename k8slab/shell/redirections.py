@@ -7,11 +7,10 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING, Any, cast
 
 from k8slab.runtime import queries
-from k8slab.runtime.console import ERR, NULL, OUT, text_input
+from k8slab.runtime.console import ERR, MAIN, NULL, OUT, text_input
 from k8slab.runtime.outcome import Refused
 from k8slab.runtime.raw_tcp import Connection, Conversation
 from k8slab.shell.expansion import Expansion
-from k8slab.shell.process_state import MAIN
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:

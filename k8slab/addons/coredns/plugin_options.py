@@ -8,12 +8,15 @@ from k8slab.addons.coredns.corefile import Directive, Mistake
 from k8slab.addons.coredns.forwarding import MOST_DENIED, MOST_TTL, Cache, Forward
 from k8slab.addons.coredns.kubernetes import Kubernetes
 from k8slab.addons.coredns.query import Plugin
-from k8slab.addons.coredns.records import Hosts, Template, WhoAmI
 from k8slab.addons.coredns.rewriting import KINDS, LoadBalance, Rewrite, Rule, compiled
 from k8slab.addons.coredns.zones import within, zone
 from k8slab.api import durations
+from k8slab.lazy import lazy_imports
 from k8slab.runtime import dns
 from k8slab.runtime.resolver import is_address
+
+with lazy_imports(globals()):
+    from k8slab.addons.coredns.records import Hosts, Template, WhoAmI
 
 Zones = tuple[str, ...]
 ONCE = "this plugin can only be used once per Server Block"

@@ -5,9 +5,12 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
-from k8slab import patterns
 from k8slab.addons.coredns.query import Follow, Turn
+from k8slab.lazy import lazy_imports
 from k8slab.runtime.dns import Question, Record, Reply, full
+
+with lazy_imports(globals()):
+    from k8slab import patterns
 
 KINDS = ("exact", "prefix", "suffix", "substring", "regex")
 

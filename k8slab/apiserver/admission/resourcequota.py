@@ -6,7 +6,10 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.api.quantity import canonical, compare
 from k8slab.apiserver.admission.plugin import Plugin, refuse
-from k8slab.apiserver.usage import MUST_SPECIFY, Usage, difference, in_scope, matching, total, usage_of
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.apiserver import usage
 
 if TYPE_CHECKING:
     from k8slab.apiserver.surroundings import Context
@@ -37,11 +40,11 @@ def _is_charged(call: Context, old: Any) -> bool:
     return old is None or (resource.plural in CHARGED_ON_UPDATE and not resource.group)
 
 
-def _cost(call: Context, obj: Any, old: Any) -> Usage:
+def _cost(call: Context, obj: Any, old: Any) -> usage.Usage:
     resource = call.endpoint.resource
-    cost = usage_of(resource.group, resource.plural, obj)
+    cost = usage.usage_of(resource.group, resource.plural, obj)
     if old is not None:
-        cost = difference(cost, usage_of(resource.group, resource.plural, old))
+        cost = usage.difference(cost, usage.usage_of(resource.group, resource.plural, old))
     return {name: amount for name, amount in cost.items() if compare(amount, "0") > 0}
 
 
@@ -50,8 +53,8 @@ def _ask(call: Context, quota: Any, obj: Any) -> bool:
     status = quota.status
     hard = (status.hard if status is not None else None) or {}
     resource = call.endpoint.resource
-    names = matching(resource.group, resource.plural, hard)
-    if not names or not in_scope(quota, obj):
+    names = usage.matching(resource.group, resource.plural, hard)
+    if not names or not usage.in_scope(quota, obj):
         return False
     _check_specified(call, quota, obj, names)
     if not (status.used or {}).keys() >= set(names):
@@ -60,13 +63,13 @@ def _ask(call: Context, quota: Any, obj: Any) -> bool:
     return True
 
 
-def _charge(call: Context, quota: Any, obj: Any, cost: Usage) -> tuple[Any, Usage] | None:
+def _charge(call: Context, quota: Any, obj: Any, cost: usage.Usage) -> tuple[Any, usage.Usage] | None:
     """The quota with its usage after the object, or None where that is the same. Raises Forbidden."""
     hard, used = quota.status.hard, quota.status.used
     asked = {name: amount for name, amount in cost.items() if name in hard}
     if not asked:
         return None
-    after = total(used, asked)
+    after = usage.total(used, asked)
     exceeded = sorted(name for name in asked if compare(after[name], hard[name]) > 0)
     if exceeded:
         shown = f"requested: {_text(asked, exceeded)}, used: {_text(used, exceeded)}, limited: {_text(hard, exceeded)}"
@@ -79,7 +82,7 @@ def _check_specified(call: Context, quota: Any, obj: Any, names: list[str]) -> N
     if obj.kind != "Pod" or call.operation != "CREATE":
         return
     missing = {}
-    for name in sorted(MUST_SPECIFY.intersection(names)):
+    for name in sorted(usage.MUST_SPECIFY.intersection(names)):
         silent = [each.name for each in _containers(obj) if not _specifies(each, name)]
         if silent and not _pod_specifies(obj, name):
             missing[name] = f"{name} for: {','.join(sorted(set(silent)))}"
@@ -103,11 +106,11 @@ def _pod_specifies(pod: Any, name: str) -> bool:
     return _specifies(pod.spec, name)
 
 
-def _text(amounts: Usage, names: list[str]) -> str:
+def _text(amounts: usage.Usage, names: list[str]) -> str:
     return ",".join(f"{name}={canonical(amounts[name])}" for name in names)
 
 
-def _store(call: Context, quota: Any, after: Usage) -> None:
+def _store(call: Context, quota: Any, after: usage.Usage) -> None:
     if call.options.dry_run:
         return
     server = call.server

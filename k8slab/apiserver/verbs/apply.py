@@ -11,7 +11,6 @@ from k8slab.api.codec import DecodeError, to_dict
 from k8slab.api.request import Response
 from k8slab.apiserver.attribution import attributed
 from k8slab.apiserver.call import Call
-from k8slab.apiserver.clientside import KUBECTL, check_taken_over, sync_last_applied
 from k8slab.apiserver.decoding import convert_data, each_repeat, with_defaults
 from k8slab.apiserver.fieldmanager import is_taken, manager_of, option_errors, ownable, structure_for, time_of
 from k8slab.apiserver.verbs.create import create_object
@@ -19,9 +18,13 @@ from k8slab.apiserver.verbs.read import invalid_options
 from k8slab.apiserver.verbs.update import check_name, update_object
 from k8slab.errors import ApiError, bad_request, conflict, not_found
 from k8slab.etcd.store import KeyValue
+from k8slab.lazy import lazy_imports
 from k8slab.rules.apply import Conflicted, Managers, TypedError, apply, field_set, structure_of
 from k8slab.rules.apply.leaves import validate
 from k8slab.rules.apply.managers import APPLY, UPDATE, Manager
+
+with lazy_imports(globals()):
+    from k8slab.apiserver import clientside
 
 FIRST = "before-first-apply"
 NAMING = ("apiVersion", "kind")
@@ -148,14 +151,14 @@ def merge_into(call: Call, current: Any, applied: dict[str, Any]) -> dict[str, A
     try:
         merged = attempt(call.options.force)
     except Conflicted as error:
-        check_taken_over(call, error, live, structure)
+        clientside.check_taken_over(call, error, live, structure)
         managers = before
         merged = attempt(True)
     except TypedError as error:
         raise ApiError(500, "", f"failed to create typed live object ({_described(live)}): {error}") from None
     call.managed = managers.entries() or ()
-    if call.options.field_manager == KUBECTL and not call.subresource:
-        sync_last_applied(merged, applied, live)
+    if call.options.field_manager == clientside.KUBECTL and not call.subresource:
+        clientside.sync_last_applied(merged, applied, live)
     return merged
 
 

@@ -7,7 +7,6 @@ import hmac
 import posixpath
 from base64 import b64encode
 from collections.abc import Callable
-from functools import partial
 from typing import TYPE_CHECKING, Any
 from urllib.parse import parse_qsl, urlsplit
 
@@ -241,7 +240,8 @@ def _fs(script: Script) -> Thing:
         return module(size=size, isFile=lambda: not folder, isDirectory=lambda: folder, isSymbolicLink=lambda: False)
 
     actions: dict[str, Callable[..., Any]] = {
-        "readFile": coded, "writeFile": write, "readdir": names, "appendFile": partial(write, adds=True),
+        "readFile": coded, "writeFile": write, "readdir": names,
+        "appendFile": lambda path, value="", options=UNDEFINED: write(path, value, options, adds=True),
         "stat": status, "lstat": status, "access": silent(status),
         "exists": lambda path: shell.files.exists(shell.path(text(path))),
         "copyFile": lambda source, target, *_: write(target, read(source)),

@@ -16,11 +16,11 @@ from k8slab.cluster.controlplane import etcd_endpoint
 from k8slab.lazy import lazy_imports
 from k8slab.machine.pki_paths import NAMES, PKI, RENEWALS, parted
 from k8slab.pki import der, ecdsa, keys
-from k8slab.pki.request import DNS, IP
 from k8slab.pki.x509 import EARLIER, TEN_YEARS, Authority, Template, pem, subject
 from k8slab.sim.clock import SECOND
 
 with lazy_imports(globals()):
+    from k8slab.pki import request
     from k8slab.pki.serving import private
 
 YEAR = 365 * 24 * 3600
@@ -117,8 +117,8 @@ class Credential:
         addresses = further if holder.alone else [SERVICE, self.address, *further]
         usages = (*SERVER, "client auth") if not holder.name else SERVER if holder.serves else CLIENT
         names = sorted({self.machine, *("kubernetes" + end for end in ends), *names})
-        content = [der.tlv(DNS, name.encode()) for name in names]
-        content += [der.tlv(IP, ipaddress.ip_address(each).packed) for each in addresses]
+        content = [der.tlv(request.DNS, name.encode()) for name in names]
+        content += [der.tlv(request.IP, ipaddress.ip_address(each).packed) for each in addresses]
         template = Template(
             subject=subject(holder.name or self.machine, (holder.group,) if holder.group else ()), usages=usages,
             spki=keys.encode(key.public), not_before=self.start - EARLIER, not_after=self.start + YEAR,

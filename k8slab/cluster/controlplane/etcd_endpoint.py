@@ -17,20 +17,19 @@ from k8slab.apiserver.compaction import compacted
 from k8slab.apiserver.meta import stamp
 from k8slab.cluster.controlplane.encryption import Vault
 from k8slab.cluster.controlplane.etcd_backup import take
-from k8slab.cluster.controlplane.etcd_membership import NO_MEMBER, add_member, promote_member, remove_member
 from k8slab.cluster.parts import System
 from k8slab.errors import ApiError
-from k8slab.etcd import accounts
 from k8slab.etcd.leases import NO_LEASE, Lessor
 from k8slab.etcd.members import Members
-from k8slab.etcd.requests import NO_KEY, facts, holds, leased, refusal, version, with_leases
 from k8slab.etcd.store import FutureRevisionError, KeyValue
-from k8slab.etcd.transactions import transact
 from k8slab.lazy import lazy_imports
-from k8slab.pki import certificates
 from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Site
 
 with lazy_imports(globals()):
+    from k8slab.cluster.controlplane import etcd_membership
+    from k8slab.etcd import accounts, requests
+    from k8slab.etcd.transactions import transact
+    from k8slab.pki import certificates
     from k8slab.pki.serving import serving
 
 FOLDER = "/etc/kubernetes/pki/etcd/"
@@ -107,9 +106,9 @@ class Datastore:
             if name not in etcd.gone
         ]
         used = store.count("/") * SIZE
-        known = facts(
+        known = requests.facts(
             self.host, f"https://{self.addresses[self.host]}", store.number(),
-            version(self.image.rpartition(":")[2]), QUOTA if self.host in etcd.full else used,
+            requests.version(self.image.rpartition(":")[2]), QUOTA if self.host in etcd.full else used,
         )  # fmt: skip
         leader = etcd.leader if self.host in etcd.serving else ""
         term, index, applied = etcd.place(self.host)
@@ -131,15 +130,15 @@ class Datastore:
         cluster, revision = self.cluster, self._meant(asked.get("rev"))
         floor = max(cluster.etcd.compacted, compacted(cluster.store, cluster.trace, cluster.clock.now))
         if revision and revision < floor:
-            return {"refused": refusal("compacted")}
+            return {"refused": requests.refusal("compacted")}
         try:
             found = self._range(asked, revision)
         except FutureRevisionError:
-            return {"refused": refusal("a future revision")}
+            return {"refused": requests.refusal("a future revision")}
         limit = asked["limit"]
         kvs = found[:limit] if limit else found
         described = [self._described(each, asked["keys"]) for each in kvs]
-        return {"count": len(found), "kvs": with_leases(described, cluster.lessor.leases)}
+        return {"count": len(found), "kvs": requests.with_leases(described, cluster.lessor.leases)}
 
     def _meant(self, rev: Any) -> int:
         """The store's revision that a client means by a number."""
@@ -159,7 +158,7 @@ class Datastore:
         if asked.get("prefix"):
             return store.range(key, revision)
         if asked.get("end"):
-            return [each for each in store.range("", revision) if holds(each.key, asked)]
+            return [each for each in store.range("", revision) if requests.holds(each.key, asked)]
         one = store.get(key, revision)
         return [one] if one is not None else []
 
@@ -170,12 +169,12 @@ class Datastore:
         value = asked["value"]
         if "value" in asked.get("keeps", ()):
             if not before:
-                return {"refused": NO_KEY}
+                return {"refused": requests.NO_KEY}
             value = before[0]["value"]
         if asked.get("lease") and asked["lease"] not in self.cluster.lessor.leases:
             return {"refused": f"Error: {NO_LEASE}"}
         kv = self._write(self.cluster.store.put, asked["key"], value)
-        leased(self.cluster.lessor.leases, dict(asked))
+        requests.leased(self.cluster.lessor.leases, dict(asked))
         return {"refused": kv} if isinstance(kv, str) else {"before": before}
 
     def _txn(self, asked: Mapping[str, Any]) -> dict[str, Any]:
@@ -215,21 +214,21 @@ class Datastore:
         """A number that is the same for the same history."""
         store, rev = self.cluster.store, int(asked["rev"])
         if rev > store.number():
-            return {"refused": refusal("a future revision")}
+            return {"refused": requests.refusal("a future revision")}
         at = rev or store.number()
         return {"hash": _hash(f"{cluster_id(map(self._id, self.addresses))} {at}".encode()) >> 32, "at": at}
 
     def _member_add(self, asked: Mapping[str, Any]) -> dict[str, Any]:
-        return add_member(self, asked)
+        return etcd_membership.add_member(self, asked)
 
     def _member_remove(self, asked: Mapping[str, Any]) -> dict[str, Any]:
-        return remove_member(self, asked)
+        return etcd_membership.remove_member(self, asked)
 
     def _member_update(self, asked: Mapping[str, Any]) -> dict[str, Any]:
-        return {"member": asked["id"]} if self.named(asked["id"]) else {"refused": NO_MEMBER}
+        return {"member": asked["id"]} if self.named(asked["id"]) else {"refused": etcd_membership.NO_MEMBER}
 
     def _member_promote(self, asked: Mapping[str, Any]) -> dict[str, Any]:
-        return promote_member(self, asked)
+        return etcd_membership.promote_member(self, asked)
 
     def identity(self, name: str) -> str:
         """The ID of a master's member, as `etcdctl` writes it."""
@@ -248,10 +247,10 @@ class Datastore:
         store = self.cluster.store
         since = self._meant(asked["since"]) if asked["since"] > 0 else asked["since"]
         if 0 <= since < self.cluster.etcd.compacted - 1:
-            return {"refused": refusal("compacted")}
+            return {"refused": requests.refusal("compacted")}
         events = []
         for event in store.events(since + 1) if since >= 0 else ():
-            if holds(event.kv.key, asked):
+            if requests.holds(event.kv.key, asked):
                 gone = {"create": 0, "version": 0, "value": ""} if event.type == "DELETE" else {}
                 before = self._described(event.prev, False) if event.prev is not None else None
                 events.append({"type": event.type, "kv": self._described(event.kv, False) | gone, "before": before})
@@ -263,9 +262,9 @@ class Datastore:
     def _compact(self, asked: Mapping[str, Any]) -> dict[str, Any]:
         revision, etcd = self._meant(asked["rev"]), self.cluster.etcd
         if revision > self.cluster.store.revision:
-            return {"refused": refusal("a future revision")}
+            return {"refused": requests.refusal("a future revision")}
         if revision <= etcd.compacted:
-            return {"refused": refusal("compacted")}
+            return {"refused": requests.refusal("compacted")}
         etcd.compact(revision)
         return {}
 

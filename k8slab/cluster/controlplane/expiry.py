@@ -6,9 +6,12 @@ from typing import Any
 
 from k8slab.cluster.controlplane.credentials import HOLDERS, credentials, valid_until
 from k8slab.cluster.controlplane.processes import API_SERVER
-from k8slab.pki.holder import expires_at
+from k8slab.lazy import lazy_imports
 from k8slab.sim.clock import SECOND
 from k8slab.sim.timestamps import rfc3339
+
+with lazy_imports(globals()):
+    from k8slab.pki.holder import expires_at
 
 SERVING = HOLDERS["apiserver"].path
 

@@ -18,8 +18,11 @@ from k8slab.apiserver.admission.imagepolicy import ImagePolicy, ImagePolicyWebho
 from k8slab.cluster.controlplane.apiserver_files import on_machine
 from k8slab.cluster.controlplane.flags import flags_of
 from k8slab.errors import quote
-from k8slab.kubectl.failure import CommandError
 from k8slab.kubectl.kubeconfig import parse
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.kubectl import failure
 
 LIMITS = {"retryBackoff": (1, 300_000, "1ms", "5m0s", "ms"), "allowTTL": (1, 1800, "1s", "30m0s", "s"),
           "denyTTL": (1, 1800, "1s", "30m0s", "s")}  # fmt: skip
@@ -161,7 +164,7 @@ def _server(text: str, path: str) -> str:
     """The address in a kubeconfig's current context."""
     try:
         config = parse(text, path)
-    except CommandError as error:
+    except failure.CommandError as error:
         raise _unusable(error.text) from None
     context = config.contexts.get(config.current)
     if context is None:

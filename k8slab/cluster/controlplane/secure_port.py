@@ -12,16 +12,13 @@ from urllib.parse import parse_qsl, unquote
 from msgspec.structs import replace
 
 from k8slab.api.request import ANONYMOUS, JSON, Request, Response, UserInfo, WatchEvent
-from k8slab.api.size import BODY_LIMIT, TOO_LARGE
 from k8slab.apiserver import APIServer
 from k8slab.apiserver.authentication import certified
 from k8slab.apiserver.authorization import Attributes
 from k8slab.apiserver.bootstrap import SECURE_PORT
-from k8slab.apiserver.discovery import PAGE_NOT_FOUND
 from k8slab.apiserver.encoding import encode_event, headers_of, wants_pretty, written
 from k8slab.apiserver.health import Health
 from k8slab.apiserver.impersonation import IMPERSONATE, claimed, impersonated
-from k8slab.apiserver.negotiation import choose
 from k8slab.apiserver.paths import PUBLIC, TEXT, authorize_path, check_method, document, is_unknown_group
 from k8slab.apiserver.profiling import is_profile, profile
 from k8slab.apiserver.routes import locate, request_for
@@ -29,14 +26,16 @@ from k8slab.apiserver.tokens import TokenError
 from k8slab.apiserver.tokens.legacy import note_use
 from k8slab.errors import ApiError, bad_request, too_many_requests, unauthorized
 from k8slab.lazy import lazy_imports
-from k8slab.pki.holder import has_expired
 from k8slab.runtime import exchange
 from k8slab.runtime.exchange import OTHER, OUTDATED, REFUSED, UNTRUSTED, Answer, Site
 from k8slab.runtime.host_barrier import unconfined
 
 with lazy_imports(globals()):
+    from k8slab.api import size
+    from k8slab.apiserver import discovery
+    from k8slab.apiserver.negotiation import choose
     from k8slab.apiserver.presentation import present
-    from k8slab.pki.holder import certificate_in, is_signed
+    from k8slab.pki.holder import certificate_in, has_expired, is_signed
 
 SESSIONS = ("exec", "attach", "portforward")
 BODY_METHODS = ("POST", "PUT", "PATCH", "DELETE")
@@ -147,8 +146,8 @@ class Frontend:
         """The answer for a resource. Raises ApiError."""
         method, agent = "GET" if request.method == "HEAD" else request.method, request.header("User-Agent")
         body = request.body if method in BODY_METHODS else None
-        if body and len(body) > BODY_LIMIT:
-            raise ApiError(413, "RequestEntityTooLarge", TOO_LARGE)
+        if body and len(body) > size.BODY_LIMIT:
+            raise ApiError(413, "RequestEntityTooLarge", size.TOO_LARGE)
         asked = request_for(method, path, query, body, request.header("Content-Type"), user, agent)
         asked = asked.replace(impersonate=_claimed(request), outside=True)
         if asked.resource == "pods" and asked.subresource in SESSIONS:
@@ -160,7 +159,7 @@ class Frontend:
             return self._watch(asked, accept), JSON
         response = self.server.handle(asked)
         if response.code == 404 and is_unknown_group(self.server.scheme, asked.group):
-            return Response(404, PAGE_NOT_FOUND), TEXT
+            return Response(404, discovery.PAGE_NOT_FOUND), TEXT
         if isinstance(response.body, str):
             return response, TEXT
         shown = present(self.server, asked, response, accept)
@@ -198,7 +197,7 @@ class Companion(Frontend):
         return Answer(200, "ok") if request.protocol == "http" else Answer(OTHER)
 
     def _page(self, request: exchange.HTTPRequest, path: str) -> tuple[Response, str]:
-        return profile(path) if self.profiling else (Response(404, PAGE_NOT_FOUND), TEXT)
+        return profile(path) if self.profiling else (Response(404, discovery.PAGE_NOT_FOUND), TEXT)
 
 
 def _claimed(request: exchange.HTTPRequest) -> UserInfo | None:

@@ -8,10 +8,10 @@ from typing import TYPE_CHECKING
 
 from k8slab.commands.unix.stat_command import size_of
 from k8slab.runtime.appended_files import HOLE
+from k8slab.runtime.mounts import SHARED
 from k8slab.runtime.numbers_text import duration, size
 from k8slab.runtime.options import usage
 from k8slab.runtime.outcome import CHUNK, HOARD, MAX_TEXT, WRITTEN_OUT, Pipe
-from k8slab.runtime.process_files import SHARED
 from k8slab.sim.clock import MILLISECOND, SECOND
 
 if TYPE_CHECKING:

@@ -7,12 +7,13 @@ from typing import TYPE_CHECKING
 
 from k8slab.commands.unix.stat_command import human
 from k8slab.runtime.date_format import strftime
+from k8slab.runtime.mounts import SHARED
 from k8slab.runtime.network_cards import address_of
 from k8slab.runtime.options import Options, parse, usage
 from k8slab.runtime.outcome import Refused
 from k8slab.runtime.path_lookup import found_in_path
 from k8slab.runtime.plugin import Argv
-from k8slab.runtime.process_files import SHARED, TAKEN
+from k8slab.runtime.process_files import TAKEN
 from k8slab.runtime.system_files import (
     BUILD,
     DISK,

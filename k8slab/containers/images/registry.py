@@ -6,16 +6,19 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import fields, replace
 from typing import Any, NamedTuple
 
-from k8slab.containers.images.existence import exists, is_own
-from k8slab.containers.images.name_matching import meant
 from k8slab.containers.images.reference import DEFAULT_DOMAIN, InvalidReference, Reference, parse_reference
 from k8slab.containers.images.repository import Image, Repository
-from k8slab.containers.pull_secrets import Credential, refusal
+from k8slab.lazy import lazy_imports
 from k8slab.runtime.numbers_text import quoted, size
 from k8slab.runtime.program import EVERY_LIBRARY, Program
 from k8slab.runtime.program_checks import ProgramError, suggestion
 from k8slab.runtime.registry import plugins
 from k8slab.sim.clock import MILLISECOND, SECOND
+
+with lazy_imports(globals()):
+    from k8slab.containers.images.existence import exists, is_own
+    from k8slab.containers.images.name_matching import meant
+    from k8slab.containers.pull_secrets import Credential, refusal
 
 RESOLVE_TIME = 600 * MILLISECOND
 """Asking the registry which manifest a tag stands for."""

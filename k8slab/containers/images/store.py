@@ -8,7 +8,10 @@ from typing import NamedTuple
 from k8slab.containers.images.reference import parse_reference
 from k8slab.containers.images.registry import RESOLVE_TIME, ImageRegistry, PullError
 from k8slab.containers.images.repository import Image
-from k8slab.containers.pull_secrets import Credential
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.containers.pull_secrets import Credential
 
 
 class Pull(NamedTuple):

@@ -5,8 +5,11 @@ from __future__ import annotations
 import base64
 from typing import Any
 
-from k8slab.pki import request as pki
-from k8slab.pki.request import CertificateRequest
+from k8slab.lazy import lazy_imports
+
+with lazy_imports(globals()):
+    from k8slab.pki import request as pki
+    from k8slab.pki.request import CertificateRequest
 
 API_CLIENT = "kubernetes.io/kube-apiserver-client"
 KUBELET_CLIENT = "kubernetes.io/kube-apiserver-client-kubelet"

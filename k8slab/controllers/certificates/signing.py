@@ -18,12 +18,12 @@ from k8slab.controllers.certificates.kubelet import (
 )
 from k8slab.controllers.controller import Controller
 from k8slab.lazy import lazy_imports
-from k8slab.pki.request import CertificateRequest
 from k8slab.pki.x509 import Template, pem
 from k8slab.sim.clock import SECOND
 
 with lazy_imports(globals()):
     from k8slab.api.certificates_v1 import CertificateSigningRequestCondition
+    from k8slab.pki.request import CertificateRequest
 
 SIGNERS = (KUBELET_SERVING, KUBELET_CLIENT, API_CLIENT, LEGACY_UNKNOWN)
 BACKDATE = 5 * 60

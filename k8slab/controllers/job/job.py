@@ -14,7 +14,6 @@ from k8slab.client import Request, Result
 from k8slab.controllers import pods as podlib
 from k8slab.controllers.controller import Controller
 from k8slab.controllers.expectations import Expectations
-from k8slab.controllers.job.sync import BATCH_PERIOD, FINALIZER, Sync
 from k8slab.controllers.ownership import Claims, add_owner_indexes, candidates, resolve
 from k8slab.controllers.podmatcher import PodMatcher
 from k8slab.controllers.replicaset.ranking import removal_order
@@ -23,7 +22,7 @@ from k8slab.lazy import lazy_imports
 
 with lazy_imports(globals()):
     from k8slab.api.batch_v1 import Job
-    from k8slab.controllers.job import indexes
+    from k8slab.controllers.job import indexes, sync
     from k8slab.controllers.job.failures import Backoff, judge
 
 MAX_PODS_PER_SYNC = 500
@@ -65,11 +64,11 @@ class JobController(Controller):
     def _job_deleted(self, job: Job) -> None:
         self.enqueue(job)
         for pod in candidates(self.pods, job):
-            if FINALIZER in (pod.metadata.finalizers or ()):
+            if sync.FINALIZER in (pod.metadata.finalizers or ()):
                 self.queue.add(Request(pod.metadata.namespace, job.metadata.name))
 
     def _enqueue_batched(self, job: Job) -> None:
-        self.queue.add_after(Request(job.metadata.namespace, job.metadata.name), BATCH_PERIOD)
+        self.queue.add_after(Request(job.metadata.namespace, job.metadata.name), sync.BATCH_PERIOD)
 
     def _pod_added(self, pod: Pod) -> None:
         job = self._resolve(pod)
@@ -87,7 +86,7 @@ class JobController(Controller):
             if new.metadata.deletionTimestamp is not None:
                 self.expectations.deleted(Request(job.metadata.namespace, job.metadata.name), new.metadata.uid)
             self._enqueue_batched(job)
-        elif FINALIZER in (new.metadata.finalizers or ()):
+        elif sync.FINALIZER in (new.metadata.finalizers or ()):
             self._release_orphan(new)
 
     def _pod_deleted(self, pod: Pod) -> None:
@@ -117,9 +116,9 @@ class JobController(Controller):
             self.backoffs.pop(request, None)
             return None
         matches = PodMatcher(job.spec.selector).matches
-        pods = Claims(self.client, job, "pods", "jobs", matches, FINALIZER).claim(candidates(self.pods, job))
+        pods = Claims(self.client, job, "pods", "jobs", matches, sync.FINALIZER).claim(candidates(self.pods, job))
         backoff = self.backoffs.setdefault(request, Backoff())
-        return Sync(self, request, job, pods, backoff).run()
+        return sync.Sync(self, request, job, pods, backoff).run()
 
     def _forget(self, request: Request) -> None:
         self.expectations.forget(request)
@@ -127,7 +126,7 @@ class JobController(Controller):
         for pod in self.pods.list(request.namespace):
             reference = controller_of(pod)
             mine = request.name in ((reference.name if reference else ""), f"?{pod.metadata.name}")
-            if mine and FINALIZER in (pod.metadata.finalizers or ()) and self._resolve(pod) is None:
+            if mine and sync.FINALIZER in (pod.metadata.finalizers or ()) and self._resolve(pod) is None:
                 self.say(f"the Job of {pod.metadata.name} is gone: releasing the Pod")
                 self.release(pod)
 
@@ -168,7 +167,7 @@ class JobController(Controller):
     def _create_pod(self, job: Job, index: int | None, delayed: dict[int, Pod]) -> None:
         template = job.spec.template
         described = template.metadata
-        finalizers = (*((described.finalizers if described else None) or ()), FINALIZER)
+        finalizers = (*((described.finalizers if described else None) or ()), sync.FINALIZER)
         reference = controller_reference(job)
         if index is None:
             self.pod_control.create(job, template, reference, finalizers=finalizers)
@@ -229,7 +228,7 @@ class JobController(Controller):
 
     def release(self, pod: Pod) -> None:
         """Take off the tracking finalizer."""
-        kept = [name for name in pod.metadata.finalizers or () if name != FINALIZER]
+        kept = [name for name in pod.metadata.finalizers or () if name != sync.FINALIZER]
         if len(kept) == len(pod.metadata.finalizers or ()):
             return
         patch = {"metadata": {"uid": pod.metadata.uid, "finalizers": kept or None}}

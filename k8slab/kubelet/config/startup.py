@@ -14,7 +14,6 @@ import yaml
 from k8slab.api.documents import map_at
 from k8slab.errors import quote
 from k8slab.kubelet.config.configuration import AUTHORITY, KIND, LENGTHS, PATH, ConfigurationError, data, read
-from k8slab.kubelet.config.field_types import settings
 from k8slab.kubelet.config.flag_support import unsimulated
 from k8slab.kubelet.host.addon_manifests import ADDRESS
 from k8slab.kubelet.host.installed_files import CERTIFICATE, DROP_IN, UNIT
@@ -23,12 +22,13 @@ from k8slab.kubelet.pod.etc_files import NODE_SERVER
 from k8slab.kubelet.volumes.hostpath import RUNTIME
 from k8slab.lazy import lazy_imports
 from k8slab.machine import containerd_config, unit_command
-from k8slab.machine.memory import SWAPS, swaps, swaps_at_boot
 from k8slab.machine.units import RECORDS, WANTED
 from k8slab.runtime.filesystem import MARK, WHITEOUT, Attributes
 
 with lazy_imports(globals()):
     from k8slab.kubelet.config import flags
+    from k8slab.kubelet.config.field_types import settings
+    from k8slab.machine import memory
 
 PROGRAM = "/usr/bin/kubelet"
 BOOTSTRAP, KUBECONFIG = "/etc/kubernetes/bootstrap-kubelet.conf", "/etc/kubernetes/kubelet.conf"
@@ -85,11 +85,11 @@ def started(disk: Disk) -> str:
 
 def boot(disk: Disk) -> bool:
     """A machine starts: what lasted while it ran is gone. Returns whether systemd starts its kubelet."""
-    for path in (unit_command.STALE, SWAPS):
+    for path in (unit_command.STALE, memory.SWAPS):
         if disk.written(path) is not None:
             del disk[path]
-    if disk.is_touched and (active := swaps_at_boot(disk.everything())):
-        disk[SWAPS] = active
+    if disk.is_touched and (active := memory.swaps_at_boot(disk.everything())):
+        disk[memory.SWAPS] = active
     return f"{WANTED}/kubelet.service" not in disk.gone
 
 
@@ -207,7 +207,7 @@ def _check_runtime(files: Mapping[str, str], found: Mapping[str, Any], has_runti
 
 
 def _check_machine(files: Mapping[str, str], found: Mapping[str, Any]) -> None:
-    if swaps(files) and found.get("failSwapOn", True):
+    if memory.swaps(files) and found.get("failSwapOn", True):
         raise ConfigurationError(
             "failed to run Kubelet: running with swap on is not supported, please disable swap or set "
             "--fail-swap-on flag to false"

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, MutableMapping
+from functools import cache
 from typing import Any, Protocol
 
 from k8slab.kubelet.config import configuration
@@ -207,9 +208,7 @@ class Files(MutableMapping[str, str]):
             "/run/systemd/resolve/resolv.conf": f"nameserver {NODE_SERVER}\n",
             "/var/lib/kubelet/cpu_manager_state": '{"policyName":"none","defaultCpuSet":"","checksum":1353318690}',
             "/var/lib/kubelet/memory_manager_state": '{"policyName":"None","machineState":{},"checksum":4236770233}',
-            **files_of("debian:bookworm", False, False),
-            "/etc/passwd": passwd({"apt-get": True}),
-            "/etc/group": group({"apt-get": True}),
+            **_distribution(),
             "/etc/machine-id": f"{about.machineID}\n",
             "/sys/class/dmi/id/product_uuid": f"{about.systemUUID}\n",
             "/etc/shadow": "root:*:20430:0:99999:7:::\n",
@@ -227,3 +226,10 @@ class Files(MutableMapping[str, str]):
 def _is_manifest(path: str) -> bool:
     name = path.removeprefix(MANIFESTS)
     return name not in (path, "") and "/" not in name and not name.endswith(MARK)
+
+
+@cache
+def _distribution() -> dict[str, str]:
+    """Return the files that every node has from its operating system."""
+    debian = {"apt-get": True}
+    return {**files_of("debian:bookworm", False, False), "/etc/passwd": passwd(debian), "/etc/group": group(debian)}

@@ -8,9 +8,9 @@ from typing import Any, NamedTuple
 from k8slab.api import core_v1 as core
 from k8slab.kubelet.pod.container import Container
 from k8slab.kubelet.prober.run import asked, fetch, port_number, url
+from k8slab.runtime.dialects import SHELLS
 from k8slab.runtime.exchange import NO_ANSWER
 from k8slab.runtime.numbers_text import quoted
-from k8slab.shell.commandline import SHELLS
 from k8slab.sim.clock import MILLISECOND, SECOND
 
 DIALS = 30 * SECOND

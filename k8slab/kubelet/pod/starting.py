@@ -7,7 +7,6 @@ from typing import Any, Protocol
 
 from k8slab.containers.execution import EXEC_LIMIT
 from k8slab.containers.images import Image, InvalidReference, Pull, PullError, image_id, parse_reference
-from k8slab.containers.pull_secrets import Credential, read
 from k8slab.errors import ApiError
 from k8slab.kubelet.parts import Worker
 from k8slab.kubelet.pod.container import EXITED, RUNNING, Container
@@ -26,6 +25,7 @@ from k8slab.runtime.servers import first_request
 from k8slab.sim.clock import MILLISECOND, SECOND
 
 with lazy_imports(globals()):
+    from k8slab.containers.pull_secrets import Credential, read
     from k8slab.kubelet.pod.lifecycle import HookResult, lasting, run_hook
 
 MOST_TOLD = 50

@@ -6,16 +6,19 @@ import hashlib
 from typing import Any, NamedTuple
 
 from k8slab.api import core_v1 as core
-from k8slab.containers.command_support import names_missing
 from k8slab.containers.process import PROBE
 from k8slab.kubelet.pod.container import Container
 from k8slab.kubelet.pod.etc_files import NODE_SERVER
 from k8slab.kubelet.processes.listeners import hears
+from k8slab.lazy import lazy_imports
 from k8slab.runtime import queries
+from k8slab.runtime.dialects import SHELLS
 from k8slab.runtime.exchange import NO_ANSWER, NO_NAME, OTHER, REFUSED, HTTPRequest
 from k8slab.runtime.numbers_text import quoted
-from k8slab.shell.commandline import SHELLS
 from k8slab.sim.clock import SECOND
+
+with lazy_imports(globals()):
+    from k8slab.containers.command_support import names_missing
 
 TLS_PORTS = frozenset((443, 4443, 5443, 6443, 8443, 9443, 10250, 10257, 10258, 10259))
 NO_COMMAND = 127

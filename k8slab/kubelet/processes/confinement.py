@@ -7,8 +7,11 @@ import re
 from typing import TYPE_CHECKING, Any
 
 from k8slab.errors import ApiError, quote
-from k8slab.kubelet.host.seccomp_log import CALLS
+from k8slab.lazy import lazy_imports
 from k8slab.runtime.confinement import CHANGES, Confinement
+
+with lazy_imports(globals()):
+    from k8slab.kubelet.host import seccomp_log
 
 if TYPE_CHECKING:
     from k8slab.api import core_v1 as core
@@ -87,7 +90,9 @@ def _logged(disk: Disk, path: str) -> frozenset[str]:
     """The system calls that a profile has the kernel log, among those of every start."""
     profile = json.loads(disk.written(path) or "{}")
     rules = {name: rule["action"] for rule in profile.get("syscalls") or () for name in rule["names"]}
-    return frozenset(name for name in CALLS if rules.get(name, profile.get("defaultAction")) == "SCMP_ACT_LOG")
+    return frozenset(
+        name for name in seccomp_log.CALLS if rules.get(name, profile.get("defaultAction")) == "SCMP_ACT_LOG"
+    )
 
 
 def _closed(disk: Disk, name: str) -> tuple[str, ...]:

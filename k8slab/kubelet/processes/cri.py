@@ -7,7 +7,6 @@ import re
 from typing import Any
 
 from k8slab.api import core_v1 as core
-from k8slab.containers.command_support import runs_here
 from k8slab.containers.images import Image
 from k8slab.containers.process import Process
 from k8slab.kubelet.pod.environment import expand
@@ -15,6 +14,8 @@ from k8slab.kubelet.pod.starting import StartError
 from k8slab.kubelet.processes.ports import clash
 from k8slab.kubelet.volumes.setup import Files, mount_points, mounted
 from k8slab.kubelet.volumes.sharing import shares
+from k8slab.lazy import lazy_imports
+from k8slab.runtime.dialects import SHELLS
 from k8slab.runtime.filesystem import MARK, PROGRAMS, STANDARD, Attributes
 from k8slab.runtime.identity import CHOWN, ROOT, Identity
 from k8slab.runtime.mounts import Mount, room
@@ -25,8 +26,11 @@ from k8slab.runtime.registry import plugins, process_spec
 from k8slab.runtime.servers import prepared, runs_source, unable_to_bind
 from k8slab.runtime.users import root_groups
 from k8slab.runtime.versions import version_told
-from k8slab.shell.builtin.control import options_of
-from k8slab.shell.commandline import SHELLS, command_node
+
+with lazy_imports(globals()):
+    from k8slab.containers.command_support import runs_here
+    from k8slab.shell.builtin.control import options_of
+    from k8slab.shell.commandline import command_node
 
 INTERPRETERS = frozenset(("python", "python3", "perl", "php", "ruby", "node", "sh", "bash", "ash"))
 HANDING_OVER = frozenset(("docker-entrypoint.sh", "docker-php-entrypoint", "entrypoint.sh", "tini"))

@@ -9,16 +9,20 @@ from msgspec.structs import astuple
 from msgspec.structs import replace as replaced
 
 from k8slab.api import core_v1 as core
-from k8slab.kubelet.host.node_answers import Host
-from k8slab.kubelet.pod.sysctls import setting
-from k8slab.kubelet.processes.in_cluster_kubectl import kubectl
 from k8slab.kubelet.processes.listeners import of_pod
-from k8slab.kubelet.processes.load_generators import press
-from k8slab.kubelet.processes.process_list import environment_of, owned, root_of, seen, tasks
-from k8slab.kubelet.processes.signals import put, send
-from k8slab.runtime import node_queries, queries
+from k8slab.lazy import lazy_imports
+from k8slab.runtime import queries
 from k8slab.runtime.queries import Query
 from k8slab.runtime.resolver import HOSTS, in_hosts, is_address
+
+with lazy_imports(globals()):
+    from k8slab.kubelet.host.node_answers import Host
+    from k8slab.kubelet.pod.sysctls import setting
+    from k8slab.kubelet.processes.in_cluster_kubectl import kubectl
+    from k8slab.kubelet.processes.load_generators import press
+    from k8slab.kubelet.processes.process_list import environment_of, owned, root_of, seen, tasks
+    from k8slab.kubelet.processes.signals import put, send
+    from k8slab.runtime import node_queries
 
 RULES = "iptables", "nftables"
 

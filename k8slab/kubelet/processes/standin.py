@@ -15,14 +15,17 @@ from typing import Any
 
 from k8slab.api import core_v1 as core
 from k8slab.containers.images import Image
-from k8slab.containers.images.name_matching import by_ports, is_database
 from k8slab.containers.images.registry import ImageRegistry
 from k8slab.containers.images.settings import adjusted
 from k8slab.kubelet.pod.container import INIT, Container
 from k8slab.kubelet.prober.run import port_number
+from k8slab.lazy import lazy_imports
 from k8slab.runtime.packages import STAND_IN, tools_in
 from k8slab.runtime.program import Program
 from k8slab.sim.clock import MILLISECOND, SECOND
+
+with lazy_imports(globals()):
+    from k8slab.containers.images.name_matching import by_ports, is_database
 
 WORK = 2 * SECOND
 """How long an init container or a Job of unknown kind takes."""

@@ -22,6 +22,7 @@ from k8slab.kubelet.server.sessions import LEAST_WAIT, LOOK_AHEAD, Session, exit
 from k8slab.kubelet.volumes.writes import write_file, write_files
 from k8slab.runtime import queries
 from k8slab.runtime.appended_files import whole
+from k8slab.runtime.console import MAIN
 from k8slab.runtime.filesystem import FileSystem, removed
 from k8slab.runtime.outcome import FOREVER, LOST
 from k8slab.runtime.packages import added
@@ -33,7 +34,6 @@ from k8slab.runtime.titles import Task
 from k8slab.runtime.versions import version_told
 from k8slab.shell.commandline import command_node
 from k8slab.shell.endless import endless
-from k8slab.shell.process_state import MAIN
 from k8slab.sim.clock import MILLISECOND, SECOND
 
 FIRST_PID, PID_STEP = 7, 6

@@ -7,9 +7,8 @@ from k8slab.kubelet.pod.container import RUNNING, Container
 from k8slab.kubelet.volumes.setup import shared_paths
 from k8slab.lazy import lazy_imports
 from k8slab.runtime.appended_files import sizes
-from k8slab.runtime.mounts import mount_of
+from k8slab.runtime.mounts import SHARED, mount_of
 from k8slab.runtime.outcome import WRITTEN_OUT
-from k8slab.runtime.process_files import SHARED
 from k8slab.runtime.resolver import CONFIGURATION, HOSTS
 
 with lazy_imports(globals()):

@@ -8,7 +8,6 @@ from typing import Any
 
 from k8slab.errors import FieldError, quote
 from k8slab.lazy import lazy_imports
-from k8slab.pki import request as pki
 from k8slab.rules.validation import names
 from k8slab.rules.validation.metadata import Errors, object_meta, object_meta_update
 
@@ -18,6 +17,7 @@ with lazy_imports(globals()):
         CertificateSigningRequestSpec,
         CertificateSigningRequestStatus,
     )
+    from k8slab.pki import request as pki
 
 LEGACY_UNKNOWN = "kubernetes.io/legacy-unknown"
 APPROVED, DENIED, FAILED = "Approved", "Denied", "Failed"

@@ -15,14 +15,17 @@ from k8slab.api.quantity import compare, nano, value
 from k8slab.api.storage_v1 import StorageClass
 from k8slab.api.storageclasses import BROUGHT
 from k8slab.errors import FieldError
+from k8slab.lazy import lazy_imports
 from k8slab.rules.validation import names
-from k8slab.rules.validation.claims import VOLUME_MODES, access_modes, claim_spec
 from k8slab.rules.validation.disks import DISKS, PLACES
 from k8slab.rules.validation.gostruct import difference, rows_of
 from k8slab.rules.validation.labelselectors import node_selector
 from k8slab.rules.validation.metadata import Errors, immutable, label_key, object_meta, object_meta_update
 from k8slab.rules.validation.resources import positive_quantity
 from k8slab.rules.validation.volumes import driver_name, host_path, path_no_backsteps
+
+with lazy_imports(globals()):
+    from k8slab.rules.validation import claims
 
 CSI_SECRETS = ("controllerPublishSecretRef", "controllerExpandSecretRef", "nodePublishSecretRef", "nodeExpandSecretRef")
 RECLAIM = ("Delete", "Recycle", "Retain")
@@ -39,7 +42,7 @@ NO_VOLUME = PersistentVolumeSpec()
 def create_claim(obj: PersistentVolumeClaim, errors: Errors) -> None:
     """A new claim."""
     object_meta(obj.metadata, True, names.subdomain_name, errors)
-    claim_spec(obj.spec, "spec", errors)
+    claims.claim_spec(obj.spec, "spec", errors)
 
 
 def update_claim(new: PersistentVolumeClaim, old: PersistentVolumeClaim, errors: Errors) -> None:
@@ -82,7 +85,7 @@ def create_volume(obj: PersistentVolume, errors: Errors) -> None:
     spec = obj.spec or NO_VOLUME
     if not spec.accessModes:
         errors.append(FieldError.required("spec.accessModes"))
-    access_modes(spec.accessModes, "spec.accessModes", errors)
+    claims.access_modes(spec.accessModes, "spec.accessModes", errors)
     if not spec.capacity:
         errors.append(FieldError.required("spec.capacity"))
     if set(spec.capacity or {}) != {"storage"}:
@@ -104,8 +107,8 @@ def create_volume(obj: PersistentVolume, errors: Errors) -> None:
     if spec.storageClassName:
         for message in names.subdomain_name(spec.storageClassName):
             errors.append(FieldError.invalid("spec.storageClassName", spec.storageClassName, message))
-    if spec.volumeMode is not None and spec.volumeMode not in VOLUME_MODES:
-        errors.append(FieldError.not_supported("spec.volumeMode", spec.volumeMode, VOLUME_MODES))
+    if spec.volumeMode is not None and spec.volumeMode not in claims.VOLUME_MODES:
+        errors.append(FieldError.not_supported("spec.volumeMode", spec.volumeMode, claims.VOLUME_MODES))
     _attributes_class(spec, errors)
 
 

@@ -9,12 +9,15 @@ from typing import Any
 from k8slab.api.core_v1 import DownwardAPIVolumeFile, KeyToPath, Volume
 from k8slab.api.quantity import nano
 from k8slab.errors import FieldError
+from k8slab.lazy import lazy_imports
 from k8slab.rules.validation import names
-from k8slab.rules.validation.claims import claim_spec
 from k8slab.rules.validation.disks import DISKS, PLACES
 from k8slab.rules.validation.environment import VOLUME_RESOURCES, field_ref, resource_field_ref
 from k8slab.rules.validation.gostruct import quoted
 from k8slab.rules.validation.metadata import NO_METADATA, Errors, annotation_map, labels
+
+with lazy_imports(globals()):
+    from k8slab.rules.validation.claims import claim_spec
 
 HOST_PATH_TYPES = (
     "",

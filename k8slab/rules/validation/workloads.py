@@ -31,9 +31,9 @@ from k8slab.api.core_v1 import (
 from k8slab.api.meta_v1 import LabelSelector
 from k8slab.api.selector import Selector, from_labels
 from k8slab.errors import FieldError
+from k8slab.lazy import lazy_imports
 from k8slab.rules.validation import names
 from k8slab.rules.validation.amounts import at_most_all, int_or_percent, is_zero
-from k8slab.rules.validation.claims import claim_spec
 from k8slab.rules.validation.gostruct import quoted
 from k8slab.rules.validation.labelselectors import compiled, is_empty, label_selector
 from k8slab.rules.validation.metadata import (
@@ -45,6 +45,9 @@ from k8slab.rules.validation.metadata import (
     object_meta_update,
 )
 from k8slab.rules.validation.podspecs import NO_SPEC, template_spec
+
+with lazy_imports(globals()):
+    from k8slab.rules.validation.claims import claim_spec
 
 MISMATCH = "`selector` does not match template `labels`"
 STATEFUL_CHANGEABLE = (

@@ -8,6 +8,7 @@ from typing import Any
 from k8slab.api.core_v1 import Pod
 from k8slab.api.volumes import claim_names, uses_claim
 from k8slab.errors import ApiError
+from k8slab.lazy import lazy_imports
 from k8slab.scheduler.events import (
     CLAIM,
     CSI_CAPACITY,
@@ -21,15 +22,10 @@ from k8slab.scheduler.events import (
 )
 from k8slab.scheduler.framework import SKIP, Code, CycleState, Plugin, Status, failed, unresolvable
 from k8slab.scheduler.nodeinfo import NodeInfo
-from k8slab.scheduler.plugins.volume_matching import (
-    SELECTED_NODE,
-    Choice,
-    choose,
-    fully_bound,
-    sort_claims,
-    status_of_claim,
-)
 from k8slab.sim.clock import SECOND
+
+with lazy_imports(globals()):
+    from k8slab.scheduler.plugins import volume_matching
 
 NAME = "VolumeBinding"
 
@@ -41,7 +37,7 @@ class VolumeBinding(Plugin):
         self.client: Any = None
         self.clock: Any = None
         self.timeout = 600 * SECOND
-        self.assumed: dict[str, Choice] = {}
+        self.assumed: dict[str, volume_matching.Choice] = {}
 
     def setup(self, args: dict[str, Any], handle: Any) -> None:
         """Take client, clock and timeout."""
@@ -53,10 +49,10 @@ class VolumeBinding(Plugin):
         """Sort the claims; one that should be bound already but is not rules the Pod out."""
         if not pod.spec.volumes or not claim_names(pod):
             return SKIP
-        problem = status_of_claim(state.cache, pod)
+        problem = volume_matching.status_of_claim(state.cache, pod)
         if problem:
             return unresolvable(problem)
-        claims = sort_claims(state.cache, pod)
+        claims = volume_matching.sort_claims(state.cache, pod)
         if claims.unbound_immediate:
             return unresolvable("pod has unbound immediate PersistentVolumeClaims")
         state.write(NAME, (claims, {}))
@@ -65,7 +61,7 @@ class VolumeBinding(Plugin):
     def filter(self, state: CycleState, pod: Pod, node: NodeInfo) -> Status | None:
         """Reject nodes that cannot use the bound volumes, or for which none can be found or made."""
         claims, choices = state.read(NAME)
-        choice = choose(state.cache, claims, node, self._taken(pod))
+        choice = volume_matching.choose(state.cache, claims, node, self._taken(pod))
         if choice.reasons:
             return unresolvable(*choice.reasons, plugin=NAME)
         choices[node.name] = choice
@@ -100,7 +96,10 @@ class VolumeBinding(Plugin):
         if started is None:
             state.write(f"{NAME}/started", self.clock.now)
             return self._write(state, choice, pod.metadata.namespace, node_name)
-        if all(fully_bound(self._claim(state, pod, name)) for name in (*choice.bindings, *choice.provisions)):
+        if all(
+            volume_matching.fully_bound(self._claim(state, pod, name))
+            for name in (*choice.bindings, *choice.provisions)
+        ):
             del self.assumed[pod.metadata.uid]
             return None
         if self.clock.now - started >= self.timeout:
@@ -110,7 +109,9 @@ class VolumeBinding(Plugin):
     def _claim(self, state: CycleState, pod: Pod, name: str) -> Any:
         return state.cache.get("persistentvolumeclaims", pod.metadata.namespace, name)
 
-    def _write(self, state: CycleState, choice: Choice, namespace: str, node_name: str) -> Status | None:
+    def _write(
+        self, state: CycleState, choice: volume_matching.Choice, namespace: str, node_name: str
+    ) -> Status | None:
         try:
             for claim_name, volume_name in choice.bindings.items():
                 claim = state.cache.get("persistentvolumeclaims", namespace, claim_name)
@@ -128,7 +129,7 @@ class VolumeBinding(Plugin):
                 }
                 self.client.patch("persistentvolumes", volume_name, patch)
             for claim_name in choice.provisions:
-                patch = {"metadata": {"annotations": {SELECTED_NODE: node_name}}}
+                patch = {"metadata": {"annotations": {volume_matching.SELECTED_NODE: node_name}}}
                 self.client.patch("persistentvolumeclaims", claim_name, patch, namespace)
         except ApiError as error:
             return failed(f"binding volumes: {error}")

@@ -7,10 +7,13 @@ import re
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
-from k8slab.apps.web.nginx.configuration import Entry
-from k8slab.apps.web.nginx.variables import expand
+from k8slab.lazy import lazy_imports
 from k8slab.sim.clock import SECOND
 from k8slab.sim.timestamps import rfc3339
+
+with lazy_imports(globals()):
+    from k8slab.apps.web.nginx.configuration import Entry
+    from k8slab.apps.web.nginx.variables import expand
 
 if TYPE_CHECKING:
     from k8slab.apps.web.nginx.server import Exchange
