@@ -41,6 +41,8 @@ if TYPE_CHECKING:
 
 TERMINAL = -1
 """In place of a descriptor: `/dev/tty`."""
+BURST = 32
+"""The number of questions at one instant from which they count as a series."""
 RAPID, RAPID_SERIES, AHEAD_OF_TIME = 50 * MILLISECOND, 100, 5 * SECOND
 """After RAPID_SERIES questions that are less than RAPID apart, those of the next seconds are asked at once. A loop
 without checkpoints would otherwise run again from the start of the script for each question."""
@@ -94,6 +96,7 @@ class Surroundings(Disk):
         image: the container's, as the Pod names it.
     """
 
+    _burst = 0
     rapid = 0
     """Questions in rapid succession since the last checkpoint."""
     _asked_at = _ahead_until = -FOREVER
@@ -459,7 +462,11 @@ class Surroundings(Disk):
     def ask(self, query: Query[T]) -> T:
         """Learn something from outside the container. Raises Horizon where only the future can tell."""
         gap, self._asked_at = self.now - self._asked_at, self.now
-        self.rapid = self.rapid + (gap > 0) if gap < RAPID else 0
+        # A client that sends many requests at one instant waits for all of them afterwards.
+        count = self._burst // 2 if self._burst >= BURST else 1
+        self._burst = 1 if gap else self._burst + 1
+        if gap:
+            self.rapid = self.rapid + count if gap < RAPID * count else 0
         if self.answered == len(self.answers):
             is_future = self.now > max(self.asking_until, self._ahead_until)
             if self.ask_outside is None or (is_future and not self._glides()):

@@ -7,6 +7,7 @@ next statement.
 from __future__ import annotations
 
 import datetime
+import random
 import re
 import sqlite3
 import sys
@@ -15,7 +16,7 @@ from contextlib import contextmanager
 from itertools import islice
 from typing import TYPE_CHECKING, Any
 
-from k8slab.apps.common.sqlite_guard import GuardedConnection
+from k8slab.apps.common.sqlite_guard import MAX_LENGTH, GuardedConnection
 from k8slab.apps.python.allowlist import offer
 from k8slab.apps.python.limits import Busy
 from k8slab.apps.python.values import Module
@@ -26,6 +27,7 @@ if TYPE_CHECKING:
 
 offer(sqlite3.Row, "keys")
 INSTRUCTIONS_PER_STEP = 32
+BLOB_BYTES_PER_STEP = 32
 READS = re.compile(r"\s*(select|pragma|explain|values|with\b(?!.*\b(insert|update|delete)\b))", re.I | re.S)
 ERRORS = (
     "Error Warning DatabaseError OperationalError IntegrityError ProgrammingError InterfaceError DataError "
@@ -52,6 +54,11 @@ class Connection:
         self.link.setlimit(sqlite3.SQLITE_LIMIT_EXPR_DEPTH, 200)
         self.link.set_authorizer(self._allowed)
         self.link.set_progress_handler(self._tired, STEPS)
+        # SQLite's own random numbers are the host's, and a sort would keep any number of its blobs in memory.
+        source = random.Random(session.shell.chance(f"sqlite/{session.shell.now}"))
+        self.link.create_function("random", 0, lambda: source.getrandbits(64) - (1 << 63))
+        self.link.create_function("randomblob", 1, lambda size: source.randbytes(max(self._charged(size), 1)))
+        self.link.create_function("zeroblob", 1, lambda size: bytes(self._charged(size)))
         if self.kept and not session.exists(self.path):
             self._write("")
         self.refresh()
@@ -76,6 +83,14 @@ class Connection:
         # An attached database would have no size limit and no file in the container.
         return sqlite3.SQLITE_DENY if action == sqlite3.SQLITE_ATTACH else sqlite3.SQLITE_OK
 
+    def _charged(self, size: Any) -> int:
+        """Return the size of a new blob, after charging the budget for it. Raises OverflowError, OutOfSteps."""
+        size = max(int(size or 0), 0)
+        if size > MAX_LENGTH:
+            raise OverflowError  # SQLite reports "string or blob too big"
+        self.session.meter.budget.spend(size // BLOB_BYTES_PER_STEP)
+        return size
+
     def _tired(self) -> bool:
         self.turns += 1
         budget = self.session.meter.budget
@@ -90,9 +105,9 @@ class Connection:
         try:
             yield
         except sqlite3.OperationalError as error:
+            self.session.meter.budget.spend(0)
             if getattr(error, "sqlite_errorcode", 0) != sqlite3.SQLITE_INTERRUPT:
                 raise
-            self.session.meter.budget.spend(0)
             raise (Busy if self.stopped else KeyboardInterrupt) from None
 
     def _write(self, text: str) -> None:
