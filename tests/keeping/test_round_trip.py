@@ -14,6 +14,7 @@ import pytest
 
 from k8slab import K8sLabError, Lab
 from k8slab.cluster.persistence import savedlab
+from k8slab.containers.webserver import current_files
 from k8slab.kubelet.server.logs import read_log
 from k8slab.runtime.filesystem import MARK, Attributes
 
@@ -174,7 +175,7 @@ def containers(lab):
 
 
 def files(lab, container):
-    found = container.process.files_at(lab.cluster.clock.now)
+    found = current_files(container.process, lab.cluster.clock.now)
     # Tokens and certificates are objects that are signed when they are read.
     return {path: text for path, text in found.items() if isinstance(text, str)}
 
@@ -182,9 +183,8 @@ def files(lab, container):
 def contents(lab):
     """Return all that a user can find in a lab: objects, faults, and the files and logs of nodes and containers."""
     cluster, faults = lab.cluster, lab.cluster.faults
-    for worker, container in containers(lab).values():
+    for _, container in containers(lab).values():
         container.log(cluster.clock.now)  # a script that is being stopped sends its requests only when it is looked at
-        worker.sandbox.mounts.catch_up()  # `kubectl exec` does the same before it reads a volume
     found = {kv.key: (kv.mod_revision, kv.value) for kv in cluster.store.range("/")}
     found["faults"] = (faults.failed_nodes, faults.crashed, faults.paused, cluster.cni.links.dump())
     found["traffic"] = [(load.began, load.rate) for load in cluster.senders.running]

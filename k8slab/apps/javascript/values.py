@@ -129,7 +129,8 @@ class Native(Thing):
 def accepted(act: Callable[..., Any], taken: int) -> int | None:
     """Return how many arguments a function uses after the first `taken`; None where further ones do no harm."""
     code = getattr(act, "__code__", None)
-    exact = code and re.search(r"(words|lists|dates|builtin|modules) | _child", f"{act.__module__} {act.__qualname__}")
+    place = f"{act.__module__} {act.__qualname__}" if code else ""
+    exact = re.search(r"(strings|arrays|dates|builtin|modules) | _child", place)
     if code is None or (code.co_flags & CO_VARARGS and not (exact and "_" in code.co_varnames)):
         return None
     return int(code.co_argcount) - hasattr(act, "__self__") - taken

@@ -43,8 +43,8 @@ COMPARISONS: dict[type, Callable[[Any, Any], Any]] = {
     ast.In: lambda left, right: left in right, ast.NotIn: lambda left, right: left not in right,
 }  # fmt: skip
 GOES_THROUGH = (
-    all, any, bytes, bytearray, dict, enumerate, filter, frozenset, iter, list, map, max, min, repr, set,
-    sorted, str, sum, tuple, zip,
+    all, any, bytes, bytearray, dict, enumerate, filter, frozenset, iter, list, map, max, min, set, sorted,
+    sum, tuple, zip,
 )  # fmt: skip
 """Functions that look at all items of what they get."""
 NODE_STEPS = 2
@@ -163,6 +163,8 @@ class Expressions:
             return Bulk(function, args[0], self.weigh)
         if function is sum and isinstance(args[0], range) and args[0]:
             args[0] = [(args[0][0] + args[0][-1]) * len(args[0]) // 2]
+        if function in (str, repr) and args and type(args[0]) is Bulk:
+            raise Unfollowed("the text of a value of many megabytes")
         if function in GOES_THROUGH and any(type(each) in (range, Bulk) for each in args):
             args = [self.items(each) if isinstance(each, range | Bulk) else each for each in args]
         if type(function) is Scoped:

@@ -113,7 +113,7 @@ def _pod(worker: Any) -> Record:
     # What is kept as disks, or follows from objects.
     others = {
         *sandbox.mounts.places,
-        *(one.name for one in worker.pod.spec.volumes or () if _volumes().is_followed(one)),
+        *(one.name for one in worker.pod.spec.volumes or () if _volume_setup().is_followed(one)),
     }
     return {
         "uid": worker.uid,
@@ -138,7 +138,9 @@ def _pod(worker: Any) -> Record:
 def _known_to_kubelet(worker: Any) -> Record:
     """Return the kubelet's own copy of API objects, which is out of date while it does not reach the API server."""
     volumes = worker.sandbox.volumes
-    names = [one.name for one in worker.pod.spec.volumes or () if _volumes().is_followed(one) and one.name in volumes]
+    names = [
+        one.name for one in worker.pod.spec.volumes or () if _volume_setup().is_followed(one) and one.name in volumes
+    ]
     return {
         "pod": worker.pod.replace(metadata=worker.pod.metadata.replace(managedFields=None)),
         # Tokens are left out: they are signed when they are read.
@@ -156,7 +158,7 @@ def _volumes(worker: Any) -> dict[str, Files]:
         process = container.process
         if container.state == RUNNING and process is not None and process.script is not None:
             with _skipped_on_error(worker, container):
-                _volumes().written_back(container.spec, found, process.files_at(worker.clock.now))
+                _volume_setup().written_back(container.spec, found, process.files_at(worker.clock.now))
     return found
 
 
@@ -235,7 +237,7 @@ def _frozen_process(worker: Any, container: Any) -> Record:
         roots = tuple(one.mountPath.rstrip("/") + "/" for one in mounts)
         last = {write[1]: write for write in process.outside if not f"{write[1]}/".startswith(roots)}
         return {"written": sorted(last.values(), key=lambda write: write[0])}
-    from_api = {one.name for one in worker.pod.spec.volumes or () if _volumes().is_followed(one)}
+    from_api = {one.name for one in worker.pod.spec.volumes or () if _volume_setup().is_followed(one)}
     roots = tuple(one.mountPath.rstrip("/") + "/" for one in mounts if one.name not in from_api)
     story = {
         "volumes": roots,
@@ -262,6 +264,6 @@ def _texts(files: Files) -> Files:
     return {path: str(text) for path, text in files.items()}
 
 
-def _volumes() -> Any:
+def _volume_setup() -> Any:
     """Return the volume functions of the running engine, by the name that they also have in the frozen one."""
     return import_module("k8slab.kubelet.volumes")

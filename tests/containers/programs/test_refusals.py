@@ -88,7 +88,7 @@ def test_a_program_that_does_not_compile_is_not_run(name, valid, old, new):
 
 
 def test_invented_results_are_marked():
-    code, said = Sandbox(world=lambda kind, target: Answer(200)).run(git, "git", "clone", "https://git.test/a.git")
+    code, said = Sandbox(world=lambda query: Answer(200)).run(git, "git", "clone", "https://git.test/a.git")
     assert code == 0 and "k8slab: the repository's content is not simulated" in said
     box = postgres()
     assert box.run(pgbench, "pgbench", "-U", "postgres", "-i")[0] == 0
