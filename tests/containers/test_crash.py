@@ -4,7 +4,7 @@ import inspect
 import random
 import re
 import string
-from functools import cache, partial
+from functools import cache
 from importlib import import_module
 from shlex import quote
 
@@ -98,8 +98,6 @@ def words_of(module):
 
 def module_of(command):
     """Where a command is described."""
-    if isinstance(command, partial):
-        return f"k8slab.containers.programs.{command.args[0]}" if command.args else command.func.__module__
     return getattr(command, "module", command.__module__)
 
 
