@@ -117,7 +117,7 @@ class Cluster:
     those that are described (``registry.Registry``), ``history`` how much of its past stays (``compaction``),
     ``network`` the plugin (``kubelet.plugins``), or ``builtin`` where proxy and DNS are parts of the machines,
     ``storage_class`` the StorageClass of claims that name none ("": there is none). With a ``past`` that was kept
-    (``keeping.load``) it goes on from there instead of booting.
+    (``persistence.load``) it goes on from there instead of booting.
 
     Attributes: ``told`` has the inputs from before that, which explain it; ``origin`` is when it went on, and from
     which state. Raises TopologyError for impossible machines, EpochError for no time, ConfigurationError for a

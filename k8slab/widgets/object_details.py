@@ -1,4 +1,4 @@
-"""What the live view's panel tells of a selected object, each with the command that gives the same elsewhere."""
+"""The details panel of the live view, with the kubectl command for each part."""
 
 from __future__ import annotations
 

@@ -273,7 +273,7 @@ def _flat(value: Any) -> list[Any]:
 
 
 class Mongo:
-    """A client of MongoDB, as `mongocollection` wants it."""
+    """A client of MongoDB, as `mongodb.collection` wants it."""
 
     legacy = False
 

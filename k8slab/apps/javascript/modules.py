@@ -1,4 +1,4 @@
-"""What `node` gives a script: `process`, `require` and the modules of the language."""
+"""The core modules of Node.js, `process` and `require`."""
 
 from __future__ import annotations
 

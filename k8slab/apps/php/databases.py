@@ -1,4 +1,4 @@
-"""How scripts in PHP reach databases: PDO, mysqli, the functions `pg_...`, and Redis."""
+"""PHP's database clients: PDO, mysqli, the `pg_...` functions, and Redis."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""How the servers of a redis cluster find one of them again that has come back with a new address, as Pods do."""
+"""Gossip of a redis cluster: finds a server again that has come back with a new IP address."""
 
 from __future__ import annotations
 

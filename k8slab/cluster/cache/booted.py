@@ -2,7 +2,7 @@
 
 A process that asks for the same cluster again and again (checks of an exercise, cells that are run again) boots two of
 them; from the second a mould is kept, and whoever asks from then on gets a copy. A process that forks (`k8slab.grader`)
-lays clusters in besides, with which each fork begins; its moulds may outlive it on a `shelf`.
+lays clusters in besides, with which each fork begins; its moulds may outlive it on a `disk.py`.
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 """Continuous load between programs: load generators and the Services that they call.
 
 Loops such as `while sleep 0.01; do wget -q -O- http://php-apache; done` are not run turn by turn: how often they ask is
-known (`kubelet/shell/turn.py`), so is who answers, and what an answer costs.
+known (`shell/loop_analysis.py`), so is who answers, and what an answer costs.
 """
 
 from __future__ import annotations

@@ -2,7 +2,7 @@
 
 The bench holds the checks of one exercise and is jailed itself. It simulates only the reference solution. For each
 submission it forks a process with a narrower jail, which cannot reach the cache or another submission's scratch folder.
-A check that takes too long ends its process; those after it get another one. The supervisor's side is in ``bench.py``.
+A check that takes too long ends its process; those after it get another one. The supervisor's side is in ``server.py``.
 """
 
 from __future__ import annotations

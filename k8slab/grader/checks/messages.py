@@ -18,7 +18,8 @@ class Evidence(NamedTuple):
     """What the worker found: answers as plain data, files that they name, and the journal of `lab`.
 
     ``scenario`` is the text of the file that prepares the exercise's lab, where it has one; ``own`` are the learner's
-    own values, where the exercise gives each learner others; ``code`` tells of controllers and plugins (``lent.py``).
+    own values, where the exercise gives each learner others; ``code`` tells of controllers and plugins
+    (``extension_host.py``).
     """
 
     answers: dict[str, Any]

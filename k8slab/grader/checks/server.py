@@ -72,7 +72,7 @@ class Bench:
         """The verdict of every hidden check, with the tier of its process under ``isolation``.
 
         ``learn``: the evidence is the reference solution's, so keep ready for later what these checks had to make.
-        ``lend`` gives a channel to the learner's controllers and plugins (``lent.py``).
+        ``lend`` gives a channel to the learner's controllers and plugins (``extension_host.py``).
 
         Raises K8sLabError where the checks do not load, or cannot be jailed and there is no ``trust``.
         """

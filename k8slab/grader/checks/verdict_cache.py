@@ -23,7 +23,7 @@ _UNUSUAL = re.compile(r"\A\s*\{|^---.*\S|\*[\w-]", re.MULTILINE)
 class Verdicts:
     """The checks' names in their order, what they measured, labs that they began with (by order), and verdicts.
 
-    Verdicts are found by the answers that their process had used (``bench.py``).
+    Verdicts are found by the answers that their process had used (``server.py``).
     """
 
     def __init__(self) -> None:

@@ -56,7 +56,7 @@ class Template:
         self.references: dict[str, Reference | None] = {}
         """What is known of reference solutions, by their rubric's digest (``reference.py``)."""
         self.runs: dict[str, Recording] = {}
-        """How notebooks went, for others with the same code (``recorded.py``)."""
+        """How notebooks went, for others with the same code (``run_cache.py``)."""
         self.tried: set[str] = set()
         """Rubrics whose checks the bench has lived through."""
         self.trying = threading.Lock()

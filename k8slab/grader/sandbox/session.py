@@ -33,7 +33,7 @@ class Found(NamedTuple):
     """What a notebook gave: answers as plain data, files that they name, what is wrong with others, lab's journal.
 
     ``learner`` is whose it says it is, where its exercise gives each learner other values. ``code`` tells of the
-    controllers and plugins in its lab (``lent.py``).
+    controllers and plugins in its lab (``extension_host.py``).
     """
 
     answers: dict[str, Any]
@@ -144,7 +144,7 @@ class Session:
         return None
 
     def lend(self) -> socket.socket:
-        """A channel over which the learner's controllers and plugins can be called (``lent.py``), one at a time."""
+        """Return a channel for calling the learner's controllers and plugins, one at a time."""
         ours, theirs = socket.socketpair()
         with theirs:
             if self._fork is not None:

@@ -4,7 +4,7 @@ It is started (``child.py``) with a clean environment, so neither its memory nor
 request is ``{"home": ..., "folder": ..., "learner": ..., "limits": [...]}`` with two sockets attached: the worker's
 channel, and the leash on which the supervisor holds it. The answer is ``{"pid": ..., "tier": ...}``.
 ``{"labs": {order: number}, "modules": [...]}`` has it keep labs and modules ready for workers (``warm.py``),
-``{"bench": true}`` with a socket forks a bench (``bench.py``).
+``{"bench": true}`` with a socket forks a bench (``server.py``).
 """
 
 from __future__ import annotations

@@ -59,7 +59,7 @@ def bring_in(modules: Iterable[str]) -> None:
 
 
 def lay_in(orders: Mapping[str, int]) -> None:
-    """Make so many clusters of each order (``stock.order``) as are missing. Forks from now on begin with them."""
+    """Make so many clusters of each order (``booted.order``) as are missing. Forks from now on begin with them."""
     with undisturbed():
         _fill(orders)
     booted.asked()

@@ -48,7 +48,7 @@ class Host:
     Args:
         kubelet: the machine's.
         steward: what changes services: a mapping of names to objects with `start` and `stop`.
-        order: tells the container runtime something: a verb and what it is about (`orders`).
+        order: tells the container runtime something: a verb and what it is about (`cri_actions`).
     """
 
     def __init__(self, kubelet: Any, steward: Any = None, order: Callable[[str, str], None] | None = None) -> None:

@@ -1,4 +1,4 @@
-"""Whether a node takes a Pod that was bound to it (pkg/kubelet/lifecycle/predicate.go)."""
+"""Admission of a bound Pod by its node (pkg/kubelet/lifecycle/predicate.go)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What a container finds in its environment (kubelet_pods.go makeEnvironmentVariables)."""
+"""Environment variables of a container (kubelet_pods.go makeEnvironmentVariables)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""From container states to a Pod's phase and conditions (kubelet_pods.go getPhase, status/generate.go)."""
+"""A Pod's phase and conditions, derived from its container states (kubelet_pods.go getPhase, status/generate.go)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""From a container's spec and its image to a process, as containerd and runc would start it."""
+"""Creation of a process from a container's spec and image, as containerd and runc do it."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""`ip netns`, and what else `ip` and `ping` do with networks that are built by hand (`wiring`)."""
+"""`ip netns`, and what else `ip` and `ping` do with networks that are built by hand (`virtual_networks`)."""
 
 from __future__ import annotations
 

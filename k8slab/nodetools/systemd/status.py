@@ -1,4 +1,4 @@
-"""How `systemctl status` and the journal tell of a service."""
+"""The output of `systemctl status`."""
 
 from __future__ import annotations
 

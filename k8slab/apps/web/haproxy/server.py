@@ -1,4 +1,4 @@
-"""How HAProxy answers: by itself, with its statistics, or with what a server says."""
+"""The HAProxy server: its own responses, its statistics, and proxying."""
 
 from __future__ import annotations
 

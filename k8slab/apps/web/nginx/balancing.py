@@ -1,4 +1,4 @@
-"""Which server of a group nginx asks: weights, `ip_hash`, `backup`, and those that have just failed."""
+"""Load balancing of nginx: weights, `ip_hash`, `backup`, and servers that have just failed."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""How nginx answers a request, by its configuration."""
+"""The nginx server: handles a request according to its configuration."""
 
 from __future__ import annotations
 
