@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import posixpath
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from k8slab.runtime import queries
 from k8slab.runtime.bitnami import settled
@@ -13,7 +13,6 @@ from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Site
 from k8slab.runtime.host_barrier import as_server
 from k8slab.runtime.mounts import mount_of
 from k8slab.runtime.origin import Origin, own_address, versions
-from k8slab.runtime.queries import Ask
 from k8slab.runtime.servers import server_of
 
 if TYPE_CHECKING:
@@ -75,17 +74,12 @@ def site_of(process: Execution, now: int, budget: Budget | None = None) -> Site:
         return mount.read_only if mount is not None else process.identity.read_only
 
     wall, files = process.wall + now - process.started, current_files(process, now)
-    ask = partial(_ask, partial(process.ask_with, files)) if process.ask else None
+    ask = partial(process.ask_with, files) if process.ask else None
     env = settled(process.env, process.image)
     volumes = tuple(mount.path.rstrip("/") + "/" for mount in process.mounts if mount.whole)
     return Site(
         env, files, wall, process.wall, process.served, ask, process.kept, versions, volumes, before, read_only, budget
     )
-
-
-def _ask(ask: Ask, query: Any, target: Any = None) -> Any:
-    """Pass on a server's query; a user's own server may also give a kind and a target."""
-    return queries.ask_by_kind(ask, query, target) if isinstance(query, str) else ask(query)
 
 
 def _page(process: Execution, text: str, status: int) -> Answer:

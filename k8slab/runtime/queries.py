@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any, Generic, Protocol, TypeVar
 
 from msgspec import Struct
 
-from k8slab.runtime.exchange import NO_NAME, OTHER, Answer, HTTPRequest
+from k8slab.runtime.exchange import Answer, HTTPRequest
 
 if TYPE_CHECKING:
     from k8slab.runtime.resolver import Lookup  # noqa: F401 (named in a quoted base class)
@@ -193,24 +193,3 @@ class WithEtcFiles(Query[T], frozen=True):
 
     files: Mapping[str, str]
     query: HostQuery[T]
-
-
-def ask_by_kind(ask: Ask, kind: str, target: Any) -> Any:
-    """Answer `site.ask(kind, target)`, the form in which users' own servers may ask the network."""
-    if kind == "http":
-        host, port, path = target
-        answer = ask(Exchange(host, port, HTTPRequest(path, host=host, port=port)))
-        return (NO_NAME, "") if answer.status == OTHER else (answer.status, answer.body)
-    forms: dict[str, Any] = {
-        "dns": AddressOf,
-        "resolve": Resolve,
-        "tcp": Connect,
-        "exchange": Exchange,
-        "query": DnsQuery,
-    }
-    if kind == "view":
-        return ask(ClusterView())
-    if kind not in forms:
-        kinds = ", ".join(("http", "view", *forms))
-        raise ValueError(f"site.ask({kind!r}, ...): pass a record of k8slab.runtime.queries, or one of: {kinds}")
-    return ask(forms[kind](target) if isinstance(target, str) else forms[kind](*target))
