@@ -13,7 +13,7 @@ COUNTING = (
 
 @pytest.fixture
 def lab(monkeypatch):
-    monkeypatch.setattr(execution, "RECENT", 60_000)
+    monkeypatch.setattr(pacing, "RECENT", 60_000)
     lab = Lab(workers=1)
     lab.kubectl("create deployment web --image=nginx:1.29", echo=False)
     lab.kubectl("expose deployment web --port=80", echo=False)
@@ -52,7 +52,7 @@ def test_the_tail_takes_few_requests_however_long_the_loop_has_run(lab, tmp_path
 
 
 def test_an_outage_is_not_skipped(lab, monkeypatch):
-    monkeypatch.setattr(execution, "COMPLETE", 150_000)
+    monkeypatch.setattr(pacing, "COMPLETE", 150_000)
     load(lab, COUNTING, "1m")
     for replicas in (0, 1):
         lab.kubectl(f"scale deployment web --replicas={replicas}", echo=False)

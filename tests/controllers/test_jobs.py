@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from k8slab.api.codec import from_dict
-from k8slab.controllers.job.job import FINALIZER
+from k8slab.controllers.job.sync import FINALIZER
 from tests.controllers.lab import Lab
 
 
