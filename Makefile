@@ -6,6 +6,9 @@ STAMP := $(VENV)/.installed
 LEARNER := $(VENV)/.learner
 PIP := $(BIN)/python -m pip install --disable-pip-version-check --constraint constraints.txt
 WORKERS ?= 2
+FRONTEND := $(BIN)/python frontend/build.py --install-node
+# Installing builds the front end and copies the JupyterLab extension, so a change to it installs again.
+SOURCES := pyproject.toml constraints.txt frontend/package-lock.json $(wildcard frontend/src/*.* frontend/src/*/*.* k8slab/widgets/static/*)
 
 .PHONY: lab demo lite lite-serve test quick oldest bench lint format clean
 
@@ -41,25 +44,28 @@ lint: $(STAMP)  ## style, banned APIs, types, layers
 	$(BIN)/ruff check .
 	$(BIN)/ruff format --check .
 	$(BIN)/mypy
+	$(BIN)/mypy frontend/build.py
 	$(BIN)/lint-imports
+	$(FRONTEND) --check
 
 format: $(STAMP)
 	$(BIN)/ruff check --fix .
 	$(BIN)/ruff format .
+	$(FRONTEND) --format
 
 clean:
-	rm -rf $(VENV) .venv-oldest .venv-lite dist/lite .mypy_cache .ruff_cache .pytest_cache .import_linter_cache
+	rm -rf $(VENV) .venv-oldest .venv-lite dist/lite frontend/node_modules .mypy_cache .ruff_cache .pytest_cache .import_linter_cache
 
 $(BIN)/python:
 	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11) and "k8slab needs Python 3.11 or later; say which with: make PYTHON=python3.12 ...")'
 	$(PYTHON) -m venv $(VENV)
 
 # Learners get JupyterLab and the command for real clients, without the tests' tools. pip shows that it goes on.
-$(LEARNER): pyproject.toml constraints.txt | $(BIN)/python
+$(LEARNER): $(SOURCES) | $(BIN)/python
 	@echo "Installing JupyterLab and k8slab into $(VENV): a few minutes, once."
-	@test -e $(STAMP) || $(PIP) --editable '.[lab,serve]'
+	@$(PIP) --editable '.[lab,serve]'
 	@touch $@
 
-$(STAMP): pyproject.toml constraints.txt | $(BIN)/python
+$(STAMP): $(SOURCES) | $(BIN)/python
 	$(PIP) --quiet --editable '.[dev]'
 	touch $@

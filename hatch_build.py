@@ -1,4 +1,4 @@
-"""Build hook: the wheel carries the course as learners get it, never with solutions."""
+"""Build hooks: the package carries the bundled front end, and the course without its solutions."""
 
 from __future__ import annotations
 
@@ -39,15 +39,21 @@ def readme_elsewhere(text: str) -> str:
 
 
 class CourseHook(BuildHookInterface):
-    """Releases notebooks and exercises into a temporary folder, which is then packed as ``k8slab/content``."""
+    """Builds the front end, and packs the learners' version of the course as ``k8slab/content``."""
+
+    def dependencies(self) -> list[str]:
+        """Ask for Node.js as a Python package if the front end must be built and this machine has none."""
+        frontend = _module(Path(self.root), "frontend/build.py")
+        return [] if frontend.is_current() else frontend.requirements()
 
     def initialize(self, version: str, build_data: dict[str, Any]) -> None:
-        """Add the released course; an editable install reads the source tree instead."""
-        if version == "editable":
+        """Add the front end and the released course; an editable install reads the course from the source tree."""
+        _module(Path(self.root), "frontend/build.py").build()
+        if version == "editable" or self.target_name == "sdist":
             return
         self._folder = tempfile.mkdtemp()
         root, out = Path(self.root), Path(self._folder)
-        release = _release_module(root)
+        release = _module(root, "k8slab/course/release.py")
         for part in ("notebooks", "exercises"):
             for path in sorted((root / part).rglob("*")):
                 if path.is_file() and not {"__pycache__", ".ipynb_checkpoints"} & set(path.parts):
@@ -70,10 +76,10 @@ def _copy(release: Any, source: Path, target: Path) -> None:
     target.write_text(json.dumps(notebook, indent=1, ensure_ascii=False) + "\n", encoding="utf-8")
 
 
-def _release_module(root: Path) -> Any:
+def _module(root: Path, path: str) -> Any:
     # By its file: importing the whole course would need all of the package's dependencies.
     sys.path.insert(0, str(root))
-    spec = importlib.util.spec_from_file_location("k8slab_release", root / "k8slab/course/release.py")
+    spec = importlib.util.spec_from_file_location(f"k8slab_{Path(path).stem}", root / path)
     module = importlib.util.module_from_spec(spec)
     spec.loader.exec_module(module)
     return module

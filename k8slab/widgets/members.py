@@ -9,7 +9,7 @@ import traitlets
 
 from k8slab.sim.clock import SECOND
 from k8slab.widgets.kept import Kept, KeptWidget
-from k8slab.widgets.module import joined, styles
+from k8slab.widgets.module import bundle, styles
 from k8slab.widgets.player import player_of
 
 #: While the lab plays the picture is drawn at most so often (seconds).
@@ -36,7 +36,7 @@ class MembersView(KeptWidget):
         ring: its members (`lab.memberring.MemberRing`).
     """
 
-    _esm = joined("host.js", "members.js")
+    _esm = bundle("members")
     _css = styles("members.css")
 
     picture = traitlets.Unicode("").tag(sync=True)

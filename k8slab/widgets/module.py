@@ -1,60 +1,62 @@
-"""The front end's code as one ES module: hand-written files joined in order, and the small one that loads it.
-
-What it draws with (states, icons, colours) is the table that the still pictures use.
-
-anywidget takes a single module. The files import from each other, so that they are ordinary modules for tools and
-tests; joined, they share one scope and the import lines go.
-"""
+"""The widgets' front-end code, as ``frontend/build.py`` bundled it from ``frontend/src/entries/``."""
 
 from __future__ import annotations
 
 import json
-import re
 from functools import cache
 from hashlib import sha256
 from pathlib import Path
 from typing import Any
 
+from k8slab.errors import K8sLabError
 from k8slab.views.icons import SIZE, layers, tokens
 from k8slab.views.state import STATES
 from k8slab.views.theme import COLOURS, FONT, MONO, theme_css
 from k8slab.widgets.protocol import SCHEMA
 
 STATIC = Path(__file__).parent / "static"
-#: In the order in which they need each other.
-FILES = (
-    *("elements.js", "host.js", "replica.js", "timeline.js", "session.js", "layout.js", "cards.js", "blocks.js"),
-    *("paint.js", "mirror.js"),
-    *("stage.js", "controls.js", "inspector.js", "create.js", "tip.js", "replay.js", "search.js", "keys.js"),
-    *("mismatch.js", "board.js", "view.js"),
-)
-
-_IMPORT = re.compile(r'^import\s[^;]*?from\s+"\./[\w-]+\.js";\n', re.MULTILINE | re.DOTALL)
-_EXPORT = re.compile(r"^export (?=(?:const|let|function|class|async)\b)", re.MULTILINE)
+BUNDLES = Path(__file__).parent / "bundles"
+VIEW = "view"
 
 
-@cache
-def module_text() -> str:
-    """The whole front end as a module."""
-    return f"const LOOK = {json.dumps(look(), separators=(',', ':'))};\n" + joined(*FILES)
+def bundle(name: str) -> str:
+    """Return a bundle as an ES module. A small one can be a widget's ``_esm``; a large one needs `loader_text`."""
+    return _built(f"{name}.js")
 
 
-def joined(*names: str) -> str:
-    """Files of `static/` as one module, in the order in which they need each other."""
-    texts = ((STATIC / name).read_text(encoding="utf-8") for name in names)
-    return "\n".join(_EXPORT.sub("", _IMPORT.sub("", text)) for text in texts)
+def loader_text(name: str = VIEW) -> str:
+    """Return an ``_esm`` that fetches a bundle once per page. The widget answers with `module_message`."""
+    return f"const VERSION = {json.dumps(_version())}, BUNDLE = {json.dumps(name)};\n{bundle('loader')}"
+
+
+def module_message(name: object) -> dict[str, str]:
+    """Return the answer to a front end's request for a bundle. Raises K8sLabError for an unknown name."""
+    if not isinstance(name, str) or name not in {path.stem for path in BUNDLES.glob("*.js")}:
+        raise K8sLabError(f"the front end has no bundle {name!r}: reload the page")
+    return {"k": "module", "name": name, "text": module_text(name), "css": style_text() if name == VIEW else ""}
 
 
 @cache
-def loader_text() -> str:
-    """The module that anywidget loads, and that is saved with each view: it asks the kernel for the other."""
-    version = sha256((module_text() + style_text()).encode()).hexdigest()[:16]
-    return f'const VERSION = "{version}";\n' + (STATIC / "loader.js").read_text(encoding="utf-8")
+def module_text(name: str = VIEW) -> str:
+    """Return a bundle with the constants that it needs."""
+    return f"const VERSION = {json.dumps(_version())}, LOOK = {json.dumps(look())};\n{bundle(name)}"
+
+
+@cache
+def _version() -> str:
+    return sha256((_built("version") + json.dumps(look()) + style_text()).encode()).hexdigest()[:16]
+
+
+def _built(file: str) -> str:
+    try:
+        return (BUNDLES / file).read_text(encoding="utf-8")
+    except FileNotFoundError:
+        raise K8sLabError("the widgets are not built in this checkout: run `python frontend/build.py`") from None
 
 
 @cache
 def style_text() -> str:
-    """Its CSS."""
+    """Return the CSS of the live view."""
     return theme_css(".k8slab-view") + "\n" + styles("board.css")
 
 

@@ -12,7 +12,7 @@ import traitlets
 
 from k8slab.sim.clock import SECOND
 from k8slab.sim.duration import parse_duration
-from k8slab.widgets.module import STATIC, styles
+from k8slab.widgets.module import bundle, styles
 from k8slab.widgets.panel import Panel
 from k8slab.widgets.player import FRAME, player_of
 from k8slab.widgets.question import QuestionCard
@@ -26,7 +26,7 @@ ASKED = "Choose, then turn the page: the cluster will answer."
 class Slides(anywidget.AnyWidget):
     """The text of the page that is shown, and the keys. ``page`` holds plain data; ``busy`` while something runs."""
 
-    _esm = (STATIC / "present.js").read_text(encoding="utf-8")
+    _esm = bundle("present")
     _css = styles("present.css")
 
     page = traitlets.Dict().tag(sync=True)

@@ -7,7 +7,7 @@ from typing import Any
 import anywidget
 import traitlets
 
-from k8slab.widgets.module import joined, styles
+from k8slab.widgets.module import bundle, styles
 
 ASKED = "Choose, then go on with the next cell: the cluster will answer."
 CHOSEN = "Kept. You can change your mind until you see the answer."
@@ -19,7 +19,7 @@ class QuestionCard(anywidget.AnyWidget):
     `right` is 0 until the answer is shown: a front end never knows it earlier.
     """
 
-    _esm = joined("host.js", "question.js")
+    _esm = bundle("question")
     _css = styles("question.css")
 
     question = traitlets.Unicode().tag(sync=True)

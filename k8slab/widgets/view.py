@@ -16,7 +16,7 @@ from k8slab.widgets.feed import Feed
 from k8slab.widgets.kept import Kept, KeptWidget
 from k8slab.widgets.marks import marks
 from k8slab.widgets.message import Message
-from k8slab.widgets.module import loader_text, module_text, style_text
+from k8slab.widgets.module import VIEW, loader_text, module_message
 from k8slab.widgets.options import BOARD, MODES, THEMES, checked
 from k8slab.widgets.player import MAX_SPEED, MIN_SPEED, player_of
 from k8slab.widgets.projector import Projector
@@ -163,7 +163,7 @@ class ClusterView(KeptWidget):
         self._pass_on(message)
 
     def _send_module(self) -> None:
-        self.send({"k": "module", "text": module_text(), "css": style_text()})
+        self.send(module_message(VIEW))
 
     def _send_picture(self) -> None:
         """A front end of another version is there: it can show no more than this."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import time
 
 import pytest
@@ -11,7 +12,7 @@ pytest.importorskip("anywidget", reason="the live view needs the extra 'widgets'
 from k8slab import Lab as RealLab
 from k8slab.errors import K8sLabError
 from k8slab.widgets import ClusterView
-from k8slab.widgets.module import FILES, STATIC, module_text, style_text
+from k8slab.widgets.module import module_message, module_text, style_text
 from tests.views.sample import guestbook, pod
 from tests.widgets.decode import Replica
 from tests.widgets.sample import Lab
@@ -207,9 +208,13 @@ def test_a_speed_chosen_in_a_pause_is_the_speed_of_play(view, lab):
 
 def test_module_is_one_file_without_imports():
     text = module_text()
-    assert "import " not in "".join(line for line in text.splitlines(True) if line.startswith("import"))
-    assert [line for line in text.splitlines() if line.startswith("export")] == ["export default () => {"]
-    assert all((STATIC / name).stat().st_size for name in FILES)
+    assert not re.search(r'\bimport\b[^;(]*"\./', text) and re.search(r"export\s*\{\w+ as default\}", text)
     for part in (text, style_text()):
         assert "http://www.w3.org/2000/svg" in part or "http" not in part
         assert "https://" not in part
+
+
+@pytest.mark.parametrize("name", ["../module", "version", "", None])
+def test_only_bundles_are_sent_to_a_front_end(name):
+    with pytest.raises(K8sLabError, match="has no bundle"):
+        module_message(name)

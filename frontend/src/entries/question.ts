@@ -1,0 +1,1 @@
+export { default } from "../../../k8slab/widgets/static/question.js";
