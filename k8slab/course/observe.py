@@ -1,4 +1,4 @@
-"""What checks look at: Pods that live, who owns them, and what a visitor inside the cluster is answered.
+"""Helpers for checks: find Pods, send requests, list permissions and connections, put scheduling under pressure.
 
 >>> from k8slab.course import observe
 >>> observe.pods(lab, selector="app=web", ready=True)          # doctest: +SKIP
@@ -7,21 +7,27 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 
 from k8slab.api.podphase import is_terminal
-from k8slab.views.state import is_ready as is_ready  # also what checks ask
+from k8slab.api.resources import amounts, pod_requests
+from k8slab.course.access import Connection as Connection
+from k8slab.course.access import Permission as Permission
+from k8slab.course.access import connections as connections
+from k8slab.course.access import permissions as permissions
+from k8slab.views.state import is_ready as is_ready
 
 if TYPE_CHECKING:
     from k8slab.lab import Lab
 
-#: What a browser does not show: tags, and the page's name in its head.
+#: A browser does not show tags or the page's head.
 _TAG = re.compile(r"<head>.*?</head>|<[^>]*>", re.DOTALL)
 
 
 def pods(lab: Lab, selector: str = "", namespace: str = "default", ready: bool = False) -> list[Any]:
-    """The Pods that are not being deleted and have not ended; with ``ready`` only those that take requests."""
+    """List the Pods that are neither terminating nor finished; with ``ready``, only the ready ones."""
     found: list[Any] = lab.list("pods", namespace=namespace, selector=selector)
     if ready:
         found = [pod for pod in found if is_ready(pod)]
@@ -29,7 +35,7 @@ def pods(lab: Lab, selector: str = "", namespace: str = "default", ready: bool =
 
 
 def deployed(lab: Lab, name: str, namespace: str = "default", ready: bool = True) -> list[Any]:
-    """The living Pods that belong to the Deployment of this name, by the ReplicaSets between them."""
+    """List the Pods that a Deployment owns through its ReplicaSets, filtered as by ``pods``."""
     found = pods(lab, namespace=namespace, ready=ready)
     if not found:
         return []
@@ -38,22 +44,22 @@ def deployed(lab: Lab, name: str, namespace: str = "default", ready: bool = True
 
 
 def find(lab: Lab, resource: str, name: str, namespace: str | None = "default") -> Any:
-    """The object of this name, or None; ``namespace=None`` for what has none, such as a node."""
+    """Return the object of this name, or None. Pass ``namespace=None`` for a cluster-scoped resource."""
     return next((one for one in lab.list(resource, namespace=namespace) if one.metadata.name == name), None)
 
 
 def has_ended(pod: Any) -> bool:
-    """Whether a Pod's programs have ended for good."""
+    """Whether a Pod has succeeded or failed."""
     return is_terminal(pod)
 
 
 def restarts(pod: Any) -> int:
-    """How often the containers of a Pod were restarted, together."""
+    """Count the restarts of all containers of a Pod."""
     return sum(one.restartCount or 0 for one in (pod.status.containerStatuses if pod.status else None) or ())
 
 
 def spread(lab: Lab, pods: Iterable[Any], label: str = "topology.kubernetes.io/zone") -> dict[str, int]:
-    """How many of these Pods run in each place; a label of the nodes says what a place is."""
+    """Count these Pods by topology domain, which is the value of a node label."""
     places = {node.metadata.name: (node.metadata.labels or {}).get(label) for node in lab.list("nodes", namespace=None)}
     counts = dict.fromkeys((place for place in places.values() if place), 0)
     for pod in pods:
@@ -64,43 +70,81 @@ def spread(lab: Lab, pods: Iterable[Any], label: str = "topology.kubernetes.io/z
 
 
 def pages(lab: Lab, pods: Iterable[Any]) -> dict[str, str]:
-    """What people read on the page that each of these Pods serves, by the Pod's name: its text without tags."""
+    """Return the text of the page that each Pod serves, without tags, by Pod name."""
     names = [pod.metadata.name for pod in pods]
     served = {name: lab.kubectl(f"exec {name} -- curl -s localhost", echo=False).stdout for name in names}
     return {name: " ".join(_TAG.sub(" ", page).split()) for name, page in served.items()}
 
 
 def showing(lab: Lab, text: str) -> Any:
-    """The first Pod that takes requests and has this text on its page, or None."""
+    """Return the first ready Pod whose page contains this text, or None."""
     found = pods(lab, ready=True)
     served = pages(lab, found)
     return next((pod for pod in found if text in served[pod.metadata.name]), None)
 
 
 def listed(lab: Lab, service: str, namespace: str = "default") -> list[str]:
-    """Names of the Pods whose addresses the cluster's name server gives for a Service."""
+    """List the names of the Pods whose IP addresses the cluster's DNS returns for a Service."""
     visitor = "run asking --rm -i --restart=Never --image=busybox:1.37"
     said = lab.kubectl(f"{visitor} -- nslookup {service}.{namespace}.svc.cluster.local", echo=False).stdout.split()
     return [pod.metadata.name for pod in pods(lab, namespace=namespace) if pod.status and pod.status.podIP in said]
 
 
 def sent_to(lab: Lab, service: str, namespace: str = "default") -> set[str]:
-    """Names of the Pods to which a Service sends requests."""
+    """Return the names of the Pods in a Service's EndpointSlices."""
     slices = lab.list("endpointslices", namespace=namespace, selector=f"kubernetes.io/service-name={service}")
     return {one.targetRef.name for each in slices for one in each.endpoints or () if one.targetRef}
 
 
 def fetch(lab: Lab, url: str, namespace: str = "default") -> str:
-    """What a visitor inside the cluster is answered to a GET of ``url``, waiting at most 3 seconds; "" for nothing."""
+    """GET ``url`` from a temporary Pod and return the body; "" on an error or after 3 seconds without a response."""
     answer = _visit(lab, namespace, f"wget -T 3 -qO- {url}")
-    # `kubectl run --rm` tells on the same stream that the visitor has left.
+    # `kubectl run --rm` reports the Pod's deletion on the same stream.
     said = str(answer.stdout).removesuffix(f'pod "visitor" deleted from {namespace} namespace\n')
     return said if answer.exit_code == 0 else ""
 
 
 def connects(lab: Lab, host: str, port: int, namespace: str = "default") -> bool:
-    """Whether a visitor inside the cluster reaches a port, whatever is spoken there."""
+    """Whether a temporary Pod can open a TCP connection to a port."""
     return _visit(lab, namespace, f"nc -z -w 3 {host} {port}").exit_code == 0
+
+
+@contextmanager
+def only_schedulable(lab: Lab, *nodes: str) -> Iterator[None]:
+    """Cordon all nodes but these for the duration of a ``with`` block.
+
+    This tells a rule from a preference. A Pod that only prefers other nodes (``PreferNoSchedule``, preferred affinity,
+    ``ScheduleAnyway``) lands on one of these; a Pod that may not run there stays Pending.
+    """
+    others = [one.metadata.name for one in lab.list("nodes") if one.metadata.name not in nodes]
+    cordoned = [name for name in others if not lab.get("node", name).spec.unschedulable]
+    for name in cordoned:
+        lab.patch(f"node/{name}", {"spec": {"unschedulable": True}})
+    lab.run("1s")
+    try:
+        yield
+    finally:
+        for name in cordoned:
+            lab.patch(f"node/{name}", {"spec": {"unschedulable": None}})
+
+
+def fill(lab: Lab, *nodes: str, share: float = 0.9) -> None:
+    """Run a Pod on each node that requests this share of its free CPU and memory.
+
+    The scheduler then prefers the other nodes; with ``share=1``, only Pods without requests still fit. The Pods are in
+    the namespace ``kube-system``, so quotas and counts of the learner's Pods are not affected.
+    """
+    for name in nodes:
+        free = dict(amounts(lab.get("node", name).status.allocatable))
+        for pod in lab.list("pods", fields=f"spec.nodeName={name}"):
+            for resource, amount in ({} if has_ended(pod) else amounts(pod_requests(pod))).items():
+                free[resource] = free.get(resource, 0) - amount
+        requests = {"cpu": f"{int(free['cpu'] * share)}m", "memory": str(int(free["memory"] * share))}
+        container = {"name": "filler", "image": "registry.k8s.io/pause:3.10", "resources": {"requests": requests}}
+        spec = {"nodeName": name, "tolerations": [{"operator": "Exists"}], "containers": [container]}
+        metadata = {"generateName": "filler-", "namespace": "kube-system"}
+        lab.client.create({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec})
+    lab.run("1s")
 
 
 def _visit(lab: Lab, namespace: str, command: str) -> Any:

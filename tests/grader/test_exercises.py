@@ -49,3 +49,29 @@ def test_wrong_solutions_name_cells_that_are_there(made):
     (made / "grading/slow-starter/wrong.yaml").write_text("a: {cells: {}}")
     with pytest.raises(K8sLabError, match="points"):
         load_wrong(made / "grading/slow-starter")
+
+
+def test_right_solutions_must_get_all_points_and_pass_the_public_checks(made, template):
+    exercise, lines = made / "exercises/slow-starter", []
+    (made / "grading/slow-starter/right.yaml").write_text("""
+two-cells:
+  cells:
+    manifest:
+    - image = "httpd:2.4"
+    - |
+      manifest = f"apiVersion: v1\\nkind: Pod\\nmetadata: {{name: hello}}\\n"
+      manifest += f"spec: {{containers: [{{name: a, image: '{image}'}}]}}"
+empty: {cells: {manifest: manifest = ""}}
+""")
+    assert check_exercise(exercise, made / "grading", lines.append, template) == 1
+    assert "two-cells: 2 of 2 (graded)" in lines
+    assert "empty must get all points" in lines[-1] and "empty fails the public check" in lines[-1]
+    assert "two-cells" not in lines[-1]
+    assert any(line.startswith("note: right.yaml has 2 of at least 3") for line in lines)
+
+
+def test_a_check_that_no_wrong_solution_fails_gets_a_note(made, template):
+    (made / "grading/slow-starter/wrong.yaml").unlink()
+    lines = []
+    assert check_exercise(made / "exercises/slow-starter", made / "grading", lines.append, template) == 0
+    assert any(line.startswith("note: no solution in wrong.yaml fails the check") for line in lines)

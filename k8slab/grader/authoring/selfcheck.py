@@ -1,60 +1,77 @@
-"""Tests for the tests: the reference solution must get full marks, the untouched exercise none."""
+"""``k8slab exercise check``: grade an exercise's sample solutions to test its checks."""
 
 from __future__ import annotations
 
 import contextlib
 import json
 import tempfile
+from collections import Counter
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-from k8slab.course.release import release_notebook
+from k8slab.course.release import read_exercise, release_notebook
 from k8slab.errors import K8sLabError
-from k8slab.grader.authoring.wrong_solutions import WrongSolution, load_wrong
-from k8slab.grader.checks.rubric import load_rubrics
+from k8slab.grader.authoring.wrong_solutions import FILE, RIGHT_FILE, WrongSolution, load_right, load_wrong
+from k8slab.grader.checks.rubric import Rubric, load_rubrics
 from k8slab.grader.grade import Settings, grade_one
 from k8slab.grader.reports.result import Result
 from k8slab.grader.sandbox.session import Template
 from k8slab.grader.submission import Submission
 
+#: Fewer right solutions than this rarely reveal a check that is too strict.
+ENOUGH_RIGHT = 3
+#: The start of a line of advice. Advice does not change the exit code.
+NOTE = "note: "
+
 
 def check_exercise(
-    exercise: Path, rubrics: Path, say: Callable[[str], object], template: Template | None = None
+    exercise: Path, rubrics: Path, say: Callable[[str], object], template: Template | None = None, public: bool = True
 ) -> int:
-    """Grade the reference, the released notebook and the typical wrong solutions of an exercise.
+    """Grade the reference, the released notebook, and the right and wrong solutions of an exercise.
 
-    ``template`` is one that runs already: who checks several exercises need not warm up for each.
+    Pass a running ``template`` to check several exercises without warming up for each. With ``public``, the right
+    solutions must pass the public checks too.
 
-    Returns 0 where the reference has all points, the untouched notebook none, and each wrong solution the points and
-    the words that its file promises. Raises K8sLabError where one of the files cannot be read.
+    Returns 0 if the reference and each right solution get all points, the untouched notebook gets none, and each wrong
+    solution gets the points and the feedback that its entry states. Raises K8sLabError if a file cannot be read.
     """
-    source = exercise.resolve() / "exercise.ipynb"
-    try:
-        notebook = json.loads(source.read_text(encoding="utf-8"))
-    except (OSError, ValueError) as error:
-        raise K8sLabError(f"cannot read {source}: {error}") from None
-    name = exercise.resolve().name
-    wrong = load_wrong(rubrics / name)
-    notebooks = {"reference": notebook, "untouched": release_notebook(notebook)}
+    exercise = exercise.resolve()
+    notebook = read_exercise(exercise)
+    right, wrong = load_right(rubrics / exercise.name), load_wrong(rubrics / exercise.name)
+    names = Counter(["reference", "untouched", *(one.name for one in (*right, *wrong))])
+    if repeated := [name for name, count in names.items() if count > 1]:
+        raise K8sLabError(f"{rubrics / exercise.name}: give each solution its own name: {', '.join(repeated)}")
+    rubric = load_rubrics(rubrics, exercise.parent).get(exercise.name)
+    if rubric is None:
+        raise K8sLabError(f"{rubrics / 'course.toml'} has no table [exercises.{exercise.name}]")
+    solved = {one.name: one.notebook(notebook) for one in right}
+    notebooks = {"reference": notebook, "untouched": release_notebook(notebook), **solved}
     notebooks |= {one.name: one.notebook(notebook) for one in wrong}
     with contextlib.nullcontext(template) if template else Template() as running:
-        results = _grade(notebooks, exercise.resolve().parent, rubrics, name, running)
-    problems = _problems(results, wrong)
+        results = _grade(notebooks, exercise, rubric, running)
+        has_own = public and rubric.folder.resolve() != exercise
+        publicly = _grade(solved, exercise, rubric._replace(folder=exercise), running) if has_own else {}
     for result in results.values():
         _report(result, say)
+    for note in _notes(results, len(right), wrong):
+        say(NOTE + note)
+    problems = _problems(results, list(solved), wrong)
+    problems += [
+        f"{name} fails the public check {test['title']!r}: {test['output']}"
+        for name, result in publicly.items()
+        for test in _failed(result)
+    ]
     say("as it should be" if not problems else "NOT as it should be: " + "; ".join(problems))
     return 1 if problems else 0
 
 
-def _grade(
-    notebooks: dict[str, Any], exercises: Path, rubrics: Path, name: str, template: Template
-) -> dict[str, Result]:
+def _grade(notebooks: dict[str, Any], exercise: Path, rubric: Rubric, template: Template) -> dict[str, Result]:
     with tempfile.TemporaryDirectory(prefix="k8slab-") as folder:
         out = Path(folder)
         for part in ("feedback", "executed"):
             (out / part).mkdir()
-        settings = Settings(exercises, out, load_rubrics(rubrics, exercises), name, many=True)
+        settings = Settings(exercise.parent, out, {exercise.name: rubric}, exercise.name, many=True)
         results = {}
         for learner, content in notebooks.items():
             path = out / f"{learner}.ipynb"
@@ -63,21 +80,41 @@ def _grade(
     return results
 
 
-def _problems(results: dict[str, Result], wrong: list[WrongSolution]) -> list[str]:
-    reference, untouched = results["reference"], results["untouched"]
-    problems = []
-    if not reference.score == reference.max_score > 0:
-        problems.append("the reference must get all points")
-    if untouched.score:
+def _problems(results: dict[str, Result], right: list[str], wrong: list[WrongSolution]) -> list[str]:
+    problems = [
+        f"{'the reference' if name == 'reference' else name} must get all points"
+        for name in ("reference", *right)
+        if not results[name].score == results[name].max_score > 0
+    ]
+    if results["untouched"].score:
         problems.append("the untouched notebook must get none")
     for one in wrong:
         result = results[one.name]
         if result.score != one.points:
             problems.append(f"{one.name} gets {result.score:g} points, not {one.points:g}")
-        said = " ".join(f"{test['output']} {test['hint']}" for test in result.tests if test["status"] != "passed")
-        if one.told not in said:
+        if one.told not in " ".join(f"{test['output']} {test['hint']}" for test in _failed(result)):
             problems.append(f"{one.name} is not told {one.told!r}")
     return problems
+
+
+def _notes(results: dict[str, Result], right: int, wrong: list[WrongSolution]) -> list[str]:
+    """Point out what the sample solutions leave untested."""
+    notes = []
+    if right < ENOUGH_RIGHT:
+        notes.append(
+            f"{RIGHT_FILE} has {right} of at least {ENOUGH_RIGHT} right solutions. Write different ones from the task "
+            f"text, beside {FILE}, to find checks that are too strict."
+        )
+    caught = {test["name"] for one in wrong for test in _failed(results[one.name])}
+    return notes + [
+        f"no solution in {FILE} fails the check {test['title']!r}. Add one that breaks only this requirement."
+        for test in results["reference"].tests
+        if test["name"] not in caught
+    ]
+
+
+def _failed(result: Result) -> list[dict[str, Any]]:
+    return [test for test in result.tests if test["status"] != "passed"]
 
 
 def _report(result: Result, say: Callable[[str], object]) -> None:

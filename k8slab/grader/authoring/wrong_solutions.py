@@ -1,62 +1,106 @@
-"""Typical wrong solutions of an exercise, with the points and the hint that they must get.
+"""Sample solutions of an exercise: the wrong ones in ``wrong.yaml`` and the right ones in ``right.yaml``.
 
-`grading/<exercise>/wrong.yaml` names each and says which cells of the reference it replaces:
+Both files are in ``grading/<exercise>/``. Each entry replaces the solution region of some cells of the reference, by
+cell id. A list puts its first item there and inserts the others as new cells after it. A wrong solution also gives the
+points that it must get and a part of its feedback:
 
     bare-pod:
-      thought: A Pod is enough, the cluster will look after it.
+      thought: A Pod is enough, because the cluster will restart it.
       cells:
         manifest: |
-          manifest = "apiVersion: v1\\nkind: Pod..."
+          apiVersion: v1
+          kind: Pod
+          ...
       points: 1
-      told: Ask for a Deployment
+      told: Use a Deployment
 """
 
 from __future__ import annotations
 
 import json
+from collections.abc import Callable, Mapping
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, TypeVar
 
 import yaml
 
+from k8slab import textfile
 from k8slab.course.release import replace_solution
 from k8slab.errors import K8sLabError
 
-FILE = "wrong.yaml"
+FILE, RIGHT_FILE = "wrong.yaml", "right.yaml"
+
+Cells = Mapping[str, str | list[str]]
+Solution = TypeVar("Solution")
 
 
 class WrongSolution(NamedTuple):
-    """A wrong solution: its name, cells by id with their source, its points, and what its learner must be told."""
+    """A wrong solution: its name, the sources of its cells by id, its points, and a part of its feedback."""
 
     name: str
-    cells: dict[str, str]
+    cells: Cells
     points: float
     told: str
 
     def notebook(self, reference: dict[str, Any]) -> dict[str, Any]:
-        """The reference's notebook with this solution in it. Raises K8sLabError where it names no cell of it."""
-        unknown = set(self.cells) - {cell["id"] for cell in reference["cells"]}
-        if unknown:
-            raise K8sLabError(f"{FILE}: {self.name} replaces cells that are not there: {', '.join(sorted(unknown))}")
-        changed = json.loads(json.dumps(reference))
-        for cell in changed["cells"]:
-            if cell["id"] in self.cells:
-                cell["source"] = replace_solution("".join(cell["source"]), self.cells[cell["id"]])
-        return changed
+        """Return the reference notebook with this solution in it. Raises K8sLabError for an unknown cell id."""
+        return _with_cells(reference, self.cells, f"{FILE}: {self.name}")
+
+
+class RightSolution(NamedTuple):
+    """A right solution that differs from the reference: its name, and the sources of its cells by id."""
+
+    name: str
+    cells: Cells
+
+    def notebook(self, reference: dict[str, Any]) -> dict[str, Any]:
+        """Return the reference notebook with this solution in it. Raises K8sLabError for an unknown cell id."""
+        return _with_cells(reference, self.cells, f"{RIGHT_FILE}: {self.name}")
 
 
 def load_wrong(folder: Path) -> list[WrongSolution]:
-    """The wrong solutions in an exercise's folder of hidden checks; none where there is no file. Raises K8sLabError."""
-    path = folder / FILE
+    """Load the wrong solutions from an exercise's grading folder; none if there is no file. Raises K8sLabError."""
+    return _load(
+        folder / FILE,
+        lambda name, one: WrongSolution(name, _cells(one), one["points"], one["told"]),
+        "each wrong solution needs cells, points and told",
+    )
+
+
+def load_right(folder: Path) -> list[RightSolution]:
+    """Load the right solutions from an exercise's grading folder; none if there is no file. Raises K8sLabError."""
+    return _load(
+        folder / RIGHT_FILE, lambda name, one: RightSolution(name, _cells(one)), "each right solution needs cells"
+    )
+
+
+def _load(path: Path, build: Callable[[str, Any], Solution], advice: str) -> list[Solution]:
     if not path.is_file():
         return []
     try:
-        table = yaml.safe_load(path.read_text(encoding="utf-8"))
-        return [
-            WrongSolution(name, {key: str(value) for key, value in one["cells"].items()}, one["points"], one["told"])
-            for name, one in table.items()
-        ]
+        return [build(str(name), one) for name, one in (yaml.safe_load(textfile.read(path)) or {}).items()]
     except yaml.YAMLError as error:
-        raise K8sLabError(f"{path} is not YAML: {error}") from None
+        raise K8sLabError(f"{path} is not valid YAML: {error}") from None
     except (AttributeError, KeyError, TypeError) as error:
-        raise K8sLabError(f"{path}: each wrong solution needs cells, points and told ({error})") from None
+        raise K8sLabError(f"{path}: {advice} ({error})") from None
+
+
+def _cells(entry: dict[str, Any]) -> Cells:
+    return {key: list(map(str, one)) if isinstance(one, list) else str(one) for key, one in entry["cells"].items()}
+
+
+def _with_cells(reference: dict[str, Any], sources: Cells, where: str) -> dict[str, Any]:
+    unknown = set(sources) - {cell["id"] for cell in reference["cells"]}
+    if unknown:
+        raise K8sLabError(f"{where} replaces cells that are not there: {', '.join(sorted(unknown))}")
+    changed: dict[str, Any] = json.loads(json.dumps(reference))
+    cells = []
+    for cell in changed["cells"]:
+        cells.append(cell)
+        if cell["id"] in sources:
+            given = sources[cell["id"]]
+            first, *more = [given] if isinstance(given, str) else given or [""]
+            cell["source"] = replace_solution("".join(cell["source"]), first)
+            cells += [{**cell, "id": f"{cell['id']}-{n}", "metadata": {}, "source": one} for n, one in enumerate(more)]
+    changed["cells"] = cells
+    return changed

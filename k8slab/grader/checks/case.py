@@ -10,6 +10,7 @@ from typing import Any, NamedTuple, TypeVar
 from k8slab.cluster.cache import booted
 from k8slab.course.check import NO_CODE, Case, Check, Failed
 from k8slab.course.prepared import FOREIGN, since
+from k8slab.course.shortcuts import without_shortcuts
 from k8slab.errors import K8sLabError
 from k8slab.grader.checks import replay as pastlab
 from k8slab.grader.checks.extension_proxy import Borrowed
@@ -72,6 +73,7 @@ class PastCase(Case):
         self.borrowed: Borrowed | None = None
         """The learner's controllers and plugins, where the check has them work."""
         self._text = evidence.journal
+        self.shortcuts = ""
 
     def answer(self, name: str, kind: type | tuple[type, ...] = object) -> Any:
         """The answer of this name, as in every case."""
@@ -110,6 +112,7 @@ class PastCase(Case):
     def expect(self, condition: object, reason: str) -> None:
         """Fail the check with this reason, and what went wrong in the learner's code, unless the condition is true."""
         trouble = self.borrowed.trouble if self.borrowed else ""
+        reason = f"{reason}. {self.shortcuts}" if self.shortcuts else reason
         super().expect(condition, f"{reason}. The last error was: {trouble}" if trouble else reason)
 
     def _join(self, lab: Lab) -> None:
@@ -145,11 +148,12 @@ class PastCase(Case):
         return Begun(value, error, self.labs[:])
 
     def replay(self) -> Lab:
-        """A lab that lives through what the learner did, without what only components do."""
+        """Replay the learner's journal on a new lab, without shortcuts and without what only components do."""
         journal = self.journal
         if journal is None:
             return super().replay()
         together = self._together
+        journal, self.shortcuts = without_shortcuts(self._scenario, journal)
         if not together.relived:
             together.relived.append(pastlab.relive(journal, self._scenario))
         if any("journal" in later.answers for later in together.later):
