@@ -17,7 +17,7 @@ from lite.serve import Handler, server
 
 ROOT = Path(__file__).parents[1]
 SITE = ROOT / "dist/lite"
-LESSON = "notebooks/index.html?path=en/00-whole-game.ipynb"
+LESSON = "notebooks/index.html?path=lessons/01-first-cluster.ipynb"
 TALL = {"width": 1240, "height": 2000}
 """A board is drawn when it can be seen."""
 _KERNEL = """() => window.jupyterapp?.shell.currentWidget?.sessionContext?.session?.kernel?.status === "idle" """

@@ -1,4 +1,4 @@
-"""The course as the site offers it: what `k8slab lab` copies, each notebook with its version."""
+"""The course for the browser site: the files that `k8slab lab` copies, with a version in each notebook."""
 
 from __future__ import annotations
 
@@ -10,9 +10,9 @@ from typing import Any
 from k8slab.course.folder import prepare
 
 
-def write(folder: Path) -> None:
-    """Write the released lessons and exercises, and the start page, into a folder."""
-    prepare(folder)
+def write(folder: Path, source: Path | None = None) -> None:
+    """Write the learners' version of the course in `source` (by default the bundled one) into a folder."""
+    prepare(folder, source)
     for path in folder.rglob("*.ipynb"):
         notebook = json.loads(path.read_text(encoding="utf-8"))
         notebook["metadata"].setdefault("k8slab", {})["version"] = version(notebook)
@@ -20,6 +20,6 @@ def write(folder: Path) -> None:
 
 
 def version(notebook: dict[str, Any]) -> str:
-    """What the cells say, as a digest; `lite.js` compares a learner's copy with it."""
+    """Return a digest of the cell sources. `lite.js` compares a learner's copy with it."""
     parts = [part for cell in notebook["cells"] for part in (cell["cell_type"], "".join(cell["source"]))]
     return sha256("\0".join(parts).encode()).hexdigest()[:16]

@@ -10,7 +10,7 @@ from pathlib import Path
 from urllib.parse import quote
 
 from k8slab.course.path import checks_beside
-from k8slab.course.syllabus import ExerciseEntry, LessonEntry, syllabus
+from k8slab.course.syllabus import ExerciseEntry, LessonEntry, read_course, syllabus
 
 HERE = Path(__file__).parent
 LOGO = HERE.parent / "k8slab/kernel/logo/logo-svg.svg"
@@ -39,7 +39,8 @@ def _lesson(lesson: LessonEntry, course: Path) -> str:
 def _about(entry: LessonEntry | ExerciseEntry, course: Path) -> str:
     """What the page compares with the checks that were met."""
     checks = " ".join(one.name for one in checks_beside(entry))
-    return f'data-name="{escape(entry.name)}" data-checks="{escape(checks)}"'
+    names = " ".join(read_course(course).names(entry.name))
+    return f'data-name="{escape(entry.name)}" data-names="{escape(names)}" data-checks="{escape(checks)}"'
 
 
 def _link(entry: LessonEntry | ExerciseEntry, course: Path) -> str:

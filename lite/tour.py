@@ -15,7 +15,7 @@ import piplite.piplite  # noqa: E402, F401  (as each kernel does that starts)
 import pyodide_kernel  # noqa: E402
 from k8slab_profile import ahead  # noqa: E402
 
-LESSONS = ("00-whole-game.ipynb", "01-one-server-to-orchestration.ipynb", "03-pod.ipynb")
+LESSONS = ("01-first-cluster.ipynb", "02-orchestration.ipynb", "04-pods.ipynb")
 #: A mistake is explained, a name is completed, and a question is asked about it.
 MISTAKES = ("kubectl get nothing", "1 / 0")
 
@@ -26,7 +26,7 @@ def go() -> None:
     for _ in ahead.steps():
         pass
     shell.send_comm = lambda *_: None
-    os.chdir("/course/en")
+    os.chdir("/course/lessons")
     for lesson in LESSONS:
         for cell in json.loads(Path(lesson).read_text(encoding="utf-8"))["cells"]:
             if cell["cell_type"] == "code":

@@ -27,13 +27,25 @@ def is_handed_out(folder: Path) -> bool:
 
 
 def find(name: str, start: Path) -> Path | None:
-    """The folder with the checks of a lesson or exercise: near ``start``, else as this release has it.
+    """Return the folder with the checks of a lesson or exercise, or None if the name is unknown.
 
-    So a notebook that was moved, or opened by itself, finds what belongs to it. None where nobody knows the name.
+    The search begins near ``start`` and ends in the bundled course, so a notebook that was moved still finds its files.
+    A name from an earlier release falls back to the current name.
     """
+    found = _find(name, start)
+    if found is None:
+        from k8slab.course.syllabus import renamed  # The course file's reader imports this module.
+
+        current = renamed().get(name)
+        found = _find(current, start) if current else None
+    return found
+
+
+def _find(name: str, start: Path) -> Path | None:
+    parts = ("", "exercises", "support", "lessons/support", "en", "notebooks/en/support")
     for base in (start, *start.parents[:3], *_handed_out()):
-        for folder in (base / name, base / "exercises" / name, base / "en" / name, base / "notebooks/en" / name, base):
-            if folder.name == name and (folder / "checks.py").is_file():
+        for folder in (*(base / part / name for part in parts), base):
+            if folder.name == name and any((folder / file).is_file() for file in ("checks.py", "questions.yaml")):
                 return folder
     return None
 
@@ -43,7 +55,7 @@ def nearest(name: str) -> str:
     checks = (
         path
         for base in _handed_out()
-        for part in ("notebooks/en", "exercises")
+        for part in ("notebooks/en/support", "exercises")
         for path in base.glob(f"{part}/*/checks.py")
     )
     return next(iter(get_close_matches(name, [path.parent.name for path in checks], 1)), "")

@@ -1,7 +1,14 @@
-"""A learner's copy of the course: made, and brought up to date without touching what the learner did.
+"""A learner's copy of the course: create it, and update it without overwriting the learner's work.
 
-`.k8slab/released.json` keeps a fingerprint of each file as it was handed out. A file that is still as it was is
-replaced by a newer one. Where the learner has worked in it, the newer one is laid beside it, as `03-pod.new.ipynb`.
+    start.ipynb                  the course overview
+    lessons/04-pods.ipynb        the lessons, numbered by the course file
+    lessons/support/pods/        each lesson's checks, questions and pictures
+    exercises/sidecar/
+    .k8slab/                     the course file, progress, and `released.json`
+
+`released.json` has a fingerprint of each file as it was handed out. An unchanged file is replaced by its newer version.
+If the learner has edited the file, the newer version is saved next to it, as `04-pods.new.ipynb`. Earlier releases put
+the lessons in `en/`. That folder is left as it is, so its notebooks keep running and their links keep working.
 """
 
 from __future__ import annotations
@@ -13,32 +20,84 @@ from pathlib import Path
 from typing import Any
 
 from k8slab.course.content import CourseError, content
+from k8slab.course.links import GLOSSARY, START, linked
 from k8slab.course.path import CoursePath
 from k8slab.course.progress import FOLDER
 from k8slab.course.release import release_notebook
+from k8slab.course.syllabus import COURSE_FILE, LESSONS, SUPPORT, Course, Entry, LessonEntry, read_course
 
-START = "start.ipynb"
+__all__ = ["START", "CourseError", "fingerprint", "notebook_bytes", "prepare", "released_files"]
+
 HIDDEN = {".ipynb_checkpoints", "__pycache__"}
 RELEASED = "released.json"
 
 
-def prepare(folder: Path) -> list[Path]:
-    """Copy the course into a folder, or bring the copy there up to date; returns the newer versions laid beside work.
+def prepare(folder: Path, source: Path | None = None) -> list[Path]:
+    """Copy a course into a folder, or update the copy there. Return the newer versions of notebooks that were edited.
 
-    Raises CourseError where the folder cannot be written.
+    Args:
+        folder: the learner's copy.
+        source: a folder with a course file; by default the bundled course.
+
+    Raises CourseError if the course is invalid or the folder cannot be written.
     """
+    course = read_course(source)
+    files = dict(released_files(course))
     record = folder / FOLDER / RELEASED
     try:
         (folder / FOLDER).mkdir(parents=True, exist_ok=True)
         known = _known(record)
-        beside = _update(folder, known)
-        _write_start(folder, known)
+        newer = _remove_renumbered(folder, files, known) + _update(folder, files, known)
+        (folder / FOLDER / COURSE_FILE).write_bytes(course.file.read_bytes())
+        _write_start(folder, course, known)
         record.write_text(json.dumps(known, indent=1, sort_keys=True) + "\n", encoding="utf-8")
     except OSError as error:
         raise CourseError(
-            f"cannot write your copy of the course into {folder}: {error.strerror}. Choose a folder with --dir"
+            f"cannot write your copy of the course to {folder}: {error.strerror}. Choose another folder with --dir"
         ) from None
-    return beside
+    return newer
+
+
+def released_files(course: Course) -> Iterator[tuple[str, bytes]]:
+    """Yield the path and content of each file in a learner's copy of a course, except the start page."""
+    for entry in course.entries:
+        yield entry.place, notebook_bytes(entry.path, entry, course)
+        target = f"{LESSONS}/{SUPPORT}/{entry.name}" if isinstance(entry, LessonEntry) else f"exercises/{entry.name}"
+        for path in sorted(entry.support.rglob("*")):
+            name = path.relative_to(entry.support)
+            if path.is_file() and path != entry.path and not HIDDEN & set(name.parts):
+                data = notebook_bytes(path) if path.suffix == ".ipynb" else path.read_bytes()
+                yield f"{target}/{name.as_posix()}", data
+    for path in (course.root / LESSONS / GLOSSARY, content() / "notebooks/en" / GLOSSARY):
+        if path.is_file():
+            yield f"{LESSONS}/{GLOSSARY}", path.read_bytes()
+            break
+
+
+def notebook_bytes(path: Path, entry: Entry | None = None, course: Course | None = None) -> bytes:
+    """Return a notebook without solutions and outputs. A step of a course also gets its number and links.
+
+    Raises CourseError if the file is not a notebook.
+    """
+    notebook = _notebook(path)
+    if notebook is None:
+        raise CourseError(f"{path} is not a valid notebook")
+    notebook = release_notebook(notebook)
+    if entry is not None and course is not None:
+        notebook = linked(notebook, entry, course)
+    return (json.dumps(notebook, indent=1, ensure_ascii=False) + "\n").encode()
+
+
+def fingerprint(data: bytes, suffix: str) -> str:
+    """Return a digest of a file. For a notebook it covers only the cell sources, because running changes the rest."""
+    if suffix == ".ipynb":
+        try:
+            cells = json.loads(data)["cells"]
+            data = json.dumps([[cell["cell_type"], "".join(cell["source"])] for cell in cells]).encode()
+        except (ValueError, KeyError, TypeError):
+            pass
+    # Normalize line endings, so that CRLF does not count as a learner's edit.
+    return hashlib.sha256(data.replace(b"\r\n", b"\n")).hexdigest()
 
 
 def _known(record: Path) -> dict[str, str]:
@@ -49,67 +108,51 @@ def _known(record: Path) -> dict[str, str]:
     return known if isinstance(known, dict) else {}
 
 
-def _update(folder: Path, known: dict[str, str]) -> list[Path]:
-    beside = []
-    for name, data in _released(content()):
+def _remove_renumbered(folder: Path, files: dict[str, bytes], known: dict[str, str]) -> list[Path]:
+    """Delete unedited lessons that now have another number. Return the new versions of the edited ones, which stay."""
+    current = {name.partition("-")[2]: name for name in files if Path(name).parent == Path(LESSONS) and "-" in name}
+    newer = []
+    for path in sorted((folder / LESSONS).glob("*-*.ipynb")):
+        name, successor = f"{LESSONS}/{path.name}", current.get(path.name.partition("-")[2])
+        if name in known and name not in files and successor:
+            if _fingerprint_of(path) == known.pop(name):
+                path.unlink()
+            else:
+                newer.append(folder / successor)
+    return newer
+
+
+def _update(folder: Path, files: dict[str, bytes], known: dict[str, str]) -> list[Path]:
+    newer = []
+    for name, data in files.items():
         target = folder / name
-        print_ = fingerprint(data, target.suffix)
-        there = _print_of(target)
-        if there not in (None, known.get(name), print_):
-            if known.get(name) == print_:
+        released, found = fingerprint(data, target.suffix), _fingerprint_of(target)
+        if found not in (None, known.get(name), released):
+            if known.get(name) == released:
                 continue
-            # The learner worked in it, and there is a newer version.
-            target = _place_beside(target, known.get(name))
+            # The learner has edited the file, and there is a newer version.
+            target = _free_name(target, known.get(name))
             if target.suffix == ".ipynb":
-                beside.append(target)
-        known[name] = print_
-        if there != print_:
+                newer.append(target)
+        known[name] = released
+        if found != released:
             target.parent.mkdir(parents=True, exist_ok=True)
             target.write_bytes(data)
-    return beside
+    return newer
 
 
-def _place_beside(target: Path, handed_out: str | None) -> Path:
-    """`03-pod.new.ipynb`, or `03-pod.new2.ipynb` and so on where the learner has gone on in the one before."""
+def _free_name(target: Path, handed_out: str | None) -> Path:
+    """Return `04-pods.new.ipynb`, or `04-pods.new2.ipynb` and so on if the learner has edited that file too."""
     names = (target.with_suffix(f".new{number}{target.suffix}") for number in ("", *range(2, 1000)))
-    return next(place for place in names if _print_of(place) in (None, handed_out))
+    return next(place for place in names if _fingerprint_of(place) in (None, handed_out))
 
 
-def _print_of(path: Path) -> str | None:
+def _fingerprint_of(path: Path) -> str | None:
     return fingerprint(path.read_bytes(), path.suffix) if path.exists() else None
 
 
-def _released(source: Path) -> Iterator[tuple[str, bytes]]:
-    """Each file as learners get it, by its place in their copy."""
-    for part in ("notebooks", "exercises"):
-        for path in sorted((source / part).rglob("*")):
-            if not path.is_file() or HIDDEN & set(path.parts) or path.name == START:
-                continue
-            name = path.relative_to(source / part if part == "notebooks" else source).as_posix()
-            yield name, notebook_bytes(path) if path.suffix == ".ipynb" else path.read_bytes()
-
-
-def notebook_bytes(path: Path) -> bytes:
-    """A notebook as learners get it: without solutions, its links true in their copy, where `notebooks/` is the top."""
-    notebook = release_notebook(json.loads(path.read_text(encoding="utf-8")))
-    text = json.dumps(notebook, indent=1, ensure_ascii=False) + "\n"
-    return text.replace("](../../exercises/", "](../exercises/").replace("](../../notebooks/", "](../../").encode()
-
-
-def fingerprint(data: bytes, suffix: str) -> str:
-    """What a file says, as a digest: of a notebook only the cells' sources, since running it changes the rest."""
-    if suffix == ".ipynb":
-        try:
-            cells = json.loads(data)["cells"]
-            data = json.dumps([[cell["cell_type"], "".join(cell["source"])] for cell in cells]).encode()
-        except (ValueError, KeyError, TypeError):
-            pass
-    # Git and editors on Windows write other line ends, which is no work.
-    return hashlib.sha256(data.replace(b"\r\n", b"\n")).hexdigest()
-
-
 def _notebook(path: Path) -> dict[str, Any] | None:
-    """A learner's notebook; None where it is damaged."""
+    """Read a notebook. Return None if it is damaged."""
     try:
         notebook = json.loads(path.read_bytes())
         return notebook if all(isinstance(cell, dict) for cell in notebook["cells"]) else None
@@ -117,17 +160,22 @@ def _notebook(path: Path) -> dict[str, Any] | None:
         return None
 
 
-def _write_start(folder: Path, known: dict[str, str]) -> None:
-    """The start page shows how far the learner is before any cell has run; what they wrote into it stays."""
-    released, target = (content() / "notebooks" / START).read_bytes(), folder / START
-    is_theirs = START in known and _print_of(target) not in (None, known[START])
-    notebook = (_notebook(target) if is_theirs else None) or json.loads(released)
-    course = CoursePath(folder, folder)
+def _write_start(folder: Path, course: Course, known: dict[str, str]) -> None:
+    """Write the start page with the learner's progress already shown. Keep any notes that the learner added."""
+    target, own = folder / START, course.root / START
+    released = json.loads(notebook_bytes(own if own.is_file() else content() / "notebooks" / START))
+    if not own.is_file():
+        released["cells"][0]["source"][0] = f"# {course.title}\n"
+    for cell in released["cells"]:
+        cell["source"] = [line.replace(f"](en/{GLOSSARY}", f"]({LESSONS}/{GLOSSARY}") for line in cell["source"]]
+    is_edited = START in known and _fingerprint_of(target) not in (None, known[START])
+    notebook = (_notebook(target) if is_edited else None) or released
+    overview = CoursePath(folder, folder)
     for cell in notebook["cells"]:
         if cell.get("id") == "path":
-            data = {"text/markdown": course._repr_markdown_(), "text/plain": repr(course)}
+            data = {"text/markdown": overview._repr_markdown_(), "text/plain": repr(overview)}
             cell["outputs"] = [{"output_type": "execute_result", "execution_count": 1, "data": data, "metadata": {}}]
             cell["execution_count"] = 1
-    if not is_theirs:
-        known[START] = fingerprint(released, target.suffix)
+    if not is_edited:
+        known[START] = fingerprint(json.dumps(released).encode(), target.suffix)
     target.write_text(json.dumps(notebook, indent=1, ensure_ascii=False) + "\n", encoding="utf-8")

@@ -1,4 +1,4 @@
-"""The start page's picture: the lessons as a path, with what is done and what comes next."""
+"""The course overview on the start page: all lessons and exercises, the learner's progress, and the next step."""
 
 from __future__ import annotations
 
@@ -10,14 +10,16 @@ from urllib.parse import quote
 from k8slab.course.check import Check
 from k8slab.course.exercise import load_checks
 from k8slab.course.progress import Progress, course_root
-from k8slab.course.syllabus import ExerciseEntry, LessonEntry, syllabus
+from k8slab.course.syllabus import Entry, ExerciseEntry, LessonEntry, read_course
 
 DONE, BEGUN, OPEN = "✓", "◐", "○"
-MARKS = f"{DONE} all checks met, {BEGUN} some, {OPEN} none yet."
+MARKS = f"{DONE} complete &nbsp; {BEGUN} some checks passed &nbsp; {OPEN} no checks passed yet"
+#: The folder in which earlier releases put the lessons.
+EARLIER = "en"
 
 
 class Standing(NamedTuple):
-    """How many of the checks of a lesson or exercise are met, of how many, and the points that they give."""
+    """The progress in one lesson or exercise: checks passed, checks in total, points earned, points available."""
 
     met: int
     all: int
@@ -26,58 +28,53 @@ class Standing(NamedTuple):
 
     @property
     def mark(self) -> str:
-        """A sign that does not need colour."""
+        """A symbol for the progress that does not depend on colour."""
         return DONE if self.all and self.met == self.all else BEGUN if self.met else OPEN
 
 
 class CoursePath:
-    """The way through the course, for who learns in `root`; shows itself as a table with links.
+    """The overview of the learner's copy in `root`. It displays as a table with links.
 
-    Links are relative to `here`, the folder of the notebook that shows it.
+    Links are relative to `here`, the folder of the notebook that displays it.
     """
 
     def __init__(self, root: Path, here: Path) -> None:
         self.root, self.here = root, here
-        self.lessons = syllabus(root)
+        self.course = read_course(root)
+        self.lessons = list(self.course.lessons)
         self.progress = Progress(root)
         self._checks: dict[Path, dict[str, float]] = {}
 
-    def standing(self, entry: LessonEntry | ExerciseEntry) -> Standing:
-        """What is done of a lesson's challenge or of an exercise's public checks."""
-        points = self._points_of(entry)
-        met = self.progress.met(entry.name)
-        reached = [worth for name, worth in points.items() if name in met]
-        return Standing(len(reached), len(points), sum(reached), sum(points.values()))
-
-    def _points_of(self, entry: LessonEntry | ExerciseEntry) -> dict[str, float]:
-        """The points of each check, by its name."""
+    def standing(self, entry: Entry) -> Standing:
+        """Return the progress in a lesson's challenge or an exercise's public checks, under any of its names."""
         if entry.path not in self._checks:
             self._checks[entry.path] = {one.name: one.points for one in checks_beside(entry)}
-        return self._checks[entry.path]
+        points = self._checks[entry.path]
+        passed = {check for name in self.course.names(entry.name) for check in self.progress.met(name)}
+        earned = [worth for name, worth in points.items() if name in passed]
+        return Standing(len(earned), len(points), sum(earned), sum(points.values()))
 
-    def next(self) -> LessonEntry | ExerciseEntry | None:
-        """The first lesson or exercise that is not done, or None at the end of the path."""
-        return next((entry for entry in self._entries() if self.standing(entry).mark != DONE), None)
+    def next(self) -> Entry | None:
+        """Return the first lesson or exercise with a check that has not passed, or None."""
+        standings = ((entry, self.standing(entry)) for entry in self.course.entries)
+        return next((entry for entry, standing in standings if standing.met < standing.all), None)
 
-    def newer(self) -> list[tuple[LessonEntry | ExerciseEntry, Path]]:
-        """Notebooks in which the learner has worked, each with a newer version that lies beside it."""
-        found = ((entry, entry.path.parent.glob(f"{entry.path.stem}.new*.ipynb")) for entry in self._entries())
+    def newer(self) -> list[tuple[Entry, Path]]:
+        """Return the notebooks that the learner has edited, each with the path of its newer version."""
+        found = ((entry, entry.path.parent.glob(f"{entry.path.stem}.new*.ipynb")) for entry in self.course.entries)
         return [(entry, path) for entry, paths in found for path in sorted(paths)]
 
-    def _entries(self) -> list[LessonEntry | ExerciseEntry]:
-        entries: list[LessonEntry | ExerciseEntry] = []
-        for lesson in self.lessons:
-            entries += [lesson, *lesson.exercises]
-        return entries
-
     def _repr_markdown_(self) -> str:
-        rows = ["| | Lesson | Time | Exercises |", "|---|---|---|---|"]
-        upcoming = self.next()
+        rows = ["| | Lesson | Time | Exercises |", "|:--|:--|--:|:--|"]
+        upcoming, part = self.next(), ""
         for lesson in self.lessons:
+            if lesson.part != part:
+                part = lesson.part
+                rows.append(f"| | **{_cell(part)}** | | |")
             title = self._link(lesson, upcoming)
             exercises = "<br>".join(self._exercise(one, upcoming) for one in lesson.exercises)
-            rows.append(f"| {self.standing(lesson).mark} | {title} | {lesson.minutes} min | {exercises} |")
-        return "\n".join([self._headline(upcoming), "", *self._newer_ones(), *rows, "", MARKS])
+            rows.append(f"| {self.standing(lesson).mark} | {title} | {lesson.minutes}&nbsp;min | {exercises} |")
+        return "\n\n".join([self._headline(upcoming), *self._notices(), "\n".join(rows), MARKS])
 
     def __repr__(self) -> str:
         upcoming = self.next()
@@ -87,51 +84,58 @@ class CoursePath:
             for one in lesson.exercises:
                 standing = self.standing(one)
                 lines.append(f"    {standing.mark} {one.title}: {standing.met} of {standing.all} checks")
-        lines += [f"A newer version of {entry.title} lies beside yours: {path.name}" for entry, path in self.newer()]
+        lines += [f"A newer version of {entry.title} is saved as {path.name}" for entry, path in self.newer()]
         return "\n".join([*lines, self._points(), f"Next: {upcoming.title}" if upcoming else "All done."])
 
-    def _exercise(self, one: ExerciseEntry, upcoming: LessonEntry | ExerciseEntry | None) -> str:
+    def _exercise(self, one: ExerciseEntry, upcoming: Entry | None) -> str:
         standing = self.standing(one)
         return f"{standing.mark} {self._link(one, upcoming)} {standing.points:g}/{standing.max_points:g}"
 
-    def _link(self, entry: LessonEntry | ExerciseEntry, upcoming: LessonEntry | ExerciseEntry | None) -> str:
+    def _link(self, entry: Entry, upcoming: Entry | None) -> str:
         link = self._to(entry.path, entry.title)
         return f"**{link}**" if entry is upcoming else link
 
     def _to(self, path: Path, text: str) -> str:
-        target = quote(Path(os.path.relpath(path, self.here)).as_posix())
-        title = text.replace("|", "\\|")
-        return f"[{title}]({target})"
+        return f"[{_cell(text)}]({quote(Path(os.path.relpath(path, self.here)).as_posix())})"
 
-    def _headline(self, upcoming: LessonEntry | ExerciseEntry | None) -> str:
+    def _headline(self, upcoming: Entry | None) -> str:
         if upcoming is None:
-            return f"{self._points()} You have met every check of the course."
+            return f"{self._points()} You have passed every check in the course."
         return f"**Next: {self._link(upcoming, None)}.** {self._points()}"
 
     def _points(self) -> str:
-        standings = [self.standing(entry) for entry in self._entries()]
-        reached, possible = sum(one.points for one in standings), sum(one.max_points for one in standings)
-        return f"You have {reached:g} of {possible:g} points."
+        standings = [self.standing(entry) for entry in self.course.entries]
+        earned, available = sum(one.points for one in standings), sum(one.max_points for one in standings)
+        return f"You have {earned:g} of {available:g} points."
 
-    def _newer_ones(self) -> list[str]:
-        """What to say of newer versions, as a paragraph of its own; nothing where there are none."""
-        newer = [self._to(path, entry.title) for entry, path in self.newer()]
-        if not newer:
-            return []
-        return [
-            f"**There is a newer version of {', '.join(newer)}.** Yours is as you left it; the newer one lies beside. "
-            "Delete the one that you no longer want.",
-            "",
-        ]
+    def _notices(self) -> list[str]:
+        """Return a paragraph about newer versions and one about lessons from an earlier release, if there are any."""
+        notices = []
+        if newer := [self._to(path, entry.title) for entry, path in self.newer()]:
+            notices.append(
+                f"**There is a newer version of {', '.join(newer)}.** It is saved next to your notebook, which is "
+                "unchanged. Delete the one that you no longer need."
+            )
+        earlier = self.root / EARLIER
+        if any(earlier.glob("*.ipynb")) and all(lesson.path.parent != earlier for lesson in self.lessons):
+            notices.append(
+                f"The lessons have been rewritten. Your earlier notebooks are still in the folder `{EARLIER}`, "
+                "and your progress has carried over. Delete that folder when you no longer need it."
+            )
+        return notices
+
+
+def _cell(text: str) -> str:
+    return text.replace("|", "\\|")
 
 
 def checks_beside(entry: LessonEntry | ExerciseEntry) -> list[Check]:
-    """The checks of a lesson's challenge, or an exercise's public ones; none where it has no such file."""
-    folder = entry.path.with_suffix("") if isinstance(entry, LessonEntry) else entry.path.parent
-    return load_checks(folder / "checks.py") if (folder / "checks.py").is_file() else []
+    """Return the checks of a lesson's challenge or an exercise's public checks; none if there is no `checks.py`."""
+    file = entry.support / "checks.py"
+    return load_checks(file) if file.is_file() else []
 
 
 def path() -> CoursePath:
-    """The way through the course, with what you have done: run this in the start page to see it anew."""
+    """Return the course overview with your current progress."""
     here = Path.cwd()
     return CoursePath(course_root(here) or here, here)

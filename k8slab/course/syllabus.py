@@ -1,84 +1,251 @@
-"""The path through the course: which lessons there are, in which order, with which exercises.
+"""The course file, `course.yaml`: the parts, lessons and exercises of a course, in order.
 
-A notebook says of itself what it is, in its metadata under `k8slab`:
+    title: Kubernetes in a day
+    parts:
+    - title: Foundations
+      lessons:
+      - name: pods
+        exercises: [one-time-task, sidecar]
+      - my-lesson                    # a lesson without exercises
+    renamed:                         # optional: names that learners' notebooks and progress may still use
+      my-old-lesson: my-lesson
 
-- a lesson: `{"lesson": "03-pod", "minutes": 25}`, and `"after": "10-kubelet"` where its number is not its place;
-- an exercise: `{"exercise": "sidecar", "lesson": "03-pod", "minutes": 20}`, and `"place": 2` where it comes after
-  others of its lesson.
+A short course can have `lessons:` at the top level instead of `parts:`.
+
+Each name is looked up in the course's own folder first, and then among the bundled lessons and exercises. A lesson is
+`lessons/NAME.ipynb`, with its checks, questions and pictures in `lessons/support/NAME/`. An exercise is
+`exercises/NAME/exercise.ipynb`. A notebook's first heading is its title, and its metadata gives its length:
+`"k8slab": {"minutes": 25}`. Lessons are numbered from 1, in the order of the course file.
 """
 
 from __future__ import annotations
 
 import json
 import re
+from contextlib import suppress
+from difflib import get_close_matches
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import Annotated, NamedTuple
 
-_HEADING = re.compile(r"^# +(.+?) *$", re.M)
+import msgspec
+import yaml
+
+from k8slab import textfile
+from k8slab.course import content as bundled
+from k8slab.course.content import CourseError
+from k8slab.course.progress import FOLDER
+
+COURSE_FILE = "course.yaml"
+#: The folder of lessons in an instructor's course and in a learner's copy.
+LESSONS = "lessons"
+#: The folder, next to the lessons, that has a subfolder of supporting files for each lesson.
+SUPPORT = "support"
+
+_HEADING = re.compile(r"^# +(?:\d+\. +|Exercise: +)?(.+?) *$", re.M)
+_Name = Annotated[str, msgspec.Meta(pattern=r"^\w[\w-]*$")]
+
+
+class _LessonSpec(msgspec.Struct, forbid_unknown_fields=True):
+    name: _Name
+    exercises: list[_Name] = []
+
+
+class _PartSpec(msgspec.Struct, forbid_unknown_fields=True):
+    title: str
+    lessons: list[_Name | _LessonSpec] = []
+
+
+class _CourseSpec(msgspec.Struct, forbid_unknown_fields=True):
+    title: str
+    parts: list[_PartSpec] = []
+    lessons: list[_Name | _LessonSpec] = []
+    renamed: dict[_Name, _Name] = {}
 
 
 class ExerciseEntry(NamedTuple):
-    """An exercise of a lesson: its name, title, length in minutes and notebook."""
+    """An exercise: its name, title, length in minutes and notebook."""
 
     name: str
     title: str
     minutes: int
     path: Path
 
+    @property
+    def support(self) -> Path:
+        """The folder with the exercise's public checks."""
+        return self.path.parent
+
+    @property
+    def place(self) -> str:
+        """The path of the notebook in a learner's copy of the course."""
+        return f"exercises/{self.name}/exercise.ipynb"
+
 
 class LessonEntry(NamedTuple):
-    """A lesson: its name, title, length in minutes, notebook and exercises."""
+    """A lesson: its name, numbered title ("4. Pods"), length in minutes, notebook, exercises, number and part."""
 
     name: str
     title: str
     minutes: int
     path: Path
     exercises: tuple[ExerciseEntry, ...]
+    number: int = 0
+    part: str = ""
+
+    @property
+    def support(self) -> Path:
+        """The folder with the lesson's checks, questions and pictures. It may not exist."""
+        # Earlier releases kept these files in a folder named like the notebook.
+        earlier = self.path.with_suffix("")
+        return earlier if earlier.is_dir() else self.path.parent / SUPPORT / self.name
+
+    @property
+    def place(self) -> str:
+        """The path of the notebook in a learner's copy of the course."""
+        return f"{LESSONS}/{self.number:02}-{self.name}.ipynb"
+
+
+Entry = LessonEntry | ExerciseEntry
+
+
+class Course(NamedTuple):
+    """A course: its title, lessons, the current name for each former name, its folder and its course file."""
+
+    title: str
+    lessons: tuple[LessonEntry, ...]
+    renamed: dict[str, str]
+    root: Path
+    file: Path
+
+    @property
+    def entries(self) -> list[Entry]:
+        """All steps in order: each lesson, followed by its exercises."""
+        return [entry for lesson in self.lessons for entry in (lesson, *lesson.exercises)]
+
+    def entry(self, name: str) -> Entry | None:
+        """Return the lesson or exercise with this current or former name, or None."""
+        name = self.renamed.get(name, name)
+        return next((entry for entry in self.entries if entry.name == name), None)
+
+    def after(self, name: str) -> Entry | None:
+        """Return the step that follows a lesson or exercise; None for the last step and for an unknown name."""
+        entries, entry = self.entries, self.entry(name)
+        return entries[entries.index(entry) + 1] if entry in entries[:-1] else None
+
+    def lesson_of(self, exercise: str) -> LessonEntry | None:
+        """Return the lesson that an exercise belongs to, or None."""
+        entry = self.entry(exercise)
+        return next((lesson for lesson in self.lessons if entry in lesson.exercises), None)
+
+    def names(self, name: str) -> list[str]:
+        """Return a current name, followed by its former names."""
+        return [name, *(old for old, new in self.renamed.items() if new == name)]
+
+
+def read_course(root: Path | None = None, language: str = "en") -> Course:
+    """Read the course in a folder: an instructor's course, a learner's copy, or by default the bundled course.
+
+    Notebooks that a learner has deleted from their copy are left out. Raises CourseError if the course file is
+    invalid, lists a name twice, or lists a lesson or exercise that does not exist.
+    """
+    root = root or bundled.content()
+    file = _course_file(root)
+    spec = _read_spec(file)
+    is_copy = file.parent not in (root, root / "notebooks")
+    finder = _Finder(file, [root] if is_copy else [root, bundled.content()], language, {**renamed(), **spec.renamed})
+    listed = [(part.title, one) for part in (_PartSpec("", spec.lessons), *spec.parts) for one in part.lessons]
+    if not listed:
+        raise CourseError(f"{file} lists no lessons: add `lessons:`, or `parts:` with lessons in them")
+    lessons = []
+    for number, (part, one) in enumerate(listed, 1):
+        lesson = finder.lesson(_LessonSpec(one) if isinstance(one, str) else one, number, part)
+        if lesson is not None:
+            lessons.append(lesson)
+    if finder.missing and not is_copy:
+        raise CourseError(f"{file}: {'; '.join(finder.missing)}")
+    return Course(spec.title, tuple(lessons), finder.renamed, root, file)
 
 
 def syllabus(root: Path, language: str = "en") -> list[LessonEntry]:
-    """The lessons in a folder that holds `notebooks/` and `exercises/`, or in a learner's copy of the course.
-
-    Notebooks that say nothing of themselves, or cannot be read, are left out: a learner's own may lie beside them.
-    """
-    found = root / "notebooks" / language if (root / "notebooks").is_dir() else root / language
-    placed: list[tuple[int, str, ExerciseEntry]] = []
-    for path in sorted((root / "exercises").glob("*/exercise.ipynb")):
-        about, title = _about(path)
-        if "exercise" in about:
-            title = title.removeprefix("Exercise: ")
-            one = ExerciseEntry(about["exercise"], title[:1].upper() + title[1:], int(about.get("minutes", 20)), path)
-            placed.append((int(about.get("place", 1)), about.get("lesson", ""), one))
-    exercises: dict[str, list[ExerciseEntry]] = {}
-    for _, lesson, one in sorted(placed, key=lambda each: each[0]):
-        exercises.setdefault(lesson, []).append(one)
-    lessons: list[LessonEntry] = []
-    after: dict[str, str | None] = {}
-    for path in sorted(found.glob("*.ipynb")):
-        about, title = _about(path)
-        if about.get("lesson") == path.stem:
-            mine = tuple(exercises.get(path.stem, ()))
-            lessons.append(LessonEntry(path.stem, title, int(about.get("minutes", 20)), path, mine))
-            after[path.stem] = about.get("after")
-    return _ordered(lessons, after)
+    """Return the lessons of the course in a folder (see `read_course`)."""
+    return list(read_course(root, language).lessons)
 
 
-def _ordered(lessons: list[LessonEntry], after: dict[str, str | None]) -> list[LessonEntry]:
-    ordered = [one for one in lessons if not after[one.name]]
-    for one in lessons:
-        if after[one.name]:
-            names = [each.name for each in ordered]
-            place = names.index(after[one.name]) + 1 if after[one.name] in names else len(ordered)
-            ordered.insert(place, one)
-    return ordered
+def renamed() -> dict[str, str]:
+    """Return the current name of each bundled lesson or exercise that had another name in an earlier release."""
+    with suppress(CourseError):
+        return _read_spec(bundled.content() / "notebooks" / COURSE_FILE).renamed
+    return {}
 
 
-def _about(path: Path) -> tuple[dict[str, Any], str]:
+def _course_file(root: Path) -> Path:
+    for folder in (root, root / "notebooks", root / FOLDER):
+        if (folder / COURSE_FILE).is_file():
+            return folder / COURSE_FILE
+    if (root / FOLDER).is_dir():
+        # A learner's copy from an earlier release has no course file of its own.
+        return bundled.content() / "notebooks" / COURSE_FILE
+    raise CourseError(f"{root} is not a course: it has no {COURSE_FILE}")
+
+
+def _read_spec(file: Path) -> _CourseSpec:
+    try:
+        return msgspec.convert(yaml.safe_load(textfile.read(file)), _CourseSpec)
+    except OSError as error:
+        raise CourseError(f"cannot read {file}: {error.strerror}") from None
+    except (yaml.YAMLError, msgspec.ValidationError) as error:
+        raise CourseError(f"{file} is not a valid course file: {error}") from None
+
+
+class _Finder:
+    """A search for the notebooks that a course file lists. `missing` has a message for each one that was not found."""
+
+    def __init__(self, file: Path, roots: list[Path], language: str, renamed: dict[str, str]) -> None:
+        self.renamed = renamed
+        self.missing: list[str] = []
+        self._file = file
+        self._lessons = [root / part for root in roots for part in (LESSONS, f"notebooks/{language}", language)]
+        self._exercises = [root / "exercises" for root in roots]
+        self._seen: set[str] = set()
+
+    def lesson(self, spec: _LessonSpec, number: int, part: str) -> LessonEntry | None:
+        name, *former = self._names(spec.name)
+        exercises = tuple(filter(None, map(self._exercise, spec.exercises)))
+        stems = (f"{number:02}-{name}", name, *former)
+        for path in (folder / f"{stem}.ipynb" for folder in self._lessons for stem in stems):
+            if path.is_file():
+                title, minutes = _title_and_minutes(path, name)
+                return LessonEntry(name, f"{number}. {title}", minutes, path, exercises, number, part)
+        self._report("lesson", name, [path.stem for folder in self._lessons for path in folder.glob("*.ipynb")])
+        return None
+
+    def _exercise(self, listed: str) -> ExerciseEntry | None:
+        name, *_ = names = self._names(listed)
+        for path in (folder / one / "exercise.ipynb" for folder in self._exercises for one in names):
+            if path.is_file():
+                title, minutes = _title_and_minutes(path, name)
+                return ExerciseEntry(name, title[:1].upper() + title[1:], minutes, path)
+        self._report("exercise", name, [path.name for folder in self._exercises for path in folder.glob("*")])
+        return None
+
+    def _names(self, listed: str) -> list[str]:
+        name = self.renamed.get(listed, listed)
+        if name in self._seen:
+            raise CourseError(f"{self._file}: {name!r} is listed twice. Each lesson and exercise needs its own name")
+        self._seen.add(name)
+        return [name, *(old for old, new in self.renamed.items() if new == name)]
+
+    def _report(self, kind: str, name: str, known: list[str]) -> None:
+        advice = "".join(f" (did you mean {meant!r}?)" for meant in get_close_matches(name, known, 1))
+        self.missing.append(f"there is no {kind} {name!r}{advice}")
+
+
+def _title_and_minutes(path: Path, name: str) -> tuple[str, int]:
+    """Read a notebook's title and length. A damaged notebook gets its name as the title."""
     try:
         notebook = json.loads(path.read_text(encoding="utf-8-sig"))
-        about = notebook["metadata"].get("k8slab", {})
         text = "\n".join("".join(cell["source"]) for cell in notebook["cells"] if cell["cell_type"] == "markdown")
+        heading = _HEADING.search(text)
+        return heading[1] if heading else name, int(notebook["metadata"].get("k8slab", {}).get("minutes", 20))
     except (OSError, ValueError, KeyError, TypeError, AttributeError):
-        return {}, ""
-    heading = _HEADING.search(text)
-    return (about if isinstance(about, dict) else {}), heading[1] if heading else path.stem
+        return name, 20

@@ -10,8 +10,15 @@ from k8slab.course.exercise import Exercise, ExerciseError, Lesson
 from k8slab.course.folder import CourseError, prepare
 from k8slab.course.path import CoursePath
 from k8slab.course.progress import Progress, course_root
-from k8slab.course.syllabus import syllabus
 
+COURSE = """
+title: Small
+parts:
+- title: Only part
+  lessons:
+  - {name: one, exercises: [count]}
+  - two
+"""
 CHECKS = """
 from k8slab.course import check
 
@@ -31,55 +38,43 @@ def source(tmp_path, monkeypatch):
     """A small course as it lies in the package."""
     source = tmp_path / "content"
     lessons, exercise = source / "notebooks/en", source / "exercises/count"
-    for name in ("01-one", "02-two"):
-        (lessons / name).mkdir(parents=True)
-        (lessons / name / "checks.py").write_text(CHECKS)
+    for name in ("one", "two"):
+        (lessons / "support" / name).mkdir(parents=True)
+        (lessons / "support" / name / "checks.py").write_text(CHECKS)
         (lessons / f"{name}.ipynb").write_text(notebook(f"Lesson {name}", lesson=name, minutes=10))
     exercise.mkdir(parents=True)
     (exercise / "checks.py").write_text(CHECKS)
-    (exercise / "exercise.ipynb").write_text(notebook("Count", exercise="count", lesson="01-one"))
+    (exercise / "exercise.ipynb").write_text(notebook("Count", exercise="count", lesson="one"))
     (source / "notebooks/start.ipynb").write_text(notebook("Start"))
+    (source / "notebooks/course.yaml").write_text(COURSE)
     for module in (course_folder, course_content):
         monkeypatch.setattr(module, "content", lambda: source)
     return source
 
 
-def test_a_lesson_stands_where_it_belongs_not_where_its_number_does(source):
-    (source / "notebooks/en/03-three.ipynb").write_text(notebook("Three", lesson="03-three", after="01-one"))
-    assert [one.name for one in syllabus(source)] == ["01-one", "03-three", "02-two"]
-
-
-def test_exercises_of_a_lesson_stand_in_their_places(source):
-    for name, place in (("all", 2), ("sum", 1)):
-        (source / "exercises" / name).mkdir()
-        text = notebook(name, exercise=name, lesson="01-one", place=place)
-        (source / "exercises" / name / "exercise.ipynb").write_text(text)
-    assert [one.name for one in syllabus(source)[0].exercises] == ["count", "sum", "all"]
-
-
 def test_what_is_done_is_kept_and_the_next_is_named(source, tmp_path, monkeypatch):
     mine = tmp_path / "mine"
     prepare(mine)
-    monkeypatch.chdir(mine / "en")
-    assert CoursePath(mine, mine).next().name == "01-one"
-    assert Lesson("01-one").check(number=3).passed
+    monkeypatch.chdir(mine / "lessons")
+    assert CoursePath(mine, mine).next().name == "one"
+    assert Lesson("one").check(number=3).passed
     course = CoursePath(mine, mine)
     assert course.next().name == "count"
-    assert "✓ Lesson 01-one" in repr(course)
+    assert "✓ 1. Lesson one" in repr(course)
     assert "**[Count](exercises/count/exercise.ipynb)**" in course._repr_markdown_()
     assert "You have 1 of 3 points" in course._repr_markdown_()
 
 
 def test_checks_elsewhere_leave_nothing_behind(source, monkeypatch):
     monkeypatch.chdir(source / "notebooks/en")
-    assert Lesson("01-one").check(number=3).passed
+    assert Lesson("one").check(number=3).passed
     assert course_root(source) is None
     assert not list(source.rglob("progress.json"))
 
 
 def test_hints_go_on_where_a_cell_makes_its_lesson_anew(source, monkeypatch):
     monkeypatch.chdir(source / "notebooks/en")
-    said = [repr(Lesson("02-two").check(number=2)) for _ in range(4)]
+    said = [repr(Lesson("two").check(number=2)) for _ in range(4)]
     assert "Hint" not in said[0]
     assert [text.rpartition("Hint: ")[2] for text in said[1:]] == ["Count them.", "It is more than two.", "It is 3."]
 
@@ -87,16 +82,16 @@ def test_hints_go_on_where_a_cell_makes_its_lesson_anew(source, monkeypatch):
 def test_a_newer_lesson_replaces_an_untouched_one_and_lies_beside_a_used_one(source, tmp_path):
     mine = tmp_path / "mine"
     assert prepare(mine) == []
-    used = mine / "en/02-two.ipynb"
+    used = mine / "lessons/02-two.ipynb"
     work = json.loads(used.read_text())
     work["cells"][0]["source"] = ["my notes"]
     used.write_text(json.dumps(work))
-    for name in ("01-one", "02-two"):
+    for name in ("one", "two"):
         (source / f"notebooks/en/{name}.ipynb").write_text(notebook(f"Better {name}", lesson=name))
-    assert prepare(mine) == [mine / "en/02-two.new.ipynb"]
-    assert "Better" in (mine / "en/01-one.ipynb").read_text()
+    assert prepare(mine) == [mine / "lessons/02-two.new.ipynb"]
+    assert "Better" in (mine / "lessons/01-one.ipynb").read_text()
     assert "my notes" in used.read_text()
-    assert "Better" in (mine / "en/02-two.new.ipynb").read_text()
+    assert "Better" in (mine / "lessons/02-two.new.ipynb").read_text()
     assert prepare(mine) == []
 
 
@@ -109,26 +104,26 @@ def work_in(notebook_path, text):
 def test_work_in_a_newer_version_is_kept_too(source, tmp_path):
     mine = tmp_path / "mine"
     prepare(mine)
-    work_in(mine / "en/02-two.ipynb", "my notes")
+    work_in(mine / "lessons/02-two.ipynb", "my notes")
     for number in (1, 2, 3):
-        (source / "notebooks/en/02-two.ipynb").write_text(notebook(f"Better {number}", lesson="02-two"))
+        (source / "notebooks/en/two.ipynb").write_text(notebook(f"Better {number}", lesson="two"))
         prepare(mine)
         if number == 1:
-            work_in(mine / "en/02-two.new.ipynb", "more notes")
-    assert "my notes" in (mine / "en/02-two.ipynb").read_text()
-    assert "more notes" in (mine / "en/02-two.new.ipynb").read_text()
-    assert "Better 3" in (mine / "en/02-two.new2.ipynb").read_text()
-    assert len(list((mine / "en").glob("02-two*.ipynb"))) == 3
+            work_in(mine / "lessons/02-two.new.ipynb", "more notes")
+    assert "my notes" in (mine / "lessons/02-two.ipynb").read_text()
+    assert "more notes" in (mine / "lessons/02-two.new.ipynb").read_text()
+    assert "Better 3" in (mine / "lessons/02-two.new2.ipynb").read_text()
+    assert len(list((mine / "lessons").glob("02-two*.ipynb"))) == 3
 
 
 def test_the_start_page_names_newer_versions_until_one_is_deleted(source, tmp_path):
     mine = tmp_path / "mine"
     prepare(mine)
-    work_in(mine / "en/02-two.ipynb", "my notes")
+    work_in(mine / "lessons/02-two.ipynb", "my notes")
     assert "newer" not in CoursePath(mine, mine)._repr_markdown_()
-    (source / "notebooks/en/02-two.ipynb").write_text(notebook("Better", lesson="02-two"))
+    (source / "notebooks/en/two.ipynb").write_text(notebook("Better", lesson="two"))
     newer, *_ = prepare(mine)
-    assert f"(en/{newer.name})" in CoursePath(mine, mine)._repr_markdown_()
+    assert f"(lessons/{newer.name})" in CoursePath(mine, mine)._repr_markdown_()
     newer.unlink()
     assert "newer" not in CoursePath(mine, mine)._repr_markdown_()
 
@@ -137,7 +132,7 @@ def test_notes_on_the_start_page_stay(source, tmp_path):
     mine = tmp_path / "mine"
     prepare(mine)
     work_in(mine / "start.ipynb", "my notes")
-    (source / "notebooks/start.ipynb").write_text(notebook("Better"))
+    (source / "notebooks/course.yaml").write_text(COURSE.replace("Small", "Better"))
     prepare(mine)
     assert "my notes" in (mine / "start.ipynb").read_text()
     (mine / "start.ipynb").write_text("{damaged")
@@ -148,9 +143,9 @@ def test_notes_on_the_start_page_stay(source, tmp_path):
 def test_other_line_ends_are_no_work(source, tmp_path):
     mine = tmp_path / "mine"
     prepare(mine)
-    checks = mine / "en/02-two/checks.py"
+    checks = mine / "lessons/support/two/checks.py"
     checks.write_bytes(checks.read_bytes().replace(b"\n", b"\r\n"))
-    (source / "notebooks/en/02-two/checks.py").write_text(CHECKS.replace("It is three", "It is 3"))
+    (source / "notebooks/en/support/two/checks.py").write_text(CHECKS.replace("It is three", "It is 3"))
     prepare(mine)
     assert "It is 3" in checks.read_text()
 
@@ -158,19 +153,19 @@ def test_other_line_ends_are_no_work(source, tmp_path):
 def test_outputs_alone_do_not_make_a_notebook_the_learners(source, tmp_path):
     mine = tmp_path / "mine"
     prepare(mine)
-    ran = mine / "en/01-one.ipynb"
+    ran = mine / "lessons/01-one.ipynb"
     ran.write_text(json.dumps({**json.loads(ran.read_text()), "metadata": {"widgets": {}}}))
-    (source / "notebooks/en/01-one.ipynb").write_text(notebook("Better", lesson="01-one"))
+    (source / "notebooks/en/one.ipynb").write_text(notebook("Better", lesson="one"))
     assert prepare(mine) == []
     assert "Better" in ran.read_text()
 
 
 def test_a_copy_from_before_there_were_fingerprints_is_never_overwritten(source, tmp_path):
     mine = tmp_path / "mine"
-    (mine / "en").mkdir(parents=True)
-    (mine / "en/01-one.ipynb").write_text(notebook("Old, perhaps with work in it", lesson="01-one"))
-    assert prepare(mine) == [mine / "en/01-one.new.ipynb"]
-    assert "perhaps with work" in (mine / "en/01-one.ipynb").read_text()
+    (mine / "lessons").mkdir(parents=True)
+    (mine / "lessons/01-one.ipynb").write_text(notebook("Old, perhaps with work in it", lesson="one"))
+    assert prepare(mine) == [mine / "lessons/01-one.new.ipynb"]
+    assert "perhaps with work" in (mine / "lessons/01-one.ipynb").read_text()
 
 
 def test_a_folder_that_cannot_be_written_is_one_line(source, tmp_path):
@@ -183,9 +178,9 @@ def test_a_damaged_record_counts_as_nothing_done(tmp_path):
     (tmp_path / ".k8slab").mkdir()
     (tmp_path / ".k8slab/progress.json").write_text("{not json")
     progress = Progress(tmp_path)
-    assert progress.met("01-one") == set()
-    progress.note("01-one", ["three"])
-    assert Progress(tmp_path).met("01-one") == {"three"}
+    assert progress.met("one") == set()
+    progress.note("one", ["three"])
+    assert Progress(tmp_path).met("one") == {"three"}
 
 
 def test_a_notebook_that_was_moved_finds_its_checks(source, tmp_path, monkeypatch):
@@ -194,15 +189,15 @@ def test_a_notebook_that_was_moved_finds_its_checks(source, tmp_path, monkeypatc
     for place in ("", "notes", "exercises/count"):
         (mine / place).mkdir(exist_ok=True)
         monkeypatch.chdir(mine / place)
-        assert Lesson("02-two").folder == mine / "en/02-two"
+        assert Lesson("two").folder == mine / "lessons/support/two"
         assert Exercise("count").folder == mine / "exercises/count"
 
 
 def test_a_notebook_that_lies_alone_finds_the_checks_of_this_release(source, tmp_path, monkeypatch):
     (tmp_path / "elsewhere").mkdir()
     monkeypatch.chdir(tmp_path / "elsewhere")
-    assert Lesson("02-two").check(number=3).passed
-    with pytest.raises(ExerciseError, match="did you mean '02-two'"):
-        Lesson("2-two")
+    assert Lesson("two").check(number=3).passed
+    with pytest.raises(ExerciseError, match="did you mean 'two'"):
+        Lesson("twoo")
     with pytest.raises(ExerciseError, match="k8slab lab"):
         Lesson("something else")

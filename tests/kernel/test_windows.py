@@ -115,10 +115,10 @@ def test_a_lesson_runs(tmp_path):
     pytest.importorskip("IPython")
     lessons = tmp_path / "my course"
     lessons.mkdir()
-    with_other_line_ends(ROOT / "notebooks/en/00-whole-game", lessons / "00-whole-game")
-    notebook = (ROOT / "notebooks/en/00-whole-game.ipynb").read_bytes().replace(b"\n", b"\r\n")
-    (lessons / "00-whole-game.ipynb").write_bytes(notebook)
-    assert "verdict True" in run(LESSON, lessons, str(lessons / "00-whole-game.ipynb"))
+    with_other_line_ends(ROOT / "notebooks/en/support/first-cluster", lessons / "support/first-cluster")
+    notebook = (ROOT / "notebooks/en/first-cluster.ipynb").read_bytes().replace(b"\n", b"\r\n")
+    (lessons / "first-cluster.ipynb").write_bytes(notebook)
+    assert "verdict True" in run(LESSON, lessons, str(lessons / "first-cluster.ipynb"))
 
 
 def test_an_exercise_prepares_its_lab_and_is_checked(tmp_path):

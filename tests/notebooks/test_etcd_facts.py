@@ -20,7 +20,7 @@ def containers(lab):
 
 
 def test_an_old_copy_is_refused():
-    assert right("16-etcd", "old-copy") == "Yours is refused"
+    assert right("etcd", "old-copy") == "Yours is refused"
     lab = Lab(workers=1, seed=7)
     lab.kubectl("create configmap prices --from-literal=apple=4", echo=False)
     old = lab.kubectl("get configmap prices -o yaml", echo=False).stdout
@@ -31,7 +31,7 @@ def test_an_old_copy_is_refused():
 
 
 def test_a_restored_backup_stops_what_it_does_not_know():
-    assert right("16-etcd", "back-in-time") == "Two of `shop`, the same as before, without a restart"
+    assert right("etcd", "back-in-time") == "Two of `shop`, the same as before, without a restart"
     lab = Lab(workers=2, seed=7)
     lab.kubectl("create deployment shop --image=nginx:1.29 --replicas=2", echo=False)
     lab.run("30s")
@@ -57,7 +57,7 @@ def test_a_restored_backup_stops_what_it_does_not_know():
 )
 def test_the_challenge_takes_the_last_prices(prices, told, monkeypatch):
     monkeypatch.chdir(LESSONS)
-    lesson = Lesson("16-etcd")
+    lesson = Lesson("etcd")
     lab = lesson.lab()
     if prices:
         literals = " ".join(f"--from-literal={price}" for price in prices.split())

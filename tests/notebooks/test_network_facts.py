@@ -31,7 +31,7 @@ def ask(lab, host="web"):
 
 
 def test_rules_outlive_kube_proxy_and_grow_old(lab):
-    assert right("12-services", "proxy-gone") == "It works, as before"
+    assert right("services", "proxy-gone") == "It works, as before"
     lab.kubectl(["-n", "kube-system", "patch", "daemonset", "kube-proxy", "-p", REST], echo=False)
     lab.run("1m")
     assert "kube-proxy" not in lab.kubectl("-n kube-system get pods", echo=False).stdout
@@ -42,7 +42,7 @@ def test_rules_outlive_kube_proxy_and_grow_old(lab):
 
 
 def test_a_wrong_target_port_refuses(lab):
-    assert right("12-services", "wrong-target-port") == "`Connection refused`"
+    assert right("services", "wrong-target-port") == "`Connection refused`"
     lab.kubectl(["patch", "service", "web", "-p", WRONG_PORT], echo=False)
     lab.run("5s")
     assert "Connection refused" in ask(lab)
@@ -50,11 +50,11 @@ def test_a_wrong_target_port_refuses(lab):
 
 def test_a_name_outside_takes_four_questions(lab):
     hops = lab.packet("client", "http://example.com").graph.graph["journey"].hops
-    assert right("13-discovery", "outside-name") == str(len([hop for hop in hops if hop.action == "resolve"]))
+    assert right("dns", "outside-name") == str(len([hop for hop in hops if hop.action == "resolve"]))
 
 
 def test_without_coredns_addresses_still_work(lab):
-    assert right("13-discovery", "no-coredns") == "It fails by name, and works by address"
+    assert right("dns", "no-coredns") == "It fails by name, and works by address"
     lab.kubectl("-n kube-system scale deployment coredns --replicas=0", echo=False)
     lab.run("30s")
     assert "bad address 'web'" in ask(lab)
@@ -65,24 +65,24 @@ def test_half_of_the_requests_miss_a_route(lab):
     places = {pod.status.podIP: pod.spec.nodeName for pod in lab.list("pods", selector="app=web")}
     here = lab.get("pod/client").spec.nodeName
     (far,) = (address for address, node in places.items() if node != here)
-    assert right("14-pods-across-hosts", "no-service") == "The page comes"
+    assert right("pod-network", "no-service") == "The page comes"
     assert ask(lab, far) == "a page"
-    assert right("14-pods-across-hosts", "route-gone") == "About half"
+    assert right("pod-network", "route-gone") == "About half"
     lab.faults.take_route(here, places[far])
     assert 0.45 < lab.traffic("svc/web", source="pod/client", rps=100, duration="10s").success < 0.55
 
 
 def test_an_update_without_a_probe_loses_one_request_in_six(monkeypatch):
     monkeypatch.chdir(LESSONS)
-    lab = Lesson("15-scaling-and-updates").lab()
+    lab = Lesson("scaling-and-updates").lab()
     lab.kubectl("scale deployment shop --replicas=3", echo=False)
     lab.run("30s")
-    assert right("15-scaling-and-updates", "new-version") == "About one in six"
+    assert right("scaling-and-updates", "new-version") == "About one in six"
     load = lab.traffic("svc/shop", rps=100)
     lab.kubectl("set image deployment shop shop=shop:1.1", echo=False)
     lab.run("1m")
     assert 5 < load.stop().requests / load.lost < 7
-    assert right("15-scaling-and-updates", "typing-error") == "Three old Pods, and a new one that does not start"
+    assert right("scaling-and-updates", "typing-error") == "Three old Pods, and a new one that does not start"
     lab.kubectl("set image deployment shop shop=shop:2.1", echo=False)
     lab.run("12m")
     pods = lab.kubectl("get pods", echo=False).stdout

@@ -13,6 +13,7 @@ from pathlib import Path
 import pytest
 
 from k8slab.course.folder import prepare
+from k8slab.course.syllabus import read_course
 
 ROOT = Path(__file__).parents[2]
 LESSONS = sorted((ROOT / "notebooks").glob("*/*.ipynb"))
@@ -62,8 +63,8 @@ def test_the_cell_that_loads_k8slab_is_python(path):
 @pytest.mark.parametrize("path", NOTEBOOKS, ids=lambda path: f"{path.parent.name}-{path.stem}")
 def test_links_hold_here_and_in_a_learners_copy(path, learners_copy):
     text = "".join("".join(cell["source"]) for cell in load(path)["cells"] if cell["cell_type"] == "markdown")
-    source = ROOT / "notebooks" if path.is_relative_to(ROOT / "notebooks") else ROOT
-    copy = learners_copy / path.relative_to(source)
+    places = {entry.path: entry.place for entry in read_course().entries}
+    copy = learners_copy / places.get(path, "start.ipynb")
     released = copy.read_text(encoding="utf-8")
     for place, said in ((path, text), (copy, released)):
         links = [link for link in re.findall(r"\]\(([^)#\s]+)\)", said) if "://" not in link]
@@ -78,9 +79,7 @@ def test_runs_with_papermill(path, tmp_path, monkeypatch):
 
     monkeypatch.setenv("JUPYTER_PATH", str(tmp_path / "share/jupyter"))
     install(prefix=str(tmp_path))
-    folder = path.parent / path.stem
-    if folder.is_dir():
-        shutil.copytree(folder, tmp_path / path.stem)
+    shutil.copytree(path.parent / "support" / path.stem, tmp_path / "support" / path.stem)
     out = tmp_path / path.name
     # papermill reports mistakes that a lesson shows on purpose as well, once everything has run.
     with contextlib.suppress(papermill.PapermillExecutionError):
