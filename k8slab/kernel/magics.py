@@ -14,6 +14,7 @@ from k8slab.kernel.pointing import pointed
 from k8slab.kernel.suggestion import suggested
 from k8slab.kernel.typist import typing_into
 from k8slab.lab import Lab, Output, showing
+from k8slab.widgets.dock import dock_of
 
 __all__ = ["LabMagics", "bare_kubectl", "current_lab", "load"]
 
@@ -140,6 +141,7 @@ def load(shell: Any) -> None:
     if speak_kubernetes not in transformers:
         transformers.append(speak_kubernetes)
     unrun.teach(shell)
+    dock_of(shell)
     completion.teach(shell.Completer, shell.user_ns)
     if sys.platform == "emscripten":
         from k8slab.kernel.browser import adapt

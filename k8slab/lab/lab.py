@@ -21,6 +21,8 @@ from k8slab.views.display import Display
 if TYPE_CHECKING:
     from k8slab.lab.machine import Machine
     from k8slab.serve.server import Server
+    from k8slab.widgets.dock import Dock
+    from k8slab.widgets.shell import ShellView
     from k8slab.widgets.view import ClusterView
 
 SERVES_NOBODY = (
@@ -195,6 +197,24 @@ class Lab(Stage):
         except ImportError:
             return self.picture()
         return ClusterView(self, **options)
+
+    def dock(self, **options: Any) -> Dock | None:
+        """Show the live board beside the notebook, where it stays in sight and follows the variable ``lab``.
+
+        ``options`` are those of `view`: ``lab.dock(mode="traffic")``. Where there is no dock (VS Code, Colab, a narrow
+        window) the board appears below the cell. Returns the dock, whose ``view`` is the docked `ClusterView`; None
+        outside a Jupyter kernel. Raises OptionError for an unknown option.
+        """
+        from k8slab.widgets.dock import show_docked
+        from k8slab.widgets.options import checked
+
+        return show_docked(self, checked(options))
+
+    def shell(self, node: str | None = None) -> ShellView:
+        """Open a terminal on the control plane node, or on another: ``lab.shell("worker-1")``."""
+        from k8slab.widgets.shell import ShellView
+
+        return ShellView(self, node)
 
     def picture(self) -> Display:
         """The board as it is now, as a still picture with a table."""

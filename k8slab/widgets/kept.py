@@ -17,7 +17,7 @@ QUIET = 2.0
 #: Where the kernel is gone, JupyterLab writes an error in place of a widget: nothing beside the picture is better.
 _CSS = (
     ".jp-OutputArea-child:has([data-k8slab-kept])+"
-    ".jp-OutputArea-child:not(:has(:is(.k8slab-view,.k8slab-members):not([hidden]))){display:none}"
+    ".jp-OutputArea-child:not(:has(:is(.k8slab-view,.k8slab-members,.k8slab-terminal,.k8slab-dock-note):not([hidden]))){display:none}"
 )
 
 
@@ -27,6 +27,7 @@ class Kept:
     def __init__(self, view: Any) -> None:
         self._view = view
         self._shown: Any = None  # where it is displayed
+        self.extra: dict[str, Any] = {}  # further MIME types of its output
         self._changed = 0.0  # when something changed that it does not show yet; 0: it is up to date
 
     def bundle(self) -> dict[str, str]:
@@ -51,7 +52,7 @@ class Kept:
 
     def _marked(self, bundle: dict[str, str]) -> dict[str, str]:
         html = f'<div data-k8slab-kept="{self._view.model_id}"><style>{_CSS}</style>{bundle["text/html"]}</div>'
-        return {**bundle, "text/html": html}
+        return {**bundle, **self.extra, "text/html": html}
 
     def outdate(self) -> None:
         """The live view shows something else from now on."""
@@ -80,10 +81,16 @@ class KeptWidget(anywidget.AnyWidget):
 
         So a notebook that is opened without its kernel, or made a page of, still has the last picture.
         """
+        self.display_marked("")
+
+    def display_marked(self, mime_type: str) -> None:
+        """Display the picture and the live view, each with a further MIME type that tells the two apart."""
         from IPython.display import display
 
         data, metadata = self._repr_mimebundle_()
         self.kept = self.model_id
+        if mime_type:
+            self._kept.extra, data[mime_type] = {mime_type: {"part": "picture"}}, {"part": "widget"}
         self._kept.display({kind: data.pop(kind) for kind in ("text/plain", "text/html")})
         display(data, metadata=metadata, raw=True)
 

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-import time
 from functools import cached_property
+from time import monotonic
 from typing import TYPE_CHECKING, Any
 
 import traitlets
 
 from k8slab.errors import K8sLabError
+from k8slab.sim.clock import SECOND
 from k8slab.views.board.roster import Roster
 from k8slab.widgets.actions import perform
 from k8slab.widgets.branches import Branches
@@ -29,14 +30,27 @@ if TYPE_CHECKING:
 TICK = 0.1
 
 
-class ClusterView(KeptWidget):
-    """The live view of ``lab``: its board, traffic, owners or control plane, with a clock, actions, and a way back.
+class _ShownTime(traitlets.Float):
+    """The trait ``time``. Reading it is always up to date, although observers hear of it only once per frame."""
 
-    Show it as the last value of a cell. What a front end asks for arrives as changes of the trait ``intent``, is put
-    into the player's queue, and done there. Where there is no front end, the still picture with its table is shown
-    instead. ``theme`` is ``auto``, ``light`` or ``dark``; ``namespace`` and ``system`` choose Pods; ``height`` is how
-    many pixels the board may take before it scrolls. Who acts in the past acts in a branch: `lab` is the lab that is
-    shown, `branches` has all of them by name.
+    def get(self, obj: Any, cls: Any = None) -> float:
+        return float(obj._lab.now if obj._past is None else obj._past / SECOND)
+
+
+class ClusterView(KeptWidget):
+    """The live view of ``lab``: its board, traffic, owners or control plane, with a clock and actions.
+
+    Show it as the last value of a cell, or put it into an ipywidgets container. Without a front end it shows a still
+    picture with a table. These traits can be set, observed and linked:
+
+    - ``selected``: the object in the inspector, such as ``"node/worker-1"`` or ``"pod/default/web"``; or empty.
+    - ``time``: the lab time that is shown, in seconds. An earlier value looks back; a later one returns to the present.
+    - ``paused`` and ``speed``: whether lab time passes by itself, and how many lab seconds pass per real second.
+    - ``mode``: ``"board"``, ``"traffic"``, ``"owners"`` or ``"control-plane"``.
+    - ``namespace`` and ``system``: show only one namespace's Pods; show the Pods of Kubernetes itself.
+    - ``theme``: ``"auto"``, ``"light"`` or ``"dark"``. ``height``: pixels that the board may take before it scrolls.
+
+    An action in the past creates a fork: ``lab`` is the lab that is shown, and ``branches`` has all of them by name.
     """
 
     _esm = loader_text()
@@ -50,6 +64,7 @@ class ClusterView(KeptWidget):
     namespace = traitlets.Unicode("").tag(sync=True)
     system = traitlets.Bool(True).tag(sync=True)
     selected = traitlets.Unicode("").tag(sync=True)
+    time = _ShownTime()
     intent = traitlets.Dict().tag(sync=True)
     notice = traitlets.Dict().tag(sync=True)
     branch = traitlets.Dict().tag(sync=True)
@@ -61,12 +76,15 @@ class ClusterView(KeptWidget):
         self._take(lab)
         self._sent = 0.0
         self._live = False
+        self._reported: dict[str, Any] = {}  # what the view itself last wrote to traits that users also set
         self._kept = Kept(self)
         super().__init__(speed=lab.speed, paused=not lab.playing, branch=self.branches.data(), **options)
         self.on_msg(self._on_message)
         self.observe(self._on_intent, "intent")
         self.observe(self._on_selected, "selected")
         self.observe(self._on_speed, "speed")
+        self.observe(self._on_paused, "paused")
+        self.observe(self._on_time, "time")
         self.observe(self._on_picture, ["mode", "namespace"])
 
     def _take(self, lab: Any, seq: int = 0) -> None:
@@ -79,6 +97,10 @@ class ClusterView(KeptWidget):
         self.__dict__.pop("_inspection", None)
         self._marked = 0  # entries of the journal that are marked
         self._past: int | None = None  # the lab time at which the front end looks
+
+    def follow(self, lab: Any) -> None:
+        """Show another lab from now on, in the same place."""
+        self._player.ask(self, self._switch, lab)
 
     @cached_property
     def _inspection(self) -> Inspection:
@@ -122,6 +144,22 @@ class ClusterView(KeptWidget):
     def _on_speed(self, change: Any) -> None:
         # At once, so that the player, which tells front ends the lab's speed, does not take back what was chosen.
         self._lab.speed = _speed(change["new"])
+
+    def _on_paused(self, change: Any) -> None:
+        if self._reported.pop("paused", None) == change["new"]:
+            return
+        if change["new"]:
+            self._player.pause()
+        else:
+            self._player.play(self._lab.speed)
+
+    def _on_time(self, change: Any) -> None:
+        if self._reported.get("time") == change["new"]:
+            return
+        # A linked view may report the present a frame late, which must not count as a look into the past.
+        is_present = change["new"] >= self._reported.get("now", self._lab.now)
+        self._past = None if is_present else round(max(change["new"], 0.0) * SECOND)
+        self._player.ask(self, self._seek, self._past)
 
     def _on_picture(self, _change: Any) -> None:
         self._player.ask(self, self._show_stage)
@@ -182,6 +220,11 @@ class ClusterView(KeptWidget):
         if self._past is not None:
             self._projector.echo(self._past)
 
+    def _seek(self, time: int | None) -> None:
+        """Move the front end's time bar, as if somebody had dragged it."""
+        self.send({"k": "seek", "t": time})
+        self._look(time)
+
     def _fit(self, narrow: bool) -> None:
         """The front end has little room, or enough again."""
         self._narrow = self._projector.narrow = narrow
@@ -204,11 +247,21 @@ class ClusterView(KeptWidget):
     def _choose(self, number: int) -> None:
         """Show a branch."""
         self._player.pause()
+        self._replace(self.branches.choose(number))
+
+    def _switch(self, lab: Any) -> None:
+        self._player.pause()
+        self.branches = Branches(lab)
+        self.selected = ""
+        self._replace(lab)
+
+    def _replace(self, lab: Any) -> None:
         self._projector.leave()
         self._player.detach(self)
-        self._take(self.branches.choose(number), self._feed.seq)
+        self._take(lab, self._feed.seq)
         self.branch = self.branches.data()
-        self._welcome()
+        if self._live:
+            self._welcome()
 
     def _act(self, intent: dict[str, Any]) -> None:
         verb, target = str(intent["verb"]), str(intent.get("target") or "")
@@ -236,7 +289,9 @@ class ClusterView(KeptWidget):
         if not self._live:
             return
         if self.paused == self._lab.playing:
-            self.paused = not self._lab.playing
+            self._reported["paused"] = self.paused = not self._lab.playing
+        self._reported |= {"time": self.time, "now": self._lab.now}
+        self.time = self._reported["time"]
         if self.speed != self._lab.speed:
             self.speed = self._lab.speed
         if not self._feed.follows(self._lab.cluster):
@@ -253,7 +308,7 @@ class ClusterView(KeptWidget):
             return
         try:
             message = self._feed.pull()
-            if message is None and time.monotonic() - self._sent >= TICK:
+            if message is None and monotonic() - self._sent >= TICK:
                 message = self._feed.tick()
         finally:
             self._lab.lock.release()
@@ -288,7 +343,7 @@ class ClusterView(KeptWidget):
         self.send(content)
 
     def _pass_on(self, message: Message) -> None:
-        self._sent = time.monotonic()
+        self._sent = monotonic()
         self.send(message.content, buffers=message.buffers)
 
     def _say(self, text: str, level: str) -> None:

@@ -111,9 +111,8 @@ class Notebook:
         self.external: list[str] = []
         self._url = server.url
         scheme = "dark" if dark else "light"
-        self.context = browser.new_context(
-            viewport={"width": 1240, "height": 1250}, color_scheme=scheme, service_workers="block", **options
-        )
+        options.setdefault("viewport", {"width": 1240, "height": 1250})
+        self.context = browser.new_context(color_scheme=scheme, service_workers="block", **options)
         self.context.route("**/*", self._route)
         self.page = self.context.new_page()
         self.page.on("console", lambda message: message.type == "error" and self.console.append(message.text))

@@ -2,7 +2,11 @@
 
 import type { JupyterFrontEndPlugin } from "@jupyterlab/application";
 import { addStyle } from "../bundles";
+import { dockPlugin } from "./dock";
+import { fallbackPlugin } from "./fallback";
+import { highlightingPlugin } from "./highlighting";
 import css from "./style.css";
+import { titlesPlugin } from "./titles";
 
 const style: JupyterFrontEndPlugin<void> = {
   id: "k8slab:style",
@@ -10,4 +14,4 @@ const style: JupyterFrontEndPlugin<void> = {
   activate: () => addStyle(css),
 };
 
-export default [style];
+export default [style, dockPlugin, fallbackPlugin, highlightingPlugin, titlesPlugin];

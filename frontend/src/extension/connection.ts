@@ -1,0 +1,83 @@
+// The comm between a notebook and the dock in its kernel (`k8slab/widgets/dock.py`).
+
+import { NotebookActions, type NotebookPanel } from "@jupyterlab/notebook";
+import type { Kernel } from "@jupyterlab/services";
+import { Signal } from "@lumino/signaling";
+
+const TARGET = "k8slab.dock";
+
+/** The model IDs of the kernel's docked widgets; empty where there is none yet. */
+export interface Models {
+  board: string;
+  terminal: string;
+}
+
+const NONE: Models = { board: "", terminal: "" };
+
+export class Connection {
+  models = NONE;
+  readonly changed = new Signal<this, Models>(this);
+  private comm: Kernel.IComm | null = null;
+  private wanted = false;
+  /** Whether the kernel closed the comm because it does not know the target. */
+  private refused = false;
+
+  constructor(private readonly panel: NotebookPanel) {
+    const { sessionContext } = panel;
+    sessionContext.kernelChanged.connect(this.reset, this);
+    sessionContext.statusChanged.connect(this.onStatus, this);
+    // A plain Python kernel accepts the comm only after a cell has loaded k8slab.
+    NotebookActions.executed.connect(this.onExecuted, this);
+    panel.disposed.connect(() => {
+      Signal.clearData(this);
+      if (this.comm && !this.comm.isDisposed && !sessionContext.isDisposed) this.comm.close();
+    });
+  }
+
+  /** Connect to the kernel now, and again after every restart. */
+  open(): void {
+    this.wanted = true;
+    this.connect();
+  }
+
+  /** Ask the kernel for the terminal widget. */
+  requestTerminal(): void {
+    if (this.models.board && !this.models.terminal) this.comm?.send({ open: "terminal" });
+  }
+
+  private connect(): void {
+    const kernel = this.panel.sessionContext.session?.kernel;
+    if (!this.wanted || this.comm || !kernel || !["idle", "busy"].includes(kernel.status)) return;
+    const comm = kernel.createComm(TARGET);
+    this.comm = comm;
+    comm.onMsg = ({ content }) => {
+      if (this.comm === comm) this.update(content.data as unknown as Models);
+    };
+    comm.onClose = () => {
+      if (this.comm === comm) this.refused = true;
+    };
+    comm.open({});
+  }
+
+  private onExecuted(_: unknown, { notebook }: { notebook: unknown }): void {
+    if (notebook === this.panel.content && this.refused) this.reset();
+  }
+
+  private onStatus(_: unknown, status: Kernel.Status): void {
+    if (["restarting", "autorestarting", "dead"].includes(status)) this.reset();
+    else this.connect();
+  }
+
+  private reset(): void {
+    this.comm = null;
+    this.refused = false;
+    this.update(NONE);
+    this.connect();
+  }
+
+  private update(models: Models): void {
+    if (models.board === this.models.board && models.terminal === this.models.terminal) return;
+    this.models = models;
+    this.changed.emit(models);
+  }
+}

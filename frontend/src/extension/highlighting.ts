@@ -1,0 +1,80 @@
+// YAML cells are edited as YAML, and kubectl lines in Python cells are not coloured as Python.
+
+import { indentUnit } from "@codemirror/language";
+import { Compartment, type Extension, Prec, RangeSetBuilder, StateEffect, type Text } from "@codemirror/state";
+import { Decoration, type DecorationSet, EditorView, lineNumbers } from "@codemirror/view";
+import type { JupyterFrontEndPlugin } from "@jupyterlab/application";
+import type { Cell } from "@jupyterlab/cells";
+import { type CodeMirrorEditor, IEditorLanguageRegistry } from "@jupyterlab/codemirror";
+import { INotebookTracker, type NotebookPanel } from "@jupyterlab/notebook";
+import { KUBECTL_LINE, type Language, languageOf } from "./cell-language";
+import { forEachNotebook, usesK8slab } from "./notebooks";
+
+const COMMAND_LINE = Decoration.line({ class: "k8slab-kubectl-line" });
+const COMMAND = Decoration.mark({ class: "k8slab-kubectl" });
+
+function markCommands(text: Text): DecorationSet {
+  const marks = new RangeSetBuilder<Decoration>();
+  let continued = false;
+  for (let number = 1; number <= text.lines; number++) {
+    const line = text.line(number);
+    const command = KUBECTL_LINE.exec(line.text);
+    if (command || continued) marks.add(line.from, line.from, COMMAND_LINE);
+    if (command) marks.add(line.from, line.from + command[0].length, COMMAND);
+    continued = Boolean(command || continued) && line.text.endsWith("\\");
+  }
+  return marks.finish();
+}
+
+const commandLines = EditorView.decorations.compute(["doc"], ({ doc }) => markCommands(doc));
+
+async function extensionsFor(language: Language, languages: IEditorLanguageRegistry): Promise<Extension> {
+  if (language === "python") return commandLines;
+  const support = (await languages.getLanguage(language === "yaml" ? "text/x-yaml" : "text/x-sh"))?.support ?? [];
+  // The first language wins, so this one takes the place of the kernel's without changing the cell's model.
+  return Prec.highest(language === "yaml" ? [support, indentUnit.of("  "), lineNumbers()] : support);
+}
+
+/** Keep one cell's editor in the language of its text. */
+function watchCell(notebook: NotebookPanel, cell: Cell, languages: IEditorLanguageRegistry): void {
+  const view = (cell.editor as CodeMirrorEditor).editor;
+  const compartment = new Compartment();
+  let current: Language | null = null;
+  const update = async () => {
+    const language = languageOf(cell.model.sharedModel.source);
+    if (language === current || (current === null && !usesK8slab(notebook))) return;
+    current = language;
+    const extensions = await extensionsFor(language, languages);
+    if (cell.isDisposed || language !== current) return;
+    const isNew = compartment.get(view.state) === undefined;
+    view.dispatch({
+      effects: isNew ? StateEffect.appendConfig.of(compartment.of(extensions)) : compartment.reconfigure(extensions),
+    });
+  };
+  cell.model.contentChanged.connect(update, cell);
+  void update();
+}
+
+function watchNotebook(notebook: NotebookPanel, languages: IEditorLanguageRegistry): void {
+  const watched = new WeakSet<Cell>();
+  const watchNewCells = () => {
+    for (const cell of notebook.content.widgets) {
+      if (cell.model.type !== "code" || watched.has(cell)) continue;
+      watched.add(cell);
+      void cell.ready.then(() => cell.isDisposed || watchCell(notebook, cell, languages));
+    }
+  };
+  void notebook.context.ready.then(() => {
+    notebook.model?.cells.changed.connect(() => queueMicrotask(watchNewCells), notebook);
+    watchNewCells();
+  });
+}
+
+export const highlightingPlugin: JupyterFrontEndPlugin<void> = {
+  id: "k8slab:highlighting",
+  description: "Highlights YAML cells and kubectl lines.",
+  autoStart: true,
+  requires: [INotebookTracker, IEditorLanguageRegistry],
+  activate: (_, tracker: INotebookTracker, languages: IEditorLanguageRegistry) =>
+    forEachNotebook(tracker, (notebook) => watchNotebook(notebook, languages)),
+};

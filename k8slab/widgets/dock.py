@@ -1,0 +1,116 @@
+"""The dock: the live board and the terminal beside a notebook, which follow its variable ``lab``.
+
+The JupyterLab extension opens a comm to the kernel and is told which widgets to show. No widget exists before that, so
+a kernel that runs under papermill or in another editor pays nothing.
+"""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Mapping
+from typing import TYPE_CHECKING, Any
+
+if TYPE_CHECKING:
+    from k8slab.widgets.view import ClusterView
+
+COMM_TARGET = "k8slab.dock"
+#: The extension renders an output with this type as one line while the dock shows the board. Other hosts ignore it.
+MIME_TYPE = "application/vnd.k8slab.dock+json"
+
+
+class Dock:
+    """The dock of one kernel. ``lab`` is the lab in it; ``view`` and ``terminal`` are None until a page shows them."""
+
+    def __init__(self, shell: Any) -> None:
+        self.lab: Any = None
+        self.view: ClusterView | None = None
+        self.terminal: Any = None
+        self._shell = shell
+        self._comms: list[Any] = []
+        self._options: Mapping[str, Any] = {}
+        self._variable: Any = None  # the value of `lab` after the last cell
+        shell.kernel.comm_manager.register_target(COMM_TARGET, self._connect)
+        shell.events.register("pre_run_cell", self._before_cell)
+        shell.events.register("post_run_cell", self._after_cell)
+
+    def show(self, lab: Any, options: Mapping[str, Any]) -> None:
+        """Show a lab with the options of ``lab.view``, until the variable ``lab`` gets another value."""
+        self._variable = self._shell.user_ns.get("lab")
+        self._options = options
+        if self.view is not None:
+            for name, value in options.items():
+                setattr(self.view, name, value)
+        self._follow(lab)
+
+    def _before_cell(self, _info: Any = None) -> None:
+        # An action in the past moves the board to a fork, but cells go on working on the original lab.
+        if self.view is not None and self.view.lab is not self.lab:
+            self.view.follow(self.lab)
+
+    def _after_cell(self, _result: Any = None) -> None:
+        value = self._shell.user_ns.get("lab")
+        if value is not self._variable and hasattr(type(value), "dock"):
+            self._variable = value
+            if self.view is not None:
+                self.view.namespace = ""  # the new lab may not have the namespace that was chosen
+            self._follow(value)
+
+    def _follow(self, lab: Any) -> None:
+        if lab is not self.lab:
+            self.lab = lab
+            if self.view is not None:
+                self.view.follow(lab)
+            if self.terminal is not None:
+                self.terminal.lab = lab
+        self._announce()
+
+    def _connect(self, comm: Any, _message: Any) -> None:
+        self._comms.append(comm)
+        comm.on_msg(self._on_message)
+        comm.on_close(lambda _message: self._comms.remove(comm))
+        self._announce()
+
+    def _on_message(self, message: Any) -> None:
+        if message["content"]["data"].get("open") == "terminal" and self.lab is not None:
+            if self.terminal is None:
+                self.terminal = self.lab.shell()
+            self._announce()
+
+    def _announce(self) -> None:
+        """Tell every page the model IDs of the widgets."""
+        if not self._comms:
+            return
+        if self.view is None and self.lab is not None:
+            self.view = self.lab.view(**self._options)
+        for comm in self._comms:
+            comm.send({"board": getattr(self.view, "model_id", ""), "terminal": getattr(self.terminal, "model_id", "")})
+
+    def _ipython_display_(self, **_: Any) -> None:
+        """Show nothing more: ``lab.dock()`` has already written its output."""
+
+
+def dock_of(shell: Any) -> Dock | None:
+    """Return the dock of an IPython shell, creating it on first use; None if the shell has no kernel."""
+    if getattr(getattr(shell, "kernel", None), "comm_manager", None) is None:
+        return None
+    if not hasattr(shell, "k8slab_dock"):
+        shell.k8slab_dock = Dock(shell)
+    dock: Dock = shell.k8slab_dock
+    return dock
+
+
+def show_docked(lab: Any, options: Mapping[str, Any]) -> Dock | None:
+    """Put a lab into the dock, and write an output that shows the board inline wherever there is no dock."""
+    inline = lab.view(**options)
+    shell = sys.modules["IPython"].get_ipython() if "IPython" in sys.modules else None
+    if shell is None:
+        return None
+    from IPython.display import display
+
+    dock = dock_of(shell)
+    if dock is None or not hasattr(inline, "follow"):
+        display(inline)
+        return None
+    dock.show(lab, options)
+    inline.display_marked(MIME_TYPE)
+    return dock
