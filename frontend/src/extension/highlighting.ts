@@ -10,6 +10,11 @@ import { INotebookTracker, type NotebookPanel } from "@jupyterlab/notebook";
 import { KUBECTL_LINE, type Language, languageOf } from "./cell-language";
 import { forEachNotebook, usesK8slab } from "./notebooks";
 
+const YAML_EDITING = [
+  indentUnit.of("  "),
+  lineNumbers(),
+  EditorView.editorAttributes.of({ class: "k8slab-yaml-cell" }),
+];
 const COMMAND_LINE = Decoration.line({ class: "k8slab-kubectl-line" });
 const COMMAND = Decoration.mark({ class: "k8slab-kubectl" });
 
@@ -32,7 +37,7 @@ async function extensionsFor(language: Language, languages: IEditorLanguageRegis
   if (language === "python") return commandLines;
   const support = (await languages.getLanguage(language === "yaml" ? "text/x-yaml" : "text/x-sh"))?.support ?? [];
   // The first language wins, so this one takes the place of the kernel's without changing the cell's model.
-  return Prec.highest(language === "yaml" ? [support, indentUnit.of("  "), lineNumbers()] : support);
+  return Prec.highest(language === "yaml" ? [support, YAML_EDITING] : support);
 }
 
 /** Keep one cell's editor in the language of its text. */
