@@ -3,11 +3,11 @@
 The same kind of check serves learners (with hints, on public cases) and graders (hidden, on clusters with other seeds,
 sizes and faults). A check only ever sees answers as plain data; it makes its own labs.
 
-    @check("Three copies run", points=2, answers=("manifest",), hint="spec.replicas says how many copies you want.")
-    def three_copies(case):
+    @check("Three replicas run", points=2, answers=("manifest",), hint="spec.replicas sets the number of Pods.")
+    def three_replicas(case):
         lab = case.lab(workers=3)
         lab.apply(case.answer("manifest"), echo=False)
-        case.expect(lab.run_until(ready(3), "2m"), "3 copies were wanted, {n} are ready")
+        case.expect(lab.run_until(ready(3), "2m"), "fewer than 3 Pods are ready")
 """
 
 from __future__ import annotations
@@ -15,8 +15,12 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, TypeVar
 
+from k8slab.course import hints
+from k8slab.course.answers import is_blank, is_manifest_name
 from k8slab.course.prepared import FOREIGN, prepare, since
+from k8slab.course.shortcuts import replay_prepared, without_shortcuts
 from k8slab.errors import K8sLabError
+from k8slab.lab.naming import CommandError
 from k8slab.sim.journal import Journal
 
 if TYPE_CHECKING:
@@ -24,22 +28,29 @@ if TYPE_CHECKING:
 
 Value = TypeVar("Value")
 
-NO_CODE = "no controller or plugin of yours works on `lab`: bring it in with @lab.controller(...) or @lab.plugin(...)"
+NO_CODE = "`lab` has no controller or plugin of yours: register one with @lab.controller(...) or @lab.plugin(...)"
+NO_MANIFEST = "there is no answer yet: write your YAML in the answer cell and run that cell"
+#: A cluster has settled when nothing has changed for QUIET. A check waits at most SETTLING for that.
+QUIET, SETTLING = "5s", "1m"
 
 
 class Failed(K8sLabError):
-    """A check is not met; the message tells the learner why."""
+    """A check failed. The message tells the learner why, and ``hint`` says what to do about this mistake."""
+
+    def __init__(self, reason: str = "", hint: str = "") -> None:
+        super().__init__(reason)
+        self.hint = hint
 
 
 class Verdict:
     """What a check found: ``passed``, ``points`` of ``max_points``, why not, what to look at, and a picture (HTML)."""
 
-    def __init__(self, check: Check, passed: bool, reason: str = "", picture: str = "") -> None:
+    def __init__(self, check: Check, passed: bool, reason: str = "", picture: str = "", hint: str = "") -> None:
         self.name, self.title, self.max_points = check.name, check.title, check.points
         self.passed = passed
         self.points = check.points if passed else 0.0
         self.reason = reason
-        self.hint = "" if passed else check.hint
+        self.hint = "" if passed else "\n".join(dict.fromkeys([*hint.splitlines(), *check.hint.splitlines()]))
         self.picture = picture
 
     def as_dict(self) -> dict[str, Any]:
@@ -76,12 +87,13 @@ class Case:
         self.own = dict(own or {})
         self._scenario = scenario
         self.labs: list[Lab] = []
+        self.shortcuts = ""
 
     def answer(self, name: str, kind: type | tuple[type, ...] = object) -> Any:
         """The answer of this name. Fails the check where there is none, or where it is not of type ``kind``."""
         value = self._answers.get(name)
-        if value is None or (isinstance(value, str) and not value.strip()):
-            raise Failed(f"there is no answer yet: `{name}` is empty")
+        if is_blank(value):
+            raise Failed(NO_MANIFEST if is_manifest_name(name) else f"there is no answer yet: `{name}` is empty")
         if not isinstance(value, kind) or (isinstance(value, bool) and kind is not bool):
             kinds = kind if isinstance(kind, tuple) else (kind,)
             wanted = " or ".join(_TYPE_NAMES.get(one, one.__name__) for one in kinds)
@@ -145,8 +157,25 @@ class Case:
         lab = self.lab(**setup)
         for image, program in (programs or {}).items():
             lab.images[image] = program
-        lab.apply(self.manifest(name), echo=False)
+        self.apply(lab, name)
         return lab
+
+    def apply(self, lab: Lab, name: str = "manifest") -> None:
+        """Apply the manifest in this answer to a lab. If it is rejected, the error explains the mistake."""
+        manifest = self.manifest(name)
+        try:
+            lab.apply(manifest, echo=False)
+        except CommandError as error:
+            hint = hints.for_rejection(str(error), manifest, lab)
+            if not hint:
+                raise
+            # kubectl's advice to install CRDs misleads someone who mistyped a built-in kind.
+            message = str(error).replace("\nensure CRDs are installed first", "")
+            raise CommandError(f"The cluster rejected your manifest. {hint} ({message})") from None
+
+    def settle(self, lab: Lab) -> None:
+        """Let a lab finish what it has started, so that a paused clock does not fail a correct answer."""
+        lab.settle(QUIET, SETTLING)
 
     def begin(self, prepare: Callable[..., Value], *arguments: Any, **setup: Any) -> Value:
         """What ``prepare(case, *arguments, **setup)`` returns: a lab, as a rule, from which several checks begin.
@@ -156,24 +185,28 @@ class Case:
         return prepare(self, *arguments, **setup)
 
     def replay(self) -> Lab:
-        """A lab on which everything is as the learner left it. Fails the check where that is nothing, or another lab.
+        """Return the lab as the learner left it, once it has settled. Fails the check if it is missing or another lab.
 
-        In the learner's own session it is a copy, with the plugins and controllers that they wrote; a grader lives
-        through the journal.
+        In the learner's own session it is a copy, with the plugins and controllers that they wrote; a grader replays
+        the journal.
         """
         if self._scenario and self.journal and since(self._scenario, self.journal) is None:
             raise Failed(FOREIGN)
-        if self._done_on is not None:
+        if self.journal:
+            allowed, self.shortcuts = without_shortcuts(self._scenario, self.journal)
+        if self.shortcuts:
+            lab = replay_prepared(self._scenario, allowed)
+        elif self._done_on is not None:
             lab = self._done_on.fork()
-            self.labs.append(lab)
-            return lab
-        if self.journal is None:
+        elif self.journal is None:
             raise Failed("nothing was done on a lab called `lab`")
-        from k8slab.cluster.cluster import replay
-        from k8slab.lab import Lab
+        else:
+            from k8slab.cluster.cluster import replay
+            from k8slab.lab import Lab
 
-        lab = Lab._of(replay(self.journal))
+            lab = Lab._of(replay(self.journal))
         self.labs.append(lab)
+        self.settle(lab)
         return lab
 
     def measured(self, measure: Callable[[Case], Any]) -> Any:
@@ -185,13 +218,13 @@ class Case:
 
     def only(self, found: Sequence[Any], kind: str = "Pod") -> Any:
         """The one that was found. Fails the check where there is none, or more than one."""
-        self.expect(len(found) == 1, f"one {kind} was wanted, there are {len(found)}")
+        self.expect(len(found) == 1, f"expected one {kind}, found {len(found)}")
         return found[0]
 
-    def expect(self, condition: object, reason: str) -> None:
-        """Fail the check with this reason unless the condition is true."""
+    def expect(self, condition: object, reason: str, hint: str = "") -> None:
+        """Fail the check with this reason, and the hint for this mistake, unless the condition is true."""
         if not condition:
-            raise Failed(reason)
+            raise Failed(f"{reason}. {self.shortcuts}") if self.shortcuts else Failed(reason, hint)
 
     def picture(self) -> str:
         """The last lab's board as HTML, with charts of how it came to that; nothing where no lab was used."""
@@ -203,7 +236,7 @@ class Case:
 
 
 class Check:
-    """One thing that is checked: ``title`` for people, ``points``, the ``answers`` needed, a ``hint`` for who fails.
+    """One thing that is checked: ``title`` for people, ``points``, the ``answers`` needed, a general ``hint``.
 
     ``task`` is the exercise's task that it belongs to, if it has several on one lab.
     """
@@ -227,7 +260,10 @@ class Check:
         try:
             self.function(case)
         except K8sLabError as error:
-            return Verdict(self, False, str(error), case.picture())
+            hint = error.hint if isinstance(error, Failed) else ""
+            if isinstance(error, Failed) and case.labs and not case.shortcuts:
+                hint = hints.for_cluster(case.labs[-1], hint)
+            return Verdict(self, False, str(error), case.picture(), hint)
         return Verdict(self, True)
 
 
@@ -260,4 +296,4 @@ def run_checks(
     return [one.run(Case(answers, seed, journal, done_on, scenario, own)) for one in checks]
 
 
-_TYPE_NAMES: dict[type, str] = {str: "a text", int: "a number", float: "a number", dict: "a dict", list: "a list"}
+_TYPE_NAMES: dict[type, str] = {str: "a string", int: "a number", float: "a number", dict: "a dict", list: "a list"}

@@ -1,38 +1,42 @@
-"""An exercise as a learner has it: checks of one's own work, with hints one at a time."""
+"""An exercise as a learner has it: checks of one's own work, with hints."""
 
 from __future__ import annotations
 
 import os
 import sys
-from collections.abc import Sequence
-from html import escape
+from collections.abc import Iterable, Sequence
 from pathlib import Path
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
+from urllib.parse import quote
 
 from k8slab import textfile
+from k8slab.course.answers import field, is_blank, is_manifest_name, manifest_in, objects_in, yaml_cells
 from k8slab.course.check import Check, Verdict, checks_of, run_checks
-from k8slab.course.content import find, nearest
+from k8slab.course.content import CourseError, find, is_handed_out, nearest
+from k8slab.course.feedback import Feedback as Feedback
+from k8slab.course.feedback import NextStep
 from k8slab.course.own import Task, learner_here, own_values
-from k8slab.course.predict import Prediction, marked
+from k8slab.course.predict import Prediction
 from k8slab.course.prepared import prepare, scenario_of
 from k8slab.course.progress import Progress, course_root
 from k8slab.course.questions import load_questions
 from k8slab.course.rehearsal import CannotRehearse, notebook_path, rehearse
 from k8slab.course.shell import plain_answers
+from k8slab.course.syllabus import read_course
 from k8slab.errors import K8sLabError
 from k8slab.sim.journal import Journal
 
 if TYPE_CHECKING:
     from k8slab.lab import Lab
 
-#: How often each check failed since the kernel was started, by the folder of its exercise: a cell that makes its
-#: Exercise anew each time it runs must not forget which hint comes next.
-_FAILURES: dict[Path, dict[str, int]] = {}
-
-
-SAVED = "Checked: your notebook as it was last saved, run from the top. Grading does the same, on other clusters."
-
+SAVED = "This is the result of your saved notebook, run from the top. Grading does the same on other clusters."
+START_AGAIN = "To start again with a new cluster, run the first code cell of this notebook."
+ONLY_CELLS = "If the checks passed earlier, save the notebook and make sure that it contains every command you used."
+IN_BROWSER = (
+    "These checks used your current session. To make sure that the notebook also works from the top, as it must for "
+    "grading, choose Kernel > Restart Kernel and Run All Cells."
+)
 LATER = "Checked once the whole notebook has run."
 #: Whether this process runs a notebook for its answers alone (`rehearsal.py`): then nothing is checked meanwhile.
 REHEARSING = False
@@ -47,66 +51,18 @@ class ExerciseError(K8sLabError):
     """An exercise is not where it was looked for, or has no such question."""
 
 
-class Feedback:
-    """Verdicts to show, with notes below them: a short table in a notebook, lines elsewhere."""
-
-    def __init__(self, verdicts: list[Verdict], hints: dict[str, str], footer: str, notes: Sequence[str] = ()) -> None:
-        self.verdicts, self._hints, self._footer, self.notes = verdicts, hints, footer, tuple(notes)
-
-    @property
-    def passed(self) -> bool:
-        """Whether something was checked, and every check is met."""
-        return bool(self.verdicts) and all(verdict.passed for verdict in self.verdicts)
-
-    def __repr__(self) -> str:
-        lines = []
-        for verdict in self.verdicts:
-            lines.append(f"{'✓' if verdict.passed else '✗'} {verdict.title}")
-            if not verdict.passed:
-                lines.append(f"    {verdict.reason}")
-                if self._hints.get(verdict.name):
-                    lines.append(f"    Hint: {self._hints[verdict.name]}")
-        lines += [f"! {note}" for note in self.notes]
-        return "\n".join([*lines, self._footer] if self._footer else lines)
-
-    def _repr_html_(self) -> str:
-        reasons = [verdict.reason for verdict in self.verdicts]
-        rows = "".join(
-            self._row(verdict, "as above" if verdict.reason in reasons[:number] else verdict.reason)
-            for number, verdict in enumerate(self.verdicts)
-        )
-        rows += "".join(f'<li style="margin:.35rem 0"><b>!</b>&nbsp; {marked(note)}</li>' for note in self.notes)
-        foot = (
-            f'<p style="opacity:.75;font-size:.9em;margin:.4rem 0 0">{escape(self._footer)}</p>' if self._footer else ""
-        )
-        return (
-            '<div style="font-family:var(--jp-ui-font-family,system-ui);max-width:46rem">'
-            f'<ul style="list-style:none;padding:0;margin:.3rem 0">{rows}</ul>{foot}</div>'
-        )
-
-    def _row(self, verdict: Verdict, reason: str) -> str:
-        mark, colour = ("✓", "#009E73") if verdict.passed else ("✗", "#D55E00")
-        more = ""
-        if not verdict.passed:
-            more = f'<div style="margin:.1rem 0 .1rem 1.6em">{marked(reason)}</div>'
-            hint = self._hints.get(verdict.name)
-            if hint:
-                more += f'<div style="margin:.1rem 0 .1rem 1.6em;opacity:.85"><b>Hint:</b> {marked(hint)}</div>'
-        title = marked(verdict.title)
-        return f'<li style="margin:.35rem 0"><b style="color:{colour}">{mark}</b>&nbsp; {title}{more}</li>'
-
-
 class Exercise:
     """An exercise by its name; its checks are read from ``checks.py`` beside the notebook.
 
     >>> exercise = Exercise("self-healing")        # doctest: +SKIP
-    >>> exercise.check(manifest=manifest)          # doctest: +SKIP
+    >>> exercise.check()                           # doctest: +SKIP
 
     ``learner`` is a login or an e-mail address: some exercises have other numbers and names for each learner (``own``).
     JupyterHub tells it by itself. Raises ExerciseError where there is no such exercise.
     """
 
-    footer = "These are the public checks. Grading uses other clusters, with other failures."
+    footer = "These are the public checks. Grading checks the same requirements on other clusters."
+    is_graded = True
 
     def __init__(self, name: str, folder: str | Path | None = None, learner: str = "") -> None:
         self.name = name
@@ -115,7 +71,9 @@ class Exercise:
         self.own = own_values(self.folder, self.learner)
         # Who runs a notebook for its answers has them checked later, and mostly elsewhere.
         self._loaded = None if _runs_for_answers() else load_checks(self.folder / "checks.py")
-        self._failures = _FAILURES.setdefault(self.folder.resolve(), {})
+        #: The number of journal entries with which the prepared lab was handed over.
+        self.prepared_inputs = 0
+        self._passed: set[str] = set()
         self._progress = Progress(course_root(self.folder.resolve()) or course_root(Path.cwd()))
 
     @property
@@ -124,22 +82,37 @@ class Exercise:
             self._loaded = load_checks(self.folder / "checks.py")
         return self._loaded
 
-    def check(self, lab: Any = None, task: int | None = None, **answers: Any) -> Feedback:
-        """Check answers by name: ``exercise.check(manifest=manifest)``; pass ``lab=lab`` where what you did counts.
+    def check(self, lab: Any = None, task: int | None = None, yaml: str = "", **answers: Any) -> Feedback:
+        """Check your answers: your YAML, your variables and what you did on ``lab``.
 
-        ``task`` leaves out what belongs to other tasks, which may still lie before you.
-
-        A hint appears from the second failure of the same check on. Raises ExerciseError for an unknown answer.
+        ``task`` runs only the checks of that task. ``yaml`` ties the current YAML to the answer of that name, in a
+        notebook that asks for several manifests. If you pass answers by name (``manifest=text``, ``lab=lab``), only
+        those are checked. Raises ExerciseError for an unknown answer.
         """
+        namespace = _namespace()
+        if yaml:
+            yaml_cells(namespace).pin(yaml, merge=self.is_graded)
         if _runs_for_answers():
             return Feedback([], {}, LATER)
-        journal = Journal.loads(lab.cluster.dump_journal()) if lab is not None else None
+        chosen = [one for one in self._checks if task in (None, one.task)]
         asked = set(answers) | ({"journal"} if lab is not None else set())
-        chosen = [one for one in self._checks if set(one.answers) <= asked and task in (None, one.task)]
+        if asked:
+            chosen = [one for one in chosen if set(one.answers) <= asked]
+        else:
+            from k8slab.lab import Lab
+
+            names = [name for one in chosen for name in one.answers]
+            answers = {name: namespace.get(name) for name in names if name != "journal"}
+            lab = namespace["lab"] if "journal" in names and isinstance(namespace.get("lab"), Lab) else None
         if not chosen:
-            raise ExerciseError(f"{self.name} asks nothing about {', '.join(sorted(asked)) or 'that'}: {self._known()}")
-        verdicts = self._run(chosen, answers, journal, lab)
-        return self._feedback(chosen, verdicts, self.footer)
+            about = ", ".join(sorted(asked)) or f"task {task}"
+            raise ExerciseError(f"{self.name} asks nothing about {about}: {self._known()}")
+        blank = [name for name, value in answers.items() if is_manifest_name(name) and is_blank(value)]
+        written = {name: manifest_in(namespace, name) for name in blank}
+        journal = Journal.loads(lab.cluster.dump_journal()) if lab is not None else None
+        verdicts = self._run(chosen, answers | written, journal, lab)
+        notes = [] if all(one.passed for one in verdicts) else _checked_objects(written.values())
+        return self._feedback(verdicts, self.footer, notes)
 
     def lab(self, seed: int = 1) -> Lab:
         """The lab that this exercise has prepared, with what has gone wrong in it.
@@ -148,14 +121,16 @@ class Exercise:
         """
         source = self._scenario()
         if not source:
-            raise ExerciseError(f"{self.name} prepares no lab: make one with Lab(workers=3)")
-        return prepare(source, seed)
+            raise ExerciseError(f"{self.name} prepares no lab: create one with Lab(workers=3)")
+        lab = prepare(source, seed)
+        self.prepared_inputs = len(lab.cluster.dump_journal().splitlines())
+        return lab
 
     def task(self) -> Task:
         """What is to be done, with the learner's own values in it. Raises ExerciseError where the notebook says it."""
         path = self.folder / "task.md"
         if not path.is_file():
-            raise ExerciseError(f"{self.name} has no text of its own for each learner: its notebook says what to do")
+            raise ExerciseError(f"{self.name} has the same task for all learners: read it in the notebook")
         return Task(textfile.read(path), self.own, self.learner)
 
     def _scenario(self) -> str:
@@ -164,20 +139,26 @@ class Exercise:
     def rehearse(self) -> Feedback:
         """Check your saved notebook as grading begins: all of it run from the top, in a process of its own.
 
-        Save it first. Where no process can be started, it says what to do instead.
+        Save it first. A browser cannot start a process, so there it checks the current session.
         """
         if _runs_for_answers():
             return Feedback([], {}, LATER)
-        shell = sys.modules["IPython"].get_ipython() if "IPython" in sys.modules else None
-        namespace = shell.user_ns if shell else {}
+        if sys.platform == "emscripten":
+            return self._feedback(self.check().verdicts, IN_BROWSER)
+        namespace = _namespace()
         names = [name for name in self._names() if name != "journal"]
         try:
             found = rehearse(notebook_path(self.folder, namespace), names, self.folder, self.learner)
         except CannotRehearse as error:
             return Feedback([], {}, "", [str(error)])
         notes = [*found.errors, *_differences(found.answers, namespace)]
-        verdicts = [Verdict(one, *found.verdicts.get(one.name, (False, "it was not checked"))) for one in self._checks]
-        return self._feedback(self._checks, verdicts, SAVED, notes)
+        verdicts = []
+        for one in self._checks:
+            passed, reason = found.verdicts.get(one.name, (False, "it was not checked"))
+            verdicts.append(Verdict(one, passed, reason, hint=found.hints.get(one.name, "")))
+        if not all(one.passed for one in verdicts) and "journal" in self._names():
+            notes.append(ONLY_CELLS)
+        return self._feedback(verdicts, SAVED, notes)
 
     def judge(self, answers: dict[str, Any], lab: Lab | None, replay: bool = False) -> list[Verdict]:
         """The verdicts of all public checks on answers by name, and on the lab that was worked on.
@@ -193,24 +174,32 @@ class Exercise:
         """The verdicts on clusters that are the same each time."""
         return run_checks(checks, answers, 11, journal, lab, self._scenario(), self.own)
 
-    def _feedback(
-        self, checks: list[Check], verdicts: list[Verdict], footer: str, notes: Sequence[str] = ()
-    ) -> Feedback:
+    def _feedback(self, verdicts: list[Verdict], footer: str, notes: Sequence[str] = ()) -> Feedback:
         self._progress.note(self.name, [verdict.name for verdict in verdicts if verdict.passed])
-        return Feedback(verdicts, self._hints(checks, verdicts), footer, notes)
+        hints = {verdict.name: verdict.hint for verdict in verdicts}
+        for verdict in verdicts:
+            (self._passed.add if verdict.passed else self._passed.discard)(verdict.name)
+        if not all(verdict.passed for verdict in verdicts):
+            restart = START_AGAIN if self.is_graded and footer == self.footer else footer
+            return Feedback(verdicts, hints, restart, notes)
+        if any(one.name not in self._passed for one in self._checks):
+            return Feedback(verdicts, hints, "Continue with the remaining tasks.", notes)
+        return Feedback(verdicts, hints, footer, notes, self._next_step())
 
-    def _hints(self, checks: list[Check], verdicts: list[Verdict]) -> dict[str, str]:
-        hints: dict[str, str] = {}
-        for one, verdict in zip(checks, verdicts, strict=True):
-            if verdict.passed:
-                self._failures.pop(one.name, None)
-                continue
-            self._failures[one.name] = self._failures.get(one.name, 0) + 1
-            steps = [step.strip() for step in one.hint.split("\n") if step.strip()]
-            # The first failure speaks for itself; then one hint more each time.
-            if self._failures[one.name] > 1 and steps:
-                hints[one.name] = steps[min(self._failures[one.name] - 2, len(steps) - 1)]
-        return hints
+    def _next_step(self) -> NextStep | None:
+        """Return the step after this one in the course around the notebook; None outside a course."""
+        here = Path.cwd()
+        try:
+            following = read_course(course_root(here)).after(self.name)
+        except CourseError:
+            return None
+        if following is None or is_handed_out(following.path):
+            return None
+        try:
+            return NextStep(following.title, quote(Path(os.path.relpath(following.path, here)).as_posix()))
+        except ValueError:
+            # On Windows, there is no relative path to another drive.
+            return None
 
     def _known(self) -> str:
         return f"its answers are {', '.join(self._names())}"
@@ -228,6 +217,7 @@ class Lesson(Exercise):
     """
 
     footer = ""
+    is_graded = False
 
     def predict(self, name: str) -> Prediction:
         """The question of this name from the lesson's `questions.yaml`. Raises ExerciseError where there is none."""
@@ -259,15 +249,32 @@ def _load(path: Path, text: str | None = None) -> dict[str, Any]:
     return module.__dict__
 
 
+def _namespace() -> dict[str, Any]:
+    """Return the variables of the running notebook; none outside IPython."""
+    shell = sys.modules["IPython"].get_ipython() if "IPython" in sys.modules else None
+    return shell.user_ns if shell else {}
+
+
+def _checked_objects(manifests: Iterable[str]) -> list[str]:
+    """Name the objects that were taken as the answer, so that a learner notices a cell that has not run."""
+    objects = (one for text in manifests for one in objects_in(text))
+    names = ", ".join(dict.fromkeys(f"{one.get('kind')} `{field(one, 'metadata', 'name')}`" for one in objects))
+    return [f"Checked: {names}. After you edit a YAML cell, run it before you check again."] if names else []
+
+
 def _differences(answers: dict[str, Any], namespace: dict[str, Any]) -> list[str]:
     """A note on each answer that is another in this session than after a run from the top."""
     here, _ = plain_answers(namespace, answers)
     return [
-        f"`{name}` has another value in this session. Save the notebook and run this cell again; "
-        "if it stays so, a cell has been changed, deleted or run out of order since."
+        f"{'Your YAML' if name not in namespace else f'`{name}`'} is different in this session. Save the notebook and "
+        "run this cell again. If this note remains, a cell was changed, deleted or run out of order."
         for name, value in here.items()
-        if value != answers[name]
+        if value != answers[name] and not (is_manifest_name(name) and _same_objects(value, answers[name]))
     ]
+
+
+def _same_objects(one: Any, other: Any) -> bool:
+    return isinstance(one, str) and isinstance(other, str) and objects_in(one) == objects_in(other) != []
 
 
 def _find(name: str, start: Path) -> Path:
@@ -277,7 +284,7 @@ def _find(name: str, start: Path) -> Path:
         todo = (
             f"did you mean {meant!r}?"
             if meant
-            else "open the notebook in the folder that `k8slab lab` makes (k8slab-course, unless --dir says otherwise)"
+            else "open the notebook in the folder that `k8slab lab` creates (k8slab-course by default)"
         )
         raise ExerciseError(f"there is no lesson or exercise {name!r} in {start} or above, nor in this release: {todo}")
     return found

@@ -1,7 +1,7 @@
 """What differs from learner to learner in an exercise, so that an answer cannot be passed on: numbers, names, clusters.
 
 The exercise's ``own.py`` defines ``own(random)``, which draws a dict of plain data. The same learner gets the same
-values everywhere; who gives no name gets those of everybody without one.
+values everywhere; learners without a login share one set of values.
 """
 
 from __future__ import annotations
@@ -60,15 +60,15 @@ class Task:
         self._learner = learner
 
     def __repr__(self) -> str:
-        whose = f"for {self._learner}" if self._learner else "for everybody who gives no name"
+        whose = f"for {self._learner}" if self._learner else "for learners who enter no login"
         return f"{self._text}\n\n(These are the values {whose}.)"
 
     def _repr_markdown_(self) -> str:
         # A name is text, whatever it looks like.
         name = re.sub(r"([^\w\s@.+-])", r"\\\1", self._learner)
         if name:
-            return f"{self._text}\n\n*These are the values for {name}. Others have other ones.*"
+            return f"{self._text}\n\n*These are the values for {name}. Other learners get different values.*"
         return (
-            f"{self._text}\n\n*These are the values for everybody who gives no name. If a teacher grades your work, "
-            'write your login into the cell above, `learner="..."`, and run both cells again.*'
+            f"{self._text}\n\n*These are the default values. If your work is graded, enter your login in "
+            'the first code cell, as `learner="..."`, and run the cells again.*'
         )

@@ -15,8 +15,8 @@ if TYPE_CHECKING:
     from k8slab.lab import Lab
 
 FOREIGN = (
-    "`lab` is not the lab that this exercise prepares, and only what is done on that one counts: begin with "
-    "`lab = exercise.lab()`, and do it there"
+    "`lab` is not the lab that this exercise prepares, and only work on that lab counts: start with "
+    "`lab = exercise.lab()`"
 )
 
 #: The inputs with which a prepared lab begins, by its order.

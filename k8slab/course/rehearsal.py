@@ -25,7 +25,7 @@ from k8slab.errors import K8sLabError
 LIMIT = 60
 #: Files and bytes beside a notebook that are copied for it.
 MAX_FILES, MAX_BYTES = 1_000, 64 * 2**20
-RESTART = "Choose 'Restart Kernel and Run All Cells' in the menu 'Kernel' (or 'Run'), and look at your checks again."
+RESTART = "Choose Kernel > Restart Kernel and Run All Cells, then look at the results of the checks again."
 
 
 class CannotRehearse(K8sLabError):
@@ -33,11 +33,12 @@ class CannotRehearse(K8sLabError):
 
 
 class Rehearsed(NamedTuple):
-    """Answers by name, the cells that ended with an error, and each public check's verdict with its reason."""
+    """Answers by name, the cells that ended with an error, and each public check's verdict with its reason and hint."""
 
     answers: dict[str, Any]
     errors: list[str]
     verdicts: dict[str, tuple[bool, str]]
+    hints: dict[str, str] = {}
 
 
 def session_notebook(namespace: dict[str, Any]) -> Path | None:
@@ -79,12 +80,12 @@ def rehearse(notebook: Path, names: Iterable[str], exercise: Path, learner: str 
             return Rehearsed(**json.loads(out.read_text(encoding="utf-8")))
         except subprocess.TimeoutExpired:
             raise CannotRehearse(
-                f"The notebook and its checks did not finish within {LIMIT} seconds, which is what grading gives the "
-                "notebook: is there a loop that waits for something?"
+                f"The notebook and its checks did not finish within {LIMIT} seconds, the time limit in grading. "
+                "Look for a loop that never ends."
             ) from None
         except (OSError, ValueError, TypeError):
             # A browser cannot start processes; what else went wrong there, a restart shows.
-            raise CannotRehearse(f"No second Python could run your notebook here. {RESTART}") from None
+            raise CannotRehearse(f"Your notebook could not be run in a separate process here. {RESTART}") from None
 
 
 def _environment(home: str) -> dict[str, str]:
@@ -136,13 +137,14 @@ def main(notebook: str, out: str, public: str, learner: str, *names: str) -> Non
             errors.append(f"Code cell {number} ended with {type(error).__name__}: {str(error)[:300]}")
     answers, _ = plain_answers(shell.user_ns, names)
     lab = shell.user_ns["lab"] if isinstance(shell.user_ns.get("lab"), Lab) else None
-    verdicts = {}
+    verdicts, hints = {}, {}
     try:
         for one in opened.judge(answers, lab, replay=lab is None or not lab.cluster.extensions.brought):
             verdicts[one.name] = one.passed, one.reason
+            hints[one.name] = one.hint
     except Exception as error:
         errors.append(f"A check ended with {type(error).__name__}: {str(error)[:300]}")
-    Path(out).write_text(json.dumps(Rehearsed(answers, errors, verdicts)._asdict()), encoding="utf-8")
+    Path(out).write_text(json.dumps(Rehearsed(answers, errors, verdicts, hints)._asdict()), encoding="utf-8")
 
 
 if __name__ == "__main__":

@@ -6,6 +6,8 @@ import json
 from collections.abc import Iterable
 from typing import Any
 
+from k8slab.course.answers import is_blank, is_manifest_name, manifest_in
+
 #: Larger answers are refused: nobody writes a manifest of that size by hand.
 MAX_ANSWER = 2_000_000
 
@@ -28,15 +30,19 @@ def make_shell() -> Any:
 
 
 def plain_answers(namespace: dict[str, Any], names: Iterable[str]) -> tuple[dict[str, Any], dict[str, str]]:
-    """The values of these names as JSON has them, and for each of the others what is wrong with it."""
+    """Return the answers of these names as JSON data, and what is wrong with each of the others.
+
+    A manifest that is not in a variable is taken from the YAML cells (``answers.py``).
+    """
     answers: dict[str, Any] = {}
     problems: dict[str, str] = {}
     for name in names:
-        if name not in namespace:
+        written = manifest_in(namespace, name) if is_manifest_name(name) and is_blank(namespace.get(name)) else ""
+        if not written and name not in namespace:
             problems[name] = "it has no value"
             continue
         try:
-            text = json.dumps(namespace[name], allow_nan=False)
+            text = json.dumps(written or namespace[name], allow_nan=False)
             if len(text) > MAX_ANSWER:
                 problems[name] = "it is too large"
             else:

@@ -133,9 +133,9 @@ def look(one: Submission, settings: Settings) -> Task | Result:
     name = exercise_of(notebook)
     wanted = settings.exercise or name or settings.usual
     if name and name != wanted:
-        raise Unreadable(f"this notebook answers the exercise {name!r}, not {wanted!r}")
+        raise Unreadable(f"this notebook is for the exercise {name!r}, but the assignment is {wanted!r}")
     if wanted not in settings.rubrics:
-        raise Unreadable(f"it does not say which exercise it answers, or one without a rubric ({wanted or 'none'})")
+        raise Unreadable(f"the notebook names no exercise, or one that has no rubric ({wanted or 'none'})")
     rubric = settings.rubrics[wanted]
     key = result_cache.key(one, digest, rubric, settings.exercises / wanted, (settings.timeout, settings.check_seconds))
     known = result_cache.load(settings.home or settings.out, key) if settings.many else None

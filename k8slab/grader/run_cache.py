@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import hashlib
 import io
+import re
 import tokenize
 from collections.abc import Sequence
 from pathlib import Path
@@ -25,6 +26,7 @@ MAX_RUNS, MAX_OUTPUTS = 1_000, 200_000
 MAX_CELL = 100_000
 #: What stands for IPython's own ways to write a command, and as an operator in hardly any notebook.
 _MAGIC = {"%", "!", "?", "??"}
+_NOT_PYTHON = re.compile(r"^\W*(?:apiVersion\W*:|kind\W*:|kubectl )", re.MULTILINE)
 _UNREAD = {tokenize.COMMENT, tokenize.NL}
 
 
@@ -96,7 +98,8 @@ def key_of(notebook: dict[str, Any], one: Submission, *more: object) -> str:
 
 def _read(source: str) -> object:
     """A cell as Python reads it, without comments; as it was written where it may be more than Python."""
-    if len(source) > MAX_CELL:
+    # Spaces matter in YAML and in commands, where Python's tokens would drop them.
+    if len(source) > MAX_CELL or _NOT_PYTHON.search(source):
         return source
     try:
         tokens = [(one.type, one.string) for one in tokenize.generate_tokens(io.StringIO(source).readline)]

@@ -17,6 +17,9 @@ _SHELL = re.compile(r"^[ \t]*(?:[\w, \t]+=[ \t]*)?!{1,2}[ \t]*(?:sudo[ \t]+)?kub
 #: Flags with which somebody says which cluster is meant.
 _CHOSEN = re.compile(r"--(?:kubeconfig|context|cluster|server)\b|[ \t]-s[ \t=]")
 _KEY = re.compile(r"^[\"']?(?P<name>[A-Za-z]\w*)[\"']?[ \t]*:(?=\s|$)", re.MULTILINE)
+#: `kind:Pod`, without the space that YAML needs. The error for it should be YAML's, not Python's.
+_GLUED = re.compile(r"^(?P<name>apiVersion|kind):(?=\S)", re.MULTILINE)
+_VERSION = re.compile(r"apiVersion:[ \t]*(?:[\w.]+/)?v\d\w*[ \t]*$", re.IGNORECASE)
 _HEAD = ("apiVersion", "kind")
 _HERE = re.compile(r"<<-?\s*['\"]?(\w+)['\"]?")
 _COMMAND = re.compile(r"[\w.-]+[ \t]+[^\s=]")
@@ -35,11 +38,23 @@ def speak_kubernetes(lines: list[str]) -> list[str]:
     first = next((line for line in lines if line.strip()), "")
     if first.lstrip().startswith("%%"):
         return lines
+    lines = _as_typed(lines)
     if is_manifest("".join(lines)):
         return ["%%manifest\n", *lines]
     if is_script(lines):
         return ["%%terminal\n", *lines]
     return bare_kubectl(lines)
+
+
+def _as_typed(lines: list[str]) -> list[str]:
+    """Remove what is copied along with an example: a Markdown code fence, and the prompt in ``$ kubectl ...``."""
+    filled = [line.strip() for line in lines if line.strip() and not line.startswith("#")]
+    if filled and filled[0].startswith("```"):
+        # Blank lines keep the line numbers in error messages right.
+        return _as_typed(["\n" if line.strip().startswith("```") else line for line in lines])
+    if filled and filled[0].startswith("$ "):
+        return [line.removeprefix("$ ") for line in lines]
+    return lines
 
 
 def is_script(lines: list[str]) -> bool:
@@ -71,9 +86,11 @@ def is_manifest(text: str) -> bool:
     ``kind: str = "x"`` is Python, and so is whatever else Python can read, unless it is nothing but the two names.
     """
     first = next((line for line in text.splitlines() if line.strip() and not line.startswith(("#", "%YAML"))), "")
-    if not (first.startswith("---") or _KEY.match(first)):
+    if _VERSION.match(first):
+        return True
+    if not (first.startswith("---") or _KEY.match(first) or _GLUED.match(first)):
         return False
-    keys = {match["name"] for match in _KEY.finditer(text)}
+    keys = {match["name"] for pattern in (_KEY, _GLUED) for match in pattern.finditer(text)}
     return bool(keys & set(_HEAD)) and (keys.issuperset(_HEAD) or not _is_python(text))
 
 
@@ -101,8 +118,8 @@ def bare_kubectl(lines: list[str]) -> list[str]:
     out: list[str] = []
     quote = ""
     for line in lines:
-        if not quote and _BARE.match(line.rstrip("\n")):
-            out.append("%" + line)
+        if not quote and _BARE.match(line.removeprefix("$ ").rstrip("\n")):
+            out.append("%" + line.removeprefix("$ "))
             continue
         misspelt = None if quote else _WORDS.match(line.rstrip("\n"))
         if misspelt and _is_nearly_kubectl(misspelt["name"]):

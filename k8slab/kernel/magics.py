@@ -10,7 +10,6 @@ from k8slab.kernel import unrun
 from k8slab.kernel.cells import bare_kubectl, speak_kubernetes
 from k8slab.kernel.expansion import expand
 from k8slab.kernel.machines import MachineMagics
-from k8slab.kernel.pointing import pointed
 from k8slab.kernel.suggestion import suggested
 from k8slab.kernel.typist import typing_into
 from k8slab.lab import Lab, Output, showing
@@ -19,8 +18,8 @@ from k8slab.widgets.dock import dock_of
 __all__ = ["LabMagics", "bare_kubectl", "current_lab", "load"]
 
 ELSEWHERE = (
-    "!kubectl would ask another cluster, that of this machine's kubeconfig. To ask this lab, write it without the "
-    "exclamation mark: {}. (If you do mean the other one, name it with --kubeconfig or --context.)"
+    "!kubectl would talk to the cluster in this computer's kubeconfig. To talk to the lab, leave out the exclamation "
+    "mark: {}. (If you do mean the other cluster, select it with --kubeconfig or --context.)"
 )
 
 
@@ -36,7 +35,7 @@ def current_lab(namespace: dict[str, Any]) -> Lab:
     if labs:
         raise K8sLabError(f"which lab? there are {', '.join(sorted(labs))}; call the one that you mean `lab`")
     if namespace.get("lab") is not None:
-        raise K8sLabError("the name `lab` is taken by something else: make a lab with `lab = Lab()`")
+        raise K8sLabError("the name `lab` is taken by something else: create a lab with `lab = Lab()`")
     namespace["lab"] = Lab()
     return namespace["lab"]
 
@@ -79,12 +78,10 @@ class LabMagics:
         return self._apply(line, cell, first_line=1)
 
     def _apply(self, line: str, cell: str, first_line: int) -> Output:
-        """Apply a cell; mistakes are told with their place, counted in the cell's lines."""
-        lab = self._lab()
-        output = lab.kubectl(f"apply {self._expanded(line, 4)} -f -", stdin=cell, echo=False)
-        if output.exit_code:
-            output.stderr = pointed(output.stderr, cell, lab, first_line)
-        return _shown(output)
+        """Apply a cell; errors name their line in the cell."""
+        from k8slab.kernel.yaml_cell import apply_cell  # imports the course
+
+        return _shown(apply_cell(self.shell, self._lab(), cell, self._expanded(line, 4), first_line))
 
     def _lab(self) -> Lab:
         """The lab that commands are for. Raises NotYetRun where the cell that makes it has not run."""
@@ -107,7 +104,7 @@ class LabMagics:
         from IPython.core.error import UsageError
 
         name, _, rest = line.partition(" ")
-        raise UsageError(f"{name} is no command here: did you mean kubectl {rest}?")
+        raise UsageError(f"{name} is not a command: did you mean kubectl {rest}?")
 
     def register(self) -> None:
         """Make the magics known to the shell."""

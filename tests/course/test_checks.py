@@ -74,7 +74,7 @@ def test_an_answer_is_applied_to_a_lab_that_knows_its_programs():
     lab.run("20s")
     pod = case.only(observe.pods(lab))
     assert pod.status.containerStatuses[0].lastState.terminated.exitCode == 3
-    with pytest.raises(Failed, match="one Pod was wanted, there are 0"):
+    with pytest.raises(Failed, match="expected one Pod, found 0"):
         case.only([])
 
 

@@ -72,11 +72,18 @@ def test_checks_elsewhere_leave_nothing_behind(source, monkeypatch):
     assert not list(source.rglob("progress.json"))
 
 
-def test_hints_go_on_where_a_cell_makes_its_lesson_anew(source, monkeypatch):
+def test_the_first_hint_is_shown_and_the_others_are_folded(source, monkeypatch):
     monkeypatch.chdir(source / "notebooks/en")
-    said = [repr(Lesson("two").check(number=2)) for _ in range(4)]
-    assert "Hint" not in said[0]
-    assert [text.rpartition("Hint: ")[2] for text in said[1:]] == ["Count them.", "It is more than two.", "It is 3."]
+    result = Lesson("two").check(number=2)
+    assert repr(result).endswith("Hint: Count them.")
+    assert result._repr_html_().count("More help") == 2
+
+
+def test_a_correct_answer_links_to_the_next_step(source, tmp_path, monkeypatch):
+    prepare(tmp_path / "mine")
+    monkeypatch.chdir(tmp_path / "mine/lessons")
+    assert '<a href="../exercises/count/exercise.ipynb">Count</a>' in Lesson("one").check(number=3)._repr_html_()
+    assert Lesson("one").check(number=2).next_step is None
 
 
 def test_a_newer_lesson_replaces_an_untouched_one_and_lies_beside_a_used_one(source, tmp_path):

@@ -74,7 +74,7 @@ def test_what_only_lives_in_the_session_is_found(exercise, monkeypatch):
     found = count.rehearse()
     assert [one.passed for one in found.verdicts] == [False, True]
     assert "Code cell 2 ended with NameError" in found.notes[0]
-    assert "`number` has another value in this session" in found.notes[1]
+    assert "`number` is different in this session" in found.notes[1]
     assert found.notes[1] in repr(found)
 
 
@@ -97,6 +97,16 @@ def test_without_a_notebook_or_processes_it_says_what_to_do(exercise, monkeypatc
     found = count.rehearse()
     assert "Restart Kernel and Run All Cells" in repr(found)
     assert not found.passed
+
+
+def test_in_a_browser_it_checks_the_session(exercise, monkeypatch):
+    count, _ = exercise
+    lab = count.lab()
+    monkeypatch.setattr("IPython.get_ipython", lambda: Shell(number=3, lab=lab))
+    monkeypatch.setattr("sys.platform", "emscripten")
+    found = count.rehearse()
+    assert found.passed
+    assert "Restart Kernel and Run All Cells" in repr(found)
 
 
 def test_a_notebook_without_an_end_is_told(exercise, monkeypatch):

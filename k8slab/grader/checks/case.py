@@ -109,11 +109,10 @@ class PastCase(Case):
                 self.known[measure.__name__] = super().measured(measure)
         return self.known[measure.__name__]
 
-    def expect(self, condition: object, reason: str) -> None:
+    def expect(self, condition: object, reason: str, hint: str = "") -> None:
         """Fail the check with this reason, and what went wrong in the learner's code, unless the condition is true."""
         trouble = self.borrowed.trouble if self.borrowed else ""
-        reason = f"{reason}. {self.shortcuts}" if self.shortcuts else reason
-        super().expect(condition, f"{reason}. The last error was: {trouble}" if trouble else reason)
+        super().expect(condition, f"{reason}. The last error was: {trouble}" if trouble else reason, hint)
 
     def _join(self, lab: Lab) -> None:
         self._together.announce(CODE)

@@ -1,0 +1,108 @@
+"""The result of public checks as a learner sees it: right or wrong, points, hints and the next step."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from html import escape
+from typing import NamedTuple
+
+from k8slab.course.check import Verdict
+from k8slab.course.predict import marked
+
+_GREEN, _RED = "#009E73", "#D55E00"
+_INDENT = "margin:.15rem 0 .15rem 1.6em"
+
+
+class NextStep(NamedTuple):
+    """The lesson or exercise that comes next: its title, and a link relative to the notebook."""
+
+    title: str
+    link: str
+
+
+class Feedback:
+    """Verdicts with hints by check name, notes and a footer: a panel in a notebook, lines of text elsewhere.
+
+    The first line of a hint is shown at once, and further lines on request.
+    """
+
+    def __init__(
+        self,
+        verdicts: list[Verdict],
+        hints: dict[str, str],
+        footer: str,
+        notes: Sequence[str] = (),
+        next_step: NextStep | None = None,
+    ) -> None:
+        self.verdicts, self._hints, self._footer, self.notes = verdicts, hints, footer, tuple(notes)
+        self.next_step = next_step
+
+    @property
+    def passed(self) -> bool:
+        """Whether something was checked, and every check passed."""
+        return bool(self.verdicts) and all(verdict.passed for verdict in self.verdicts)
+
+    @property
+    def points(self) -> float:
+        """The points of the checks that passed."""
+        return sum(verdict.points for verdict in self.verdicts)
+
+    @property
+    def max_points(self) -> float:
+        """The points of all checks that ran."""
+        return sum(verdict.max_points for verdict in self.verdicts)
+
+    def _headline(self) -> str:
+        score = f"{self.points:g} of {self.max_points:g} point{'' if self.max_points == 1 else 's'}"
+        return f"Correct: {score}" if self.passed else f"Not correct yet: {score}"
+
+    def _details(self) -> list[tuple[Verdict, str, list[str]]]:
+        """Each verdict with its reason and hints. A reason that an earlier check gave is not repeated."""
+        rows, seen = [], set()
+        for verdict in self.verdicts:
+            hints = [line.strip() for line in self._hints.get(verdict.name, "").splitlines() if line.strip()]
+            is_repeated = verdict.reason in seen
+            rows.append((verdict, "as above" if is_repeated else verdict.reason, [] if is_repeated else hints))
+            seen.add(verdict.reason)
+        return rows
+
+    def __repr__(self) -> str:
+        lines = [self._headline()] if self.verdicts else []
+        for verdict, reason, hints in self._details():
+            lines.append(f"{'✓' if verdict.passed else '✗'} {verdict.title}")
+            if not verdict.passed:
+                lines += [f"    {reason}", *(f"    Hint: {hint}" for hint in hints[:1])]
+        lines += [f"! {note}" for note in self.notes]
+        lines += [f"Next: {self.next_step.title}"] if self.next_step else []
+        return "\n".join([*lines, self._footer] if self._footer else lines)
+
+    def _repr_html_(self) -> str:
+        colour = _GREEN if self.passed else _RED if self.verdicts else "#888888"
+        parts = [f'<div style="font-size:1.15em;font-weight:600">{self._headline()}</div>'] if self.verdicts else []
+        parts += [_row(*row) for row in self._details()]
+        parts += [f'<div style="margin:.35rem 0">{marked(note)}</div>' for note in self.notes]
+        if self.next_step:
+            link = f'<a href="{escape(self.next_step.link)}">{escape(self.next_step.title)}</a>'
+            parts.append(f'<div style="margin:.5rem 0 0;font-weight:600">Next: {link}</div>')
+        if self._footer:
+            parts.append(f'<div style="opacity:.8;font-size:.9em;margin:.4rem 0 0">{marked(self._footer)}</div>')
+        return (
+            f'<div class="k8slab-feedback" data-passed="{str(self.passed).lower()}" '
+            'style="font-family:var(--jp-ui-font-family,system-ui);max-width:46rem;'
+            f"padding:.6rem .9rem;border-left:4px solid {colour};border-radius:4px;background:{colour}1a;"
+            f'overflow-wrap:anywhere">{"".join(parts)}</div>'
+        )
+
+
+def _row(verdict: Verdict, reason: str, hints: list[str]) -> str:
+    mark, colour = ("✓", _GREEN) if verdict.passed else ("✗", _RED)
+    more = ""
+    if not verdict.passed:
+        more = f'<div style="{_INDENT}">{marked(reason)}</div>'
+        more += "".join(f'<div style="{_INDENT}"><b>Hint:</b> {marked(hint)}</div>' for hint in hints[:1])
+        folded = ""
+        for hint in reversed(hints[1:]):
+            folded = f'<details><summary style="cursor:pointer">More help</summary>{marked(hint)}{folded}</details>'
+        more += f'<div style="{_INDENT}">{folded}</div>' if folded else ""
+    title = marked(verdict.title)
+    return f'<div style="margin:.35rem 0"><b style="color:{colour}">{mark}</b>&nbsp; {title}{more}</div>'

@@ -1,0 +1,71 @@
+"""Running a YAML cell: apply it, explain its errors, and record it as a possible answer."""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+
+from k8slab.course import hints
+from k8slab.course.answers import YamlCell, field, objects_in, opened, yaml_cells
+from k8slab.kernel.pointing import pointed
+from k8slab.lab import Lab, Output
+
+#: kubectl's error for one object, up to the next one.
+_INVALID = re.compile(
+    r'(?P<kind>\w+)(?:\.[\w.]+)? "(?P<name>[^"]+)" is invalid:(?P<faults>.*?)(?=^The |^Error |\Z)', re.S | re.M
+)
+_IMMUTABLE = re.compile(r"immutable|may not change|updates to statefulset spec")
+#: Deleting these objects loses no data, so an exercise can re-create them.
+_REPLACEABLE = ("Pod", "Job", "Deployment", "ReplicaSet", "DaemonSet", "StatefulSet", "Service")
+
+
+def apply_cell(shell: Any, lab: Lab, text: str, options: str, first_line: int) -> Output:
+    """Run ``kubectl apply`` with these options on a cell's YAML, which starts at line ``first_line`` of the cell.
+
+    In an exercise, an object from an earlier YAML cell is re-created if the new version changes an immutable field.
+    """
+    cells, request = yaml_cells(shell.user_ns), _request(shell)
+    output = lab.kubectl(f"apply {options} -f -", stdin=text, echo=False)
+    stuck = _immutable(output.stderr, text) if output.exit_code else []
+    exercise = opened(shell.user_ns)
+    if stuck and exercise is not None and exercise.is_graded and set(stuck) <= cells.created:
+        for target in stuck:
+            lab.kubectl(f"delete {target}", echo=False)
+        output = lab.kubectl(f"apply {options} -f -", stdin=text, echo=False)
+        notes = (f"You changed an immutable field, so the lab first ran: kubectl delete {one}\n" for one in stuck)
+        output.stdout, stuck = "".join(notes) + output.stdout, []
+    for one in objects_in(text):
+        created = rf"^{re.escape(str(one.get('kind')))}[\w.]*/{re.escape(str(field(one, 'metadata', 'name')))} created"
+        if one.get("kind") in _REPLACEABLE and re.search(created, output.stdout, re.I | re.M):
+            cells.created.add(_target(one))
+    if output.exit_code:
+        advice = [f"This field is immutable. Run `kubectl delete {one}`, then run this cell again." for one in stuck]
+        advice = advice or [hints.for_rejection(output.stderr, text, lab)]
+        output.stderr = pointed(output.stderr, text, lab, first_line)
+        output.stderr += "".join(f"Hint: {line}\n" for line in advice if line and (exercise is not None or stuck))
+    if not options.strip():
+        cells.forget(request.get("deletedCells") or ())
+        cells.add(YamlCell(request.get("cellId"), text, lab, output.stderr if output.exit_code else ""))
+    return output
+
+
+def _request(shell: Any) -> dict[str, Any]:
+    """Return what the front end says about the running cell; nothing without a front end."""
+    get_parent = getattr(getattr(shell, "kernel", None), "get_parent", None)
+    return dict(field(get_parent(), "metadata") or {}) if get_parent else {}
+
+
+def _immutable(errors: str, text: str) -> list[str]:
+    """Return the objects of a manifest that were rejected for an immutable field, as arguments of kubectl."""
+    named = {
+        (found["kind"], found["name"]) for found in _INVALID.finditer(errors) if _IMMUTABLE.search(found["faults"])
+    }
+    return [
+        _target(one) for one in objects_in(text) if (str(one.get("kind")), str(field(one, "metadata", "name"))) in named
+    ]
+
+
+def _target(one: dict[str, Any]) -> str:
+    namespace = field(one, "metadata", "namespace")
+    option = f" -n {namespace}" if namespace not in (None, "default") else ""
+    return f"{str(one.get('kind')).lower()} {field(one, 'metadata', 'name')}{option}"

@@ -1,0 +1,212 @@
+"""Answers in plain YAML cells, and the hints that common mistakes get."""
+
+import pytest
+
+from k8slab import Lab
+from k8slab.course import hints
+from k8slab.course.answers import objects_in
+from k8slab.course.check import Case
+from k8slab.course.shell import make_shell, plain_answers
+from k8slab.errors import K8sLabError
+from k8slab.grader.run_cache import _read
+
+CHECKS = """
+from k8slab.course import check
+
+@check("A Job completes", points=2, answers=("manifest",), hint="Look at the Pods.\\nUse a Job.")
+def completes(case):
+    lab = case.applied(workers=1)
+    lab.run("20s")
+    pods = lab.list("pods", namespace="default")
+    case.expect([pod.status.phase for pod in pods] == ["Succeeded"], "it did not complete once")
+"""
+JOB = """\
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: hello
+spec:
+  template:
+    spec:
+      restartPolicy: Never
+      containers:
+      - name: hello
+        image: busybox:1.37
+        command: [echo, hello]
+"""
+POD = "apiVersion: v1\nkind: Pod\nmetadata:\n  name: {}\nspec:\n  containers:\n  - name: a\n    image: {}\n"
+SERVICE = (
+    "apiVersion: v1\nkind: Service\nmetadata:\n  name: web\nspec:\n  selector:\n    app: web\n  ports:\n  - port: 80\n"
+)
+
+
+class Notebook:
+    """An exercise's notebook, with a front end that sends cell ids."""
+
+    def __init__(self, shell):
+        self.shell, self.request = shell, {}
+
+    def get_parent(self):
+        return {"metadata": self.request}
+
+    def run(self, source, **request):
+        self.request = request
+        result = self.shell.run_cell(source)
+        result.raise_error()
+        return result.result
+
+    def answer(self, name="manifest"):
+        text = plain_answers(self.shell.user_ns, [name])[0].get(name, "")
+        return [f"{one['kind']}/{one['metadata']['name']}" for one in objects_in(text)]
+
+
+@pytest.fixture
+def notebook(tmp_path, monkeypatch):
+    from IPython.core.interactiveshell import InteractiveShell
+
+    (tmp_path / "hello").mkdir()
+    (tmp_path / "hello/checks.py").write_text(CHECKS)
+    monkeypatch.chdir(tmp_path)
+    InteractiveShell.clear_instance()
+    opened = Notebook(make_shell())
+    opened.shell.kernel = opened
+    monkeypatch.setattr("IPython.get_ipython", lambda: opened.shell)
+    opened.run("from k8slab.course import Exercise, Lesson\nexercise = Exercise('hello')\nlab = Lab(workers=1)")
+    yield opened
+    InteractiveShell.clear_instance()
+
+
+def test_a_yaml_cell_is_the_answer(notebook):
+    assert "write your YAML in the answer cell" in repr(notebook.run("exercise.check()"))
+    notebook.run(JOB)
+    notebook.run(JOB)
+    result = notebook.run("exercise.check()")
+    assert (result.passed, result.points) == (True, 2)
+    assert "Correct: 2 of 2 points" in result._repr_html_()
+
+
+@pytest.mark.parametrize("pasted", [f"```yaml\n{JOB}```", "".join(f"  {line}\n" for line in JOB.splitlines())])
+def test_yaml_may_be_pasted_with_a_fence_or_an_indent(notebook, pasted):
+    notebook.run(pasted)
+    assert notebook.answer() == ["Job/hello"]
+
+
+def test_a_later_cell_replaces_an_attempt_and_adds_to_other_objects(notebook):
+    notebook.run(POD.format("first", "busybox:1.37"))
+    notebook.run(SERVICE)
+    notebook.run(POD.format("Rejected", "redis:8"))
+    notebook.run(JOB)
+    assert notebook.answer() == ["Job/hello", "Service/web"]
+
+
+def test_what_was_edited_or_deleted_is_no_longer_the_answer(notebook):
+    notebook.run(SERVICE, cellId="deleted")
+    notebook.run(POD.format("web", "nginx:1.29"), cellId="edited")
+    notebook.run(JOB, cellId="edited", deletedCells=["deleted"])
+    assert notebook.answer() == ["Job/hello"]
+
+
+def test_a_lesson_takes_only_the_last_cell(notebook):
+    notebook.run("lesson = Lesson('hello')")
+    notebook.run(SERVICE)
+    notebook.run(JOB)
+    assert notebook.answer() == ["Job/hello"]
+
+
+def test_a_variable_wins_unless_it_is_blank(notebook):
+    notebook.run(JOB)
+    notebook.run(f"manifest = {SERVICE!r}")
+    assert notebook.answer() == ["Service/web"]
+    notebook.run("manifest = '\\n'")
+    assert notebook.run("exercise.check(manifest=manifest)").passed
+
+
+def test_a_check_ties_yaml_to_one_of_two_answers(notebook):
+    notebook.run(POD.format("hello", "busybox:1.37"))
+    notebook.run("exercise.check(yaml='manifest')")
+    notebook.run(JOB)
+    notebook.run("exercise.check(yaml='fast_manifest')")
+    notebook.run("exercise.check(yaml='manifest')")
+    assert (notebook.answer(), notebook.answer("fast_manifest")) == (["Pod/hello"], ["Job/hello"])
+
+
+def test_without_yaml_the_objects_created_with_kubectl_count(notebook):
+    notebook.run("$ kubectl run wrong --image=nginx:1.29\n$ kubectl expose pod wrong --port=80")
+    notebook.run("kubectl delete pod wrong\nkubectl create job hello --image=busybox:1.37 -- echo hello")
+    assert notebook.answer() == ["Service/wrong", "Job/hello"]
+    assert notebook.run("exercise.check()").passed
+
+
+def test_an_immutable_field_is_not_a_dead_end(notebook, capsys):
+    notebook.run(JOB.replace("busybox:1.37", "busybox:9.99"))
+    assert "Hint: The image `busybox:9.99` cannot be pulled" in repr(notebook.run("exercise.check()"))
+    assert notebook.run(JOB).exit_code == 0
+    assert "the lab first ran: kubectl delete job hello" in capsys.readouterr().out
+    assert notebook.run("exercise.check()").passed
+
+
+def test_an_object_that_no_yaml_cell_created_is_never_deleted(notebook):
+    notebook.run("kubectl create job hello --image=nginx:1.29")
+    assert "Run `kubectl delete job hello`, then run this cell again" in notebook.run(JOB).stderr
+
+
+def test_hints_do_not_depend_on_the_number_of_attempts(notebook):
+    notebook.run(JOB.replace("batch/v1", "v1"))
+    first, second = (repr(notebook.run("exercise.check()")) for _ in range(2))
+    assert first == second
+    assert "A Job is in `batch/v1`" in first
+    assert "CRDs" not in first
+
+
+def test_a_missing_space_gets_a_yaml_error(notebook):
+    assert "Put a space after `apiVersion:`" in notebook.run(JOB.replace("apiVersion: ", "apiVersion:")).stderr
+
+
+@pytest.fixture(scope="module")
+def lab():
+    return Lab(workers=1)
+
+
+@pytest.mark.parametrize(
+    ("manifest", "hint"),
+    [
+        (JOB.replace("kind: Job", "kind: job"), "Write `kind: Job`"),
+        (JOB.replace("apiVersion: batch/v1\n", ""), "A Job is in `batch/v1`"),
+        (JOB.replace("  template:\n    spec:\n", ""), "that is `spec.template.spec`"),
+        (JOB.replace("      restartPolicy: Never\n", ""), "Set `restartPolicy: Never`"),
+        (JOB.replace("        command", "      command"), "`command` belongs to a container"),
+        (JOB.replace("        command: [echo, hello]", "        volumes: []"), "`volumes` belongs to the Pod"),
+        (JOB.replace("- name", "  name"), "`containers` is a list"),
+        (JOB.replace("[echo, hello]", "[sleep, 5]"), "must be a string"),
+        (JOB.replace("command:", "comand:"), "There is no field"),
+        (JOB.replace("        image", "\timage"), "Indent with spaces"),
+        (JOB.replace("  name: hello\nspec", "  name: Hello\nspec"), "only lowercase"),
+        (JOB + "        volumeMounts: [{name: data, mountPath: /d}]\n", "mounts the volume `data`"),
+        (SERVICE.replace("    app: web", "    matchLabels:\n      app: web"), "without `matchLabels`"),
+        (SERVICE.replace("port: 80", "port: '80'"), "`port` must be a number"),
+    ],
+)
+def test_a_rejected_manifest_gets_the_hint_for_its_mistake(lab, manifest, hint):
+    with pytest.raises(K8sLabError) as rejected:
+        Case({"manifest": manifest}).apply(lab)
+    assert hint in str(rejected.value)
+
+
+def test_the_state_of_a_cluster_gives_hints():
+    lab = Lab(workers=1)
+    lab.apply(POD.format("web", "nginx:1.29") + "---\n" + SERVICE, echo=False)
+    assert "selects `app=web`, but no Pod" in hints.for_cluster(lab)
+    lab.apply(POD.format("picky", "nginx:1.29") + "  nodeSelector:\n    disk: ssd\n", echo=False)
+    lab.run("5s")
+    assert "`picky` is Pending" in hints.for_cluster(lab)
+
+
+def test_a_check_lets_a_copy_of_the_lab_settle():
+    lab = Lab(workers=1)
+    lab.kubectl("run web --image=nginx:1.29", echo=False)
+    assert Case({}, done_on=lab).replay().get("pod/web").status.phase == "Running"
+    assert lab.get("pod/web").status.phase == "Pending"
+
+
+def test_the_grader_does_not_confuse_yaml_cells_that_differ_in_a_space():
+    assert _read(JOB) != _read(JOB.replace("image: ", "image:"))
