@@ -91,7 +91,7 @@ def test_yaml_kubectl_and_python_in_one_notebook(shell, capsys):
 def test_the_machines_own_kubectl_is_not_asked_by_accident(shell, line):
     error = shell.run_cell(line).error_in_exec
     assert type(error).__name__ == "UsageError"
-    assert str(error).startswith("!kubectl would ask another cluster")
+    assert str(error).startswith("!kubectl would talk to the cluster")
     assert "without the exclamation mark: kubectl get pods." in str(error)
 
 
