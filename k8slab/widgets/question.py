@@ -9,8 +9,8 @@ import traitlets
 
 from k8slab.widgets.module import bundle, styles
 
-ASKED = "Choose, then go on with the next cell: the cluster will answer."
-CHOSEN = "Kept. You can change your mind until you see the answer."
+ASKED = "Choose an answer, then run the next cell."
+CHOSEN = "Saved. You can change your choice until the answer is revealed."
 
 
 class QuestionCard(anywidget.AnyWidget):

@@ -34,7 +34,7 @@ class _ShownTime(traitlets.Float):
     """The trait ``time``. Reading it is always up to date, although observers hear of it only once per frame."""
 
     def get(self, obj: Any, cls: Any = None) -> float:
-        return float(obj._lab.now if obj._past is None else obj._past / SECOND)
+        return float((obj._lab.cluster.clock.now if obj._past is None else obj._past) / SECOND)
 
 
 class ClusterView(KeptWidget):
@@ -157,7 +157,7 @@ class ClusterView(KeptWidget):
         if self._reported.get("time") == change["new"]:
             return
         # A linked view may report the present a frame late, which must not count as a look into the past.
-        is_present = change["new"] >= self._reported.get("now", self._lab.now)
+        is_present = change["new"] >= self._reported.get("now", self._lab.cluster.clock.now / SECOND)
         self._past = None if is_present else round(max(change["new"], 0.0) * SECOND)
         self._player.ask(self, self._seek, self._past)
 
@@ -290,7 +290,7 @@ class ClusterView(KeptWidget):
             return
         if self.paused == self._lab.playing:
             self._reported["paused"] = self.paused = not self._lab.playing
-        self._reported |= {"time": self.time, "now": self._lab.now}
+        self._reported |= {"time": self.time, "now": self._lab.cluster.clock.now / SECOND}
         self.time = self._reported["time"]
         if self.speed != self._lab.speed:
             self.speed = self._lab.speed

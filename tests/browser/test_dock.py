@@ -1,0 +1,125 @@
+"""The JupyterLab extension at a laptop's size: the docked board, YAML cells, tab titles and reopened notebooks."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+
+from tests.browser.jupyter import Notebook, write_notebook
+
+LAPTOP = {"width": 1366, "height": 768}
+CELLS = (
+    "from k8slab import Lab\nlab = Lab(workers=2)\nlab.dock()",
+    "%load_ext k8slab",
+    "kubectl create deployment web --image=nginx --replicas=2\nlab.run('20s')",
+    "apiVersion: v1\nkind: Namespace\nmetadata:\n  name: shop",
+    "from k8slab.course import predict\npredict('How many Pods?', ['Two', 'Three'])",
+    "import ipywidgets\nipywidgets.HBox([ipywidgets.IntSlider()])",
+)
+
+
+@pytest.fixture(scope="module")
+def notebook(chromium, server, folder):
+    """One page for all tests here, which run in this order."""
+    write_notebook(folder / "docked.ipynb", *CELLS)
+    made = Notebook(chromium, server, "docked.ipynb", viewport=LAPTOP)
+    made.run_all()
+    made.page.locator("#k8slab-dock canvas").wait_for()
+    yield made
+    made.close()
+
+
+def wait_for_dock(notebook, text):
+    notebook.page.wait_for_function(
+        "text => document.querySelector('#k8slab-dock').textContent.includes(text)", arg=text
+    )
+
+
+def command(notebook, name, **arguments):
+    notebook.page.evaluate(
+        "async ([name, args]) => { await jupyterapp.commands.execute(name, args); }", [name, arguments]
+    )
+
+
+def test_the_board_is_beside_the_notebook_and_not_in_it(notebook, shot):
+    page = notebook.page
+    wait_for_dock(notebook, "2 Running")
+    dock, cells = page.locator("#k8slab-dock").bounding_box(), page.locator(".jp-Notebook").bounding_box()
+    assert dock["width"] >= 440 and cells["width"] >= 760 and dock["x"] >= cells["x"] + cells["width"]
+    assert dock["x"] + dock["width"] <= LAPTOP["width"]
+    assert page.locator(".jp-Notebook .k8slab-view, .jp-Notebook [data-k8slab-kept]").count() == 0
+    assert notebook.errors == []
+    shot(page, "docked")
+
+
+def test_a_closed_dock_opens_again_from_the_cell(notebook):
+    notebook.page.evaluate("() => jupyterapp.shell.collapseRight()")
+    notebook.page.get_by_role("button", name="Show the board").click()
+    notebook.page.locator("#k8slab-dock canvas").wait_for()
+
+
+def test_a_narrow_window_gets_the_board_inline(notebook):
+    page = notebook.page
+    page.set_viewport_size({"width": 900, "height": 768})
+    page.locator(".jp-Notebook .k8slab-view canvas").wait_for()
+    assert page.locator("#k8slab-dock").is_hidden()
+    page.set_viewport_size(LAPTOP)
+    page.locator("#k8slab-dock canvas").wait_for()
+    assert page.locator(".jp-Notebook .k8slab-view").count() == 0
+
+
+def test_yaml_cells_are_yaml_and_kubectl_lines_are_plain(notebook):
+    cells = notebook.page.locator(".jp-Notebook .jp-Cell")
+    colours = """line => [line, ...line.querySelectorAll('span:not(.k8slab-kubectl, .k8slab-kubectl *)')]
+        .map(part => getComputedStyle(part).color)"""
+    assert len(set(cells.nth(2).locator(".cm-line").first.evaluate(colours))) == 1
+    assert len(set(cells.nth(2).locator(".cm-line").last.evaluate(colours))) > 1
+    assert [cells.nth(number).locator(".cm-lineNumbers").count() for number in (2, 3)] == [0, 1]
+    cells.nth(3).locator(".cm-line").last.click()
+    for key in ("End", "Enter", *"labels:", "Enter", "Tab", *"a: b"):
+        notebook.page.keyboard.press(key)
+    assert cells.nth(3).locator(".cm-line").all_inner_texts()[-2:] == ["  labels:", "    a: b"]
+
+
+def test_the_dock_follows_the_variable_lab(notebook):
+    notebook.run("lab = Lab(workers=4)")
+    wait_for_dock(notebook, "worker-4")
+    notebook.run("first = lab; first.dock(mode='owners'); lab.dock().view.selected = 'node/worker-4'")
+    assert notebook.ask("lab.dock().view.lab is first")
+
+
+def test_the_dock_follows_the_active_notebook_and_a_lesson_opens_with_it(notebook, folder):
+    write_notebook(folder / "lesson.ipynb", "%load_ext k8slab\nlab = Lab(workers=5)")
+    lesson = json.loads((folder / "lesson.ipynb").read_text())
+    lesson["metadata"]["k8slab"] = {"lesson": "mine"}
+    lesson["cells"].insert(0, {"cell_type": "markdown", "id": "title", "metadata": {}, "source": "# 7. <b>Mine</b>"})
+    (folder / "lesson.ipynb").write_text(json.dumps(lesson))
+    page = notebook.page
+    command(notebook, "docmanager:open", path="lesson.ipynb")
+    page.get_by_text("The cluster will appear here").wait_for()
+    assert page.locator(".lm-TabBar-tab[data-k8slab]").get_attribute("data-k8slab") == "7. <b>Mine</b>"
+    page.wait_for_function("() => jupyterapp.shell.currentWidget.sessionContext.session?.kernel?.status === 'idle'")
+    notebook.run_all()
+    shown = page.locator("#k8slab-dock .k8slab-view").filter(visible=True)
+    shown.filter(has_text="worker-5").wait_for()
+    page.evaluate("() => jupyterapp.shell.currentWidget.sessionContext.session.shutdown()")
+    command(notebook, "docmanager:open", path="docked.ipynb")
+    shown.filter(has_text="worker-4", has_not_text="worker-5").wait_for()
+
+
+def test_a_restarted_kernel_fills_the_dock_again(notebook):
+    notebook.page.evaluate("() => jupyterapp.shell.currentWidget.sessionContext.restartKernel()")
+    notebook.page.get_by_text("The cluster will appear here").filter(visible=True).wait_for()
+    notebook.run_all()
+    wait_for_dock(notebook, "2 Running")
+
+
+def test_a_reopened_notebook_shows_what_was_saved_and_no_error(notebook):
+    page = notebook.page
+    command(notebook, "docmanager:save")
+    page.evaluate("() => jupyterapp.shell.currentWidget.sessionContext.session.shutdown()")
+    notebook.open("docked.ipynb")
+    page.get_by_text("Run this cell again").nth(1).wait_for()
+    text = page.locator(".jp-Notebook").inner_text()
+    assert "Error displaying widget" not in text and "Predict. How many Pods?" in text
