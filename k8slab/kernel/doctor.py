@@ -1,4 +1,4 @@
-"""``k8slab doctor``: what works in this installation, and how to mend what does not."""
+"""``k8slab doctor``: what works in this installation, and how to fix what does not."""
 
 from __future__ import annotations
 
@@ -10,6 +10,8 @@ from importlib.util import find_spec
 from pathlib import Path
 from typing import NamedTuple
 
+from k8slab.installer import install_command
+
 #: What each extra is for, and a module that comes with it.
 EXTRAS = {
     "lab": ("JupyterLab with the course", "jupyterlab"),
@@ -17,18 +19,20 @@ EXTRAS = {
     "grading": ("grading submissions", "papermill"),
     "serve": ("a cluster for real clients", "uvicorn"),
 }
+REINSTALL = "install k8slab again, the same way as the first time"
 
 
 class Finding(NamedTuple):
-    """One thing that was looked at: whether it is as it should be, what it is, and how to mend it."""
+    """One check: whether it passed, what it is about, and the fix. An optional one is not needed to learn."""
 
     is_good: bool
     text: str
-    mend: str = ""
+    fix: str = ""
+    is_optional: bool = False
 
 
 def examine() -> Iterator[Finding]:
-    """Look at everything, the most important first."""
+    """Run all checks, the most important first."""
     yield _python()
     yield _cluster()
     for extra, (purpose, module) in EXTRAS.items():
@@ -38,16 +42,15 @@ def examine() -> Iterator[Finding]:
 
 
 def report(say: Callable[[str], None]) -> int:
-    """Print all findings; returns 0 where nothing is to be mended."""
-    findings = []
+    """Print all findings. Returns 0 unless something that is required fails."""
+    problems = 0
     for finding in examine():
-        findings.append(finding)
-        say(
-            f"{'ok' if finding.is_good else '--'}  {finding.text}" + (f"\n      {finding.mend}" if finding.mend else "")
-        )
-    wrong = sum(not finding.is_good for finding in findings)
-    say("\nAll is well." if not wrong else f"\n{wrong} to mend, as it says below each.")
-    return 1 if wrong else 0
+        mark = "ok" if finding.is_good else "optional" if finding.is_optional else "PROBLEM"
+        say(f"{mark:8}  {finding.text}" + (f"\n{'':12}{finding.fix}" if finding.fix else ""))
+        problems += not (finding.is_good or finding.is_optional)
+    found = f"{problems} problem{'s' * (problems > 1)} found. The fix is shown below each."
+    say(f"\n{found if problems else 'Ready.'}")
+    return 1 if problems else 0
 
 
 def _python() -> Finding:
@@ -64,8 +67,8 @@ def _cluster() -> Finding:
         lab.kubectl("run hello --image=nginx", echo=False)
         good = lab.run_until_ready("1m")
     except Exception as error:
-        return Finding(False, f"a cluster starts and runs a Pod: {type(error).__name__}: {error}", _install("k8slab"))
-    return Finding(good, "a cluster starts and runs a Pod", "" if good else _install("k8slab"))
+        return Finding(False, f"a cluster starts and runs a Pod: {type(error).__name__}: {error}", REINSTALL)
+    return Finding(good, "a cluster starts and runs a Pod", "" if good else REINSTALL)
 
 
 def _extra(extra: str, purpose: str, module: str) -> Finding:
@@ -74,8 +77,10 @@ def _extra(extra: str, purpose: str, module: str) -> Finding:
     old = sorted(f"{name} {version}" for name, version in found if version)
     if not lacking and not old:
         return Finding(True, f"{purpose} ({module} {metadata.version(module)})")
-    problem = f"missing {', '.join(lacking)}" if lacking else f"too old: {', '.join(old)}"
-    return Finding(False, f"{purpose}: {problem}", _install(f"k8slab[{extra}]"))
+    fix = install_command(f"k8slab[{extra}]")
+    if lacking:
+        return Finding(False, f"{purpose}: not installed (needs {', '.join(lacking)})", fix, is_optional=True)
+    return Finding(False, f"{purpose}: too old: {', '.join(old)}", fix)
 
 
 def _required(extra: str) -> Iterator[tuple[str, str | None]]:
@@ -104,13 +109,15 @@ def _requirements() -> list[str]:
 
 
 def _kernel() -> Finding:
-    text = 'the kernel "K8s Lab" is known to Jupyter'
+    text = 'the kernel "K8s Lab" in Jupyter'
     try:
         from jupyter_client.kernelspec import KernelSpecManager
     except ImportError:
-        return Finding(False, text, _install("k8slab[lab]"))
-    good = "k8slab" in KernelSpecManager().find_kernel_specs()
-    return Finding(good, text, "" if good else "k8slab kernel install --user (k8slab lab does it by itself)")
+        return Finding(False, f"{text}: needs Jupyter", install_command("k8slab[lab]"), is_optional=True)
+    if "k8slab" in KernelSpecManager().find_kernel_specs():
+        return Finding(True, text)
+    fix = "for another Jupyter or VS Code: k8slab kernel install --user"
+    return Finding(False, f"{text}: `k8slab lab` adds it when it starts", fix, is_optional=True)
 
 
 def _folder() -> Finding:
@@ -121,8 +128,4 @@ def _folder() -> Finding:
         good = True
     except OSError:
         good = False
-    return Finding(good, f"your work can be kept in {here}", "" if good else "go to a folder that you may write to")
-
-
-def _install(what: str) -> str:
-    return f'{Path(sys.executable).name} -m pip install --upgrade "{what}"'
+    return Finding(good, f"your work can be saved in {here}", "" if good else "go to a folder that you may write to")

@@ -9,6 +9,7 @@ import tempfile
 from pathlib import Path
 
 from k8slab.errors import K8sLabError
+from k8slab.installer import install_command
 
 NAME = "k8slab"
 LOAD = "import k8slab; k8slab.load_ipython_extension(get_ipython()); del k8slab"
@@ -28,7 +29,7 @@ def install(user: bool = False, prefix: str | None = None) -> str:
         from ipykernel.kernelspec import get_kernel_dict
         from jupyter_client.kernelspec import KernelSpecManager
     except ImportError:
-        raise K8sLabError("Jupyter is not installed here: pip install 'k8slab[lab]'") from None
+        raise K8sLabError(f"Jupyter is not installed here: {install_command('k8slab[lab]')}") from None
 
     # What this environment's ipykernel declares, such as that its connections may be encrypted.
     metadata = get_kernel_dict().get("metadata", {})

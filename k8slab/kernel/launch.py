@@ -14,6 +14,7 @@ from types import FrameType
 
 from k8slab.course.folder import START, prepare
 from k8slab.errors import K8sLabError
+from k8slab.installer import install_command
 from k8slab.kernel.install import install
 
 SETTINGS = Path(__file__).parent / "settings"
@@ -29,9 +30,9 @@ def launch(folder: Path, port: int, browser: bool = True) -> int:
     Without a browser at hand only the address is printed. Raises LaunchError where JupyterLab is not installed.
     """
     if importlib.util.find_spec("jupyterlab") is None:
-        raise LaunchError("JupyterLab is not installed here: pip install 'k8slab[lab]'")
+        raise LaunchError(f"JupyterLab is not installed here: {install_command('k8slab[lab]')}")
     for newer in prepare(folder):
-        print(f"A newer version of a notebook that you worked in lies beside it: {newer}", flush=True)
+        print(f"A newer version of a notebook that you changed was saved next to it: {newer}", flush=True)
     _make_kernel_known()
     command = [
         sys.executable,
@@ -60,7 +61,7 @@ def _make_kernel_known() -> None:
 def _until_it_ends(command: list[str]) -> int:
     """Run JupyterLab, and end it with its kernels when this program is told to end; returns its exit code."""
     # In a session of its own Ctrl-C does not reach JupyterLab, which would ask whether it is meant.
-    process = subprocess.Popen(command, start_new_session=os.name != "nt", env=_environment())
+    process = subprocess.Popen(command, start_new_session=os.name != "nt", env=jupyter_environment())
 
     def end(number: int, frame: FrameType | None) -> None:
         process.terminate()
@@ -79,11 +80,10 @@ def _wait(process: subprocess.Popen[bytes], is_windows: bool = os.name == "nt") 
     return process.wait()
 
 
-def _environment() -> dict[str, str]:
-    """This process's environment, with our defaults for JupyterLab's settings; what a learner has set counts more.
+def jupyter_environment() -> dict[str, str]:
+    """Return this process's environment with k8slab's JupyterLab extension and default settings.
 
-    Without them the first thing that JupyterLab does is to ask whether it may fetch news, and it breaks the lines of
-    wide tables (``settings/labextensions``).
+    The defaults stop JupyterLab from asking whether it may fetch news. A learner's own settings take precedence.
     """
     paths = {
         name: os.pathsep.join(filter(None, [str(SETTINGS), os.environ.get(name)]))

@@ -11,27 +11,45 @@ from importlib import metadata
 
 import pytest
 
+from k8slab import installer
 from k8slab.kernel import doctor, launch
 
 RUN = "import sys; from k8slab.kernel.launch import _until_it_ends; sys.exit(_until_it_ends(sys.argv[1:]))"
 
 
-def test_a_whole_installation_is_well(monkeypatch, tmp_path, capsys):
+def test_an_installation_without_extras_is_ready(monkeypatch, tmp_path, capsys):
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr(doctor, "EXTRAS", {})
-    monkeypatch.setattr(doctor, "_kernel", lambda: doctor.Finding(True, "the kernel"))
+    monkeypatch.setattr(doctor, "EXTRAS", {"grading": ("grading submissions", "nowhere_to_be_had")})
     assert doctor.report(print) == 0
-    assert "ok  a cluster starts and runs a Pod\n" in capsys.readouterr().out
+    printed = capsys.readouterr().out
+    assert "ok        a cluster starts and runs a Pod\n" in printed
+    assert "optional  grading submissions: not installed" in printed and printed.endswith("\nReady.\n")
 
 
-def test_what_is_missing_or_too_old_is_named(monkeypatch):
-    wanted = ["pyyaml>=99; extra == 'lab'", "nowhere-to-be-had>=1; extra == 'lab'", "other; extra == 'serve'"]
-    monkeypatch.setattr(metadata, "requires", lambda name: wanted)
-    found = doctor._extra("lab", "JupyterLab", "yaml")
-    assert (found.is_good, found.text) == (False, "JupyterLab: missing nowhere-to-be-had")
-    assert found.mend.endswith('-m pip install --upgrade "k8slab[lab]"')
-    monkeypatch.setattr(metadata, "requires", lambda name: wanted[:1])
-    assert "too old: pyyaml" in doctor._extra("lab", "JupyterLab", "yaml").text
+def test_a_package_that_is_too_old_is_a_problem(monkeypatch, tmp_path, capsys):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(doctor, "EXTRAS", {"lab": ("JupyterLab", "yaml")})
+    monkeypatch.setattr(metadata, "requires", lambda name: ["pyyaml>=99; extra == 'lab'", "other; extra == 'serve'"])
+    assert doctor.report(print) == 1
+    printed = capsys.readouterr().out
+    assert "PROBLEM   JupyterLab: too old: pyyaml" in printed and "1 problem found" in printed
+
+
+@pytest.mark.parametrize(
+    ("marker", "command"),
+    [
+        ("pipx_metadata.json", 'pipx runpip k8slab install "k8slab[lab]"'),
+        ("uv-receipt.toml", 'uv pip install --python "/my tools/python" "k8slab[lab]"'),
+        ("pyvenv.cfg", '"/my tools/python" -m pip install "k8slab[lab]"'),
+    ],
+)
+def test_advice_fits_the_installer(monkeypatch, tmp_path, marker, command):
+    (tmp_path / "k8slab").mkdir()
+    (tmp_path / "k8slab" / marker).touch()
+    monkeypatch.setattr(sys, "prefix", str(tmp_path / "k8slab"))
+    monkeypatch.setattr(sys, "executable", "/my tools/python")
+    monkeypatch.setattr(installer, "_installer", lambda: "pip")
+    assert installer.install_command("k8slab[lab]") == command
 
 
 def test_the_kernel_is_installed_for_the_user_where_python_is_everybodys(monkeypatch):
@@ -67,7 +85,7 @@ def test_what_was_started_ends_with_the_one_who_started_it(tmp_path):
 def test_jupyterlab_is_started_with_our_defaults_for_its_settings(monkeypatch, tmp_path):
     pytest.importorskip("jupyter_server")
     monkeypatch.setenv("JUPYTER_CONFIG_PATH", str(tmp_path))
-    environment = launch._environment()
+    environment = launch.jupyter_environment()
     assert environment["JUPYTER_CONFIG_PATH"].endswith(os.pathsep + str(tmp_path))
     read = (
         "from jupyter_server.services.config.manager import ConfigManager\n"

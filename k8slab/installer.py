@@ -1,0 +1,24 @@
+"""The command that installs an optional part of k8slab, for the installer that k8slab itself came with."""
+
+from __future__ import annotations
+
+import sys
+from importlib import metadata
+from pathlib import Path
+
+
+def install_command(requirement: str) -> str:
+    """Return a command line that adds a requirement, such as ``k8slab[grading]``, to this environment."""
+    python = f'"{sys.executable}"' if " " in sys.executable else sys.executable
+    if Path(sys.prefix, "pipx_metadata.json").exists():
+        return f'pipx runpip {Path(sys.prefix).name} install "{requirement}"'
+    if Path(sys.prefix, "uv-receipt.toml").exists() or _installer() == "uv":
+        return f'uv pip install --python {python} "{requirement}"'
+    return f'{python} -m pip install "{requirement}"'
+
+
+def _installer() -> str:
+    try:
+        return (metadata.distribution("k8slab").read_text("INSTALLER") or "").strip()
+    except metadata.PackageNotFoundError:
+        return ""
