@@ -53,8 +53,26 @@ def _as_typed(lines: list[str]) -> list[str]:
         # Blank lines keep the line numbers in error messages right.
         return _as_typed(["\n" if line.strip().startswith("```") else line for line in lines])
     if filled and filled[0].startswith("$ "):
-        return [line.removeprefix("$ ") for line in lines]
+        return _without_prompts(lines)
     return lines
+
+
+def _without_prompts(lines: list[str]) -> list[str]:
+    """Return a session that was pasted from documentation as its commands, without ``$`` and without their output."""
+    kept: list[str] = []
+    end_marker = ""
+    for line in lines:
+        if end_marker:
+            kept.append(line)
+            end_marker = "" if line.strip() == end_marker else end_marker
+        elif line.startswith("$ ") or _is_code(line) or (kept and kept[-1].endswith("\\\n")):
+            kept.append(line.removeprefix("$ "))
+            end_marker = here[1] if (here := _HERE.search(line)) else ""
+    return kept
+
+
+def _is_code(line: str) -> bool:
+    return bool(_BARE.match(line.rstrip("\n"))) or (bool({"(", "="} & set(line)) and _is_python(line))
 
 
 def is_script(lines: list[str]) -> bool:

@@ -10,6 +10,7 @@ from k8slab.kernel import unrun
 from k8slab.kernel.cells import bare_kubectl, speak_kubernetes
 from k8slab.kernel.expansion import expand
 from k8slab.kernel.machines import MachineMagics
+from k8slab.kernel.paused_clock import PausedClock
 from k8slab.kernel.suggestion import suggested
 from k8slab.kernel.typist import typing_into
 from k8slab.lab import Lab, Output, showing
@@ -58,6 +59,8 @@ class LabMagics:
 
     def __init__(self, shell: Any) -> None:
         self.shell = shell
+        if not hasattr(shell, "k8slab_paused_clock"):
+            shell.k8slab_paused_clock = PausedClock(shell)
 
     def kubectl(self, line: str, cell: str | None = None) -> Output:
         """``%kubectl get pods``; ``%%kubectl apply -f -`` takes the rest of the cell as standard input."""
@@ -67,6 +70,7 @@ class LabMagics:
             output = lab.kubectl(command, stdin=cell or "", echo=False)
         if output.exit_code:
             output.stderr = suggested(output.stderr, command, lab)
+        self.shell.k8slab_paused_clock.note(lab, output.stdout)
         return _shown(output)
 
     def apply(self, line: str, cell: str) -> Output:

@@ -35,8 +35,8 @@ _NAMELESS = "resource name may not be empty"
 _PATTERN = re.compile(r",? +regex used for validation is '.*?'(?=\))")
 _INVALID = re.compile(r'^The (?P<kind>\S*) "(?P<name>[^"]*)" is invalid: ?(?P<faults>.*)$', re.DOTALL)
 _FAULT = re.compile(r"^(?:\* )?(?P<path>[a-zA-Z][\w.\[\]/-]*): (?P<problem>.*)$")
-_FOUND = {"string": "a text", "number": "a number", "bool": "true or false", "object": "a map", "array": "a list"}
-_WANTED = {"string": "a text", "bool": "true or false", "int32": "a whole number", "int64": "a whole number"}
+_FOUND = {"string": "a string", "number": "a number", "bool": "true or false", "object": "a map", "array": "a list"}
+_WANTED = {"string": "a string", "bool": "true or false", "int32": "a whole number", "int64": "a whole number"}
 _TAGS = {"string": "str", "number": "int", "bool": "bool", "object": "map", "array": "seq"}
 
 
@@ -65,7 +65,7 @@ def _syntax(errors: str, error: yaml.YAMLError, text: str, first_line: int) -> s
     found = _SYNTAX.search(errors)
     problem = found["problem"] if found else error.problem or str(error)
     is_tab = "cannot start any token" in problem
-    hint = ": YAML is indented with blanks, not with tabs" if is_tab else lacking(text, error, first_line)
+    hint = ": YAML is indented with spaces, not tabs" if is_tab else lacking(text, error, first_line)
     return f"error: line {mark.line + first_line}, column {mark.column + 1}: {problem}{hint}\n"
 
 
@@ -124,7 +124,7 @@ class _Pointer:
         for document in self.documents:
             for path, value in values(document, found["path"].split(".")):
                 if value.tag.endswith(_TAGS.get(found["found"], "?")):
-                    hint = ": put it into quotes" if wanted == "a text" and isinstance(value, yaml.ScalarNode) else ""
+                    hint = ": put it in quotes" if wanted == "a string" and isinstance(value, yaml.ScalarNode) else ""
                     yield self._at(value, f'"{path}" is {_FOUND[found["found"]]} and has to be {wanted}{hint}')
                     return
 
@@ -154,7 +154,9 @@ class _Pointer:
             for path, value in scalars(document):
                 amounts = re.search(r"(?:requests|limits|hard|capacity)\.[^.\[]+(?:\.[^\[]+)?$", path)
                 if amounts and not _is_quantity(value.value):
-                    yield self._at(value, f'{path}: Invalid value: "{value.value}": write 500m, 2, 64Mi or 1Gi, say')
+                    yield self._at(
+                        value, f'{path}: Invalid value: "{value.value}": write a quantity such as 500m, 2, 64Mi or 1Gi'
+                    )
 
     def _kind(self, kind: str, version: str) -> Iterator[str]:
         for document in self.documents:
@@ -219,7 +221,7 @@ def _is_quantity(text: str) -> bool:
 
 
 def _unglued(key: str) -> str:
-    return f'"{key}": a blank is missing after "{key.partition(":")[0]}:"'
+    return f'"{key}": a space is missing after "{key.partition(":")[0]}:"'
 
 
 def _meant(name: str) -> str:

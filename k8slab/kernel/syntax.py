@@ -17,7 +17,7 @@ _WITH_VALUE = re.compile(_KEY + r":[ ]+[^\s#|>&]")
 
 
 def lacking(text: str, error: yaml.MarkedYAMLError, first_line: int) -> str:
-    """What to mend where a parser gave up, to be put behind its complaint; empty where nobody knows.
+    """Return the likely fix for a parser's error, to be appended to its message; empty if there is none.
 
     ``first_line`` is the number that the text's first line has for its reader.
     """
@@ -27,9 +27,11 @@ def lacking(text: str, error: yaml.MarkedYAMLError, first_line: int) -> str:
     line = error.problem_mark.line if error.problem_mark else len(lines)
     above = next((number for number in range(min(line, len(lines)) - 1, -1, -1) if lines[number].strip()), None)
     for number in (above, line):
-        found = _GLUED.match(lines[number]) if number is not None and number < len(lines) else None
-        if found and number is not None:
-            return f': a blank is missing after "{found["key"]}:" in line {number + first_line}'
+        if number is not None and number < len(lines) and _GLUED.match(lines[number]):
+            while number and _GLUED.match(lines[number - 1]):
+                number -= 1  # the parser reads adjacent lines with this mistake as one value
+            key = lines[number].partition(":")[0].lstrip(" -")
+            return f': a space is missing after "{key}:" in line {number + first_line}'
     if above is None:
         return ""
     found = _NO_COLON.match(lines[above])
@@ -41,9 +43,9 @@ def lacking(text: str, error: yaml.MarkedYAMLError, first_line: int) -> str:
 def _shifted(lines: list[str], line: int, above: int, first_line: int) -> str:
     here, there = (len(lines[number]) - len(lines[number].lstrip()) for number in (line, above))
     if here > there and _WITH_VALUE.match(lines[above]):
-        return f": it stands further right than line {above + first_line}, which has a value already"
+        return f": it is indented more than line {above + first_line}, which already has a value"
     if here < there:
-        return f": it stands further left than line {above + first_line}, but below no earlier field"
+        return f": it is indented less than line {above + first_line}, but does not line up with an earlier field"
     return ""
 
 

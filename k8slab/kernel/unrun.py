@@ -47,7 +47,7 @@ def _is_of_a_cell(shell: Any, trace: TracebackType | None) -> bool:
 
 
 def _cells(shell: Any) -> tuple[list[str], int]:
-    """The code of the notebook's cells as it was last saved, and how many stand above the one that runs.
+    """The code of the notebook's cells as it was last saved, and how many are above the one that runs.
 
     0 where the front end does not say which one that is.
     """

@@ -56,29 +56,28 @@ def lab():
         (POD + "    env: {a: b}\n", 'line 9, column 10: "spec.containers[0].env" is a map and has to be a list'),
         (
             POD + "    env: [{name: a, value: 1}]\n",
-            'line 9, column 28: "spec.containers[0].env[0].value" is a number and has to be a text: put it into quotes',
+            'line 9, column 28: "spec.containers[0].env[0].value" is a number and has to be a string: put it in quotes',
         ),
         (POD.replace("- name: web\n    ", "- "), "line 7, column 5: spec.containers[0].name: Required value"),
         (
             POD + "    resources: {limits: {cpu: 1x}}\n",
             "line 9, column 31: spec.containers[0].resources.limits.cpu: "
-            'Invalid value: "1x": write 500m, 2, 64Mi or 1Gi, say',
+            'Invalid value: "1x": write a quantity such as 500m, 2, 64Mi or 1Gi',
         ),
         (
             POD.replace("  name: a", "\tname: a"),
-            "line 4, column 1: found character that cannot start any token: "
-            "YAML is indented with blanks, not with tabs",
+            "line 4, column 1: found character that cannot start any token: YAML is indented with spaces, not tabs",
         ),
         (POD.replace("metadata:", "metdata:"), 'line 3, column 1: unknown field "metdata": did you mean metadata?'),
         (POD.replace("  name: a", "  labels: {a: b}"), "line 3, column 1: metadata.name: Required value"),
         (
             POD.replace("image: nginx", "image:nginx"),
-            "line 9, column 1: could not find expected ':': a blank is missing after \"image:\" in line 8",
+            "line 9, column 1: could not find expected ':': a space is missing after \"image:\" in line 8",
         ),
         (
             POD.replace("- name: web", "name: web").replace("    image", "      image"),
             "line 8, column 12: mapping values are not allowed in this context: "
-            "it stands further right than line 7, which has a value already",
+            "it is indented more than line 7, which already has a value",
         ),
         (
             POD.replace("name: a", "name: a\n  labels: {app: a"),
@@ -86,7 +85,7 @@ def lab():
         ),
         (
             POD.replace("name: a", "name: a\n  labels: {app:a}"),
-            'line 5, column 12: "app:a": a blank is missing after "app:"',
+            'line 5, column 12: "app:a": a space is missing after "app:"',
         ),
         (
             POD + "    resources: {limits: {cpus: 1}}\n",
@@ -108,7 +107,7 @@ def test_a_change_that_does_not_fit_names_its_field_too(lab):
     errors = lab.kubectl("apply -f -", wrong, echo=False).stderr
     assert (
         pointed(errors, wrong, lab)
-        == 'error: line 7, column 13: "spec.replicas" is a text and has to be a whole number\n'
+        == 'error: line 7, column 13: "spec.replicas" is a string and has to be a whole number\n'
     )
 
 

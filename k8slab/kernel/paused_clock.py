@@ -1,0 +1,35 @@
+"""A one-time hint for learners who wait for a Pod while the lab's clock is paused."""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+
+HINT = (
+    "Lab time is paused, so nothing changes while you wait. "
+    'To let time pass, run lab.run("30s") or press Play on the board.'
+)
+#: A row of ``kubectl get`` for something that has only just begun: a status in transit, or an age of 0s.
+_IN_TRANSIT = re.compile(r"^\S+ .* (?:ContainerCreating|PodInitializing|Init:\d+/\d+|Terminating|0s)(?: |$)", re.M)
+
+
+class PausedClock:
+    """Prints the hint after the first cell that ends with such a row and lets no time pass afterwards."""
+
+    def __init__(self, shell: Any) -> None:
+        self._seen: tuple[Any, float] | None = None
+        self._told = False
+        shell.events.register("post_run_cell", self._after_cell)
+
+    def note(self, lab: Any, output: str) -> None:
+        """Look at what a kubectl command printed."""
+        if not self._told and "AGE" in output and _IN_TRANSIT.search(output):
+            self._seen = (lab, lab.now)
+
+    def _after_cell(self, _result: Any = None) -> None:
+        if self._seen is None:
+            return
+        (lab, time), self._seen = self._seen, None
+        if lab.now == time and not lab.playing:
+            self._told = True
+            print(f"\n{HINT}")
