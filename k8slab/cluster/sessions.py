@@ -11,10 +11,11 @@ from typing import Any
 
 from k8slab.cluster.parts import System
 from k8slab.errors import ApiError
+from k8slab.runtime.console import CLOSED, SAVED, SCREEN
 from k8slab.runtime.exchange import REFUSED, Answer, HTTPRequest
 
 #: What may come in, and the values that it takes.
-ACTIONS = ("input", "close", "resize", "detach")
+ACTIONS = ("input", "close", "resize", "screen", "detach")
 FORWARDED = "forwarded"
 """The action of a request that comes through a forwarded port."""
 
@@ -51,7 +52,7 @@ class Sessions:
         return self._forwarded({"pod": [pod.namespace, pod.name], "action": FORWARDED, "values": values})
 
     def send(self, session: Any, action: str, *values: Any) -> None:
-        """Pass something from a session's client on: `input` (text), `close`, `resize` (rows, columns), `detach`."""
+        """Pass on an action: `input` (text), `close`, `resize` (rows, columns), `screen` (kind, text) or `detach`."""
         self.apply({"session": session.number, "action": action, "values": list(values)})
 
     def apply(self, data: dict[str, Any]) -> None:
@@ -78,6 +79,10 @@ class Sessions:
         elif action == "resize":
             rows, columns = values
             session.resize(int(rows), int(columns))
+        elif action == "screen":
+            kind, text = values
+            if kind in (SCREEN, SAVED, CLOSED):
+                session.tell_screen(kind, str(text))
         else:
             session.detach()
 

@@ -264,6 +264,12 @@ class Execution:
             self.arrivals.append(Arrival(now - self.started + 1, SIZE, f"{rows} {columns}"))
             self.forget()
 
+    def tell_screen(self, kind: str, text: str, now: int) -> None:
+        """Pass on a message of the lab's terminal about its editor (`console.SCREEN`, `SAVED`, `CLOSED`)."""
+        if self.terminal is not None:
+            self.arrivals.append(Arrival(now - self.started + 1, kind, text))
+            self.forget()
+
     def touch(self, path: str, text: str | None, now: int) -> None:
         """Somebody else writes a file of its container, or removes it (None)."""
         self.outside.append((now - self.started + 1, path, whole(text)))

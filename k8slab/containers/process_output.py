@@ -110,7 +110,7 @@ class Speech(Execution):
 
         Kinds: `out`, `err`, `file`, `signal`, `reload` with what the container's server then is, `serve` with a server
         that begins and its command line, `quit` with one that ends, `memory` (bytes) and `cpu` (millicores) with an
-        amount and the lab time until which it is used.
+        amount and the lab time until which it is used, `screen` with a request for an editor or a pager.
 
         What a script does is told as far as it is known, what a server logs up to `until` (lab time).
         """
@@ -123,7 +123,7 @@ class Speech(Execution):
             at = self.started + offset
             if kind == "log":
                 found.append((at, "out", value + "\n"))
-            elif kind in ("out", "err", MAIN, "signal", "reload", "quit"):
+            elif kind in ("out", "err", MAIN, "signal", "reload", "quit", "screen"):
                 found.append((at, kind, value))
             elif kind == "file":
                 found.append((at, kind, (value, detail)))

@@ -12,6 +12,7 @@ from typing import Any
 
 from k8slab.kubectl.failure import CommandError, FlagError, UsageError
 from k8slab.kubectl.flags import GLOBAL, Flag
+from k8slab.kubectl.waiting import Steps
 
 
 @dataclass(frozen=True)
@@ -19,7 +20,7 @@ class Command:
     """One command (or group of commands, when it has no `run`); its help is in `manual.yaml`."""
 
     name: str
-    run: Callable[[Any], None] | None = None
+    run: Callable[[Any], Steps[None] | None] | None = None
     flags: tuple[Flag, ...] = ()
     aliases: tuple[str, ...] = ()
     commands: Sequence[Command] = ()

@@ -11,6 +11,7 @@ from k8slab.kubectl.failure import CommandError, UsageError, system_reason
 from k8slab.kubectl.identity import Identity, Way
 from k8slab.kubectl.kubeconfig import Kubeconfig
 from k8slab.kubectl.places import InFiles, place
+from k8slab.kubectl.waiting import Until
 from k8slab.lazy import lazy_imports
 from k8slab.sim.timestamps import parse_rfc3339
 
@@ -135,13 +136,13 @@ class Invocation:
             return "<unknown>"
         return duration.human(self.now_us - parse_rfc3339(timestamp))
 
-    def wait_until(self, predicate: Any, timeout_us: int | None = None) -> bool:
-        """Let virtual time pass until the predicate holds; without a limit, at most a day."""
-        return bool(self.session.run_until(predicate, FOREVER_US if timeout_us is None else timeout_us))
+    def until(self, predicate: Any, timeout_us: int | None = None) -> Until:
+        """Return what to yield to wait until the predicate holds; without a limit, at most a day."""
+        return Until(predicate, FOREVER_US if timeout_us is None else timeout_us)
 
-    def let_pass(self, period_us: int) -> None:
-        """Let virtual time pass."""
-        self.session.run_until(_never, period_us)
+    def pause(self, period_us: int) -> Until:
+        """Return what to yield to wait for a period of lab time."""
+        return Until(_never, period_us)
 
     # -- what --record keeps ------------------------------------------------------------------------------------------
 

@@ -12,6 +12,7 @@ from k8slab.kubectl import filters
 from k8slab.kubectl.failure import CommandError, Exit, ManyErrors, describe_failure
 from k8slab.kubectl.invocation import Invocation
 from k8slab.kubectl.verbs import ROOT
+from k8slab.kubectl.waiting import Steps, complete
 from k8slab.lazy import lazy_imports
 
 with lazy_imports(globals()):
@@ -51,7 +52,7 @@ def run(command: str | list[str], session: Any, stdin: str = "") -> Result:
     argv = argv[1:] if argv[:1] == ["kubectl"] else argv
     out: list[str] = []
     err: list[str] = []
-    code = _guarded(argv, session, stdin, out, err)
+    code = complete(steps(argv, session, stdin, out, err), session)
     if pipe:
         return _piped("".join(out), "".join(err), pipe)
     return Result("".join(out), "".join(err), code)
@@ -62,9 +63,10 @@ def _piped(out: str, err: str, pipe: list[list[str]]) -> Result:
     return Result(text, err + complaints, code)
 
 
-def _guarded(argv: list[str], session: Any, stdin: str, out: list[str], err: list[str]) -> int:
+def steps(argv: list[str], session: Any, stdin: str, out: list[str], err: list[str]) -> Steps[int]:
+    """Run a command step by step. It appends its output to `out` and `err`, and returns its exit code."""
     try:
-        _execute(argv, session, stdin, out, err)
+        yield from _execute(argv, session, stdin, out, err)
     except Exit as ending:
         return ending.code
     except (CommandError, ManyErrors, ApiError, K8sLabError) as error:
@@ -73,7 +75,7 @@ def _guarded(argv: list[str], session: Any, stdin: str, out: list[str], err: lis
     return 0
 
 
-def _execute(argv: list[str], session: Any, stdin: str, out: list[str], err: list[str]) -> None:
+def _execute(argv: list[str], session: Any, stdin: str, out: list[str], err: list[str]) -> Steps[None]:
     if argv[:1] == ["help"]:
         argv = [*argv[1:], "--help"]
     if argv[:1] == ["options"]:
@@ -96,7 +98,7 @@ def _execute(argv: list[str], session: Any, stdin: str, out: list[str], err: lis
             for flag, _ in parsed.typed
             if flag.deprecated
         ]
-        command.run(inv)
+        yield from command.run(inv) or ()
 
 
 def _check_timeout(text: str) -> None:

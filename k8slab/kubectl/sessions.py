@@ -10,7 +10,9 @@ from k8slab.kubectl import builder
 from k8slab.kubectl.failure import CommandError
 from k8slab.kubectl.flags import Flag, boolean, text
 from k8slab.kubectl.verbs.logs import preference, selected_pods
+from k8slab.kubectl.waiting import Steps, is_live
 from k8slab.kubectl.watching import LONGEST, QUIET
+from k8slab.runtime.outcome import Interrupted
 from k8slab.shell.endless import endless
 from k8slab.sim.clock import SECOND
 
@@ -24,6 +26,21 @@ STREAMS: tuple[Flag, ...] = (
 ENDED = ("Succeeded", "Failed")
 GLANCE = 10 * SECOND
 NO_TERMINAL = "Unable to use a TTY - input is not a terminal or the right kind of file"
+
+
+class Listener:
+    """The sink of a session. A fork of the lab gets one that discards the output, since the command is not forked."""
+
+    def __init__(self, hear: Callable[[tuple[str, Any]], None] | None = None) -> None:
+        self._hear = hear
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return Listener, ()
+
+    def receive(self, item: tuple[str, Any]) -> None:
+        """Pass on one part of the output."""
+        if self._hear is not None:
+            self._hear(item)
 
 
 class Conversation:
@@ -48,7 +65,7 @@ class Conversation:
             namespace=metadata["namespace"],
             subresource=kind,
             body=options,
-            sink=self.hear,
+            sink=Listener(self.hear).receive,
         )
         if options.get("stdin"):
             self.feed()
@@ -73,28 +90,35 @@ class Conversation:
         """The session's last word, None while it goes on."""
         return self.session.status
 
-    def to_end(self) -> dict[str, Any] | None:
+    def to_end(self) -> Steps[dict[str, Any] | None]:
         """Let time pass until the session ends, at most `LONGEST`; None where it did not.
 
         A loop that surely goes on for ever is watched for `GLANCE` only, since nobody can press Ctrl-C.
         """
-        self.until(self._over)
+        yield from self.until(self._over)
         return self.left()
 
-    def until(self, is_so: Callable[[], bool]) -> dict[str, Any] | None:
+    def until(self, is_so: Callable[[], bool]) -> Steps[dict[str, Any] | None]:
         """Let time pass until something is so, at most `LONGEST`; returns the session's last word, if it was said."""
         process = getattr(self.session, "process", None)
         script = process.script if process is not None else None
-        self.inv.wait_until(is_so, GLANCE if script is not None and endless(script) else LONGEST)
+        limit = GLANCE if script is not None and endless(script) else LONGEST
+        try:
+            yield self.inv.until(is_so, None if is_live(self.inv) else limit)
+        except Interrupted:
+            self.left()
+            raise
         return self.status
 
-    def while_talking(self) -> dict[str, Any] | None:
-        """Let time pass until the session ends, or has said nothing for `QUIET`."""
+    def while_talking(self) -> Steps[dict[str, Any] | None]:
+        """Let time pass until the session ends or, in a cell, has said nothing for `QUIET`."""
+        if is_live(self.inv):
+            return (yield from self.to_end())
         end = self.inv.session.clock.now + LONGEST
         heard = -1
         while self.status is None and heard != self.heard and self.inv.session.clock.now < end:
             heard = self.heard
-            self.inv.wait_until(self._over, QUIET)
+            yield self.inv.until(self._over, QUIET)
         return self.left()
 
     def _over(self) -> bool:

@@ -5,7 +5,9 @@ from __future__ import annotations
 from typing import Any, Protocol
 
 from k8slab.kubectl.sessions import NO_TERMINAL, Conversation, Pod, open_session
+from k8slab.kubectl.waiting import Steps, Talk
 from k8slab.kubectl.watching import LONGEST
+from k8slab.runtime.console import FullScreen
 from k8slab.runtime.registry import process_spec
 
 INTERRUPT, END = "\x03", "\x04"
@@ -49,14 +51,14 @@ class Silence(Conversation):
         channel, value = item
         super().hear((channel, value.replace("\r\n", "\n") if channel == "stdout" else value))
 
-    def to_end(self) -> dict[str, Any] | None:
+    def to_end(self) -> Steps[dict[str, Any] | None]:
         """Let time pass until the session ends; a program that waits for input hears that there is none."""
         for _ in range(self.ENDS):
-            status = self.until(self._idle)
+            status = yield from self.until(self._idle)
             if status is not None or not self.session.waiting:
                 break
             self.session.inlet(self.session, "input", END)
-        return self.until(self._idle) or self.left()
+        return (yield from self.until(self._idle)) or self.left()
 
     def _idle(self) -> bool:
         return self.status is not None or self.session.waiting
@@ -65,17 +67,21 @@ class Silence(Conversation):
 class Dialogue(Conversation):
     """A session whose input is typed while it goes on."""
 
-    def feed(self) -> None:
-        """Nothing is known from the start."""
-
     text = ""
     """What was written since the last look."""
+
+    def feed(self) -> None:
+        """Begin without input."""
+        self.screens: list[FullScreen] = []
+        """The editors and pagers that the process has opened since the last look."""
 
     def hear(self, item: tuple[str, Any]) -> None:
         """Called by the session for each part of its output."""
         channel, value = item
         if channel in ("stdout", "stderr"):
             self.text += value.replace("\r\n", "\n")
+        elif channel == "screen":
+            self.screens.append(value)
         self.heard += 1
 
     def run(self, keyboard: Keyboard) -> dict[str, Any] | None:
@@ -83,7 +89,7 @@ class Dialogue(Conversation):
         echo, typed, ends = "", "", 0
         while ends < MOST_ENDS:
             self.heard = 0
-            self.inv.wait_until(self._pauses, LONGEST)
+            self.inv.session.run_until(self._pauses, LONGEST)
             whole, newline, prompt = self.text.removeprefix(echo).rpartition("\n")
             self.text = ""
             keyboard.show(whole + newline)
@@ -116,13 +122,13 @@ def wants_typing(inv: Any) -> bool:
     return bool(inv.flags["tty"] and inv.flags["stdin"] and not inv.stdin and keyboard_of(inv) is not None)
 
 
-def talk(inv: Any, kind: str, pod: Pod, options: dict[str, Any]) -> dict[str, Any] | None:
+def talk(inv: Any, kind: str, pod: Pod, options: dict[str, Any]) -> Steps[dict[str, Any] | None]:
     """Carry a session on with whoever types; returns its last word. Raises ApiError, CommandError."""
     dialogue = open_session(inv, kind, pod, {**options, "stdin": True, "tty": True}, Dialogue)
     if kind == "attach" and dialogue.session.position:
         # The prompt was written before anybody looked.
         dialogue.session.inlet(dialogue.session, "input", "\r")
-    status: dict[str, Any] | None = dialogue.run(keyboard_of(inv))
+    status: dict[str, Any] | None = yield Talk(dialogue)
     return status
 
 

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from functools import partial
 from typing import Any
 
 from k8slab.api.request import Request, WatchEvent
 from k8slab.api.scheme import Resource
 from k8slab.apiserver.printing import table_of
 from k8slab.kubectl import duration
+from k8slab.kubectl.waiting import Steps, is_live
 from k8slab.sim.clock import MINUTE, SECOND
 
 QUIET = 30 * SECOND
@@ -88,21 +90,23 @@ class Sequel:
 def goes_on(
     inv: Any, show: Callable[[], object], stop: Callable[[], object] = tuple, is_over: Callable[[], bool] | None = None
 ) -> bool:
-    """Leave the rest of a command to the shell in whose background it runs; False where it runs in none."""
+    """Leave the rest of a command to the terminal or background job that runs it; False if there is none."""
     sequels = getattr(inv.session, "sequels", None)
+    if is_live(inv) and inv.flags.get("request-timeout", "0") not in ("", "0"):
+        is_over = partial(_is_late, inv, inv.session.clock.now + _period(inv.flags["request-timeout"]), is_over)
     if sequels is not None:
         sequels.append(Sequel(inv, show, stop, is_over))
     return sequels is not None
 
 
-def follow(inv: Any, progress: Callable[[], int], longest: int = LONGEST) -> None:
+def follow(inv: Any, progress: Callable[[], int], longest: int = LONGEST) -> Steps[None]:
     """Let time pass until `progress()` (a count) has stood still for `QUIET`, at most for `longest`.
 
     `--request-timeout` sets an exact period instead.
     """
     exact = inv.flags.get("request-timeout", "0")
     if exact not in ("", "0"):
-        inv.let_pass(_period(exact))
+        yield inv.pause(_period(exact))
         return
     clock = inv.session.clock
     seen, since = progress(), clock.now
@@ -117,9 +121,13 @@ def follow(inv: Any, progress: Callable[[], int], longest: int = LONGEST) -> Non
 
     while clock.now < end and not still():
         before = clock.now
-        inv.let_pass(SECOND)
+        yield inv.pause(SECOND)
         if clock.now == before:  # in a container, whose commands cannot move the clock
             return
+
+
+def _is_late(inv: Any, end: int, is_over: Callable[[], bool] | None) -> bool:
+    return inv.session.clock.now >= end or (is_over is not None and is_over())
 
 
 def _period(text: str) -> int:

@@ -55,10 +55,12 @@ class Background:
         """All ports that are open."""
         return {port: to for held in self.commands.values() for port, to in held.ports.items()}
 
-    def keep(self, held: Held, number: int = 0) -> None:
-        """Let a command go on after the script that started it; without a number it gets one."""
-        self.commands[number or FIRST + self.started] = held
+    def keep(self, held: Held, number: int = 0) -> int:
+        """Let a command continue after the script that started it; return its process ID, a new one by default."""
+        pid = number or FIRST + self.started
+        self.commands[pid] = held
         self.started += not number
+        return pid
 
     def processes(self) -> list[tuple[int, str]]:
         """Numbers and command lines, as `ps` shows them."""

@@ -4,42 +4,25 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Callable
-from functools import partial
-from operator import itemgetter
 from typing import TYPE_CHECKING, Any
 
-from msgspec.structs import astuple
-from msgspec.structs import replace as replaced
-
-from k8slab.cluster.controlplane import etcd_files
-from k8slab.cluster.controlplane.credentials import credentials
-from k8slab.cluster.controlplane.etcd_endpoint import changes
-from k8slab.cluster.controlplane.kubeadm_init import founding
 from k8slab.cluster.machine import MachineHandle
 from k8slab.kubectl import run
 from k8slab.kubectl.disk import InShell
 from k8slab.kubectl.invocation import FOREVER_US
 from k8slab.kubectl.output import Output
 from k8slab.kubectl.shelleditor import of_shell
-from k8slab.kubelet.host.installed_files import is_garbled
-from k8slab.kubelet.host.installed_files import network as network_files
-from k8slab.kubelet.host.journal import process_at
-from k8slab.kubelet.host.log_files import logs
-from k8slab.kubelet.host.node_answers import CONTAINERD, Host, numbered
-from k8slab.kubelet.host.runtime_files import live_files
 from k8slab.kubelet.processes.listeners import Listener
 from k8slab.kubelet.server.execs import SINGLE_WRITES
-from k8slab.kubelet.volumes.mounts import SECRET
-from k8slab.lab.background import Background, Follower, Held
+from k8slab.lab.background import Follower, Held
 from k8slab.lab.endless import PATIENCE, is_endless
 from k8slab.lab.logins import prompted, with_logins
 from k8slab.lab.naming import CommandError
+from k8slab.lab.node_access import UNREACHABLE, NodeAccess, login_error
 from k8slab.lab.seat import Seat
 from k8slab.lab.session import Session
 from k8slab.machine.kubectl_session import HELD, is_followed, speaks_first
 from k8slab.runtime import node_queries, queries
-from k8slab.runtime.exchange import LOOPBACK
-from k8slab.runtime.filesystem import MARK, Attributes
 from k8slab.runtime.host_barrier import unconfined
 from k8slab.runtime.outcome import FOREVER, Job
 from k8slab.runtime.packages import commands_of, packages_of
@@ -52,15 +35,8 @@ if TYPE_CHECKING:
     from k8slab.kubectl.watching import Sequel
     from k8slab.lab.lab import Lab
 
-PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
-UNREACHABLE = 255
-"""ssh's exit code where there is nobody to talk to."""
 MOMENT = SECOND // 10
 """Whoever waits for longer looks at the disk again."""
-ENDING = {1: "term", 2: "term", 3: "term", 9: "kill", 15: "term"}
-"""Signals, and what the runtime is told for them."""
-KUBELET = ("checkpoints", "device-plugins", "pki", "plugins", "plugins_registry", "pod-resources", "pods")
-"""Directories of a kubelet."""
 
 
 class Machine(MachineHandle):
@@ -91,9 +67,8 @@ class Machine(MachineHandle):
 
     def run(self, script: str, stdin: str = "", session: type[MachineSession] | None = None) -> Output:
         """The same without printing; `session`: what kubectl sees."""
-        if not self._kubelet.powered:
-            address = self._kubelet.address
-            return Output("", f"ssh: connect to host {address} port 22: No route to host\n", UNREACHABLE)
+        if error := login_error(self._lab, self.name):
+            return Output("", error, UNREACHABLE)
         return _Login(self, self._lab, session or MachineSession).run(with_logins(script), stdin)
 
 
@@ -190,21 +165,17 @@ class _Shell(Shell):
                 self.login.listen()
 
 
-class _Login:
+class _Login(NodeAccess):
     """One script on a machine. What it changes reaches the machine when it next looks, and at its end."""
 
     def __init__(self, machine: Machine, lab: Lab, session: type[MachineSession]) -> None:
-        self.machine, self.lab, self.session = machine, lab, session
-        cluster: Any = lab.cluster
-        order = partial(cluster.faults.order_runtime, machine.name)
-        self.host = Host(machine._kubelet, machine.services, order)
+        super().__init__(machine, lab)
+        self.session = session
         self.started = lab.cluster.clock.now
         self.written = 0
         self.shell: Any = None
         self.disk: dict[str, Any] = {}
         """What was on the disk when the script last looked."""
-        self.terminal = lab.terminal(machine.name)
-        self.background = lab.background.setdefault(machine.name, Background())
         self.held: list[Held] = []
         """What this script has started that holds ports open."""
         self.shown = 0
@@ -212,12 +183,12 @@ class _Login:
 
     def run(self, script: str, stdin: str, cwd: str = "/root") -> Output:
         """Run it to its end."""
-        env = {"HOME": "/root", "HOSTNAME": self.machine.name, "LOGNAME": "root", "PATH": PATH, "USER": "root"}
-        self.disk = self._disk()
+        self.disk = self.read_disk()
         limit = PATIENCE if is_endless(script) else FOREVER
         self.shell = _Shell(
-            env, dict(self.disk), limit, wall=self.lab.cluster.clock.unix_us, ask=self._ask, raw=True, cwd=cwd,
-            pid=2190, commands=commands_of(packages_of("machine")), begun=self.lab.cluster.clock.epoch,
+            self.environment(), dict(self.disk), limit, wall=self.lab.cluster.clock.unix_us, ask=self._ask,
+            raw=True, cwd=cwd, pid=2190, commands=commands_of(packages_of("machine")),
+            begun=self.lab.cluster.clock.epoch,
         )  # fmt: skip
         self.shell.login = self
         self.shell.stdin = stdin
@@ -250,29 +221,11 @@ class _Login:
         self.shown += len(pieces)
         return "".join(value for _, each, value, _ in pieces if each in ("out", "err"))
 
-    def _disk(self) -> dict[str, Any]:
-        """What is on the machine's disk; logs and certificates are made when somebody reads them."""
-        for each in self.terminal.due(self.lab.cluster.clock.now):
-            self._write(each.path, each.text)
-        kubelet, cluster = self.machine._kubelet, self.lab.cluster
-        usual: dict[str, Any] = {f"/var/lib/kubelet/{name}/": "" for name in KUBELET}
-        if kubelet.node.role == "control-plane":
-            usual |= dict.fromkeys(("/root/.kube/", "/var/lib/etcd/member/snap/", "/var/lib/etcd/member/wal/"), "")
-            usual |= {f"/var/lib/etcd{MARK}": str(Attributes(0o700)), etcd_files.LOG: etcd_files.WriteAheadLog(cluster)}
-        found = {**credentials(cluster, kubelet), **usual, **logs(kubelet), **live_files(kubelet)}
-        found = {path: text for path, text in found.items() if path not in kubelet.files.gone}
-        own = kubelet.files.everything()
-        if etcd_files.RESTORED in own:  # a new directory has a log of its own
-            found[etcd_files.LOG] = etcd_files.WriteAheadLog(cluster)
-        changed = {path: text for path, text in own.items() if text or path not in found}
-        secret = [path for path in {**found, **changed} if SECRET.fullmatch(path)]
-        return {**found, **{path + MARK: str(Attributes(0o600)) for path in secret}, **changed}
-
     @unconfined
     def look(self) -> None:
         """Take over what others have changed on the disk."""
         self._settle()
-        before, self.disk = self.disk, self._disk()
+        before, self.disk = self.disk, self.read_disk()
         for path in {**before, **self.disk}:
             if before.get(path) != self.disk.get(path):
                 self.shell.files.put(path, self.disk.get(path))
@@ -304,51 +257,16 @@ class _Login:
 
     def _ask(self, query: Query[Any]) -> Any:
         self._settle()
-        cluster, kubelet = self.lab.cluster, self.machine._kubelet
         match query:
             case node_queries.Login(host, script, typed):
                 return self._other(host, script, typed)
-            case node_queries.Reboot():
-                return self.machine.reboot()
             case node_queries.TypedLine():
                 return self._typed()
-            case node_queries.InitObjects():
-                return founding(cluster, kubelet)
-            case node_queries.SetPort(verb, port):
-                change = cluster.faults.close_port if verb == "close" else cluster.faults.open_port
-                return change(self.machine.name, port)
-            case queries.Processes() | node_queries.NodeProcesses():
-                return sorted([*self.host.answer(node_queries.NodeProcesses()), *self.background.processes()])
-            case node_queries.NodeQuery():
-                return self.host.answer(query)
-            case queries.Ports():
-                return sorted([*self.host.answer(node_queries.NodePorts()), *self._listeners()], key=itemgetter(1))
-            case queries.MemoryUsage():
-                return 1 << 30
-            case queries.Environment(pid):
-                return dict(theirs.env) if (theirs := numbered(kubelet, pid)) else {}
-            case queries.RootFiles(pid):
-                return dict(theirs.files_at(cluster.clock.now)) if (theirs := numbered(kubelet, pid)) else {}
             case queries.Kubectl(words, shell, stdin):
                 return self._kubectl(words, shell, stdin)
             case queries.KubectlDuration(words, stdin):
                 return self._rehearse(words, stdin)
-            case queries.PortQuery():
-                return self._connect(query)
-        return kubelet.world.ask(None, query)
-
-    def _connect(self, query: queries.PortQuery[Any]) -> Any:
-        """Answer a connection: to a forwarded port, to etcd as a journalled input, or over the network."""
-        if self._is_held(query.host, query.port):
-            forward, port = self._open()[query.port]
-            return forward.worker.ask(replaced(query, host="127.0.0.1", port=port))
-        kubelet = self.machine._kubelet
-        if query.host in ("localhost", self.machine.name):
-            query = replaced(query, host="127.0.0.1" if query.host == "localhost" else kubelet.address)
-        if isinstance(query, queries.Exchange) and query.request.protocol == "etcd" and changes(query.request.body):
-            host, port, request = astuple(query)
-            return self.lab.cluster.faults.tell_etcd(kubelet.node.name, host, str(port), request.body, str(request.tls))
-        return kubelet.world.ask(None, query)
+        return self.answer(query)
 
     def _kubectl(self, words: list[str], shell: Any, stdin: str) -> tuple[int, str, str, int]:
         """Run it: its exit code, what it prints, what it complains of, and HELD where it goes on."""
@@ -393,13 +311,6 @@ class _Login:
         own = {port: to for held in self.held if self._runs(held) for port, to in held.ports.items()}
         return {**self.background.ports, **own}
 
-    def _is_held(self, host: str, port: int) -> bool:
-        """Whether a command holds a port open at this name or address of the machine."""
-        if port not in self._open():
-            return False
-        wide = any(each.port == port and each.address != "127.0.0.1" for each in self._listeners())
-        return host in LOOPBACK or (wide and host in (self.machine.name, self.machine._kubelet.address))
-
     def _listeners(self) -> list[Listener]:
         """The ports that commands hold open, as `ss` finds them."""
         jobs = [job for job in (*self.shell.jobs, *self.shell.inherited) if job.start >= 0]
@@ -416,9 +327,9 @@ class _Login:
 
     def _other(self, host: str, script: str, typed: str) -> tuple[int, str, str]:
         """Log into another node."""
-        host = next((name for name, each in self.lab.cluster.kubelets.items() if each.address == host), host)
+        host = self.node_at(host)
         if host not in self.lab.cluster.kubelets:
-            return UNREACHABLE, "", f"ssh: Could not resolve hostname {host}: Name or service not known\n"
+            return UNREACHABLE, "", login_error(self.lab, host)
         other = Machine(self.lab, host)
         output = other.sh(script, typed, echo=False) if script else self._prompt(other)
         self.started = self.lab.cluster.clock.now - self.shell.now
@@ -442,33 +353,6 @@ class _Login:
         prompted(keyboard, other.name, run)
         return Output("", "", 0)
 
-    def _write(self, path: str, text: str | None) -> None:
-        """Change a file of the machine; None removes it."""
-        faults: Any = self.lab.cluster.faults
-        world = self.machine._kubelet.world
-        if path in network_files(str(world.plugin or world.removed), ""):
-            # The plugin's file is there as long as the plugin is set up, and the other way round.
-            if text is None or is_garbled(str(text)):
-                faults.remove_plugin(self.machine.name)
-            else:
-                faults.restore_plugin(self.machine.name)
-            if text is None and not is_garbled(self.machine._kubelet.files.get(path)):
-                return
-        if text is None:
-            faults.remove_file(self.machine.name, path)
-        elif self.machine._kubelet.files.get(path) != text:
-            faults.write_file(self.machine.name, path, str(text))
-
-    def _kill(self, pid: int, number: int) -> None:
-        """A signal ends a service or a container's first process, and systemd or the kubelet starts it again."""
-        name = {process_at(self.machine._kubelet.begun): "kubelet", CONTAINERD: "containerd"}.get(pid)
-        if name is not None:
-            self.machine.services[name].restart()
-        for each in self.host.answer(node_queries.Containers()) if number in ENDING else ():
-            # Servers such as nginx take SIGHUP for a reload; the cluster's own programs end at it.
-            if each["pid"] == pid and (number != 1 or each["name"].startswith("kube-")):
-                self.host.order(ENDING[number], each["id"])
-
     @unconfined
     def _settle(self) -> None:
         """Let the cluster reach the script's moment, with the files that were written."""
@@ -478,11 +362,9 @@ class _Login:
         for effect in effects:
             _, kind, path, text = effect
             if kind == "signal":
-                self.background.end(path[0])
-                self.terminal.end(path[0])
-                self._kill(*path[:2])
+                self.kill(*path[:2])
             if kind == "file" and last.get(path, effect) is effect:  # Of very many writes, each file's last one counts.
-                self._write(path, text)
+                self.write(path, text)
         self.written += len(effects)
         behind = self.started + self.shell.now - self.lab.cluster.clock.now
         if behind > 0 and self.background.readers:

@@ -37,7 +37,7 @@ def _reads(shell: TerminalContext, argv: list[str]) -> bool:
     """Whether it hands on its standard input: a manifest (`-f -`), or what a program in a container is to read."""
     own = argv[: argv.index("--")] if "--" in argv else argv
     passes = any(re.fullmatch(r"-[a-z]*i[a-z]*|--stdin(=true)?", word) for word in own[1:])
-    return "-" in argv or (passes and not at_terminal(shell))
+    return "-" in argv or (passes and not (shell.is_terminal if shell.is_live else at_terminal(shell)))
 
 
 def kubectl(shell: TerminalContext, argv: list[str]) -> int:
@@ -93,8 +93,8 @@ def _run(shell: Context, argv: list[str], stdin: str, follows: bool) -> int:
 
 
 def _follows(shell: TerminalContext, argv: list[str]) -> bool:
-    """Whether it goes on until somebody ends it. In a terminal's foreground it ends when nothing more comes."""
-    found = FOLLOWS.match(" ".join(argv[1:]))
+    """Whether it goes on until somebody ends it. In a cell it ends when nothing more comes."""
+    found = None if shell.is_live else FOLLOWS.match(" ".join(argv[1:]))
     return found is not None and (shell.background or (not shell.attended and found["watched"] is not None))
 
 

@@ -9,6 +9,10 @@ import re
 from typing import NamedTuple
 
 TEXT, EOF, INTERRUPT, SIZE = "text", "eof", "interrupt", "size"
+SCREEN, SAVED, CLOSED = "screen", "saved", "closed"
+"""Arrivals from the lab's own terminal: it can show an editor, the editor saved a text, the editor was closed."""
+CLEAR, ALTERNATE, NORMAL = "\x1b[H\x1b[2J", "\x1b[?1049h", "\x1b[?1049l"
+"""Escape sequences: erase the screen, switch to the alternate screen, and switch back."""
 _ESCAPE = re.compile(r"\x1b(?:\[[0-9;?]*[ -/]*[@-~]|O[A-Za-z]|.)", re.S)
 _CONTROL_C, _CONTROL_D, _CONTROL_U, _CONTROL_W, _QUIT = "\x03", "\x04", "\x15", "\x17", "\x1c"
 _ERASE = ("\x7f", "\b")
@@ -25,7 +29,7 @@ class Arrival(NamedTuple):
 
     Attributes:
         at: offset in microseconds from the start of the script.
-        kind: TEXT, EOF, INTERRUPT (Ctrl-C) or SIZE (of the window, as `rows columns`).
+        kind: TEXT, EOF, INTERRUPT (Ctrl-C), SIZE (of the window, as `rows columns`), SCREEN, SAVED or CLOSED.
         text: what was typed.
         echo: what the terminal shows of it.
     """
@@ -34,6 +38,22 @@ class Arrival(NamedTuple):
     kind: str
     text: str = ""
     echo: str = ""
+
+
+class FullScreen(NamedTuple):
+    """A program's request that the terminal show a text in an editor or a pager.
+
+    Attributes:
+        program: `vim`, `nano` or `less`.
+        name: the file's name.
+        text: its content.
+        refusal: why the file cannot be written; empty if it can.
+    """
+
+    program: str
+    name: str
+    text: str
+    refusal: str = ""
 
 
 class Terminal:

@@ -6,12 +6,12 @@ or manage jobs take a `JobContext`.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import AbstractContextManager
 from typing import Any, Protocol
 
 from k8slab.runtime.budget import Budget
-from k8slab.runtime.console import Input
+from k8slab.runtime.console import FullScreen, Input
 from k8slab.runtime.filesystem import Attributes, FileSystem
 from k8slab.runtime.identity import Identity
 from k8slab.runtime.mounts import Mount
@@ -143,6 +143,7 @@ class TerminalContext(Context, Protocol):
     background: bool
     attended: bool
     glance: int
+    is_live: bool
 
     @property
     def input(self) -> Input:
@@ -166,6 +167,20 @@ class TerminalContext(Context, Protocol):
     @property
     def captures(self) -> bool:
         """Whether standard output is redirected."""
+
+    @property
+    def has_screen(self) -> bool:
+        """Whether standard output is the lab's terminal, which can show an editor and redraw its screen."""
+
+    @property
+    def window(self) -> tuple[int, int]:
+        """The terminal's rows and columns."""
+
+    def full_screen(self, request: FullScreen) -> Iterator[str]:
+        """Show an editor or a pager, and yield each text that the user saves until it is closed."""
+
+    def loop(self) -> Callable[[T], T]:
+        """Begin a loop that may run for a long time; each turn passes its variables through the result."""
 
     def secret(self, prompt: str) -> str | None:
         """Read a password from the terminal; None if there is no terminal."""

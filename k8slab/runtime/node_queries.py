@@ -137,11 +137,15 @@ class TypedLine(NodeQuery[str], frozen=True):
 
 
 class Login(NodeQuery[tuple[int, str, str]], frozen=True):
-    """Run a script on another node; the answer is its exit code, output and errors."""
+    """Run a script on another node; the answer is its exit code, output and errors.
+
+    With `streams`, a terminal shows the output as it is written and leaves it out of the answer.
+    """
 
     host: str
     script: str
     typed: str = ""
+    streams: bool = False
 
 
 class SetPort(NodeQuery[None], frozen=True):

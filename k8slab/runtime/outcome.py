@@ -20,7 +20,7 @@ WRITTEN_OUT = 1 << 16
 
 Effect = tuple[int, str, Any, Any]
 """Offset, kind, value and detail; `Outcome` describes them."""
-EffectKind = Literal["cpu", "follow", "listen", "memory", "pids", "quit", "reload", "serve", "signal", "size"]
+EffectKind = Literal["cpu", "follow", "listen", "memory", "pids", "quit", "reload", "screen", "serve", "signal", "size"]
 """The effects that programs emit; the shell records output and files itself."""
 
 

@@ -27,7 +27,8 @@ def interact(shell: Shell, name: str = "sh", begun: Node | None = None) -> int:
         _introduce(shell)
     else:
         _run(shell, begun, prompting)
-    while (line := _read(shell, name, text, prompting)) != "":
+    turn = shell.loop()
+    while (line := _read(shell, name, text := turn(text), prompting)) != "":
         if line is None:
             text = ""
             continue
@@ -70,7 +71,7 @@ def _read(shell: Shell, name: str, text: str, prompting: bool) -> str | None:
         return shell.readline()
     except Interrupted:
         shell.status = 130
-        shell.write("\n")
+        shell.write("" if shell.is_live else "\n")  # The lab's terminal prints "^C" with its newline.
         return None
 
 
@@ -82,14 +83,14 @@ def _run(shell: Shell, node: Node, prompting: bool) -> None:
         if node == ("seq", ()):
             shell.status = held
         else:
-            shell.execute(node)
+            shell.entered(node)
     except Jump:
         pass
     except Interrupted:
         if not prompting:
             raise
         shell.status = 130
-        shell.write("\n")
+        shell.write("" if shell.is_live else "\n")  # The lab's terminal prints "^C" with its newline.
 
 
 def _prompt(shell: Shell, name: str) -> str:
@@ -98,6 +99,8 @@ def _prompt(shell: Shell, name: str) -> str:
     home = shell.vars.get("HOME") or (own.home if own else "/")
     at_home = shell.cwd == home and (home != "/" or name != "bash")
     place, sign = "~" if at_home else shell.cwd, "$" if uid else "#"
+    if shell.is_live and place.startswith(home + "/"):
+        place = "~" + place.removeprefix(home)
     if name == "bash":
         who = own.name if own else "I have no name!"
         host = shell.vars.get("HOSTNAME", "localhost")

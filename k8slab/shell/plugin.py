@@ -11,7 +11,7 @@ PLUGIN = Plugin(
             "builtin.control": "sh=nested bash=nested ash=nested dash=nested zsh=nested",
             "builtin.echo": "echo printf",
             "builtin.table": """
-                true=succeed sync=succeed fsync=succeed clear=succeed reset=succeed false=fail
+                true=succeed sync=succeed fsync=succeed clear reset=clear false=fail
             """,
             "builtin.test_command": "[=test test [[=test",
             "builtin.variables": "env=show_env printenv=show_env",

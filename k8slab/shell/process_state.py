@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any, cast
 from k8slab.runtime import costs
 from k8slab.runtime.appended_files import Version, whole
 from k8slab.runtime.budget import Budget, OutOfMemory
-from k8slab.runtime.console import ERR, MAIN, NULL, OUT, Input, text_input
+from k8slab.runtime.console import CLOSED, ERR, MAIN, NULL, OUT, SAVED, SCREEN, FullScreen, Input, text_input
 from k8slab.runtime.crash import Unanswered, mistake
 from k8slab.runtime.dialects import ASH
 from k8slab.runtime.exchange import Answer
@@ -50,6 +50,10 @@ PIECE = 100
 """Bytes that each write into a pipe takes besides its text."""
 EVENT = 5
 """Steps to deliver one write to a client."""
+
+
+def _unchanged(state: T) -> T:
+    return state
 
 
 class Surroundings(Disk):
@@ -103,6 +107,8 @@ class Surroundings(Disk):
     image = ""
     attended = False
     """Whether somebody looks at what its commands print, though nobody types."""
+    is_live = False
+    """Whether it runs in the lab's terminal, where waiting takes real time and the user can press Ctrl-C."""
     doing: tuple[str, ...] = ()
     """The command that runs."""
     successor: tuple[str, ...] = ()
@@ -251,6 +257,21 @@ class Surroundings(Disk):
             self.term_at = None
             self.signal("TERM")
 
+    def await_input(self, at: int) -> None:
+        """Let time pass until the offset at which input arrives."""
+        self.sleep(max(0, at - self.now))
+
+    def await_jobs(self, jobs: Sequence[Job], any_one: bool) -> None:
+        """Wait until the ends of background jobs are known. Here they are known from their start."""
+
+    def loop(self) -> Callable[[T], T]:
+        """Begin a loop that may run for a long time.
+
+        Each turn begins with `state = turn(state)`, where `turn` is the result and `state` holds the loop's own
+        variables, which must not be changed in place. A terminal resumes the loop at its last turn that way.
+        """
+        return _unchanged
+
     def notices(self, path: str, name: str | None) -> bool:
         """Whether what others write is a signal for this shell; a container's first process has only those it traps."""
         return path in (PENDING, OWN) and (name in self.traps if self.pid == 1 else path == OWN)
@@ -387,6 +408,28 @@ class Surroundings(Disk):
         """Whether somebody types."""
         return self.input.terminal
 
+    @property
+    def has_screen(self) -> bool:
+        """Whether standard output is the lab's terminal, which can show an editor and redraw its screen."""
+        if self.captures or self.background or not self.tty.terminal:
+            return False
+        return any(each.kind == SCREEN and each.at <= self.now for each in self.tty.arrivals)
+
+    @property
+    def window(self) -> tuple[int, int]:
+        """The terminal's rows and columns."""
+        return self.tty.size(self.now)
+
+    def full_screen(self, request: FullScreen) -> Iterator[str]:
+        """Show an editor or a pager, and yield each text that the user saves until it is closed."""
+        self.emit("screen", request)
+        for reply in [each for each in self.tty.arrivals if each.at > self.now and each.kind in (SAVED, CLOSED)]:
+            self.await_input(reply.at)
+            if reply.kind == CLOSED:
+                return
+            yield reply.text
+        self.block()
+
     def flush(self) -> None:
         """Log unfinished lines."""
         for stream, text in self.partial.items():
@@ -407,7 +450,7 @@ class Surroundings(Disk):
                 if source.ending is not None:
                     raise source.ending
                 self.block()
-            self.sleep(max(0, arrival.at - self.now))
+            self.await_input(arrival.at)
             source.take(arrival)
             self.budget.spend(2 + len(source.buffer) // 4096)
         self.budget.spend(1 + len(line) // 256)
@@ -435,7 +478,7 @@ class Surroundings(Disk):
             return self._endless()
         known = self.input.known_by()
         if known is not None:
-            self.sleep(max(0, known - self.now))
+            self.await_input(known)
             text = self.bounded(self.input.rest())
             self.budget.spend(costs.of_reading(text))
             return text

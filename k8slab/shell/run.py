@@ -209,6 +209,10 @@ class Shell(Calls):
         self.first = True
         self.status = interact(self, self.name, node)
 
+    def entered(self, node: Node) -> None:
+        """Run a command that was typed at a prompt."""
+        self.execute(node)
+
     def _callback(self, action: Callable[..., Any], *values: Any) -> None:
         """A program's own answer to a signal."""
         action(*values)
@@ -302,7 +306,11 @@ class Shell(Calls):
         waits, before = self.skips and only_waits(condition) and only_waits(body), self._surroundings()
         end = self.now + self.glance if self.glance < FOREVER and endless(loop) else FOREVER
         last, asked = self.now + self.patience, self.answered
-        while self._begins(body, loop) and (self.tested(condition) == 0) == wanted:
+        turn = self.loop()
+        while self._begins(body, loop):
+            status = turn(status)
+            if (self.tested(condition) == 0) != wanted:
+                break
             end = min(end, last) if self.answered > asked else end
             self.tick()
             if self.turn(body):
@@ -359,7 +367,8 @@ class Shell(Calls):
     def _turns(self, name: str, values: tuple[str, ...], first: int, body: Node) -> None:
         """`for`, from one of its values on."""
         self.loops += 1
-        for at in range(first, len(values)):
+        turn, at = self.loop(), first - 1
+        while (at := turn(at + 1)) < len(values):
             self._begins(body, ("turns", name, values, at, body))
             if "x" in self.options and self.dialect == BASH:
                 self.trace(f"for {name} in {' '.join(values)}")
@@ -399,7 +408,8 @@ class Shell(Calls):
         self.status = 0
         self.loops += 1
         loop = ("steps", (), condition, step, body)
-        while self._begins(body, loop) and (not condition or self._calculated(condition)):
+        turn = self.loop()
+        while turn(self._begins(body, loop)) and (not condition or self._calculated(condition)):
             self.tick()
             if self.turn(body):
                 break

@@ -209,7 +209,7 @@ def _last(text: str, wanted: str, in_bytes: bool) -> str:
 
 def _follow(shell: JobContext, paths: Argv, end: int = FOREVER) -> None:
     """Go on with what is written to files, as far as that is known, up to the `end` of the process of `--pid`."""
-    if end == FOREVER and shell.glance < FOREVER and not shell.background:
+    if end == FOREVER and (shell.is_live or (shell.glance < FOREVER and not shell.background)):
         # A machine's logs are not known beforehand.
         follow_lines(shell, lambda: [line for path in paths for line in split_lines(shell.files.get(path, ""))])
         shell.block()
@@ -235,12 +235,13 @@ def _follow(shell: JobContext, paths: Argv, end: int = FOREVER) -> None:
 
 def follow_lines(shell: TerminalContext, read: Callable[[], list[str]]) -> None:
     """Print the lines that a log gains, for as long as somebody watches it."""
-    seen, end = Counter(read()), shell.now + 3 * shell.glance
-    while shell.now < end:
-        shell.sleep(2 * SECOND)
+    seen, end, turn = Counter(read()), shell.now + 3 * shell.glance, shell.loop()
+    while shell.is_live or shell.now < end:
+        seen = turn(seen)
+        shell.sleep(SECOND // 2 if shell.is_live else 2 * SECOND)
         lines = Counter(read())
         shell.write("".join((lines - seen).elements()))
-        seen |= lines
+        seen = seen | lines
 
 
 def tac(shell: Context, argv: Argv) -> int:

@@ -186,7 +186,7 @@ def _short(shell: TerminalContext, options: Options, cells: Argv) -> None:
     if "m" in options:
         shell.write(", ".join(cells) + "\n" * bool(cells))
     elif cells and (columns or "C" in options or "x" in options):
-        width = options.number("w", shell.input.size(shell.now)[1] if shell.is_terminal else 80)
+        width = options.number("w", shell.window[1] if shell.is_terminal else 80)
         shell.write("".join(line + "\n" for line in in_columns(cells, width, shell.gnu, "x" in options)))
     else:
         shell.write("".join(cell + "\n" for cell in cells))

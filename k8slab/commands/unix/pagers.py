@@ -1,18 +1,20 @@
-"""`less` and `more`, which show a text at once where nobody turns pages."""
+"""`less` and `more`, which page a text in the lab's terminal and print it elsewhere."""
 
 from __future__ import annotations
 
 import re
 from typing import TYPE_CHECKING
 
+from k8slab.runtime.console import FullScreen
+
 if TYPE_CHECKING:
-    from k8slab.runtime.context import Context
+    from k8slab.runtime.context import JobContext
 
 VALUED = re.compile(r"-[a-zA-Z]*[pPxbhjkotTyz]|--(pattern|tabs|buffers|jump-target|prompt)")
 """Options whose value may be the next word."""
 
 
-def page(shell: Context, argv: list[str]) -> int:
+def page(shell: JobContext, argv: list[str]) -> int:
     """`less [-SRNFX] [-p PATTERN] [+COMMAND] [FILE...]`."""
     files: list[str] = []
     left = argv[1:]
@@ -22,4 +24,17 @@ def page(shell: Context, argv: list[str]) -> int:
             left = left[1:]
         elif word == "-" or not word.startswith(("-", "+")):
             files.append(word)
-    return shell.command(["cat", *files])
+    if not shell.has_screen:
+        return shell.command(["cat", *files])
+    if not files and shell.is_terminal:
+        shell.complain('Missing filename ("less --help" for help)')
+        return 1
+    words = tuple((("text", word, True),) for word in ("cat", *files))
+    text = shell.printed(("cmd", (), words, (), shell.line))
+    status = shell.status
+    fits = text.count("\n") < shell.window[0] and (argv[0].endswith("more") or "-F" in argv)
+    if fits or (status and not text):
+        shell.write(text)
+    else:
+        list(shell.full_screen(FullScreen("less", " ".join(files), text)))
+    return status

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 import textwrap
 from operator import itemgetter
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from k8slab.commands.unix.date import interval
 from k8slab.commands.unix.ps_procps import parent, uid_of, user_of
@@ -13,15 +13,17 @@ from k8slab.commands.unix.user_management import as_user
 from k8slab.patterns import PatternError
 from k8slab.runtime import identity, queries
 from k8slab.runtime.appended_files import whole
+from k8slab.runtime.console import ALTERNATE, CLEAR, NORMAL
 from k8slab.runtime.globs import posix_error, regex
 from k8slab.runtime.jobs import named
 from k8slab.runtime.numbers_text import duration
 from k8slab.runtime.options import parse, usage
-from k8slab.runtime.outcome import FOREVER, Blocked, Horizon, Leave
+from k8slab.runtime.outcome import FOREVER, Blocked, Horizon, Interrupted, Leave
 from k8slab.runtime.procfs import name_of
 from k8slab.runtime.signals import EVERYBODY, NAMES, OWN, SIGNALS, is_fatal
 from k8slab.runtime.system_files import tasks_of
 from k8slab.sim.clock import SECOND
+from k8slab.sim.timestamps import rfc3339
 
 if TYPE_CHECKING:
     from k8slab.runtime.context import Context, JobContext
@@ -383,12 +385,35 @@ _AGE = re.compile(r"\b(\d+[dhms])+\b|\b(About )?(an?|\d+) (second|minute|hour|da
 """What differs from one screen to the next because time has passed; with the room that it takes."""
 
 
+def _redraw(shell: JobContext, node: Any, pause: int, title: str) -> None:
+    """Show a command's output on the alternate screen, and run it again after each pause until Ctrl-C."""
+    shell.write(ALTERNATE)
+    turn = shell.loop()
+    try:
+        while True:
+            turn(None)
+            shell.tick()
+            lines = shell.printed(node).expandtabs().splitlines()
+            rows, columns = shell.window
+            if title:
+                clock = f" {shell.vars.get('HOSTNAME', '')}: {rfc3339(shell.wall + shell.now)[11:19]}"
+                left = f"Every {pause / SECOND:.1f}s: {title}"
+                lines[:0] = [left.ljust(columns - len(clock)) + clock * (len(left + clock) <= columns), ""]
+            shell.write(CLEAR + "\n".join(line[:columns] for line in lines[:rows]))
+            shell.sleep(pause)
+    except Interrupted:
+        shell.write(NORMAL)
+        raise
+
+
 def watch(shell: JobContext, argv: Argv) -> int:
     """`watch`: a command again and again."""
     options = parse(shell, argv, "n:td", {"interval": "n"}, until_word=True)
     pause, begun, before, quiet = duration(options.get("n", "2")), shell.now, "", 0
     words = tuple((("text", word, True),) for word in ("sh", "-c", " ".join(options.words)))
     node = ("cmd", (), words, (("2", ">&", (("text", "1", False),)),), 1)
+    if shell.has_screen:
+        _redraw(shell, node, max(pause, SECOND // 10), "" if "t" in options else " ".join(options.words))
     while True:
         shell.tick()
         screen = shell.printed(node)

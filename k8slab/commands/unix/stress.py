@@ -216,4 +216,9 @@ def yes(shell: JobContext, argv: Argv) -> int:
         pour(shell, FOREVER)
         shell.complain(f"yes: {'standard output' * shell.gnu}{FULL}")
         return 1
+    turn = shell.loop()
+    while shell.is_live and shell.has_screen:
+        turn(None)
+        shell.write(((" ".join(argv[1:]) or "y") + "\n") * 100)
+        shell.sleep(SECOND // 8)
     return burn(shell, argv)

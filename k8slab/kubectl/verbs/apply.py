@@ -35,6 +35,7 @@ from k8slab.kubectl.pruning import Pruning
 from k8slab.kubectl.takeover import upgraded
 from k8slab.kubectl.verbs import edit
 from k8slab.kubectl.verbs.delete import check_cascade, erase, gone, remove
+from k8slab.kubectl.waiting import Steps
 from k8slab.rules import patch as patches
 
 _MISSING = (
@@ -61,7 +62,7 @@ _EVERYTHING = (
 _RETRIES = 5
 
 
-def run(inv: Any) -> None:
+def run(inv: Any) -> Steps[None]:
     """Apply what `-f` holds, document by document; a failure does not keep the others from being applied."""
     if inv.args:
         raise inv.usage_error(f"Unexpected args: [{' '.join(inv.args)}]")
@@ -75,7 +76,7 @@ def run(inv: Any) -> None:
     applier = _Applier(inv)
     for info in infos:
         try:
-            applier.apply(info)
+            yield from applier.apply(info)
         except (ApiError, CommandError) as error:
             errors.append(error)
     raise_all(errors)
@@ -115,7 +116,7 @@ class _Applier:
         self.applied: list[Info] = []
         """What was applied, as it is now."""
 
-    def apply(self, info: Info) -> None:
+    def apply(self, info: Info) -> Steps[None]:
         if info.object["metadata"].get("generateName") and not info.name:
             prefix = info.object["metadata"]["generateName"]
             raise CommandError(f"from {prefix}: cannot use generate name with apply")
@@ -123,7 +124,7 @@ class _Applier:
         if self.inv.flags["server-side"]:
             self._server_side(info)
         else:
-            self._three_way(info)
+            yield from self._three_way(info)
 
     def finish(self) -> None:
         """Structured output comes at the end, as a List when there is more than one object."""
@@ -177,7 +178,7 @@ class _Applier:
         ]
         return self.inv.access.patch(info.resource, info.name, info.namespace, patch, JSON_PATCH)
 
-    def _three_way(self, info: Info) -> None:
+    def _three_way(self, info: Info) -> Steps[None]:
         live = self._current(info)
         if live is None:
             self._create(info)
@@ -188,7 +189,7 @@ class _Applier:
             patch = make_patch(info, live)
             self._done(info, _patched(info, live, patch), "configured" if patch else "unchanged")
             return
-        patch, stored = self._patch(info, live)
+        patch, stored = yield from self._patch(info, live)
         self._done(info, stored, "configured" if patch else "unchanged")
 
     def _current(self, info: Info) -> dict[str, Any] | None:
@@ -219,7 +220,7 @@ class _Applier:
             raise with_source(error, "creating", info.source) from None
         self._done(info, stored, "created")
 
-    def _patch(self, info: Info, live: dict[str, Any]) -> tuple[dict[str, Any], dict[str, Any]]:
+    def _patch(self, info: Info, live: dict[str, Any]) -> Steps[tuple[dict[str, Any], dict[str, Any]]]:
         """Send the three-way patch, again after a conflict; returns the patch and the object as stored."""
         for attempt in range(_RETRIES):
             patch = make_patch(info, live)
@@ -232,7 +233,7 @@ class _Applier:
                     live = self.inv.access.get(info.resource, info.name, info.namespace)
                     continue
                 if self.inv.flags["force"] and error.reason in ("Conflict", "Invalid"):
-                    return patch, self._recreate(info)
+                    return patch, (yield from self._recreate(info))
                 raise self._explained(error, info, patch) from None
         raise AssertionError("unreachable")
 
@@ -249,9 +250,9 @@ class _Applier:
             **self.inv.write_options(),
         )
 
-    def _recreate(self, info: Info) -> dict[str, Any]:
+    def _recreate(self, info: Info) -> Steps[dict[str, Any]]:
         remove(self.inv, info)
-        self.inv.wait_until(lambda: gone(self.inv, info, None))
+        yield self.inv.until(lambda: gone(self.inv, info, None))
         return self.inv.access.create(info.resource, with_annotation(info.object), info.namespace)
 
     def _explained(self, error: ApiError, info: Info, patch: dict[str, Any]) -> ApiError:

@@ -11,6 +11,7 @@ from k8slab.kubectl.podspec import all_containers
 from k8slab.kubectl.sessions import ENDED, STREAMS, check, find_pod, open_session, phase
 from k8slab.kubectl.terminal import END, explain, keyboard_of, talk, wants_typing
 from k8slab.kubectl.verbs.logs import container_of
+from k8slab.kubectl.waiting import Steps
 
 _TOO_MANY = "expected POD, TYPE/NAME, or TYPE NAME, (at most 2 arguments) saw {}"
 RECORDED = (
@@ -20,17 +21,17 @@ RECORDED = (
 PRESS = "If you don't see a command prompt, try pressing enter."
 
 
-def run(inv: Any) -> None:
+def run(inv: Any) -> Steps[None]:
     """Print what a container's process writes from now on."""
     if not inv.args:
         raise CommandError("at least 1 argument is required for attach")
     if len(inv.args) > 2:
         raise CommandError(_TOO_MANY.format(len(inv.args)))
     word = inv.args[0] if len(inv.args) == 1 else "/".join(inv.args)
-    attach(inv, find_pod(inv, word))
+    yield from attach(inv, find_pod(inv, word))
 
 
-def attach(inv: Any, pod: dict[str, Any], to_end: bool = False) -> bool:
+def attach(inv: Any, pod: dict[str, Any], to_end: bool = False) -> Steps[bool]:
     """Attach to a Pod's container until it ends or, unless `to_end`, says nothing any more; whether it ended.
 
     Raises CommandError, ApiError.
@@ -45,7 +46,7 @@ def attach(inv: Any, pod: dict[str, Any], to_end: bool = False) -> bool:
     notes = [] if inv.flags["quiet"] else [RECORDED, PRESS] if inv.flags["stdin"] else [PRESS]
     if container.get("tty") and wants_typing(inv):
         keyboard_of(inv).show("".join(f"{note}\n" for note in notes))
-        check(talk(inv, "attach", pod, {"container": name, "stdout": True}))
+        check((yield from talk(inv, "attach", pod, {"container": name, "stdout": True})))
         if not inv.flags["quiet"] and pod["spec"].get("restartPolicy") == "Always":
             inv.print(_way_back(pod, name))
         return True
@@ -62,7 +63,7 @@ def attach(inv: Any, pod: dict[str, Any], to_end: bool = False) -> bool:
     session = open_session(inv, "attach", pod, options)
     if (to_end or inv.flags.get("rm")) and inv.flags["stdin"] and container.get("tty"):
         session.session.inlet(session.session, "input", END)  # a terminal at which nobody sits
-    status = session.to_end() if to_end else session.while_talking()
+    status = yield from (session.to_end() if to_end else session.while_talking())
     if status is not None:
         check(status)
     return status is not None

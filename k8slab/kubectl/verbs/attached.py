@@ -9,7 +9,9 @@ from k8slab.kubectl import duration
 from k8slab.kubectl.failure import CommandError
 from k8slab.kubectl.sessions import ENDED, phase
 from k8slab.kubectl.verbs.attach import attach
+from k8slab.kubectl.waiting import Steps
 from k8slab.kubectl.watching import LONGEST, Collector
+from k8slab.runtime.outcome import Interrupted
 from k8slab.sim.clock import SECOND
 
 Pod = dict[str, Any]
@@ -31,14 +33,17 @@ def check_flags(inv: Any) -> bool:
     return attached
 
 
-def stay(inv: Any, pod: Pod) -> None:
+def stay(inv: Any, pod: Pod) -> Steps[None]:
     """Attach to a Pod that was just created, print what it says, and leave with its exit code.
 
     One that does not end stays, also with --rm: on a real cluster somebody would watch it from another terminal.
     """
     metadata, goes_on = pod["metadata"], False
     try:
-        goes_on = not _stay(inv, _Watched(inv, pod))
+        goes_on = not (yield from _stay(inv, _Watched(inv, pod)))
+    except (GeneratorExit, Interrupted):
+        inv.flags["rm"] = False  # Ctrl-C kills kubectl before it can delete the Pod.
+        raise
     finally:
         if goes_on:
             name = metadata["name"]
@@ -46,33 +51,33 @@ def stay(inv: Any, pod: Pod) -> None:
         elif inv.flags["rm"]:
             inv.access.delete(inv.access.scheme.resource("pods"), metadata["name"], metadata["namespace"])
             inv.print(f'pod "{metadata["name"]}" deleted from {metadata["namespace"]} namespace')
-            inv.wait_until(_Watched(inv, pod).gone, MEANWHILE)  # nobody types the next command sooner
+            yield inv.until(_Watched(inv, pod).gone, MEANWHILE)  # nobody types the next command sooner
 
 
-def _stay(inv: Any, watched: _Watched) -> bool:
+def _stay(inv: Any, watched: _Watched) -> Steps[bool]:
     """Whether the Pod ended, or need not."""
     inv.flags.setdefault("container", "")
     timeout = duration.parse(inv.flags["pod-running-timeout"])
-    if not watched.until(("Running", *ENDED), timeout):
+    if not (yield from watched.until(("Running", *ENDED), timeout)):
         raise CommandError("timed out waiting for the condition")
     pod = watched.pod()
     metadata = pod["metadata"]
     ends = inv.flags["restart"] != "Always"
     if phase(pod) in ENDED:
         inv.write(inv.access.logs(metadata["name"], metadata["namespace"], {}))
-    elif not _attached(inv, pod, ends) and ends:
+    elif not (yield from _attached(inv, pod, ends)) and ends:
         return False
     if ends:
-        watched.until(ENDED, LONGEST)
+        yield from watched.until(ENDED, LONGEST)
         _leave(watched.pod())
     return True
 
 
-def _attached(inv: Any, pod: Pod, ends: bool) -> bool:
+def _attached(inv: Any, pod: Pod, ends: bool) -> Steps[bool]:
     """Attach to a Pod that runs; where its container was quicker, print what that has said. Whether it ended."""
     metadata = pod["metadata"]
     try:
-        return attach(inv, pod, to_end=ends)
+        return (yield from attach(inv, pod, to_end=ends))
     except CommandError as error:
         inv.complain(
             f"warning: couldn't attach to pod/{metadata['name']}, falling back to streaming logs: "
@@ -115,7 +120,7 @@ class _Watched:
             return True
         return False
 
-    def until(self, phases: tuple[str, ...], timeout_us: int) -> bool:
+    def until(self, phases: tuple[str, ...], timeout_us: int) -> Steps[bool]:
         """Let time pass until the Pod is in one of these phases; whether it is."""
         self._wanted = phases
         if phase(self.pod()) in phases:
@@ -123,7 +128,7 @@ class _Watched:
         fields = f"metadata.name={self.name}"
         watch = self.inv.access.watch(self.resource, self._collector.receive, self.namespace, fields=fields)
         try:
-            return self.inv.wait_until(self._reached, timeout_us)
+            return bool((yield self.inv.until(self._reached, timeout_us)))
         finally:
             watch.stop()
 

@@ -15,6 +15,7 @@ from k8slab.kubectl.failure import CommandError, system_reason
 from k8slab.kubectl.flags import boolean, integer
 from k8slab.kubectl.sessions import STREAMS, check, open_session
 from k8slab.kubectl.verbs.logs import container_of
+from k8slab.kubectl.waiting import Steps, is_live
 
 
 class Place(NamedTuple):
@@ -25,19 +26,21 @@ class Place(NamedTuple):
     path: str
 
 
-def run(inv: Any) -> None:
+def run(inv: Any) -> Steps[None]:
     """Copy a file into a container, or print what would be copied out of one."""
     if len(inv.args) != 2:
         raise CommandError("source and destination are required")
+    if is_live(inv):
+        inv.session.streams_output = False  # The archive passes through the output.
     source, target = (_place(inv, word) for word in inv.args)
     if source.pod and target.pod:
         raise CommandError("one of src or dest must be a local file specification")
     if not source.path or not target.path:
         raise CommandError("filepath can not be empty")
     if target.pod:
-        _copy_to(inv, source.path, target)
+        yield from _copy_to(inv, source.path, target)
     elif source.pod:
-        _copy_from(inv, source, target.path)
+        yield from _copy_from(inv, source, target.path)
     else:
         raise CommandError("one of src or dest must be a remote file specification")
 
@@ -52,7 +55,7 @@ def _place(inv: Any, word: str) -> Place:
     return Place(namespace if slash else inv.namespace, pod, path)
 
 
-def _copy_to(inv: Any, path: str, target: Place) -> None:
+def _copy_to(inv: Any, path: str, target: Place) -> Steps[None]:
     files = {}
     for below in _files(inv.disk, path, "") if inv.disk.is_directory(path) else [""]:
         try:
@@ -60,7 +63,7 @@ def _copy_to(inv: Any, path: str, target: Place) -> None:
         except OSError:
             raise CommandError(f"{path} doesn't exist in local filesystem") from None
     folder, _, name = target.path.rstrip("/").rpartition("/")
-    if _is_folder(inv, target):
+    if (yield from _is_folder(inv, target)):
         folder, name = target.path.rstrip("/"), "." if path.endswith("/.") else path.rstrip("/").rsplit("/", 1)[-1]
     archive = io.BytesIO()
     with tarfile.open(fileobj=archive, mode="w") as tar:
@@ -71,7 +74,7 @@ def _copy_to(inv: Any, path: str, target: Place) -> None:
                 member.type, member.mode = tarfile.DIRTYPE, 0o755
             tar.addfile(member, io.BytesIO(data))
     command = ["tar", "-xmf", "-", "-C", folder or ("/" if target.path.startswith("/") else ".")]
-    check(_tar(inv, target, command, archive.getvalue()))
+    check((yield from _tar(inv, target, command, archive.getvalue())))
 
 
 def _files(disk: Disk, path: str, below: str) -> Iterator[str]:
@@ -87,20 +90,20 @@ def _files(disk: Disk, path: str, below: str) -> Iterator[str]:
             yield inner
 
 
-def _is_folder(inv: Any, target: Place) -> bool:
+def _is_folder(inv: Any, target: Place) -> Steps[bool]:
     pod = inv.access.get(inv.access.scheme.resource("pods"), target.pod, target.namespace)
     command, quiet = ["test", "-d", target.path], (len(inv.out), len(inv.err))
     options = {"container": container_of(inv, pod), "command": command, "stdout": True, "stderr": True}
-    status = open_session(inv, "exec", pod, options).to_end()
+    status = yield from open_session(inv, "exec", pod, options).to_end()
     del inv.out[quiet[0] :], inv.err[quiet[1] :]
     return status is not None and status["status"] == "Success"
 
 
-def _copy_from(inv: Any, source: Place, path: str) -> None:
+def _copy_from(inv: Any, source: Place, path: str) -> Steps[None]:
     """As the real one, it prints tar's complaints as output, and is content with whatever archive there is."""
     out, err = len(inv.out), len(inv.err)
     try:
-        status = _tar(inv, source, ["tar", "cf", "-", source.path], b"")
+        status = yield from _tar(inv, source, ["tar", "cf", "-", source.path], b"")
     finally:
         data = "".join(inv.out[out:]).encode("utf-8", "surrogateescape")
         inv.out[out:], inv.err[err:] = inv.err[err:], []
@@ -136,14 +139,14 @@ def _unpack(inv: Any, write: Callable[[str, bytes], None], place: str, content: 
         raise CommandError(f"open {place}: {system_reason(error)}") from None
 
 
-def _tar(inv: Any, place: Place, command: list[str], data: bytes) -> dict[str, Any]:
+def _tar(inv: Any, place: Place, command: list[str], data: bytes) -> Steps[dict[str, Any]]:
     pod = inv.access.get(inv.access.scheme.resource("pods"), place.pod, place.namespace)
     options: dict[str, Any] = {"container": container_of(inv, pod), "command": command}
     options.update(stdout=True, stderr=True)
     if data:
         options["stdin"] = True
     inv.stdin = data.decode("utf-8", "surrogateescape")
-    status = open_session(inv, "exec", pod, options).to_end()
+    status = yield from open_session(inv, "exec", pod, options).to_end()
     if status is None:
         raise CommandError("the copy did not end")
     return status

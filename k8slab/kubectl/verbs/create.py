@@ -13,6 +13,7 @@ from k8slab.kubectl.failure import CommandError, UsageError, raise_all, with_sou
 from k8slab.kubectl.flags import DRY_RUN, FILES, PRINT, RECORD, SELECTOR, VALIDATE, boolean, manager, text
 from k8slab.kubectl.generate import config, policy, rbac, service, workload
 from k8slab.kubectl.printers import Printer
+from k8slab.kubectl.waiting import Steps
 from k8slab.lazy import lazy_imports
 
 with lazy_imports(globals()):
@@ -22,7 +23,7 @@ with lazy_imports(globals()):
     from k8slab.kubectl.verbs.edit import before_creation
 
 
-def run(inv: Any) -> None:
+def run(inv: Any) -> Steps[None]:
     """Create what `-f` holds. Each document is attempted, whatever became of the others."""
     if inv.args:
         raise UsageError(f"Unexpected args: [{' '.join(inv.args)}]", inv.path)
@@ -45,7 +46,7 @@ def run(inv: Any) -> None:
     for info in infos:
         try:
             if inv.flags["edit"]:
-                before_creation(inv, info, partial(create, info))
+                yield from before_creation(inv, info, partial(create, info))
             else:
                 create(info, info.object)
         except ApiError as error:

@@ -16,6 +16,7 @@ from k8slab.kubectl.generate.custom import customize, read_custom
 from k8slab.kubectl.generate.profiles import COPY, EPHEMERAL, NODE, PROFILES, apply
 from k8slab.kubectl.podspec import all_containers
 from k8slab.kubectl.verbs.attach import attach
+from k8slab.kubectl.waiting import Steps
 from k8slab.rules.patch import two_way
 from k8slab.sim.clock import MINUTE
 
@@ -37,7 +38,7 @@ NON_ROOT = (
 )
 
 
-def run(inv: Any) -> None:
+def run(inv: Any) -> Steps[None]:
     """Debug Pods and nodes."""
     names, command = (inv.args, []) if inv.dash < 0 else (inv.args[: inv.dash], inv.args[inv.dash :])
     _validate(inv, names, command)
@@ -53,7 +54,7 @@ def run(inv: Any) -> None:
             pod, container = _by_ephemeral_container(inv, info.object, command)
         attached = inv.flags["attach"] if "attach" in inv.given else inv.flags["stdin"]
         if attached and container:
-            _attach(inv, pod, container)
+            yield from _attach(inv, pod, container)
 
 
 def _validate(inv: Any, names: list[str], command: list[str]) -> None:
@@ -245,11 +246,11 @@ def _warn_of_user(inv: Any, pod: Data, container: Data) -> None:
 # -- attach ---------------------------------------------------------------------------------------------------------
 
 
-def _attach(inv: Any, pod: Data, container: str) -> None:
+def _attach(inv: Any, pod: Data, container: str) -> Steps[None]:
     """Wait until the container runs, and show what it says; whoever can type does."""
     metadata, pods = pod["metadata"], inv.access.scheme.resource("pods")
     waits = _Waiting(inv, pods, metadata["name"], metadata["namespace"], container)
-    begun = inv.wait_until(waits.begun, 10 * MINUTE)
+    begun = yield inv.until(waits.begun, 10 * MINUTE)
     for message in waits.messages:
         inv.warn(f"container {container}: {message}")
     if not begun:
@@ -258,7 +259,7 @@ def _attach(inv: Any, pod: Data, container: str) -> None:
         inv.write(inv.access.logs(metadata["name"], metadata["namespace"], {"container": container}))
         return
     inv.flags["container"] = container
-    attach(inv, inv.access.get(pods, metadata["name"], metadata["namespace"]), to_end=True)
+    yield from attach(inv, inv.access.get(pods, metadata["name"], metadata["namespace"]), to_end=True)
 
 
 class _Waiting:

@@ -11,6 +11,7 @@ from k8slab.kubectl.failure import CommandError, raise_all, with_source
 from k8slab.kubectl.flags import ALL_NAMESPACES, DRY_RUN, FILES, SELECTOR, boolean, integer, period, text
 from k8slab.kubectl.manifests import Info
 from k8slab.kubectl.raw import raw_send
+from k8slab.kubectl.waiting import Steps
 from k8slab.kubectl.watching import Collector
 
 _AT_ONCE = (
@@ -26,7 +27,7 @@ _POLICIES = {
 }
 
 
-def run(inv: Any) -> None:
+def run(inv: Any) -> Steps[None]:
     """Delete the objects meant, print each, and wait until they are gone."""
     if inv.flags["raw"]:
         inv.write(raw_send(inv, "DELETE", inv.flags["raw"]))
@@ -46,7 +47,7 @@ def run(inv: Any) -> None:
                 errors.append(with_source(error, "deleting", info.source))
     if not infos and not errors and not inv.flags["ignore-not-found"]:
         inv.print("No resources found")
-    _wait(inv, deleted, errors)
+    yield from _wait(inv, deleted, errors)
     raise_all(errors)
 
 
@@ -137,14 +138,14 @@ def erase(inv: Any, info: Info) -> str:
     return (answer.get("metadata") or {}).get("uid") or (answer.get("details") or {}).get("uid") or ""
 
 
-def _wait(inv: Any, infos: list[Info], errors: list[Exception]) -> None:
+def _wait(inv: Any, infos: list[Info], errors: list[Exception]) -> Steps[None]:
     timeout = duration.parse(inv.flags["timeout"]) or None
     for info in infos:
-        if not wait_gone(inv, info, info.object["metadata"]["uid"], timeout):
+        if not (yield from wait_gone(inv, info, info.object["metadata"]["uid"], timeout)):
             errors.append(CommandError(f"timed out waiting for the condition on {info.resource.plural}/{info.name}"))
 
 
-def wait_gone(inv: Any, info: Info, uid: str | None, timeout_us: int | None) -> bool:
+def wait_gone(inv: Any, info: Info, uid: str | None, timeout_us: int | None) -> Steps[bool]:
     """Let time pass until the object of this uid is gone; whether it is."""
     if gone(inv, info, uid):
         return True
@@ -152,7 +153,7 @@ def wait_gone(inv: Any, info: Info, uid: str | None, timeout_us: int | None) -> 
     watch = inv.access.watch(info.resource, collector.receive, info.namespace, fields=f"metadata.name={info.name}")
     try:
         # The object may have gone between the look and the watch: so any news is followed by another look.
-        return inv.wait_until(_Gone(inv, info, uid, collector), timeout_us)
+        return bool((yield inv.until(_Gone(inv, info, uid, collector), timeout_us)))
     finally:
         watch.stop()
 

@@ -12,6 +12,7 @@ from k8slab.kubectl.failure import CommandError, Exit, describe_failure, raise_a
 from k8slab.kubectl.flags import DRY_RUN, SELECTOR, boolean, integer, period, text
 from k8slab.kubectl.manifests import Info
 from k8slab.kubectl.verbs.delete import gone
+from k8slab.kubectl.waiting import Steps
 from k8slab.sim.clock import SECOND
 
 _DAEMON = "DaemonSet-managed Pods"
@@ -57,7 +58,7 @@ def _set(inv: Any, info: Info, unschedulable: bool) -> None:
     inv.print(f"{info.label} {word}{inv.dry_run_suffix}")
 
 
-def _drain(inv: Any) -> None:
+def _drain(inv: Any) -> Steps[None]:
     infos, errors = _nodes(inv)
     raise_all(errors)
     for info in infos:
@@ -66,7 +67,7 @@ def _drain(inv: Any) -> None:
     failures: list[str] = []
     for info in infos:
         try:
-            _Drain(inv, info.name).run()
+            yield from _Drain(inv, info.name).run()
             pending.remove(info.name)
             inv.print(f"{info.label} drained{inv.dry_run_suffix}")
         except (CommandError, _Refused) as error:
@@ -109,7 +110,7 @@ class _Drain:
         self.errors: dict[str, list[str]] = {}
         self.warnings: dict[str, list[str]] = {}
 
-    def run(self) -> None:
+    def run(self) -> Steps[None]:
         pods = self._pods()
         chosen = [pod for pod in pods if self._take(pod)]
         if self.errors:
@@ -121,7 +122,7 @@ class _Drain:
             )
         if self.warnings:
             self.inv.warn("; ".join(f"{reason}: {', '.join(names)}" for reason, names in self.warnings.items()))
-        self._evict(chosen)
+        yield from self._evict(chosen)
 
     def _pods(self) -> list[dict[str, Any]]:
         inv = self.inv
@@ -166,7 +167,7 @@ class _Drain:
         elif not allowed:
             self.errors.setdefault(f"{what} (use {hint})", []).append(name)
 
-    def _evict(self, pods: list[dict[str, Any]]) -> None:
+    def _evict(self, pods: list[dict[str, Any]]) -> Steps[None]:
         inv = self.inv
         timeout = duration.parse(inv.flags["timeout"])
         deadline = inv.session.clock.now + timeout if timeout else None
@@ -175,9 +176,9 @@ class _Drain:
             verb = "deleting" if inv.flags["disable-eviction"] else "evicting"
             inv.print(f"{verb} pod {name}{inv.dry_run_suffix}")
         if inv.dry_run != "client":
-            self._carry_out([_Eviction(pod) for pod in pods], deadline)
+            yield from self._carry_out([_Eviction(pod) for pod in pods], deadline)
 
-    def _carry_out(self, evictions: list[_Eviction], deadline: int | None) -> None:
+    def _carry_out(self, evictions: list[_Eviction], deadline: int | None) -> Steps[None]:
         """All at the same time: one that has to wait does not keep the others waiting."""
         clock = self.inv.session.clock
         while True:
@@ -187,7 +188,7 @@ class _Drain:
             times = [each.next_at for each in evictions if each.next_at is not None]
             if not times:
                 break
-            self.inv.let_pass(max(min(times) - clock.now, 0))
+            yield self.inv.pause(max(min(times) - clock.now, 0))
         self._tell_failures([each for each in evictions if each.error])
 
     def _go_on(self, eviction: _Eviction, deadline: int | None) -> None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from functools import partial
+from itertools import count
 from typing import Any, NoReturn
 
 from k8slab.api.jsonpath import compact
@@ -18,6 +19,7 @@ from k8slab.kubectl.lastapplied import ANNOTATION, annotation_text, last_applied
 from k8slab.kubectl.manifests import Info, documents
 from k8slab.kubectl.printers import Printer, as_json
 from k8slab.kubectl.verbs.patch import difference
+from k8slab.kubectl.waiting import Edit, Steps, is_live
 
 Object = dict[str, Any]
 NO_EDITOR = "there is no editor in a notebook: set KUBE_EDITOR to a program that changes a file, or "
@@ -38,7 +40,7 @@ class _Refused(Exception):
     """Something in the text cannot be had; the message is for the next look at it."""
 
 
-def revise(inv: Any, body: str, save: Callable[[str], None], instead: str) -> None:
+def revise(inv: Any, body: str, save: Callable[[str], None], instead: str) -> Steps[None]:
     """Have a text edited until it can be saved, or until the editor leaves it as it is.
 
     Args:
@@ -53,9 +55,9 @@ def revise(inv: Any, body: str, save: Callable[[str], None], instead: str) -> No
     suffix = ".json" if inv.flags["output"] == "json" else ".yaml"
     head = "" if suffix == ".json" else _HEAD
     before, why = body, ""
-    for _ in range(_LOOKS):
+    for _ in count() if is_live(inv) else range(_LOOKS):
         try:
-            after = editor.changed(head + why + before, suffix)
+            after = yield Edit(head + why + before, suffix)
         except K8sLabError as error:
             raise CommandError(str(error)) from None
         if _without_comments(after) == _without_comments(before):
@@ -108,7 +110,7 @@ def _is_object(value: Any) -> bool:
     return isinstance(value, dict) and isinstance(value.get("metadata"), dict)
 
 
-def run(inv: Any) -> None:
+def run(inv: Any) -> Steps[None]:
     """Edit the objects meant, all in one text."""
     infos, errors = builder.live(inv, allow_all=True)
     raise_all(errors)
@@ -117,7 +119,7 @@ def run(inv: Any) -> None:
     objects = [without_managed_fields(info.object) for info in infos]
     name = infos[0].label
     instead = f"use 'kubectl patch {name} -p ...', or save 'kubectl get {name} -o yaml', change it and apply it"
-    revise(inv, text_of(inv, objects), partial(_update, inv, infos), instead)
+    yield from revise(inv, text_of(inv, objects), partial(_update, inv, infos), instead)
 
 
 def _update(inv: Any, infos: list[Info], body: str) -> None:
@@ -165,7 +167,7 @@ def _refuse(inv: Any, info: Info, why: str) -> NoReturn:
     raise _Refused(f'{info.resource.group_resource} "{info.name}" was not valid:\n* {why}')
 
 
-def before_creation(inv: Any, info: Info, create: Callable[[Object], None]) -> None:
+def before_creation(inv: Any, info: Info, create: Callable[[Object], None]) -> Steps[None]:
     """`create --edit`: an object is created from what the editor leaves; unchanged, it is not created."""
 
     def save(body: str) -> None:
@@ -177,10 +179,10 @@ def before_creation(inv: Any, info: Info, create: Callable[[Object], None]) -> N
                     raise
                 _refuse(inv, info, error.message)
 
-    revise(inv, text_of(inv, [info.object]), save, "change the manifest and create it without --edit")
+    yield from revise(inv, text_of(inv, [info.object]), save, "change the manifest and create it without --edit")
 
 
-def last_configuration(inv: Any) -> None:
+def last_configuration(inv: Any) -> Steps[None]:
     """Edit what the annotation of `kubectl apply` holds."""
     infos, errors = builder.live(inv)
     raise_all(errors)
@@ -189,7 +191,7 @@ def last_configuration(inv: Any) -> None:
         if applied is None:
             raise CommandError(_NOT_APPLIED)
         instead = "use 'kubectl apply set-last-applied -f FILENAME'"
-        revise(inv, text_of(inv, [applied]), partial(_annotate, inv, info), instead)
+        yield from revise(inv, text_of(inv, [applied]), partial(_annotate, inv, info), instead)
 
 
 def _annotate(inv: Any, info: Info, body: str) -> None:

@@ -12,12 +12,13 @@ from k8slab.kubectl.failure import CommandError
 from k8slab.kubectl.flags import ALL_NAMESPACES, PRINT, boolean, integer, several, text
 from k8slab.kubectl.gosort import sorted_as_go
 from k8slab.kubectl.printers import Printer
+from k8slab.kubectl.waiting import Steps
 from k8slab.kubectl.watching import Collector, follow, goes_on
 
 _TYPES = ("normal", "warning")
 
 
-def run(inv: Any) -> None:
+def run(inv: Any) -> Steps[None]:
     """Print events, oldest first."""
     for kind in inv.flags["types"]:
         if kind.lower() not in _TYPES:
@@ -34,7 +35,7 @@ def run(inv: Any) -> None:
         known = {event["metadata"]["resourceVersion"] for event in found}
         fresh = partial(_fresh, inv, collector, known)
         if not goes_on(inv, lambda: _print(inv, printer, fresh()), watch.stop):
-            follow(inv, lambda: len(collector.events))
+            yield from follow(inv, lambda: len(collector.events))
             watch.stop()
         found += fresh()
     if not found and watch is None:

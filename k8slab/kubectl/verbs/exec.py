@@ -11,18 +11,19 @@ from k8slab.kubectl.flags import period, several
 from k8slab.kubectl.sessions import ENDED, STREAMS, Conversation, check, find_pod, open_session, phase
 from k8slab.kubectl.terminal import Silence, explain, talk, wants_typing
 from k8slab.kubectl.verbs.logs import container_of
+from k8slab.kubectl.waiting import Steps
 
 INTERRUPTED = 130
 
 
-def run(inv: Any) -> None:
+def run(inv: Any) -> Steps[None]:
     """Run a command in a container and print what it says."""
     pod, command = _arguments(inv)
     if phase(pod) in ENDED:
         raise CommandError(f"cannot exec into a container in a completed pod; current phase is {phase(pod)}")
     options: dict[str, Any] = {"container": container_of(inv, pod), "command": command, "stdout": True, "stderr": True}
     if wants_typing(inv):
-        check(talk(inv, "exec", pod, options))
+        check((yield from talk(inv, "exec", pod, options)))
         return
     way = Conversation
     if inv.flags["stdin"]:
@@ -30,7 +31,7 @@ def run(inv: Any) -> None:
     if inv.flags["tty"] and not explain(inv, command):
         options |= {"stdin": True, "tty": True}
         way = Silence
-    status = open_session(inv, "exec", pod, options, way).to_end()
+    status = yield from open_session(inv, "exec", pod, options, way).to_end()
     if status is None:
         inv.complain("interrupted: the command goes on, but nobody waits for it any longer")
         raise CommandError(f"command terminated with exit code {INTERRUPTED}", INTERRUPTED, plain=True)

@@ -15,6 +15,7 @@ from k8slab.kubectl.manifests import Info
 from k8slab.kubectl.podspec import pod_template
 from k8slab.kubectl.printers import Printer
 from k8slab.kubectl.verbs.attached import check_flags, stay
+from k8slab.kubectl.waiting import Steps
 from k8slab.rules import patch as patches
 
 Object = dict[str, Any]
@@ -140,7 +141,7 @@ def _container_ports(info: Info) -> list[tuple[int, str]]:
     ]
 
 
-def _run(inv: Any) -> None:
+def _run(inv: Any) -> Steps[None]:
     names = inv.args if inv.dash < 0 else inv.args[: inv.dash]
     if not names:
         raise inv.usage_error("NAME is required for run")
@@ -157,7 +158,7 @@ def _run(inv: Any) -> None:
     service = _create(inv, _run_service(inv, names[0])) if flags["expose"] else None
     pod = _create(inv, _pod(inv, names[0], words))
     if attached:
-        stay(inv, pod)
+        yield from stay(inv, pod)
         return
     for made in (service, pod):
         if made is not None:

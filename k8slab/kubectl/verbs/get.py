@@ -14,6 +14,7 @@ from k8slab.kubectl.failure import CommandError, UsageError, raise_all
 from k8slab.kubectl.flags import ALL_NAMESPACES, FILES, PRINT, SELECTOR, boolean, integer, several, text
 from k8slab.kubectl.printers import GET_FORMATS, Printer, compile_template, custom_columns, full_name
 from k8slab.kubectl.tables import TableView, metadata_of
+from k8slab.kubectl.waiting import Steps
 from k8slab.lazy import lazy_imports
 
 with lazy_imports(globals()):
@@ -31,10 +32,11 @@ _PLAIN_COLUMNS = [{"name": name, "type": "string", "format": "", "priority": 0} 
 _LIST = {"apiVersion": "v1", "kind": "List", "metadata": {"resourceVersion": ""}}
 
 
-def run(inv: Any) -> None:
+def run(inv: Any) -> Steps[None]:
     """Print objects in the form asked for."""
     if inv.flags["raw"]:
-        return inv.write(raw_get(inv, _raw_path(inv)))
+        inv.write(raw_get(inv, _raw_path(inv)))
+        return
     if not inv.args and not builder.has_files(inv):
         raise _required(inv)
     if inv.flags["output-watch-events"] and not (inv.flags["watch"] or inv.flags["watch-only"]):
@@ -48,7 +50,7 @@ def run(inv: Any) -> None:
             f"allowed formats are: {','.join(GET_FORMATS)}"
         )
     if inv.flags["watch"] or inv.flags["watch-only"]:
-        _Watching(inv, form, argument or inv.flags["template"]).run()
+        yield from _Watching(inv, form, argument or inv.flags["template"]).run()
     elif form in ("", "wide"):
         _Human(inv, form == "wide").run()
     else:
@@ -253,7 +255,7 @@ class _Watching:
         self.lines = 0
         """How many lines of its table it has printed."""
 
-    def run(self) -> None:
+    def run(self) -> Steps[None]:
         human = self.form in ("", "wide")
         collector = RowCollector(self.inv, self.target.resource) if human else Collector()
         now = self._now(human)
@@ -276,7 +278,7 @@ class _Watching:
 
         if not goes_on(self.inv, show, watch.stop):
             try:
-                follow(self.inv, lambda: len(collector.events))
+                yield from follow(self.inv, lambda: len(collector.events))
             finally:
                 watch.stop()
         show()

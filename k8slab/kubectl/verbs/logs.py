@@ -10,6 +10,7 @@ from k8slab.kubectl.command import Command
 from k8slab.kubectl.failure import CommandError, UsageError
 from k8slab.kubectl.flags import SELECTOR, boolean, integer, period, text
 from k8slab.kubectl.podspec import all_containers
+from k8slab.kubectl.waiting import Steps, is_live
 from k8slab.kubectl.watching import LONGEST, follow, goes_on
 from k8slab.sim.clock import MINUTE, SECOND
 
@@ -25,7 +26,7 @@ ENOUGH = MINUTE
 """How long somebody looks at the log of a program that has no end."""
 
 
-def run(inv: Any) -> None:
+def run(inv: Any) -> Steps[None]:
     """Print what containers wrote."""
     flags = inv.flags
     if len(inv.args) > 2 or (not inv.args and not flags["selector"]):
@@ -41,7 +42,7 @@ def run(inv: Any) -> None:
     streams = _streams(inv)
     shown = [_show(inv, pod, container, "") for pod, container in streams]
     if flags["follow"]:
-        _follow(inv, streams, shown)
+        yield from _follow(inv, streams, shown)
 
 
 def _streams(inv: Any) -> list[tuple[Pod, str]]:
@@ -202,7 +203,7 @@ def _read(inv: Any, pod: Pod, container: str) -> str:
     return inv.access.logs(pod["metadata"]["name"], pod["metadata"]["namespace"], parameters)
 
 
-def _follow(inv: Any, streams: list[tuple[Pod, str]], shown: list[str]) -> None:
+def _follow(inv: Any, streams: list[tuple[Pod, str]], shown: list[str]) -> Steps[None]:
     """Print what comes while virtual time passes, until nothing new has come for a while."""
     inv.flags["tail"] = -1
     inv.given["tail"] = -1
@@ -218,17 +219,26 @@ def _follow(inv: Any, streams: list[tuple[Pod, str]], shown: list[str]) -> None:
         return sum(len(text) for text in texts)
 
     ends = all(pod["spec"].get("restartPolicy", "Always") != "Always" for pod, _ in streams)
-    if not goes_on(inv, progress, is_over=lambda: all(_has_ended(inv, pod) for pod, _ in streams)):
-        follow(inv, progress, LONGEST if ends else ENOUGH)
+    if not goes_on(inv, progress, is_over=lambda: all(_has_ended(inv, *each) for each in streams)):
+        yield from follow(inv, progress, LONGEST if ends else ENOUGH)
 
 
-def _has_ended(inv: Any, pod: Pod) -> bool:
+def _has_ended(inv: Any, pod: Pod, container: str) -> bool:
     metadata = pod["metadata"]
     try:
         found = inv.access.get(inv.access.scheme.resource("pods"), metadata["name"], metadata["namespace"])
     except ApiError as error:
         return error.code == 404
+    if is_live(inv) and (_running(found, container) is None or _running(found, container) != _running(pod, container)):
+        return True
     return found["metadata"]["uid"] != metadata["uid"] or found["status"].get("phase") in ("Succeeded", "Failed")
+
+
+def _running(pod: Pod, container: str) -> str | None:
+    """Return the ID of a container that is running; otherwise None."""
+    kinds = ("containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses")
+    statuses = (each for kind in kinds for each in pod["status"].get(kind) or () if each["name"] == container)
+    return next((each.get("containerID") for each in statuses if "running" in (each.get("state") or {})), None)
 
 
 def _everything(inv: Any, pod: Pod, container: str) -> str:

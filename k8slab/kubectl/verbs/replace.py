@@ -14,9 +14,10 @@ from k8slab.kubectl.manifests import Info
 from k8slab.kubectl.printers import Printer
 from k8slab.kubectl.raw import raw_send
 from k8slab.kubectl.verbs.delete import remove, wait_gone
+from k8slab.kubectl.waiting import Steps
 
 
-def run(inv: Any) -> None:
+def run(inv: Any) -> Steps[None]:
     """Put the objects of `-f` in the place of the live ones; with --force delete and create them."""
     if inv.args:
         raise inv.usage_error(f"Unexpected args: [{' '.join(inv.args)}]")
@@ -29,7 +30,7 @@ def run(inv: Any) -> None:
     if not infos and not errors:
         raise CommandError("no objects passed to replace")
     if inv.flags["force"]:
-        _delete_first(inv, infos, errors)
+        yield from _delete_first(inv, infos, errors)
     printer = Printer(inv, "replaced")
     for info in infos:
         try:
@@ -53,11 +54,11 @@ def _replace(inv: Any, info: Info) -> dict[str, Any]:
     return inv.access.update(info.resource, obj, info.namespace, inv.flags["subresource"], **options)
 
 
-def _delete_first(inv: Any, infos: list[Info], errors: list[Exception]) -> None:
+def _delete_first(inv: Any, infos: list[Info], errors: list[Exception]) -> Steps[None]:
     for info in infos:
         try:
             uid = _delete(inv, info)
-            wait_gone(inv, info, uid or None, None)
+            yield from wait_gone(inv, info, uid or None, None)
         except ApiError as error:
             if error.reason != "NotFound":
                 errors.append(error)

@@ -18,6 +18,7 @@ from k8slab.kubectl.manifests import Info
 from k8slab.kubectl.printers import Printer
 from k8slab.kubectl.revisions import CHANGE_CAUSE, Revision, history, pick
 from k8slab.kubectl.statusviewer import rollout_message
+from k8slab.kubectl.waiting import Steps
 from k8slab.kubectl.watching import Collector
 
 RESTARTED_AT = "kubectl.kubernetes.io/restartedAt"
@@ -35,15 +36,15 @@ def _infos(inv: Any) -> list[Info]:
     return infos
 
 
-def _status(inv: Any) -> None:
+def _status(inv: Any) -> Steps[None]:
     infos = _infos(inv)
     if not infos:
         inv.complain("No resources found" + (f" in {inv.namespace} namespace." if not inv.all_namespaces else ""))
     for info in infos:
-        _follow_status(inv, info)
+        yield from _follow_status(inv, info)
 
 
-def _follow_status(inv: Any, info: Info) -> None:
+def _follow_status(inv: Any, info: Info) -> Steps[None]:
     collector = Collector()
     watch = inv.access.watch(info.resource, collector.receive, info.namespace, fields=f"metadata.name={info.name}")
     timeout = duration.parse(inv.flags["timeout"])
@@ -59,16 +60,16 @@ def _follow_status(inv: Any, info: Info) -> None:
                 inv.print(text)
                 if done or not inv.flags["watch"]:
                     return
-            _await_news(inv, collector, seen, deadline)
+            yield from _await_news(inv, collector, seen, deadline)
     except ApiError as error:
         raise CommandError("object has been deleted") if error.reason == "NotFound" and last else error from None
     finally:
         watch.stop()
 
 
-def _await_news(inv: Any, collector: Collector, seen: int, deadline: int | None) -> None:
+def _await_news(inv: Any, collector: Collector, seen: int, deadline: int | None) -> Steps[None]:
     left = None if deadline is None else max(deadline - inv.session.clock.now, 0)
-    if not inv.wait_until(lambda: len(collector.events) > seen, left):
+    if not (yield inv.until(lambda: len(collector.events) > seen, left)):
         raise CommandError("timed out waiting for the condition")
 
 

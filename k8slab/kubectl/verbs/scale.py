@@ -14,6 +14,7 @@ from k8slab.kubectl.flags import DRY_RUN, FILES, PRINT, RECORD, SELECTOR, Flag, 
 from k8slab.kubectl.generate.base import without_nulls
 from k8slab.kubectl.manifests import Info
 from k8slab.kubectl.printers import Printer
+from k8slab.kubectl.waiting import Steps
 
 _CPU_PERCENT = Flag(
     "cpu-percent",
@@ -28,7 +29,7 @@ _NOT_EVEN_V1 = (
 SCALABLE = ("Deployment", "ReplicaSet", "ReplicationController", "StatefulSet")
 
 
-def run(inv: Any) -> None:
+def run(inv: Any) -> Steps[None]:
     """Set the number of copies through the scale subresource."""
     if inv.flags["replicas"] < 0:
         raise CommandError("The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0")
@@ -39,14 +40,14 @@ def run(inv: Any) -> None:
     printer = Printer(inv, "scaled")
     for info in infos:
         try:
-            _scale(inv, info)
+            yield from _scale(inv, info)
             printer.show(info.object)
         except (ApiError, CommandError) as error:
             errors.append(error)
     raise_all(errors)
 
 
-def _scale(inv: Any, info: Info) -> None:
+def _scale(inv: Any, info: Info) -> Steps[None]:
     replicas, expected = inv.flags["replicas"], inv.flags["current-replicas"]
     if inv.dry_run == "client":
         info.object = {**info.object, "spec": {**(info.object.get("spec") or {}), "replicas": replicas}}
@@ -61,7 +62,7 @@ def _scale(inv: Any, info: Info) -> None:
     access.patch(info.resource, info.name, info.namespace, patch, MERGE_PATCH, "scale", dry_run=inv.dry_run == "server")
     inv.record(info)
     timeout = duration.parse(inv.flags["timeout"])
-    if timeout and not inv.wait_until(_Reached(inv, info, replicas), timeout):
+    if timeout and not (yield inv.until(_Reached(inv, info, replicas), timeout)):
         raise CommandError("timed out waiting for the condition")
 
 

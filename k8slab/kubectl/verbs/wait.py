@@ -16,6 +16,7 @@ from k8slab.kubectl.flags import ALL_NAMESPACES, FILES_RECURSIVE, PRINT, SELECTO
 from k8slab.kubectl.manifests import Info
 from k8slab.kubectl.printers import Printer
 from k8slab.kubectl.verbs.delete import gone
+from k8slab.kubectl.waiting import Steps
 from k8slab.kubectl.watching import Collector
 from k8slab.sim.clock import SECOND
 
@@ -23,7 +24,7 @@ Check = Callable[[dict[str, Any]], bool]
 _WEEK_US = 7 * 24 * 3600 * SECOND
 
 
-def run(inv: Any) -> None:
+def run(inv: Any) -> Steps[None]:
     """Let virtual time pass until the condition holds for each object meant, or until the timeout."""
     condition = inv.flags["for"]
     if "for" not in inv.given:
@@ -32,11 +33,11 @@ def run(inv: Any) -> None:
     timeout = duration.parse(inv.flags["timeout"])
     waiter = _Waiter(inv, check, _WEEK_US if timeout < 0 else timeout)
     if condition.lower() == "delete":
-        waiter.for_deletion()
+        yield from waiter.for_deletion()
     elif condition.lower() == "create":
-        waiter.for_creation()
+        yield from waiter.for_creation()
     else:
-        waiter.for_condition()
+        yield from waiter.for_condition()
 
 
 def _check(condition: str) -> Check:
@@ -108,32 +109,32 @@ class _Waiter:
         """Objects that are there now; those named but missing count as deleted for --for=delete."""
         return builder.live(self.inv)
 
-    def for_condition(self) -> None:
+    def for_condition(self) -> Steps[None]:
         infos, errors = self._targets()
         raise_all(errors)
         if not infos:
             raise CommandError("no matching resources found")
         for info in infos:
             try:
-                self._until(info, self.check)
+                yield from self._until(info, self.check)
                 self.printer.show(info.object)
             except (CommandError, ApiError) as error:
                 errors.append(error)
         raise_all(errors)
 
-    def for_deletion(self) -> None:
+    def for_deletion(self) -> Steps[None]:
         infos, errors = self._targets()
         # What is not there any more is what was waited for.
         errors = [error for error in errors if getattr(error, "reason", "") != "NotFound"]
         raise_all(errors)
         for info in infos:
-            if not self._wait(info, partial(gone, self.inv, info, info.object["metadata"]["uid"])):
+            if not (yield from self._wait(info, partial(gone, self.inv, info, info.object["metadata"]["uid"]))):
                 errors.append(self._unmet(info))
             else:
                 self.printer.show(info.object)
         raise_all(errors)
 
-    def for_creation(self) -> None:
+    def for_creation(self) -> Steps[None]:
         targets = builder.targets(self.inv, self.inv.args)
         if not targets:
             raise CommandError(builder.MUST_PROVIDE)
@@ -142,7 +143,7 @@ class _Waiter:
                 self._for_any(target)
                 continue
             info = Info(target.resource, self.inv.namespace if target.resource.namespaced else None, target.name)
-            if not self._wait(info, partial(_exists, self.inv, info)):
+            if not (yield from self._wait(info, partial(_exists, self.inv, info))):
                 raise CommandError("timed out waiting for the condition")
             self.printer.show(self.inv.access.get(info.resource, info.name, info.namespace))
 
@@ -154,12 +155,12 @@ class _Waiter:
         for info in found:
             self.printer.show(info.object)
 
-    def _until(self, info: Info, check: Check) -> None:
+    def _until(self, info: Info, check: Check) -> Steps[None]:
         def holds() -> bool:
             info.object = self.inv.access.get(info.resource, info.name, info.namespace)
             return check(info.object)
 
-        if not self._wait(info, holds):
+        if not (yield from self._wait(info, holds)):
             raise self._unmet(info)
 
     def _unmet(self, info: Info) -> CommandError:
@@ -168,7 +169,7 @@ class _Waiter:
             return _timed_out(info)
         return CommandError(f"condition not met for {info.resource.plural}/{info.name}")
 
-    def _wait(self, info: Info, holds: Callable[[], bool]) -> bool:
+    def _wait(self, info: Info, holds: Callable[[], bool]) -> Steps[bool]:
         """Look now and after each change of the object."""
         if holds():
             return True
@@ -185,7 +186,7 @@ class _Waiter:
             return holds()
 
         try:
-            return self.inv.wait_until(news, max(self.deadline - self.inv.session.clock.now, 0))
+            return bool((yield self.inv.until(news, max(self.deadline - self.inv.session.clock.now, 0))))
         finally:
             watch.stop()
 

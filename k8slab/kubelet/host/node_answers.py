@@ -354,7 +354,7 @@ class Host:
         """A line from the keyboard; who is on a machine only through a Pod types into that."""
         return ""
 
-    def _login(self, host: str, script: str, typed: str = "") -> tuple[int, str, str]:
+    def _login(self, host: str, script: str, typed: str = "", streams: bool = False) -> tuple[int, str, str]:
         """Log into another machine; who is on this one only through a Pod has no key for that."""
         return 255, "", f"root@{host}: Permission denied (publickey).\n"
 

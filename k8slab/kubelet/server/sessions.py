@@ -28,6 +28,9 @@ class Session:
         status: the Status with which it ended, None while it goes on.
     """
 
+    has_screen = False
+    """Whether the client is the lab's terminal, which can show an editor."""
+
     def __init__(self, worker: Worker, container: Container, options: dict[str, Any], sink: Any) -> None:
         self.worker, self.container = worker, container
         self.kubelet, self.clock = worker.kubelet, worker.clock
@@ -65,6 +68,14 @@ class Session:
         """The client's window has another size."""
         if self.tty and self.status is None:
             self.process.resize(rows, columns, self.clock.now)
+            self.replan()
+
+    def tell_screen(self, kind: str, text: str) -> None:
+        """Pass on a message of the lab's terminal about its editor."""
+        self._received += len(text)
+        if self.tty and self.status is None and self._received <= MAX_INPUT:
+            self.has_screen = True
+            self.process.tell_screen(kind, text, self.clock.now)
             self.replan()
 
     def detach(self) -> None:
@@ -115,8 +126,10 @@ class Session:
             self.position += 1
             if kind in ("out", "err"):
                 texts.append(("stderr" if kind == "err" and not self.tty else "stdout", value))
-            else:
+            elif kind != "screen":
                 self.act(kind, value)
+            elif self.has_screen:
+                self.send(kind, value)
 
     def _show(self, texts: list[tuple[str, str]]) -> None:
         for channel in ("stdout", "stderr"):

@@ -81,7 +81,7 @@ def ssh(shell: TerminalContext, argv: Argv) -> int:
     if script and user not in ("", "root") and not shell.ask(node_queries.Login(host, f"id {quote(user)}", ""))[0]:
         script = f"su - {quote(user)} -c {quote(script)}"
     typed = "" if shell.is_terminal or shell.stdin is None else shell.slurp()
-    code, out, err = shell.ask(node_queries.Login(host, script, typed))
+    code, out, err = shell.ask(node_queries.Login(host, script, typed, streams=True))
     shell.write(out)
     shell.write(err, 2)
     return int(code)

@@ -43,7 +43,7 @@ def journalctl(shell: TerminalContext, argv: Argv) -> int:
         return 1
     lines = _lines(shell, log, options)
     shell.write("".join(reversed(lines) if "r" in options else lines) or "-- No entries --\n")
-    if "f" in options and "k" not in options and shell.glance < FOREVER and not shell.background:
+    if "f" in options and "k" not in options and (shell.is_live or (shell.glance < FOREVER and not shell.background)):
         now = shell.wall + shell.now
         follow_lines(shell, lambda: _lines(shell, _wanted(_services(shell, names), options, now, False), options))
     return 0

@@ -33,6 +33,7 @@ def wait(shell: Shell, argv: Argv) -> int:
         return 127
     if "-n" in argv and not (jobs := [job for job in jobs if not job.reaped or wanted]):
         return 127
+    shell.await_jobs(jobs, "-n" in argv)
     ends = [job.end for job in jobs if job.end > shell.now or wanted or "-n" in argv]
     end = (min if "-n" in argv else max)(ends, default=0)
     for at, path, name in shell.coming[shell.seen :]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from k8slab.runtime.console import CLEAR
 from k8slab.runtime.dialects import ASH, BASH, DASH
 from k8slab.runtime.plugin import Argv, Command, Loader
 from k8slab.runtime.registry import plugins
@@ -22,6 +23,13 @@ def succeed(shell: Shell, argv: Argv) -> int:
 def fail(shell: Shell, argv: Argv) -> int:
     """`false`."""
     return 1
+
+
+def clear(shell: Shell, argv: Argv) -> int:
+    """Erase the screen of the lab's terminal; elsewhere there is none."""
+    if shell.has_screen:
+        shell.write(CLEAR)
+    return 0
 
 
 def kill(shell: Shell, argv: Argv) -> int:

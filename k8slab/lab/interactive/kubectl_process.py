@@ -1,0 +1,304 @@
+"""kubectl in a terminal: it is resumed when what it waits for has happened, and never moves the lab's clock."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Callable
+from contextlib import suppress
+from typing import TYPE_CHECKING, Any
+
+from k8slab.errors import K8sLabError
+from k8slab.kubectl.program import steps
+from k8slab.kubectl.shelleditor import ShellEditor, of_shell
+from k8slab.kubectl.terminal import END, INTERRUPT, Dialogue
+from k8slab.kubectl.waiting import Edit, Talk, Until
+from k8slab.lab.background import Held
+from k8slab.lab.interactive.waits import Console, LineRequest, Process, ScreenRequest, Waitable
+from k8slab.lab.machine import MachineSession
+from k8slab.lab.objects import COMMAND_TIME
+from k8slab.runtime.budget import OverBudget
+from k8slab.runtime.console import ALTERNATE, CLOSED, ERR, NORMAL, OUT, SAVED, SCREEN, FullScreen
+from k8slab.runtime.crash import CRASHED, crashed
+from k8slab.runtime.host_barrier import confined
+from k8slab.runtime.outcome import Departure, Interrupted
+from k8slab.sim.clock import MILLISECOND
+
+if TYPE_CHECKING:
+    from k8slab.lab.interactive.script import Script
+    from k8slab.shell import Shell
+
+LOG_POLL = 250 * MILLISECOND
+"""How often `logs -f` reads the log."""
+QUIET = 300 * MILLISECOND
+"""A busy container's unfinished line that ends in a space counts as a prompt after this long."""
+EDITORS = {"vi": "vim", "vim": "vim", "nano": "nano"}
+TERMINATED = 143
+
+
+class LiveSession(MachineSession):
+    """What kubectl sees in a terminal; `streams_output` is False while its output must stay with the command."""
+
+    is_live = streams_output = True
+
+    @property
+    def editor(self) -> ShellEditor:
+        """The editor that the shell's variables name, or vi."""
+        return of_shell(self.shell) or ShellEditor(self.shell, "vi")
+
+
+class _Timer(Waitable):
+    """A wait until a predicate holds or a time limit is reached."""
+
+    def __init__(self, until: Until, console: Console) -> None:
+        self._predicate, self._clock, self._end = until.predicate, console.clock, console.clock.now + until.timeout
+        self._holds = False
+
+    def is_ready(self) -> bool:
+        self._holds = bool(self._predicate())
+        return self._holds or self._clock.now >= self._end
+
+    def take(self) -> bool:
+        return self._holds
+
+
+class _Editing(ScreenRequest):
+    """The editor of `kubectl edit`: only the text that was saved last counts."""
+
+    def is_ready(self) -> bool:
+        return self.is_closed
+
+    def take(self) -> str:
+        return self.saved[-1] if self.saved else self.screen.text
+
+
+class _Relay(Waitable):
+    """Connects the terminal to a process in a container. Lines are edited locally and sent whole."""
+
+    def __init__(self, dialogue: Dialogue, console: Console, write: Callable[[str], None], has_screen: bool) -> None:
+        self._dialogue, self._session, self._console, self._write = dialogue, dialogue.session, console, write
+        self._request: LineRequest | ScreenRequest | None = None
+        self._window = (24, 80)
+        self._echo = self._tail = ""
+        self._heard_at, self._is_alternate = console.clock.now, False
+        if has_screen:
+            self._send("screen", SCREEN, "")
+
+    def _send(self, action: str, *values: Any) -> None:
+        self._session.inlet(self._session, action, *values)
+
+    def step(self) -> None:
+        if self._window != self._console.window:
+            self._window = self._console.window
+            self._send("resize", *self._window)
+        self._show()
+        self._pass_answer()
+        if self._dialogue.screens:
+            self._request = ScreenRequest(self._dialogue.screens.pop())
+        is_quiet = bool(self._tail) and self._console.clock.now >= self._heard_at + QUIET
+        if self._session.waiting or is_quiet or self.is_ready():
+            self._write(self._tail)
+            self._tail, self._request = "", self._request or LineRequest()
+
+    def _show(self) -> None:
+        """Pass on new output, without the echo of what the terminal has shown already."""
+        text, self._dialogue.text = self._dialogue.text, ""
+        if not text:
+            return
+        echoed = len(os.path.commonprefix([text, self._echo]))  # noqa: RUF071 (texts, not paths)
+        text, self._echo = self._tail + text[echoed:], self._echo[echoed:] if echoed == len(text) else ""
+        if ALTERNATE in text or NORMAL in text:
+            self._is_alternate = text.rfind(ALTERNATE) > text.rfind(NORMAL)
+        self._tail = text.rpartition("\n")[2] if text.endswith(" ") and not self._is_alternate else ""
+        self._heard_at = self._console.clock.now
+        self._write(text.removesuffix(self._tail))
+        if isinstance(self._request, LineRequest) and not self._request.is_ready():
+            self._request = None
+
+    def _pass_answer(self) -> None:
+        request = self._request
+        while request is not None and request.is_ready():
+            text = request.take()
+            if isinstance(request, LineRequest):
+                self._echo = text or ""
+                self._send("input", text or END)
+            else:
+                self._send("screen", CLOSED if text is None else SAVED, text or "")
+            if isinstance(request, LineRequest) or text is None:
+                request = self._request = None
+
+    def request(self) -> LineRequest | ScreenRequest | None:
+        return self._request
+
+    def is_ready(self) -> bool:
+        return self._dialogue.status is not None
+
+    def take(self) -> dict[str, Any] | None:
+        return self._dialogue.status
+
+    def interrupt(self) -> bool:
+        self._echo, self._request = "^C\n", None
+        self._send("input", INTERRUPT)
+        return True
+
+    def kill(self) -> None:
+        self._dialogue.left()
+
+
+class KubectlProcess(Process):
+    """One kubectl command.
+
+    Args:
+        parent: the script that started it.
+        shell: a copy of its shell, for files and variables.
+        words: the arguments.
+        stdin: its standard input.
+        has_screen: whether it may open an editor.
+        has_keyboard: whether standard input is the terminal.
+    """
+
+    def __init__(
+        self, parent: Script, shell: Shell, words: list[str], stdin: str, has_screen: bool, has_keyboard: bool
+    ) -> None:
+        super().__init__()
+        self._parent, self._console, self._shell, self._has_screen = parent, parent.console, shell, has_screen
+        self._words, self._direct = words, parent.shell.direct_sinks()
+        self._session = LiveSession(parent.console.lab, shell)
+        self._session.sequels, self._session.keyboard = [], self if has_keyboard else None
+        self._out: list[str] = []
+        self._err: list[str] = []
+        self._steps: Any = steps(words, self._session, stdin, self._out, self._err)
+        self._wait: Waitable | None = None
+        self._held = self._next_read = 0
+
+    def show(self, text: str) -> None:
+        """Write to standard output at once (`kubectl.terminal.Keyboard`)."""
+        self._pass_output()
+        self.write(OUT, text)
+
+    def step(self) -> None:
+        """Resume the command as long as it has nothing to wait for."""
+        console = self._console
+        is_new = self._steps is not None and self._wait is None
+        if self.code is not None or (is_new and console.lab.playing and console.clock.now < console.settled_at):
+            return
+        revision = console.cluster.store.revision
+        try:
+            self._follow() if self._steps is None else self._resume()
+        except Exception as error:
+            self.kill()
+            self._end(CRASHED, crashed("kubectl", error) + "\n")
+        if console.cluster.store.revision != revision:
+            console.settled_at = console.clock.now + COMMAND_TIME
+
+    def _resume(self) -> None:
+        try:
+            wait = next(self._steps) if self._wait is None else self._next()
+            while wait is not None:
+                self._pass_output()
+                self._wait = self._waitable(wait)
+                wait = self._next()
+        except StopIteration as end:
+            self._steps = self._wait = None
+            self._session.streams_output = True
+            self._pass_output()
+            self._stay(end.value)
+
+    def _next(self) -> Until | Edit | Talk | None:
+        """Return what the command waits for next; None if the current wait is not over."""
+        try:
+            self._wait.step()
+            if not self._wait.is_ready():
+                self._pass_output()
+                return None
+            result = self._wait.take()
+        except K8sLabError as error:
+            return self._steps.throw(error)  # type: ignore[no-any-return]
+        return self._steps.send(result)  # type: ignore[no-any-return]
+
+    def _waitable(self, wait: Until | Edit | Talk) -> Waitable:
+        if isinstance(wait, Until):
+            return _Timer(wait, self._console)
+        if isinstance(wait, Talk):
+            return _Relay(wait.dialogue, self._console, self.show, self._has_screen and OUT in self._direct)
+        program = EDITORS.get(self._session.editor.command.split()[0].rpartition("/")[2])
+        if program is None or not self._has_screen:
+            return _Command(self._session.editor, wait)
+        return _Editing(FullScreen(program, f"/tmp/kubectl-edit{wait.suffix}", wait.text))
+
+    def _stay(self, code: int) -> None:
+        """End, unless the command has left a watch or an open port."""
+        if code or not (self._session.sequels or self._session.forwards):
+            self.kill()
+            self._end(code)
+        elif self._session.forwards:
+            held = Held(" ".join(["kubectl", *self._words]), self._session.forwards)
+            self._held = self._parent.access.background.keep(held, self._shell.job)
+        else:
+            self._follow()
+
+    def _follow(self) -> None:
+        now, sequels = self._console.clock.now, self._session.sequels or []
+        if self._held and self._held not in self._parent.access.background.commands:
+            self._end(TERMINATED)
+        elif sequels and now >= self._next_read:
+            self._next_read = now + LOG_POLL * (sequels[0].is_over is not None)
+            for sequel in sequels:
+                text = sequel.more()
+                self._out.clear()
+                self.show(text)
+            if all(sequel.is_over is not None and sequel.is_over() for sequel in sequels):
+                self.kill()
+                self._end(0)
+
+    def _pass_output(self) -> None:
+        for effect in self._shell.effects:
+            self._parent.perform(effect)
+        self._shell.effects.clear()
+        if self._session.streams_output:
+            self.write(ERR, "".join(self._err))
+            self.write(OUT, "".join(self._out))
+            self._err.clear()
+            self._out.clear()
+
+    def _end(self, code: int, error: str = "") -> None:
+        self._steps = None
+        self.finish(code, error)
+
+    def request(self) -> LineRequest | ScreenRequest | None:
+        """Return what the editor or the container needs from the user."""
+        return self._wait.request() if self._wait is not None else None
+
+    def interrupt(self) -> bool:
+        """Pass Ctrl-C to the container, if one has the terminal."""
+        return self._wait is not None and self._wait.interrupt()
+
+    def kill(self) -> None:
+        """Close the command's watches, ports and sessions."""
+        steps, self._steps = self._steps, None
+        if self._wait is not None:
+            self._wait.kill()
+        if steps is not None:
+            with suppress(Interrupted, StopIteration):
+                steps.throw(Interrupted())
+        for sequel in self._session.sequels or ():
+            sequel.stop()
+        if self._held:
+            self._parent.access.background.end(self._held)
+        self._session.sequels, self._wait, self._held = [], None, 0
+
+
+class _Command(Waitable):
+    """An editor that needs no user, such as `KUBE_EDITOR="sed -i s/a/b/"`."""
+
+    def __init__(self, editor: ShellEditor, edit: Edit) -> None:
+        self._editor, self._edit = editor, edit
+
+    def is_ready(self) -> bool:
+        return True
+
+    @confined
+    def take(self) -> str:
+        try:
+            return self._editor.changed(*self._edit)
+        except (Departure, OverBudget):
+            raise K8sLabError(f'there was a problem with the editor "{self._editor.command}"') from None

@@ -1,0 +1,112 @@
+"""The log against which a script is replayed, and the snapshots of a shell that shorten it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from copy import copy
+from typing import Any, NamedTuple, TypeVar
+
+from k8slab.runtime.console import Input
+from k8slab.runtime.filesystem import FileSystem
+from k8slab.runtime.outcome import Horizon
+from k8slab.shell import Shell
+
+T = TypeVar("T")
+_NOT_STATE = frozenset("answered answers ask_outside cursor effects files grown inputs owner tty".split())
+"""Attributes of a shell that a snapshot leaves out or stores in another form."""
+
+
+class Diverged(BaseException):
+    """A replay took another path than the first run did, so its log no longer applies."""
+
+
+class Log:
+    """What one shell or subshell has learned, in order, and how many of its effects have happened.
+
+    Each subshell has a log of its own, because every command of a pipeline gets further in a later run.
+    """
+
+    def __init__(self) -> None:
+        self.entries: list[tuple[str, Any]] = []
+        self.performed = 0
+
+
+class Cursor:
+    """A position in a log during one run.
+
+    Attributes:
+        is_live: whether the log may grow. That of a subshell may not once its parent has moved on.
+        clock: the lab's time at the last wait, as an offset from the start of the script.
+        is_suspended: the run is being abandoned, so what `finally` blocks do now does not count.
+    """
+
+    def __init__(self, log: Log, is_live: bool = True, clock: int = 0, is_pipeline: bool = False) -> None:
+        self.log, self.is_live, self.clock, self.is_pipeline = log, is_live, clock, is_pipeline
+        self.position = self.effects = 0
+        self.is_suspended = False
+
+    @property
+    def is_at_end(self) -> bool:
+        """Whether all entries have been replayed."""
+        return self.position == len(self.log.entries)
+
+    def next(self, kind: str, create: Callable[[], T]) -> T:
+        """Return the next entry; `create` is called only the first time. Raises Horizon, Diverged."""
+        if self.is_suspended or (self.is_at_end and not self.is_live):
+            self.is_suspended = True
+            raise Horizon
+        if self.is_at_end:
+            self.log.entries.append((kind, create()))
+        logged, value = self.log.entries[self.position]
+        if logged != kind:
+            raise Diverged
+        self.position += 1
+        return value  # type: ignore[no-any-return]
+
+    def child(self, is_pipeline: bool = False) -> Cursor:
+        """Return the cursor of the next subshell or pipeline."""
+        log = self.next("subshell", Log)
+        return Cursor(log, self.is_live and (self.is_pipeline or self.is_at_end), self.clock, is_pipeline)
+
+    def is_new_effect(self) -> bool:
+        """Count an effect, and check whether it happens for the first time."""
+        if self.is_suspended or not self.is_live:
+            return False
+        self.effects += 1
+        is_new = self.effects > self.log.performed
+        self.log.performed += is_new
+        return is_new
+
+
+class Snapshot(NamedTuple):
+    """The state of a shell between two commands."""
+
+    attributes: dict[str, Any]
+    files: dict[str, Any]
+    inputs: dict[int, tuple[Input, Any]]
+
+    @classmethod
+    def of(cls, shell: Shell) -> Snapshot:
+        """Take a snapshot."""
+        attributes = _copied({name: value for name, value in vars(shell).items() if name not in _NOT_STATE})
+        inputs = {fd: (source, source.place) for fd, source in shell.inputs.items()}
+        return cls(attributes, shell.files.plain(), inputs)
+
+    def restore(self, shell: Shell) -> None:
+        """Put a shell into this state. Its open inputs keep their identity, since its callers hold them too."""
+        for name in vars(shell).keys() - _NOT_STATE:
+            delattr(shell, name)
+        vars(shell).update(_copied(self.attributes))
+        before = shell.files
+        shell.files = FileSystem(self.files, before.mounts, before.programs, before.virtual, before.begun)
+        shell.grown = {}
+        shell.inputs = {fd: shell.inputs.get(fd, source) for fd, (source, _) in self.inputs.items()}
+        for fd, (_, place) in self.inputs.items():
+            shell.inputs[fd].place = place
+
+
+def _copied(attributes: dict[str, Any]) -> dict[str, Any]:
+    found = {name: copy(each) if isinstance(each, dict | list | set) else each for name, each in attributes.items()}
+    found["arrays"] = {name: dict(array) for name, array in found["arrays"].items()}
+    found["budget"] = copy(found["budget"])
+    return found | {name: [copy(job) for job in found[name]] for name in ("jobs", "inherited")}

@@ -1,0 +1,292 @@
+"""A login, a remote command or a background job on a node, run step by step."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from k8slab.cluster.machine import MachineHandle
+from k8slab.lab.interactive.kubectl_process import KubectlProcess
+from k8slab.lab.interactive.live_shell import LiveShell, Wait, Wake
+from k8slab.lab.interactive.replay_log import Cursor, Diverged, Log, Snapshot
+from k8slab.lab.interactive.waits import Console, LineRequest, Process, ScreenRequest
+from k8slab.lab.logins import with_logins
+from k8slab.lab.node_access import UNREACHABLE, NodeAccess, login_error
+from k8slab.runtime import node_queries
+from k8slab.runtime.console import ERR, OUT, Input, text_input
+from k8slab.runtime.dialects import BASH
+from k8slab.runtime.host_barrier import unconfined
+from k8slab.runtime.outcome import FOREVER, KILLED, Effect, Horizon, Interrupted
+from k8slab.runtime.packages import commands_of, packages_of
+from k8slab.runtime.queries import Query
+from k8slab.shell import Shell
+from k8slab.shell.commandline import command_node
+from k8slab.shell.interactive import interact
+from k8slab.shell.syntax import Node, script
+
+MAX_JOBS, MAX_LOGINS = 50, 10
+"""Background jobs of one terminal, and logins within each other."""
+CHEAP, REST = 300, 200
+"""After a run of more than CHEAP commands and waits, a script rests for REST microseconds of lab time for each. A long
+pipeline has no checkpoints, and replaying it in every frame would leave no CPU time for the lab."""
+PROFILE = "alias k=kubectl; if [ -f ~/.bashrc ]; then . ~/.bashrc; fi"
+DIVERGED = "k8slab: the shell was restarted because the commands of a pipeline changed each other's files.\n"
+
+
+class _Frozen:
+    """A file that is computed when it is first read, such as a log. A replay reads the same text."""
+
+    def __init__(self, source: object) -> None:
+        self._source = source
+
+    def __str__(self) -> str:
+        self._source = text = str(self._source)
+        return text
+
+
+class Script(Process):
+    """A shell on a node.
+
+    Args:
+        console: its terminal.
+        node: the node's name.
+        program: what it runs; None reads commands at a prompt.
+        stdin: its standard input; None is the keyboard.
+
+    Attributes:
+        has_screen: whether it may open an editor or redraw the screen.
+        started: the lab time from which its shell counts.
+        waits, work: the waits, and the waits and commands, of the current run.
+    """
+
+    def __init__(self, console: Console, node: str, program: Node | None = None, stdin: str | None = None) -> None:
+        super().__init__()
+        self.console, self.node, self._program = console, node, program
+        self.access = NodeAccess(MachineHandle(console.cluster, node), console.lab)
+        self.has_screen, self.depth = True, 0
+        self.started, self._wall = console.clock.now, console.clock.unix_us
+        self.waits = self.work = self._rests_until = 0
+        self._log = Log()
+        self._pending: list[Wait] = []
+        self._children: list[Process] = []
+        self._jobs: dict[int, Script] = {}
+        self._writes: dict[str, Any] = {}
+        self._on_disk: set[str] = set()
+        self._written: set[str] = set()
+        self._is_interrupted = False
+        self.shell = self._new_shell(LiveShell, self._read_disk())
+        self.shell.owner, self.shell.last_window = self, console.window
+        self.shell.tty = self.shell.inputs[0] = Input([], True) if stdin is None else text_input(stdin)
+        self._start = Snapshot.of(self.shell)
+
+    def _new_shell(self, kind: Any, files: dict[str, Any]) -> Any:
+        shell = kind(
+            self.access.environment(), files, wall=self._wall, ask=self._answer, max_steps=FOREVER, raw=True,
+            cwd="/root", pid=2190, commands=commands_of(packages_of("machine")), dialect=BASH,
+            begun=self.console.clock.epoch,
+        )  # fmt: skip
+        shell.scripted = True
+        return shell
+
+    def copy_shell(self, snapshot: Snapshot) -> Shell:
+        """Return an ordinary shell in the state of a snapshot, without input, for a program that outlives a run."""
+        shell: Shell = self._new_shell(Shell, {})
+        snapshot._replace(inputs={}).restore(shell)
+        shell.outputs, shell.max_steps = {1: OUT, 2: ERR}, shell.steps + 20_000
+        return shell
+
+    # -- running ----------------------------------------------------------------------------------------------------
+
+    @unconfined
+    def step(self) -> None:
+        """Run again if one of the waits is over."""
+        if self.code is not None:
+            return
+        if login_error(self.console.lab, self.node):
+            self.kill(UNREACHABLE, f"\nConnection to {self.node} closed by remote host.\n" * self.has_screen)
+            return
+        for wait in self._pending:
+            wait.waitable.step()
+        if not self._pending or self._is_interrupted or any(map(self._is_due, self._pending)):
+            self._run()
+
+    def _is_due(self, wait: Wait) -> bool:
+        if self.console.clock.now < self._rests_until and wait.waitable.request() is None:
+            return False
+        return wait.waitable.is_ready() or self.console.clock.now - self.started >= wait.limit
+
+    def _run(self) -> None:
+        self._pending, self.waits, self.work = [], 0, 0
+        self.shell.rewind(self._start, Cursor(self._log, clock=self._start.attributes["now"]))
+        try:
+            outcome = self.shell.run(self._program or ("callback", self._prompt))
+        except Diverged:
+            self._log, self._pending = Log(), []
+            if self._program is not None:
+                self.kill(KILLED, DIVERGED)
+                return
+            self.write(ERR, DIVERGED)
+            self._run()
+            return
+        finally:
+            self._flush()
+        awaited = [wait.waitable for wait in self._pending]
+        for child in [each for each in self._children if each not in awaited]:
+            self._children.remove(child)
+            child.kill()
+        self._rests_until = self.console.clock.now + (self.work * REST if self.work > CHEAP else 0)
+        if outcome.exit_at is not None or not self._pending:
+            is_remote = self._program is None and self.depth > 0
+            code = KILLED if outcome.exit_at is None else outcome.code
+            self.kill(code, f"Connection to {self.node} closed.\n" * is_remote)
+
+    def _prompt(self) -> None:
+        self.shell.options.add("expand_aliases")
+        self.shell.status = interact(self.shell, BASH, script(PROFILE, BASH))
+
+    @unconfined
+    def wake(self, wait: Wait) -> Wake | None:
+        """End a wait of the shell if it is over; otherwise remember it and return None."""
+        self._flush()
+        now = self.console.clock.now - self.started
+        result: Any
+        if self._is_interrupted:
+            self._is_interrupted, result = False, Interrupted
+        elif wait.waitable.is_ready():
+            result = wait.waitable.take()
+        elif now >= wait.limit:
+            result = Horizon
+        else:
+            self._pending.append(wait)
+            return None
+        codes = {job.pid: self.job_code(job.pid) for job in (*self.shell.jobs, *self.shell.inherited)}
+        ended = {pid: code for pid, code in codes.items() if code is not None}
+        is_streaming = isinstance(wait.waitable, Process) and wait.waitable.code is None
+        return Wake(result, now, {} if is_streaming else self._changed_files(), ended, self.console.window)
+
+    def request(self) -> LineRequest | ScreenRequest | None:
+        """Return what the foreground command needs from the user."""
+        return next(filter(None, (wait.waitable.request() for wait in self._pending)), None)
+
+    def interrupt(self) -> bool:
+        """Pass Ctrl-C to the foreground command. A script without a prompt is killed by its parent instead."""
+        if any(wait.waitable.interrupt() for wait in self._pending):
+            return True
+        self._is_interrupted = self._program is None
+        return self._is_interrupted
+
+    def kill(self, code: int = KILLED, message: str = "") -> None:
+        """End the script and its foreground processes; its background jobs continue."""
+        for child in self._children:
+            child.kill()
+        self._children, self._pending, self._log = [], [], Log()
+        if self.code is None:
+            self.finish(code, message)
+
+    # -- the node ---------------------------------------------------------------------------------------------------
+
+    @unconfined
+    def perform(self, effect: Effect) -> None:
+        """Carry out an effect. Files are written before the next query or wait, so only the last version counts."""
+        _, kind, value, detail = effect
+        if kind in (OUT, ERR):
+            self.write(kind, value)
+        elif kind == "file":
+            self._writes.pop(value, None)
+            self._writes[value] = detail
+        elif kind == "signal":
+            self._flush()
+            self.access.kill(*value[:2])
+
+    def _flush(self) -> None:
+        writes, self._writes = self._writes, {}
+        for path, text in writes.items():
+            self.access.write(path, text)
+        self._written.update(writes)
+        self._on_disk.update(writes)
+
+    def _answer(self, query: Query[Any]) -> Any:
+        self._flush()
+        return "" if isinstance(query, node_queries.TypedLine) else self.access.answer(query)
+
+    def _read_disk(self) -> dict[str, Any]:
+        disk = {
+            path: each if isinstance(each, str) else _Frozen(each) for path, each in self.access.read_disk().items()
+        }
+        self._on_disk.update(disk)
+        return disk
+
+    def _changed_files(self) -> dict[str, Any]:
+        """Return the files that differ between the node and the shell's copy of its disk."""
+        disk, own = self._read_disk(), self.shell.files.plain()
+        changed = {path: text for path, text in disk.items() if own.get(path) != text}
+        changed |= {path: None for path in own if path not in disk and path in self._on_disk}
+        if self.shell.readers:
+            # Later commands of the pipeline have not been replayed yet, and will write their files again.
+            return {path: text for path, text in changed.items() if path not in self._written}
+        if self.shell.cursor.log is self._log and self.shell.can_resume():
+            self._written.clear()
+        return changed
+
+    # -- other processes --------------------------------------------------------------------------------------------
+
+    def _started(self, child: Process) -> Process:
+        """Run the first step of a child. If it continues, its output no longer passes through the shell."""
+        child.step()
+        if child.code is None:
+            self._children.append(child)
+            child.connect(self.shell.direct_sinks() if child.streams else {})
+        return child
+
+    @unconfined
+    def start_kubectl(self, words: list[str], stdin: str) -> Process:
+        """Start kubectl."""
+        self._flush()
+        shell = self.copy_shell(Snapshot.of(self.shell))
+        return self._started(KubectlProcess(self, shell, words, stdin, self.has_screen, self.shell.is_terminal))
+
+    @unconfined
+    def start_login(self, login: node_queries.Login) -> Process:
+        """Start a command, or a shell with a prompt, on another node."""
+        self._flush()
+        node = self.access.node_at(login.host)
+        error = login_error(self.console.lab, node) or "ssh: too many nested logins\n" * (self.depth >= MAX_LOGINS)
+        if error:
+            failed = Process()
+            failed.finish(UNREACHABLE, error)
+            return failed
+        has_keyboard = login.streams and self.shell.is_terminal
+        program = command_node([BASH, "-c", with_logins(login.script)]) if login.script or not has_keyboard else None
+        child = Script(self.console, node, program, None if has_keyboard else login.typed)
+        child.streams, child.depth = login.streams, self.depth + 1
+        child.has_screen = login.streams and self.shell.has_screen
+        return self._started(child)
+
+    @unconfined
+    def start_job(self, pid: int, program: Node) -> bool:
+        """Start a background job with a copy of the shell's state; False if there are too many."""
+        if len(self.console.jobs) >= MAX_JOBS:
+            return False
+        self._flush()
+        job = Script(self.console, self.node, program, "")
+        state = Snapshot.of(self.shell)
+        own = {"jobs": [], "inherited": [], "traps": {}, "prompts": False, "limit": FOREVER, "job": pid}
+        job._start = Snapshot(state.attributes | own, state.files, job._start.inputs)
+        job.started, job.has_screen, job.depth = self.started, False, self.depth
+        job.connect(dict.fromkeys((OUT, ERR), self.write))
+        known = {each.pid for each in (*self.shell.jobs, *self.shell.inherited)}
+        self._jobs = {number: each for number, each in self._jobs.items() if each.code is None or number in known}
+        self._jobs[pid] = job
+        self.console.jobs.append(job)
+        if not self.shell.job:
+            job.step()  # The next command may use the job's port. Jobs of jobs wait, or a fork bomb would recurse.
+        return True
+
+    @unconfined
+    def kill_job(self, pid: int, number: int) -> None:
+        """End a background job with a signal."""
+        if pid in self._jobs:
+            self._jobs[pid].kill(128 + number)
+
+    def job_code(self, pid: int) -> int | None:
+        """Return the exit code of a background job; None while it runs, or if it is not this script's."""
+        return self._jobs[pid].code if pid in self._jobs else None

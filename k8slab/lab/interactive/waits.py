@@ -1,0 +1,164 @@
+"""What a script in a terminal can wait for: lab time, the user, or another process."""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Any
+
+from k8slab.runtime.console import ERR, OUT, FullScreen
+
+if TYPE_CHECKING:
+    from k8slab.lab.interactive.script import Script
+    from k8slab.lab.lab import Lab
+    from k8slab.shell import Shell
+
+Sink = Callable[[str, str], None]
+"""Receives a stream (`OUT` or `ERR`) and a text."""
+
+
+class Console:
+    """What all processes of one terminal share.
+
+    Attributes:
+        window: rows and columns.
+        jobs: the background jobs that are running, on any node.
+        settled_at: the lab time at which the controllers have begun to act on kubectl's last change.
+    """
+
+    def __init__(self, lab: Lab) -> None:
+        self.lab, self.cluster, self.clock = lab, lab.cluster, lab.clock
+        self.window = (24, 80)
+        self.jobs: list[Script] = []
+        self.settled_at = 0
+
+
+class Waitable:
+    """Something that a script waits for."""
+
+    def is_ready(self) -> bool:
+        """Check whether the wait is over."""
+        raise NotImplementedError
+
+    def take(self) -> Any:
+        """Return the result of the wait."""
+
+    def step(self) -> None:
+        """Make as much progress as is possible now."""
+
+    def request(self) -> LineRequest | ScreenRequest | None:
+        """Return what is needed from the user, if anything."""
+        return None
+
+    def interrupt(self) -> bool:
+        """Offer Ctrl-C; return True if it was handled here, and False if it interrupts the script that waits."""
+        return False
+
+    def kill(self) -> None:
+        """Stop, because nothing waits any more."""
+
+
+class Condition(Waitable):
+    """A wait until a predicate holds."""
+
+    def __init__(self, predicate: Callable[[], bool]) -> None:
+        self._predicate = predicate
+
+    def is_ready(self) -> bool:
+        """Check the predicate."""
+        return self._predicate()
+
+
+class LineRequest(Waitable):
+    """A wait for a line from the keyboard.
+
+    Attributes:
+        shell: returns a copy of the shell that reads the line, for completion; None in a container.
+        text: the line with its newline, "" for Ctrl-D, None until then.
+    """
+
+    def __init__(self, shell: Callable[[], Shell] | None = None) -> None:
+        self.shell = shell
+        self.text: str | None = None
+
+    def is_ready(self) -> bool:
+        """Check whether the line is there."""
+        return self.text is not None
+
+    def take(self) -> str | None:
+        """Return the line."""
+        return self.text
+
+    def request(self) -> LineRequest:
+        """Return this request."""
+        return self
+
+
+class ScreenRequest(Waitable):
+    """An open editor or pager, with the texts that the user has saved and the program has not yet taken."""
+
+    def __init__(self, screen: FullScreen) -> None:
+        self.screen = screen
+        self.saved: deque[str] = deque()
+        self.is_closed = False
+
+    def is_ready(self) -> bool:
+        """Check whether the user has saved or left."""
+        return bool(self.saved) or self.is_closed
+
+    def take(self) -> str | None:
+        """Return the next saved text; None once the editor is closed."""
+        return self.saved.popleft() if self.saved else None
+
+    def request(self) -> ScreenRequest:
+        """Return this request."""
+        return self
+
+
+class Process(Waitable):
+    """A program that keeps its own state between steps. A script waits for its output and its exit code.
+
+    Attributes:
+        code: the exit code; None while it runs.
+        sinks: where streams go directly, so that the script need not be replayed for them.
+        streams: whether the script takes output before the end.
+    """
+
+    def __init__(self) -> None:
+        self.code: int | None = None
+        self.sinks: dict[str, Sink] = {}
+        self.streams = True
+        self._output: list[tuple[str, str]] = []
+
+    def write(self, stream: str, text: str) -> None:
+        """Write to standard output or standard error."""
+        if text and stream in self.sinks:
+            self.sinks[stream](stream, text)
+        elif text and self.code is None:
+            self._output.append((stream, text))
+
+    def connect(self, sinks: dict[str, Sink]) -> None:
+        """Send streams directly to sinks, beginning with what was written so far."""
+        self.sinks = sinks
+        for stream, text in self.take()[1]:
+            self.write(stream, text)
+
+    def is_ready(self) -> bool:
+        """Check whether there is output or an exit code."""
+        return self.code is not None or (self.streams and bool(self._output))
+
+    def take(self) -> tuple[int | None, list[tuple[str, str]]]:
+        """Return the exit code and the output since the last call."""
+        output, self._output = self._output, []
+        return self.code, output
+
+    def finish(self, code: int, error: str = "") -> None:
+        """End with an exit code and a last message."""
+        self.write(ERR, error)
+        self.code = code
+
+
+def joined(output: list[tuple[str, str]]) -> tuple[str, str]:
+    """Return the standard output and the standard error of a process."""
+    out, err = ("".join(text for stream, text in output if stream == wanted) for wanted in (OUT, ERR))
+    return out, err

@@ -1,0 +1,171 @@
+"""What a shell on a node can reach: the node's disk, its processes and services, and the network."""
+
+from __future__ import annotations
+
+from functools import partial
+from operator import itemgetter
+from typing import TYPE_CHECKING, Any
+
+from msgspec.structs import astuple
+from msgspec.structs import replace as replaced
+
+from k8slab.cluster.controlplane import etcd_files
+from k8slab.cluster.controlplane.credentials import credentials
+from k8slab.cluster.controlplane.etcd_endpoint import changes
+from k8slab.cluster.controlplane.kubeadm_init import founding
+from k8slab.cluster.machine import MachineHandle
+from k8slab.kubelet.host.installed_files import is_garbled
+from k8slab.kubelet.host.installed_files import network as network_files
+from k8slab.kubelet.host.journal import process_at
+from k8slab.kubelet.host.log_files import logs
+from k8slab.kubelet.host.node_answers import CONTAINERD, Host, numbered
+from k8slab.kubelet.host.runtime_files import live_files
+from k8slab.kubelet.processes.listeners import Listener
+from k8slab.kubelet.volumes.mounts import SECRET
+from k8slab.lab.background import Background
+from k8slab.runtime import node_queries, queries
+from k8slab.runtime.exchange import LOOPBACK
+from k8slab.runtime.filesystem import MARK, Attributes
+from k8slab.runtime.queries import Query
+
+if TYPE_CHECKING:
+    from k8slab.lab.lab import Lab
+
+PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+UNREACHABLE = 255
+"""ssh's exit code where there is nobody to talk to."""
+ENDING = {1: "term", 2: "term", 3: "term", 9: "kill", 15: "term"}
+"""Signals, and what the runtime is told for them."""
+KUBELET = ("checkpoints", "device-plugins", "pki", "plugins", "plugins_registry", "pod-resources", "pods")
+"""Directories of a kubelet."""
+
+
+def login_error(lab: Lab, name: str) -> str:
+    """Return the message with which ssh fails to reach a node; "" if it can log in."""
+    kubelet = lab.cluster.kubelets.get(name)
+    if kubelet is None:
+        return f"ssh: Could not resolve hostname {name}: Name or service not known\n"
+    return "" if kubelet.powered else f"ssh: connect to host {kubelet.address} port 22: No route to host\n"
+
+
+class NodeAccess:
+    """One node, as root sees it. Every change goes through the cluster's gate, and so into the journal."""
+
+    def __init__(self, machine: MachineHandle, lab: Lab) -> None:
+        self.machine, self.lab = machine, lab
+        cluster: Any = lab.cluster
+        order = partial(cluster.faults.order_runtime, machine.name)
+        self.host = Host(machine._kubelet, machine.services, order)
+        self.terminal = lab.terminal(machine.name)
+        self.background = lab.background.setdefault(machine.name, Background())
+
+    def environment(self) -> dict[str, str]:
+        """Return the environment of a new login."""
+        return {"HOME": "/root", "HOSTNAME": self.machine.name, "LOGNAME": "root", "PATH": PATH, "USER": "root"}
+
+    def node_at(self, host: str) -> str:
+        """Return the name of the node that has an IP address; any other host unchanged."""
+        return next((name for name, each in self.lab.cluster.kubelets.items() if each.address == host), host)
+
+    def read_disk(self) -> dict[str, Any]:
+        """What is on the machine's disk; logs and certificates are made when somebody reads them."""
+        for each in self.terminal.due(self.lab.cluster.clock.now):
+            self.write(each.path, each.text)
+        kubelet, cluster = self.machine._kubelet, self.lab.cluster
+        usual: dict[str, Any] = {f"/var/lib/kubelet/{name}/": "" for name in KUBELET}
+        if kubelet.node.role == "control-plane":
+            usual |= dict.fromkeys(("/root/.kube/", "/var/lib/etcd/member/snap/", "/var/lib/etcd/member/wal/"), "")
+            usual |= {f"/var/lib/etcd{MARK}": str(Attributes(0o700)), etcd_files.LOG: etcd_files.WriteAheadLog(cluster)}
+        found = {**credentials(cluster, kubelet), **usual, **logs(kubelet), **live_files(kubelet)}
+        found = {path: text for path, text in found.items() if path not in kubelet.files.gone}
+        own = kubelet.files.everything()
+        if etcd_files.RESTORED in own:  # a new directory has a log of its own
+            found[etcd_files.LOG] = etcd_files.WriteAheadLog(cluster)
+        changed = {path: text for path, text in own.items() if text or path not in found}
+        secret = [path for path in {**found, **changed} if SECRET.fullmatch(path)]
+        return {**found, **{path + MARK: str(Attributes(0o600)) for path in secret}, **changed}
+
+    def write(self, path: str, text: str | None) -> None:
+        """Change a file of the machine; None removes it."""
+        faults: Any = self.lab.cluster.faults
+        world = self.machine._kubelet.world
+        if path in network_files(str(world.plugin or world.removed), ""):
+            # The plugin's file is there as long as the plugin is set up, and the other way round.
+            if text is None or is_garbled(str(text)):
+                faults.remove_plugin(self.machine.name)
+            else:
+                faults.restore_plugin(self.machine.name)
+            if text is None and not is_garbled(self.machine._kubelet.files.get(path)):
+                return
+        if text is None:
+            faults.remove_file(self.machine.name, path)
+        elif self.machine._kubelet.files.get(path) != text:
+            faults.write_file(self.machine.name, path, str(text))
+
+    def kill(self, pid: int, number: int) -> None:
+        """A signal ends a service or a container's first process, and systemd or the kubelet starts it again."""
+        self.background.end(pid)
+        self.terminal.end(pid)
+        name = {process_at(self.machine._kubelet.begun): "kubelet", CONTAINERD: "containerd"}.get(pid)
+        if name is not None:
+            self.machine.services[name].restart()
+        for each in self.host.answer(node_queries.Containers()) if number in ENDING else ():
+            # Servers such as nginx take SIGHUP for a reload; the cluster's own programs end at it.
+            if each["pid"] == pid and (number != 1 or each["name"].startswith("kube-")):
+                self.host.order(ENDING[number], each["id"])
+
+    def answer(self, query: Query[Any]) -> Any:
+        """Answer a query that does not start another program."""
+        cluster, kubelet = self.lab.cluster, self.machine._kubelet
+        match query:
+            case node_queries.Reboot():
+                return self.machine.reboot()
+            case node_queries.InitObjects():
+                return founding(cluster, kubelet)
+            case node_queries.SetPort(verb, port):
+                change = cluster.faults.close_port if verb == "close" else cluster.faults.open_port
+                return change(self.machine.name, port)
+            case queries.Processes() | node_queries.NodeProcesses():
+                return sorted([*self.host.answer(node_queries.NodeProcesses()), *self.background.processes()])
+            case node_queries.NodeQuery():
+                return self.host.answer(query)
+            case queries.Ports():
+                return sorted([*self.host.answer(node_queries.NodePorts()), *self._listeners()], key=itemgetter(1))
+            case queries.MemoryUsage():
+                return 1 << 30
+            case queries.Environment(pid):
+                return dict(theirs.env) if (theirs := numbered(kubelet, pid)) else {}
+            case queries.RootFiles(pid):
+                return dict(theirs.files_at(cluster.clock.now)) if (theirs := numbered(kubelet, pid)) else {}
+            case queries.PortQuery():
+                return self._connect(query)
+        return kubelet.world.ask(None, query)
+
+    def _connect(self, query: queries.PortQuery[Any]) -> Any:
+        """Answer a connection: to a forwarded port, to etcd as a journalled input, or over the network."""
+        if self._is_held(query.host, query.port):
+            forward, port = self._open()[query.port]
+            return forward.worker.ask(replaced(query, host="127.0.0.1", port=port))
+        kubelet = self.machine._kubelet
+        if query.host in ("localhost", self.machine.name):
+            query = replaced(query, host="127.0.0.1" if query.host == "localhost" else kubelet.address)
+        if isinstance(query, queries.Exchange) and query.request.protocol == "etcd" and changes(query.request.body):
+            host, port, request = astuple(query)
+            return self.lab.cluster.faults.tell_etcd(kubelet.node.name, host, str(port), request.body, str(request.tls))
+        return kubelet.world.ask(None, query)
+
+    def _is_held(self, host: str, port: int) -> bool:
+        """Whether a command holds a port open at this name or address of the machine."""
+        if port not in self._open():
+            return False
+        wide = any(each.port == port and each.address != "127.0.0.1" for each in self._listeners())
+        return host in LOOPBACK or (wide and host in (self.machine.name, self.machine._kubelet.address))
+
+    def _open(self) -> dict[int, tuple[Any, int]]:
+        """Return where the ports lead that commands hold open."""
+        return self.background.ports
+
+    def _listeners(self) -> list[Listener]:
+        """Return the ports that commands hold open, as `ss` lists them."""
+        commands = self.background.commands.items()
+        return [Listener(held.address, port, "kubectl", pid) for pid, held in commands for port in held.ports]

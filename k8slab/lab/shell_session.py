@@ -1,0 +1,229 @@
+"""The session behind a terminal widget: a shell on a node that never blocks, and needs no widget and no thread."""
+
+from __future__ import annotations
+
+from collections import deque
+from typing import TYPE_CHECKING, Literal, NamedTuple
+
+from k8slab.lab.interactive.completion import Completion, complete
+from k8slab.lab.interactive.pager import Pager
+from k8slab.lab.interactive.screen import Screen, plain
+from k8slab.lab.interactive.script import Script
+from k8slab.lab.interactive.waits import Console, LineRequest, ScreenRequest
+from k8slab.lab.naming import CommandError
+from k8slab.lab.node_access import login_error
+from k8slab.runtime.console import ALTERNATE, ERR, NORMAL, OUT
+
+if TYPE_CHECKING:
+    from k8slab.lab.lab import Lab
+
+__all__ = ["Completion", "EditRequest", "ShellSession", "Update"]
+
+LINES_PER_POLL = 100
+"""Queued lines that one poll runs, so that a long paste can be interrupted."""
+MAX_WINDOW = 500
+REPLACED = "\nk8slab: the lab continues from another point in time, so this is a new shell.\n"
+
+
+class EditRequest(NamedTuple):
+    """A text to edit, with its file name and the key bindings (`vim` or `nano`)."""
+
+    name: str
+    text: str
+    keys: str
+
+
+class Update(NamedTuple):
+    """What a terminal shows next.
+
+    Attributes:
+        output: new text. Its only escape sequences are colours, cursor movement, erasing and the alternate screen.
+        mode: `line` (edit a line after `prompt`), `busy` (a command runs), `keys` (send each key), `edit` (show an
+            editor for `edit`) or `closed`.
+    """
+
+    output: str
+    mode: Literal["line", "busy", "keys", "edit", "closed"]
+    prompt: str = ""
+    edit: EditRequest | None = None
+
+
+class ShellSession:
+    """A login as root on a node (default: the first). Raises NoSuchTargetError for an unknown one.
+
+    Commands never move the lab's clock. The caller lets time pass, and calls `poll` after that and after each input.
+    The caller also shows the prompt, the line that is typed after it, and `^C`.
+
+    >>> from k8slab import Lab
+    >>> session = ShellSession(Lab(workers=1), "worker-1")
+    >>> session.send_line("cd /etc && hostname")
+    >>> session.poll()
+    Update(output='worker-1\\n', mode='line', prompt='root@worker-1:/etc# ', edit=None)
+    """
+
+    def __init__(self, lab: Lab, node: str | None = None) -> None:
+        if node is None and not lab.cluster.kubelets:
+            raise CommandError("this lab has no nodes, so it has no shell: create it with the component kubelet")
+        self.lab, self.node = lab, lab.node(node or next(iter(lab.cluster.kubelets))).name
+        self._screen = Screen()
+        self._queue: deque[str] = deque()
+        self._request: LineRequest | ScreenRequest | None = None
+        self._prompt = ""
+        self._pager: Pager | None = None
+        self._edit: EditRequest | None = None
+        self._saved: str | None = None
+        with lab.lock:
+            self._log_in((24, 80))
+
+    def _log_in(self, window: tuple[int, int]) -> None:
+        self._console = Console(self.lab)
+        self._console.window = window
+        self._login = Script(self._console, self.node)
+        self._login.connect(dict.fromkeys((OUT, ERR), lambda _, text: self._screen.write(text)))
+        if error := login_error(self.lab, self.node):
+            self._login.kill(message=error)
+        self._step()
+
+    # -- input ------------------------------------------------------------------------------------------------------
+
+    def send_line(self, text: str) -> None:
+        """Enter a line. Lines that cannot be read yet are queued, and appear with their prompt when they are read."""
+        first, *rest = text.replace("\r\n", "\n").replace("\r", "\n").removesuffix("\n").split("\n")
+        with self.lab.lock:
+            is_read = isinstance(self._request, LineRequest) and not self._queue
+            self._queue.extend(rest if is_read else [first, *rest])
+            if is_read:
+                self._answer(first + "\n")
+
+    def end_of_input(self) -> None:
+        """Press Ctrl-D."""
+        with self.lab.lock:
+            self._answer("")
+
+    def _answer(self, line: str) -> None:
+        if isinstance(self._request, LineRequest):
+            self._request.text = line
+            self._step()
+
+    def interrupt(self) -> None:
+        """Press Ctrl-C, which also discards queued lines."""
+        with self.lab.lock:
+            self._queue.clear()
+            if self._pager is not None:
+                self.send_keys("\x03")
+            elif self._edit is None:
+                self._prompt = ""
+                self._login.interrupt()
+                self._step()
+
+    def send_keys(self, text: str) -> None:
+        """Press keys in a pager."""
+        with self.lab.lock:
+            if self._pager is None or not isinstance(self._request, ScreenRequest):
+                return
+            self._pager.press(text)
+            self._request.is_closed = self._pager.is_closed
+            if self._pager.is_closed:
+                self._step()
+            else:
+                self._screen.write(self._pager.draw())
+
+    def resize(self, columns: int, rows: int) -> None:
+        """Set the size of the window."""
+        with self.lab.lock:
+            window = (min(max(int(rows), 2), MAX_WINDOW), min(max(int(columns), 10), MAX_WINDOW))
+            self._console.window = window
+            if self._pager is not None:
+                self._pager.resize(window)
+                self._screen.write(self._pager.draw())
+
+    def save_edit(self, text: str) -> str:
+        """Save without leaving the editor; return why that is not possible, or ""."""
+        with self.lab.lock:
+            request = self._request
+            if self._edit is None or not isinstance(request, ScreenRequest):
+                return "no editor is open"
+            if not request.screen.refusal:
+                self._saved = text
+                request.saved.append(text)
+                self._step()
+            return request.screen.refusal
+
+    def finish_edit(self, text: str | None) -> None:
+        """Leave the editor, and save a text first unless it is None."""
+        with self.lab.lock:
+            request = self._request
+            if self._edit is None or not isinstance(request, ScreenRequest):
+                return
+            if text is not None and text != self._saved and (error := self.save_edit(text)):
+                self._screen.write(f'"{plain(request.screen.name)}" was not saved: {error}\n')
+            request.is_closed = True
+            self._step()
+
+    def complete(self, line: str, cursor: int) -> Completion:
+        """Return the completions of the word before the cursor. There are none in a container."""
+        with self.lab.lock:
+            if not isinstance(self._request, LineRequest) or self._request.shell is None:
+                return Completion(cursor, [])
+            return complete(self.lab, self._request.shell(), line[:cursor])
+
+    def close(self) -> None:
+        """End the session, its commands and its background jobs."""
+        with self.lab.lock:
+            for process in (self._login, *self._console.jobs):
+                process.kill()
+            self._console.jobs.clear()
+            self._queue.clear()
+            self._prompt = ""
+            self._notice(None)
+
+    # -- output -----------------------------------------------------------------------------------------------------
+
+    def poll(self) -> Update:
+        """Run what has become possible, and return the new output and the mode."""
+        with self.lab.lock:
+            if self._console.cluster is not self.lab.cluster and self._login.code is None:
+                self.close()
+                self._screen.write(REPLACED)
+                self._log_in(self._console.window)
+            self._step()
+            for _ in range(LINES_PER_POLL):
+                if not self._queue or not isinstance(self._request, LineRequest):
+                    break
+                line = self._queue.popleft()
+                self._screen.write(f"{self._prompt}{plain(line)}\n")
+                self._answer(line + "\n")
+            output = self._screen.take()
+            if self._login.code is not None:
+                return Update(output, "closed")
+            if isinstance(self._request, LineRequest) and not self._queue:
+                return Update(output, "line", self._prompt)
+            return Update(output, "edit" if self._edit else "keys" if self._pager else "busy", "", self._edit)
+
+    def _step(self) -> None:
+        if self._console.cluster is not self.lab.cluster:
+            return
+        for job in tuple(self._console.jobs):
+            job.step()
+        self._console.jobs[:] = [job for job in self._console.jobs if job.code is None]
+        self._screen.mark()
+        self._login.step()
+        if self._login.code is not None:
+            self.close()
+        elif (request := self._login.request()) is not self._request:
+            self._notice(request)
+
+    def _notice(self, request: LineRequest | ScreenRequest | None) -> None:
+        """Switch to what the foreground command needs from the user now."""
+        if isinstance(self._request, LineRequest) and self._request.text is None:
+            self._screen.insert(self._prompt)  # The command has moved on by itself, so this was not a prompt.
+        if self._pager is not None:
+            self._screen.insert(NORMAL)
+        self._request, self._prompt, self._pager, self._edit, self._saved = request, "", None, None, None
+        if isinstance(request, LineRequest):
+            self._prompt = self._screen.take_prompt()
+        elif request is not None and request.screen.program == "less":
+            self._pager = Pager(request.screen.name, request.screen.text, self._console.window)
+            self._screen.write(ALTERNATE + self._pager.draw())
+        elif request is not None:
+            self._edit = EditRequest(plain(request.screen.name), request.screen.text, request.screen.program)
