@@ -211,13 +211,20 @@ class Exercise:
 class Lesson(Exercise):
     """A lesson by its name: its predictions, and its challenge, which is checked like an exercise but not graded.
 
-    >>> lesson = Lesson("03-pod")                  # doctest: +SKIP
-    >>> guess = lesson.predict("exit-code-0")      # doctest: +SKIP
+    >>> lesson = Lesson("pods")                    # doctest: +SKIP
+    >>> guess = lesson.predict("done-or-not")      # doctest: +SKIP
     >>> guess.reveal()                             # doctest: +SKIP
     """
 
     footer = ""
     is_graded = False
+
+    def _run(
+        self, checks: list[Check], answers: dict[str, Any], journal: Journal | None, lab: Lab | None = None
+    ) -> list[Verdict]:
+        # A notebook under a former name may predate the lesson's scenario, so any lab is accepted.
+        scenario = self._scenario() if self.name == self.folder.name else ""
+        return run_checks(checks, answers, 11, journal, lab, scenario, self.own)
 
     def predict(self, name: str) -> Prediction:
         """The question of this name from the lesson's `questions.yaml`. Raises ExerciseError where there is none."""

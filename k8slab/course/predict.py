@@ -1,4 +1,4 @@
-"""Predict before you run: a question whose answer the cluster gives."""
+"""Predictions: multiple-choice questions that the learner answers before running the experiment."""
 
 from __future__ import annotations
 
@@ -9,25 +9,30 @@ from typing import Any
 
 from k8slab.errors import K8sLabError
 
-#: What was chosen since the kernel was started, by question and choices: who runs the question's cell again, keeps the
-#: answer.
+#: The choices made since the kernel started, by question, so that running a question again keeps the choice.
 _CHOSEN: dict[tuple[str, ...], str] = {}
+#: The headline and colour for a correct, a wrong and a missing prediction.
+_VERDICTS = {
+    True: ("✓ Correct", "#009E73"),
+    False: ("✗ Not quite", "#D55E00"),
+    None: ("You did not make a prediction", "#808891"),
+}
 
 
 class ChoiceError(K8sLabError, ValueError):
-    """A choice that there is not, or an answer that nobody knows yet."""
+    """An invalid choice, or a reveal without a known answer."""
 
 
 class Prediction:
-    """A question with choices. A click (or `choose`) answers it; `reveal` tells what happened and compares.
+    """A multiple-choice question. Answer it with a click or with `choose`; `reveal` shows whether that was correct.
 
-    In JupyterLab it shows cards to click; without a front end it is text, and nothing waits for an answer.
+    JupyterLab shows the choices as buttons. Without a front end the question is text, and execution continues.
 
     Args:
-        question: what is asked, with code between backticks.
-        choices: what can be answered.
-        right: number of the right choice from 1, where it is known beforehand: then `reveal()` needs no argument.
-        notes: a word on each choice, shown with the answer.
+        question: the question, with code between backticks.
+        choices: the possible answers.
+        right: the number of the correct choice, from 1. If it is given, `reveal()` needs no argument.
+        notes: an explanation of each choice, shown with the answer.
     """
 
     def __init__(self, question: str, choices: Sequence[str], right: int = 0, notes: Sequence[str] = ()) -> None:
@@ -38,7 +43,7 @@ class Prediction:
 
     @property
     def chosen(self) -> str | None:
-        """The choice, as text; None where nobody has chosen yet."""
+        """The text of the learner's choice, or None."""
         return self._chosen or _CHOSEN.get(self._key)
 
     @property
@@ -50,26 +55,26 @@ class Prediction:
             _CHOSEN[self._key] = self.choices[change["new"] - 1]
 
     def choose(self, choice: str | int) -> None:
-        """Lock a choice, by its text or its number from 1. Raises ChoiceError for another; a locked one stays."""
+        """Choose by text or by number, from 1. The first choice is final. Raises ChoiceError for an invalid one."""
         choice = self._text(choice)
         if choice not in self.choices:
-            raise ChoiceError(f"{choice!r} is none of the choices")
+            raise ChoiceError(f"{choice!r} is not one of the choices")
         if self._chosen is None:
             self._chosen = _CHOSEN[self._key] = choice
             if self._card is not None:
                 self._card.chosen = self.choices.index(choice) + 1
 
     def reveal(self, actual: str | int | None = None) -> Reveal:
-        """What happened, beside what was predicted.
+        """Compare the prediction with the answer.
 
         Args:
-            actual: a choice's text or number; not needed where the question knows its answer.
+            actual: a choice's text or number; not needed if the question knows its answer.
 
-        Raises ChoiceError where nobody knows the answer, and for a number that no choice has.
+        Raises ChoiceError if the answer is unknown or the number is out of range.
         """
         if actual is None:
             if not self._right:
-                raise ChoiceError("say what happened: reveal(2) for the second choice")
+                raise ChoiceError("pass the correct answer, for example reveal(2) for the second choice")
             actual = self._right
         actual = self._text(actual)
         chosen = self._chosen = self.chosen
@@ -78,7 +83,7 @@ class Prediction:
         return Reveal(chosen, actual, [self._note(one) for one in dict.fromkeys((chosen, actual))])
 
     def _text(self, choice: str | int) -> str:
-        """A choice that is given by its text or its number."""
+        """Return the text of a choice that is given by text or by number."""
         if not isinstance(choice, int):
             return choice
         if not 1 <= choice <= len(self.choices):
@@ -103,7 +108,7 @@ class Prediction:
         }
 
     def _widget_view(self) -> dict[str, Any]:
-        """How a front end finds the card; nothing where there are no widgets. ipywidgets 7 shows itself otherwise."""
+        """Return the MIME bundle entry for the question card, or nothing if widgets are not installed."""
         try:
             from k8slab.widgets.question import QuestionCard
         except ImportError:
@@ -117,34 +122,51 @@ class Prediction:
 
 
 def marked(text: str) -> str:
-    """HTML of a text, with code between backticks."""
+    """Convert text to HTML. Text between backticks becomes code."""
     return re.sub(r"`([^`]+)`", r"<code>\1</code>", escape(text))
 
 
 class Reveal:
-    """The outcome beside the prediction, with a word on both."""
+    """The result of a prediction: whether it was correct, the answer, and why.
+
+    Args:
+        predicted: the learner's choice, or None.
+        actual: the correct answer.
+        notes: the explanation of a wrong prediction, if there is one, then that of the answer.
+    """
 
     def __init__(self, predicted: str | None, actual: str, notes: Sequence[str] = ()) -> None:
         self.predicted, self.actual = predicted, actual
         self.notes = [note for note in notes if note]
+        *wrong, self._why = notes or ("",)
+        self._why_not = "".join(wrong)
 
-    def _headline(self) -> str:
-        if self.predicted is None:
-            return f"What happened: {self.actual} (you made no prediction)"
-        how = "as you predicted" if self.predicted == self.actual else f"you predicted: {self.predicted}"
-        return f"What happened: {self.actual} ({how})"
+    @property
+    def correct(self) -> bool | None:
+        """Whether the prediction was correct; None if the learner made no prediction."""
+        return None if self.predicted is None else self.predicted == self.actual
+
+    def _rows(self) -> list[tuple[str, str, str]]:
+        """Return a label, a choice and its explanation for the answer, and for a wrong prediction."""
+        wrong = [("Your prediction", self.predicted or "", self._why_not)] if self.correct is False else []
+        return [("Answer", self.actual, self._why), *wrong]
 
     def __repr__(self) -> str:
-        return "\n".join([self._headline(), *self.notes])
+        lines = [line for label, choice, why in self._rows() for line in (f"{label}: {choice}", why) if line]
+        return "\n".join([_VERDICTS[self.correct][0], *lines])
 
     def _repr_html_(self) -> str:
-        notes = self.notes
-        if len(notes) == 2:
-            # The one on the prediction comes first: here it says whose it is, and follows what is right.
-            notes = [notes[1], f"{self.predicted}? {notes[0]}"]
-        return "".join(f"<p>{marked(line)}</p>" for line in (self._headline(), *notes))
+        verdict, colour = _VERDICTS[self.correct]
+        rows = "".join(
+            f'<div style="margin-top:.4em"><b>{label}:</b> {marked(choice)}<br>{marked(why)}</div>'
+            for label, choice, why in self._rows()
+        )
+        return (
+            f'<div style="max-width:44rem;padding:.5em .8em;border-left:4px solid {colour};background:{colour}1f">'
+            f'<b style="font-size:1.1em">{verdict}</b>{rows}</div>'
+        )
 
 
 def predict(question: str, choices: Sequence[str]) -> Prediction:
-    """Ask before the cluster answers: ``guess = predict("How many Pods then?", ["2", "3"])``."""
+    """Ask for a prediction: ``guess = predict("How many Pods will run?", ["2", "3"])``."""
     return Prediction(question, choices)

@@ -1,7 +1,7 @@
-"""What a learner has done so far, kept in the folder of their copy of the course.
+"""A learner's progress, stored in their copy of the course.
 
-`.k8slab/progress.json` holds, by the name of a lesson or exercise, which of its checks were met. It is written only
-where `k8slab lab` has made such a folder: checks that run elsewhere (a grader's, a test's) leave nothing behind.
+`.k8slab/progress.json` lists the checks that have passed, by lesson or exercise. It is written only inside a folder
+that `k8slab lab` created, so checks that run in a grader or a test leave no files.
 """
 
 from __future__ import annotations
@@ -17,27 +17,27 @@ FILE = "progress.json"
 
 
 def course_root(start: Path) -> Path | None:
-    """The learner's copy of the course around a folder, or None where there is none."""
+    """Return the learner's copy of the course that contains a folder, or None."""
     return next((folder for folder in (start, *start.parents) if (folder / FOLDER).is_dir()), None)
 
 
 class Progress:
-    """Checks that were met, by lesson or exercise. What cannot be read counts as nothing done.
+    """The checks that have passed, by lesson or exercise. An unreadable file counts as no progress.
 
     Args:
-        root: the learner's copy of the course; None: nothing is kept.
+        root: the learner's copy of the course; with None, nothing is stored.
     """
 
     def __init__(self, root: Path | None) -> None:
         self.root = root
 
     def met(self, name: str) -> set[str]:
-        """Names of the checks of a lesson or exercise that have been met."""
+        """Return the names of the checks that have passed in a lesson or exercise."""
         found = self._read().get(name)
         return {str(one) for one in found} if isinstance(found, list) else set()
 
     def note(self, name: str, checks: Iterable[str]) -> None:
-        """Keep that these checks are met; what was met before stays so. A folder that cannot be written is no error."""
+        """Add these checks to those that have passed. A read-only folder is not an error."""
         known = self.met(name)
         together = known | set(checks)
         if self.root is None or together == known:

@@ -1,15 +1,14 @@
-"""A lesson's questions, which stand in a file beside it so that no cell gives the answer away.
+"""A lesson's `questions.yaml`. The questions are kept outside the notebook, so that no cell shows the answer.
 
 restarted-or-not:
-  question: "`kubectl run hello --image=busybox:1.36 -- echo hi`. What is its status a minute later?"
+  formerly: old-name     # optional: the name that earlier notebooks use
+  question: "`kubectl run hello --image=busybox:1.37 -- echo hi`. What is the Pod's status a minute later?"
   choices:
   - text: Running
-    why: "`echo` ends at once: nothing is left that could run."
-  - text: Completed
-    why: That is what it says for a moment, each time.
+    why: "`echo` exits immediately."
   - text: CrashLoopBackOff
     right: true
-    why: A Pod's `restartPolicy` is `Always` unless you say otherwise, and an exit code of 0 does not matter to it.
+    why: The default `restartPolicy` is `Always`, whatever the exit code.
 """
 
 from __future__ import annotations
@@ -25,22 +24,22 @@ from k8slab.errors import K8sLabError
 
 
 class QuestionError(K8sLabError):
-    """A file of questions cannot be read; the message says where."""
+    """A questions file is missing or invalid."""
 
 
 class Question:
-    """A question with its choices, the right one, and a word on each."""
+    """A question, its choices, the number of the correct one, and an explanation of each."""
 
     def __init__(self, text: str, choices: tuple[str, ...], right: int, notes: tuple[str, ...]) -> None:
         self.text, self.choices, self.right, self.notes = text, choices, right, notes
 
     def asked(self) -> Prediction:
-        """The question as a learner gets it."""
+        """Return the question as a Prediction for the learner to answer."""
         return Prediction(self.text, self.choices, right=self.right, notes=self.notes)
 
 
 def load_questions(path: Path) -> dict[str, Question]:
-    """The questions of a lesson by name. Raises QuestionError where the file is missing or says something else."""
+    """Return a lesson's questions by current and former name. Raises QuestionError for a missing or invalid file."""
     try:
         table = yaml.safe_load(textfile.read(path))
     except OSError as error:
@@ -48,8 +47,9 @@ def load_questions(path: Path) -> dict[str, Question]:
     except yaml.YAMLError as error:
         raise QuestionError(f"{path} is not YAML: {error}") from None
     if not isinstance(table, dict):
-        raise QuestionError(f"{path}: questions by name are expected")
-    return {name: _question(path, name, found) for name, found in table.items()}
+        raise QuestionError(f"{path}: expected a mapping of names to questions")
+    questions = {name: _question(path, name, found) for name, found in table.items()}
+    return questions | {found["formerly"]: questions[name] for name, found in table.items() if "formerly" in found}
 
 
 def _question(path: Path, name: str, found: Any) -> Question:

@@ -11,6 +11,7 @@ from k8slab.kernel.cells import bare_kubectl, speak_kubernetes
 from k8slab.kernel.expansion import expand
 from k8slab.kernel.machines import MachineMagics
 from k8slab.kernel.paused_clock import PausedClock
+from k8slab.kernel.repeated import repeat_hint
 from k8slab.kernel.suggestion import suggested
 from k8slab.kernel.typist import typing_into
 from k8slab.lab import Lab, Output, showing
@@ -68,7 +69,9 @@ class LabMagics:
         command = self._expanded(line)
         with typing_into(lab, self.shell):
             output = lab.kubectl(command, stdin=cell or "", echo=False)
-        if output.exit_code:
+        if hint := repeat_hint(lab, command, output):
+            output.stderr += hint
+        elif output.exit_code:
             output.stderr = suggested(output.stderr, command, lab)
         self.shell.k8slab_paused_clock.note(lab, output.stdout)
         return _shown(output)

@@ -26,10 +26,12 @@ class PausedClock:
         if not self._told and "AGE" in output and _IN_TRANSIT.search(output):
             self._seen = (lab, lab.now)
 
-    def _after_cell(self, _result: Any = None) -> None:
+    def _after_cell(self, result: Any = None) -> None:
         if self._seen is None:
             return
         (lab, time), self._seen = self._seen, None
-        if lab.now == time and not lab.playing:
+        # A cell that calls lab.run shows that the learner knows how to let time pass.
+        knows = result is not None and "lab.run(" in (result.info.raw_cell or "")
+        if lab.now == time and not lab.playing and not knows:
             self._told = True
             print(f"\n{HINT}")

@@ -1,4 +1,4 @@
-"""A bar for waits that take longer than a moment."""
+"""A progress bar for long runs of the simulation."""
 
 from __future__ import annotations
 
@@ -11,9 +11,9 @@ from k8slab.sim.clock import SECOND
 from k8slab.sim.duration import format_duration
 
 PATIENCE = 1.0
-"""Seconds after which somebody wants to know."""
+"""Seconds until the bar appears."""
 PACE = 0.2
-"""Seconds between two looks, about."""
+"""Approximate seconds between updates."""
 
 
 def watched(now: int, until: int) -> Iterator[int]:
@@ -81,7 +81,7 @@ class _NotebookBar(_Bar):
 
     def show(self, done: int, whole: int, is_open: bool = False) -> None:
         # A browser's kernel hears of nothing before it has finished.
-        way = "restart the kernel to give up" if sys.platform == "emscripten" else "interrupt the kernel to stop here"
+        way = "restart the kernel to cancel" if sys.platform == "emscripten" else "interrupt the kernel to stop here"
         text = f"{words(done, whole, is_open)} ({way})"
         value = "" if is_open else f' value="{done}" max="{whole}"'
         html = f'<progress{value} style="width:16em"></progress> {text}'

@@ -31,7 +31,7 @@ def test_the_answer_is_compared_without_being_named(question):
     guess = question.asked()
     guess.choose("2")
     assert repr(guess.reveal()).splitlines() == [
-        "What happened: 3 (you predicted: 2)", "Nobody would count then.", "A controller counts.",
+        "✗ Not quite", "Answer: 3", "A controller counts.", "Your prediction: 2", "Nobody would count then.",
     ]  # fmt: skip
 
 
@@ -44,7 +44,7 @@ def test_a_front_end_learns_the_answer_only_when_it_is_revealed(question):
     assert (card.right, card.notes) == (0, [])
     card.chosen = 2  # a click
     assert guess.chosen == "3"
-    assert "as you predicted" in repr(guess.reveal())
+    assert repr(guess.reveal()).splitlines() == ["✓ Correct", "Answer: 3", "A controller counts."]
     assert card.right == 2
 
 
@@ -62,7 +62,7 @@ def test_a_question_made_in_a_cell_needs_to_be_told_what_happened():
     guess = predict("How many?", ["2", "3"])
     with pytest.raises(ValueError, match=r"reveal\(2\)"):
         guess.reveal()
-    assert "What happened: 3" in repr(guess.reveal(2))
+    assert "Answer: 3" in repr(guess.reveal(2))
 
 
 @pytest.mark.parametrize("number", [0, 3, -1])
@@ -76,7 +76,7 @@ def test_a_number_that_no_choice_has_is_a_line_not_a_traceback(number):
 @pytest.mark.parametrize(
     ("text", "said"),
     [
-        ("- a", "questions by name"),
+        ("- a", "a mapping of names to questions"),
         ("q: {question: x}", "q needs a question, and choices"),
         ("q: {question: x, choices: [{text: a}, {text: b}]}", "exactly one of them with `right: true`"),
         ("q: [", "is not YAML"),
@@ -90,5 +90,9 @@ def test_a_file_that_says_something_else_is_told_with_its_place(tmp_path, text, 
 
 
 def test_code_between_backticks_is_code_and_all_else_text():
-    shown = predict("What says `get <x>`?", ["`0/4`", "<b>"]).reveal(1)._repr_html_()
-    assert shown == "<p>What happened: <code>0/4</code> (you made no prediction)</p>"
+    guess = predict("What does `get <x>` print?", ["`0/4`", "<i>"])
+    assert "You did not make a prediction" in guess.reveal(1)._repr_html_()
+    guess.choose(2)
+    shown = guess.reveal(1)._repr_html_()
+    assert "<code>0/4</code>" in shown
+    assert "&lt;i&gt;" in shown

@@ -57,3 +57,14 @@ def test_the_paused_clock_is_explained_once(run):
     assert "paused" not in run("kubectl get pods")
     assert "Lab time is paused" in run("kubectl run b --image=redis\nkubectl get pods")
     assert "paused" not in run("kubectl get pods")
+
+
+def test_a_cell_that_lets_time_pass_gets_no_hint_about_the_clock(run):
+    assert "paused" not in run("lab.run('1s')\nkubectl run a --image=nginx\nkubectl get pods")
+
+
+def test_an_error_is_called_harmless_only_when_the_same_command_has_succeeded(run):
+    assert "harmless" not in run("kubectl delete pod a")
+    assert "harmless" not in run("kubectl run a --image=nginx")
+    assert "harmless" in run("kubectl run a --image=nginx")
+    assert "harmless" not in run("kubectl run a --image=redis")

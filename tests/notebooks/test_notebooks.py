@@ -1,13 +1,10 @@
-"""Every lesson runs from top to bottom, is committed clean, and its challenge's reference solution passes."""
+"""Every notebook is committed without outputs, loads k8slab first, and has working links."""
 
 from __future__ import annotations
 
 import ast
-import contextlib
 import json
-import os
 import re
-import shutil
 from pathlib import Path
 
 import pytest
@@ -67,30 +64,5 @@ def test_links_hold_here_and_in_a_learners_copy(path, learners_copy):
     copy = learners_copy / places.get(path, "start.ipynb")
     released = copy.read_text(encoding="utf-8")
     for place, said in ((path, text), (copy, released)):
-        links = [link for link in re.findall(r"\]\(([^)#\s]+)\)", said) if "://" not in link]
+        links = [link for link in re.findall(r"\]\(([^)#\s]+)[)#]", said) if "://" not in link]
         assert [link for link in links if not (place.parent / link).exists()] == []
-
-
-@pytest.mark.parametrize("path", LESSONS, ids=lambda path: path.stem)
-def test_runs_with_papermill(path, tmp_path, monkeypatch):
-    papermill = pytest.importorskip("papermill")
-    pytest.importorskip("ipykernel")
-    from k8slab.kernel.install import NAME, install
-
-    monkeypatch.setenv("JUPYTER_PATH", str(tmp_path / "share/jupyter"))
-    install(prefix=str(tmp_path))
-    shutil.copytree(path.parent / "support" / path.stem, tmp_path / "support" / path.stem)
-    out = tmp_path / path.name
-    # papermill reports mistakes that a lesson shows on purpose as well, once everything has run.
-    with contextlib.suppress(papermill.PapermillExecutionError):
-        papermill.execute_notebook(path, out, kernel_name=NAME, cwd=tmp_path, progress_bar=False)
-    cells = [cell for cell in load(out)["cells"] if cell["cell_type"] == "code"]
-    for cell in cells:
-        # Lessons show some mistakes on purpose, and say so by Jupyter's own tag.
-        meant = "raises-exception" in cell["metadata"].get("tags", ())
-        assert any(output["output_type"] == "error" for output in cell["outputs"]) == meant, cell["source"]
-    outputs = [output for cell in cells for output in cell["outputs"]]
-    html = "".join("".join(output.get("data", {}).get("text/html", "")) for output in outputs)
-    assert "<svg" in html, "pictures are there without a front end"
-    assert "✗" not in html, "the challenge's reference solution passes"
-    assert os.environ.get("HOME", "/nonexistent") not in out.read_text(encoding="utf-8").replace(str(tmp_path), "")

@@ -1,26 +1,28 @@
-"""The challenge of lesson 0: a wish that survives."""
+"""The challenge: scale a Deployment and drain a node."""
 
-from k8slab.course import check
+from k8slab.course import check, observe
+
+DRAIN = "`kubectl drain worker-1 --ignore-daemonsets` cordons the node and evicts its Pods."
 
 
-@check(
-    "Five copies run, none of them on worker-1, and no new Pod is put there",
-    answers=("journal",),
-    hint="Two wishes: kubectl scale changes how many copies there should be; kubectl drain empties a node.\n"
-    "kubectl drain worker-1 --ignore-daemonsets evicts its Pods; their ReplicaSet asks for new ones elsewhere.\n"
-    "kubectl scale deployment hello --replicas=5, then kubectl drain worker-1 --ignore-daemonsets, then lab.run('1m').",
-)
+@check("Five replicas are running, and worker-1 is drained", answers=("journal",))
 def moved(case):
     lab = case.replay()
-    hello = next((one for one in lab.list("deployments", namespace="default") if one.metadata.name == "hello"), None)
-    case.expect(hello, "there is no Deployment called hello any more: apply it again")
-    case.expect(hello.spec.replicas == 5, f"hello asks for {hello.spec.replicas} copies, not 5")
-    ready = (hello.status.readyReplicas or 0) if hello.status else 0
-    case.expect(ready == 5, f"5 copies are asked for, {ready} are ready: let some time pass")
-    left = [pod.metadata.name for pod in lab.list("pods", namespace="default") if pod.spec.nodeName == "worker-1"]
-    case.expect(not left, f"{', '.join(left)} still runs on worker-1")
-    worker = lab.get("node/worker-1")
+    hello = observe.find(lab, "deployments", "hello")
     case.expect(
-        worker.spec.unschedulable,
-        "worker-1 is empty, but new Pods may still come to it (kubectl get nodes does not say SchedulingDisabled)",
+        hello,
+        "there is no Deployment named hello",
+        hint="Create it with `kubectl create deployment hello --image=nginx:1.29`.",
+    )
+    case.expect(
+        hello.spec.replicas == 5,
+        f"hello has `replicas: {hello.spec.replicas}`, but needs 5",
+        hint="Use `kubectl scale deployment hello` with the `--replicas` flag.",
+    )
+    left = [pod.metadata.name for pod in observe.deployed(lab, "hello", ready=False) if pod.spec.nodeName == "worker-1"]
+    case.expect(not left, f"worker-1 still runs {', '.join(left)}", hint=DRAIN)
+    case.expect(lab.get("node/worker-1").spec.unschedulable, "new Pods can still be scheduled on worker-1", hint=DRAIN)
+    ready = len(observe.deployed(lab, "hello"))
+    case.expect(
+        ready == 5, f"{ready} of 5 replicas are ready", hint="Check `kubectl get nodes`: is another worker ready?"
     )

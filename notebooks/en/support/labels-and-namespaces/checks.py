@@ -1,23 +1,31 @@
-"""The challenge of lesson 5: one Service for two Deployments."""
+"""The challenge: one Service for the Pods of two Deployments."""
 
-from k8slab.course import check
+from k8slab.course import check, observe
+
+COMPARE = "Compare the label columns above. Which label do the Pods of old and new share that stock does not have?"
 
 
-@check(
-    "page sends requests to the Pods of old and new, and to no other",
-    answers=("journal",),
-    hint="kubectl -n trial get pods --show-labels: which label do old and new share?\n"
-    "A Service's spec.selector must find exactly these Pods. shop=hats hangs on stock as well.\n"
-    "A Service called page in the namespace trial with selector: {part: page} and port 80.",
-)
+@check("The Service page sends requests to old and new, and to no other Pods", answers=("journal",))
 def both(case):
     lab = case.replay()
     lab.run("5s")
-    services = [one for one in lab.list("services", namespace="trial") if one.metadata.name == "page"]
-    case.expect(services, "there is no Service called page in the namespace trial")
-    slices = lab.list("endpointslices", namespace="trial", selector="kubernetes.io/service-name=page")
-    found = {one.targetRef.name for each in slices for one in each.endpoints or () if one.targetRef}
-    wanted = {pod.metadata.name for pod in lab.list("pods", namespace="trial", selector="app in (old, new)")}
-    case.expect(found, "its selector finds no Pod: kubectl -n trial describe service page")
-    case.expect(not found - wanted, f"it also sends requests to {', '.join(sorted(found - wanted))}")
-    case.expect(found == wanted, f"it leaves out {', '.join(sorted(wanted - found))}")
+    case.expect(
+        observe.find(lab, "namespaces", "trial", None),
+        "this cluster has no namespace named trial",
+        hint="Run the cell that begins with `lab = lesson.lab()`, then run your YAML cell again.",
+    )
+    case.expect(
+        observe.find(lab, "services", "page", "trial"),
+        "there is no Service named page in the namespace trial",
+        hint="Set `name: page` and `namespace: trial` under `metadata`, and run the YAML cell.",
+    )
+    found = observe.sent_to(lab, "page", "trial")
+    wanted = {pod.metadata.name for pod in observe.pods(lab, "app in (old, new)", "trial")}
+    case.expect(found, "its selector matches no Pods", hint=COMPARE)
+    case.expect(not found - wanted, f"it also sends requests to {', '.join(sorted(found - wanted))}", hint=COMPARE)
+    case.expect(found == wanted, f"it leaves out {', '.join(sorted(wanted - found))}", hint=COMPARE)
+    case.expect(
+        observe.fetch(lab, "http://page", "trial"),
+        "a request to port 80 of the Service gets no response",
+        hint="Set both `port` and `targetPort` to 80.",
+    )

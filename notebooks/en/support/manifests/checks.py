@@ -1,19 +1,23 @@
-"""The challenge of lesson 2: a manifest with three faults."""
+"""The challenge: fix a manifest with three mistakes."""
 
-from k8slab.course import check
+from k8slab.course import check, observe
 
 
 @check(
-    "Four copies of api run",
+    "Four replicas of api are running",
     answers=("journal",),
-    hint="Apply the file and read the end of the message: it names a field.\n"
-    "kubectl explain deployment.spec.template.spec shows what that field is called; a number has no quotation marks.\n"
-    "replicas: 4, containers: in place of container:, and the template's label must be app: api.",
+    hint="Run the YAML cell and read the error. It names one mistake at a time.\n"
+    "Compare the cell with the first manifest in this lesson.\n"
+    "Look at the quotes around 4, the field name `container`, and the label `ap1`.",
 )
 def four_copies(case):
     lab = case.replay()
-    api = next((one for one in lab.list("deployments", namespace="default") if one.metadata.name == "api"), None)
-    case.expect(api, "there is no Deployment called api yet: what does kubectl apply -f api.yaml say?")
-    case.expect(api.spec.replicas == 4, f"api asks for {api.spec.replicas} copies, not 4")
-    ready = (api.status.readyReplicas or 0) if api.status else 0
-    case.expect(ready == 4, f"4 copies are asked for, {ready} are ready: let some time pass")
+    api = observe.find(lab, "deployments", "api")
+    case.expect(api, "there is no Deployment named api yet")
+    case.expect(
+        api.spec.replicas == 4,
+        f"api has `replicas: {api.spec.replicas}`, but needs 4",
+        hint="Set `replicas: 4`, without quotes, and run the YAML cell again.",
+    )
+    ready = len(observe.deployed(lab, "api"))
+    case.expect(ready == 4, f"{ready} of 4 replicas are ready", hint="Run `kubectl get pods` to see their status.")

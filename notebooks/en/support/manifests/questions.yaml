@@ -1,22 +1,21 @@
-# The questions of lesson 2. A `why` is shown with the answer: for the choice that was made, and for the right one.
 who-wins:
-  question: "5 copies run. The file says 3, and a new image. How many copies are there after `kubectl apply`?"
+  question: "Five replicas are running. You apply a manifest with a new image and `replicas: 3`. How many replicas are there afterwards?"
   choices:
-  - text: "5: only the image changed in the file"
-    why: "`apply` does not ask what you changed, but what the file says."
-  - text: "3: the file says so"
+  - text: Five, because only the image changed in the manifest
+    why: "`apply` sets every field in the manifest, not just the ones that you edited."
+  - text: Three, as the manifest says
     right: true
-    why: Whoever applies last wins, for every field that stands in the file.
-  - text: "5: the change is refused as a conflict"
-    why: "Only `kubectl apply --server-side` refuses to overwrite what somebody else has set."
+    why: "`apply` sets every field in the manifest, which overwrites your colleague's change."
+  - text: Five, because `apply` reports a conflict
+    why: Only `kubectl apply --server-side` reports a conflict when someone else has changed a field.
 
 line-removed:
-  question: "3 copies run. The line `replicas: 3` is gone from the file. How many copies are there after `kubectl apply`?"
+  question: "Three replicas are running. You remove `replicas: 3` and apply the manifest. How many replicas are there afterwards?"
   choices:
-  - text: "3: the file no longer says anything about it"
-    why: "`apply` remembers that the line was there."
-  - text: "1: the default"
+  - text: Three, because the manifest no longer mentions the field
+    why: "`apply` remembers that the field was in your previous manifest."
+  - text: One, the default
     right: true
-    why: The line was yours; you took it out, so the field is removed, and its default is 1.
-  - text: "0: nobody wants any"
-    why: "0 is a wish of its own: you would have to write it."
+    why: "`apply` clears a field that you removed, and `replicas` defaults to 1."
+  - text: None
+    why: To get no replicas, you have to set the field to 0.

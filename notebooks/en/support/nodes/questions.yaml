@@ -1,22 +1,34 @@
-# The questions of lesson 4. A `why` is shown with the answer: for the choice that was made, and for the right one.
-copies-on-the-master:
-  question: "8 copies, three workers, one control plane: how many copies run on `control-plane-1`?"
+control-plane-replicas:
+  formerly: copies-on-the-master
+  question: The cluster has one control plane node and three workers. You create 8 replicas. How many run on `control-plane-1`?
   choices:
-  - text: "2: each machine takes its share"
-    why: They are spread over the machines that they may use, and this one they may not.
-  - text: "0"
+  - text: Two, because every node gets an equal share
+    why: Replicas are spread only across the nodes that accept them.
+  - text: None
     right: true
-    why: It carries a taint that these Pods do not tolerate.
-  - text: "8: it is the main machine"
-    why: It decides, but it leaves the work to the others.
+    why: The control plane node has a taint that these Pods do not tolerate.
+  - text: All eight, because it is the main node
+    why: It manages the cluster, and leaves applications to the workers.
 
+existing-pods:
+  question: You add a `NoSchedule` taint to `worker-3`. What happens to the Pods that are already running on it?
+  choices:
+  - text: They keep running there
+    right: true
+    why: "`NoSchedule` is checked only when a new Pod needs a node."
+  - text: They are evicted and replaced on other nodes
+    why: That is what the effect `NoExecute` does.
+  - text: The taint is rejected until the node is empty
+    why: You can taint a node at any time.
+
+# Only the notebook of an earlier release asks this question.
 no-worker:
-  question: There is only the control plane. What is the smallest change that lets the Pods run there?
+  question: The cluster has only a control plane node. What is the smallest change that lets the Pods run there?
   choices:
   - text: Restart the scheduler
-    why: It did its work, and said what is in the way.
-  - text: Take the taint off the node
+    why: The scheduler is working. It reported the taint that blocks the Pods.
+  - text: Remove the taint from the node
     right: true
-    why: Without the taint the control plane is a node like any other. The Pods that wait are tried again at once.
-  - text: Ask for fewer copies
-    why: Not even one may run there as things are.
+    why: Without the taint, the scheduler treats the control plane node like any other node.
+  - text: Reduce the number of replicas
+    why: The taint blocks even a single replica.

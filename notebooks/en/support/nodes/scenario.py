@@ -1,4 +1,4 @@
-"""Workers that somebody has closed for an inspection."""
+"""Two workers that were taken out of service: one is cordoned, and the other is tainted."""
 
 from k8slab import Lab
 

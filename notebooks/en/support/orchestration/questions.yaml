@@ -1,22 +1,21 @@
-# The questions of lesson 1. A `why` is shown with the answer: for the choice that was made, and for the right one.
 same-address:
-  question: The database was deleted and started again, on the same machine. Do the shop's next orders arrive?
+  question: The database Pod is deleted and created again. Can the shop still save its orders?
   choices:
-  - text: Yes, it is the same database on the same machine
-    why: The machine is the same, but each Pod gets an address of its own.
-  - text: Yes, after a moment, when the shop has noticed
-    why: Nobody tells the shop. It goes on asking the address that you wrote down.
+  - text: Yes, because the Pod has the same name
+    why: The name is the same, but the shop connects to an IP address.
+  - text: Yes, once the shop notices the change
+    why: Nothing updates the shop's `DB` variable. It keeps trying the old IP address.
   - text: No, the orders are lost
     right: true
-    why: The new database has a new address. The old one is still written in the shop's settings.
+    why: The new Pod has a new IP address, and the shop still uses the old one.
 
 night:
-  question: "`worker-3` loses its power at night. Where does its shop run 15 minutes later?"
+  question: "`worker-3` loses power. Where are its Pods running 15 minutes later?"
   choices:
-  - text: On another machine
-    why: Somebody would have to want it to run. You started a container, you did not write down a wish.
-  - text: On `worker-3`, restarted
-    why: The machine has no power, and when it returns the container is not started again, but deleted.
+  - text: On another node
+    why: Only a controller creates replacement Pods, and these Pods do not have one.
+  - text: On `worker-3`, after a restart
+    why: The node has no power. By the time it returns, its Pods have been marked for deletion.
   - text: Nowhere
     right: true
-    why: It is marked as `Terminating`, and nothing replaces it.
+    why: They are marked `Terminating`, and nothing replaces them.

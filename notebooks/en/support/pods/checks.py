@@ -1,22 +1,35 @@
-"""The challenge of lesson 3: a second container that shows the first one's log file."""
+"""The challenge: a second container that prints the first container's log file."""
 
-from k8slab.course import check
+from k8slab.course import check, observe
 
 
-@check(
-    "kubectl logs app -c log shows the lines as they come",
-    answers=("manifest",),
-    hint="The two containers have their own files. What can they share?\n"
-    "An emptyDir volume, mounted at /var/log in both; the second container follows the file with tail.\n"
-    "command: [sh, -c, 'tail -n +1 -F /var/log/app.log'], with the volume in volumeMounts of both containers.",
-)
+@check("The container log prints the application's log as it grows", answers=("manifest",))
 def shows_the_log(case):
     lab = case.applied(workers=1)
     lab.run("1m")
-    names = [one.name for one in lab.get("pod/app").spec.containers]
-    case.expect("log" in names, f"its containers are called {', '.join(names)}; one should be called log")
-    lines = str(lab.kubectl("logs app -c log", echo=False)).split("\n")
-    case.expect("order 1" in lines, "the first line, order 1, is not in its log")
+    pod = case.only(observe.pods(lab))
+    containers = {one.name: one for one in (*(pod.spec.initContainers or ()), *pod.spec.containers)}
+    case.expect(
+        "log" in containers,
+        "the Pod has no container named log",
+        hint="Add a second item to `containers`, starting with `- name: log`. Then run the YAML cell again.",
+    )
+    for name, container in containers.items():
+        case.expect(
+            container.volumeMounts,
+            f"the container {name} does not mount a volume",
+            hint="Both containers need `volumeMounts` for the same volume, like the containers of the Pod `site`.",
+        )
+    command = f"logs {pod.metadata.name} -c log"
+    lines = lab.kubectl(command, echo=False).stdout.count("order")
+    case.expect(
+        lines,
+        "the container log prints nothing from app.log",
+        hint="Mount the same volume at `/var/log` in both containers, and copy the command from the task.",
+    )
     lab.run("30s")
-    later = str(lab.kubectl("logs app -c log", echo=False)).split("\n")
-    case.expect(len(later) > len(lines), "half a minute later there are no new lines")
+    case.expect(
+        lab.kubectl(command, echo=False).stdout.count("order") > lines,
+        "the container log prints no new lines",
+        hint="`tail -F` keeps following the file. `cat` and plain `tail` print it once and exit.",
+    )

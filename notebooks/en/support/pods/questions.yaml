@@ -1,22 +1,21 @@
-# The questions of lesson 3. A `why` is shown with the answer: for the choice that was made, and for the right one.
 done-or-not:
-  question: It prints `hi` and ends without an error. What does `kubectl get pods` say about it a minute later?
+  question: The container prints `hi` and exits without an error. What status does `kubectl get pods` show a minute later?
   choices:
   - text: "`Running`"
-    why: There is nothing left that could run.
+    why: "`echo` exits immediately, so there is no process left to run."
   - text: "`Completed`"
-    why: It says so for a moment, after each time.
+    why: You may see `Completed` briefly after each run, but then the container is restarted.
   - text: "`CrashLoopBackOff`"
     right: true
-    why: It is started again, ends again, and the kubelet waits longer each time.
+    why: The kubelet restarts the container after every exit, and waits longer each time.
 
 two-on-one-port:
-  question: Two nginx containers in one Pod, both on port 80. What happens?
+  question: Two nginx containers in one Pod both try to listen on port 80. What happens?
   choices:
-  - text: Both run, each in its own container
-    why: Their files are apart, their network is not.
-  - text: One runs, the other fails again and again
+  - text: Both run, because each container is isolated
+    why: They have separate file systems, but they share one network.
+  - text: One runs, and the other keeps crashing
     right: true
-    why: "`Address already in use`: the Pod has one port 80, and the other one was first."
-  - text: The Pod is refused
-    why: Nobody knows beforehand which ports a program will open; `ports` in a manifest only informs.
+    why: The Pod has only one port 80. The second container exits with `Address already in use`.
+  - text: The cluster rejects the Pod
+    why: Kubernetes cannot know in advance which ports a process will open.

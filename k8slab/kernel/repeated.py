@@ -1,0 +1,27 @@
+"""A hint for learners who run a cell twice and get an error only because the command has already taken effect."""
+
+from __future__ import annotations
+
+import re
+from weakref import WeakKeyDictionary
+
+from k8slab.lab import Lab, Output
+
+HINT = "Hint: You have already run this command on this cluster, so this error is harmless. You can continue.\n"
+#: The error that a command gives when its work is already done, by kubectl verb.
+_DONE = {
+    **dict.fromkeys(("create", "run", "expose", "autoscale"), re.compile("already exists")),
+    **dict.fromkeys(("delete", "taint"), re.compile("not found")),
+}
+#: The commands that have succeeded on each lab.
+_SUCCEEDED: WeakKeyDictionary[Lab, set[str]] = WeakKeyDictionary()
+
+
+def repeat_hint(lab: Lab, command: str, output: Output) -> str:
+    """Record a kubectl command. Return the hint if it failed only because it succeeded before, otherwise ""."""
+    succeeded = _SUCCEEDED.setdefault(lab, set())
+    if not output.exit_code:
+        succeeded.add(command)
+        return ""
+    done = next((_DONE[word] for word in command.split() if word in _DONE), None)
+    return HINT if command in succeeded and done and done.search(output.stderr) else ""

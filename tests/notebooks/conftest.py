@@ -1,0 +1,25 @@
+import contextlib
+import io
+
+import pytest
+
+
+@pytest.fixture
+def run_cell(tmp_path, monkeypatch):
+    """A function that runs a cell in this process, in an empty folder, and returns (result, stdout, stderr)."""
+    interactive = pytest.importorskip("IPython.core.interactiveshell").InteractiveShell
+    from k8slab.course.shell import make_shell
+
+    monkeypatch.chdir(tmp_path)
+    shell = make_shell()
+    shell.display_formatter.active_types = ["text/plain"]
+    # `lesson.check()` finds the learner's variables through the current shell.
+    monkeypatch.setattr(interactive, "_instance", shell)
+
+    def run(source):
+        with contextlib.redirect_stdout(io.StringIO()) as out, contextlib.redirect_stderr(io.StringIO()) as err:
+            result = shell.run_cell(source)
+        result.raise_error()
+        return result.result, out.getvalue(), err.getvalue()
+
+    return run

@@ -1,0 +1,36 @@
+setup:
+- says: three workers
+  probe: three_workers
+pods:
+- says: each worker has one
+  output: 1/1 +Running.* worker-1 |1/1 +Running.* worker-2 |1/1 +Running.* worker-3
+  times: 3
+delete:
+- says: Three, and one has a new name
+  output: 1/1 +Running
+  times: 3
+- says: Three, and one has a new name
+  probe: one_pod_is_new
+why:
+- says: found two Pods instead of three
+  output: (?s)replicaset-controller.*scheduler.*kubelet
+fail:
+- says: '`worker-2` is `NotReady`'
+  output: worker-2 +NotReady
+- says: has not been replaced
+  output: hello-\S+ +1/1 +Running
+  times: 3
+- says: after about 50 seconds
+  probe: node_failure_timing
+- says: After about six minutes
+  probe: node_failure_timing
+wait:
+- says: A new Pod runs on a healthy node
+  output: Running.* worker-[13]
+  times: 3
+- says: The old Pod is `Terminating`
+  output: Terminating.* worker-2
+recover:
+- says: the old Pod disappears
+  output: Terminating
+  times: 0

@@ -1,0 +1,34 @@
+web:
+- says: gives its Pods the label `app=web`
+  output: app=web,pod-template-hash=
+  times: 4
+endpoints:
+- says: The IP addresses of the matching Pods
+  output: 'Endpoints: +10\.244\.'
+- says: records them in an
+  probe: a_controller_writes_the_endpoint_slice
+relabel:
+- says: Five
+  output: 1/1 +Running
+  times: 5
+- says: no longer sends it requests
+  probe: the_service_skips_the_relabelled_pod
+typo:
+- says: the connection is refused
+  output: Connection refused
+no-endpoints:
+- says: '`Endpoints` is empty'
+  output: '(?m)^Endpoints: *$'
+fix:
+- says: the endpoints return
+  output: 'Endpoints: +10\.244\.'
+namespace:
+- says: all of them with `-A`
+  output: (?m)^shop +db-\S+ +1/1
+cross-namespace:
+- says: Yes, as `db.shop`
+  output: db\.shop .*open
+challenge-setup:
+- says: has three Deployments
+  output: (?m)^(old|new|stock)-\S+ +1/1
+  times: 6

@@ -1,0 +1,37 @@
+system:
+- says: run only on `control-plane-1`
+  output: (?m)^(etcd|kube-apiserver|kube-scheduler|kube-controller-manager)-control-plane-1
+  times: 4
+- says: run on every node
+  output: (?m)^(kindnet|kube-proxy)-
+  times: 8
+web:
+- says: None
+  output: Running .* worker-\d
+  times: 8
+taint:
+- says: The control plane node has a
+  output: node-role.kubernetes.io/control-plane:NoSchedule
+requests:
+- says: Each of these workers has 8 CPUs
+  probe: workers_have_eight_cpus
+- says: Much of the node's CPU is now reserved
+  output: cpu +[46]\S* \([57]\d%\)
+- says: almost idle
+  output: worker-\d +\d+m +[0-5]%
+  times: 3
+no-schedule:
+- says: They keep running there
+  output: Running .* worker-3
+no-execute:
+- says: also evicts running Pods
+  output: web-.* worker-3
+  times: 0
+reports-placed:
+- says: Both replicas run on `worker-3`
+  output: Running .* worker-3
+  times: 2
+challenge-setup:
+- says: The Pods of `shop` are `Pending`
+  output: shop-\S+ +0/1 +Pending
+  times: 4

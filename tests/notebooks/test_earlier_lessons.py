@@ -1,0 +1,41 @@
+"""Notebooks and course folders from release 0.2.0 keep working."""
+
+import json
+from pathlib import Path
+
+import pytest
+
+from k8slab.course.folder import fingerprint, prepare
+from k8slab.course.path import DONE, CoursePath
+from tests.notebooks.lessons import COURSE, load
+
+#: The code cells of each lesson of that release, except those that raise on purpose.
+EARLIER = load(Path(__file__).parent / "earlier_lessons.json")
+
+
+@pytest.mark.parametrize("name", EARLIER)
+def test_an_earlier_notebook_runs_and_passes_without_its_own_support_folder(name, run_cell):
+    results = [run_cell(source)[0] for source in EARLIER[name]]
+    assert results[-1].passed, results[-1]
+
+
+def test_updating_an_earlier_course_folder_keeps_work_and_progress(tmp_path):
+    name, checks = "01-one-server-to-orchestration", ["copies", "found_by_name"]
+    cells = [{"cell_type": "code", "source": source} for source in EARLIER[name]]
+    handed_out = json.dumps({"cells": cells, "metadata": {}})
+    files = {
+        f"en/{name}.ipynb": handed_out.replace("lab.view()", "lab.view()  # my note"),
+        f"en/{name}/checks.py": (COURSE.entry(name).support / "checks.py").read_text(encoding="utf-8"),
+        ".k8slab/progress.json": json.dumps({name: checks}),
+    }
+    record = json.dumps({f"en/{name}.ipynb": fingerprint(handed_out.encode(), ".ipynb")})
+    for path, text in {**files, ".k8slab/released.json": record}.items():
+        (tmp_path / path).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / path).write_text(text, encoding="utf-8")
+    for folder in ("en", "lessons"):
+        overview = CoursePath(tmp_path, tmp_path)
+        lesson = overview.course.entry("orchestration")
+        assert (lesson.path.parent.name, overview.standing(lesson).mark) == (folder, DONE)
+        prepare(tmp_path)
+    assert {path: (tmp_path / path).read_text(encoding="utf-8") for path in files} == files
+    assert "still in the folder `en`" in (tmp_path / "start.ipynb").read_text(encoding="utf-8")

@@ -1,0 +1,109 @@
+"""Every lesson runs, shows what it says, survives running each cell twice, and follows the course's conventions."""
+
+import os
+import re
+import shutil
+
+import pytest
+
+from k8slab.course.questions import load_questions
+from k8slab.kernel.cells import is_manifest
+from k8slab.kernel.repeated import HINT
+from tests.notebooks.lessons import COURSE, NAMES, ROOT, cells, contradicted, facts, load, source, tags
+
+#: These lessons teach how to write a scheduler plugin and a controller.
+ABOUT_CODE = {"scheduler", "controllers"}
+
+
+def with_probes(name):
+    """Return the lesson with a further cell for each probe and for each block of terminal commands."""
+    import nbformat
+
+    notebook = nbformat.read(COURSE.entry(name).path, 4)
+    start = f"import sys; sys.path.insert(0, {str(ROOT)!r}); from tests.notebooks import probes as _probes"
+    extended = [nbformat.v4.new_code_cell(start)]
+    for cell in notebook.cells:
+        calls = [f"{fact['probe']}(lab.fork())" for fact in facts(name).get(cell.id, ()) if "probe" in fact]
+        if "terminal" in tags(cell) and (ROOT / "k8slab/lab/shell_session.py").exists():
+            calls.append(f"type_in_terminal(lab.fork(), {cell.source.split('```')[1]!r})")
+        extended += [cell, *(nbformat.v4.new_code_cell(f"_probes.{call}") for call in dict.fromkeys(calls))]
+    notebook.cells = extended
+    return notebook
+
+
+def text_of(outputs):
+    return "".join("".join(one.get("text") or one.get("data", {}).get("text/plain", "")) for one in outputs)
+
+
+@pytest.mark.parametrize("name", NAMES)
+def test_runs_with_papermill_and_shows_what_it_says(name, tmp_path, monkeypatch):
+    papermill = pytest.importorskip("papermill")
+    pytest.importorskip("ipykernel")
+    from k8slab.kernel.install import NAME, install
+
+    monkeypatch.setenv("JUPYTER_PATH", str(tmp_path / "share/jupyter"))
+    install(prefix=str(tmp_path))
+    shutil.copytree(COURSE.entry(name).support, tmp_path / "support" / name)
+    out = tmp_path / "out.ipynb"
+    papermill.execute_notebook(
+        with_probes(name), out, kernel_name=NAME, cwd=tmp_path, progress_bar=False, request_save_on_cell_execute=False
+    )
+    ran = {cell["id"]: cell for cell in load(out)["cells"] if cell["cell_type"] == "code"}
+    for cell in ran.values():
+        output = text_of(cell["outputs"])
+        assert contradicted(facts(name).get(cell["id"], ()), output) == [], output
+        has_error = any(one.get("name") == "stderr" for one in cell["outputs"])
+        assert has_error == ("shows-error" in tags(cell)), f"{source(cell)}\n{output}"
+    result = text_of(ran["check"]["outputs"])
+    assert "✓" in result
+    assert "✗" not in result, result
+    board = "".join("".join(one.get("data", {}).get("text/html", "")) for one in ran["setup"]["outputs"])
+    assert "<svg" in board, "the board has a picture without a front end"
+    outputs = repr([cell["outputs"] for cell in ran.values()]).replace(str(tmp_path), "")
+    assert os.environ.get("HOME", "/nonexistent") + "/" not in outputs.replace("/root/", "")
+
+
+@pytest.mark.parametrize("name", NAMES)
+def test_every_cell_can_be_run_twice(name, run_cell):
+    for cell in cells(name, "code"):
+        if "challenge" in tags(cell):
+            assert not run_cell("lesson.check()")[0].passed, "the challenge passes before it is solved"
+        _, output, errors = run_cell(source(cell))
+        robust = [fact for fact in facts(name).get(cell["id"], ()) if not fact.get("once")]
+        assert contradicted(robust, output + errors) == [], f"{source(cell)}\n{output}{errors}"
+        result, _, errors = run_cell(source(cell))
+        explained = "shows-error" in tags(cell) or re.search(r"#.* twice", source(cell))
+        assert explained or re.sub(f".*\n{re.escape(HINT)}", "", errors) == "", f"{source(cell)}\n{errors}"
+    assert result.passed, result
+
+
+@pytest.mark.parametrize("name", NAMES)
+def test_facts_quote_the_lesson_and_cover_its_questions(name):
+    text = re.sub(r"\[([^\]]*)\]\([^)]*\)", r"\1", "\n".join(map(source, cells(name, "markdown"))))
+    questions = load_questions(COURSE.entry(name).support / "questions.yaml")
+    asked = [questions[one] for one in re.findall(r'predict\("(.*?)"\)', "\n".join(map(source, cells(name, "code"))))]
+    answers = {question.choices[question.right - 1] for question in asked}
+    said = {fact["says"] for listed in facts(name).values() for fact in listed}
+    assert set(facts(name)) <= {cell["id"] for cell in cells(name, "code")}
+    assert asked
+    assert answers <= said
+    assert [words for words in said - answers if words not in text] == []
+
+
+@pytest.mark.parametrize("name", NAMES)
+def test_yaml_is_in_plain_cells_and_in_block_style(name):
+    for cell in cells(name, "code"):
+        text = source(cell)
+        if is_manifest(text):
+            assert not re.search(r"(: |- |\[)\{[^}]", text), text
+        elif name not in ABOUT_CODE:
+            assert not re.search(r'apiVersion|"""|\.replace\(|%%writefile|^(def|for|print)\b', text, re.M), text
+
+
+def test_glossary_terms_are_linked_and_links_have_a_term():
+    glossary = (ROOT / "notebooks/en/glossary.md").read_text(encoding="utf-8")
+    terms = {term.replace(" ", "-") for term in re.findall(r"^### (.+)$", glossary, re.M)}
+    texts = {entry.name: "".join(map(source, cells(entry.name))) for entry in COURSE.entries}
+    linked = {name: set(re.findall(r"glossary\.md#([^)]+)\)", text)) for name, text in texts.items()}
+    assert {name: found - terms for name, found in linked.items() if found - terms} == {}
+    assert terms == {term for name in NAMES for term in linked[name]}
