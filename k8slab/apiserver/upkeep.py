@@ -114,7 +114,7 @@ class Upkeep:
     def _restore(self, due: int) -> None:
         self._due.discard(due)
         if self.server.running:
-            with self.server.trace.acting("kube-apiserver", note="what every cluster has was missing"):
+            with self.server.trace.acting("kube-apiserver", note="a built-in object was missing"):
                 self.restore(self.server)
 
     # -- signs of life

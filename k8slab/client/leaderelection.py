@@ -121,7 +121,7 @@ class LeaderElector:
         return (self.observed.spec.holderIdentity or "") if self.observed else ""
 
     def _tick(self) -> None:
-        with self.trace.acting(self.client.user_agent, note=f"{self.identity} wants the Lease {self.name}"):
+        with self.trace.acting(self.client.user_agent, note=f"{self.identity} tries to acquire the Lease {self.name}"):
             acquired = self._try()
         if acquired:
             self._renewed_at = self.clock.now
@@ -141,7 +141,7 @@ class LeaderElector:
         """Let the API server renew the Lease from now on. Returns whether it does."""
         self._timer = None
         first, order = self.clock.now + self._pause(True), crc32(self.identity.encode())
-        with self.trace.acting(self.client.user_agent, note=f"{self.identity} wants the Lease {self.name}"):
+        with self.trace.acting(self.client.user_agent, note=f"{self.identity} tries to acquire the Lease {self.name}"):
             self._renewal = self.client.renew(self.observed, "", first, self.retry_period, order, self._broken)
         return self._renewal is not None
 
@@ -256,7 +256,7 @@ class LeaderElector:
         return True
 
     def _release(self) -> None:
-        with self.trace.acting(self.client.user_agent, note=f"{self.identity} gives the Lease {self.name} back"):
+        with self.trace.acting(self.client.user_agent, note=f"{self.identity} releases the Lease {self.name}"):
             try:
                 lease = self.client.get("leases.coordination.k8s.io", self.name, self.namespace)
             except ApiError:

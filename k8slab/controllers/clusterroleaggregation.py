@@ -37,7 +37,9 @@ class ClusterRoleAggregation(Controller):
             return None
         rules = self._collected(role)
         if rules != (role.rules or ()):
-            self.say(f"ClusterRole {request.name} gets the {len(rules)} rules of those that its selectors choose")
+            self.say(
+                f"ClusterRole {request.name} gets the {len(rules)} rules of the ClusterRoles that its selectors match"
+            )
             self.client.update(role.replace(rules=rules or None))
         return None
 

@@ -90,7 +90,7 @@ class DeviceTaintEvictionController(Controller):
         left = min(times) - self.clock.unix_us
         if left > 0:
             return Result(requeue_after=left)
-        self.say(f"{pod.metadata.name} uses a device with a taint that its claim does not tolerate, or no longer")
+        self.say(f"{pod.metadata.name} uses a device whose taint is not tolerated, or the toleration expired")
         self.recorder.event(pod, "Normal", EVICTION, "Marking for deletion")
         why = "Device Taint manager: deleting due to NoExecute taint"
         podlib.disrupt(self.client, pod, "DeletionByDeviceTaintManager", why, self.clock.rfc3339())

@@ -147,7 +147,7 @@ class ControllerManager(Candidate):
     def _ensure_accounts(self) -> None:
         if self.name != ControllerManager.name:
             return  # others come with manifests of their own
-        with self.trace.acting(self.name, note="every controller has a ServiceAccount of its own"):
+        with self.trace.acting(self.name, note="every controller has its own ServiceAccount"):
             own.ensure(self.client, self.controllers)
 
     def _rest(self) -> None:

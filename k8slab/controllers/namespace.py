@@ -154,7 +154,7 @@ class NamespaceController(Controller):
             elif (known.status, known.message, known.reason) != (condition.status, condition.message, condition.reason):
                 changed = tuple(condition if c.type == condition.type else c for c in changed)
         if changed != (status.conditions or ()):
-            self.say(f"namespace {namespace.metadata.name}: telling what keeps it")
+            self.say(f"namespace {namespace.metadata.name}: reporting what blocks its deletion")
             self.client.update_status(namespace.replace(status=status.replace(conditions=changed)))
 
 

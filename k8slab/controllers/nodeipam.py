@@ -66,7 +66,7 @@ class NodeIPAMController(Controller):
             return Result(requeue=True)
         first = self.network.network_address + index * self.size
         cidr = f"{first}/{self.options.node_cidr_mask_size}"
-        self.say(f"{request.name} has no Pod range: it gets {cidr}")
+        self.say(f"{request.name} has no Pod CIDR: assigning {cidr}")
         self.used[index] = request.name
         self.client.patch("nodes", request.name, {"spec": {"podCIDR": cidr, "podCIDRs": [cidr]}})
         return None

@@ -110,7 +110,7 @@ class ResourceClaimController(Controller):
     def _tell(self, pod: Pod, made: dict[str, str]) -> Result | None:
         """Write the names of new claims into the Pod's status."""
         if made:
-            self.say(f"{pod.metadata.name} gets to know its claims")
+            self.say(f"{pod.metadata.name} has new claims: recording them in its status")
             known = {each.name: each.resourceClaimName for each in pod.status.resourceClaimStatuses or ()}
             told = [{"name": name, "resourceClaimName": claim} for name, claim in {**known, **made}.items()]
             patch = {"status": {"resourceClaimStatuses": told}}
@@ -138,7 +138,7 @@ class ResourceClaimController(Controller):
         if valid or owner is None or owner.kind != "Pod" or claim.metadata.deletionTimestamp is not None:
             return None
         if self._is_done(claim.metadata.namespace, owner.name, owner.uid, unless_unknown=True):
-            self.say(f"{owner.name}, for which {claim.metadata.name} was made, is done")
+            self.say(f"{owner.name}, for which {claim.metadata.name} was created, has finished")
             self.client.delete("resourceclaims", claim.metadata.name, claim.metadata.namespace)
         return None
 

@@ -112,7 +112,7 @@ class TaintEvictionController(Controller):
         pod = self.pods.get(request.namespace, request.name)
         if pod is None or pod.metadata.deletionTimestamp is not None:
             return
-        why = f"{pod.spec.nodeName} has a taint that {pod.metadata.name} does not tolerate, or no longer"
+        why = f"{pod.spec.nodeName} has a taint that {pod.metadata.name} does not tolerate, or its toleration expired"
         with self.trace.acting(self.name, causes, why):
             self.recorder.event(pod, "Normal", "TaintManagerEviction", f"Marking for deletion Pod {request}")
             try:

@@ -26,11 +26,11 @@ ROLES = {"StateLeader": "leader", "StateFollower": "follower", "StatePreCandidat
 
 
 class BackupError(K8sLabError):
-    """A file is no backup of etcd, or cannot be written; the message says which."""
+    """A file is not an etcd backup, or cannot be written; the message says which."""
 
 
 class Member(Struct, frozen=True):
-    """A member: the master it runs on, what it does, its term, and how far its log goes and is applied."""
+    """A member: its control plane node, role and term, its last log index and its last applied index."""
 
     name: str
     role: str
@@ -52,7 +52,7 @@ class Etcd:
 
     @property
     def members(self) -> list[Member]:
-        """All members, by the names of their masters."""
+        """All members, by the names of their nodes."""
         etcd = self._cluster.etcd
         found = []
         for name in etcd.hosts:
@@ -64,7 +64,7 @@ class Etcd:
 
     @property
     def leader(self) -> str:
-        """The master whose member leads, with a majority behind it; "" where nobody does."""
+        """The node of the leader, or "" if there is no leader with a quorum."""
         return self._cluster.etcd.leader
 
     @property
@@ -73,13 +73,13 @@ class Etcd:
         return self._cluster.store.number()
 
     def ring(self, size: int = 0) -> Ring:
-        """A Raft group of its own to play with, message by message; as many members as etcd has, 3 at least."""
+        """Return a standalone Raft group to step through by hand. By default it has etcd's size, and at least 3."""
         return Ring(size or max(3, len(self.members)), self._cluster.seed)
 
     def view(self) -> Any:
-        """Its members, live (needs ipywidgets): messages on their way, terms, logs and what is committed of them.
+        """Show the members live (needs ipywidgets): their terms and logs, and the messages in flight.
 
-        Click a message to drop it, a link to cut or mend it, and have members time out or crash. Each is a fault of the
+        You can drop messages, cut and restore links, and make members time out or crash. Each action is a fault of the
         lab, which `lab.faults.heal()` undoes.
         """
         from k8slab.widgets.members import MembersView
@@ -87,7 +87,7 @@ class Etcd:
         return MembersView(self._lab, MemberRing(self._cluster))
 
     def keys(self, prefix: str = "/registry/") -> list[str]:
-        """The keys that begin so."""
+        """Return the keys with this prefix."""
         return [kv.key for kv in self._cluster.store.range(prefix)]
 
     def get(self, key: str, revision: int = 0) -> Any:
@@ -123,7 +123,7 @@ class Etcd:
             raise BackupError(f"cannot write {path}: {error.strerror}") from None
 
     def restore(self, path: str | Path) -> None:
-        """Have the cluster go back to a backup: what was made since then is forgotten. Raises BackupError."""
+        """Restore the cluster from a backup. Objects created since then are lost. Raises BackupError."""
         try:
             text = textfile.decode(Path(path).read_bytes())
         except OSError as error:
@@ -132,7 +132,7 @@ class Etcd:
             text = ""
         head, _, state = text.partition("\n")
         if not head.startswith(HEAD):
-            raise BackupError(f"{path} is no backup of etcd: lab.etcd.save(path) makes one")
+            raise BackupError(f"{path} is not an etcd backup: create one with lab.etcd.save(path)")
         try:
             self._cluster.faults.restore_etcd(state.strip())
         except FormatError as error:

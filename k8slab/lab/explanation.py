@@ -1,4 +1,4 @@
-"""Why things are as they are: causes, the scheduler's decisions, comparisons, recoveries."""
+"""Explanations: the causes of a state, the scheduler's decisions, profile comparisons and recovery times."""
 
 from __future__ import annotations
 
@@ -12,10 +12,12 @@ from k8slab.lab.network import Networked
 from k8slab.lab.travel import Travel
 from k8slab.lazy import lazy_imports
 from k8slab.scheduler.shorthand import title
+from k8slab.sim.clock import SECOND
 from k8slab.views.display import Display
 
 with lazy_imports(globals()):
     from k8slab.cluster.convergence import desired_actual
+    from k8slab.lab.composable import composable
     from k8slab.lab.lookup import meant
     from k8slab.widgets.decision import Decision
     from k8slab.widgets.decision import Source as DecisionSource
@@ -25,11 +27,16 @@ class Explanation(Networked, Travel):
     """A cluster that explains itself."""
 
     def why(self, target: str, namespace: str | None = None, at: Duration | None = None) -> Display:
-        """Why an object is as it is, or was at an earlier time: the writes that led to it, as text, picture and graph.
+        """Show the writes that led to an object's current state, or to its state at the earlier time ``at``.
 
         ``"pod/hello"`` is the Pod of that name, else the newest Pod of the workload ``hello``, else the newest whose
-        name begins so. Raises CommandError where there is none.
+        name starts with ``hello``. ``.graph`` is a ``networkx.DiGraph``. Raises CommandError if there is none.
         """
+        time = None if at is None else self._past(at) / SECOND
+        shown = self._why(target, namespace, at)
+        return composable("WhyView", self, shown, selected=target, namespace=namespace or "", time=time)
+
+    def _why(self, target: str, namespace: str | None, at: Duration | None) -> Display:
         from k8slab.cluster.causes import cause_graph
         from k8slab.views.causes import causes_html, causes_text
 
@@ -45,19 +52,24 @@ class Explanation(Networked, Travel):
     def explain(
         self, target: Any, namespace: str | None = None, attempt: int = -1, node: str = "", uid: str = ""
     ) -> Decision:
-        """How the scheduler decided about a Pod: filters and scores of every node.
+        """Show how the scheduler placed a Pod: the filter results and scores of every node.
 
-        ``target`` is a Pod, or a name as for ``why``. ``attempt`` counts from 1, or back from -1, the last; it works
-        for Pods that are gone as well (``uid`` chooses among Pods of one name). With ``node``, also what would have had
-        to be different for the Pod to go there. ``.live()`` on what is returned steps through attempts and nodes.
-        Raises CommandError where no scheduler has tried.
+        ``target`` is a Pod, or a name as for ``why``; deleted Pods work too (``uid`` chooses among Pods with the same
+        name). ``attempt`` counts from 1, or back from -1, the last. ``node`` adds what would have to change for the Pod
+        to go there. The result's ``.live()`` has controls for attempts and nodes.
+        Raises CommandError if no scheduler has tried to place the Pod.
         """
         if not isinstance(target, str):
             namespace, uid = target.metadata.namespace, target.metadata.uid
             target = target.metadata.name
+        shown = self._explain(target, namespace, attempt, node, uid)
+        traits = {"selected": target, "namespace": namespace or "", "attempt": attempt, "node": node or ""}
+        return composable("ExplainView", self, shown, **traits)
+
+    def _explain(self, target: str, namespace: str | None, attempt: int, node: str, uid: str) -> Decision:
         resource, name = split(target if "/" in target else f"pod/{target}", None)
         if resource not in ("pod", "pods", "po"):
-            raise CommandError(f"the scheduler decides about Pods: name one, not {target!r}")
+            raise CommandError(f"the scheduler only places Pods: name a Pod, not {target!r}")
         try:
             if self.cluster.scheduler is not None:
                 name = split(self._meant(f"pod/{name}", namespace), None)[1]
@@ -101,19 +113,26 @@ class Explanation(Networked, Travel):
             lab.settle(timeout=timeout)
             sides.append(side(label, lab.at(), before))
         found = compare(*sides)
-        return Display(comparison_text(found), comparison_html(found), found, comparison_svg)
+        shown = Display(comparison_text(found), comparison_html(found), found, comparison_svg)
+        return composable("PictureView", self, shown)
 
     def recovery(self, target: str, namespace: str | None = None) -> Display:
-        """Desired against actual copies of a workload over time, and how long each gap took to close."""
+        """Show a workload's desired and ready replicas over time, and how long each shortfall lasted."""
+        shown = self._recovery(target, namespace)
+        return composable("RecoveryView", self, shown, selected=target, namespace=namespace or "")
+
+    def _recovery(self, target: str, namespace: str | None) -> Display:
+        from k8slab.views.charts.marks import marks_of
         from k8slab.views.timeline import desired_actual_html, desired_actual_text
 
         key = self._key(target, namespace)
         try:
             points = desired_actual(self.history, key)
         except AttributeError:
-            raise CommandError(f"{target} is not a number of copies: name a deployment, for example") from None
+            raise CommandError(f"{target} has no replicas: name a Deployment, ReplicaSet or StatefulSet") from None
         now = self.cluster.clock.now
-        return Display(desired_actual_text(points, now), desired_actual_html(points, now), points)
+        html = desired_actual_html(points, now, name=target, marks=marks_of(self.cluster))
+        return Display(desired_actual_text(points, now), html, points)
 
 
 def _labels(a: Any, b: Any) -> tuple[str, str]:

@@ -8,8 +8,7 @@ from k8slab.cluster.controlplane.processes import ETCD
 from k8slab.etcd.renewal import key_of
 from k8slab.lab.ring import about, state_of
 from k8slab.sim.clock import SECOND
-from k8slab.views.frame import frame
-from k8slab.views.ring import MOST, Flight, Seat, ring_svg, ring_text
+from k8slab.views.ring import MOST, Flight, Seat, ring_html, ring_text
 
 if TYPE_CHECKING:
     from k8slab.cluster.cluster import Cluster
@@ -33,7 +32,7 @@ class MemberRing:
 
     @property
     def seats(self) -> list[Seat]:
-        """The members, by the names of their masters."""
+        """The members, by the names of their nodes."""
         etcd = self._cluster.etcd
         programs = {host: component for component, (host, name) in self._cluster.places.items() if name == ETCD}
         off = self._cluster.faults.failed_nodes
@@ -87,7 +86,7 @@ class MemberRing:
                 self._cluster.etcd.catch_up()
             seats, flights, cut = self.seats, self.flights, self.cut
             notes = self.notes
-        html = frame(ring_svg(seats, flights, cut, notes=notes, live=live))
+        html = ring_html(seats, flights, cut, notes, live)
         return {"text/plain": ring_text(seats, flights, cut), "text/html": html}
 
     def act(self, order: str) -> None:
@@ -113,7 +112,7 @@ class MemberRing:
 
     @property
     def state(self) -> tuple[Any, ...]:
-        """What changes when the picture has to be drawn anew."""
+        """What changes when the picture has to be redrawn."""
         cluster = self._cluster
         return cluster.clock.now, cluster.store.settled_revision, len(cluster.journal), cluster.clock.fired
 

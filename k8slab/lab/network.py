@@ -1,4 +1,4 @@
-"""Seeing how requests find their way."""
+"""Following requests through the cluster's network."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from k8slab.sim.duration import parse_duration
 from k8slab.views.display import Display
 
 if TYPE_CHECKING:
-    from k8slab.lab.load import Traffic
+    from k8slab.widgets.load import Traffic
 
 INTERNET = "internet"
 MOST_REQUESTS = 100_000
@@ -22,14 +22,20 @@ class Networked(Objects):
     """A cluster whose packets can be followed."""
 
     def packet(self, source: str, target: str, namespace: str | None = None) -> Display:
-        """A request's way, hop by hop: ``lab.packet("pod/client", "http://web:80")``.
+        """Show the path of a request, hop by hop: ``lab.packet("pod/client", "http://web:80")``.
 
-        ``source`` is a Pod, the newest of a workload (``deployment/web``), a machine (``node/worker-1``) or
-        ``"internet"``. Names are looked up, rules matched and policies asked as for a request of its programs, but
-        nothing is changed. Of several endpoints one is shown that does not answer, if there is one. The result says
-        what to do; ``.graph`` is a ``networkx.DiGraph`` of the places, ``.graph.graph["journey"]`` the way as data.
-        Raises CommandError where there is no such sender, AddressError for no address.
+        ``source`` is a Pod, a workload's newest Pod (``deployment/web``), a node (``node/worker-1``) or ``"internet"``.
+        DNS, kube-proxy's rules and NetworkPolicies apply as for a real request, but nothing changes. If a Service has
+        an endpoint that does not respond, the path to that one is shown, with advice. ``.graph`` is a
+        ``networkx.DiGraph`` of the places, and ``.graph.graph["journey"]`` is the path as data.
+        Raises CommandError for an unknown sender and AddressError for an invalid target.
         """
+        from k8slab.lab.composable import composable
+
+        shown = self._packet(source, target, namespace)
+        return composable("PacketView", self, shown, source=source, target=target, namespace=namespace or "")
+
+    def _packet(self, source: str, target: str, namespace: str | None) -> Display:
         from k8slab.network.journey import follow
         from k8slab.views.packet import journey_display
 
@@ -46,25 +52,23 @@ class Networked(Objects):
         timeout: Duration = "1s",
         namespace: str | None = None,
     ) -> Traffic:
-        """Send requests all the time: ``load = lab.traffic("svc/web", rps=100)``; ``load`` tells what becomes of them.
+        """Send requests continuously, and return their results: ``load = lab.traffic("svc/web", rps=100)``.
 
-        They go through the cluster's name servers, rules and policies while time passes, until ``load.stop()``; with a
-        ``duration`` that much time passes at once. ``target`` is a Service (``svc/web:8080``) or an address
-        (``http://web:80/path``). ``source`` is who asks, as for ``packet``; else it is a machine of the control plane
-        with the cluster's name servers. ``rps`` is how many a second. An answer after ``timeout`` is lost.
-        Raises CommandError, or AddressError for no address.
+        Requests go through DNS, kube-proxy's rules and NetworkPolicies while time passes, until ``load.stop()``. With a
+        ``duration``, that much time passes at once. ``target`` is a Service (``svc/web:8080``) or a URL
+        (``http://web:80/path``). ``source`` is the client, as for ``packet``; by default it is a control plane node
+        that uses the cluster's DNS. ``rps`` is requests per second. A response after ``timeout`` counts as lost.
+        Raises CommandError, or AddressError for an invalid target.
         """
-        from k8slab.lab.load import Traffic
-
         if isinstance(rps, bool) or not isinstance(rps, int | float) or not 0 < rps <= MOST_REQUESTS:
-            raise CommandError(f"rps is how many requests to send a second: more than 0, at most {MOST_REQUESTS:,}")
+            raise CommandError(f"rps (requests per second) must be more than 0 and at most {MOST_REQUESTS:,}")
         space = namespace or self.namespace
         with self.lock:
             url = self._url(target, space)
             node, sender = self._sender(source or f"node/{next(iter(self.cluster.cni.stacks))}", space)
             pod, senders = sender.uid if sender is not None else "", self.cluster.senders
             load = senders.start(url, node, pod, space, rps, parse_duration(timeout))
-        made = Traffic(senders, load)
+        made = self._load(load)
         if duration is not None:
             self.run(duration)
             made.stop()
@@ -72,10 +76,14 @@ class Networked(Objects):
 
     @property
     def loads(self) -> list[Traffic]:
-        """What ``traffic`` has started and nobody has stopped, also in a lab that was forked, or saved and opened."""
-        from k8slab.lab.load import Traffic
+        """The running loads of ``traffic``, including those of a lab that was forked or loaded from a file."""
+        return [self._load(load) for load in self.cluster.senders.running]
 
-        return [Traffic(self.cluster.senders, load) for load in self.cluster.senders.running]
+    def _load(self, load: Any) -> Traffic:
+        from k8slab.lab.composable import composable
+        from k8slab.widgets.load import Traffic
+
+        return composable("LoadView", self, Traffic(self.cluster, load))
 
     def _url(self, target: str, namespace: str) -> str:
         """The address that a target means: a Service by name has its first port."""
@@ -83,7 +91,7 @@ class Networked(Objects):
         if not slash or "://" in target or "." in kind or ":" in kind:
             return target
         if kind not in ("svc", "service", "services"):
-            raise CommandError(f"{target} is no Service: write svc/web, or an address such as http://web:80/path")
+            raise CommandError(f"{target} is not a Service: use svc/web, or a URL such as http://web:80/path")
         name, _, port = name.partition(":")
         found = self.cluster.cni.view.service(namespace, name)
         if found is None:
@@ -105,5 +113,5 @@ class Networked(Objects):
         alike = own or [one for one in running if one.pod.metadata.name.startswith(f"{name}-")]
         if not alike:
             names = ", ".join(sorted(one.pod.metadata.name for one in running)[:8]) or "none"
-            raise CommandError(f"no Pod {name!r} runs in namespace {space} (there: {names})")
+            raise CommandError(f"no Pod {name!r} is running in namespace {space} (running: {names})")
         return alike[-1].kubelet.node.name, alike[-1]

@@ -1,4 +1,4 @@
-"""Raft, message by message: a group of its own to play with, in which nothing happens until somebody lets it."""
+"""A standalone Raft group that is stepped by hand, one message at a time."""
 
 from __future__ import annotations
 
@@ -8,8 +8,7 @@ from typing import Any, Self
 from k8slab.errors import K8sLabError
 from k8slab.raft import Dropped, Entry, Message, Node
 from k8slab.raft.group import Disk, Group
-from k8slab.views.frame import frame
-from k8slab.views.ring import Flight, Seat, ring_svg, ring_text
+from k8slab.views.ring import Flight, Seat, ring_html, ring_svg, ring_text
 
 ROLES = {"StateLeader": "leader", "StateFollower": "follower"}
 NAMES = "abcdefg"
@@ -22,10 +21,10 @@ class RingError(K8sLabError):
 class Ring:
     """A Raft group whose messages wait until they are delivered.
 
-    ``ring = lab.etcd.ring()``; then ``ring.tick()`` lets a tick pass, ``ring.run(20)`` many while messages arrive,
-    ``ring.deliver()`` brings all messages, ``ring.deliver(2)`` one of them, ``ring.drop(2)`` loses it. ``write("x")``
-    asks the leader to write, ``time_out("b")`` has a member stand for election, ``cut("a", "b")`` and ``mend()`` change
-    links, ``crash("a")`` and ``start("a")`` machines. Each returns the ring, which draws itself.
+    Create one with ``ring = lab.etcd.ring()``. ``tick()`` advances time by one tick; ``run(20)`` advances it and
+    delivers messages. ``deliver()`` delivers all messages, ``deliver(2)`` delivers one, and ``drop(2)`` drops it.
+    ``write("x")`` asks the leader to write, and ``time_out("b")`` makes a member start an election. ``cut("a", "b")``
+    and ``heal()`` change links; ``crash("a")`` and ``start("a")`` change members. Each returns the ring for display.
 
     Args:
         size: how many members.
@@ -45,7 +44,7 @@ class Ring:
     # -- what one can do ------------------------------------------------------------------------------------------
 
     def tick(self, times: int = 1) -> Self:
-        """Let so many heartbeats' time pass for all members; an election timeout has 10 to 19."""
+        """Advance all members by ``times`` heartbeat intervals. An election timeout is 10 to 19 ticks."""
         for _ in range(times):
             self._group.tick()
         return self
@@ -57,7 +56,7 @@ class Ring:
         return self
 
     def deliver(self, *numbers: int) -> Self:
-        """Bring messages by their numbers, or all that are on their way now."""
+        """Deliver the messages with these numbers, or all messages in flight."""
         for message in self._take(numbers):
             if _link(message.source, message.to) in self._cut:
                 self._group.lose(message)
@@ -66,43 +65,45 @@ class Ring:
         return self
 
     def drop(self, *numbers: int) -> Self:
-        """Lose messages by their numbers, or all."""
+        """Drop the messages with these numbers, or all messages in flight."""
         for message in self._take(numbers):
             self._group.lose(message)
         return self
 
     def settle(self) -> Self:
-        """Bring all messages, and what is said in answer, until nobody says anything more."""
+        """Deliver messages and their responses until none is in flight."""
         self._group.settle(self._passes)
         return self
 
     def write(self, value: object) -> Self:
-        """Ask the leader to write something. Raises RingError where nobody leads."""
+        """Ask the leader to write something. Raises RingError if there is no leader."""
         leader = self._group.leader
         try:
             if leader is None:
-                raise Dropped("nobody leads")
+                raise Dropped("there is no leader")
             leader.propose(str(value))
         except Dropped as error:
-            raise RingError(f"{error}: it cannot be written") from None
+            raise RingError(f"cannot write: {error}") from None
         self._group.work(leader.name)
         return self
 
     def time_out(self, name: str) -> Self:
-        """Have a member's patience end: it stands for election."""
+        """Expire a member's election timeout, so that it starts an election."""
         self._running(name).campaign()
         self._group.work(name)
         return self
 
     def cut(self, one: str, other: str) -> Self:
-        """Let nothing pass between two members."""
+        """Cut the link between two members."""
         self._cut[_link(self._known(one), self._known(other))] = None
         return self
 
-    def mend(self) -> Self:
-        """Let everything pass."""
+    def heal(self) -> Self:
+        """Restore all links."""
         self._cut.clear()
         return self
+
+    mend = heal
 
     def crash(self, name: str) -> Self:
         """Stop a member; its disk stays."""
@@ -119,18 +120,18 @@ class Ring:
 
     @property
     def leader(self) -> str:
-        """Who leads in the newest term; "" where nobody does."""
+        """The leader of the newest term, or "" if there is none."""
         return self._group.leader.name if self._group.leader is not None else ""
 
     @property
     def members(self) -> list[Seat]:
-        """What each member is and has."""
+        """Each member's role, term and log."""
         nodes = self._group.nodes
         return [_seat(name, nodes.get(name), disk) for name, disk in self._group.disks.items()]
 
     @property
     def messages(self) -> list[Flight]:
-        """What is on its way."""
+        """The messages in flight."""
         return [Flight(number, one.source, one.to, one.type, about(one)) for number, one in
                 enumerate(self._group.flying, 1)]  # fmt: skip
 
@@ -148,7 +149,7 @@ class Ring:
         return ring_text(self.members, self.messages, self.links)
 
     def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:
-        return {"text/plain": repr(self), "text/html": frame(ring_svg(self.members, self.messages, self.links))}
+        return {"text/plain": repr(self), "text/html": ring_html(self.members, self.messages, self.links)}
 
     def controls(self) -> Any:
         """The same with buttons (needs ipywidgets): deliver or drop a message, cut a link, time a member out."""
@@ -163,7 +164,7 @@ class Ring:
         flying = self._group.flying
         wrong = [number for number in numbers if not isinstance(number, int) or not 1 <= number <= len(flying)]
         if wrong:
-            there = f"choose from 1 to {len(flying)}" if flying else "none is on its way"
+            there = f"choose from 1 to {len(flying)}" if flying else "no message is in flight"
             raise RingError(f"there is no message {wrong[0]!r}: {there}")
         taken = set(numbers) or set(range(1, len(flying) + 1))
         self._group.flying = [one for number, one in enumerate(flying, 1) if number not in taken]
@@ -179,7 +180,7 @@ class Ring:
 
     def _running(self, name: str) -> Node:
         if self._known(name) not in self._group.nodes:
-            raise RingError(f"{name} does not run: start it first")
+            raise RingError(f"{name} is not running: start it first")
         return self._group.nodes[name]
 
 
@@ -209,5 +210,5 @@ def about(message: Message) -> str:
         told = [_text(entry) or "·" for entry in message.entries]
         return "entries " + ", ".join(told if len(told) < 4 else (told[0], "…", told[-1]))
     if message.reject:
-        return "no"
+        return "rejected"
     return f"term {message.term}" + (f", committed {message.commit}" if message.commit else "")

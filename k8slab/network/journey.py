@@ -57,7 +57,7 @@ class Journey(NamedTuple):
         text = f"arrives: {last.place} {last.detail}" if self.arrived else f"does not arrive: {last.detail}"
         if self.alike == self.ways:
             return text
-        return f"{text} ({self.alike} of {self.ways} endpoints end so, the others answer)"
+        return f"{text} ({self.alike} of {self.ways} endpoints fail this way, the others respond)"
 
     @property
     def remedy(self) -> str:
@@ -74,7 +74,9 @@ def parse(target: str) -> SplitResult:
             return found
     except ValueError:
         pass
-    raise AddressError(f"{target!r} is no address: write http://web:80, tcp://db:5432 or 10.96.0.10:53")
+    raise AddressError(
+        f"{target!r} is not a valid address: use a form such as http://web:80, tcp://db:5432 or 10.96.0.10:53"
+    )
 
 
 def follow(network: Network, node: str, sender: Sender | None, target: str) -> Journey:
@@ -94,7 +96,7 @@ def follow(network: Network, node: str, sender: Sender | None, target: str) -> J
     if host in LOOPBACK or (sender is not None and host == sender.ip):
         hops, arrived = _asked(network, source.place, source.address, port, place, 1)
         if not arrived:
-            whom, instead = "the Pod" if source.pod else "the machine", _instead(network, source.address)
+            whom, instead = "the Pod" if source.pod else "the node", _instead(network, source.address)
             hops = [ended(source.place, ends.ALONE, port=port, host=host, whom=whom, instead=instead)]
         return Journey(source.place, target, tuple(hops), arrived)
     found = network.names.look_up(source, files, host, 1, told)
@@ -139,9 +141,7 @@ def _asked(
     if answer.status == OTHER or not place.scheme.startswith("http"):
         return [Hop(where, "accept", f"accepts the connection to port {port}")], True
     said = (
-        "has a certificate that is not trusted"
-        if answer.status == UNTRUSTED
-        else f"answers with status {answer.status}"
+        "presents an untrusted certificate" if answer.status == UNTRUSTED else f"responds with status {answer.status}"
     )
     return [Hop(where, "answer", said)], True
 
@@ -149,7 +149,7 @@ def _asked(
 def _instead(network: Network, address: str) -> str:
     """On which ports the programs at an address listen, as words."""
     ports = _ports(network, address)
-    return f": its programs listen on {', '.join(map(str, ports))}" if ports else ""
+    return f": the application listens on {', '.join(map(str, ports))}" if ports else ""
 
 
 def _ports(network: Network, address: str) -> list[int]:

@@ -138,7 +138,7 @@ class Names:
     def _tell(self, source: Source, found: Lookup, hops: list[Hop]) -> None:
         """Each question for IPv4 addresses as a hop; where nobody answered, also how far it came."""
         if not found.queries and found.addresses:
-            hops.append(Hop(source.place, "resolve", f"{found.host} is {found.addresses[0]}: so says /etc/hosts"))
+            hops.append(Hop(source.place, "resolve", f"{found.host} is {found.addresses[0]} according to /etc/hosts"))
         way: list[Hop] = []
         for query in dict.fromkeys(query for query in found.queries if query.question.type == "A"):
             hops.append(Hop(source.place, "resolve", described(query), _record(query)))
@@ -168,7 +168,7 @@ def described(query: Query) -> str:
     addresses = [record.data for record in query.reply.answers if record.type == "A"]
     if addresses:
         return f"{asked}: {', '.join(addresses)}"
-    return f"{asked}: {'it has no address' if query.reply.status == dns.NOERROR else query.reply.status}"
+    return f"{asked}: {'no A record' if query.reply.status == dns.NOERROR else query.reply.status}"
 
 
 def _record(query: Query) -> str:

@@ -145,7 +145,7 @@ class Network(CNI):
             target = f"{there.address}:{routes.VXLAN_PORT}"
             text = f"wrapped as UDP from {here.address} to {target}, where {there.name} unwraps it"
             return "tunnel", text, rule
-        return "forward", f"to {there.name}, which has the Pods of {there.pods}", rule
+        return "forward", f"to {there.name}, which hosts the Pod CIDR {there.pods}", rule
 
     def request(self, address: str, port: int, path: str = "/") -> tuple[int, str]:
         """What the API server finds at an address, as `Stack.look` has it."""

@@ -193,7 +193,7 @@ class Packet:
             self._note_end("internet", ends.NO_BACKEND, address=self.address, port=asked, **names)
             return None
         here = healthy[self.turn * STRIDE % len(healthy)] if self.turn else network.rng.choice(healthy)
-        self._note("internet", "balance", f"the load balancer {self.address} hands it to {here.name}")
+        self._note("internet", "balance", f"the load balancer {self.address} forwards it to {here.name}")
         return here
 
     def _published(self, here: Stack) -> int:
@@ -288,7 +288,7 @@ class Packet:
         found = verdict(view, sender, receiver, self.port, self.protocol, direction)
         if not here.enforces:
             if not found.allowed:
-                idle = f"{found.why}; nobody sees to it: {PLUGINS[here.plugin].name} does not enforce NetworkPolicies"
+                idle = f"{found.why}, but {PLUGINS[here.plugin].name} does not enforce NetworkPolicies"
                 self._note(here.place, "ignore", idle, f"NetworkPolicy {found.policy}")
             return True
         if found.policy:
@@ -301,5 +301,7 @@ class Packet:
 
     def _outside(self) -> End:
         if self.hops is not None and self.here is not None:
-            self._note(self.here.place, "forward", f"{self.address} is not in this cluster: out through the gateway")
+            self._note(
+                self.here.place, "forward", f"{self.address} is outside the cluster: sent to the default gateway"
+            )
         return End(REACHED, self.address, self.port, self.client, "")

@@ -62,7 +62,7 @@ def verdict(
     """
     own, other = (destination, source) if direction == INGRESS else (source, destination)
     if own.pod is None or own.address == other.address:
-        return Verdict(True, "", f"policies are for Pods with an address of their own, and {own.name} is none")
+        return Verdict(True, "", f"NetworkPolicies apply only to Pods with their own IP address, not to {own.name}")
     selecting = [each for each in view.policies(own.pod.metadata.namespace) if _selects(each, own.pod, direction)]
     if not selecting:
         return Verdict(True, "", f"no NetworkPolicy selects {own.name} for {direction.lower()}")

@@ -20,7 +20,7 @@ def _fit(state: CycleState, node: NodeInfo, status: Status) -> str:
     demand = state.pod_info.demand
     parts = []
     if "Too many pods" in status.reasons:
-        parts.append(f"remove a Pod (the node takes {node.allowed_pods})")
+        parts.append(f"remove a Pod (the node's limit is {node.allowed_pods})")
     for name, number in demand.requests.items():
         if f"Insufficient {name}" in status.reasons:
             parts.append(_room(state, node, name, number))
@@ -34,15 +34,15 @@ def _room(state: CycleState, node: NodeInfo, name: str, wanted: int) -> str:
         largest = _largest(state, name)
         if not largest:
             return f"no node has {name}"
-        has = f"wanted {_amount(name, wanted)} of {name}, the largest has {_amount(name, largest)}"
+        has = f"the Pod requests {_amount(name, wanted)} of {name}, the largest node has {_amount(name, largest)}"
         if wanted > largest:
-            return f"no node is this big ({has}): ask for less, or add a bigger node"
-        return f"the node is too small, however empty ({has}; this one has {_amount(name, size)})"
+            return f"no node is large enough ({has}): lower the request, or add a larger node"
+        return f"the node is too small even when empty ({has}; this one has {_amount(name, size)})"
     used = {"cpu": node.requested_cpu, "memory": node.requested_memory, "ephemeral-storage": node.requested_ephemeral}
     free = size - used.get(name, node.requested_scalars.get(name, 0))
     return (
-        f"free {_amount(name, wanted - free)} of {name} (wanted {_amount(name, wanted)}, "
-        f"free {_amount(name, free)} of {_amount(name, size)})"
+        f"free up {_amount(name, wanted - free)} of {name} (the Pod requests {_amount(name, wanted)}, "
+        f"and {_amount(name, free)} of {_amount(name, size)} is free)"
     )
 
 
@@ -71,7 +71,7 @@ def _taint(state: CycleState, node: NodeInfo, status: Status) -> str:
     if taint is None:
         return ""
     value = f"={taint.value}" if taint.value else ""
-    return f"tolerate, or remove, the taint {taint.key}{value}:{taint.effect}"
+    return f"tolerate or remove the taint {taint.key}{value}:{taint.effect}"
 
 
 def _cordon(state: CycleState, node: NodeInfo, status: Status) -> str:
@@ -86,26 +86,26 @@ def _affinity(state: CycleState, node: NodeInfo, status: Status) -> str:
     ]
     if missing:
         return f"label the node {', '.join(missing)}, or change the Pod's nodeSelector"
-    return "label the node so that a term of the Pod's required node affinity matches, or change that"
+    return "label the node to match the Pod's required node affinity, or change the affinity"
 
 
 def _ports(state: CycleState, node: NodeInfo, status: Status) -> str:
     taken = [str(port[2]) for port in state.pod_info.demand.ports if node.port_conflict((port,))]
-    return f"remove the Pod that uses host port {', '.join(dict.fromkeys(taken))}, or ask for another"
+    return f"remove the Pod that uses host port {', '.join(dict.fromkeys(taken))}, or use another port"
 
 
 def _spread(state: CycleState, node: NodeInfo, status: Status) -> str:
     if "missing required label" in status.message:
         return "label the node with the topology key of the constraint"
-    return "place matching Pods in emptier domains first, or raise maxSkew"
+    return "place matching Pods in topology domains with fewer of them first, or raise maxSkew"
 
 
 def _company(state: CycleState, node: NodeInfo, status: Status) -> str:
     if "existing pods" in status.message:
-        return "remove the Pods on the node's domain whose anti-affinity rejects this Pod"
+        return "remove the Pods in the node's topology domain whose anti-affinity rejects this Pod"
     if "anti-affinity" in status.message:
-        return "remove the matching Pods from the node's domain, or drop the anti-affinity"
-    return "place a matching Pod in the node's domain first"
+        return "remove the matching Pods from the node's topology domain, or drop the anti-affinity"
+    return "place a matching Pod in the node's topology domain first"
 
 
 def _features(state: CycleState, node: NodeInfo, status: Status) -> str:

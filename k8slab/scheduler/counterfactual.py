@@ -64,7 +64,7 @@ def counterfactual(scheduler: Scheduler, attempt: Attempt, node: str) -> Counter
     cycle, _ = again(scheduler, attempt)
     slots = {info.name: slot for slot, info in enumerate(cycle.state.cache.nodes)}
     if node not in slots:
-        raise LookupError(f"there was no node {node!r} then: choose from {', '.join(slots)}")
+        raise LookupError(f"there was no node {node!r} at that time: choose from {', '.join(slots)}")
     metadata = attempt.pod.metadata
     found = Counterfactual(metadata.namespace, metadata.name, node, attempt.node, [], None, None, "", [])
     found.obstacles = _obstacles(cycle, slots[node])
@@ -150,8 +150,8 @@ def _winning_weight(cycle: Cycle, scores: object, place: int, others: list[int])
 def _sentences(found: Counterfactual) -> list[str]:
     name = f"Pod {found.namespace}/{found.pod}"
     if found.node == found.chosen:
-        lead = "" if found.best is None else f": {found.total} points, {found.best_node} has {found.best}"
-        return [f"{name} went to {found.node}{lead}."]
+        lead = "" if found.best is None else f" with a score of {found.total}; {found.best_node} scored {found.best}"
+        return [f"{name} was scheduled to {found.node}{lead}."]
     lines = []
     if found.obstacles:
         lines.append(f"For {name} to fit on {found.node}:")
@@ -159,19 +159,19 @@ def _sentences(found: Counterfactual) -> list[str]:
             reason = ", ".join(one.reasons)
             lines.append(f"  {one.plugin} rejects it ({reason})" + (f": {one.advice}" if one.advice else ""))
     if found.total is None:
-        return lines or [f"Nothing stands in the way of {name} on {found.node}."]
+        return lines or [f"No filter rejects {found.node} for {name}."]
     return lines + _comparison(found)
 
 
 def _comparison(found: Counterfactual) -> list[str]:
     lead = "Then it" if found.obstacles else f"{found.node}"
     if found.total > found.best:
-        return [f"{lead} would win: {found.total} points, and {found.best_node} has {found.best}."]
+        return [f"{lead} would win with a score of {found.total}; {found.best_node} scores {found.best}."]
     behind = found.best - found.total
     if not behind:
-        return [f"{lead} is as good as {found.best_node} ({found.best} points): which of them is taken is chance."]
-    verb = "would have" if found.obstacles else "has"
-    lines = [f"{lead} {verb} {found.total} points, {found.best_node} {found.best}: to win it needs {behind + 1} more."]
+        return [f"{lead} ties with {found.best_node} (score {found.best}), and ties are broken at random."]
+    verb = "would score" if found.obstacles else "scores"
+    lines = [f"{lead} {verb} {found.total} and {found.best_node} {found.best}. It needs {behind + 1} more to win."]
     for one in found.rivals:
         gap = one.other.weighted - one.own.weighted
         text = f"  {one.plugin}: {one.own.weighted} against {one.other.weighted}"

@@ -217,7 +217,9 @@ def _rank(found: Explanation, attempt: Attempt, cycle: Cycle) -> None:
         if one.name == attempt.node:
             continue
         behind = highest - one.total
-        one.advice = _how_to_win(found, one, behind) if behind else "as good as the winner: the choice was random"
+        one.advice = (
+            _how_to_win(found, one, behind) if behind else "tied with the chosen node, which was picked at random"
+        )
 
 
 def _how_to_win(found: Explanation, verdict: NodeVerdict, behind: int) -> str:
@@ -233,4 +235,4 @@ def _how_to_win(found: Explanation, verdict: NodeVerdict, behind: int) -> str:
     if not gaps:
         return text
     worst = max(gaps, key=lambda name: gaps[name])
-    return f"{text}, most of it in {worst} (-{gaps[worst]})"
+    return f"{text}, mostly in {worst} (-{gaps[worst]})"

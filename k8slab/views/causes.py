@@ -1,4 +1,4 @@
-"""Why an object is as it is: the graph of writes that led to it, as text, picture and table.
+"""The history behind an object (`lab.why`): the writes that led to it, as text and HTML.
 
 The graph is a ``networkx.DiGraph`` of revisions, edges from cause to effect, each node with time (microseconds), actor,
 verb, key, kind, name, note, summary and own (whether it is a write of the object itself). Negative numbers are faults.
@@ -9,46 +9,42 @@ from __future__ import annotations
 from typing import Any
 
 from k8slab.sim.duration import format_duration
-from k8slab.views.frame import columns, details, frame, table
-from k8slab.views.lanes import Step, lanes_svg
+from k8slab.views.frame import columns, table
+from k8slab.views.panel import count, line, panel, tables
+from k8slab.views.steps import CSS, Step, steps_html
 from k8slab.views.theme import Theme
 
-#: More steps than this are no picture any more: the oldest are left out.
+#: The picture shows at most this many steps, the newest ones.
 MAX_STEPS = 36
 _HEAD = ("TIME", "REVISION", "WHO", "OBJECT", "WHAT", "WHY", "BECAUSE OF")
 
 
 def causes_text(graph: Any) -> str:
-    """The chain as a table, oldest first; ``BECAUSE OF`` names the revisions which led to a write."""
+    """Return the writes as a table, oldest first. ``BECAUSE OF`` lists the revisions that triggered a write."""
     return columns([_HEAD, *_rows(graph)])
 
 
-def causes_svg(graph: Any, theme: Theme = "auto", width: float = 960) -> str:
-    """The chain as lanes: one column per kind of actor, time downwards, arrows from causes to effects."""
-    return _picture(graph, theme, width, framed=False)
-
-
-def causes_html(graph: Any, theme: Theme = "auto", width: float = 960) -> str:
-    """The picture with the table below it."""
-    # The revisions stand side by side, where they are seen without scrolling.
+def causes_html(graph: Any, theme: Theme = "auto") -> str:
+    """Return the writes as a graph of steps, followed by a table."""
+    # The two revision columns are adjacent so that both are visible without scrolling.
     head = (*_HEAD[:2], _HEAD[-1], *_HEAD[2:-1])
     rows = [(*row[:2], row[-1], *row[2:-1]) for row in _rows(graph)]
-    listed = table(head, rows, wide=(5, 6))
-    return frame(_picture(graph, theme, width, framed=True), details(f"All {len(rows)} writes as a table", listed))
-
-
-def _picture(graph: Any, theme: Theme, width: float, framed: bool) -> str:
     steps = cause_steps(graph)
-    left_out = max(0, len(steps) - MAX_STEPS)
-    note = f"{left_out} earlier steps are in the table only" if left_out else ""
-    shown = steps[left_out:]
+    omitted = max(0, len(steps) - MAX_STEPS)
     own = [step for step in steps if step.own]
-    title = f"Why {own[-1].title} is as it is" if own else "Causes"
-    return lanes_svg(shown, title, theme, width, note, framed)
+    return panel(
+        line("title", f"What led to {own[-1].title}" if own else "Causes"),
+        line("muted", "Oldest first. Lines connect each cause to its effects."),
+        line("muted", f"The table below also lists {count(omitted, 'earlier step')}." if omitted else ""),
+        steps_html(steps[omitted:]),
+        tables(f"Table of {count(len(rows), 'write')}", table(head, rows, wide=(5, 6))),
+        css=CSS,
+        theme=theme,
+    )
 
 
 def cause_steps(graph: Any) -> list[Step]:
-    """The writes as steps in order of revision; writes alike of one actor at one time are put together."""
+    """Return the writes as steps in time order. Similar writes by one actor at the same time become one step."""
     steps: list[Step] = []
     merged: dict[int, int] = {}  # revision -> the revision of the step it went into
     groups: dict[tuple[Any, ...], int] = {}
@@ -75,7 +71,7 @@ def _step(revision: int, data: dict[str, Any], causes: tuple[int, ...]) -> Step:
 
 def _why(data: dict[str, Any], what: str) -> str:
     note = data.get("note") or ""
-    # A tool's name, which comes with what a person asked for, explains nothing.
+    # A one-word note is the client's user agent, which is not a reason.
     return note if " " in note and note != what else ""
 
 

@@ -47,7 +47,7 @@ def changes_html(found: Sequence[Difference], rows: Sequence[tuple[str, str, lis
     if not rows:
         return frame('<p class="note">no difference</p>')
     fields = [(key, how, "\n".join(lines)) for key, how, lines in rows]
-    every = details(f"All {len(rows)} entries of the store", table(("Key", "How", "Fields"), fields, wide=(2,)))
+    every = details(f"All {len(rows)} changed etcd keys", table(("Key", "Change", "Fields"), fields, wide=(2,)))
     listed = table(_HEAD, found, wide=(2,)) if found else '<p class="note">only heartbeats and events</p>'
     return frame(listed, every)
 
@@ -57,7 +57,7 @@ def _change(before: Any, after: Any) -> str:
         state = _state(after)
         return f"new, {state}" if state else "new"
     if after is None:
-        return "gone"
+        return "deleted"
     parts = [f"{name} {_word(old)} → {_word(new)}".strip() for name, old, new in _facts(before, after) if old != new]
     return ", ".join(parts)
 
@@ -72,11 +72,11 @@ def _facts(before: Any, after: Any) -> Iterable[tuple[str, Any, Any]]:
 #: What else is worth a word, by path, with how it is called.
 _FIELDS = (
     (("spec", "nodeName"), "node"),
-    (("spec", "replicas"), "wanted"),
+    (("spec", "replicas"), "desired"),
     (("status", "readyReplicas"), "ready"),
     (("status", "numberReady"), "ready"),
     (("status", "succeeded"), "succeeded"),
-    (("spec", "clusterIP"), "address"),
+    (("spec", "clusterIP"), "cluster IP"),
     (("spec", "type"), "type"),
     (("spec", "suspend"), "suspended"),
 )

@@ -1,7 +1,8 @@
-"""Two schedulers' work side by side: where each put the same Pods, how full the nodes are, what found no place."""
+"""Two scheduler configurations side by side: Pod placement, node utilization and unschedulable Pods."""
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable, Sequence
 from statistics import pstdev
 from typing import Any
@@ -11,13 +12,29 @@ from msgspec import Struct, field
 from k8slab.api.resources import amounts
 from k8slab.scheduler.cache import zone_of
 from k8slab.scheduler.podinfo import requests_of
-from k8slab.views.frame import Svg, columns, details, esc, fit, frame, table, text_width
+from k8slab.views.frame import Svg, columns, table, wrap
+from k8slab.views.panel import bold, count, div, heading, legend, line, panel, span, tables
 from k8slab.views.theme import Theme
 
 RESOURCES = ("cpu", "memory")
-MAX_NODES = 40
-_MARGIN, _ROW, _NAME, _GAP = 16, 46, 118, 28
+MAX_NODES, MAX_PODS = 40, 110
 _ENDED = ("Succeeded", "Failed")
+_CSS = """
+.k8s-sides{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(300px,100%),1fr));gap:14px 20px;margin:8px 0}
+.k8s-node{display:grid;grid-template-columns:minmax(0,1fr) auto;gap:8px;align-items:center}
+.k8s-pods{display:flex;flex-wrap:wrap;min-height:14px}
+.k8s-pod{display:inline-block;width:11px;height:11px;margin:3px 3px 0 0;border:1.5px solid var(--k8s-grey-line);
+ border-radius:3px}
+.k8s-moved{background:var(--k8s-orange);border-color:var(--k8s-orange-line)}
+.k8s-gauges{display:grid;grid-template-columns:auto 44px 32px;gap:0 5px;align-items:center;font-size:11px;
+ text-align:right;white-space:nowrap}
+.k8s-gauge{height:8px;border-radius:3px;background:var(--k8s-track)}
+.k8s-gauge div{height:8px;border-radius:3px;background:var(--k8s-accent)}
+.k8s-summary table{table-layout:auto}
+.k8s-summary :is(td,th){white-space:normal}
+.k8s-summary th.num{min-width:7.5em;padding:.25em}
+.k8s-summary td.num{white-space:nowrap}
+"""
 
 
 class NodeUse(Struct):
@@ -82,7 +99,7 @@ def _key(pod: Any) -> str:
 def _why(pod: Any) -> str:
     conditions = (pod.status.conditions if pod.status is not None else None) or ()
     found = [one.message for one in conditions if one.type == "PodScheduled" and one.status == "False"]
-    return (found[0] if found else None) or "no scheduler has tried"
+    return (found[0] if found else None) or "no scheduler has tried to schedule it"
 
 
 def _use(node: Any, pods: Sequence[Any], others: frozenset[str]) -> NodeUse:
@@ -121,7 +138,7 @@ def _summary(found: Side, usable: set[str]) -> dict[str, int | float]:
         "Pods placed": sum(1 for node in found.placements.values() if node),
         "Pods without a node": len(found.failures),
         "Pods preempted": len(found.preempted),
-        "nodes used": sum(1 for count in counts if count),
+        "nodes used": sum(map(bool, counts)),
         "fewest Pods on a node": min(counts, default=0),
         "most Pods on a node": max(counts, default=0),
     }
@@ -153,34 +170,79 @@ def comparison_text(found: Comparison) -> str:
         parts.append("Every Pod is on the same node.")
     failures = _failure_rows(found)
     if failures:
-        parts.append(columns([("UNDER", "PODS", "", "WHY THEY HAVE NO NODE"), *failures]))
+        parts.append(columns([("PROFILE", "PODS", "", "WHY THEY ARE NOT SCHEDULED"), *failures]))
     return "\n\n".join(parts)
 
 
-def comparison_html(found: Comparison, theme: Theme = "auto", width: float = 960) -> str:
-    """The picture, and everything as tables."""
+def comparison_html(found: Comparison, theme: Theme = "auto") -> str:
+    """Return a panel with both sides, next to each other if there is room, followed by tables."""
     a, b = found.a, found.b
-    picture = _draw(found, theme, width).render(_title(found), framed=True)
-    tables = [table(("", a.name, b.name), _summary_rows(found), "Numbers", (1, 2))]
+    moved = {pod for pod, _, _ in found.differences}
+    key = legend([(span("pod moved", ""), "placed differently"), (span("pod", ""), "on the same node in both")])
     head = ("Node", "Zone", f"Pods: {a.name}", f"Pods: {b.name}", f"CPU: {a.name}", b.name, f"Memory: {a.name}", b.name)
-    tables.append(table(head, _node_rows(found), "Nodes", range(2, 8)))
-    same = f'<p class="note">{esc("Every Pod is on the same node.")}</p>'
-    tables.append(table(("Pod", a.name, b.name), found.differences, "Pods that differ") if found.differences else same)
-    failures = _failure_rows(found)
-    if failures:
-        tables.append(
-            table(("Under", "Pods", "", "Why they have no node"), failures, "Without a node", (1,), wide=(3,))
-        )
-    return frame(picture, tables[0], details("Nodes and Pods as tables", *tables[1:], opened=bool(failures)))
+    listed = [table(head, _node_rows(found), "Nodes", range(2, 8))]
+    if found.differences:
+        listed.append(table(("Pod", a.name, b.name), found.differences, "Pods placed differently"))
+    return panel(
+        line("title", _title(found)),
+        div("sides", *(div("", *_side_html(one, moved)) for one in (a, b))),
+        key,
+        div("summary", table(("Summary", a.name, b.name), _summary_rows(found), numbers=(1, 2))),
+        tables("Tables of nodes and Pods", *listed),
+        css=_CSS,
+        theme=theme,
+    )
+
+
+def _side_html(one: Side, moved: set[str]) -> Iterable[str]:
+    yield heading(one.name, _placed(one))
+    for use in one.nodes[:MAX_NODES]:
+        about = count(len(use.pods), "Pod") + (f", zone {use.zone}" if use.zone else "")
+        pods = [span("pod moved" if pod in moved else "pod", "", title=pod) for pod in use.pods[:MAX_PODS]]
+        name = div("", bold(use.name), " ", span("muted", about), div("pods", *pods))
+        gauges = []
+        for resource, label in zip(RESOURCES, ("CPU", "Memory"), strict=True):
+            share = use.percent[resource]
+            fill = div("", style=f"width:{min(share, 100)}%")
+            gauges += [span("", label), div("gauge", fill), span("", f"{share}%")]
+        yield div("card node", name, div("gauges muted", *gauges, title="Requests as a share of allocatable"))
+    if len(one.nodes) > MAX_NODES:
+        yield line("muted", f"The tables list {count(len(one.nodes) - MAX_NODES, 'more node')}.")
+    for why, number in Counter(one.failures.values()).items():
+        yield div("card", div("bad", bold(f"{count(number, 'Pod')} not scheduled")), line("", why))
 
 
 def comparison_svg(found: Comparison, theme: Theme = "auto", width: float = 960) -> str:
-    """Both sides as a picture: a row for each node with its Pods, and how much of its CPU and memory is requested."""
-    return _draw(found, theme, width).render(_title(found))
+    """Return both sides as a standalone SVG image, with one row per node."""
+    body, each, bottom = Svg(width, 0, theme), width / 2 - 28, 0.0
+    moved = {pod for pod, _, _ in found.differences}
+    for x, one in ((16, found.a), (width / 2 + 12, found.b)):
+        body.flow(x, 28, [(one.name, 15, "ink", 600), (_placed(one), 12, "muted", 400)])
+        y = 40.0
+        for use in one.nodes[:MAX_NODES]:
+            body.rect(x, y, each, 40, "card", "line", 6)
+            about = f"{count(len(use.pods), 'Pod')}, CPU {use.percent['cpu']}%, memory {use.percent['memory']}%"
+            body.flow(x + 10, y + 16, [(use.name, 12, "ink", 600), (about, 12, "muted", 400)])
+            for index, pod in enumerate(use.pods[: int((each - 20) // 13)]):
+                body.rect(x + 10 + 13 * index, y + 23, 10, 10, "orange" if pod in moved else "none", "grey-line", 2)
+            y += 46
+        for why, number in Counter(one.failures.values()).items():
+            for text in wrap(f"{count(number, 'Pod')} not scheduled: {why}", each, 12):
+                body.text(x, y := y + 16, text, fill="vermillion-line")
+        bottom = max(bottom, y)
+    body.text(16, bottom + 18, "Filled squares are Pods that were placed differently.", fill="muted")
+    svg = Svg(width, bottom + 30, theme)
+    svg.rect(0, 0, width, svg.height, "panel", radius=10)
+    svg.include(body)
+    return svg.render(_title(found))
+
+
+def _placed(one: Side) -> str:
+    return f"{count(int(one.summary['Pods placed']), 'Pod')} on {count(int(one.summary['nodes used']), 'node')}"
 
 
 def _title(found: Comparison) -> str:
-    return f"{found.a.name} and {found.b.name}: {len(found.differences)} Pods differ"
+    return f"{found.a.name} and {found.b.name}: {count(len(found.differences), 'Pod')} placed differently"
 
 
 def _summary_rows(found: Comparison) -> list[tuple[object, ...]]:
@@ -207,117 +269,3 @@ def _failure_rows(found: Comparison) -> list[tuple[object, ...]]:
     return [
         (name, len(pods), f"{pods[0]}{', ...' if len(pods) > 1 else ''}", why) for (name, why), pods in rows.items()
     ]
-
-
-# -- picture
-
-
-def _draw(found: Comparison, theme: Theme, width: float) -> Svg:
-    svg = Svg(width, 0, theme)
-    body = Svg(width, 0, theme)
-    each = (width - 2 * _MARGIN - _GAP) / 2
-    moved = {pod for pod, _, _ in found.differences}
-    bottom = 0.0
-    for index, one in enumerate((found.a, found.b)):
-        bottom = max(bottom, _draw_side(body, one, _MARGIN + index * (each + _GAP), each, moved))
-    svg.height = _draw_key(body, bottom + 8) + 12
-    svg.rect(0, 0, width, svg.height, "panel", radius=10)
-    svg.include(body)
-    return svg
-
-
-def _draw_side(svg: Svg, one: Side, x: float, width: float, moved: set[str]) -> float:
-    svg.text(x, 28, fit(one.name, width / 1.1, 15), 15, "ink", 600)
-    placed, lost = one.summary["Pods placed"], len(one.failures)
-    text = f"{placed} Pods on {one.summary['nodes used']} nodes"
-    parts = [(text, 12.0, "muted", 400)]
-    if lost:
-        parts.append((f"{lost} without a node", 12.0, "vermillion-line", 600))
-    svg.flow(x, 48, parts, 10)
-    y, zone = 62.0, None
-    for use in one.nodes[:MAX_NODES]:
-        if use.zone != zone:
-            zone = use.zone
-            if any(node.zone for node in one.nodes):
-                svg.text(x, y + 13, f"zone {zone}" if zone else "no zone", 11, "muted", 600)
-                y += 20
-        _draw_node(svg, use, x, y, width, moved)
-        y += _ROW
-    if len(one.nodes) > MAX_NODES:
-        svg.text(x, y + 14, f"and {len(one.nodes) - MAX_NODES} more nodes: see the tables", 12, "muted")
-        y += 22
-    if lost:
-        y = _draw_lost(svg, one, x, y, width)
-    return y
-
-
-def _draw_node(svg: Svg, use: NodeUse, x: float, y: float, width: float, moved: set[str]) -> None:
-    svg.rect(x, y, width, _ROW - 6, "card", "line", 6)
-    svg.text(x + 10, y + 17, fit(use.name, _NAME - 14, 12), 12, "ink")
-    svg.text(x + 10, y + 32, f"{len(use.pods)} Pods", 11, "muted")
-    bars = width - 124
-    _draw_pods(svg, use.pods, x + _NAME, y, bars - _NAME - 12, moved)
-    for index, name in enumerate(RESOURCES):
-        top = y + 7 + index * 15
-        svg.open(f"{name}: {use.percent[name]}% requested")
-        svg.text(x + bars, top + 9, "cpu" if name == "cpu" else "mem", 10, "muted")
-        svg.rect(x + bars + 28, top, 56, 11, "track", radius=3)
-        svg.rect(x + bars + 28, top, 56 * min(use.percent[name], 100) / 100, 11, ("blue", "orange")[index], radius=3)
-        svg.text(x + width - 8, top + 9, f"{use.percent[name]}%", 10, "muted", anchor="end")
-        svg.close()
-
-
-def _draw_pods(svg: Svg, pods: Sequence[str], x: float, y: float, room: float, moved: set[str]) -> None:
-    """A mark for each Pod, in two rows; a dark edge where the other side has it elsewhere."""
-    each = 13
-    shown = max(1, int(room // each)) * 2
-    hidden = len(pods) - shown
-    if hidden > 0:
-        shown -= 4
-        hidden = len(pods) - shown
-    half = max(1, int(room // each))
-    for index, pod in enumerate(pods[:shown]):
-        left, top = x + (index % half) * each, y + 8 + (index // half) * each
-        svg.open(pod)
-        svg.rect(left, top, 10, 10, "green", "ink" if pod in moved else "green-line", 2, line=1.6)
-        svg.close()
-    if hidden > 0:
-        index = shown
-        svg.text(x + (index % half) * each, y + 17 + (index // half) * each, f"+{hidden}", 10, "muted")
-
-
-def _draw_lost(svg: Svg, one: Side, x: float, y: float, width: float) -> float:
-    svg.rect(x, y, width, _ROW - 6, "none", "vermillion-line", 6, dash="4 3")
-    svg.text(x + 10, y + 17, "no node", 12, "vermillion-line", 600)
-    svg.text(x + 10, y + 32, f"{len(one.failures)} Pods", 11, "muted")
-    reasons = list(dict.fromkeys(one.failures.values()))
-    text = reasons[0] + (f" (and {len(reasons) - 1} other reasons)" if len(reasons) > 1 else "")
-    svg.open(text)
-    room = width - _NAME - 12
-    first, rest = _first_line(text, room, 11)
-    svg.text(x + _NAME, y + 17, first, 11, "ink")
-    svg.text(x + _NAME, y + 32, fit(rest, room, 11), 11, "ink")
-    svg.close()
-    return y + _ROW
-
-
-def _first_line(text: str, room: float, size: float) -> tuple[str, str]:
-    """As many words as the room takes, and the rest."""
-    words = text.split()
-    count = 1
-    while count < len(words) and text_width(" ".join(words[: count + 1]), size) <= room / 1.05:
-        count += 1
-    return fit(" ".join(words[:count]), room, size), " ".join(words[count:])
-
-
-def _draw_key(svg: Svg, y: float) -> float:
-    x = float(_MARGIN)
-    entries = (
-        ("green", "ink", "a Pod that is elsewhere on the other side"),
-        ("green", "green-line", "a Pod on the same node"),
-    )
-    for fill, line, text in entries:
-        svg.rect(x, y + 1, 10, 10, fill, line, 2, line=1.6)
-        svg.text(x + 16, y + 10.5, text, 11.5, "muted")
-        x += 16 + text_width(text, 11.5) + 24
-    return y + 16

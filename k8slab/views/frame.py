@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import textwrap
 from collections.abc import Iterable, Sequence
 from html import escape
 
@@ -36,6 +37,15 @@ def fit(text: str, width: float, size: float, mono: bool = False) -> str:
     while text and text_width(text + "…", size, mono) > width:
         text = text[:-1]
     return text + "…"
+
+
+def wrap(text: str, width: float, size: float) -> list[str]:
+    """Break a text into lines of at most ``width`` pixels, for SVG, which cannot wrap text itself.
+
+    >>> wrap("node(s) had untolerated taint(s)", 140, 12)
+    ['node(s) had', 'untolerated taint(s)']
+    """
+    return textwrap.wrap(text, max(1, int(width / (0.58 * size))), break_on_hyphens=False)
 
 
 def fit_name(text: str, width: float, size: float) -> str:
@@ -215,9 +225,18 @@ vertical-align:top;white-space:nowrap}
 # Named twice, these rules count more than JupyterLab's own for tables, which align texts to the right.
 
 
-def frame(*parts: str) -> str:
-    """Self-contained HTML around pictures and tables: light or dark as its page is, nothing fetched, no scripts."""
-    return f'<div class="k8slab"><style>{theme_css(".k8slab")}{_CSS}</style>{"".join(parts)}</div>'
+def frame(*parts: str, css: str = "", theme: Theme = "auto") -> str:
+    """Wrap pictures and tables in self-contained HTML that follows the page's theme and needs no scripts or downloads.
+
+    ``css`` holds extra rules, one per line, which apply inside the frame only.
+    """
+    rules = "".join(line if line[0] in "@} " else f".k8slab.k8slab {line}" for line in css.splitlines() if line)
+    fixed = "" if theme == "auto" else f' data-theme="{esc(theme)}"'
+    # The two "ignore" classes keep MathJax from typesetting names and logs that contain dollar signs.
+    return (
+        f'<div class="k8slab tex2jax_ignore mathjax_ignore"{fixed}>'
+        f"<style>{theme_css('.k8slab')}{_CSS}{rules}</style>{''.join(parts)}</div>"
+    )
 
 
 def table(

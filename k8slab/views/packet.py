@@ -1,32 +1,42 @@
-"""A request's way through the cluster as text, picture and graph."""
+"""The path of a request through the cluster (`lab.packet`), as text, HTML, SVG and graph."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from itertools import groupby
 from typing import Any
 
-from k8slab.network.hops import Hop
 from k8slab.network.journey import Journey
 from k8slab.views.display import Display
-from k8slab.views.frame import Svg, columns, details, fit, frame, table, text_width
+from k8slab.views.frame import Svg, columns, wrap
+from k8slab.views.panel import bold, div, line, panel, span
 from k8slab.views.theme import Theme
 
 WIDTH = 960
-RAIL, ROOM = 220, WIDTH - 220 - 24 - 16
-"""Where the line runs, and how wide the texts beside it may be."""
-LINE, GAP, HEAD = 17, 14, 44
-BOLD = 1.2
-"""So much wider are bold letters."""
-_HEAD = ("WHERE", "WHAT", "DETAIL", "RULE")
+_HEAD = ("WHERE", "WHAT", "DETAIL")
+_KINDS = {"pod": "Pod", "node": "Node", "service": "Service"}
+_CSS = """
+.k8s-place{margin-top:8px}
+.k8s-hop{display:flex;gap:10px;position:relative;padding:3px 0}
+.k8s-hop:not(:last-child)::before{content:"";position:absolute;left:10px;top:25px;bottom:-3px;
+ border-left:2px solid var(--k8s-line)}
+.k8s-hop>div{min-width:0;padding-top:2px}
+.k8s-number{flex:none;width:22px;height:22px;border:2px solid;border-radius:50%;font-size:11px;font-weight:600;
+ line-height:18px;text-align:center}
+@container (min-width:620px){
+.k8s-place{display:grid;grid-template-columns:170px minmax(0,1fr);gap:12px}
+.k8s-where{padding-top:5px}
+.k8s-where .k8s-muted{display:block}
+}
+"""
 
 
 def journey_display(journey: Journey) -> Display:
-    """The way to look at; `graph` is a `networkx.DiGraph` of places, with the journey itself as an attribute."""
+    """Return the path for display. Its `graph` is that of `journey_graph`."""
     return Display(journey_text(journey), journey_html(journey), journey_graph(journey), _drawn)
 
 
 def journey_graph(journey: Journey) -> Any:
-    """The places that a request comes through, in order; an edge has the number of the hop that leads along it.
+    """Return the places that a request passes through as a `networkx.DiGraph`. Each edge has its hop's `number`.
 
     Nodes have `hops`: what happened there. The graph's attributes are `journey`, `arrived` and `remedy`.
     """
@@ -46,8 +56,8 @@ def journey_graph(journey: Journey) -> Any:
 
 
 def journey_text(journey: Journey) -> str:
-    """Each hop as a line, the outcome, and what to do."""
-    lines = [f"{journey.source} -> {journey.target}", columns([_HEAD[:3], *(hop[:3] for hop in journey.hops)]), ""]
+    """Return one line per hop, the outcome and, if the request fails, how to fix that."""
+    lines = [f"{journey.source} -> {journey.target}", columns([_HEAD, *(hop[:3] for hop in journey.hops)]), ""]
     lines.append(f"The request {journey.outcome}.")
     if journey.remedy:
         lines.append(f"What to do: {journey.remedy}.")
@@ -55,71 +65,56 @@ def journey_text(journey: Journey) -> str:
 
 
 def journey_html(journey: Journey, theme: Theme = "auto") -> str:
-    """The picture, with the rules that decided in a table below it."""
-    rows = [hop[:4] for hop in journey.hops]
-    return frame(journey_svg(journey, theme, True), details("The rules behind it", table(_HEAD, rows, wide=(2, 3))))
+    """Return a panel with one card for each place on the path, which lists the hops and rules there."""
+    tone = "good" if journey.arrived else "bad"
+    cards = []
+    for place, group in groupby(enumerate(journey.hops, 1), key=lambda pair: pair[1].place):
+        hops = []
+        for number, hop in group:
+            last = number == len(journey.hops)
+            texts = div("", line(tone if last else "", hop.detail), line("code muted", hop.rule))
+            hops.append(div("hop", span(f"number {tone if last else 'accent'}", number), texts))
+        name, kind = _place(place)
+        cards.append(div("card place", div("where", bold(name), " ", span("muted", kind)), div("", *hops)))
+    result = "✓ The request arrives." if journey.arrived else "✗ The request does not arrive."
+    if journey.alike != journey.ways:
+        result += f" This happens for {journey.alike} of {journey.ways} endpoints; the others respond."
+    remedy = div("card place", bold("What to do: "), span("", f"{journey.remedy}.")) if journey.remedy else ""
+    title = line("title", f"{_place(journey.source)[0]} → {journey.target}")
+    return panel(title, line(tone, result), *cards, remedy, css=_CSS, theme=theme)
 
 
-def journey_svg(journey: Journey, theme: Theme = "auto", framed: bool = False) -> str:
-    """A line from place to place, with what happens at each."""
-    svg = Svg(WIDTH, 0, theme)
-    body, y = Svg(WIDTH, 0, theme), float(HEAD + GAP)
-    before, points = "", []
+def journey_svg(journey: Journey, theme: Theme = "auto") -> str:
+    """Return the path as a standalone SVG image."""
+    body, y = Svg(WIDTH, 0, theme), 28.0
+    body.text(16, y, f"{journey.source} → {journey.target}", 15, weight=600)
     for number, hop in enumerate(journey.hops, 1):
-        last = number == len(journey.hops)
-        tone = "accent" if not last else "green-line" if journey.arrived else "vermillion-line"
-        points.append((y + 9, tone, number))
-        if hop.place != before:
-            _place(body, hop.place, y)
-        y += _texts(body, hop, y, tone if last else "ink") + GAP
-        before = hop.place
-    for end in _wrapped(f"What to do: {journey.remedy}.", ROOM / BOLD) if journey.remedy else ():
-        body.text(RAIL + 24, y + 13, end, 13, "ink", 600)
-        y += LINE + 2
-    svg.height = y + 6
+        tone = "accent" if number < len(journey.hops) else "green-line" if journey.arrived else "vermillion-line"
+        y += 28
+        body.circle(26, y - 4, 10, "card", tone, 2)
+        body.text(26, y, number, 11, tone, 600, "middle")
+        name, kind = _place(hop.place)
+        body.flow(46, y, [(name, 13, "ink", 600), (kind, 12, "muted", 400)])
+        for text in wrap(hop.detail, WIDTH - 62, 13):
+            body.text(46, y := y + 17, text, 13)
+        for text in wrap(hop.rule, WIDTH - 62, 12):
+            body.text(46, y := y + 15, text, 11, "muted", mono=True)
+    y += 8
+    for text in wrap(f"What to do: {journey.remedy}.", WIDTH - 32, 15) if journey.remedy else ():
+        body.text(16, y := y + 18, text, 13, weight=600)
+    svg = Svg(WIDTH, y + 14, theme)
     svg.rect(0, 0, WIDTH, svg.height, "panel", radius=10)
-    svg.text(16, 28, fit(f"{journey.source} → {journey.target}", WIDTH - 32, 15), 15, "ink", 600)
-    if len(points) > 1:
-        svg.line(RAIL, points[0][0], RAIL, points[-1][0], "line", 3)
-    for middle, tone, number in points:
-        svg.circle(RAIL, middle, 10, "card", tone, 2)
-        svg.text(RAIL, middle + 4, number, 11, tone, 600, "middle")
     svg.include(body)
-    return svg.render(f"The way from {journey.source} to {journey.target}", f"The request {journey.outcome}.", framed)
+    return svg.render(f"The path from {journey.source} to {journey.target}", f"The request {journey.outcome}.")
 
 
 def _drawn(graph: Any) -> str:
     return journey_svg(graph.graph["journey"])
 
 
-def _place(svg: Svg, place: str, y: float) -> None:
-    """The name of a place, with what it is below."""
+def _place(place: str) -> tuple[str, str]:
+    """Split ``pod/default/web`` into the name and a description of its kind."""
     kind, _, name = place.partition("/")
     namespace, _, short = name.rpartition("/")
-    svg.text(RAIL - 22, y + 14, fit(short or "the Internet", RAIL - 38, 13), 13, "ink", 600, "end")
-    about = f"{kind} in {namespace}" if namespace else kind if name else ""
-    svg.text(RAIL - 22, y + 14 + LINE, fit(about, RAIL - 38, 11), 11, "muted", 400, "end")
-
-
-def _texts(svg: Svg, hop: Hop, y: float, tone: str) -> float:
-    """What happens, and by which rule; returns how high it is."""
-    height = 0.0
-    for line in _wrapped(hop.detail, ROOM):
-        svg.text(RAIL + 24, y + height + 14, line, 13, tone)
-        height += LINE
-    if hop.rule:
-        svg.text(RAIL + 24, y + height + 12, fit(hop.rule, ROOM, 11, mono=True), 11, "muted", mono=True)
-        height += LINE - 2
-    return max(height, 2 * LINE)
-
-
-def _wrapped(text: str, width: float) -> Iterator[str]:
-    """A text in lines that fit."""
-    line = ""
-    for word in text.split():
-        longer = f"{line} {word}".strip()
-        if line and text_width(longer, 13) > width:
-            yield line
-            longer = word
-        line = longer
-    yield fit(line, width, 13)
+    kind = _KINDS.get(kind, kind)
+    return short or "the internet", f"{kind} in {namespace}" if namespace else kind if name else ""

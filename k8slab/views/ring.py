@@ -1,27 +1,54 @@
-"""A Raft group as a ring: who leads, what is on its way, and all logs side by side with what is committed.
+"""A Raft group: its members in a ring, the messages in flight, and every member's log.
 
-In a live view one clicks into it: what can be clicked has the name of a fault of `lab.faults` and its targets.
+In a live view, each clickable element has a ``data-act`` attribute with a fault of `lab.faults` and its targets.
 """
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from math import cos, pi, sin, sqrt
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import combinations
+from math import cos, dist, pi, sin
 
 from msgspec import Struct
 
-from k8slab.views.frame import Svg, columns, fit, text_width
+from k8slab.views.frame import Svg, columns, esc, text_width
+from k8slab.views.panel import bold, div, heading, legend, line, panel, span
 from k8slab.views.theme import Theme
 
-WIDTH, TOP, LEFT = 960, 56, 470
-CENTRE, RADIUS, SEAT = 225, 132, 34
-CELL, ROW, MOST = 34, 54, 12
-CHIP = 19
-LISTED = 12
-TERMS = ("sky", "orange", "green", "purple", "yellow")
-"""Colours of terms, one after the other."""
-LOOKS = {"leader": ("blue", "on-dark"), "candidate": ("vermillion", "on-dark"), "follower": ("card", "ink"),
-         "down": ("track", "muted")}  # fmt: skip
+Point = tuple[float, float]
+
+#: Pixels: the ring's width, its radius, and the radii of a member and of a message.
+WIDTH, RADIUS, SEAT, MESSAGE = 340, 108, 32, 10
+#: How many log entries are shown, how many of them in a narrow panel, and how many messages are listed.
+MOST, FEW, LISTED = 12, 8, 12
+TERMS = ("sky", "orange", "purple", "yellow", "green")
+"""The colours of successive terms."""
+LOOKS = {
+    "leader": ("blue", "on-dark"),
+    "candidate": ("orange", "on-light"),
+    "follower": ("card", "ink"),
+    "down": ("track", "muted"),
+}
+
+_CSS = """
+.k8s-raft{display:flex;flex-wrap:wrap;gap:6px 16px;justify-content:center;align-items:flex-start;margin-top:6px}
+.k8s-ring{flex:0 1 340px;text-align:center;font-size:12px}
+.k8s-ring svg{margin:0}
+.k8s-logs{flex:1 1 320px;min-width:0;container-type:inline-size}
+.k8s-member{display:flex;flex-wrap:wrap;gap:2px 8px;align-items:center;margin:8px 0 3px}
+.k8s-member .k8s-muted{flex:1 0 auto}
+.k8s-log{display:flex;gap:2px;font-size:11px;line-height:20px;text-align:center}
+.k8s-log>div{flex:0 1 46px;min-width:0}
+.k8s-entry{border:1px dashed var(--k8s-muted);border-top:4px solid var(--term);border-radius:3px}
+.k8s-entry.k8s-committed{border-style:solid;background:color-mix(in srgb,var(--term) 18%,var(--k8s-card))}
+.k8s-legend .k8s-entry{display:inline-block;width:18px;height:14px;margin-right:6px;vertical-align:-2px}
+.k8s-message{display:flex;gap:8px;align-items:baseline;justify-content:space-between;font-size:12px;margin-top:2px}
+.k8s-raft button{flex:none;padding:1px 8px;font:inherit;font-size:12px;color:var(--k8s-ink);background:var(--k8s-card);
+ border:1px solid var(--k8s-faint);border-radius:5px;cursor:pointer}
+@container (max-width:470px){
+.k8s-log .k8s-older{display:none}
+}
+"""
 
 
 class Seat(Struct, frozen=True):
@@ -48,7 +75,7 @@ class Seat(Struct, frozen=True):
 
 
 class Flight(Struct, frozen=True):
-    """A message on its way, with the number by which it is called."""
+    """A message in flight. ``number`` identifies it in `Ring.deliver` and `Ring.drop`."""
 
     number: int
     source: str
@@ -58,7 +85,7 @@ class Flight(Struct, frozen=True):
 
 
 def ring_text(seats: Sequence[Seat], flights: Sequence[Flight], cut: Sequence[tuple[str, str]] = ()) -> str:
-    """The group in words."""
+    """Return the group as text."""
     rows = [
         (seat.name, seat.role, str(seat.term), " ".join(f"{text or '·'}({term})" for term, text in seat.log[-MOST:]),
          str(seat.committed)) for seat in seats
@@ -67,167 +94,168 @@ def ring_text(seats: Sequence[Seat], flights: Sequence[Flight], cut: Sequence[tu
     lines += [f"no link between {one} and {other}" for one, other in cut]
     if flights:
         sent = [(str(each.number), f"{each.source} -> {each.to}", each.kind, each.about) for each in flights]
-        lines.append(columns([("MESSAGE", "WAY", "KIND", "ABOUT"), *sent]))
+        lines.append(columns([("MESSAGE", "ROUTE", "KIND", "ABOUT"), *sent]))
     return "\n".join(lines)
 
 
-def ring_svg(
+def ring_html(
     seats: Sequence[Seat],
     flights: Sequence[Flight],
     cut: Sequence[tuple[str, str]] = (),
-    theme: Theme = "auto",
     notes: Mapping[str, str] | None = None,
     live: bool = False,
 ) -> str:
-    """The ring at the left, the logs at the right.
+    """Return a panel with the ring, the logs and the messages.
 
-    ``notes`` say what entries are by their texts; ``live`` pictures can be clicked.
+    ``notes`` describe log entries, by their text. A ``live`` panel has buttons.
     """
-    notes = notes or {}
-    below = TOP + 64 + ROW * len(seats) + 16 * len(notes)
-    lines, abreast = _told(flights)
-    places = _places(seats)
-    lowest = max(y for _, y in places.values()) + SEAT + 30 + 44 * live
-    svg = Svg(WIDTH, max(lowest, below + 16 * min(len(lines), LISTED // abreast)), theme)
-    svg.rect(0, 0, WIDTH, svg.height, "panel", radius=10)
-    leader = next((seat for seat in seats if seat.role == "leader"), None)
-    said = f"{leader.name} leads in term {leader.term}" if leader is not None else "nobody leads"
-    svg.text(16, 28, said, 15, "ink", 600)
+    ring = _ring(seats, flights, cut, "auto", live).render("Raft members", _headline(seats), framed=True)
+    if live:
+        # Screen readers do not look for buttons inside an image.
+        ring = ring.replace('role="img"', 'role="group"', 1)
+    hint = line("muted", "Click a link to cut or restore it, or a message to drop it." if live else "")
+    logs = div("logs", *_logs(seats, notes or {}, live), *_messages(flights, live))
+    return panel(line("title", _headline(seats)), div("raft", div("ring", ring, hint), logs), css=_CSS)
+
+
+def ring_svg(
+    seats: Sequence[Seat], flights: Sequence[Flight], cut: Sequence[tuple[str, str]] = (), theme: Theme = "auto"
+) -> str:
+    """Return the ring, with the logs and messages as text beside it, as a standalone SVG image."""
+    ring, lines = _ring(seats, flights, cut, theme, False), ring_text(seats, flights, cut).splitlines()
+    width = WIDTH + 32 + max(text_width(text, 12, mono=True) for text in lines)
+    svg = Svg(width, max(ring.height, 60 + 18 * len(lines)), theme)
+    svg.rect(0, 0, width, svg.height, "panel", radius=10)
+    svg.include(ring)
+    svg.text(WIDTH + 16, 28, _headline(seats), 15, weight=600)
+    for number, text in enumerate(lines):
+        svg.text(WIDTH + 16, 56 + 18 * number, text.replace(" ", "\N{NO-BREAK SPACE}"), mono=True)
+    return svg.render("Raft members", _headline(seats))
+
+
+def _headline(seats: Sequence[Seat]) -> str:
+    leader = max((seat for seat in seats if seat.role == "leader"), key=lambda seat: seat.term, default=None)
+    return f"{leader.name} is the leader in term {leader.term}" if leader is not None else "There is no leader"
+
+
+def _ring(
+    seats: Sequence[Seat], flights: Sequence[Flight], cut: Sequence[tuple[str, str]], theme: Theme, live: bool
+) -> Svg:
+    middle = RADIUS + SEAT + 24
+    angles = {seat.name: 2 * pi * number / len(seats) - pi / 2 for number, seat in enumerate(seats)}
+    places = {name: (WIDTH / 2 + RADIUS * cos(angle), middle + RADIUS * sin(angle)) for name, angle in angles.items()}
+    svg = Svg(WIDTH, max(y for _, y in places.values()) + SEAT + 24, theme)
     _links(svg, places, cut, live)
     _flights(svg, places, flights, live)
     for seat in seats:
-        _seat(svg, seat, *places[seat.name], live)
-    if live:
-        svg.text(16, svg.height - 12, "Click a message to drop it, a link to cut or mend it.", 11, "muted")
-    _logs(svg, seats, notes)
-    _list(svg, below, lines, abreast)
-    return svg.render("A Raft group", said)
+        x, y = places[seat.name]
+        fill, ink = LOOKS[seat.role]
+        vote = f", voted for {seat.vote}" if seat.vote else ""
+        svg.open(f"{seat.name}: {seat.role} in term {seat.term}{vote}")
+        svg.circle(x, y, SEAT, fill, "muted")
+        svg.text(x, y - 1, seat.role, 11, ink, anchor="middle")
+        svg.text(x, y + 13, f"term {seat.term}", 11, ink, anchor="middle")
+        # Names go on the outer side of the ring, clear of the links.
+        half = 0.56 * text_width(seat.name, 12)
+        centre = min(max(x + half * cos(angles[seat.name]) * (y < middle), half), WIDTH - half)
+        svg.text(centre, y - SEAT - 7 if y < middle else y + SEAT + 16, seat.name, weight=600, anchor="middle")
+        svg.close()
+    return svg
 
 
-def _places(seats: Sequence[Seat]) -> dict[str, tuple[float, float]]:
-    """Where each member sits: the first at the top."""
-    turns = [2 * pi * number / len(seats) - pi / 2 for number in range(len(seats))]
-    return {
-        seat.name: (CENTRE + RADIUS * cos(turn), CENTRE + 18 + RADIUS * sin(turn))
-        for seat, turn in zip(seats, turns, strict=True)
-    }
+def _links(svg: Svg, places: dict[str, Point], cut: Sequence[tuple[str, str]], live: bool) -> None:
+    for one, other in combinations(places, 2):
+        broken = (one, other) in cut or (other, one) in cut
+        verb, fault = ("Restore", "mend_link") if broken else ("Cut", "cut_link")
+        svg.open(*((f"{verb} the link between {one} and {other}", f"{fault} {one} {other}") if live else ()))
+        svg.line(*places[one], *places[other], "vermillion" if broken else "faint", 2 if broken else 1, "3 6" * broken)
+        if live:  # A wide transparent stroke makes the thin line easy to click.
+            (x1, y1), (x2, y2) = places[one], places[other]
+            svg.add(f'<path d="M{x1:.1f} {y1:.1f}L{x2:.1f} {y2:.1f}" stroke="transparent" stroke-width="16"/>')
+        svg.close()
 
 
-def _links(svg: Svg, places: dict[str, tuple[float, float]], cut: Sequence[tuple[str, str]], live: bool) -> None:
-    names = list(places)
-    for number, one in enumerate(names):
-        for other in names[number + 1 :]:
-            broken = (one, other) in cut or (other, one) in cut
-            verb = "mend" if broken else "cut"
-            svg.open(f"{verb} the link between {one} and {other}" if live else "",
-                     f"{verb}_link {one} {other}" if live else "")  # fmt: skip
-            svg.line(*places[one], *places[other], "vermillion" if broken else "line", 2 if broken else 1,
-                     "3 6" if broken else "")  # fmt: skip
-            if live:  # a finger is wider than a line
-                (x1, y1), (x2, y2) = places[one], places[other]
-                svg.add(f'<path d="M{x1:.1f} {y1:.1f}L{x2:.1f} {y2:.1f}" stroke="transparent" stroke-width="16"/>')
-            svg.close()
-
-
-def _flights(svg: Svg, places: dict[str, tuple[float, float]], flights: Sequence[Flight], live: bool) -> None:
-    """Messages as dots with their numbers, on the right of their way; several on one way follow each other."""
-    before: dict[tuple[str, str], int] = {}
+def _flights(svg: Svg, places: dict[str, Point], flights: Sequence[Flight], live: bool) -> None:
+    """Draw messages as numbered dots to the right of their link. One that finds no free spot is only listed."""
+    taken = [(place, SEAT) for place in places.values()]
     for flight in flights:
-        way = (flight.source, flight.to)
-        turn = before[way] = before.get(way, 0) + 1
         (x1, y1), (x2, y2) = places[flight.source], places[flight.to]
-        length = sqrt((x2 - x1) ** 2 + (y2 - y1) ** 2)
-        far = (0.54 if live else 0.62) - 0.13 * min(turn - 1, 3)
-        aside = 13 / length
-        x, y = x1 + (x2 - x1) * far - (y2 - y1) * aside, y1 + (y2 - y1) * far + (x2 - x1) * aside
-        told = f"{flight.number}: {flight.source} to {flight.to}: {flight.kind} {flight.about}"
-        if live:
-            svg.open(f"drop {told}", f"drop_message {flight.source} {flight.to} {flight.kind}")
-        else:
-            svg.open(told)
-        svg.circle(x, y, 11, "vermillion" if "Vote" in flight.kind else "blue")
-        svg.text(x, y + 4, flight.number, 11, "on-dark", 600, "middle")
-        svg.close()
+        aside = (MESSAGE + 1) / dist((x1, y1), (x2, y2))
+        for part in (0.6, 0.47, 0.73, 0.34, 0.53, 0.4, 0.67, 0.25):
+            x, y = x1 + (x2 - x1) * part - (y2 - y1) * aside, y1 + (y2 - y1) * part + (x2 - x1) * aside
+            if all(dist((x, y), place) >= MESSAGE + radius for place, radius in taken):
+                taken.append(((x, y), MESSAGE))
+                svg.open(f"Drop message {_describe(flight)}" if live else _describe(flight), _drop(flight) * live)
+                fill, ink = LOOKS["candidate" if "Vote" in flight.kind else "leader"]
+                svg.circle(x, y, MESSAGE, fill)
+                svg.text(x, y + 4, flight.number, 11, ink, 600, "middle")
+                svg.close()
+                break
 
 
-def _seat(svg: Svg, seat: Seat, x: float, y: float, live: bool) -> None:
-    """A member; one whose name is too long for its circle has it below."""
-    fill, ink = LOOKS[seat.role]
-    fits = text_width(seat.name, 13) <= 2 * SEAT - 8
-    svg.open(f"{seat.name}: {seat.role} in term {seat.term}" + (f", voted for {seat.vote}" if seat.vote else ""))
-    svg.circle(x, y, SEAT, fill, "ink" if seat.role == "leader" else "muted", 2 if seat.role == "leader" else 1)
-    inside = seat.name if fits else seat.role
-    svg.text(x, y + 1, inside, 13 if text_width(inside, 13) <= 2 * SEAT - 8 else 11, ink, 600, "middle")
-    svg.text(x, y + 16, f"term {seat.term}", 11, ink, 400, "middle")
-    if not fits:
-        width = text_width(seat.name, 12) + 8
-        svg.rect(x - width / 2, y + SEAT + 3, width, 16, "panel", radius=3)
-        svg.text(x, y + SEAT + 15, seat.name, 12, "ink", 600, "middle")
-    svg.close()
-    if live:
-        _chips(svg, seat, x, y + SEAT + (4 if fits else 21))
-
-
-def _chips(svg: Svg, seat: Seat, x: float, y: float) -> None:
-    """What one can do to a member."""
-    down = seat.role == "down"
-    begin = ("power on", f"recover_node {seat.name}") if seat.is_off else ("start", f"start {seat.program}")
-    acts = [begin] if down else [
-        ("time out", f"time_out {seat.name}"), ("crash", f"crash {seat.program}")]  # fmt: skip
-    widths = [text_width(text, 11) + 14 for text, _ in acts]
-    at = x - (sum(widths) + 4 * (len(acts) - 1)) / 2
-    for (text, act), width in zip(acts, widths, strict=True):
-        svg.open(f"{text}: {seat.name}", act)
-        svg.rect(at, y, width, CHIP, "card", "muted", radius=4)
-        svg.text(at + width / 2, y + 13, text, 11, "ink", 400, "middle")
-        svg.close()
-        at += width + 4
-
-
-def _logs(svg: Svg, seats: Sequence[Seat], notes: Mapping[str, str]) -> None:
-    """A row for each member: an entry is a cell in the colour of its term; what is committed has a line below."""
-    left = LEFT + max(46.0, *(1.1 * text_width(seat.name, 13) + 14 for seat in seats))
-    most = min(MOST, int((WIDTH - 8 - left) // CELL))
+def _logs(seats: Sequence[Seat], notes: Mapping[str, str], live: bool) -> Iterator[str]:
+    """Yield each member's newest entries. Entries with the same index line up."""
     longest = max(seat.last for seat in seats)
-    first = max(0, longest - most)
-    for index in range(max(first, min(seat.begins for seat in seats)), longest):
-        svg.text(left + CELL * (index - first + 0.5), TOP + 10, index + 1, 11, "muted", 400, "middle")
-    for number, seat in enumerate(seats):
-        y = TOP + 22 + ROW * number
-        svg.text(LEFT, y + 17, seat.name, 13, "muted" if seat.role == "down" else "ink", 600)
-        if first >= seat.last > 0:
-            svg.text(left + 4, y + 17, f"ends with entry {seat.last}", 11, "muted")
-        begins = max(first, seat.begins)
-        for index, (term, text) in enumerate(seat.log[begins - seat.begins :], begins):
-            x = left + CELL * (index - first)
-            done = index < seat.committed
-            told = f"{text}: {notes[text]}" if text in notes else text or "a leader begins"
-            svg.open(f"entry {index + 1} of term {term}: {told}{', committed' if done else ''}")
-            svg.rect(x + 1, y, CELL - 2, 26, TERMS[term % len(TERMS)], radius=3)
-            size = 11 if len(text) < 5 else 9
-            svg.text(x + CELL / 2, y + 17, fit(text or "·", CELL - 3, size), size, "on-light", 600, "middle")
-            if done:
-                svg.rect(x + 1, y + 29, CELL - 2, 4, "green")
-            svg.close()
-    y = TOP + 34 + ROW * len(seats)
-    svg.text(left, y, "colour: term · green line: committed", 11, "muted")
-    for number, (text, told) in enumerate(notes.items(), 1):
-        svg.text(LEFT, y + 16 * number, fit(f"{text} {told}", WIDTH - LEFT - 10, 11), 11)
+    indexes = range(max(longest - MOST, min(seat.begins for seat in seats)), longest)
+    ages = {index: " older" if index < longest - FEW else "" for index in indexes}
+    yield heading("Logs", "by index" if indexes else "are empty")
+    yield div("log muted", *(div(ages[index], str(index + 1)) for index in indexes))
+    terms = set()
+    for seat in seats:
+        behind = f", log ends at index {seat.last}" if 0 < seat.last <= longest - FEW else ""
+        yield div("member", bold(seat.name), span("muted", seat.role + behind), *(_buttons(seat) if live else ()))
+        cells = []
+        for index in indexes:
+            if not seat.begins <= index < seat.last:
+                cells.append(div(ages[index]))
+                continue
+            term, text = seat.log[index - seat.begins]
+            terms.add(term)
+            done = " committed" if index < seat.committed else ""
+            about = f"Term {term}{done}: {notes.get(text) or text or 'empty entry of a new leader'}"
+            cells.append(div(f"entry{done}{ages[index]}", esc(text or "·"), style=_term(term), title=about))
+        yield div("log", *cells)
+    if terms:
+        grey = "--term:var(--k8s-grey)"
+        states = [
+            (span("entry committed", "", style=grey), "committed"),
+            (span("entry", "", style=grey), "uncommitted"),
+        ]
+        colours = [(span("entry committed", "", style=_term(term)), f"term {term}") for term in sorted(terms)]
+        yield legend([*states, *colours])
+    for text, key in notes.items():
+        yield div("message", div("", bold(text), " ", span("muted", key)))
 
 
-def _list(svg: Svg, y: float, lines: Sequence[str], abreast: int) -> None:
-    """What the numbers in the ring mean."""
-    width = (WIDTH - LEFT) / abreast
-    for number, line in enumerate(lines):
-        column, row = divmod(number, LISTED // abreast)
-        svg.text(LEFT + width * column, y + 16 * row, fit(line, width - 8, 11), 11)
+def _term(term: int) -> str:
+    return f"--term:var(--k8s-{TERMS[term % len(TERMS)]})"
 
 
-def _told(flights: Sequence[Flight]) -> tuple[list[str], int]:
-    """What is on its way in words, and in how many columns it fits."""
-    lines = [
-        f"{each.number} {each.source} → {each.to} {each.kind.removeprefix('Msg')}: {each.about}" for each in flights
-    ]
-    if len(lines) > LISTED:
-        lines[LISTED - 1 :] = [f"and {len(lines) - LISTED + 1} more"]
-    return lines, 2 if all(text_width(line, 11) < 0.5 * (WIDTH - LEFT) for line in lines) else 1
+def _buttons(seat: Seat) -> list[str]:
+    if seat.role != "down":
+        actions = {"Time out": f"time_out {seat.name}", "Crash": f"crash {seat.program}"}
+    else:
+        actions = {"Power on": f"recover_node {seat.name}"} if seat.is_off else {"Start": f"start {seat.program}"}
+    return [_button(text, seat.name, act) for text, act in actions.items()]
+
+
+def _button(text: str, target: str, act: str) -> str:
+    return f'<button type="button" data-act="{esc(act)}" aria-label="{text} {esc(target)}">{text}</button>'
+
+
+def _messages(flights: Sequence[Flight], live: bool) -> Iterator[str]:
+    if flights:
+        yield heading("Messages in flight")
+    for flight in flights[:LISTED]:
+        drop = _button("Drop", f"message {flight.number}", _drop(flight)) if live else ""
+        yield div("message", span("", _describe(flight)), drop)
+    if len(flights) > LISTED:
+        yield line("muted", f"and {len(flights) - LISTED} more")
+
+
+def _describe(flight: Flight) -> str:
+    return f"{flight.number}. {flight.source} → {flight.to}: {flight.kind.removeprefix('Msg')}, {flight.about}"
+
+
+def _drop(flight: Flight) -> str:
+    return f"drop_message {flight.source} {flight.to} {flight.kind}"

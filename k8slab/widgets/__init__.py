@@ -1,19 +1,67 @@
-"""Live views for notebooks. Needs the extra ``widgets`` (anywidget); everything is drawn without it in ``views``."""
+"""Widgets for notebooks and dashboards. They need the extra ``widgets``; ``k8slab.views`` draws without it."""
 
 from __future__ import annotations
 
+from importlib import import_module
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
+    from k8slab.widgets.dock import Dock
+    from k8slab.widgets.forms import Form, Palette, Sliders
+    from k8slab.widgets.members import MembersView
+    from k8slab.widgets.pictures import (
+        ChartsView,
+        ExplainView,
+        LoadView,
+        PacketView,
+        PictureView,
+        RecoveryView,
+        WhyView,
+    )
+    from k8slab.widgets.present import Presentation
     from k8slab.widgets.view import ClusterView
 
-__all__ = ["ClusterView"]
+_MODULES = {
+    "Dock": "dock",
+    "Form": "forms",
+    "Palette": "forms",
+    "Sliders": "forms",
+    "MembersView": "members",
+    "ChartsView": "pictures",
+    "ExplainView": "pictures",
+    "LoadView": "pictures",
+    "PacketView": "pictures",
+    "PictureView": "pictures",
+    "RecoveryView": "pictures",
+    "WhyView": "pictures",
+    "Presentation": "present",
+    "ClusterView": "view",
+}
+
+__all__ = [
+    "ChartsView",
+    "ClusterView",
+    "Dock",
+    "ExplainView",
+    "Form",
+    "LoadView",
+    "MembersView",
+    "PacketView",
+    "Palette",
+    "PictureView",
+    "Presentation",
+    "RecoveryView",
+    "Sliders",
+    "WhyView",
+]
 
 
 def __getattr__(name: str) -> Any:
-    # The player is used without anywidget too: only who wants the view pays for it.
-    if name == "ClusterView":
-        from k8slab.widgets.view import ClusterView
-
-        return ClusterView
+    # The classes load on first use, because the player and other modules here also work without ipywidgets.
+    if name in _MODULES:
+        return getattr(import_module(f"{__name__}.{_MODULES[name]}"), name)
     raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+
+
+def __dir__() -> list[str]:
+    return sorted({*globals(), *__all__})

@@ -7,7 +7,8 @@ from typing import Any
 from k8slab.scheduler.counterfactual import Counterfactual, counterfactual
 from k8slab.sim.duration import format_duration
 from k8slab.views.display import Display
-from k8slab.views.frame import details, esc, frame, table
+from k8slab.views.frame import table
+from k8slab.views.panel import div, heading, line, tables
 from k8slab.views.scheduling import explanation_html, explanation_svg, explanation_text
 
 ALL_NODES = "all nodes"
@@ -20,9 +21,8 @@ class Decision(Display):
     """
 
     def __init__(self, source: Source, explanation: Any, asked: Counterfactual | None = None) -> None:
-        text, html = explanation_text(explanation), explanation_html(explanation)
-        if asked is not None:
-            text, html = f"{text}\n\n{asked.text}", html + asked_html(asked)
+        text = explanation_text(explanation) + (f"\n\n{asked.text}" if asked else "")
+        html = explanation_html(explanation, extra=asked_html(asked) if asked else "")
         super().__init__(text, html, explanation, explanation_svg)
         self.source, self.asked = source, asked
 
@@ -76,23 +76,23 @@ class Source:
 
 
 def asked_html(asked: Counterfactual) -> str:
-    """What would have to change for one node, in sentences, with the scores in question as a table."""
-    lines = "".join(f"<div>{esc(line)}</div>" for line in asked.text.splitlines())
-    parts = [f'<div class="note" style="white-space:pre-wrap"><b>What if it were {esc(asked.node)}?</b>{lines}</div>']
+    """Return what would have to change for one node to be chosen, as part of a panel."""
+    lines = (line("", text) for text in asked.text.splitlines())
+    parts = [heading(f"What about {asked.node}?"), div("card", *lines, style="white-space:pre-wrap")]
     if asked.rivals:
         rows = [
             (one.plugin, one.own.weighted, one.other.weighted, one.own.weight, "" if one.weight is None else one.weight)
             for one in asked.rivals
         ]
         head = ("Plugin", asked.node, asked.best_node, "Weight", "Weight to win")
-        parts.append(details("Scores in question", table(head, rows, numbers=range(1, 5)), opened=True))
-    return frame(*parts)
+        parts.append(tables("Table of the scores that differ", table(head, rows, numbers=range(1, 5))))
+    return "".join(parts)
 
 
 def headline(number: int, attempt: Any) -> str:
     """An attempt in a few words, for a list of them."""
     nominated = getattr(attempt, "nominated", "")
-    where = {"scheduled": f"→ {attempt.node}", "preempting": f"makes room on {nominated}"}
+    where = {"scheduled": f"→ {attempt.node}", "preempting": f"preempts Pods on {nominated}"}
     text = where.get(attempt.outcome, attempt.outcome)
     time = format_duration(attempt.time) if attempt.time else "0s"
     return f"{number}: {text} at {time}"

@@ -1,4 +1,4 @@
-"""Controls that fill in and choose: a form for workloads, sliders, faults. Each shows the line that does the same."""
+"""A form for workloads, sliders, and a menu of faults. Each shows the equivalent command."""
 
 from __future__ import annotations
 
@@ -6,41 +6,57 @@ import json
 import shlex
 from typing import Any
 
+import anywidget
 import ipywidgets
+import traitlets
 
 from k8slab.errors import K8sLabError
 from k8slab.views.frame import esc
+from k8slab.views.panel import line, panel
 from k8slab.views.state import roles
+from k8slab.views.theme import theme_css
+from k8slab.widgets.module import bundle, styles
 from k8slab.widgets.panel import Panel
 
 DEPLOYMENT, SERVICE, JOB = "Deployment", "Service", "Job"
 FIELDS = {
-    DEPLOYMENT: ("name", "image", "copies", "port"),
+    DEPLOYMENT: ("name", "image", "replicas", "port"),
     SERVICE: ("target", "port", "type"),
     JOB: ("name", "image", "command"),
 }
 TYPES = ("ClusterIP", "NodePort", "LoadBalancer")
 #: Requests that one Pod of a load generator sends in a second.
 RATE = 10
-WIDE = {"width": "420px"}
+
+_ROW = {"width": "auto"}
+
+
+class Styling(anywidget.AnyWidget):
+    """An invisible widget that brings the panel's style sheet and gives its sliders accessible names."""
+
+    _esm = bundle("controls")
+    _css = theme_css(".k8slab-controls") + styles("controls.css")
 
 
 class Commands(Panel):
-    """Controls above the line that they stand for, what it answered, and what else belongs ``below``."""
+    """Base class of panels that show controls next to the equivalent command and its output."""
 
-    def __init__(self, lab: Any, controls: list[Any], *below: Any) -> None:
-        self._lab = lab
+    def __init__(self, lab: Any, title: str, controls: list[Any], *extra: Any) -> None:
+        self._lab, self._title = lab, title
         self.line = ipywidgets.HTML()
         self.answer = ipywidgets.HTML()
-        super().__init__([*controls, self.line, self.answer, *below])
+        inputs = ipywidgets.VBox([ipywidgets.HTML(f"<b>{esc(title)}</b>"), *controls]).add_class("k8slab-inputs")
+        outputs = ipywidgets.VBox([self.line, self.answer, *extra]).add_class("k8slab-outputs")
+        super().__init__([inputs, outputs, Styling(layout={"display": "none"})])
+        self.add_class("k8slab-controls")
 
     def still(self) -> dict[str, Any]:
-        """The line as text."""
-        return {"text/plain": self.command}
+        """Return the command as text and HTML."""
+        return {"text/plain": self.command, "text/html": panel(line("title", self._title), line("code", self.command))}
 
     @property
     def command(self) -> str:
-        """What the controls stand for, as one would type it."""
+        """The command that is equivalent to the controls."""
         raise NotImplementedError
 
     def _run(self, command: str) -> None:
@@ -51,32 +67,37 @@ class Commands(Panel):
 
 
 class Form(Commands):
-    """Makes a Deployment, Service or Job; its YAML and its kubectl line follow what is filled in."""
+    """A form that creates a Deployment, Service or Job and shows its YAML and kubectl command: ``lab.form``.
+
+    Attributes:
+        kind: the ``ToggleButtons`` that choose the kind.
+        fields: the input widgets by name. Observe or link their ``value``.
+    """
 
     def __init__(self, lab: Any, kind: str = DEPLOYMENT) -> None:
-        apart = ipywidgets.Layout(margin="0 0 8px 0")
-        self.kind = ipywidgets.ToggleButtons(options=list(FIELDS), value=kind, layout=apart)
+        self.kind = ipywidgets.ToggleButtons(options=list(FIELDS), value=kind, style={"button_width": "auto"})
         self.fields: dict[str, Any] = {
-            "name": ipywidgets.Text("web", description="Name", layout=WIDE),
-            "image": ipywidgets.Text("nginx:1.29", description="Image", layout=WIDE),
-            "copies": ipywidgets.IntSlider(2, 1, 10, description="Copies", layout=WIDE),
-            "target": ipywidgets.Dropdown(description="Deployment", layout=WIDE),
-            "port": ipywidgets.BoundedIntText(80, 1, 65535, description="Port", layout=WIDE),
-            "type": ipywidgets.Dropdown(options=TYPES, description="Type", layout=WIDE),
-            "command": ipywidgets.Text("echo hello", description="Command", layout=WIDE),
+            "name": ipywidgets.Text("web", description="Name", layout=_ROW),
+            "image": ipywidgets.Text("nginx:1.29", description="Image", layout=_ROW),
+            "replicas": ipywidgets.IntSlider(2, 1, 10, description="Replicas", layout=_ROW),
+            "target": ipywidgets.Dropdown(description="Deployment", layout=_ROW),
+            "port": ipywidgets.BoundedIntText(80, 1, 65535, description="Port", layout=_ROW),
+            "type": ipywidgets.Dropdown(options=TYPES, description="Type", layout=_ROW),
+            "command": ipywidgets.Text("echo hello", description="Command", layout=_ROW),
         }
-        self.create = ipywidgets.Button(description="Create", button_style="primary")
+        self.fields["copies"] = self.fields["replicas"]  # its name in earlier releases
+        self.create = ipywidgets.Button(description="Create").add_class("k8slab-primary")
         self.yaml = ipywidgets.HTML()
         self._rows = ipywidgets.VBox()
-        super().__init__(lab, [self.kind, self._rows, self.create], self.yaml)
-        for control in (self.kind, *self.fields.values()):
+        super().__init__(lab, "Create an object", [self.kind, self._rows, self.create], self.yaml)
+        for control in {self.kind, *self.fields.values()}:
             control.observe(self._changed, "value")
         self.create.on_click(self._created)
         self._changed()
 
     @property
     def command(self) -> str:
-        """The kubectl line that makes the same."""
+        """The kubectl command that creates the object."""
         return self._command()
 
     def _command(self, options: str = "") -> str:
@@ -85,8 +106,8 @@ class Form(Commands):
             return f"kubectl expose deployment {field['target']} --port={field['port']} --type={field['type']}{options}"
         if self.kind.value == JOB:
             return f"kubectl create job {field['name']} --image={field['image']}{options} -- sh -c {field['command']}"
-        line = f"kubectl create deployment {field['name']} --image={field['image']} --replicas={field['copies']}"
-        return f"{line} --port={field['port']}{options}"
+        start = f"kubectl create deployment {field['name']} --image={field['image']} --replicas={field['replicas']}"
+        return f"{start} --port={field['port']}{options}"
 
     def _changed(self, _change: Any = None) -> None:
         self._rows.children = [self.fields[name] for name in FIELDS[self.kind.value]]
@@ -107,29 +128,45 @@ class Form(Commands):
 
 
 class Sliders(Commands):
-    """Copies of a Deployment, and load on the Service of the same name."""
+    """Sliders for a Deployment's replicas and for load on the Service with the same name: ``lab.sliders``.
+
+    Attributes:
+        replicas: the Deployment's desired replicas. Setting it scales the Deployment.
+        rate: requests per second, which Pods of a second Deployment, ``NAME-load``, send in steps of 10.
+        copies, load: the two ``IntSlider`` widgets.
+    """
+
+    replicas = traitlets.Int(min=0)
+    rate = traitlets.Int(min=0)
 
     def __init__(self, lab: Any, name: str, copies: int, namespace: str) -> None:
         self._name, self._space = name, "" if namespace == lab.namespace else f" --namespace={namespace}"
-        self.copies = ipywidgets.IntSlider(copies, 0, max(20, copies), description="Copies", continuous_update=False)
-        self.load = ipywidgets.IntSlider(0, 0, 200, RATE, description="Requests/s", continuous_update=False)
-        for control in (self.copies, self.load):
-            control.layout = WIDE
-        super().__init__(lab, [self.copies, self.load])
+        options = {"continuous_update": False, "layout": _ROW}
+        self.copies = ipywidgets.IntSlider(copies, 0, max(20, copies), description="Replicas", **options)
+        self.load = ipywidgets.IntSlider(0, 0, 200, RATE, description="Requests/s", **options)
+        super().__init__(lab, f"Deployment {name}", [self.copies, self.load])
         self.line.value = _code(self.command)
+        self.observe(self._widen, ["replicas", "rate"])
+        traitlets.link((self.copies, "value"), (self, "replicas"))
+        traitlets.link((self.load, "value"), (self, "rate"))
         self.copies.observe(self._scaled, "value")
         self.load.observe(self._loaded, "value")
 
+    def _widen(self, change: Any) -> None:
+        # A slider would silently clamp a value beyond its range.
+        slider = self.copies if change["name"] == "replicas" else self.load
+        slider.max = max(slider.max, change["new"])
+
     @property
     def command(self) -> str:
-        """The line that sets the copies."""
+        """The kubectl command that sets the replicas."""
         return f"kubectl scale deployment {self._name} --replicas={self.copies.value}{self._space}"
 
     def _scaled(self, _change: Any) -> None:
         self._run(self.command)
 
     def _loaded(self, _change: Any) -> None:
-        """So many Pods ask as make the load, each ten times a second."""
+        """Scale the load generator, whose Pods each send `RATE` requests per second."""
         name, pods = f"{self._name}-load", self.load.value // RATE
         self._run(f"kubectl scale deployment {name} --replicas={pods}{self._space}")
         if "not found" in self.answer.value:
@@ -139,24 +176,24 @@ class Sliders(Commands):
 
 
 class Palette(Commands):
-    """Faults to choose, and what they hit."""
+    """A menu of faults and their targets: ``lab.palette``."""
 
     WORDS = {
-        "cut a machine's power": "fail_node",
-        "shut a machine down": "shutdown_node",
-        "give a machine its power back": "recover_node",
-        "crash a component": "crash",
-        "start a component": "start",
-        "let a controller rest": "pause",
-        "let a controller go on": "resume",
-        "mend everything": "heal",
+        "Cut a node's power": "fail_node",
+        "Shut down a node": "shutdown_node",
+        "Power a node on": "recover_node",
+        "Crash a component": "crash",
+        "Start a component": "start",
+        "Pause a controller": "pause",
+        "Resume a controller": "resume",
+        "Undo all faults": "heal",
     }
 
     def __init__(self, lab: Any) -> None:
-        self.fault = ipywidgets.Dropdown(options=self.WORDS, description="Fault", layout=WIDE)
-        self.target = ipywidgets.Dropdown(description="Of", layout=WIDE)
-        self.do = ipywidgets.Button(description="Do it", button_style="danger")
-        super().__init__(lab, [self.fault, self.target, self.do])
+        self.fault = ipywidgets.Dropdown(options=self.WORDS, description="Fault", layout=_ROW)
+        self.target = ipywidgets.Dropdown(description="Target", layout=_ROW)
+        self.do = ipywidgets.Button(description="Apply").add_class("k8slab-primary")
+        super().__init__(lab, "Inject a fault", [self.fault, self.target, self.do])
         self.fault.observe(self._chosen, "value")
         self.target.observe(self._show, "value")
         self.do.on_click(self._done)
@@ -173,7 +210,7 @@ class Palette(Commands):
     def _chosen(self, _change: Any = None) -> None:
         found = self._lab.faults.targets(self.fault.value)
         _offer(self.target, found)
-        # Who presses the button at once should not lose the whole cluster.
+        # A worker is preselected so that one careless click does not take down the control plane.
         workers = (node.metadata.name for node in self._lab.list("nodes") if "control-plane" not in roles(node))
         self.target.value = next((name for name in workers if name in found), self.target.value)
         self.target.layout.display = None if self.target.options else "none"
@@ -192,11 +229,11 @@ class Palette(Commands):
 
 
 def _offer(dropdown: Any, options: list[str]) -> None:
-    """Let one choose from these, with the first chosen."""
+    """Set a dropdown's options and select the first."""
     dropdown.options = options
     dropdown.value = options[0] if options else None
 
 
 def _code(text: str) -> str:
-    """Text as it is, in a typewriter's letters."""
-    return f'<pre style="white-space:pre-wrap;line-height:1.4;margin:4px 0">{esc(text.rstrip())}</pre>'
+    """Return text as a code block."""
+    return f'<pre class="tex2jax_ignore mathjax_ignore">{esc(text.rstrip())}</pre>' if text.strip() else ""

@@ -1,4 +1,4 @@
-"""etcd's members, live: their picture, which one clicks into, and buttons that let time pass message by message."""
+"""The live view of etcd's members, with buttons that inject faults and advance time message by message."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ import traitlets
 from k8slab.sim.clock import SECOND
 from k8slab.widgets.kept import Kept, KeptWidget
 from k8slab.widgets.module import bundle, styles
+from k8slab.widgets.panel import FLEXIBLE
 from k8slab.widgets.player import player_of
 
 #: While the lab plays the picture is drawn at most so often (seconds).
@@ -44,7 +45,7 @@ class MembersView(KeptWidget):
     intent = traitlets.Dict().tag(sync=True)
 
     def __init__(self, lab: Any, ring: Any) -> None:
-        super().__init__()
+        super().__init__(layout=FLEXIBLE)
         self.ring = ring
         self._player = player_of(lab)
         self._kept = KeptMembers(self)

@@ -6,6 +6,9 @@ from typing import Any
 
 import ipywidgets
 
+#: The layout of a widget that shares a row with others, and fills a column or a grid cell.
+FLEXIBLE = {"flex": "1 1 auto", "min_width": "0", "max_width": "100%", "margin": "0", "padding": "2px"}
+
 
 class Panel(ipywidgets.VBox):
     """A column of controls. ``still`` is what a saved notebook, a log or a page without widgets shows instead."""

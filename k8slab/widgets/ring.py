@@ -8,9 +8,9 @@ from typing import Any
 import ipywidgets
 
 from k8slab.errors import K8sLabError
-from k8slab.views.frame import esc, frame
-from k8slab.views.ring import ring_svg
-from k8slab.widgets.panel import Panel
+from k8slab.views.frame import esc
+from k8slab.views.ring import ring_html
+from k8slab.widgets.panel import FLEXIBLE, Panel
 
 NARROW = {"width": "auto"}
 
@@ -26,13 +26,13 @@ class RingPanel(Panel):
         self.ring = ring
         self.picture, self.said = ipywidgets.HTML(), ipywidgets.HTML()
         self.time, self.messages, self.members, self.links = (ipywidgets.HBox(layout=WRAPPED) for _ in range(4))
-        super().__init__([self.picture, self.said, self.time, self.messages, self.members, self.links])
+        super().__init__([self.picture, self.said, self.time, self.messages, self.members, self.links], layout=FLEXIBLE)
         self.time.children = [
-            self._button("a tick passes", ring.tick),
-            self._button("ten ticks pass", ring.tick, 10),
-            self._button("deliver all", ring.deliver),
-            self._button("write", self._write),
-            self._button("mend all links", ring.mend),
+            self._button("1 tick", ring.tick),
+            self._button("10 ticks", ring.tick, 10),
+            self._button("Deliver all", ring.deliver),
+            self._button("Write", self._write),
+            self._button("Restore all links", ring.heal),
         ]
         self.written = 0
         self.show()
@@ -45,34 +45,34 @@ class RingPanel(Panel):
     def show(self) -> None:
         """Draw the ring as it is, with the buttons that make sense now."""
         ring = self.ring
-        self.picture.value = frame(ring_svg(ring.members, ring.messages, ring.links))
+        self.picture.value = ring_html(ring.members, ring.messages, ring.links)
         self.messages.children = [
             button
             for each in ring.messages
             for button in (
-                self._button(f"deliver {each.number}", ring.deliver, each.number),
-                self._button(f"drop {each.number}", ring.drop, each.number, style="danger"),
+                self._button(f"Deliver {each.number}", ring.deliver, each.number),
+                self._button(f"Drop {each.number}", ring.drop, each.number),
             )
         ]
         seats = ring.members
         self.members.children = [button for seat in seats for button in self._of_member(seat)]
         names, cut = [seat.name for seat in seats], ring.links
         pairs = [(one, other) for at, one in enumerate(names) for other in names[at + 1 :]]
-        self.links.children = [self._button(f"cut {one}–{other}", ring.cut, one, other) for one, other in pairs
+        self.links.children = [self._button(f"Cut {one}–{other}", ring.cut, one, other) for one, other in pairs
                                if (one, other) not in cut]  # fmt: skip
 
     def _of_member(self, seat: Any) -> list[Any]:
         if seat.role == "down":
-            return [self._button(f"start {seat.name}", self.ring.start, seat.name)]
-        crash = self._button(f"crash {seat.name}", self.ring.crash, seat.name, style="danger")
-        return [self._button(f"time {seat.name} out", self.ring.time_out, seat.name), crash]
+            return [self._button(f"Start {seat.name}", self.ring.start, seat.name)]
+        crash = self._button(f"Crash {seat.name}", self.ring.crash, seat.name)
+        return [self._button(f"Time out {seat.name}", self.ring.time_out, seat.name), crash]
 
     def _write(self) -> None:
         self.written += 1
         self.ring.write(f"w{self.written}")
 
-    def _button(self, text: str, act: Callable[..., object], *targets: Any, style: str = "") -> Any:
-        button = ipywidgets.Button(description=text, button_style=style, layout=NARROW)
+    def _button(self, text: str, act: Callable[..., object], *targets: Any) -> Any:
+        button = ipywidgets.Button(description=text, layout=NARROW)
         button.on_click(Press(self, act, targets))
         return button
 

@@ -17,7 +17,8 @@ from k8slab.views.diagram.controlplane import API_SERVER, ETCD, MANAGER, YOU, co
 from k8slab.views.diagram.form import WIDTH
 from k8slab.views.diagram.owners import Places, owners_diagram
 from k8slab.views.diagram.traffic import traffic_diagram
-from k8slab.views.rail import rail_svg
+from k8slab.views.panel import heading, panel
+from k8slab.views.steps import CSS, steps_html
 from k8slab.widgets.options import BOARD, CONTROL_PLANE, OWNERS, TRAFFIC
 
 #: So many requests or writes fly at once; of more, these are shown.
@@ -123,8 +124,8 @@ class Stage:
         if begin:
             graph = _brought_about(graph, begin, commanded)
         steps = cause_steps(graph)
-        shown, title = (steps[:LANES], "Your last command") if begin else (steps[-LANES:], "What happened last")
-        return rail_svg(shown, title, framed=True) if steps else ""
+        shown, title = (steps[:LANES], "Your last command") if begin else (steps[-LANES:], "Latest changes")
+        return panel(heading(title), steps_html(shown), css=CSS) if steps else ""
 
     def _writes(self, since: int, until: int | None) -> list[dict[str, Any]]:
         """Writes as messages: whoever watches is told what made it act, acts, and the API server writes it to etcd."""

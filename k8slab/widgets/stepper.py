@@ -6,8 +6,9 @@ from typing import Any
 
 import ipywidgets
 
+from k8slab.views.frame import esc
 from k8slab.widgets.decision import ALL_NODES, Source
-from k8slab.widgets.panel import Panel
+from k8slab.widgets.panel import FLEXIBLE, Panel
 
 
 class Stepper(Panel):
@@ -17,18 +18,18 @@ class Stepper(Panel):
         self._source = source
         self._busy = False
         self._static = source.decision(explanation.attempt, node)
-        self.back = ipywidgets.Button(icon="chevron-left", tooltip="attempt before", layout={"width": "38px"})
-        self.forward = ipywidgets.Button(icon="chevron-right", tooltip="next attempt", layout={"width": "38px"})
+        self.back = ipywidgets.Button(description="Previous", layout={"width": "auto"})
+        self.forward = ipywidgets.Button(description="Next", layout={"width": "auto"})
         self.attempt = ipywidgets.Dropdown(description="Attempt", layout={"width": "340px"})
-        self.node = ipywidgets.Dropdown(description="What if", layout={"width": "260px"})
+        self.node = ipywidgets.Dropdown(description="What about", layout={"width": "260px"})
         self.picture = ipywidgets.HTML()
         self._fill(explanation.attempt, node)
         for control in (self.attempt, self.node):
             control.observe(self._changed, "value")
         self.back.on_click(self._step_back)
         self.forward.on_click(self._step_forward)
-        row = ipywidgets.HBox([self.back, self.attempt, self.forward, self.node], layout={"flex_flow": "row wrap"})
-        super().__init__([row, self.picture])
+        row = ipywidgets.HBox([self.attempt, self.back, self.forward, self.node], layout={"flex_flow": "row wrap"})
+        super().__init__([row, self.picture], layout=FLEXIBLE)
 
     def _fill(self, attempt: int, node: str) -> None:
         """Bring lists and picture up to date; there may be more attempts than before."""
@@ -50,7 +51,7 @@ class Stepper(Panel):
         try:
             self.picture.value = self._source.decision(self.attempt.value, self.node.value).html
         except LookupError as error:
-            self.picture.value = self._source.decision(self.attempt.value).html + f"<p>{error}</p>"
+            self.picture.value = self._source.decision(self.attempt.value).html + f"<p>{esc(error)}</p>"
 
     def _changed(self, change: Any) -> None:
         if not self._busy:

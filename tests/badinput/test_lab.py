@@ -53,7 +53,7 @@ MISTAKES: list[tuple[str, Callable[[Lab], object], str]] = [
     ("a lab from nowhere", lambda _: Lab.load("/nope"), 'the path "/nope" does not exist'),
     ("a lab from a folder", lambda _: Lab.load("/"), 'the path "/" cannot be read'),
     ("a lab to nowhere", lambda lab: lab.save("/nope/x"), 'the path "/nope/x" cannot be written'),
-    ("copies of a ConfigMap", lambda lab: lab.recovery("cm/kube-root-ca.crt"), "is not a number of copies"),
+    ("copies of a ConfigMap", lambda lab: lab.recovery("cm/kube-root-ca.crt"), "has no replicas"),
     ("an unknown node", lambda lab: lab.fail_node("nope"), "there is no node 'nope'"),
     ("a change in place", lambda lab: setattr(lab.get("deployment/web"), "spec", None), "lab.patch(...)"),
 ]

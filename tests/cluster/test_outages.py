@@ -60,7 +60,7 @@ def test_without_a_route_requests_and_answers_get_lost(lab):
     lab.run("5s")
     assert reached(lab) == ALL - {"p1p2", "p2p1"}
     way = lab.packet("p2", lab.get("pod/p1").status.podIP)
-    assert "the answer gets lost: worker-1 has no route to the Pods of worker-2" in str(way)
+    assert "the response is lost: worker-1 has no route to the Pods of worker-2" in str(way)
     kept = Lab._of(load(map(encode_json, dump(lab.cluster))))
     assert reached(kept) == ALL - {"p1p2", "p2p1"}
     kept.run("10s")
@@ -124,7 +124,7 @@ def test_an_overlay_needs_its_port_on_every_machine():
     lab.faults.close_port("worker-2", 8472)
     assert reached(lab) == {"p1p3", "p3p1"}
     assert "open UDP port 8472 on worker-2" in str(lab.packet("p1", lab.get("pod/p2").status.podIP))
-    assert "the answer gets lost" in str(lab.packet("p2", lab.get("pod/p1").status.podIP))
+    assert "the response is lost" in str(lab.packet("p2", lab.get("pod/p1").status.podIP))
     assert ready(lab, "worker-2") == "True"
     lab.faults.open_port("worker-2", 8472)
     assert reached(lab) == ALL

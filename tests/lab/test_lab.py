@@ -192,7 +192,7 @@ def test_time_travel(web):
     assert len(web.at("59s").list("pods", "default")) == 3
     assert len(web.at().list("pods", "default")) == 5
     assert web.at("0s").get("deployments", "default", "web") is None
-    assert "Deployment web: wanted 3 → 5" in str(web.diff("59s"))
+    assert "Deployment web: desired 3 → 5" in str(web.diff("59s"))
     with pytest.raises(K8sLabError, match="has not happened yet"):
         web.at(revision=10**9)
 

@@ -62,12 +62,12 @@ def test_following_a_packet_changes_nothing(lab):
 @pytest.mark.parametrize(
     ("target", "action", "said", "remedy"),
     [
-        ("nowhere", "unknown", "nowhere has no address", "kubectl get services -A"),
-        ("empty", "refuse", "has no endpoint that is ready", "kubectl -n default describe service empty"),
-        ("wrong", "refuse", "nobody listens on port 8080 there: its programs listen on 80", "targetPort"),
-        ("web:81", "lost", "has no rule for port 81", "ask a port that the Service has"),
-        ("10.244.1.250", "lost", "nobody on worker-1 has the address", "ask a Service instead"),
-        ("localhost", "refuse", "which is the Pod itself", "by the names of their Services"),
+        ("nowhere", "unknown", "nowhere does not resolve", "kubectl get services -A"),
+        ("empty", "refuse", "has no ready endpoints", "kubectl -n default describe service empty"),
+        ("wrong", "refuse", "nothing is listening on port 8080: the application listens on 80", "targetPort"),
+        ("web:81", "lost", "has no rule for port 81", "use one of the Service's ports"),
+        ("10.244.1.250", "lost", "no Pod on worker-1 has the IP address", "use a Service instead"),
+        ("localhost", "refuse", "which is the Pod itself", "by their Service name"),
     ],
 )
 def test_what_does_not_arrive_says_where_it_ended_and_what_to_do(lab, target, action, said, remedy):
@@ -84,7 +84,7 @@ def test_old_rules_and_unanswered_questions_are_told_as_what_they_are(lab):
     fork.run("20s")
     client = fork.get("pod/client").spec.nodeName
     lost = str(fork.packet("client", "web")).splitlines()
-    assert f"the rules of {client} are old" in lost[-2] and f"whether kube-proxy runs on {client}" in lost[-1]
+    assert f"the rules on {client} are out of date" in lost[-2] and f"kube-proxy is running on {client}" in lost[-1]
     fork.apply(NO_QUESTIONS, echo=False)
     assert "describe networkpolicy no-questions" in str(fork.packet("client", "web")).splitlines()[-1]
     assert "ClusterFirstWithHostNet" in str(fork.packet("node/worker-1", "web")).splitlines()[-1]
@@ -102,8 +102,8 @@ def test_users_text_stays_text(lab):
 
 
 def test_wrong_input(lab):
-    with pytest.raises(CommandError, match=r"no Pod 'nobody' runs in namespace default \(there: client, web-"):
+    with pytest.raises(CommandError, match=r"no Pod 'nobody' is running in namespace default \(running: client, web-"):
         lab.packet("pod/nobody", "web")
     for target in ("", "http://", "web:99999", "ftp://web"):
-        with pytest.raises(AddressError, match="is no address: write http://web:80"):
+        with pytest.raises(AddressError, match="is not a valid address: use a form such as http://web:80"):
             lab.packet("pod/client", target)

@@ -48,7 +48,7 @@ def test_it_is_shown_as_text_and_picture():
     ring = Ring().time_out("a").settle().write("<x>")
     shown = ring._repr_mimebundle_()
     assert "a        leader" in shown["text/plain"]
-    assert "a leads in term 1" in shown["text/html"]
+    assert "a is the leader in term 1" in shown["text/html"]
     assert "&lt;x&gt;" in shown["text/html"]
     assert "<x>" not in shown["text/html"]
 
@@ -56,11 +56,11 @@ def test_it_is_shown_as_text_and_picture():
 @pytest.mark.parametrize(
     ("act", "message"),
     [
-        (lambda ring: ring.write("x"), "nobody leads"),
-        (lambda ring: ring.drop(1), "no message 1: none is on its way"),
+        (lambda ring: ring.write("x"), "there is no leader"),
+        (lambda ring: ring.drop(1), "no message 1: no message is in flight"),
         (lambda ring: ring.time_out("a").deliver(3), "no message 3: choose from 1 to 2"),
         (lambda ring: ring.crash("z"), "no member 'z': choose one of a, b, c"),
-        (lambda ring: ring.crash("a").time_out("a"), "a does not run: start it first"),
+        (lambda ring: ring.crash("a").time_out("a"), "a is not running: start it first"),
         (lambda ring: Ring(0), "1 to 7 members"),
     ],
 )
@@ -72,11 +72,11 @@ def test_what_cannot_be_says_why(act, message):
 def test_its_buttons_do_the_same():
     panel = Ring().controls()
     members = {button.description: button for button in panel.members.children}
-    members["time a out"].click()
-    assert [button.description for button in panel.messages.children] == ["deliver 1", "drop 1", "deliver 2", "drop 2"]
+    members["Time out a"].click()
+    assert [button.description for button in panel.messages.children] == ["Deliver 1", "Drop 1", "Deliver 2", "Drop 2"]
     panel.messages.children[1].click()
     assert len(panel.ring.messages) == 1
     panel.time.children[3].click()
-    assert "nobody leads" in panel.said.value
+    assert "there is no leader" in panel.said.value
     panel.links.children[0].click()
     assert panel.ring.links == [("a", "b")]

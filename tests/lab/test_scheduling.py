@@ -107,10 +107,10 @@ def test_what_would_have_to_change_for_a_node_to_fit_names_every_filter():
     lab.run("5s")
     asked = lab.explain("web", node="worker-2").asked
     assert [one.plugin for one in asked.obstacles] == ["TaintToleration", "NodeResourcesFit"]
-    assert asked.obstacles[0].advice == "tolerate, or remove, the taint k=v:NoSchedule"
+    assert asked.obstacles[0].advice == "tolerate or remove the taint k=v:NoSchedule"
     assert "Insufficient cpu" in asked.obstacles[1].reasons
-    assert asked.obstacles[1].advice.startswith("the node is too small, however empty")
-    with pytest.raises(CommandError, match="there was no node 'worker-9' then"):
+    assert asked.obstacles[1].advice.startswith("the node is too small even when empty")
+    with pytest.raises(CommandError, match="there was no node 'worker-9' at that time"):
         lab.explain("web", node="worker-9")
 
 
@@ -129,7 +129,7 @@ def test_a_weight_that_is_said_to_win_does_win():
         other.run("5s")
         assert node_of(other, "web") == loser
     behind = sum(one.other.weighted - one.own.weighted for one in asked.rivals)
-    assert asked.text.count("to win it needs") == 1 and (behind > 0 or ways)
+    assert asked.text.count("more to win") == 1 and (behind > 0 or ways)
 
 
 # -- configurations
@@ -212,7 +212,7 @@ def test_two_profiles_make_a_difference_that_is_told():
     assert len(found.graph.differences) == 6
     assert b.summary["cpu: fullest node, %"] == 75
     assert str(found) == str(lab.compare_profiles(DEPLOYMENT, None, packed, names=("spread", "packed")))
-    assert "<svg" in found._repr_mimebundle_()["text/html"]
+    assert "6 Pods placed differently" in found._repr_mimebundle_()["text/html"]
     assert lab.history.digest() == before
 
 

@@ -74,7 +74,7 @@ def test_with_the_policy_local_only_nodes_with_a_pod_get_requests_and_clients_ke
     fork.kubectl("scale deployment web --replicas=0", echo=False)
     fork.run("10s")
     way = str(fork.packet("internet", f"http://{address(fork)}"))
-    assert f"finds no node that answers its health check on port {port}" in way
+    assert f"has no node that passes its health check on port {port}" in way
     assert sent(fork)[0] == {NO_ANSWER}
 
 

@@ -58,7 +58,7 @@ def test_another_name_server_does_not_know_the_cluster(lab):
     assert inside(lab, "curl -s web").exit_code == 0
     inside(lab, "echo nameserver 8.8.8.8 > /etc/resolv.conf")
     assert inside(lab, "curl -s web").exit_code == 6 and inside(lab, "wget -qO- web", "box").exit_code == 1
-    assert "8.8.8.8 does not know the cluster's names" in str(lab.packet("client", "http://web"))
+    assert "8.8.8.8 cannot resolve cluster names" in str(lab.packet("client", "http://web"))
 
 
 def test_a_machine_has_files_of_its_own(lab):

@@ -178,7 +178,7 @@ def test_large_figures_are_written_out():
     lab.apply(APP.format(name="busy", image="busy", more=""), echo=False)
     assert lab.run_until_ready("1m")
     load = lab.traffic("svc/busy", rps=2000, duration="2s")
-    assert "1,000 ms (99 %)" in str(load) and "2,000/s" in load.svg
+    assert "p99 1,000 ms" in str(load) and ">2,000<" in load.svg
     assert "e+" not in str(load) + load.svg
 
 

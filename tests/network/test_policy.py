@@ -184,7 +184,7 @@ def test_without_a_plugin_that_enforces_them_policies_do_nothing(lab):
     assert "Welcome to nginx!" in wget(lab, "stranger").stdout
     journey = lab.packet("pod/stranger", "http://web").graph.graph["journey"]
     assert journey.arrived and [hop.rule for hop in journey.hops if hop.action == "ignore"]
-    assert "nobody sees to it: flannel does not enforce NetworkPolicies" in str(journey.hops)
+    assert "but flannel does not enforce NetworkPolicies" in str(journey.hops)
     for stack, plugin in plugins:
         stack.plugin = plugin
     assert "download timed out" in wget(lab, "stranger").stderr

@@ -251,8 +251,8 @@ def test_advice_says_what_would_help():
     lab.create(pod_dict("q", "2"))
     lab.run()
     explanation = lab.scheduler.explain("default", "q")
-    assert explanation.of("full").advice.startswith("the node is too small, however empty (wanted 2 of cpu")
-    assert explanation.of("tainted").advice == "tolerate, or remove, the taint k=v:NoSchedule"
+    assert explanation.of("full").advice.startswith("the node is too small even when empty (the Pod requests 2 of cpu")
+    assert explanation.of("tainted").advice == "tolerate or remove the taint k=v:NoSchedule"
     assert explanation.of("cordoned").advice == "kubectl uncordon cordoned"
     selected = lab.scheduler.explain("default", "p")
     assert "label the node disk=ssd" in selected.of("full").advice
@@ -267,6 +267,7 @@ def test_advice_tells_a_full_node_from_one_that_was_never_big_enough():
     lab.create(pod_dict("giant", "20"), pod_dict("big", "10"))
     lab.run()
     giant, big = (lab.scheduler.explain("default", name) for name in ("giant", "big"))
-    text = "no node is this big (wanted 20 of cpu, the largest has 12): ask for less, or add a bigger node"
+    text = "no node is large enough (the Pod requests 20 of cpu, the largest node has 12): "
+    text += "lower the request, or add a larger node"
     assert [verdict.advice for verdict in giant.nodes] == [text, text]
-    assert big.of("b").advice == "free 8 of cpu (wanted 10, free 2 of 12)"
+    assert big.of("b").advice == "free up 8 of cpu (the Pod requests 10, and 2 of 12 is free)"

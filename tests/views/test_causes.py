@@ -1,16 +1,15 @@
-"""Cause chains and lanes."""
+"""The causes of an object's state, as text and HTML."""
 
 from __future__ import annotations
 
-from itertools import pairwise
 from typing import Any
 from xml.etree import ElementTree
 
 import networkx
 import pytest
 
-from k8slab.views.causes import cause_steps, causes_html, causes_svg, causes_text
-from k8slab.views.lanes import Step, lane_of, lanes_svg
+from k8slab.views.causes import cause_steps, causes_html, causes_text
+from k8slab.views.steps import Step, lane_of, tracks
 
 CHAIN: list[tuple[Any, ...]] = [
     (100, 0, "kubernetes-admin", "Deployment", "web", "created", "kubectl", ()),
@@ -89,10 +88,10 @@ def test_lanes(actor, lane):
     assert lane_of(actor) == lane
 
 
-def test_picture_has_a_title_and_tells_every_step():
-    root = ElementTree.fromstring(causes_svg(chain(), "light"))
-    assert root.find("{*}title").text == "Why Pod web-6d9f-ccccc is as it is"
-    assert "3 wanted, 0 exist" in root.find("{*}desc").text
+def test_the_picture_has_a_title_and_every_reason():
+    picture = causes_html(chain()).partition("<details")[0]
+    assert "What led to Pod web-6d9f-ccccc" in picture
+    assert "3 wanted, 0 exist" in picture and "no ReplicaSet yet" in picture
 
 
 def test_long_chains_keep_the_newest_and_say_what_is_missing():
@@ -111,17 +110,15 @@ def test_long_chains_keep_the_newest_and_say_what_is_missing():
             own=True,
         )
     html = causes_html(graph)
-    assert "64 earlier steps are in the table only" in html
+    assert "also lists 64 earlier steps" in html
     assert html.count("<tr") == 101
 
 
-def test_boxes_do_not_overlap():
-    steps = [Step(i, i, "kube-scheduler", "Pod p", "d", "why so" if i % 2 else "") for i in range(8)]
-    root = ElementTree.fromstring(lanes_svg(steps, "t", "light"))
-    boxes = [r for r in root.findall(".//{*}rect") if r.get("rx") == "6"]
-    assert len(boxes) == 8
-    edges = [(float(b.get("y")), float(b.get("y")) + float(b.get("height"))) for b in boxes]
-    assert all(end < start for (_, end), (start, _) in pairwise(edges))
+def test_a_line_never_runs_through_an_unrelated_step():
+    causes = {1: (), 2: (1,), 3: (), 4: (1, 3), 5: (4,)}
+    steps = [Step(revision, revision, "x", "Pod p", "d", "", its) for revision, its in causes.items()]
+    # Step 1 holds the first track until step 4, so steps 2 and 3 go beside it.
+    assert tracks(steps) == [(0, 3), (1, 1), (1, 3), (0, 4), (0, 4)]
 
 
 def test_the_table_has_a_write_beside_what_led_to_it():

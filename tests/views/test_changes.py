@@ -28,7 +28,7 @@ def test_what_is_new_or_gone_and_nothing(lab):
     fork = lab.fork()
     fork.kubectl("delete deployment web", echo=False)
     fork.run("60s")
-    assert "Deployment web: gone" in str(fork.diff("20s")).splitlines()
+    assert "Deployment web: deleted" in str(fork.diff("20s")).splitlines()
     assert str(fork.diff("20s", "20s")) == "no difference"
     assert ": new, Running" in str(fork.diff("0s", "20s"))
 

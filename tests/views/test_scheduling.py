@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from types import SimpleNamespace
 from xml.etree import ElementTree
 
@@ -94,12 +95,12 @@ def test_html_shows_raw_normalised_and_weighted(decided):
 
 def test_one_feasible_node_is_not_scored():
     one = explanation([verdict("worker-1"), verdict("worker-2", "NodeResourcesFit", ("Insufficient cpu",))])
-    assert "nothing is scored" in explanation_text(one)
-    assert "the only node that fits" in explanation_svg(one)
+    assert "scoring is skipped" in explanation_text(one)
+    assert "scoring is skipped" in explanation_html(one)
 
 
 def test_a_pod_that_fits_nowhere(stuck):
-    assert "fits on no node" in explanation_text(stuck)
+    assert "does not fit on any node" in explanation_text(stuck)
     html = explanation_html(stuck)
     assert "3 &lt;taints&gt;." in html and "<taints>" not in html
 
@@ -110,15 +111,12 @@ def test_pictures_are_well_formed(decided, stuck, theme):
     for one in (decided, stuck, many, explanation([])):
         root = ElementTree.fromstring(explanation_svg(one, theme))
         assert root.find("{*}title").text.startswith("Pod default/web")
-    assert "and 76 more nodes" in explanation_svg(many, theme)
+    assert "88 more nodes" in explanation_html(many, theme)
 
 
 def test_bars_are_as_long_as_their_scores(decided):
-    root = ElementTree.fromstring(explanation_svg(decided, "light"))
-    bars = [r for r in root.findall(".//{*}rect") if (r.get("height"), r.get("rx")) == ("17", "3")]
-    widths = [float(bar.get("width")) for bar in bars]
-    assert widths[1] == pytest.approx(widths[3], abs=0.1)
-    assert widths[2] / widths[0] == pytest.approx(70 / 90, abs=0.02)
+    widths = [float(one) for one in re.findall(r'k8s-part" style="width:([\d.]+)%', explanation_html(decided))]
+    assert widths == pytest.approx([100 * part / 390 for part in (90, 300, 70, 300)], abs=0.01)
 
 
 def test_with_a_real_scheduler():
@@ -133,6 +131,6 @@ def test_with_a_real_scheduler():
     lab.run("10s")
     shown = lab.explain("pod/web")
     assert "scheduled to worker-" in shown.text
-    assert "control-plane-1" in shown.html and "<svg" in shown.html
+    assert "control-plane-1" in shown.html and "k8s-bar" in shown.html
     why = lab.why("pod/web")
     assert "kube-scheduler" in why.text and "<svg" in why.html

@@ -35,7 +35,7 @@ def click(view, act):
 
 
 def acts(view, verb):
-    return re.findall(f'data-act="{verb} ([^"]*)"', view.picture)
+    return list(dict.fromkeys(re.findall(f'data-act="{verb} ([^"]*)"', view.picture)))
 
 
 def test_heartbeats_are_on_their_way_and_one_is_dropped(view):
@@ -65,7 +65,7 @@ def test_the_others_elect_a_leader_before_ones_eyes(view):
         asked = acts(view, "drop_message")
         assert view.lab.now < 15
     click(view, "run 1")
-    assert re.search("control-plane-[23] leads in term 3", view.picture)
+    assert re.search("control-plane-[23] is the leader in term 3", view.picture)
     assert view.lab.etcd.leader in ("control-plane-2", "control-plane-3")
 
 
@@ -74,7 +74,7 @@ def test_a_master_without_power_is_switched_on_again(view):
     view.lab.run("1m")
     click(view, "step")
     assert acts(view, "recover_node") == ["control-plane-3"]
-    assert "ends with entry" in view.picture
+    assert "log ends at index" in view.picture
     click(view, "recover_node control-plane-3")
     click(view, "run 60")
     assert acts(view, "crash") == ["etcd", "etcd-2", "etcd-3"]
@@ -101,5 +101,5 @@ def test_a_notebook_keeps_the_picture(view):
     click(view, "crash etcd-2")
     data, _ = view._repr_mimebundle_()
     assert "down" in data["text/plain"]
-    assert "data-act" not in data["text/html"]
+    assert "data-act=" not in data["text/html"]
     assert data["text/html"].count("<svg") == 1

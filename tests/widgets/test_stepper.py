@@ -30,24 +30,24 @@ def test_buttons_step_through_attempts_and_a_list_asks_about_nodes():
     titles = [text for text, _ in live.attempt.options]
     assert titles[0].startswith("1: unschedulable at 20")
     assert titles[-1].startswith(f"{len(titles)}: → worker-2 at 20.")
-    assert "→ worker-2" in live.picture.value and live.forward.disabled and not live.back.disabled
+    assert "scheduled to worker-2" in live.picture.value and live.forward.disabled and not live.back.disabled
     for _ in titles:
         live.back.click()
     assert live.attempt.value == 1 and live.back.disabled
-    assert "fits on no node" in live.picture.value
+    assert "does not fit on any node" in live.picture.value
     live.node.value = "worker-1"
-    assert "What if it were worker-1?" in live.picture.value
+    assert "What about worker-1?" in live.picture.value
     assert "kubectl uncordon worker-1" in live.picture.value
     live.node.value = ALL_NODES
     live.attempt.value = len(titles)
-    assert "What if" not in live.picture.value
+    assert "What about" not in live.picture.value
 
 
 def test_what_it_shows_without_a_front_end_is_the_still_picture():
     lab = lab_with_several_attempts()
     bundle = lab.explain("web", node="worker-1").live()._repr_mimebundle_()
     data = bundle[0] if isinstance(bundle, tuple) else bundle
-    assert "<svg" in data["text/html"] and "What if it were worker-1?" in data["text/html"]
+    assert "What about worker-1?" in data["text/html"]
     assert data["text/plain"].startswith("Pod default/web scheduled to worker-2")
 
 

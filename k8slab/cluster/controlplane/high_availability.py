@@ -233,7 +233,7 @@ class Masters:
         wanted = tuple(door.address for host, door in self.doors.items() if host in self.open)
         if wanted and wanted != server.advertise_addresses:
             server.advertise_addresses = wanted
-            with self.cluster.trace.acting(API_SERVER, note="these API servers work"):
+            with self.cluster.trace.acting(API_SERVER, note="these API servers are healthy"):
                 readvertise(server)
 
     def _give_up(self, host: str) -> None:

@@ -85,6 +85,11 @@ class Senders:
             self.start(**data)
 
     @property
+    def loads(self) -> list[Load]:
+        """All loads, running or stopped, oldest first."""
+        return list(self._loads)
+
+    @property
     def running(self) -> list[Load]:
         """The loads that go on."""
         return [load for load in self._loads if load.ended is None]

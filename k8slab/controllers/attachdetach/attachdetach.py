@@ -169,7 +169,7 @@ class AttachDetachController(Controller):
                 volume, (name, node), pods, [pod for place in wanted if place != node for pod in wanted[place]]
             )
             return
-        self.say(f"{pods[0].metadata.name} wants {name} on {node}")
+        self.say(f"{pods[0].metadata.name} needs {name} on {node}")
         self.pending[(name, node)] = self.clock.now
         spec = VolumeAttachmentSpec(
             attacher=volume.spec.csi.driver, nodeName=node, source=VolumeAttachmentSource(persistentVolumeName=name)
@@ -238,7 +238,7 @@ class AttachDetachController(Controller):
         left = self.unwanted.setdefault(place, self.clock.now) + MAX_WAIT_FOR_UNMOUNT - self.clock.now
         if self._mounted(volume, node) and not self._lost(node, left <= 0):
             return max(left, 0)
-        self.say(f"no Pod on {node} wants {volume.metadata.name} any more")
+        self.say(f"no Pod on {node} needs {volume.metadata.name} anymore")
         self.reports.remove(node, unique_name(volume))
         self.unwanted.pop(place, None)
         try:

@@ -32,7 +32,7 @@ class CertificateCleaner(Controller):
     def reconcile(self, request: Request) -> Result | None:
         """Delete one request."""
         if self.requests.get("", request.name) is not None:
-            self.say(f"{request.name} is of no more use: deleting it")
+            self.say(f"{request.name} is no longer needed: deleting it")
             self.client.delete("certificatesigningrequests", request.name)
         return None
 

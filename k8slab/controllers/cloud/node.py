@@ -97,7 +97,7 @@ class CloudNodeController(Controller):
             if leader in labels and labels.get(follower) != labels[leader]
         }
         if changes:
-            self.say(f"labels of {node.metadata.name} that should agree do not")
+            self.say(f"the deprecated and current labels of {node.metadata.name} differ")
             self.client.patch("nodes", node.metadata.name, {"metadata": {"labels": changes}})
 
 

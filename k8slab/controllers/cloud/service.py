@@ -211,7 +211,7 @@ class ServiceLoadBalancerController(Controller):
     def _add_finalizer(self, service: Service) -> None:
         finalizers = service.metadata.finalizers or ()
         if FINALIZER not in finalizers:
-            self.say(f"{service.metadata.name} must not vanish before its load balancer")
+            self.say(f"{service.metadata.name} must not be deleted before its load balancer")
             self._patch(service, {"metadata": {"finalizers": [*finalizers, FINALIZER]}})
 
     def _remove_finalizer(self, service: Service) -> None:

@@ -221,7 +221,7 @@ class Sync:
             except ApiError as error:
                 self.recorder.event(self.cron, "Warning", "FailedGet", f"Get job: {error}")
                 raise
-            self.controller.say(f"it is time again, and {reference.name} still runs: replacing it")
+            self.controller.say(f"the next run is due and {reference.name} is still running: replacing it")
             failure = self._delete(job)
             if failure is not None:
                 raise failure
@@ -288,7 +288,7 @@ class Sync:
     def _write(self) -> None:
         status = self.status.replace(active=tuple(self.active) or None)
         if status != (self.cron.status or CronJobStatus()):
-            self.controller.say(f"{len(self.active)} Jobs run")
+            self.controller.say(f"{len(self.active)} Jobs are running")
             self.cron = self.client.update_status(self.cron.replace(status=status))
 
     def _clean_up(self) -> None:
@@ -299,7 +299,7 @@ class Sync:
             ended = [job for job in self.jobs if is_finished(job) and _has(job, type_)]
             ended.sort(key=_started)
             for job in ended[: max(0, len(ended) - limit)]:
-                self.controller.say(f"{len(ended)} Jobs have ended as {type_}, {limit} are kept")
+                self.controller.say(f"{len(ended)} Jobs have finished as {type_}, {limit} are kept")
                 self._delete(job)
 
 

@@ -70,7 +70,7 @@ class VolumeAttacher(Controller):
         if left:
             return Result(requeue_after=left)
         current = self.client.get("volumeattachments", attachment.metadata.name)
-        self.say(f"{attachment.spec.source.persistentVolumeName} is at {attachment.spec.nodeName} now")
+        self.say(f"{attachment.spec.source.persistentVolumeName} is now attached to {attachment.spec.nodeName}")
         self.client.update_status(current.replace(status=VolumeAttachmentStatus(attached=True)))
         return None
 

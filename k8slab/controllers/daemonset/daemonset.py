@@ -206,7 +206,7 @@ class DaemonSetController(Controller):
         self.expectations.expect(request, len(missing), tuple(pod.metadata.uid for pod in doomed))
         failure = self._create(request, owner, missing, digest)
         if doomed:
-            self.say(f"{len(doomed)} Pods do not belong where they are, or are outdated: deleting them")
+            self.say(f"{len(doomed)} Pods are on the wrong node or out of date: deleting them")
         for pod in doomed:
             try:
                 self.pod_control.delete(owner, pod)
@@ -219,7 +219,7 @@ class DaemonSetController(Controller):
 
     def _create(self, request: Request, owner: DaemonSet, missing: list[str], digest: str) -> ApiError | None:
         if missing:
-            self.say(f"{len(missing)} nodes lack their Pod: {', '.join(missing[:5])}")
+            self.say(f"{len(missing)} nodes have no Pod yet: {', '.join(missing[:5])}")
         reference = controller_reference(owner)
         labels = {**(owner.spec.template.metadata.labels or {}), HASH_LABEL: digest}
         generation = (owner.metadata.annotations or {}).get(GENERATION_ANNOTATION)
@@ -250,7 +250,7 @@ class DaemonSetController(Controller):
             return self._create_revision(owner, data, number), old
         newest = current[-1]
         if (newest.revision or 0) < number:
-            self.say(f"the wanted template is that of {newest.metadata.name}: it becomes revision {number}")
+            self.say(f"the desired template matches {newest.metadata.name}: it becomes revision {number}")
             newest = self.client.update(newest.replace(revision=number))
         return newest, old
 

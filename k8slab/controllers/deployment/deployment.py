@@ -241,7 +241,7 @@ class Sync:
         annotations = revisions.wanted_annotations(self.deployment, new.metadata.annotations, revision, exists=True)
         min_ready = self.deployment.spec.minReadySeconds
         if annotations != (new.metadata.annotations or {}) or (new.spec.minReadySeconds or 0) != (min_ready or 0):
-            self.controller.say(f"{new.metadata.name} has the wanted template: it is revision {revision}")
+            self.controller.say(f"{new.metadata.name} has the desired template: it is revision {revision}")
             metadata = new.metadata.replace(annotations=annotations)
             return self._replaced(
                 self.client.update(
@@ -275,7 +275,7 @@ class Sync:
     def _create(self, old: list[ReplicaSet], revision: int) -> ReplicaSet | None:
         wanted = revisions.make(self.deployment, old, revision)
         name = wanted.metadata.name
-        self.controller.say(f"no ReplicaSet has the wanted template: creating {name} with {wanted.spec.replicas}")
+        self.controller.say(f"no ReplicaSet has the desired template: creating {name} with {wanted.spec.replicas}")
         try:
             created = self.client.create(wanted)
         except ApiError as error:

@@ -88,7 +88,7 @@ class EndpointsController(ServiceController):
         known = self.endpoints.get(request.namespace, request.name)
         if known is None or "endpoints.kubernetes.io/managed-by" not in (known.metadata.labels or {}):
             return
-        self.say(f"Service {request.name} is gone: so are its Endpoints")
+        self.say(f"Service {request.name} was deleted: deleting its Endpoints")
         try:
             self.client.delete("endpoints", request.name, request.namespace)
         except ApiError as error:

@@ -240,7 +240,7 @@ class GarbageCollector(Controller):
     def _finish_foreground(self, node: Node, latest: Any) -> None:
         blocking = node.blocking
         if not blocking:
-            self.say(f"all that {node.identity.name} waited for is gone: removing its finalizer")
+            self.say(f"all dependents of {node.identity.name} are deleted: removing its finalizer")
             self._drop_finalizer(node, latest, FOREGROUND)
             return
         for dependent in blocking:

@@ -454,7 +454,7 @@ class Sync:
         )
         if self.status != self.job.status:
             active, done = self.status.active or 0, self.status.succeeded or 0
-            self.controller.say(f"{active} Pods run, {done} succeeded, {self.status.failed or 0} failed")
+            self.controller.say(f"{active} Pods running, {done} succeeded, {self.status.failed or 0} failed")
             self.job = self.client.update_status(self.job.replace(status=self.status))
             self.status = self.job.status
 

@@ -120,7 +120,7 @@ class NodeLifecycleController(Controller):
         remove = [key for key in present if key not in wanted]
         if not add and not remove:
             return node
-        self.say(f"conditions of {node.metadata.name} ask for NoSchedule taints {wanted or 'none'}")
+        self.say(f"conditions of {node.metadata.name} require these NoSchedule taints: {wanted or 'none'}")
         return taints.swap(self.client, node, "NoSchedule", add, remove, self.clock.rfc3339())
 
     def _copy_labels(self, node: Node) -> None:
@@ -128,7 +128,7 @@ class NodeLifecycleController(Controller):
         wanted = {beta: labels[stable] for stable, beta in COPIED_LABELS if stable in labels}
         missing = {key: value for key, value in wanted.items() if labels.get(key) != value}
         if missing:
-            self.say("labels that older versions used are kept in step")
+            self.say("keeping deprecated node labels in sync")
             self.client.patch("nodes", node.metadata.name, {"metadata": {"labels": missing}})
 
     # --- every 5 seconds
@@ -221,7 +221,7 @@ class NodeLifecycleController(Controller):
         if changed == (node.status.conditions or () if node.status is not None else ()):
             return node
         silent = (self.clock.now - health.probed_at) // 1_000_000
-        self.say(f"no heartbeat of {node.metadata.name} for {silent} s: its state is unknown")
+        self.say(f"no heartbeat from {node.metadata.name} for {silent} s: its state is unknown")
         status = (node.status or NodeStatus()).replace(conditions=changed)
         causes, self.trace.causes = self.trace.causes, self._last_sign(node)
         try:
@@ -252,7 +252,7 @@ class NodeLifecycleController(Controller):
             if not podlib.is_ready(pod):
                 continue
             metadata = pod.metadata
-            self.say(f"{pod.spec.nodeName} does not report: {metadata.name} counts as not ready")
+            self.say(f"{pod.spec.nodeName} is not reporting: marking {metadata.name} as not ready")
             stamp = self.clock.rfc3339()
             conditions = tuple(
                 c.replace(status="False", lastTransitionTime=stamp) if c.type == "Ready" else c
@@ -285,13 +285,13 @@ class NodeLifecycleController(Controller):
             self._plan_tainting()
 
     def _swap_no_execute(self, node: Node, wanted: str, other: str) -> None:
-        self.say(f"{node.metadata.name} is not ready: it gets {wanted}:NoExecute")
+        self.say(f"{node.metadata.name} is not ready: adding the taint {wanted}:NoExecute")
         taints.swap(self.client, node, "NoExecute", [wanted], [other], self.clock.rfc3339())
 
     def _mark_reachable(self, node: Node) -> None:
         present = [key for key in (taints.UNREACHABLE, taints.NOT_READY) if taints.has(node, key, "NoExecute")]
         if present:
-            self.say(f"{node.metadata.name} reports again: its NoExecute taints go")
+            self.say(f"{node.metadata.name} is ready again: removing its NoExecute taints")
             taints.swap(self.client, node, "NoExecute", [], present, self.clock.rfc3339())
         queue = self.queues.get(zones.zone_of(node))
         if queue is not None:

@@ -141,7 +141,7 @@ class PersistentVolumeBinder(Controller):
         """Name the provisioner in the claim, for it to notice, and say whom the claim waits for."""
         notes = claim.metadata.annotations or {}
         if notes.get(PROVISIONER) != driver:
-            self.say(f"{claim.metadata.namespace}/{claim.metadata.name} needs a new volume: {driver} has to make it")
+            self.say(f"{claim.metadata.namespace}/{claim.metadata.name} needs a new volume: {driver} must provision it")
             named = {**notes, BETA_PROVISIONER: driver, PROVISIONER: driver}
             claim = self.client.update(claim.replace(metadata=claim.metadata.replace(annotations=named)))
         text = (

@@ -43,7 +43,7 @@ class Protection(Controller):
             self.say(f"{request.name} is protected from now on")
             self._write(obj, (*finalizers, self.finalizer))
         elif obj.metadata.deletionTimestamp is not None and self.finalizer in finalizers and not self.in_use(obj):
-            self.say(f"{request.name} is being deleted and nobody uses it")
+            self.say(f"{request.name} is being deleted and is not in use")
             self._write(obj, tuple(name for name in finalizers if name != self.finalizer))
         return None
 

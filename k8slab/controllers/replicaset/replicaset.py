@@ -137,7 +137,7 @@ class ReplicaSetController(Controller):
             return self._create(request, owner, count)
         if missing < 0:
             count = min(-missing, BURST_REPLICAS)
-            self.say(f"{exist} replicas exist, {owner.spec.replicas} are wanted: deleting {count}")
+            self.say(f"{exist} replicas exist, {owner.spec.replicas} are desired: deleting {count}")
             return self._delete(request, owner, pods.active, count)
         return None
 

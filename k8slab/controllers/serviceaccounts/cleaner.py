@@ -42,7 +42,7 @@ class LegacyTokenCleaner(Controller):
             return None
         since = (secret.metadata.labels or {}).get(INVALID_SINCE)
         if since is None:
-            self.say(f"nobody has used the token in {request.name} for a year: marking it invalid")
+            self.say(f"the token in {request.name} has not been used for a year: marking it invalid")
             label = {"metadata": {"labels": {INVALID_SINCE: self.clock.rfc3339()[:DATE]}}}
             self.client.patch("secrets", request.name, label, request.namespace)
         elif self._is_past(since):

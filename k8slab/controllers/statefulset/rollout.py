@@ -122,7 +122,7 @@ class Rollout:
 
     def _remove_finished(self, pod: Pod) -> bool:
         if pod.metadata.deletionTimestamp is None:
-            self.controller.say(f"{pod.metadata.name} has ended: it is replaced")
+            self.controller.say(f"{pod.metadata.name} has terminated: replacing it")
             self._delete(pod)
         return True
 
@@ -131,7 +131,7 @@ class Rollout:
             return True
         if self.ordered and not self._is_healthy(pod) and pod is not self._first_unhealthy():
             return True
-        self.controller.say(f"{self.owner.spec.replicas} Pods are wanted: {pod.metadata.name} has to go")
+        self.controller.say(f"{self.owner.spec.replicas} replicas are desired: deleting {pod.metadata.name}")
         self._delete(pod)
         return True
 
@@ -144,7 +144,7 @@ class Rollout:
         for pod in reversed(self.replicas[lowest:]):
             outdated = identity.revision_of(pod) != self.update
             if outdated and pod.metadata.deletionTimestamp is None:
-                self.controller.say(f"{pod.metadata.name} has an old template: it is replaced")
+                self.controller.say(f"{pod.metadata.name} has an old template: replacing it")
                 self._delete(pod)
                 left = (self.status.currentReplicas or 0) - 1  # as the real one: even if it was of another revision
                 self.status = self.status.replace(currentReplicas=max(0, left) or None)

@@ -116,7 +116,7 @@ class StatefulSetController(Controller):
         if equal and equal[-1] is ordered[-1]:
             update = equal[-1]
         elif equal:
-            self.say(f"the wanted template is that of {equal[-1].metadata.name}: it becomes revision {number}")
+            self.say(f"the desired template matches {equal[-1].metadata.name}: it becomes revision {number}")
             update = self.client.update(equal[-1].replace(revision=number))
         else:
             update = self._create_revision(owner, data, number)

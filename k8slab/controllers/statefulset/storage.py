@@ -63,7 +63,9 @@ class ClaimControl:
         references = [*kept, wanted] if wanted is not None else kept
         if list(known) == references:
             return False
-        self.client.trace.note = f"{claim.metadata.name} goes with {wanted.name if wanted is not None else 'nobody'}"
+        self.client.trace.note = (
+            f"{claim.metadata.name} is owned by {wanted.name if wanted is not None else 'no object'}"
+        )
         self.client.update(claim.replace(metadata=claim.metadata.replace(ownerReferences=tuple(references) or None)))
         return True
 

@@ -1,4 +1,4 @@
-"""Charts of a run: plain data from the history, drawn as SVG, and as a plotly figure where plotly is installed."""
+"""Charts of a lab's history: plain data, drawn as HTML or, if plotly is installed, as a plotly figure."""
 
 from k8slab.views.charts.form import Chart, Line
 from k8slab.views.charts.series import CHARTS, charts_of

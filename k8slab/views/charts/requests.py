@@ -1,7 +1,7 @@
-"""The chart of requests: how long they took over the whole run, and which failed.
+"""Charts of requests: those of `lab.traffic`, and those that Pods send.
 
-What was asked lately is known exactly (``cluster/traffic``). Before that, the loops that ask lately asked as well,
-since their Pods ran; who could have answered is in the history.
+Recent requests of Pods are known exactly (``cluster/metrics/traffic.py``). Earlier ones are estimated: a loop that
+sends requests now has done so since its Pod started, and the history shows which endpoints could have responded.
 """
 
 from __future__ import annotations
@@ -14,11 +14,15 @@ from typing import Any, NamedTuple
 
 from k8slab.cluster.cluster import Cluster
 from k8slab.cluster.metrics.traffic import Flight, Traffic
+from k8slab.network.tally import Tally
 from k8slab.sim.clock import SECOND
-from k8slab.views.charts.form import DOTS, POINTS, Chart, Line, end_of, seconds, thin
+from k8slab.views.charts.form import AREA, DOTS, POINTS, Chart, Line, end_of, seconds, thin
+from k8slab.views.charts.plot import number as rounded
 
 LATELY = 60 * SECOND
 """How long back requests are known one by one (microseconds)."""
+MAX_INTERVALS = 120
+"""The most intervals in the chart of a load."""
 _SERVICE = "kubernetes.io/service-name"
 
 
@@ -30,12 +34,33 @@ class Asked(NamedTuple):
     good: bool
 
 
-def requests_chart(cluster: Cluster) -> Chart:
-    """How long requests took, as far as the lab knows of them: those of loops, and what was seen."""
+def load_chart(tally: Tally, title: str, end: int) -> Chart:
+    """Chart answered and lost requests per second, up to the lab time ``end`` (microseconds)."""
+    every = tally.seconds
+    step = max(1, -(-len(every) // MAX_INTERVALS))
+    answered, lost = [], []
+    for start in range(0, len(every), step):
+        group = every[start : start + step]
+        # The last interval may be incomplete, and must not look like a drop in traffic.
+        length = max(min(len(group) * SECOND, end - group[0].time), SECOND // 10) / SECOND
+        answered.append((seconds(group[0].time), round(sum(each.answered for each in group) / length, 3)))
+        lost.append((seconds(group[0].time), round(sum(each.lost for each in group) / length, 3)))
+    closing = [(seconds(min(every[-1].time + SECOND, end)), 0.0)] if every else []
+    lines = (
+        Line("answered", (*answered, *closing), False, "green"),
+        Line("lost", (*lost, *closing), False, "vermillion"),
+    )
+    begin = seconds(tally.began)
+    return Chart(title, "requests per second", AREA, lines, max(seconds(end), begin + 1), begin)
+
+
+def requests_chart(cluster: Cluster, namespace: str = "") -> Chart:
+    """Chart the response times of requests that Pods (of one namespace, if given) send in loops."""
     now = cluster.clock.now
     lately = max(0, now - LATELY)
     found, total = Traffic(cluster).between(lately, now, POINTS)
-    flights = [one for one in found if not one.probe]
+    client = f"pod/{namespace}/" if namespace else ""
+    flights = [one for one in found if not one.probe and one.way[0].startswith(client)]
     # What was found is thinned evenly, probes and requests alike.
     rate = total * len(flights) / max(1, len(found)) * SECOND / max(SECOND, now - lately)
     before = list(_earlier(cluster, flights, lately, rate / max(1, len(flights))))
@@ -44,10 +69,12 @@ def requests_chart(cluster: Cluster) -> Chart:
     newest = [Asked(one.time, one.took, one.good) for one in flights]
     points = [*before, *thin(newest, room)]
     lines = tuple(
-        Line(name, thin([(seconds(one.time), one.took / 1000) for one in points if one.good == good]), not good)
-        for name, good in (("answered", True), ("failed", False))
+        Line(name, thin([(seconds(one.time), one.took / 1000) for one in points if one.good == good]), not good, colour)
+        for name, good, colour in (("answered", True, "blue"), ("failed", False, "vermillion"))
     )
-    return Chart(f"Requests, about {rate:.2g} a second", "ms", DOTS, lines, end_of(cluster))
+    return Chart(
+        f"Response time of requests from Pods, about {rounded(rate)} per second", "ms", DOTS, lines, end_of(cluster)
+    )
 
 
 def _earlier(cluster: Cluster, flights: list[Flight], until: int, share: float) -> Iterator[Asked]:

@@ -1,44 +1,73 @@
-"""What is charted of a run, from its history."""
+"""The charts of `lab.charts`, computed from a cluster's history."""
 
 from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from typing import Any
 
 from k8slab.api.podphase import is_terminal
 from k8slab.api.quantity import milli
 from k8slab.api.resources import pod_requests
 from k8slab.cluster.cluster import Cluster
-from k8slab.views.charts.form import BARS, DOTS, LINES, STEP, Chart, Line, end_of, seconds, thin
-from k8slab.views.charts.requests import requests_chart
+from k8slab.views.charts.form import BARS, DOTS, LINES, PALETTE, STEP, Chart, Line, end_of, seconds, thin
+from k8slab.views.charts.marks import marks_of
+from k8slab.views.charts.requests import load_chart, requests_chart
+from k8slab.views.scores import plugin_colours, weights
 
 _SYSTEM = "kube-system"
+#: The newest loads of `lab.traffic` get a chart each.
+MAX_LOADS = 4
 
 
-def charts_of(cluster: Cluster, names: tuple[str, ...] = ()) -> list[Chart]:
-    """The charts of these names (default: all) that have something to show."""
-    drawn = [CHARTS[name](cluster) for name in names or CHARTS]
-    told = [one._replace(lines=tuple(line for line in one.lines if line.points)[:LINES]) for one in drawn]
-    return [chart for chart in told if chart.lines]
+def charts_of(cluster: Cluster, names: tuple[str, ...] = (), namespace: str = "") -> list[Chart]:
+    """Return the named charts (default: all) that have data, optionally for one namespace only."""
+    marks, found = marks_of(cluster), []
+    for name in dict.fromkeys(ALIASES.get(name, name) for name in names or CHARTS):
+        for chart in CHARTS[name](cluster, namespace):
+            lines = tuple(line for line in chart.lines if line.points)
+            if lines:
+                found.append(chart._replace(lines=lines, marks=() if chart.kind == BARS else marks))
+    return found
 
 
-def _copies(cluster: Cluster) -> Chart:
-    """Copies wanted and ready of each workload that has a number of them."""
-    wanted: dict[str, list[tuple[float, float]]] = {}
+def _included(obj: Any, namespace: str) -> bool:
+    return bool(obj.metadata.namespace == namespace if namespace else obj.metadata.namespace != _SYSTEM)
+
+
+def _replicas(cluster: Cluster, namespace: str) -> Iterator[Chart]:
+    """Chart the desired and ready replicas of Deployments and StatefulSets."""
+    desired: dict[str, list[tuple[float, float]]] = {}
     ready: dict[str, list[tuple[float, float]]] = {}
     for change in cluster.history.changes():
         obj = change.object
-        if obj is None or obj.kind not in ("Deployment", "StatefulSet") or obj.metadata.namespace == _SYSTEM:
+        if obj is None or obj.kind not in ("Deployment", "StatefulSet") or not _included(obj, namespace):
             continue
-        there = change.after is not None
-        name, time = obj.metadata.name, seconds(change.write.time)
-        _add(wanted.setdefault(name, []), time, (1 if obj.spec.replicas is None else obj.spec.replicas) * there)
+        there, meta, time = change.after is not None, obj.metadata, seconds(change.write.time)
+        name = meta.name if meta.namespace in ("default", namespace) else f"{meta.namespace}/{meta.name}"
+        _add(desired.setdefault(name, []), time, (1 if obj.spec.replicas is None else obj.spec.replicas) * there)
         _add(ready.setdefault(name, []), time, ((obj.status and obj.status.readyReplicas) or 0) * there)
-    pairs = ((Line(f"{name} wanted", thin(wanted[name]), True), Line(name, thin(ready[name]))) for name in wanted)
-    return Chart(
-        "Copies wanted and ready", "copies", STEP, tuple(line for pair in pairs for line in pair), end_of(cluster)
-    )
+    # Of many workloads, those that changed most often are the interesting ones.
+    busiest = set(sorted(desired, key=lambda name: -len(desired[name]) - len(ready[name]))[: LINES // 2])
+    lines = []
+    for name, colour in zip((name for name in desired if name in busiest), PALETTE, strict=False):
+        lines += [
+            Line(f"{name} desired", thin(desired[name]), True, colour),
+            Line(f"{name} ready", thin(ready[name]), False, colour),
+        ]
+    some = f" ({len(busiest)} of {len(desired)} workloads)" if len(busiest) < len(desired) else ""
+    yield Chart(f"Desired and ready replicas{some}", "replicas", STEP, tuple(lines), end_of(cluster))
 
 
-def _nodes(cluster: Cluster) -> Chart:
-    """How much of each node's CPU is asked for."""
+def _requests(cluster: Cluster, namespace: str) -> Iterator[Chart]:
+    """Chart the loads of `lab.traffic`, then the requests that Pods send."""
+    for load in cluster.senders.loads[-MAX_LOADS:]:
+        chart = load_chart(load.result(), f"Traffic to {load.target.geturl()}", load.ended or cluster.clock.now)
+        yield chart._replace(begin=0.0, end=end_of(cluster))
+    yield requests_chart(cluster, namespace)
+
+
+def _nodes(cluster: Cluster, _namespace: str) -> Iterator[Chart]:
+    """Chart each node's CPU requests as a share of its allocatable CPU."""
     rooms = {node.metadata.name: milli(node.status.allocatable["cpu"]) for node in cluster.snapshot().list("nodes")}
     asked = dict.fromkeys(rooms, 0)
     points: dict[str, list[tuple[float, float]]] = {name: [(0.0, 0.0)] for name in rooms}
@@ -57,17 +86,18 @@ def _nodes(cluster: Cluster) -> Chart:
         asked[node] += amount if here else -amount
         _add(points[node], seconds(change.write.time), round(100 * asked[node] / max(rooms[node], 1), 1))
     busiest = sorted(points, key=lambda name: (-max(y for _, y in points[name]), name))
-    lines = tuple(Line(name, thin(points[name])) for name in busiest)
-    return Chart("CPU of nodes that is asked for", "%", STEP, lines, end_of(cluster))
+    lines = tuple(Line(name, thin(points[name]), False, colour) for name, colour in zip(busiest, PALETTE, strict=False))
+    some = f" ({len(lines)} busiest nodes)" if len(lines) < len(busiest) else ""
+    yield Chart(f"CPU requests per node{some}", "% of allocatable", STEP, lines, end_of(cluster))
 
 
-def _pending(cluster: Cluster) -> Chart:
-    """How long each Pod was Pending: one dot a Pod, where it was created."""
+def _pending(cluster: Cluster, namespace: str) -> Iterator[Chart]:
+    """Chart how long each Pod was Pending, as one dot at its creation time."""
     created: dict[str, int] = {}
     started: dict[str, int] = {}
     for change in cluster.history.changes():
         pod = change.object
-        if pod is None or pod.kind != "Pod" or pod.metadata.namespace == _SYSTEM:
+        if pod is None or pod.kind != "Pod" or not _included(pod, namespace):
             continue
         created.setdefault(pod.metadata.uid, change.write.time)
         if change.after is None or (pod.status is not None and pod.status.phase not in (None, "Pending")):
@@ -75,36 +105,42 @@ def _pending(cluster: Cluster) -> Chart:
     now = cluster.clock.now
     done = [(seconds(at), seconds(started[uid] - at)) for uid, at in created.items() if uid in started]
     still = [(seconds(at), seconds(now - at)) for uid, at in created.items() if uid not in started]
-    lines = (Line("then started", thin(done)), Line("still Pending", thin(still), True))
-    return Chart("How long Pods were Pending", "s", DOTS, lines, end_of(cluster))
+    lines = (Line("started", thin(done)), Line("still Pending", thin(still), True, "vermillion"))
+    yield Chart("Time that Pods spent Pending", "seconds", DOTS, lines, end_of(cluster))
 
 
-def _scores(cluster: Cluster) -> Chart:
-    """What each plugin gave each node when the scheduler last had a choice."""
-    scheduler = cluster.scheduler
-    pods = [pod for pod in cluster.snapshot().list("pods") if pod.metadata.namespace != _SYSTEM and pod.spec.nodeName]
+def _scores(cluster: Cluster, namespace: str) -> Iterator[Chart]:
+    """Chart each plugin's score for each node, from the last time that the scheduler had a choice."""
+    pods = [pod for pod in cluster.snapshot().list("pods") if _included(pod, namespace) and pod.spec.nodeName]
     for pod in sorted(pods, key=lambda pod: (pod.metadata.creationTimestamp, pod.metadata.name), reverse=True)[:20]:
         try:
-            found = scheduler.explain(pod.metadata.namespace, pod.metadata.name, -1, pod.metadata.uid)
-        except (LookupError, AttributeError):  # placed by hand, or by nobody that this lab runs
+            found = cluster.scheduler.explain(pod.metadata.namespace, pod.metadata.name, -1, pod.metadata.uid)
+        except (LookupError, AttributeError):  # The Pod had a nodeName, or another scheduler placed it.
             continue
-        nodes = sorted((one for one in found.nodes if one.scores), key=lambda one: (-(one.total or 0), one.name))[
-            :LINES
-        ]
-        given = {name for one in nodes for name, score in one.scores.items() if score.weighted}
-        plugins = [name for name in found.score_plugins if name in given]
-        if plugins:
-            lines = tuple(Line(name, tuple((one.name, one.scores[name].weighted) for one in nodes)) for name in plugins)
-            return Chart(f"Scores of nodes for {pod.metadata.name}", "points", BARS, lines, end_of(cluster))
-    return Chart("Scores of nodes", "points", BARS, (), end_of(cluster))
+        nodes = sorted((one for one in found.nodes if one.scores), key=lambda one: (-(one.total or 0), one.name))
+        lines = tuple(
+            Line(name, tuple((one.name, one.scores[name].weighted) for one in nodes[:LINES]), False, colour)
+            for name, colour in plugin_colours(weights(found)).items()
+        )
+        if lines:
+            yield Chart(f"Node scores for {pod.metadata.name}", "score", BARS, lines, end_of(cluster))
+            return
 
 
-CHARTS = {"copies": _copies, "requests": requests_chart, "nodes": _nodes, "pending": _pending, "scores": _scores}
-"""What can be charted, by name."""
+CHARTS: dict[str, Callable[[Cluster, str], Iterator[Chart]]] = {
+    "replicas": _replicas,
+    "requests": _requests,
+    "nodes": _nodes,
+    "pending": _pending,
+    "scores": _scores,
+}
+"""The charts by name."""
+ALIASES = {"copies": "replicas"}
+"""Names from earlier releases."""
 
 
 def _add(points: list[tuple[float, float]], time: float, value: float) -> None:
-    """Go on with a line, where its value has changed; what happened at one time counts once."""
+    """Append a point if the value has changed. Of several points at the same time, the last one counts."""
     if points and points[-1][0] == time:
         points.pop()
     if not points or points[-1][1] != value:

@@ -2,7 +2,7 @@
 
 import { keepCell, passOn, takePlace } from "./host.js";
 
-const BUTTONS = [["next message", "step"], ["1 second", "run 1"], ["10 seconds", "run 10"]];
+const BUTTONS = [["Next message", "step"], ["1 second", "run 1"], ["10 seconds", "run 10"]];
 
 function render({ model, el }) {
   const root = document.createElement("div");
@@ -24,7 +24,7 @@ function render({ model, el }) {
     model.save_changes();
   }
 
-  bar.append("Let time pass: ", ...BUTTONS.map(([text, act]) => {
+  bar.append("Advance time: ", ...BUTTONS.map(([text, act]) => {
     const button = document.createElement("button");
     button.type = "button";
     button.textContent = text;

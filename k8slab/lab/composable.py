@@ -1,0 +1,22 @@
+"""Turns charts and explanations into ipywidgets where they may be put into a dashboard."""
+
+from __future__ import annotations
+
+import sys
+from typing import Any, TypeVar
+
+T = TypeVar("T")
+#: Importing ipywidgets is slow, so scripts that have loaded none of these modules get plain objects.
+_NOTEBOOK = ("ipywidgets", "ipykernel", "pyodide_kernel")
+
+
+def composable(view: str, lab: Any, shown: T, **traits: Any) -> T:
+    """Return ``shown`` as the class named ``view`` in `widgets.pictures`, or unchanged without ipywidgets."""
+    if not any(sys.modules.get(name) for name in _NOTEBOOK):
+        return shown
+    try:
+        from k8slab.widgets import pictures
+    except ImportError:
+        return shown
+    widget: T = getattr(pictures, view)(lab, shown, **traits)
+    return widget

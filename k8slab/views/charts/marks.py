@@ -1,0 +1,30 @@
+"""The commands and faults that charts mark on their time axis."""
+
+from __future__ import annotations
+
+from k8slab.cluster.cluster import Cluster
+from k8slab.sim.journal import Entry
+from k8slab.views.charts.form import Mark, seconds
+
+#: Charts mark the newest commands and faults, this many of each.
+MAX_MARKS = 100
+
+
+def marks_of(cluster: Cluster) -> tuple[Mark, ...]:
+    """Return the commands and faults of a cluster's journal in time order."""
+    entries = (*cluster.told, *cluster.journal)
+    faults = [entry for entry in entries if entry.kind == "fault"]
+    commands = [entry for entry in entries if entry.kind in ("request", "traffic")]
+    chosen = sorted((*commands[-MAX_MARKS:], *faults[-MAX_MARKS:]), key=lambda entry: entry.time)
+    return tuple(Mark(seconds(entry.time), _text(entry), entry.kind == "fault") for entry in chosen)
+
+
+def _text(entry: Entry) -> str:
+    data = entry.data
+    if entry.kind == "fault":
+        # Some faults carry a whole file or backup as an argument.
+        return " ".join([data["verb"].replace("_", " "), *(one for one in data["targets"][:2] if len(one) <= 63)])
+    if entry.kind == "traffic":
+        return "stop traffic" if "stop" in data else "start traffic"
+    verb = {"scale": "scale", "eviction": "evict", "exec": "exec in"}.get(data.get("subresource", ""))
+    return f"{verb or data.get('verb', '')} {data.get('resource', '')}/{entry.name}".rstrip("/")

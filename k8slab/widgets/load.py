@@ -1,0 +1,99 @@
+"""The result of `lab.traffic`: a load that runs while lab time passes."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from k8slab.cluster.cluster import Cluster
+from k8slab.network.load import Load
+from k8slab.network.tally import Loss, Second, Tally
+from k8slab.sim.clock import MILLISECOND
+from k8slab.views.charts.marks import marks_of
+from k8slab.views.charts.plot import plot_svg
+from k8slab.views.charts.requests import load_chart
+from k8slab.views.load import load_html, load_text
+
+
+class Traffic:
+    """A running or finished load. It is shown as text or as a picture of its results so far.
+
+    ``answered`` counts responses by Pod, ``losses`` says which requests failed, where and when, and ``seconds`` has
+    both over time. Lab times are in microseconds.
+    """
+
+    def __init__(self, cluster: Cluster, load: Load) -> None:
+        self._cluster, self._load = cluster, load
+        where = load.source.place
+        self._title = f"{load.target.geturl()} from {where}, {load.rate:g} requests per second"
+
+    def stop(self) -> Traffic:
+        """Stop sending requests."""
+        self._cluster.senders.stop(self._load)
+        return self
+
+    @property
+    def _tally(self) -> Tally:
+        # Reading the tally counts requests, which the player's thread does too.
+        with self._cluster.gate.lock:
+            return self._load.result()
+
+    @property
+    def requests(self) -> int:
+        """The number of completed requests."""
+        return self._tally.requests
+
+    @property
+    def lost(self) -> int:
+        """The number of requests that were refused, reset, timed out or answered with an error."""
+        return self._tally.lost
+
+    @property
+    def success(self) -> float:
+        """The fraction of requests that were answered, from 0 to 1."""
+        return self._tally.success
+
+    @property
+    def answered(self) -> dict[str, int]:
+        """The number of answers by Pod: ``{"pod/default/web-1": 500}``."""
+        return dict(self._tally.answered)
+
+    @property
+    def losses(self) -> tuple[Loss, ...]:
+        """What was lost, by reason and place."""
+        return self._tally.losses
+
+    @property
+    def seconds(self) -> tuple[Second, ...]:
+        """Answered and lost requests second by second."""
+        return self._tally.seconds
+
+    def percentile(self, percent: float) -> float:
+        """Return a percentile of the response time in milliseconds: ``load.percentile(99)``."""
+        return self._tally.percentiles(percent)[0] / MILLISECOND
+
+    @property
+    def _end(self) -> int:
+        return self._load.clock.now if self._load.ended is None else self._load.ended
+
+    @property
+    def svg(self) -> str:
+        """The chart of requests over time, as a standalone SVG image."""
+        return plot_svg(load_chart(self._tally, self._title, self._end))
+
+    @property
+    def text(self) -> str:
+        """The results as plain text."""
+        return load_text(self._title, self._tally)
+
+    @property
+    def html(self) -> str:
+        """The results as HTML."""
+        return load_html(self._title, self._tally, self._end, marks_of(self._cluster))
+
+    def __str__(self) -> str:
+        return self.text
+
+    __repr__ = __str__
+
+    def _repr_mimebundle_(self, **_: Any) -> dict[str, str]:
+        return {"text/plain": self.text, "text/html": self.html}

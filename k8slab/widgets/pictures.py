@@ -1,0 +1,254 @@
+"""Charts and explanations as ipywidgets, for dashboards.
+
+Shown alone, each is a plain HTML output, which a saved notebook keeps. It connects to the front end only when it is put
+into a container such as ``HBox``. From then on it follows the lab for as long as it is displayed.
+"""
+
+from __future__ import annotations
+
+import time
+from typing import Any
+
+import ipywidgets
+import traitlets
+
+from k8slab.errors import K8sLabError
+from k8slab.sim.clock import SECOND
+from k8slab.views.charts.still import Charts
+from k8slab.views.display import Display
+from k8slab.views.panel import line, panel
+from k8slab.widgets.decision import Decision
+from k8slab.widgets.load import Traffic
+from k8slab.widgets.panel import FLEXIBLE
+from k8slab.widgets.player import player_of
+
+#: A view is redrawn at most this often (seconds), and drawing takes at most this share of the time.
+INTERVAL, SHARE = 0.5, 0.05
+
+
+class LiveHTML(ipywidgets.HTML):
+    """Base class of HTML widgets that are redrawn when their lab or one of their traits changes.
+
+    Args:
+        lab: the lab to show.
+        shown: the first picture, if it has been drawn already.
+        traits: initial values of traits.
+    """
+
+    # ipywidgets 7 displays widgets through this method. Without it, IPython uses the plain forms.
+    _ipython_display_ = None
+
+    def __init__(self, lab: Any, shown: Any = None, **traits: Any) -> None:
+        self._lab, self._wanted = lab, False
+        self._drawn: Any = None
+        self._due = 0.0
+        ipywidgets.HTML.__init__(self, _view_count=0, **traits)
+        with lab.lock:
+            self._show(self._render() if shown is None else shown)
+        self.observe(self._on_option, self.trait_names(option=True))
+        self.observe(self._on_views, "_view_count")
+
+    def update(self) -> None:
+        """Redraw now. If there is nothing to show, for example for an unknown Pod, the view says why."""
+        with self._lab.lock:
+            try:
+                self._show(self._render())
+            except K8sLabError as error:
+                self.report(error)
+
+    def _render(self) -> Any:
+        """Return the plain counterpart of this view for the current traits. Raises K8sLabError."""
+        raise NotImplementedError
+
+    def _show(self, shown: Any) -> None:
+        """Take over the attributes of a plain counterpart, such as ``text``, ``html`` and ``graph``."""
+        self._plain, self._drawn = shown, self._state()
+        vars(self).update(vars(shown))
+        if self._wanted:
+            self.value = shown.html
+
+    def _state(self) -> tuple[int, ...]:
+        cluster = self._lab.cluster
+        return id(cluster), cluster.clock.now, len(cluster.journal)
+
+    def _on_option(self, _change: Any) -> None:
+        # A linked trait may change 30 times a second, so a displayed view leaves frequent changes to the player.
+        self._drawn = None
+        if not self._view_count or time.monotonic() >= self._due:
+            self._timed_update()
+
+    def _on_views(self, change: Any) -> None:
+        player = player_of(self._lab)
+        (player.attach if change["new"] else player.detach)(self)
+
+    def _timed_update(self) -> None:
+        began = time.monotonic()
+        self.update()
+        self._due = began + max(INTERVAL, (time.monotonic() - began) / SHARE)
+
+    def refresh(self) -> None:
+        """Redraw if the lab has changed and is not busy. The lab's player calls this."""
+        if self._drawn != self._state() and time.monotonic() >= self._due and self._lab.lock.acquire(blocking=False):
+            try:
+                self._timed_update()
+            finally:
+                self._lab.lock.release()
+
+    def report(self, error: BaseException) -> None:
+        """Show an error in place of the picture."""
+        text = str(error) or type(error).__name__
+        self._show(Display(text, panel(line("muted", text))))
+
+    @traitlets.default("layout")
+    def _default_layout(self) -> Any:
+        return ipywidgets.Layout(**FLEXIBLE)
+
+    def open(self) -> None:
+        """Connect to the front end, but only once a container has asked for `model_id`."""
+        if self._wanted:
+            super().open()
+
+    @property
+    def model_id(self) -> str:
+        """The ID of the front end's model. Reading it connects the widget."""
+        if not self._wanted:
+            self.value, self._wanted = self._plain.html, True
+            self.open()
+        return str(self.comm.comm_id)
+
+    def close(self) -> None:
+        """Remove the widget from the front end and stop following the lab."""
+        if getattr(self, "_wanted", False):
+            player_of(self._lab).detach(self)
+            super().close()
+
+    # Widgets cannot be copied or pickled, so a copy is the plain counterpart.
+    __copy__ = __deepcopy__ = None
+
+    def __reduce_ex__(self, protocol: Any) -> Any:
+        return object.__new__, (type(self._plain),), vars(self._plain)
+
+
+def _option(trait: Any) -> Any:
+    return trait.tag(option=True)
+
+
+class PictureView(Display, LiveHTML):
+    """A fixed picture that can be put into a container: the result of ``lab.compare_profiles``, for example."""
+
+    __init__ = LiveHTML.__init__
+
+    def _render(self) -> Display:
+        plain: Display = self._plain
+        return plain
+
+
+class ObjectView(PictureView):
+    """Base class of views of one object.
+
+    Attributes:
+        selected: the object, as ``"pod/web"``, or as the board's ``selected`` names it: ``"pod/default/web"``.
+        namespace: its namespace, unless ``selected`` has one; "" is the lab's.
+    """
+
+    selected = _option(traitlets.Unicode(""))
+    namespace = _option(traitlets.Unicode(""))
+
+    def _target(self) -> tuple[str, str | None]:
+        if not self.selected:
+            raise K8sLabError("Select an object to see it here.")
+        parts = self.selected.split("/")
+        return (f"{parts[0]}/{parts[2]}", parts[1]) if len(parts) == 3 else (self.selected, self.namespace or None)
+
+
+def _past(lab: Any, seconds: float | None) -> float | None:
+    """Return a lab time in seconds, or None if it means the present."""
+    return None if seconds is None or round(seconds * SECOND) >= lab.clock.now else max(seconds, 0.0)
+
+
+class WhyView(ObjectView):
+    """The writes that led to an object: ``lab.why``.
+
+    Attributes:
+        time: lab time in seconds up to which writes are shown. None, or a time that has not passed, is the present.
+    """
+
+    time = _option(traitlets.Float(None, allow_none=True))
+
+    def _render(self) -> Any:
+        return self._lab._why(*self._target(), _past(self._lab, self.time))
+
+
+class ExplainView(Decision, ObjectView):
+    """The scheduler's decision about a Pod: ``lab.explain``.
+
+    Attributes:
+        attempt: which scheduling attempt, counted from 1, or back from -1 (the last).
+        node: a node for which to show what would have to change; "" for none.
+    """
+
+    attempt = _option(traitlets.Int(-1))
+    node = _option(traitlets.Unicode(""))
+
+    def __init__(self, lab: Any, shown: Decision | None = None, **traits: Any) -> None:
+        LiveHTML.__init__(self, lab, shown, **traits)
+        # Of several Pods with the same name, the view keeps the one that it was created for.
+        self._uids = {self.selected: self.source.uid}
+
+    def _render(self) -> Any:
+        uid = getattr(self, "_uids", {}).get(self.selected, "")
+        return self._lab._explain(*self._target(), self.attempt, self.node, uid)
+
+
+class RecoveryView(ObjectView):
+    """Desired and ready replicas of a workload over time: ``lab.recovery``."""
+
+    def _render(self) -> Any:
+        return self._lab._recovery(*self._target())
+
+
+class PacketView(PictureView):
+    """The path of a request: ``lab.packet``.
+
+    Attributes:
+        source: the sender, such as ``"pod/client"``.
+        target: the URL or address.
+        namespace: the sender's namespace; "" is the lab's.
+    """
+
+    source = _option(traitlets.Unicode(""))
+    target = _option(traitlets.Unicode(""))
+    namespace = _option(traitlets.Unicode(""))
+
+    def _render(self) -> Any:
+        return self._lab._packet(self.source, self.target, self.namespace or None)
+
+
+class ChartsView(Charts, PictureView):
+    """Charts of the lab's history: ``lab.charts``.
+
+    Attributes:
+        names: which charts, such as ``("replicas", "requests")``; empty for all.
+        namespace: chart only this namespace's workloads and Pods; "" for all except kube-system.
+        time: a lab time in seconds that is marked with a line; None for no line.
+        theme: ``"auto"``, ``"light"`` or ``"dark"``.
+    """
+
+    names = _option(traitlets.Tuple())
+    namespace = _option(traitlets.Unicode(""))
+    time = _option(traitlets.Float(None, allow_none=True))
+    theme = _option(traitlets.Enum(("auto", "light", "dark"), "auto"))
+
+    __init__ = LiveHTML.__init__
+
+    def _render(self) -> Any:
+        return self._lab._charts(self.names, self.theme, self.namespace, _past(self._lab, self.time))
+
+
+class LoadView(Traffic, LiveHTML):
+    """The results of ``lab.traffic``, which creates this view."""
+
+    __init__ = LiveHTML.__init__
+
+    def _render(self) -> Traffic:
+        return Traffic(self._cluster, self._load)
