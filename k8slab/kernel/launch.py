@@ -15,6 +15,7 @@ from types import FrameType
 from k8slab.course.folder import START, prepare
 from k8slab.errors import K8sLabError
 from k8slab.installer import install_command
+from k8slab.kernel import real_shells
 from k8slab.kernel.install import install
 
 SETTINGS = Path(__file__).parent / "settings"
@@ -89,7 +90,7 @@ def jupyter_environment() -> dict[str, str]:
         name: os.pathsep.join(filter(None, [str(SETTINGS), os.environ.get(name)]))
         for name in ("JUPYTER_CONFIG_PATH", "JUPYTER_PATH")
     }
-    return {**os.environ, **paths}
+    return {**os.environ, **paths, real_shells.VARIABLE: "1"}
 
 
 def _has_browser() -> bool:

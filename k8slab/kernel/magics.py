@@ -136,7 +136,7 @@ def _shown(output: Output) -> Output:
 
 def load(shell: Any) -> None:
     """Load everything into an IPython shell (what ``%load_ext k8slab`` does). Loading twice changes nothing."""
-    from k8slab.kernel import completion, inspection
+    from k8slab.kernel import completion, inspection, real_shells
 
     LabMagics(shell).register()
     MachineMagics(shell).register()
@@ -146,6 +146,7 @@ def load(shell: Any) -> None:
         transformers.append(speak_kubernetes)
     unrun.teach(shell)
     dock_of(shell)
+    real_shells.warn_in_shell_cells(shell)
     completion.teach(shell.Completer, shell.user_ns)
     if sys.platform == "emscripten":
         from k8slab.kernel.browser import adapt

@@ -20,6 +20,7 @@ from k8slab.views.display import Display
 
 if TYPE_CHECKING:
     from k8slab.lab.machine import Machine
+    from k8slab.lab.shell_session import ShellSession
     from k8slab.serve.server import Server
     from k8slab.widgets.dock import Dock
     from k8slab.widgets.shell import ShellView
@@ -211,10 +212,23 @@ class Lab(Stage):
         return show_docked(self, checked(options))
 
     def shell(self, node: str | None = None) -> ShellView:
-        """Open a terminal on the control plane node, or on another: ``lab.shell("worker-1")``."""
-        from k8slab.widgets.shell import ShellView
+        """Open a terminal on the control plane node, or on another: ``lab.shell("worker-1")``.
+
+        Lab time runs while you type in it, and stops when the next cell runs. Raises NoSuchTargetError for an unknown
+        node, and CommandError if the widgets are not installed.
+        """
+        try:
+            from k8slab.widgets.shell import ShellView
+        except ImportError:
+            raise CommandError("the terminal needs widgets: pip install 'k8slab[widgets]'") from None
 
         return ShellView(self, node)
+
+    def _shell_session(self, node: str | None) -> ShellSession:
+        """Start the shell of a terminal tab. Widgets are in a lower layer and cannot import it."""
+        from k8slab.lab.shell_session import ShellSession
+
+        return ShellSession(self, node)
 
     def picture(self) -> Display:
         """The board as it is now, as a still picture with a table."""

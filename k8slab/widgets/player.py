@@ -1,8 +1,8 @@
-"""The live clock: lets virtual time pass at the pace of real time, and serves who looks.
+"""The player: advances lab time at the pace of real time, and runs the requests of a lab's widgets.
 
-One thread for each lab that is looked at or played. It is the only one that acts for the pictures: what a front end
-asks for is put into its queue from whatever thread the notebook calls back on, and done here, one after the other,
-under the lab's lock. A lab that nobody looks at and nobody plays has no thread, and no thread keeps a lab alive.
+A lab that is displayed or playing has one thread, or an asyncio task in a browser. Widgets queue their requests from
+whichever thread the kernel calls them on, and the player runs them in order. Any other lab has no thread, and a thread
+never keeps a lab alive.
 """
 
 from __future__ import annotations
@@ -14,25 +14,30 @@ import time
 from collections import deque
 from collections.abc import Callable
 from typing import Any, Protocol
-from weakref import ref
+from weakref import WeakSet, ref
 
 from k8slab.sim.clock import SECOND
 
 FRAME = 1 / 30
 IDLE = 1 / 10
-#: A longer pause (a busy cell, a closed laptop) is not caught up with: the clock goes on from where it was.
+#: The most real seconds that one frame accounts for, so that a busy cell or a closed laptop causes no jump.
 MAX_STEP = 0.25
 MIN_SPEED, MAX_SPEED = 0.1, 3600.0
+#: A terminal's clock stops after this many real seconds without input, because grading replays that time.
+TERMINAL_TIMEOUT = 600.0
+
+#: The players whose clock a terminal has started.
+_IN_USE: WeakSet[Player] = WeakSet()
 
 
 class Listener(Protocol):
-    """Somebody who looks at a lab."""
+    """A widget that displays a lab."""
 
     def refresh(self) -> None:
         """Tell the front end what has changed; called on the player's thread, at most 30 times a second."""
 
     def report(self, error: BaseException) -> None:
-        """Something the player did for a front end has failed."""
+        """Show that a request of this widget has failed."""
 
 
 class Player:
@@ -42,25 +47,28 @@ class Player:
         self._lab = lab
         self._listeners: list[Listener] = []
         self._jobs: deque[tuple[Listener, Callable[..., object], tuple[Any, ...]]] = deque()
-        self._wake = threading.Event()
+        self._wake = asyncio.Event() if sys.platform == "emscripten" else threading.Event()
         self._guard = threading.Lock()
         self._running = False
-        self._alone = False  # played by code while nobody looked: goes on without a listener
+        self._alone = False  # code started the clock while no widget was displayed
         self._last = 0.0
         self._owed = 0.0
+        self._used: float | None = None  # the real time of the last input, while a terminal runs the clock
+        #: Whether the user paused the clock. Typing in a terminal then does not start it.
+        self.held = False
 
     # -- what others call, on any thread --------------------------------------------------------------------------
 
     def play(self, speed: float = 1.0) -> None:
         """Let ``speed`` virtual seconds pass in each real second, from now on.
 
-        While somebody looks, the clock stops with the last who does; otherwise with `pause`.
-        Raises ValueError for a speed that is no positive number.
+        The clock stops with `pause`, or when the last widget that displays the lab closes.
+        Raises ValueError if the speed is not a positive number.
         """
         if not speed > 0:
             raise ValueError(f"speed must be a positive number of virtual seconds in a second, not {speed!r}")
         self._lab.speed = min(max(float(speed), MIN_SPEED), MAX_SPEED)
-        self._lab.playing = True
+        self._lab.playing, self.held, self._used = True, False, None
         self._last = time.monotonic()
         self._alone = not self._listeners
         self._wake.set()
@@ -68,9 +76,27 @@ class Player:
             self._start()
 
     def pause(self) -> None:
-        """Let no more time pass by itself."""
+        """Stop the clock until `play` is called."""
         self._lab.playing = self._alone = False
+        self.held, self._used = True, None
         self._wake.set()
+
+    def use(self) -> None:
+        """Note input in a terminal: run in real time until the next cell runs, unless the user paused the clock."""
+        if self.held or (self._lab.playing and self._used is None):
+            return
+        if not self._lab.playing:
+            self.play()
+            _release_before_cells(self)
+        self._used = time.monotonic()
+
+    def release(self) -> None:
+        """Stop the clock if `use` started it."""
+        # With the lock, a frame that is under way ends before the cell begins.
+        with self._lab.lock:
+            if self._used is not None:
+                self._lab.playing = self._alone = False
+                self._used = None
 
     def attach(self, listener: Listener) -> None:
         """Begin to tell a listener; more than once is fine."""
@@ -104,8 +130,8 @@ class Player:
                 return
             self._running = True
         self._last = time.monotonic()
-        if sys.platform == "emscripten":
-            self._task = asyncio.get_event_loop().create_task(_loop_async(ref(self)))
+        if isinstance(self._wake, asyncio.Event):
+            self._task = asyncio.get_event_loop().create_task(_loop_async(ref(self), self._wake))
         else:
             threading.Thread(target=_loop, args=(ref(self), self._wake), name="k8slab-player", daemon=True).start()
 
@@ -129,6 +155,8 @@ class Player:
         """One round: do what was asked for, let time pass up to the real time ``now`` (seconds), tell the listeners."""
         while self._jobs:
             self._do(*self._jobs.popleft())
+        if self._used is not None and now - self._used > TERMINAL_TIMEOUT:
+            self.release()
         if self._lab.playing:
             self._advance(now)
         self._last = now
@@ -145,7 +173,9 @@ class Player:
         self._owed -= whole
         if whole:
             try:
-                self._lab.cluster.advance(whole)
+                with self._lab.lock:
+                    if self._lab.playing:
+                        self._lab.cluster.advance(whole)
             except Exception as error:
                 self._lab.playing = self._alone = False
                 self._tell(error)
@@ -171,9 +201,25 @@ def _loop(player: ref[Player], wake: threading.Event) -> None:
         wake.clear()
 
 
-async def _loop_async(player: ref[Player]) -> None:
+async def _loop_async(player: ref[Player], wake: asyncio.Event) -> None:
     while (pause := _turn(player)) is not None:
-        await asyncio.sleep(pause)
+        timer = asyncio.get_running_loop().call_later(pause, wake.set)
+        await wake.wait()
+        timer.cancel()
+        wake.clear()
+
+
+def _release_before_cells(player: Player) -> None:
+    """Stop this player's clock when the next cell runs, so that cells give the results that a lesson states."""
+    _IN_USE.add(player)
+    shell = sys.modules["IPython"].get_ipython() if "IPython" in sys.modules else None
+    if shell is not None and _release_all not in shell.events.callbacks["pre_run_cell"]:
+        shell.events.register("pre_run_cell", _release_all)
+
+
+def _release_all(_info: object) -> None:
+    while _IN_USE:
+        _IN_USE.pop().release()
 
 
 def _turn(player: ref[Player]) -> float | None:

@@ -5,8 +5,10 @@ import { addStyle } from "../bundles";
 import { dockPlugin } from "./dock";
 import { fallbackPlugin } from "./fallback";
 import { highlightingPlugin } from "./highlighting";
+import { launcherPlugin } from "./launcher";
 import css from "./style.css";
 import { titlesPlugin } from "./titles";
+import { workbenchPlugin } from "./workbench";
 
 const style: JupyterFrontEndPlugin<void> = {
   id: "k8slab:style",
@@ -14,4 +16,4 @@ const style: JupyterFrontEndPlugin<void> = {
   activate: () => addStyle(css),
 };
 
-export default [style, dockPlugin, fallbackPlugin, highlightingPlugin, titlesPlugin];
+export default [style, dockPlugin, fallbackPlugin, highlightingPlugin, titlesPlugin, workbenchPlugin, launcherPlugin];

@@ -5,6 +5,8 @@ import type { INotebookTracker, NotebookPanel } from "@jupyterlab/notebook";
 interface CourseMetadata {
   lesson?: string;
   exercise?: string;
+  /** Whether the notebook opens in the workbench. */
+  workbench?: boolean;
 }
 
 /** Call `visit` for every notebook that is open now or is opened later. */

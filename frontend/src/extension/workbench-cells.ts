@@ -1,0 +1,49 @@
+// The role of each cell of an exercise in the workbench. `docs/terminal.md` describes the tags for authors.
+
+import type { Cell, CodeCell } from "@jupyterlab/cells";
+import type { NotebookPanel } from "@jupyterlab/notebook";
+
+export type Part = { role: "text"; cell: Cell } | { role: "setup" | "task" | "answer" | "check"; cell: CodeCell };
+
+/** A cell that assigns one literal to one name, such as `program = ""`. */
+export const ASSIGNMENT = /^(\w+) *= *(None|True|False|"(?:[^"\\\n]|\\.)*"|[-\d.]+|\[[-\d., ]*\])\s*(?:#.*\s*)*$/;
+
+export const sourceOf = (cell: Cell): string => cell.model.sharedModel.getSource();
+const tagsOf = (cell: Cell): string[] => cell.model.getMetadata("tags") ?? [];
+const isCode = (cell: Cell): cell is CodeCell => cell.model.type === "code";
+
+/** Return the cells that the workbench shows or runs. A notebook that has no tags is read by what its cells contain. */
+export function partsOf(panel: NotebookPanel): Part[] {
+  const cells = panel.content.widgets;
+  const first = cells.find(isCode);
+  const isTagged = cells.some((cell) => tagsOf(cell).includes("task"));
+  const checks = cells.map(sourceOf).filter((source) => /^exercise\.check\(/m.test(source));
+  const isChecked = (source: string) => {
+    const name = /^(\w+) *=/.exec(source)?.[1];
+    return name !== "lab" && checks.some((check) => check.includes(`${name}=${name}`));
+  };
+  return cells.flatMap((cell, index): Part[] => {
+    const [tags, source] = [tagsOf(cell), sourceOf(cell)];
+    if (!isCode(cell)) {
+      const isHandIn = index + 1 < cells.length && sourceOf(cells[index + 1]).includes("exercise.rehearse(");
+      return cell.model.type === "markdown" && (isTagged ? tags.includes("task") : !isHandIn)
+        ? [{ role: "text", cell }]
+        : [];
+    }
+    if (tags.includes("task") || /^exercise\.task\(/m.test(source)) return [{ role: "task", cell }];
+    if (cell === first || tags.includes("setup")) return [{ role: "setup", cell }];
+    if (tags.includes("check") || checks.includes(source)) return [{ role: "check", cell }];
+    // An answer cell that holds only comments is for commands, which the learner types in the terminal instead.
+    const hasContent = /^\s*[^#\s]|YAML/m.test(source);
+    return hasContent && (tags.includes("answer") || (!isTagged && isChecked(source)))
+      ? [{ role: "answer", cell }]
+      : [];
+  });
+}
+
+/** Tell whether a notebook's set-up creates a lab. Only such a notebook can open in the workbench. */
+export function createsLab(panel: NotebookPanel): boolean {
+  return partsOf(panel).some(
+    ({ role, cell }) => (role === "setup" || role === "task") && /^lab *=/m.test(sourceOf(cell)),
+  );
+}

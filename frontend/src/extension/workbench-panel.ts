@@ -1,0 +1,133 @@
+// The workbench: task, terminal and board side by side. It takes the place of the cells inside a notebook's panel,
+// because Jupyter Notebook, which the browser site uses, has room for only one main widget.
+
+import { Dialog, showDialog } from "@jupyterlab/apputils";
+import { PathExt } from "@jupyterlab/coreutils";
+import { NotebookActions, type NotebookPanel } from "@jupyterlab/notebook";
+import type { Kernel } from "@jupyterlab/services";
+import { BoxPanel, SplitPanel, Widget } from "@lumino/widgets";
+import { button, element } from "../terminal/dom";
+import type { NotebookDock } from "./notebook-dock";
+import { type Part, partsOf } from "./workbench-cells";
+import { TaskPane } from "./workbench-task";
+
+/** In a narrower panel the three panes are stacked. */
+const SIDE_BY_SIDE_PIXELS = 900;
+
+export class Workbench extends BoxPanel {
+  private readonly parts: Part[];
+  private readonly task: TaskPane;
+  private readonly terminal: Widget;
+  private readonly panes = new SplitPanel({ spacing: 1 });
+  private readonly status = element("span", { class: "k8slab-workbench-status", role: "status" });
+  private restarted = false;
+
+  constructor(
+    private readonly panel: NotebookPanel,
+    dock: NotebookDock,
+    leave: () => void,
+  ) {
+    super({ spacing: 0 });
+    this.addClass("k8slab-workbench");
+    this.parts = partsOf(panel);
+    this.task = new TaskPane(panel, this.parts, () => this.afterRun());
+    const { board, terminal } = dock.lend();
+    this.terminal = terminal;
+    const hasTask = this.parts.some(({ role }) => role !== "setup");
+    for (const pane of [this.task, terminal, board]) this.panes.addWidget(pane);
+    for (const pane of this.panes.widgets) SplitPanel.setStretch(pane, 1);
+    this.task.setHidden(!hasTask);
+    this.panes.setRelativeSizes(hasTask ? [0.26, 0.45, 0.29] : [0, 0.6, 0.4]);
+    const bar = element(
+      "div",
+      { class: "k8slab-workbench-bar" },
+      button("← Back to the notebook", leave),
+      this.status,
+      button("Start again", () => this.startAgain()),
+      button("Save", () => this.save()),
+      button("Download notebook", () => this.download(), { title: "Download the notebook to hand in" }),
+    );
+    this.addWidget(new Widget({ node: bar }));
+    this.addWidget(this.panes);
+    BoxPanel.setStretch(this.panes, 1);
+    this.node.addEventListener("k8slab-ready", () => this.focusTerminal());
+    panel.sessionContext.statusChanged.connect(this.onKernelStatus, this);
+  }
+
+  /** Create the lab, unless the kernel already has one. */
+  async start(): Promise<void> {
+    this.task.enabled = false;
+    this.status.textContent = "Starting the cluster…";
+    await this.panel.sessionContext.ready;
+    const kernel = this.panel.sessionContext.session?.kernel;
+    if (!kernel) {
+      this.status.textContent = "This notebook has no kernel. Go back to the notebook and select one.";
+      return;
+    }
+    const probe = kernel.requestExecute({ code: "assert 'lab' in globals()", silent: true, stop_on_error: false });
+    await this.setUp((await probe.done).content.status !== "ok");
+  }
+
+  protected override onResize(): void {
+    this.panes.orientation = this.node.clientWidth < SIDE_BY_SIDE_PIXELS ? "vertical" : "horizontal";
+  }
+
+  private async setUp(needsLab: boolean): Promise<void> {
+    if (this.isDisposed) return;
+    const roles = needsLab ? ["setup", "task"] : ["task"];
+    const cells = this.parts.filter(({ role }) => roles.includes(role)).map(({ cell }) => cell);
+    const { content, sessionContext } = this.panel;
+    const succeeded = !cells.length || (await NotebookActions.runCells(content, cells, sessionContext));
+    this.status.textContent = succeeded ? "" : "The set-up failed. Go back to the notebook to see the error.";
+    this.task.enabled = succeeded;
+    this.focusTerminal();
+  }
+
+  private onKernelStatus(_: unknown, status: Kernel.Status): void {
+    if (status === "restarting" || status === "autorestarting") this.restarted = true;
+    else if (status === "idle" && this.restarted) {
+      this.restarted = false;
+      this.task.reset();
+      void this.start();
+    }
+  }
+
+  private async startAgain(): Promise<void> {
+    const answer = await showDialog({
+      title: "Start again?",
+      body: "You get a new cluster. Everything that you did in the terminal and on the board is discarded.",
+      buttons: [Dialog.cancelButton(), Dialog.warnButton({ label: "Start again" })],
+    });
+    if (!answer.button.accept) return;
+    this.task.reset();
+    await this.setUp(true);
+  }
+
+  private tellTerminal(event: string): void {
+    this.terminal.node.querySelector(".k8slab-terminal")?.dispatchEvent(new Event(event));
+  }
+
+  private focusTerminal(): void {
+    if (this.isVisible && !this.task.node.contains(document.activeElement)) this.tellTerminal("k8slab-focus");
+  }
+
+  /** Restart the clock, which stopped because a cell ran, and save the answers. */
+  private afterRun(): void {
+    this.tellTerminal("k8slab-use");
+    void this.save();
+  }
+
+  private async save(): Promise<void> {
+    await this.panel.context.save();
+    this.status.textContent = `Saved at ${new Date().toLocaleTimeString([], { timeStyle: "short" })}`;
+  }
+
+  private async download(): Promise<void> {
+    const { context } = this.panel;
+    // The download must work even if the notebook cannot be saved. JupyterLab reports that error itself.
+    await this.save().catch(() => {});
+    const href = URL.createObjectURL(new Blob([context.model.toString()], { type: "application/x-ipynb+json" }));
+    element("a", { href, download: PathExt.basename(context.path) }).click();
+    setTimeout(() => URL.revokeObjectURL(href), 60_000);
+  }
+}

@@ -1,0 +1,62 @@
+// The plugin that offers the workbench on every exercise that is solved on a lab.
+
+import type { JupyterFrontEndPlugin } from "@jupyterlab/application";
+import { INotebookTracker, type NotebookPanel } from "@jupyterlab/notebook";
+import { BoxLayout, Widget } from "@lumino/widgets";
+import { addStyle } from "../bundles";
+import { button, element } from "../terminal/dom";
+import { type Dock, IDock } from "./dock";
+import { courseMetadata, forEachNotebook } from "./notebooks";
+import css from "./workbench.css";
+import { createsLab } from "./workbench-cells";
+import { Workbench } from "./workbench-panel";
+
+/** Add the button that opens the workbench. It opens at once if it was open before a page reload. */
+function offerWorkbench(panel: NotebookPanel, dock: Dock, opensFirst: boolean): void {
+  const key = () => `k8slab:workbench:${panel.context.path}`;
+  const notebookParts = [panel.toolbar, panel.contentHeader, panel.content];
+
+  const open = () => {
+    sessionStorage.setItem(key(), "open");
+    const workbench: Workbench = new Workbench(panel, dock.of(panel), () => leave(workbench));
+    for (const part of notebookParts) part.hide();
+    BoxLayout.setStretch(workbench, 1);
+    (panel.layout as BoxLayout).addWidget(workbench);
+    dock.arrange();
+    void workbench.start();
+  };
+
+  const leave = (workbench: Workbench) => {
+    sessionStorage.setItem(key(), "closed");
+    dock.of(panel).takeBack();
+    workbench.dispose();
+    for (const part of notebookParts) part.show();
+    dock.enable(panel);
+    panel.activate();
+  };
+
+  const banner = element(
+    "div",
+    { class: "k8slab-workbench-bar" },
+    button("Open in workbench", open, { class: "is-primary" }),
+    element("span", { class: "k8slab-workbench-status" }, "Work in a terminal beside the live board, without cells."),
+  );
+  panel.contentHeader.addWidget(new Widget({ node: banner }));
+  const remembered = sessionStorage.getItem(key());
+  if (remembered ? remembered === "open" : opensFirst) open();
+}
+
+export const workbenchPlugin: JupyterFrontEndPlugin<void> = {
+  id: "k8slab:workbench",
+  description: "Shows an exercise as task, terminal and live board side by side.",
+  autoStart: true,
+  requires: [INotebookTracker, IDock],
+  activate(_app, tracker: INotebookTracker, dock: Dock) {
+    addStyle(css);
+    forEachNotebook(tracker, async (panel) => {
+      await panel.context.ready;
+      const { exercise, workbench = false } = courseMetadata(panel);
+      if ((exercise || workbench) && createsLab(panel)) offerWorkbench(panel, dock, workbench);
+    });
+  },
+};

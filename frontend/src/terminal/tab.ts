@@ -1,0 +1,247 @@
+// One tab of the terminal: it routes keys to the line editor, to the running program or to the text editor.
+
+import type { Editor, EditorOptions } from "../editor/editor";
+import { element } from "./dom";
+import { plainText, safeOutput, splitKeys } from "./escapes";
+import type { EditRequest, Mode, TabMessage, TabUpdate } from "./protocol";
+import { Readline } from "./readline";
+import { Screen } from "./screen";
+
+const [ENTER, TAB, CTRL_C, CTRL_D, CTRL_L] = ["\r", "\t", "\x03", "\x04", "\x0c"];
+const MAX_CANDIDATES = 200;
+
+/** A key, or pasted text in which a tab is a character and not a request to complete. */
+type Input = string | { pasted: string };
+
+export interface TabHost {
+  history: string[];
+  send(message: TabMessage): void;
+  /** Tell the kernel that the learner is typing, which keeps the clock running. */
+  noteUse(): void;
+  loadEditor(): Promise<{ openEditor(options: EditorOptions): Editor }>;
+}
+
+export class Tab {
+  readonly node = element("div", { class: "k8slab-terminal-pane" });
+  readonly screen: Screen;
+  title = "";
+  mode: Mode = "busy";
+  private readonly screenNode = element("div", { class: "k8slab-terminal-screen" });
+  private readonly readline: Readline;
+  private prompt = "";
+  /** Input that has not been handled, because the kernel has not yet said what the last line started. */
+  private inputs: Input[] = [];
+  /** Lines that were typed while a command ran. They run after it. */
+  private typedAhead: string[] = [];
+  /** The number of messages that the kernel has not answered yet. */
+  private awaiting = 0;
+  private editing: { number: number; editor?: Editor } | null = null;
+  private saves: ((error: string) => void)[] = [];
+
+  constructor(private readonly host: TabHost) {
+    this.readline = new Readline(host.history);
+    this.screen = new Screen(this.screenNode);
+    this.node.append(this.screenNode);
+    const { terminal } = this.screen;
+    terminal.onData((data) => this.receive(splitKeys(data)));
+    terminal.onResize(() => this.sendSize());
+    terminal.attachCustomKeyEventHandler((event) => !this.isBrowserKey(event));
+    this.screenNode.addEventListener("paste", (event) => this.paste(event), true);
+    // Two views of one tab can differ in size, and the one that the learner types in counts.
+    this.screenNode.addEventListener("focusin", () => this.sendSize());
+  }
+
+  focus(): void {
+    this.screen.fit();
+    (this.editing?.editor ?? this.screen.terminal).focus();
+  }
+
+  dispose(): void {
+    this.editing?.editor?.close();
+    this.screen.terminal.dispose();
+    this.node.remove();
+  }
+
+  /** Apply an update from the kernel. `isAnswer` says that it answers this view's input. */
+  update(update: TabUpdate, isAnswer: boolean): void {
+    this.title = update.title;
+    this.mode = update.mode;
+    this.node.dataset.mode = update.mode;
+    this.prompt = update.mode === "line" ? safeOutput(update.prompt) : "";
+    if (isAnswer && this.awaiting) this.awaiting -= 1;
+    this.screen.write(safeOutput((isAnswer ? "" : (update.echo ?? "")) + update.output));
+    void this.showEditor(update.edit);
+    this.handleInputs();
+  }
+
+  /** Insert what all candidates have in common, or list them if that adds nothing. */
+  complete(word: string, found: string[]): void {
+    const candidates = found.map(plainText);
+    const common = candidates.reduce(commonPrefix, candidates[0] ?? "");
+    const { readline } = this;
+    if (candidates.length === 1 || common.length > word.length) {
+      const space = candidates.length === 1 && !/[/= ]$/.test(common) && !readline.after.startsWith(" ") ? " " : "";
+      readline.before = readline.before.slice(0, readline.before.length - word.length) + common + space;
+    } else if (candidates.length) {
+      this.screen.commit(readline.line(this.prompt), `\n${columns(candidates, this.screen.terminal.cols)}`);
+    }
+  }
+
+  saved(error: string): void {
+    this.saves.shift()?.(error);
+  }
+
+  private sendSize(): void {
+    this.host.send({ k: "resize", columns: this.screen.terminal.cols, rows: this.screen.terminal.rows });
+  }
+
+  /** Tell whether the browser handles a key: copying, pasting, and Shift-Tab, which leaves the terminal. */
+  private isBrowserKey(event: KeyboardEvent): boolean {
+    const { terminal } = this.screen;
+    const key = event.key.toLowerCase();
+    if (key === "tab") return event.shiftKey;
+    if (!event.ctrlKey || event.altKey) return false;
+    if (key !== "c" || !(event.shiftKey || terminal.hasSelection())) return key === "v";
+    if (event.type === "keydown") {
+      event.preventDefault();
+      // The Clipboard API is missing on pages that are served without HTTPS.
+      document.execCommand("copy");
+      terminal.clearSelection();
+    }
+    return true;
+  }
+
+  private paste(event: ClipboardEvent): void {
+    event.preventDefault();
+    event.stopPropagation();
+    const lines = (event.clipboardData?.getData("text/plain") ?? "").split(/\r\n?|\n/);
+    this.screen.terminal.scrollToBottom();
+    this.receive(lines.flatMap((line) => [ENTER, { pasted: plainText(line) }]).slice(1));
+  }
+
+  private receive(inputs: Input[]): void {
+    if (inputs.includes(CTRL_C) && (this.awaiting || this.mode === "busy")) {
+      // Ctrl-C overtakes and discards the input that is waiting.
+      this.inputs = [];
+      this.typedAhead = [];
+      this.submit({ k: "interrupt", text: "" }, "^C\n");
+      return;
+    }
+    this.inputs = this.inputs.concat(inputs);
+    this.handleInputs();
+    this.host.noteUse();
+  }
+
+  private handleInputs(): void {
+    if (this.mode !== "busy" && this.typedAhead.length) {
+      const lines = this.typedAhead.splice(0).flatMap((pasted) => [{ pasted }, ENTER]);
+      this.inputs = [...lines, { pasted: this.readline.take() }, ...this.inputs];
+    }
+    while (!this.awaiting) {
+      const input = this.inputs.shift();
+      if (input === undefined) break;
+      if (this.mode === "keys") this.request({ k: "keys", text: typeof input === "string" ? input : input.pasted });
+      else if (this.mode === "line" || this.mode === "busy") this.editLine(input);
+    }
+    if (this.awaiting) return;
+    this.screen.show(this.mode === "line" || this.mode === "busy" ? this.readline.line(this.prompt) : null);
+  }
+
+  private editLine(input: Input): void {
+    const { readline } = this;
+    if (typeof input !== "string") readline.insert(input.pasted);
+    else if (input === ENTER || input === "\n") this.enter();
+    else if (input === CTRL_C) this.submit({ k: "interrupt", text: readline.text }, "^C\n");
+    else if (input === CTRL_D && !readline.text) this.submit({ k: "eof" }, this.prompt ? "\n" : "");
+    else if (input === CTRL_L) this.screen.clear();
+    else if (input === TAB && this.prompt) {
+      readline.endSearch();
+      this.screen.show(readline.line(this.prompt));
+      this.request({ k: "complete", before: readline.before, after: readline.after });
+    } else if (input === TAB) readline.insert(TAB);
+    else readline.press(input);
+  }
+
+  private enter(): void {
+    const { text } = this.readline;
+    if (this.mode === "busy") {
+      this.typedAhead.push(text);
+      this.commit("\n");
+      return;
+    }
+    if (this.prompt) this.readline.remember(text);
+    this.submit({ k: "line", text }, "\n");
+  }
+
+  private commit(ending: string): void {
+    const line = { prompt: this.awaiting ? "" : this.prompt, before: this.readline.take(), after: "" };
+    if (line.prompt || !this.screen.isAlternate) this.screen.commit(line, ending);
+  }
+
+  private submit(message: TabMessage, ending: string): void {
+    this.commit(ending);
+    this.request(message);
+  }
+
+  /** Send a message and hold further input until the kernel has answered it. */
+  private request(message: TabMessage): void {
+    this.awaiting += 1;
+    this.host.send(message);
+  }
+
+  private async showEditor(request: EditRequest | null): Promise<void> {
+    if (this.editing?.number === request?.number) return;
+    const editing: Tab["editing"] = request && { number: request.number };
+    const hadFocus = this.node.contains(document.activeElement);
+    this.editing?.editor?.close();
+    this.editing = editing;
+    this.screenNode.inert = false;
+    if (hadFocus) this.focus();
+    if (!request || !editing) return;
+    const { openEditor } = await this.host.loadEditor();
+    if (this.editing !== editing) return;
+    const takesFocus = this.node.contains(document.activeElement);
+    editing.editor = openEditor({
+      ...request,
+      parent: this.node,
+      changed: (text) => {
+        this.host.send({ k: "draft", text });
+        this.host.noteUse();
+      },
+      save: (text) =>
+        new Promise((resolve) => {
+          this.saves.push(resolve);
+          this.host.send({ k: "save", text });
+        }),
+      quit: () => {
+        // The keys that follow `:wq` belong to the shell, even before the kernel has answered.
+        this.request({ k: "finish" });
+        editing.editor?.close();
+        editing.editor = undefined;
+        this.screenNode.inert = false;
+        this.focus();
+      },
+    });
+    if (takesFocus) editing.editor.focus();
+    this.screenNode.inert = true;
+  }
+}
+
+function commonPrefix(first: string, second: string): string {
+  let length = 0;
+  while (length < first.length && first[length] === second[length]) length += 1;
+  return first.slice(0, length);
+}
+
+/** Lay out completions in columns as bash does, with only the last part of each path. */
+function columns(candidates: string[], width: number): string {
+  const names = candidates.slice(0, MAX_CANDIDATES).map((name) => name.replace(/^.*\/(?=.)/, ""));
+  const cell = Math.max(...names.map((name) => name.length)) + 2;
+  const rows = Math.ceil(names.length / Math.max(1, Math.floor(width / cell)));
+  const lines = Array.from({ length: rows }, () => "");
+  names.forEach((name, index) => {
+    lines[index % rows] += name.padEnd(cell);
+  });
+  if (candidates.length > names.length) lines.push(`... and ${candidates.length - names.length} more`);
+  return lines.map((line) => `${line.trimEnd()}\n`).join("");
+}

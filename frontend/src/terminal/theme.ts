@@ -1,0 +1,34 @@
+// The terminal's colours, which follow the page's light or dark theme.
+
+import type { ITheme } from "@xterm/xterm";
+
+const LIGHT = { red: "#b3261e", green: "#00795a", yellow: "#857a00", blue: "#005a8d", magenta: "#a34d7e" };
+const DARK = { red: "#ff7b72", green: "#1fc497", yellow: "#f0e442", blue: "#56b4e9", magenta: "#dd93bb" };
+
+/** Tell whether the page is dark. What JupyterLab or VS Code says counts more than the system's setting. */
+export function isDarkPage(): boolean {
+  const { dataset, className } = document.body;
+  if (dataset.jpThemeLight) return dataset.jpThemeLight === "false";
+  if (className.includes("vscode-")) return !/vscode-(high-contrast-)?light/.test(className);
+  return matchMedia("(prefers-color-scheme: dark)").matches;
+}
+
+/** Return the xterm.js theme. Its background and foreground match those in `terminal.css`. */
+export function terminalTheme(dark: boolean): ITheme {
+  const { red, green, yellow, blue, magenta } = dark ? DARK : LIGHT;
+  const [background, foreground, cyan] = dark ? ["#16181c", "#e8eaee", "#4fd1d9"] : ["#ffffff", "#1c2129", "#0b7285"];
+  return {
+    ...{ background, foreground, cursor: foreground, cursorAccent: background, selectionBackground: "#56b4e966" },
+    ...{ red, green, yellow, blue, magenta, cyan },
+    ...{ brightRed: red, brightGreen: green, brightYellow: yellow, brightBlue: blue },
+    ...{ brightMagenta: magenta, brightCyan: cyan },
+  };
+}
+
+/** Call `listener` whenever the theme may have changed, until `signal` aborts. */
+export function watchTheme(listener: () => void, signal: AbortSignal): void {
+  const observer = new MutationObserver(listener);
+  observer.observe(document.body, { attributeFilter: ["data-jp-theme-light", "class"] });
+  matchMedia("(prefers-color-scheme: dark)").addEventListener("change", listener, { signal });
+  signal.addEventListener("abort", () => observer.disconnect());
+}

@@ -1,0 +1,254 @@
+"""ShellView: a terminal on a lab's nodes. Its front end is ``frontend/src/terminal/``."""
+
+from __future__ import annotations
+
+import re
+from collections import deque
+from html import escape
+from itertools import count
+from threading import RLock
+from typing import Any
+
+import traitlets
+
+from k8slab.errors import K8sLabError
+from k8slab.sim.clock import SECOND
+from k8slab.widgets.kept import Kept, KeptWidget
+from k8slab.widgets.module import loader_text, module_message
+from k8slab.widgets.player import player_of
+from k8slab.widgets.shell_tab import ShellTab
+
+MAX_TABS = 8
+MAX_HISTORY = 500
+MAX_SKIP_SECONDS = 600
+#: The number of lines that the notebook stores for readers who have no kernel.
+STATIC_LINES = 30
+
+#: Input that starts the clock. Opening or resizing a terminal does not.
+_INPUT = frozenset({"use", "line", "keys", "interrupt", "eof", "finish"})
+_ALTERNATE_SCREEN = re.compile(r"\x1b\[\?1049h.*?(\x1b\[\?1049l|\Z)", re.DOTALL)
+_ESCAPE = re.compile(r"\x1b\[[0-?]*[ -/]*[@-~]|[\x00-\x08\x0b-\x1f]")
+
+
+class ShellView(KeptWidget):
+    """A terminal with tabs, an editor and a clock: what ``lab.shell(node)`` returns.
+
+    Each tab is a login shell on ``node``. The kernel keeps the tabs, so they survive a page reload. Assigning another
+    lab to `lab` closes them and opens a new one there. With ``command``, the terminal runs only that command and does
+    not start the clock. Raises NoSuchTargetError for an unknown node.
+    """
+
+    _esm = loader_text("terminal")
+
+    intent = traitlets.Dict().tag(sync=True)
+    #: Whether output is announced to screen readers. That slows down long output.
+    screen_reader = traitlets.Bool(False).tag(sync=True)
+    command = traitlets.Unicode("").tag(sync=True)
+
+    def __init__(self, lab: Any, node: str | None = None, command: str = "") -> None:
+        if node is not None:
+            lab.node(node)
+        self._lab, self._cluster, self._node = lab, lab.cluster, node
+        self._player = player_of(lab)
+        self._kept = _Transcript(self)
+        self._tabs: dict[int, ShellTab] = {}
+        self._numbers = count(1)
+        self._history: deque[str] = deque(maxlen=MAX_HISTORY)
+        self._views: set[str] = set()  # the IDs of the front ends that display this widget
+        self._clock: tuple[int, bool, bool] | None = None  # what they last heard of the clock
+        # A cell can assign `lab` while the player's thread handles a key.
+        self._guard = RLock()
+        super().__init__(command=command)
+        self.on_msg(self._on_message)
+        self.observe(self._on_intent, "intent")
+
+    @property
+    def lab(self) -> Any:
+        """The lab that the terminal is logged in to."""
+        return self._lab
+
+    @lab.setter
+    def lab(self, lab: Any) -> None:
+        with self._guard:
+            if lab is self._lab and lab.cluster is self._cluster:
+                return
+            self._disconnect()
+            self._lab, self._cluster, self._player = lab, lab.cluster, player_of(lab)
+            if self._node not in lab.cluster.kubelets:
+                self._node = None
+            if self._views:
+                self._send_state("")
+
+    def transcript(self) -> str:
+        """Return the last lines of the first tab as plain text."""
+        tab = next(iter(self._tabs.values()), None)
+        if tab is None:
+            return f"$ {self.command}" if self.command else ""
+        text = _ESCAPE.sub("", _ALTERNATE_SCREEN.sub("", tab.scrollback) + tab.prompt)
+        return "\n".join(text.splitlines()[-STATIC_LINES:])
+
+    def close(self) -> None:
+        """End all shells and remove the widget."""
+        # The garbage collector also calls this, possibly after the constructor has refused the node.
+        if hasattr(self, "_guard"):
+            with self._guard:
+                self._views.clear()
+                self._disconnect()
+        super().close()
+
+    def _disconnect(self) -> None:
+        if self._tabs:
+            self._player.release()
+        self._player.detach(self)
+        for tab in self._tabs.values():
+            tab.close()
+        self._tabs = {}
+
+    # -- messages from the front end: they arrive on any thread, and the player handles them in order ---------------
+
+    def _on_message(self, _widget: Any, content: Any, _buffers: Any) -> None:
+        if isinstance(content, dict):
+            self._player.ask(self, self._handle, content)
+
+    def _on_intent(self, change: Any) -> None:
+        if change["new"].get("verb") == "module":
+            self._on_message(self, {"k": "module", "name": change["new"].get("target")}, None)
+
+    def _handle(self, message: dict[str, Any]) -> None:
+        kind, view = message.get("k"), str(message.get("view", ""))
+        with self._guard:
+            if kind in _INPUT and not self.command:
+                self._player.use()
+            if kind == "module":
+                self.send(module_message(message.get("name")))
+            elif kind == "hello":
+                self._views.add(view)
+                self._send_state(view)
+            elif kind == "bye":
+                self._leave(view)
+            elif kind == "open":
+                self.send({"k": "update", **self._open_tab().state(), "view": view})
+            elif kind in ("play", "pause", "skip"):
+                self._set_clock(kind, message)
+            elif (tab := self._tabs.get(message.get("tab", 0))) is not None:
+                self._handle_in_tab(tab, message, view)
+
+    def _leave(self, view: str) -> None:
+        self._views.discard(view)
+        if not self._views:
+            self._player.release()
+            self._player.detach(self)
+
+    def _set_clock(self, kind: str, message: dict[str, Any]) -> None:
+        if kind == "pause":
+            self._player.pause()
+        elif kind == "play":
+            self._player.held = False
+            self._player.use()
+        else:
+            self._lab.cluster.advance(min(max(int(message["seconds"]), 0), MAX_SKIP_SECONDS) * SECOND)
+
+    def _handle_in_tab(self, tab: ShellTab, message: dict[str, Any], view: str) -> None:
+        kind, text = message.get("k"), str(message.get("text", ""))
+        if kind == "resize":
+            tab.session.resize(max(int(message["columns"]), 1), max(int(message["rows"]), 1))
+        elif kind == "draft":
+            tab.draft = text
+        elif kind == "save":
+            self.send({"k": "saved", "tab": tab.number, "view": view, "error": tab.save(text)})
+        else:
+            try:
+                self._type(tab, message, view)
+            finally:
+                # The front end holds further keys until it has this answer.
+                self._send_update(tab, view)
+
+    def _type(self, tab: ShellTab, message: dict[str, Any], view: str) -> None:
+        kind, text = message.get("k"), str(message.get("text", ""))
+        if kind == "line":
+            if tab.prompt and text.strip() and (not self._history or self._history[-1] != text):
+                self._history.append(text)
+            tab.enter(text)
+        elif kind == "keys":
+            tab.session.send_keys(text)
+        elif kind == "interrupt":
+            tab.interrupt(text)
+        elif kind == "eof":
+            tab.end_of_input()
+        elif kind == "finish":
+            tab.finish_edit()
+        elif kind == "close":
+            tab.close()
+        elif kind == "complete":
+            before = str(message["before"])
+            start, candidates = tab.session.complete(before + str(message["after"]), len(before))
+            found = {"word": before[start:], "candidates": list(candidates)}
+            self.send({"k": "completion", "tab": tab.number, "view": view, **found})
+
+    # -- messages to the front end ----------------------------------------------------------------------------------
+
+    def _open_tab(self) -> ShellTab:
+        if len(self._tabs) >= MAX_TABS:
+            raise K8sLabError(f"A terminal has at most {MAX_TABS} tabs. Close one to open another.")
+        tab = ShellTab(next(self._numbers), self._lab._shell_session(self._node), self.command)
+        self._tabs[tab.number] = tab
+        return tab
+
+    def _send_state(self, view: str) -> None:
+        """Send all tabs with their scrollback to one front end, or to all of them if ``view`` is empty."""
+        if not self._tabs:
+            self._open_tab()
+        tabs = [tab.state() for tab in self._tabs.values()]
+        self.send({"k": "state", "view": view, "tabs": tabs, "history": list(self._history)})
+        self._clock = None
+        self._player.attach(self)
+
+    def _send_update(self, tab: ShellTab, view: str = "") -> None:
+        """Send what is new in a tab. An answer to the input of ``view`` is sent even if nothing is new."""
+        update = tab.poll(always=bool(view))
+        if update is None:
+            return
+        if tab.mode == "closed" and not self.command:
+            del self._tabs[tab.number]
+            if not self._tabs:
+                self.send({"k": "update", **self._open_tab().state()})
+        self.send({"k": "update", **update, "view": view})
+        self._kept.outdate()
+
+    def refresh(self) -> None:
+        """Send new output and the time. The player calls this."""
+        with self._guard:
+            lab = self._lab
+            self.lab = lab  # `lab.become` replaces the cluster, which ends the shells
+            # A running cell holds the lock, and the player must not wait for it.
+            if not self._views or not lab.lock.acquire(timeout=0.05):
+                return
+            try:
+                for tab in list(self._tabs.values()):
+                    self._send_update(tab)
+            finally:
+                lab.lock.release()
+            clock = (lab.cluster.clock.now // SECOND * SECOND, lab.playing, self._player.held)
+            if clock != self._clock:
+                self._clock = clock
+                self.send({"k": "clock", **dict(zip(("time", "playing", "held"), clock, strict=True))})
+            self._kept.renew()
+
+    def report(self, error: BaseException) -> None:
+        """Show an error above the terminal. The player calls this."""
+        self.send({"k": "error", "text": (str(error) or type(error).__name__)[:500]})
+
+
+class _Transcript(Kept):
+    """The static form of a terminal: its last lines, for a notebook that is read without a kernel."""
+
+    def bundle(self) -> dict[str, str]:
+        """Return the transcript by MIME type."""
+        text = self._view.transcript()
+        note = "Terminal. To type in it, run this cell in JupyterLab."
+        style = "margin:0;padding:8px 12px;overflow-x:auto;white-space:pre;border:1px solid #8b94a3;border-radius:8px"
+        lines = f"\n{escape(text)}" if text else ""
+        return {
+            "text/plain": f"{note}\n{text}".rstrip(),
+            "text/html": f'<pre tabindex="0" style="{style}"><i>{note}</i>{lines}</pre>',
+        }

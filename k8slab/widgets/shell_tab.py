@@ -1,0 +1,110 @@
+"""ShellTab: one tab of the terminal widget, with what a front end needs to show it again after a page reload."""
+
+from __future__ import annotations
+
+import re
+import time
+from typing import Any
+
+#: The number of characters of output that the kernel keeps for each tab.
+MAX_SCROLLBACK = 100_000
+#: Output slows to this many characters a second, so that the page keeps up with `yes` and Ctrl-C acts at once.
+OUTPUT_RATE = 200_000
+
+_ENTER_ALTERNATE, _LEAVE_ALTERNATE = "\x1b[?1049h", "\x1b[?1049l"
+_HOST = re.compile(r"\w@([\w.-]+)")
+
+
+class ShellTab:
+    """A tab on a ``k8slab.lab.shell_session.ShellSession``. With ``command``, it runs that command and closes."""
+
+    def __init__(self, number: int, session: Any, command: str = "") -> None:
+        self.number, self.session = number, session
+        self.title, self.mode, self.prompt, self.scrollback = "shell", "busy", "", ""
+        self.draft: str | None = None  # the editor's unsaved text
+        self._command = command
+        self._echo = ""  # typed text that only the front end in which it was typed has shown
+        self._edit: Any = None
+        self._edits = 0
+        self._saved: str | None = None
+        self._next_poll = 0.0
+        if command:
+            session.send_line(command)
+        self.poll()
+
+    def enter(self, line: str) -> None:
+        """Send a line to the shell."""
+        self._echo += f"{self.prompt}{line}\n"
+        self.session.send_line(line)
+
+    def interrupt(self, line: str) -> None:
+        """Press Ctrl-C after typing ``line``."""
+        self._echo += f"{self.prompt}{line}^C\n"
+        self.session.interrupt()
+
+    def end_of_input(self) -> None:
+        """Press Ctrl-D."""
+        self._echo += f"{self.prompt}\n" if self.prompt else ""
+        self.session.end_of_input()
+
+    def save(self, text: str) -> str:
+        """Write the editor's text. Returns an error message, or "" on success."""
+        error: str = self.session.save_edit(text) if self.mode == "edit" else "the editor has been closed"
+        if not error:
+            self._saved, self.draft = text, None
+        return error
+
+    def finish_edit(self) -> None:
+        """Leave the editor with the text that was last saved."""
+        if self.mode == "edit":
+            self.session.finish_edit(self._saved)
+
+    def close(self) -> None:
+        """End the shell and what runs in it."""
+        self.session.close()
+
+    def state(self) -> dict[str, Any]:
+        """Return an update that shows the whole tab."""
+        edit = None
+        if self._edit is not None:
+            name, text, keys = self._edit
+            text = text if self._saved is None else self._saved
+            edit = {"number": self._edits, "name": name, "text": text, "draft": self.draft, "keys": keys}
+        shown = {"title": self.title, "mode": self.mode, "prompt": self.prompt, "edit": edit}
+        return {"tab": self.number, "output": self.scrollback, **shown}
+
+    def poll(self, always: bool = False) -> dict[str, Any] | None:
+        """Return an update with the new output. Returns None if nothing is new, unless ``always`` is set."""
+        if not always and (self.mode == "closed" or time.monotonic() < self._next_poll):
+            return None
+        output, mode, prompt, edit = self.session.poll()
+        self._next_poll = time.monotonic() + len(output) / OUTPUT_RATE
+        if self._command and mode == "line":
+            mode = "closed"
+            self.session.close()
+        prompt = prompt if mode == "line" else ""
+        if not (always or output) and (mode, prompt) == (self.mode, self.prompt) and edit is self._edit:
+            return None
+        if edit is not self._edit:
+            self._edit, self._edits, self._saved, self.draft = edit, self._edits + 1, None, None
+        if host := _HOST.search(prompt):
+            self.title = host[1]
+        self.mode, self.prompt = mode, prompt
+        echo, self._echo = self._echo, ""
+        self._keep(echo + output)
+        return {**self.state(), "echo": echo, "output": output}
+
+    def _keep(self, text: str) -> None:
+        """Add text to the scrollback. A program's alternate screen is dropped when the program leaves it."""
+        kept = self.scrollback + text
+        normal, entered, alternate = kept.partition(_ENTER_ALTERNATE)
+        while _LEAVE_ALTERNATE in alternate:
+            normal, entered, alternate = (normal + alternate.partition(_LEAVE_ALTERNATE)[2]).partition(_ENTER_ALTERNATE)
+        self.scrollback = _last_lines(normal) + entered + _last_lines(alternate)
+
+
+def _last_lines(text: str) -> str:
+    if len(text) <= MAX_SCROLLBACK:
+        return text
+    tail = text[-MAX_SCROLLBACK:]
+    return tail[tail.find("\n") + 1 :]
