@@ -28,6 +28,11 @@ class Sessions:
         self._sessions: dict[int, Any] = {}
         self._count = 0
 
+    @property
+    def opened(self) -> int:
+        """How many sessions have been opened, which is also the number of the last one."""
+        return self._count
+
     def open(self, kind: str, namespace: str, pod: str, options: dict[str, Any], sink: Any) -> Any:
         """Open a session in a Pod, or its ports: called by the API server. Raises ApiError."""
         found = self._cluster.server.peek("pods", pod, namespace)

@@ -19,6 +19,7 @@ with lazy_imports(globals()):
     from k8slab.lab.background import Background
 
 if TYPE_CHECKING:
+    from contextlib import AbstractContextManager
     from threading import RLock  # noqa: TID251 (only the type)
 
     from k8slab.apiserver.audit import AuditLog
@@ -28,6 +29,7 @@ if TYPE_CHECKING:
     from k8slab.cluster.metrics.adapter import Adapter
     from k8slab.cluster.registry import Registry
     from k8slab.lab.etcd import Etcd
+    from k8slab.lab.recorder import Recorder
     from k8slab.lab.terminals import Terminal
     from k8slab.serve.server import Server
 
@@ -40,6 +42,8 @@ class Core(LearnersCode):
 
     keyboard: Any = None
     """Who types while a command runs (`kubectl.terminal.Keyboard`); None: nobody can."""
+
+    _recorder: Recorder | None = None
 
     def _begin(self, cluster: Cluster) -> None:
         self.cluster = cluster
@@ -62,11 +66,15 @@ class Core(LearnersCode):
     def __getstate__(self) -> dict[str, Any]:
         # A copy is neither played nor served, and nobody is logged in: threads and ports belong to this lab.
         own = {"playing": False, "keyboard": None, "_player": None, "_server": None, "background": {}, "_terminals": {}}
-        return {**self.__dict__, **own}
+        return {**self.__dict__, **own, "_recorder": None}
 
     def __repr__(self) -> str:
         nodes = len(self.cluster.kubelets)
         return f"<Lab of {nodes} nodes, {format_duration(self.cluster.clock.now)} old, seed {self.cluster.seed}>"
+
+    def _acting(self, description: str = "") -> AbstractContextManager[object]:
+        """Return the context in which a widget acts for the user: it holds the lock, and tells the recorder."""
+        return self.lock if self._recorder is None else self._recorder.acting(description)
 
     def terminal(self, machine: str) -> Terminal:
         """Who is logged into a machine."""

@@ -103,7 +103,7 @@ class ShellSession:
     def _answer(self, line: str) -> None:
         if isinstance(self._request, LineRequest):
             self._request.text = line
-            self._step()
+            self._step(plain(self._prompt) + line if line.strip() else "")
 
     def interrupt(self) -> None:
         """Press Ctrl-C, which also discards queued lines."""
@@ -113,7 +113,8 @@ class ShellSession:
                 self.send_keys("\x03")
             elif self._edit is None:
                 self._prompt = ""
-                self._login.interrupt()
+                with self.lab._acting("^C"):
+                    self._login.interrupt()
                 self._step()
 
     def send_keys(self, text: str) -> None:
@@ -146,7 +147,7 @@ class ShellSession:
             if not request.screen.refusal:
                 self._saved = text
                 request.saved.append(text)
-                self._step()
+                self._step(f"(saved {self._edit.name})")
             return request.screen.refusal
 
     def finish_edit(self, text: str | None) -> None:
@@ -169,7 +170,7 @@ class ShellSession:
 
     def close(self) -> None:
         """End the session, its commands and its background jobs."""
-        with self.lab.lock:
+        with self.lab._acting():
             for process in (self._login, *self._console.jobs):
                 process.kill()
             self._console.jobs.clear()
@@ -200,14 +201,15 @@ class ShellSession:
                 return Update(output, "line", self._prompt)
             return Update(output, "edit" if self._edit else "keys" if self._pager else "busy", "", self._edit)
 
-    def _step(self) -> None:
+    def _step(self, action: str = "") -> None:
         if self._console.cluster is not self.lab.cluster:
             return
-        for job in tuple(self._console.jobs):
-            job.step()
-        self._console.jobs[:] = [job for job in self._console.jobs if job.code is None]
-        self._screen.mark()
-        self._login.step()
+        with self.lab._acting(action):
+            for job in tuple(self._console.jobs):
+                job.step()
+            self._console.jobs[:] = [job for job in self._console.jobs if job.code is None]
+            self._screen.mark()
+            self._login.step()
         if self._login.code is not None:
             self.close()
         elif (request := self._login.request()) is not self._request:

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import shlex
 from collections.abc import Callable
 from functools import partial
-from itertools import count
+from itertools import count, groupby
+from operator import attrgetter
 from typing import Any, NoReturn
 
 from k8slab.api.jsonpath import compact
@@ -30,6 +32,7 @@ _NOT_APPLIED = (
 )
 _LOOKS = 5
 """So often a text is edited again: a program that changes it each time would never come to an end."""
+_PASSED_ON = ("as", "field-manager", "output", "output-patch", "record", "save-config", "subresource", "validate")
 _HEAD = (
     "# Change what you want to have changed, then save and leave. Lines that begin with '#' do not count.\n"
     "# What the server refuses comes back to this editor, with the reason.\n#\n"
@@ -116,10 +119,27 @@ def run(inv: Any) -> Steps[None]:
     raise_all(errors)
     if not infos:
         raise CommandError("edit cancelled, no objects found")
+    if getattr(inv.session, "editor", None) is None and _opened_in_terminal(inv, infos):
+        return
     objects = [without_managed_fields(info.object) for info in infos]
     name = infos[0].label
     instead = f"use 'kubectl patch {name} -p ...', or save 'kubectl get {name} -o yaml', change it and apply it"
     yield from revise(inv, text_of(inv, objects), partial(_update, inv, infos), instead)
+
+
+def _opened_in_terminal(inv: Any, infos: list[Info]) -> bool:
+    """Have a notebook show a terminal that runs this command; False if it cannot.
+
+    The terminal has neither the notebook's files nor its current namespace, so the objects are named in full.
+    """
+    open_terminal = getattr(inv.session, "open_terminal", None)
+    flags = [f"--{name}={inv.flags[name]}" for name in _PASSED_ON if name in inv.given]
+    flags += [f"--as-group={group}" for group in inv.flags.get("as-group") or ()]
+    commands = []
+    for namespace, same in groupby(infos, attrgetter("namespace")):
+        where = ["-n", namespace] if namespace else []
+        commands.append(shlex.join(["kubectl", "edit", *(info.label for info in same), *where, *flags]))
+    return open_terminal is not None and bool(open_terminal("; ".join(commands)))
 
 
 def _update(inv: Any, infos: list[Info], body: str) -> None:

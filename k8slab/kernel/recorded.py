@@ -1,0 +1,81 @@
+"""``%%recorded``: the cell that holds a user's actions in the terminal and on the board."""
+
+from __future__ import annotations
+
+import sys
+from functools import partial
+from typing import Any
+
+from k8slab.errors import K8sLabError
+from k8slab.lab import Lab
+
+FAILED = (
+    "k8slab: some recorded changes had no effect, because the lab is not as it was when they were recorded. "
+    "Check that the cells above have run, in order.\n"
+)
+
+
+class RecordedMagics:
+    """The magic of one IPython shell, and the hooks that tell the lab's recorder when a cell runs."""
+
+    def __init__(self, shell: Any) -> None:
+        self.shell = shell
+
+    def recorded(self, line: str, cell: str) -> None:
+        """``%%recorded ID``: repeat the changes in the cell, unless the lab has them already.
+
+        The cell is data, and none of it is run as code. Raises UsageError, which IPython shows as one line.
+        """
+        from IPython.core.error import UsageError
+
+        from k8slab.kernel.magics import existing_lab
+        from k8slab.kernel.unrun import ABOVE
+        from k8slab.lab.recorder import recorder_of
+
+        lab = existing_lab(self.shell.user_ns)
+        if lab is None:
+            raise UsageError(f"there is no `lab` to replay these actions on: {ABOVE}")
+        if len(line.split()) != 1:
+            raise UsageError("the first line must be %%recorded and the ID that k8slab wrote there")
+        try:
+            failures = recorder_of(lab).replay(line.strip(), cell)
+        except K8sLabError as error:
+            raise UsageError(str(error)) from None
+        if failures:
+            sys.stderr.write(FAILED + "".join(f"  {failure}\n" for failure in failures))
+
+    def _labs(self) -> list[Lab]:
+        return [each for each in list(self.shell.user_ns.values()) if isinstance(each, Lab) and each._recorder]
+
+    def _cell_started(self, _: Any) -> None:
+        for lab in self._labs():
+            lab._recorder.cell_started()
+
+    def _cell_finished(self, result: Any) -> None:
+        from k8slab.kernel.magics import existing_lab
+        from k8slab.lab.recorder import recorder_of
+
+        if getattr(self.shell, "kernel", None) and (lab := existing_lab(self.shell.user_ns)) is not None:
+            recorder_of(lab)
+        cell_id = getattr(getattr(result, "info", None), "cell_id", None) or ""
+        for lab in {id(lab): lab for lab in self._labs()}.values():
+            lab._recorder.cell_finished(cell_id)
+
+    async def _run_async(self, run: Any, *arguments: Any, **options: Any) -> Any:
+        """Run a cell in the browser's kernel, which sends no ``post_run_cell`` for one that contains ``await``."""
+        try:
+            return await run(*arguments, **options)
+        finally:
+            self._cell_finished(None)
+
+    def register(self) -> None:
+        """Make the magic known to the shell. Registering twice changes nothing."""
+        from IPython.core.magic import no_var_expand
+
+        if self.shell.find_cell_magic("recorded") is None:
+            no_var_expand(RecordedMagics.recorded)
+            self.shell.register_magic_function(self.recorded, "cell", "recorded")
+            self.shell.events.register("pre_run_cell", self._cell_started)
+            self.shell.events.register("post_run_cell", self._cell_finished)
+            if sys.platform == "emscripten":
+                self.shell.run_cell_async = partial(self._run_async, self.shell.run_cell_async)

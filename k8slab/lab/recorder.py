@@ -1,0 +1,167 @@
+"""The recorder of what a user does to a lab between cells, so that the notebook can keep it as `%%recorded` cells."""
+
+from __future__ import annotations
+
+import uuid  # noqa: TID251 (a cell's ID must differ between kernels, and is no part of a history)
+from collections import deque
+from collections.abc import Iterator
+from contextlib import contextmanager
+from threading import get_ident  # noqa: TID251 (no thread is started)
+from typing import TYPE_CHECKING, NamedTuple
+
+from k8slab.cluster.gate import SESSIONS
+from k8slab.lab import recorded_cell
+from k8slab.lab.recorded_cell import COMMENT, END, JOURNALLED, NAMESPACE, START, WAIT
+from k8slab.sim.clock import SECOND
+from k8slab.sim.journal import Entry
+
+if TYPE_CHECKING:
+    from k8slab.lab.core import Core
+
+NOTICEABLE, STALE = SECOND, 5 * SECOND
+"""Lab time that is worth a cell without any action, and after which a playing lab's cell gets a new end time."""
+MAX_COMMENT, MAX_UNREAD = 500, 100
+
+
+class RecordedCell(NamedTuple):
+    """The source of a code cell, and where it belongs in the notebook.
+
+    Attributes:
+        id: the ID in its first line, `%%recorded ID`.
+        after: the ID of the notebook cell that ran before these actions; "" if the front end did not name it.
+        previous: the `id` of this lab's previous recorded cell, below which it belongs; "" if there is none.
+    """
+
+    id: str
+    source: str
+    after: str
+    previous: str
+
+
+class _Recording:
+    """The actions between two cells."""
+
+    def __init__(self, after: str, now: int) -> None:
+        self.id, self.after, self.previous = uuid.uuid4().hex[:8], after, ""
+        self.start = self.end = now
+        self.sessions = 0
+        self.entries: list[Entry] = []
+        self.reported: tuple[int, int] | None = None
+
+    @property
+    def is_empty(self) -> bool:
+        return self.end - self.start < NOTICEABLE and all(entry.kind == WAIT for entry in self.entries)
+
+    def cell(self) -> RecordedCell:
+        start = Entry(self.start, START, {"sessions": self.sessions} if self.sessions else {})
+        source = recorded_cell.source(self.id, (start, *self.entries, Entry(self.end, END, {})))
+        return RecordedCell(self.id, source, self.after, self.previous)
+
+
+class Recorder:
+    """Records one lab from now on: every journal entry that no cell has caused, and the time that passes."""
+
+    def __init__(self, lab: Core) -> None:
+        self._lab, self._cluster, self._namespace = lab, lab.cluster, lab.namespace
+        self._read = len(lab.cluster.journal)
+        self._unread: deque[_Recording] = deque(maxlen=MAX_UNREAD)
+        self._applied: set[str] = set()
+        self._last = ""
+        self._is_in_cell, self._cell_thread = False, 0
+        self._current = _Recording("", lab.clock.now)
+        self.cell_finished("")
+
+    def changed(self) -> list[RecordedCell]:
+        """Return the cells that are new or have changed since the last call, oldest first."""
+        with self._lab.lock:
+            current, due = self._current, list(self._unread)
+            self._unread.clear()
+            if not self._is_in_cell:
+                self._collect()
+                count, end = current.reported or (-1, 0)
+                is_stale = current.end - end >= (STALE if self._lab.playing else 1)
+                if not current.is_empty and (len(current.entries) != count or is_stale):
+                    due.append(current)
+            for recording in due:
+                if recording.reported is None:
+                    recording.previous, self._last = self._last, recording.id
+                recording.reported = len(recording.entries), recording.end
+                self._applied.add(recording.id)
+            return [recording.cell() for recording in due]
+
+    def replay(self, name: str, body: str) -> list[str] | None:
+        """Replay a cell, and return a message for each change that failed; None if the lab has applied it already.
+
+        Raises RecordingError before anything changes.
+        """
+        with self._lab.lock:
+            if name in self._applied:
+                return None
+            steps = recorded_cell.parse(body)
+            self._applied.add(name)
+            self._last = name
+            return recorded_cell.replay(self._lab, steps)
+
+    def cell_started(self) -> None:
+        """End the current recording, because a cell begins to run."""
+        with self._lab.lock:
+            if self._is_in_cell:
+                return
+            self._collect()
+            current, self._is_in_cell, self._cell_thread = self._current, True, get_ident()
+            if not current.is_empty and current.reported != (len(current.entries), current.end):
+                self._unread.append(current)
+            self._current = _Recording("", self._lab.clock.now)
+
+    def cell_finished(self, cell_id: str) -> None:
+        """Begin the recording that follows a cell. It includes what the user did while the cell ran."""
+        with self._lab.lock:
+            self.cell_started()
+            self._skip()
+            current, self._is_in_cell = self._current, False
+            current.after, current.start, current.end = cell_id, self._lab.clock.now, self._lab.clock.now
+            opened = sum(entry.data.get("subresource") in SESSIONS for entry in current.entries)
+            current.sessions = self._cluster.sessions.opened - opened
+
+    @contextmanager
+    def acting(self, description: str) -> Iterator[None]:
+        """Record what happens in the block as the user's action, even while a cell runs on another thread."""
+        with self._lab.lock:
+            if self._is_in_cell and get_ident() == self._cell_thread:
+                yield  # The cell's own code acts, and will do so again when the notebook is run.
+                return
+            self._skip() if self._is_in_cell else self._collect()
+            if description:
+                text = "".join(letter if letter.isprintable() else " " for letter in description[:MAX_COMMENT])
+                self._current.entries.append(Entry(self._lab.clock.now, COMMENT, {"text": text.rstrip()}))
+            try:
+                yield
+            finally:
+                self._collect()
+
+    def _skip(self) -> None:
+        self._cluster, self._namespace = self._lab.cluster, self._lab.namespace
+        self._read = len(self._cluster.journal)
+
+    def _collect(self) -> None:
+        """Add the journal's new entries. Advances follow from their times, except those within one instant."""
+        lab, current = self._lab, self._current
+        if lab.cluster is not self._cluster:
+            self._skip()
+        for entry in self._cluster.journal.entries[self._read :]:
+            if entry.kind in JOURNALLED:
+                current.entries.append(entry)
+            elif entry.kind == "advance" and entry.data["until"] == entry.time:
+                current.entries.append(Entry(entry.time, WAIT, {}))
+        if lab.namespace != self._namespace:
+            current.entries.append(Entry(lab.clock.now, NAMESPACE, {"name": lab.namespace}))
+        current.end = lab.clock.now
+        self._skip()
+
+
+def recorder_of(lab: Core) -> Recorder:
+    """Return a lab's recorder, which starts when it is first asked for."""
+    with lab.lock:
+        if lab._recorder is None:
+            lab._recorder = Recorder(lab)
+        return lab._recorder
