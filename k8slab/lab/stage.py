@@ -45,13 +45,13 @@ class Stage(Explanation):
         with self.lock:
             return Charts(charts_of(self.cluster, names, namespace), theme, cursor)
 
-    def present(self, scenario: str | Path, theme: str = "auto") -> Presentation | Performance:
-        """Play a scenario for an audience, in this lab: big type, the board below, next and back on keys.
+    def present(self, scenario: str | Path, theme: str = "auto", notes: bool = True) -> Presentation | Performance:
+        """Present a scenario in this lab, as slides above the live board.
 
-        ``scenario`` is the name of one that comes along (``"self-healing"``, ``"worker-dies"``, ...) or a file of your
-        own (its form: ``k8slab.lab.scenario.script``). → and ← turn the pages, with the cluster as it was before each;
-        N shows the presenter's notes, R begins again, F fills the screen. Without widgets a ``Performance`` is
-        returned, whose ``next()`` and ``back()`` do the same. Raises ScenarioError where there is no such scenario.
+        ``scenario`` is a built-in name (``"self-healing"``, ``"worker-dies"``, ...) or your own file, in the format
+        that ``k8slab.lab.scenario.script`` describes. → and ← change the slide, and the cluster goes back with it.
+        F enters full screen, R restarts, and N shows the presenter's notes unless ``notes`` is False. Without widgets
+        this returns a ``Performance`` with ``next()`` and ``back()``. Raises ScenarioError for an unknown scenario.
         """
         from k8slab.lab.scenario import Performance, find
 
@@ -60,7 +60,7 @@ class Stage(Explanation):
             from k8slab.widgets.present import Presentation
         except ImportError:
             return performance
-        return Presentation(performance, theme)
+        return Presentation(performance, theme, notes)
 
     def form(self, kind: str = "deployment") -> Form:
         """Show a form that creates a Deployment, Service or Job, with the matching YAML and kubectl command."""

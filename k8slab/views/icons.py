@@ -19,8 +19,8 @@ class Layer(NamedTuple):
 
 
 SIZE = 16
-_SQUARE = "M4.25 1.25h7.5a3 3 0 0 1 3 3v7.5a3 3 0 0 1-3 3h-7.5a3 3 0 0 1-3-3v-7.5a3 3 0 0 1 3-3z"
-_LOWER_HALF = "M1.25 8h13.5v3.75a3 3 0 0 1-3 3h-7.5a3 3 0 0 1-3-3z"
+_HEXAGON = "M8 .9l6.2 3.55v7.1L8 15.1l-6.2-3.55v-7.1z"
+_LOWER_HALF = "M1.8 8h12.4v3.55L8 15.1l-6.2-3.55z"
 _DISC = "M8 .75a7.25 7.25 0 1 1 0 14.5a7.25 7.25 0 1 1 0-14.5z"
 _TRIANGLE = "M7.1 1.6a1.05 1.05 0 0 1 1.8 0l6.2 11.1a1.05 1.05 0 0 1-.9 1.55H1.8a1.05 1.05 0 0 1-.9-1.55z"
 _DIAMOND = (
@@ -28,22 +28,22 @@ _DIAMOND = (
 )
 
 SHAPES: dict[str, tuple[Layer, ...]] = {
-    "square": (Layer(_SQUARE, "fill", "fill"),),
-    "hollow": (Layer(_SQUARE, "", "line"),),
-    "dotted": (Layer(_SQUARE, "", "line", 1.5, (2.2, 1.9)),),
-    "half": (Layer(_LOWER_HALF, "fill"), Layer(_SQUARE, "", "line")),
+    "hexagon": (Layer(_HEXAGON, "fill", "fill"),),
+    "hollow": (Layer(_HEXAGON, "", "line"),),
+    "dotted": (Layer(_HEXAGON, "", "line", 1.5, (2.2, 1.9)),),
+    "half": (Layer(_LOWER_HALF, "fill"), Layer(_HEXAGON, "", "line")),
     "circle": (Layer(_DISC, "fill"),),
     "triangle": (Layer(_TRIANGLE, "fill"),),
     "diamond": (Layer(_DIAMOND, "fill"),),
 }
 GLYPHS: dict[str, tuple[Layer, ...]] = {
     "": (),
-    "play": (Layer("M6.3 4.9v6.2L11.3 8z", "on", "on", 1),),
+    "cube": (Layer("M4.1 5.8L8 8l3.9-2.2M8 8v4.5", "", "on", 1.2),),
     "clock": (Layer("M8 4.6V8.2l2.4 1.5", "", "line", 1.6),),
-    "dots": (Layer("M4.6 8h.01M8 8h.01M11.4 8h.01", "", "line", 1.9),),
-    "bar": (Layer("M8 3.7v4.6M8 11.4v.01", "", "ink", 1.7),),
+    "dots": (Layer("M5.1 8h.01M8 8h.01M10.9 8h.01", "", "line", 1.9),),
+    "bar": (Layer("M8 4.2v4.1M8 11.4v.01", "", "ink", 1.7),),
     "loop": (Layer("M11.6 8a3.6 3.6 0 1 1-1.1-2.6", "", "on", 1.6), Layer("M11.9 3.2v3.1H8.8z", "on")),
-    "cross": (Layer("M5.3 5.3l5.4 5.4M10.7 5.3l-5.4 5.4", "", "line", 1.7),),
+    "cross": (Layer("M5.7 5.7l4.6 4.6M10.3 5.7l-4.6 4.6", "", "line", 1.7),),
     "check": (Layer("M4.7 8.3l2.3 2.3 4.4-4.9", "", "on", 1.7),),
     "bang": (Layer("M8 5.4v3.7M8 11.6v.01", "", "on", 1.7),),
     "query": (

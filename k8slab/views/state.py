@@ -21,10 +21,10 @@ class State(NamedTuple):
 
 #: By code, as the live view's protocol sends them; 0 means "is not there".
 STATES: tuple[State, ...] = (
-    State("Absent", "none", "grey-line", "square", ""),
+    State("Absent", "none", "grey-line", "dotted", ""),
     State("Pending", "yellow", "yellow-line", "hollow", "clock"),
     State("ContainerCreating", "sky", "sky-line", "dotted", "dots"),
-    State("Running", "green", "green-line", "square", "play"),
+    State("Running", "green", "green-line", "hexagon", "cube"),
     State("NotReady", "orange", "orange-line", "half", "bar"),
     State("CrashLoop", "vermillion", "vermillion-line", "circle", "loop"),
     State("Terminating", "purple", "purple-line", "hollow", "cross"),

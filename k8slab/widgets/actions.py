@@ -12,10 +12,10 @@ LAB_VERBS = frozenset({"fail", "recover", "cordon", "uncordon", "drain", "delete
 #: The components that run as static Pods alone: they end when their manifest is taken away.
 STATIC = ("kube-apiserver", "etcd")
 _SAID = {
-    "fail": "{} lost its power. The cluster finds out when its heartbeats stay away.",
-    "recover": "{} has power again and boots.",
-    "crash": "{} does not run any more. What it looked after stays as it is.",
-    "start": "{} runs again, and catches up.",
+    "fail": "{} is powered off. The control plane will notice when it misses the node's heartbeats.",
+    "recover": "{} is powered on and is booting.",
+    "crash": "{} has stopped. The objects that it manages stay as they are.",
+    "start": "{} is running again and catching up.",
 }
 
 
@@ -55,6 +55,8 @@ def _switch(lab: Any, name: str, on: bool) -> None:
     for node, installed in lab.cluster.control_plane.installed.items():
         is_there = file in lab.cluster.kubelets[node].manifests
         if on and not is_there and file in installed:
+            # Exercises do not accept this button as a repair, so the journal records it.
+            lab.cluster.gate.record("note", {"button": "Start"})
             lab.faults.write_manifest(node, file, installed[file])
         elif is_there and not on:
             lab.faults.remove_manifest(node, file)

@@ -91,13 +91,13 @@ class Feed:
                 break
             revision = number
         if revision >= store.revision:
-            return [self.snapshot()]
+            return _as_history(self.snapshot())
         last = trace.write(revision)
         time = max(0, last.time) if last is not None else 0
         begin = self._snapshot(revision, time, {})
         since = self.pull()
         # Where too much has happened, the pull is a snapshot itself.
-        return [begin, since or self.tick()]
+        return _as_history(begin, since or self.tick())
 
     def snapshot(self) -> Message:
         """Everything as it is now; slots begin anew."""
@@ -334,6 +334,11 @@ class Feed:
         out.pods[1].extend(map(self._spaces.__getitem__, spaces))
         for column, at in zip(out.pods[2:], range(3), strict=True):
             column.extend(map(itemgetter(at), self._pod_states[first:]))
+
+
+def _as_history(*messages: Message) -> list[Message]:
+    """Mark messages that tell the whole history. The front end drops its old events, and does not animate them."""
+    return [Message({**message.content, "history": True}, message.buffers) for message in messages]
 
 
 def _names(pods: Iterable[Any]) -> list[str]:

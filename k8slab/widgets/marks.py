@@ -27,5 +27,5 @@ def marks(entries: Sequence[Any]) -> list[Mark]:
             target = f"{data.get('resource', '')}/{entry.name}".rstrip("/")
             found.append([time, "command", f"{data.get('verb', '')} {target}", time])
         elif entry.kind == "advance" and data["until"] - time >= JUMP:
-            found.append([time, "jump", f"{format_duration(data['until'] - time)} pass", data["until"]])
+            found.append([time, "jump", f"skipped {format_duration(data['until'] - time)}", data["until"]])
     return found[-MOST:]

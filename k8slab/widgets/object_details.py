@@ -44,7 +44,7 @@ def tell(lab: Any, selected: str, what: str, typed: str = "") -> Told:
     if what == SHELL:
         return _shell(lab, kind, name, where, typed)
     if what not in _COMMANDS:
-        raise K8sLabError(f"there is nothing called {what!r} to tell")
+        raise K8sLabError(f"the inspector has no tab {what!r}")
     command = _COMMANDS[what].format(target=_quoted(target), name=_quoted(name)) + where
     return {"command": f"kubectl {command}", "text": _run(lab, command)}
 
@@ -73,7 +73,7 @@ def compared(one: Any, other: Any, names: tuple[str, str], time: int) -> Told:
         for name in sorted(silent[0] ^ silent[1])
     ]
     head = f"<p>At {format_duration(time)}, from “{escape(names[0])}” to “{escape(names[1])}”:</p>"
-    listed = frame(table(("Kind", "Name", "Change"), found, wide=(2,))) if found else "<p>Both are alike.</p>"
+    listed = frame(table(("Kind", "Name", "Change"), found, wide=(2,))) if found else "<p>No differences.</p>"
     return {"command": "", "html": head + listed}
 
 

@@ -1,4 +1,4 @@
-"""A scenario for an audience: big type, the board below it, next and back on keys, notes for who presents."""
+"""The presenter: a scenario as slides above the board, with keys to go forward and back."""
 
 from __future__ import annotations
 
@@ -7,48 +7,47 @@ import time
 from typing import Any
 
 import anywidget
-import ipywidgets
 import traitlets
 
 from k8slab.sim.clock import SECOND
 from k8slab.sim.duration import parse_duration
-from k8slab.widgets.module import bundle, styles
+from k8slab.views.theme import theme_css
+from k8slab.widgets.module import bundle
 from k8slab.widgets.panel import Panel
 from k8slab.widgets.player import FRAME, player_of
-from k8slab.widgets.question import QuestionCard
 from k8slab.widgets.view import ClusterView
 
 #: Longer waits are played faster, so that an audience waits no longer than this (seconds).
 LONGEST = 4.0
-ASKED = "Choose, then turn the page: the cluster will answer."
 
 
 class Slides(anywidget.AnyWidget):
-    """The text of the page that is shown, and the keys. ``page`` holds plain data; ``busy`` while something runs."""
+    """The current slide. ``page`` is plain data, and ``chosen`` is the audience's answer (0 for none)."""
 
     _esm = bundle("present")
-    _css = styles("present.css")
+    _css = theme_css(".k8slab-stage:fullscreen")
 
     page = traitlets.Dict().tag(sync=True)
+    chosen = traitlets.Int(0).tag(sync=True)
+    theme = traitlets.Unicode("auto").tag(sync=True)
+    notes = traitlets.Bool(True).tag(sync=True)
     busy = traitlets.Bool(False).tag(sync=True)
     problem = traitlets.Unicode("").tag(sync=True)
 
 
 class Presentation(Panel):
-    """A performance (``lab.scenario.Performance``) on a stage: slides, question cards, and the board.
+    """The slides of a ``lab.scenario.Performance`` above the board. With ``notes=False`` no notes are sent to the page.
 
-    Front ends ask for ``next``, ``back`` and ``reset``; the lab's player does it, so that the notebook stays usable.
-    Where there is no front end, the scenario's pages are shown as text.
+    Front ends ask for ``next``, ``back`` and ``reset``. The lab's player runs them, so the notebook stays usable.
+    Without a front end, the scenario's slides are shown as text.
     """
 
-    def __init__(self, performance: Any, theme: str = "auto") -> None:
+    def __init__(self, performance: Any, theme: str = "auto", notes: bool = True) -> None:
         self.performance = performance
-        self.slides = Slides()
-        self.board = ClusterView(performance.lab, theme=theme, height=420)
+        self.slides = Slides(theme=theme, notes=notes)
+        self.board = ClusterView(performance.lab, theme=theme, height=340)
         self._player = player_of(performance.lab)
-        self._card: QuestionCard | None = None
-        self._table = ipywidgets.VBox()  # cards come and go on it, so that the slides, which have the keys, stay
-        super().__init__([self._table, self.slides, self.board])
+        super().__init__([self.slides, self.board])
         self.add_class("k8slab-stage")
         self.slides.on_msg(self._on_message)
         self._show()
@@ -94,15 +93,11 @@ class Presentation(Panel):
 
     def _show(self) -> None:
         page = self.performance.page
-        self.slides.page = plain(page)
-        if page.question is None:
-            self._card = None
-        elif page.asks or self._card is None:
-            choices = [choice.text for choice in page.question.choices]
-            self._card = QuestionCard(question=page.question.question, choices=choices, status=ASKED)
-        if self._card is not None and not page.asks:
-            self._card.show(page.question.right, [choice.why for choice in page.question.choices])
-        self._table.children = [self._card] if self._card is not None else []
+        with self.slides.hold_sync():
+            # The choice is kept only from a question to its answer.
+            if page.asks or page.number != self.slides.page.get("number", 0) + 1:
+                self.slides.chosen = 0
+            self.slides.page = plain(page if self.slides.notes else page._replace(notes=""))
 
     def still(self) -> dict[str, Any]:
         """What the scenario tells."""
@@ -121,4 +116,16 @@ def plain(page: Any) -> dict[str, Any]:
         "lines": [[line.command, line.output, []] for line in page.lines]
         + [[command, output, texts[command]] for command, output in checks.items()],
         "missed": [f"{check.command}: {check.text}" for check in page.checks if not check.holds],
+        "question": page.question and _question(page),
+    }
+
+
+def _question(page: Any) -> dict[str, Any]:
+    """Return a slide's question. The answer is left out while the question is open."""
+    choices = page.question.choices
+    return {
+        "text": page.question.question,
+        "choices": [choice.text for choice in choices],
+        "right": 0 if page.asks else page.question.right,
+        "reasons": [] if page.asks else [choice.why for choice in choices],
     }

@@ -29,15 +29,15 @@
   const begin = () => {
     if (typeof WebAssembly !== "object") return say("The cluster runs in this page, which needs a browser with WebAssembly.", "alert");
     if (location.protocol === "file:") {
-      return say("The cluster cannot start in a page that is opened from a file: let a web server serve it.", "alert");
+      return say("The cluster cannot start in a page that was opened from a file. Open the page through a web server.", "alert");
     }
-    say("The cluster starts: the first time that takes some seconds …");
+    say("Starting the cluster. The first start takes a few seconds…");
     const base = new URL(".", script.src).href;
     const stage = new URL("static/embed/stage.js?v=@version@", base);
     window.k8slabStage = window.k8slabStage || import(stage).then((found) => found.open(base));
     window.k8slabStage
       .then((stage) => stage.play(host, scenario, theme || themeOfPage()))
-      .catch((error) => say(`The cluster does not start: ${error.message || error}`, "alert"));
+      .catch((error) => say(`The cluster could not start: ${error.message || error}`, "alert"));
   };
 
   if (start === "click") {

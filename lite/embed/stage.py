@@ -33,7 +33,7 @@ _PLAYING: list[Any] = []
 
 def play(scenario: str, theme: str) -> str:
     """Begin a scenario; returns the identity of its widget. Raises K8sLabError where there is no such scenario."""
-    shown = Lab().present(scenario, theme=theme)
+    shown = Lab().present(scenario, theme=theme, notes=False)
     _PLAYING.append(shown)
     identity: str = shown.comm.comm_id
     return identity

@@ -122,7 +122,7 @@ def test_names_of_a_large_cluster_come_when_somebody_looks_closely(page):
 
 
 def test_back_and_forth_in_time_shows_the_same_pictures(page):
-    cluster, feed, shown = start(page, healthy(3, 3), reduced_motion="reduce")
+    cluster, feed, shown = start(page, healthy(3, 3), reduced_motion="reduce", traits={"paused": False})
     pictures = [shown.digest()]
     for second in range(1, 5):
         cluster.clock.run_until(second * SECOND)
@@ -261,9 +261,9 @@ def test_filters_hide_pods_but_not_requests(page):
 def test_pointer_selects_and_tells(page):
     _, _, shown = start(page, guestbook())
     box = shown.page.locator("canvas").bounding_box()
-    shown.page.mouse.move(box["x"] + 60, box["y"] + 110)
+    shown.page.mouse.move(box["x"] + 60, box["y"] + 26)
     assert "Node control-plane-1" in shown.page.locator(".k8slab-tip").inner_text()
-    shown.page.mouse.click(box["x"] + 60, box["y"] + 110)
+    shown.page.mouse.click(box["x"] + 60, box["y"] + 26)
     assert shown.page.evaluate("model.get('selected')") == "node/control-plane-1"
     assert "control-plane-1" in shown.page.evaluate("document.activeElement.textContent")
     shown.page.keyboard.press("Escape")
@@ -283,7 +283,7 @@ def test_search_lists_and_jumps(page):
     assert shown.page.locator(".k8slab-scroll").evaluate("e => e.scrollTop") > 100
     assert not shown.page.locator(".k8slab-found").is_visible()
     field.fill("no such thing")
-    assert "Nothing is called so" in shown.page.locator(".k8slab-found").inner_text()
+    assert "No matches" in shown.page.locator(".k8slab-found").inner_text()
     field.press("Escape")
     assert field.input_value() == ""
 

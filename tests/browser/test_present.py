@@ -1,30 +1,153 @@
-"""A presentation in JupyterLab, turned by keys alone."""
+"""The presenter: every slide in full screen, the form for embedding, and the keys in JupyterLab."""
 
 from __future__ import annotations
 
-from tests.browser.jupyter import Notebook, write_notebook
+import pytest
 
-START = "from k8slab import Lab\nlab = Lab()\nlab.present('self-healing')"
+from k8slab import Lab
+from k8slab.lab.scenario import Performance, read
+from k8slab.lab.scenario.script import names
+from k8slab.views.board import board_model
+from k8slab.widgets import present
+from tests.browser import geometry
+from tests.browser.jupyter import Notebook, write_notebook
+from tests.browser.live import LivePage
+
+SCREENS = ((1024, 768), (1280, 720), (1920, 1080))
+STAGE = "<div id=here class=k8slab-stage></div>"
+
+
+@pytest.fixture(scope="module")
+def live(chromium):
+    made = LivePage(chromium, reduced_motion="reduce")
+    yield made
+    made.page.close()
+    assert made.errors == []
+
+
+@pytest.fixture(autouse=True)
+def no_waiting(monkeypatch):
+    monkeypatch.setattr(present, "LONGEST", 0)
+
+
+def slides(live, shown):
+    """Go through all slides. Every prediction is answered wrongly, because that slide has the most text."""
+    yield shown.performance.page
+    while not shown.performance.ended:
+        if shown.performance.page.asks:
+            live.page.keyboard.press("b" if shown.performance.page.question.right == 1 else "a")
+        live.idle()
+        live.page.keyboard.press("PageDown")
+        live.sync()
+        assert shown.slides.problem == ""
+        yield shown.performance.page
+
+
+def open_stage(live, shown, full):
+    live.page.evaluate("document.fullscreenElement && document.exitFullscreen()")
+    live.show(STAGE, slides=shown.slides, board=shown.board)
+    live.drawing()
+    live.page.locator(".say").click()
+    if full:
+        live.page.keyboard.press("f")
+        live.page.wait_for_function("document.fullscreenElement")
+    return live.page.locator("#here")
+
+
+def names_on(drawing, lab):
+    """Return the texts that name the lab's nodes and Pods. Fail if one of them is not drawn."""
+    board = board_model(lab.cluster.snapshot(), show_system=False)
+    found = {node.name: [each for each in drawing.texts if each.text == node.name] for node in board.nodes}
+    found |= {pod.name: drawing.chip(pod.name) for pod in board.pods()}
+    assert [name for name, texts in found.items() if not texts] == []
+    return [texts[0] for texts in found.values()]
+
+
+def plain(text):
+    return " ".join(text.replace("`", "").replace("**", "").split())
+
+
+@pytest.mark.parametrize("name", names())
+def test_every_slide_fits_every_screen(live, name):
+    lab = Lab()
+    shown = lab.present(name)
+    stage = open_stage(live, shown, full=True)
+    for page in slides(live, shown):
+        asked = [page.question.question, *(each.text for each in page.question.choices)] if page.asks else []
+        text = plain(stage.inner_text())
+        assert [each for each in map(plain, [page.say, *asked]) if each not in text] == []
+        for width, height in SCREENS:
+            live.resize(width, height)
+            for scheme in ("light", "dark"):
+                live.page.emulate_media(color_scheme=scheme)
+                drawing, where = live.drawing(), f"{name}-{page.number}-{height}-{scheme}"
+                live.screenshot(where)
+                assert drawing.faults() + geometry.faults(stage, scrolling=False) == [], where
+                assert min(each.size for each in names_on(drawing, lab)) >= (20 if height == 1080 else 12), where
+            assert geometry.small_text(stage, least=width / 110) == [], where
+    assert live.page.get_by_role("tab").count() == 0
+
+
+@pytest.mark.parametrize("scheme", ["light", "dark"])
+def test_slides_are_accessible(live, scheme):
+    shown = Lab().present("self-healing")
+    live.page.emulate_media(color_scheme=scheme)
+    stage = open_stage(live, shown, full=True)
+    for page in slides(live, shown):
+        if page.question:
+            live.drawing()
+            assert geometry.accessibility(stage) == []
+        if page.number == 3:
+            break
+
+
+def test_an_embedded_scenario_shows_all_pods_and_no_notes(live):
+    lab = Lab()
+    shown = lab.present("scheduling-pressure", notes=False)
+    stage = open_stage(live, shown, full=False)
+    for page in slides(live, shown):
+        live.page.keyboard.press("n")
+        assert "notes" not in stage.inner_text().lower()
+        for width in (390, 720):
+            live.resize(width, 1600)
+            drawing = live.drawing()
+            live.screenshot(f"embed-{page.number}-{width}")
+            assert drawing.faults() + geometry.faults(stage, scrolling=False) == [], (page.number, width)
+            names_on(drawing, lab)
+
+
+def test_a_scenario_stays_text(live):
+    markup = "<img src=x onerror=window.hacked=1>"
+    question = f"{{question: '{markup}', choices: [{{text: '{markup}', right: true, why: '{markup}'}}]}}"
+    scenario = read(f"{{title: '{markup}', steps: [{{say: '{markup}', predict: {question}}}]}}")
+    shown = present.Presentation(Performance(Lab(workers=1), scenario))
+    stage = open_stage(live, shown, full=False)
+    for _ in slides(live, shown):
+        assert markup in stage.inner_text() and stage.locator("img").count() == 0
 
 
 def test_keys_turn_the_pages_and_never_reach_the_notebook(chromium, server, folder):
-    write_notebook(folder / "present.ipynb", START)
+    write_notebook(folder / "present.ipynb", "from k8slab import Lab\nlab = Lab()\nlab.present('self-healing')")
     notebook = Notebook(chromium, server, "present.ipynb")
     notebook.run_all()
-    page, slides = notebook.page, notebook.page.locator(".k8slab-present")
+    page, shown = notebook.page, notebook.page.locator(".k8slab-present")
 
     def press(key, place):
         page.keyboard.press(key)
-        slides.get_by_text(place, exact=True).wait_for(timeout=60_000)
+        shown.get_by_text(place, exact=True).wait_for(timeout=60_000)
 
-    slides.get_by_text("Self-healing").click()
+    shown.get_by_text("Self-healing").click()
     press("ArrowRight", "1 / 6")
     page.keyboard.press("n")
-    assert "wanted" in slides.locator(".notes").inner_text()
+    assert "desired state" in shown.locator(".notes").inner_text()
     press("PageDown", "2 / 6")
-    page.locator(".k8slab-question .choice").nth(0).click()
+    shown.locator(".choice").nth(0).click()
     press("PageDown", "3 / 6")
-    assert page.locator(".k8slab-question .choice.right").inner_text().startswith("Three Pods, one of them new")
+    assert "Three Pods, one of them new" in shown.locator(".verdict.right").inner_text()
+    assert "You chose: Two Pods" in shown.locator(".verdict.wrong").inner_text()
+    page.keyboard.press("f")
+    page.locator('.k8slab-view[data-place="screen"]').wait_for()
+    assert geometry.faults(page.locator(".k8slab-stage"), scrolling=False) == []
     press("ArrowLeft", "2 / 6")
     press("r", "0 / 6")
     page.wait_for_function("document.querySelector('.k8slab-clock').textContent === '0.0s'", timeout=20_000)

@@ -73,7 +73,7 @@ def test_what_does_not_hold_is_told(fresh):
         ("- say: One", "- sya: One", r"small.yaml: Object contains unknown field `sya` - at `\$.steps\[0\]`"),
         ("fail_node", "explode", "small.yaml: step 2: 'explode worker-1' is neither a kubectl command nor one of"),
         ("wait: 10s", "wait: soon", "small.yaml: step 1: 'soon' is not a duration"),
-        ("right: true", "right: false", "small.yaml: step 2: exactly one choice has to be right"),
+        ("right: true", "right: false", "small.yaml: step 2: exactly one choice must have"),
         ("title: Small", "title: [", "small.yaml: line 3: "),
         ("kubectl get deployment web:", "uptime:", "small.yaml: step 1: expect takes kubectl commands, not 'uptime'"),
     ],
@@ -102,7 +102,7 @@ def test_manifests_lie_beside_the_scenario(fresh, tmp_path):
 
 
 def test_the_lab_has_to_fit(fresh):
-    with pytest.raises(ScenarioError, match=r"'Wide' needs a lab of its own: Lab\(workers=5\)"):
+    with pytest.raises(ScenarioError, match=r"'Wide' needs a lab with these settings: Lab\(workers=5\)"):
         Performance(fresh, read("title: Wide\nlab: {workers: 5}\nsteps: []"))
 
 

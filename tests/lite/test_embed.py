@@ -30,6 +30,8 @@ def test_a_scenario_is_played_in_a_page(chromium, address, shot):
         page.get_by_role("button", name="Next").click()
         page.get_by_text(place, exact=True).wait_for(timeout=60_000)
     page.wait_for_function("document.querySelector('.k8slab-mirror').innerText.includes('web-')", timeout=20_000)
+    assert page.get_by_role("button", name="Notes").count() == 0
+    assert page.locator(".k8slab-scroll").evaluate("e => e.scrollHeight <= e.clientHeight")
     assert page.locator(".k8slab-view").get_attribute("data-theme") == "dark"
     shot(page.locator(".k8slab-embed"), "embedded")
     assert [url for url in elsewhere if "favicon" not in url] == []

@@ -44,22 +44,30 @@ def turn(shown, what):
     raise TimeoutError(what)
 
 
-def test_pages_go_forth_and_back_with_their_cards(shown):
+def test_pages_go_forth_and_back_with_their_questions(shown):
     lab = shown.performance.lab
     first = turn(shown, "next")
     assert (first["number"], first["last"], first["say"], first["notes"]) == (1, 4, "One", "Slowly.")
     assert first["lines"][0] == ["kubectl create deployment web --image=nginx:1.29", "deployment.apps/web created", []]
     assert "1/1" in first["lines"][-1][1] and first["lines"][-1][2] == ["1/1"]
     assert lab.now == pytest.approx(10.1)
-    turn(shown, "next")
-    [card] = shown.children[0].children
-    assert card.question == "And then?" and card.right == 0 and card.notes == []
-    card.chosen = 1
-    assert turn(shown, "next")["say"] == "Two"
-    assert shown.children[0].children == (card,) and card.right == 2 and card.notes == ["", "It was deleted."]
-    assert turn(shown, "next")["missed"] == ["kubectl get nodes: worker-9"] and shown.children[0].children == ()
+    question = turn(shown, "next")["question"]
+    assert question == {"text": "And then?", "choices": ["there", "gone"], "right": 0, "reasons": []}
+    shown.slides.chosen = 1
+    answer = turn(shown, "next")
+    assert answer["say"] == "Two" and shown.slides.chosen == 1
+    assert (answer["question"]["right"], answer["question"]["reasons"]) == (2, ["", "It was deleted."])
+    last = turn(shown, "next")
+    assert last["missed"] == ["kubectl get nodes: worker-9"] and last["question"] is None
     assert turn(shown, "back")["say"] == "Two"
     assert turn(shown, "reset")["number"] == 0 and lab.now == 0 and lab.list("deployments", namespace="default") == []
+
+
+def test_notes_can_be_kept_from_the_page():
+    shown = Lab().present("self-healing", notes=False)
+    shown.performance.next()
+    shown._show()
+    assert shown.performance.page.notes and shown.slides.page["notes"] == ""
 
 
 def test_a_problem_is_shown_and_the_page_stays(shown):

@@ -1,1 +1,1 @@
-export { default } from "../../../k8slab/widgets/static/present.js";
+export { default } from "../presenter/slides";

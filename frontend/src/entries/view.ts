@@ -1,1 +1,1 @@
-export { default } from "../../../k8slab/widgets/static/view.js";
+export { default } from "../board/view";

@@ -60,7 +60,7 @@ class Performance:
         for name, value in scenario.lab.items():
             if lab.cluster.setup.get(name, value) != value:
                 wanted = ", ".join(f"{name}={value!r}" for name, value in scenario.lab.items())
-                raise ScenarioError(f"{scenario.title!r} needs a lab of its own: Lab({wanted})")
+                raise ScenarioError(f"{scenario.title!r} needs a lab with these settings: Lab({wanted})")
         self.lab, self.scenario = lab, scenario
         self.wait = wait or lab.run
         # A question is a page, and what happens then another.

@@ -1,12 +1,12 @@
-"""What stands in a scenario's file.
+"""The format of a scenario file.
 
-    title: A worker dies
-    about: What is known at once, what only after a while, and what comes back by itself.
+    title: A worker node fails
+    about: When does the control plane notice, and what does it do?
     lab: {workers: 3}                     # arguments of Lab
     steps:
-    - say: Three copies, spread over the workers.
+    - say: Three replicas, spread over the workers.
       notes: Only the presenter reads this.
-      apply: web.yaml                     # or the YAML itself; a path counts from the scenario's file
+      apply: web.yaml                     # or the YAML itself; a path is relative to the scenario file
       do: kubectl scale deployment web --replicas=3
       wait: 20s
       expect:
@@ -14,7 +14,7 @@
     - predict:
         question: What does `kubectl get nodes` say 30 seconds later?
         choices:
-        - {text: Ready, right: true, why: Nobody misses a heartbeat before 50 seconds are over.}
+        - {text: Ready, right: true, why: The grace period for heartbeats is 50 seconds.}
         - text: NotReady
       do: fail_node worker-1              # any fault of lab.faults
       wait: 30s
@@ -90,7 +90,7 @@ class Scenario(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     about: str = ""
     lab: dict[str, Any] = {}
     folder: str = ""
-    """Where the files lie that it applies."""
+    """The directory of the files that it applies."""
 
 
 def names() -> list[str]:
@@ -125,7 +125,7 @@ def read(text: str, name: str = "this scenario", folder: str = "") -> Scenario:
 
 def _mapping(value: Any) -> dict[str, Any]:
     if not isinstance(value, dict):
-        raise ScenarioError("a scenario has a title and steps")
+        raise ScenarioError("a scenario must be a mapping with a title and steps")
     return value
 
 
@@ -141,7 +141,7 @@ def _check(step: Step, number: int) -> None:
 
 def _check_lines(step: Step) -> None:
     if step.predict is not None and sum(choice.right for choice in step.predict.choices) != 1:
-        raise ScenarioError("exactly one choice has to be right")
+        raise ScenarioError("exactly one choice must have `right: true`")
     for line in step.lines:
         verb = line.partition(" ")[0]
         if verb != KUBECTL and verb not in VERBS:

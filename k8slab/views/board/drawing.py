@@ -106,12 +106,12 @@ def _draw_card(svg: Svg, node: NodeBox, layout: Layout, x: float, y: float, heig
     else:
         _draw_tiles(svg, own, x + PAD, top, layout.tiles_in_row(layout.inner))
     if not own:
-        svg.text(x + PAD, top + 15, "no Pods", 12, "faint")
+        svg.text(x + PAD, top + 15, "Only system Pods" if node.pods else "No Pods", 12, "muted")
     theirs = node.pods.clusters
     if theirs and system:
         bottom = y + height - PAD - system
         svg.line(x + PAD, bottom, x + layout.card - PAD, bottom, "hairline")
-        svg.text(x + PAD, bottom + 15, "kube-system", 10.5, "faint")
+        svg.text(x + PAD, bottom + 15, "kube-system", 10.5, "muted")
         _draw_tiles(svg, theirs, x + PAD, bottom + 22, layout.tiles_in_row(layout.inner))
 
 

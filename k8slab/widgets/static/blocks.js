@@ -12,7 +12,7 @@ export class Blocks {
     const number = replica.waiting.used;
     this.painter.text("Not scheduled", M.margin, M.margin + 12, "muted", 12, 600);
     const left = M.margin + this.painter.measure("Not scheduled", 12, 600) + 10;
-    this.painter.text(number ? `${number} Pods` : "no Pod waits for a node", left, M.margin + 12, number ? "muted" : "faint", 12);
+    this.painter.text(number ? `${number} Pods` : "none", left, M.margin + 12, "muted", 12);
     this.paintOutlines(plan);
     if (plan.lod === DENSITY) this.paintPixels(replica, plan, scene);
     else this.paintSquares(replica, plan, scene.found);

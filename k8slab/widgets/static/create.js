@@ -7,7 +7,7 @@ export function createDialog(act, close) {
   const command = el("code", {});
   const form = el("form", { class: "k8slab-create", role: "dialog", "aria-label": "Create a Deployment", hidden: true },
     el("h4", {}, "Create a Deployment"),
-    field("name", "Name", "web"), field("image", "Image", "nginx"), field("replicas", "Copies", 3, { type: "number", min: 0, max: 500 }),
+    field("name", "Name", "web"), field("image", "Image", "nginx"), field("replicas", "Replicas", 3, { type: "number", min: 0, max: 500 }),
     command, el("div", { class: "k8slab-actions" }, el("button", { class: "k8slab-button" }, "Create"), button("Close", "Close (Esc)", close)));
   const values = () => Object.fromEntries(new FormData(form));
   const show = () => {

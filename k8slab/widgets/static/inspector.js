@@ -1,4 +1,4 @@
-// The panel below the picture: what is selected, what one can do with it, and what is known of it.
+// The inspector: what is selected, what one can do with it, and what is known of it.
 
 import { button, el, stateIcon } from "./elements.js";
 import { CORDONED, POWERED_OFF, READY } from "./replica.js";
@@ -19,7 +19,7 @@ export class Inspector {
     this.actions = actions;
     this.tab = "";
     this.lines = []; // of the shell: what was typed and what came back
-    this.element = el("section", { class: "k8slab-inspector", "aria-label": "Details" });
+    this.element = el("section", { class: "k8slab-inspector", "aria-label": "Details", tabindex: 0 });
     this.show({ target: "" });
   }
 
@@ -36,15 +36,20 @@ export class Inspector {
     this.key = key;
     const focused = this.element.contains(document.activeElement) ? document.activeElement.dataset.act : null;
     const known = thing || card;
-    if (told && told.what === "compare") this.element.replaceChildren(this.answer(told));
-    else this.element.replaceChildren(...(known ? this.content(thing, replica, card, past, told) : [this.hint()]));
+    if (told && told.what === "compare") this.element.replaceChildren(el("header", {}, el("strong", {}, "Branches"), this.closer()), this.answer(told));
+    else this.element.replaceChildren(...(known ? this.content(thing, replica, card, past, told) : []));
+    this.element.hidden = !this.element.firstChild;
     this.element.classList.toggle("is-tall", Boolean(known && this.tab) || Boolean(told && told.what === "compare"));
     // The button that was pressed may have been made anew: keep the keyboard where it was.
-    if (focused) (this.element.querySelector(`[data-act="${focused}"]`) || this.element.querySelector("button"))?.focus();
+    if (focused) (this.element.querySelector(`[data-act="${focused}"]`) || this.element.querySelector(".k8slab-actions button") || this.element).focus({ preventScroll: true });
   }
 
-  hint() {
-    return el("p", { class: "k8slab-hint" }, "Select something: click it, or press Tab to get into the picture and use the arrow keys.");
+  closer() {
+    const close = () => {
+      this.element.closest(".k8slab-view").focus({ preventScroll: true });
+      this.actions.select("");
+    };
+    return el("button", { type: "button", class: "k8slab-close", "data-act": "close", "aria-label": "Close details", title: "Close (Esc)", onclick: close }, "×");
   }
 
   head(thing, replica) {
@@ -53,7 +58,7 @@ export class Inspector {
       return { title: node.name, kind: "Node", state: node.state === READY ? "Ready" : "NotReady", flags: node.flags, code: 0 };
     }
     const code = replica.state[thing.slot];
-    return { title: replica.names[thing.slot], kind: "Pod", state: code ? LOOK.states[code].name : "gone", flags: 0, code };
+    return { title: replica.names[thing.slot], kind: "Pod", state: code ? LOOK.states[code].name : "Deleted", flags: 0, code };
   }
 
   content(thing, replica, card, past, told) {
@@ -61,7 +66,7 @@ export class Inspector {
     const title = el("header", {},
       head.code ? stateIcon(head.code, 16) : null,
       el("span", { class: "k8slab-kind" }, head.kind), el("strong", {}, head.title),
-      el("span", { class: head.state === "NotReady" ? "k8slab-word is-bad" : "k8slab-word" }, head.state));
+      el("span", { class: head.state === "NotReady" ? "k8slab-word is-bad" : "k8slab-word" }, head.state), this.closer());
     const buttons = el("div", { class: "k8slab-actions" }, ...this.buttons(thing, head, replica, card, past));
     const parts = [title, buttons];
     const kind = this.target.split("/")[0];
@@ -69,13 +74,13 @@ export class Inspector {
     if (tabs) parts.push(this.tabs(kind));
     if (this.shown(kind).some(([tab]) => tab && tab === this.tab) && tabs) parts.push(...(this.tab === "shell" ? this.shell(told) : [this.answer(told)]));
     else if (card) parts.push(this.rows(card), ...this.lists(card));
-    else if (!head.code && thing && thing.kind === "pod") parts.push(el("p", { class: "k8slab-hint" }, "This Pod is not there any more. Look back in time to see it."));
+    else if (!head.code && thing && thing.kind === "pod") parts.push(el("p", { class: "k8slab-hint" }, "This Pod has been deleted. Drag the time slider back to see it."));
     return parts;
   }
 
   buttons(thing, head, replica, card, past) {
     const make = (verb, label, title, danger, args) => {
-      const made = button(label, past ? `${title}: from this time on, in a branch` : title, () => this.actions.act(verb, this.target, args));
+      const made = button(label, past ? `${title}. This happens in a branch that starts at the time shown` : title, () => this.actions.act(verb, this.target, args));
       made.dataset.act = label;
       if (danger) made.classList.add("is-danger");
       return made;
@@ -88,7 +93,7 @@ export class Inspector {
       return [
         ...made,
         make("scale", "−", `kubectl scale --replicas=${Math.max(0, wanted - 1)}`, false, { replicas: Math.max(0, wanted - 1) }),
-        el("span", {}, `${wanted} copies`),
+        el("span", {}, `${wanted} ${wanted === 1 ? "replica" : "replicas"}`),
         make("scale", "+", `kubectl scale --replicas=${wanted + 1}`, false, { replicas: wanted + 1 }),
       ];
     }
@@ -96,7 +101,7 @@ export class Inspector {
     const off = head.flags & POWERED_OFF;
     const cordoned = head.flags & CORDONED;
     return [
-      off ? make("recover", "Recover", "Give the machine its power back (f)") : make("fail", "Fail", "Cut the machine's power (f)", true),
+      off ? make("recover", "Recover", "Power the node on (f)") : make("fail", "Fail", "Power the node off (f)", true),
       cordoned ? make("uncordon", "Uncordon", "kubectl uncordon (c)") : make("cordon", "Cordon", "kubectl cordon: no new Pods (c)"),
       make("drain", "Drain", "kubectl drain: evict its Pods (d)"),
     ];
@@ -108,7 +113,7 @@ export class Inspector {
     if (!owner) return [];
     const [kind, name] = owner.split("/");
     const target = `${kind.toLowerCase()}/${card.namespace}/${name}`;
-    const made = button(`Go to its ${kind}`, "What made this Pod", () => this.actions.select(target));
+    const made = button(`Go to its ${kind}`, "Show the object that owns this Pod", () => this.actions.select(target));
     made.dataset.act = "owner";
     return [made];
   }
@@ -120,7 +125,7 @@ export class Inspector {
   }
 
   tabs(kind) {
-    return el("div", { class: "k8slab-tabs", role: "tablist", "aria-label": "What to know" }, ...this.shown(kind).map(([tab, label]) =>
+    return el("div", { class: "k8slab-tabs", role: "tablist", "aria-label": "Details" }, ...this.shown(kind).map(([tab, label]) =>
       el("button", { type: "button", role: "tab", "data-act": `tab-${tab}`, "aria-selected": String(tab === this.tab), onclick: () => this.open(tab) }, label)));
   }
 
@@ -133,8 +138,8 @@ export class Inspector {
   }
 
   answer(told) {
-    if (!told) return el("p", { class: "k8slab-hint" }, "Asking the cluster…");
-    const body = told.html ? el("div", { class: "k8slab-told" }) : el("pre", { class: told.what === "logs" ? "" : "is-table" }, told.text || "(nothing)");
+    if (!told) return el("p", { class: "k8slab-hint" }, "Loading…");
+    const body = told.html ? el("div", { class: "k8slab-told" }) : el("pre", { class: told.what === "logs" ? "" : "is-table" }, told.text || "(no output)");
     if (told.html) body.innerHTML = told.html; // made by the kernel's own views, which escape what people wrote
     return el("div", {}, this.command(told), body);
   }
@@ -147,7 +152,7 @@ export class Inspector {
   shell(told) {
     const last = this.lines[this.lines.length - 1];
     if (told && told.typed && last && last.text === null) last.text = told.text;
-    const input = el("input", { type: "text", class: "k8slab-prompt", "data-act": "prompt", "aria-label": "Command", placeholder: "type a command, such as ls or env", autocomplete: "off", spellcheck: "false" });
+    const input = el("input", { type: "text", class: "k8slab-prompt", "data-act": "prompt", "aria-label": "Command", placeholder: "Type a command, such as ls or env", autocomplete: "off", spellcheck: "false" });
     input.addEventListener("keydown", (event) => {
       if (event.key !== "Enter" || !input.value.trim()) return;
       this.lines.push({ typed: input.value, text: null });

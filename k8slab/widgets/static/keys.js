@@ -29,7 +29,7 @@ function keysOf(view) {
   const modes = Object.fromEntries(MODES.map(([mode], index) => [index + 1, () => view.save("mode", mode)]));
   const onNode = (verb) => () => node && view.act(typeof verb === "function" ? verb(node) : verb, node.name);
   return {
-    ...modes, "/": () => view.search.input.focus(), Enter: select, " ": select, p: () => view.togglePlay(),
+    ...modes, "/": () => view.toolbar.focusSearch(), Enter: select, " ": select, p: () => view.togglePlay(),
     s: () => timeline.live && session.intend("step", "", { duration: 1 }),
     "[": () => replay.scrub(timeline.cursor - 1), "]": () => replay.scrub(timeline.cursor + 1), l: () => replay.scrub(Infinity),
     f: onNode((each) => (each.flags & POWERED_OFF ? "recover" : "fail")), c: onNode((each) => (each.flags & CORDONED ? "uncordon" : "cordon")),

@@ -10,7 +10,7 @@ export function nodeText(node) {
   const state = node.state === READY ? "Ready" : "NotReady";
   const more = [
     node.flags & CORDONED ? "cordoned" : "",
-    node.flags & POWERED_OFF ? "no power" : "",
+    node.flags & POWERED_OFF ? "powered off" : "",
     node.taints ? `taints ${node.taints}` : "",
   ].filter(Boolean);
   return `Node ${node.name}, ${[state, ...more].join(", ")}, ${node.count} Pods`;
@@ -34,7 +34,7 @@ export class Mirror {
     this.element = document.createElement("div");
     this.element.className = "k8slab-mirror";
     this.element.setAttribute("role", "grid");
-    this.element.setAttribute("aria-label", "Nodes and their Pods. Left and right go from node to node, down to its Pods, Enter shows details, question mark lists the keys.");
+    this.element.setAttribute("aria-label", "Nodes and their Pods. Left and Right move between nodes, Down moves to a node's Pods, Enter shows details, and question mark lists the shortcuts.");
     this.element.addEventListener("focusin", (event) => this.focused(event.target));
   }
 

@@ -3,7 +3,7 @@
 import { el } from "./elements.js";
 
 export function showMismatch(session, element) {
-  const hint = "This live view is of another version of k8slab: restart the kernel and run the cell again. Until then, a still picture.";
+  const hint = "This view comes from another version of k8slab, so it shows only a static picture. Restart the kernel and run the cell again.";
   const place = el("div", {});
   place.innerHTML = session.picture || "";
   session.places.add(place);

@@ -48,6 +48,6 @@ export class Replay {
     const text = `Looking back: ${clockText(time)}, ${clockText(now - time)} ago`;
     if (this.pill.dataset.text === text) return;
     this.pill.dataset.text = text;
-    this.pill.replaceChildren(el("b", {}, text), el("span", {}, "what you do now happens in a branch: ", el("code", {}, `lab.fork(at="${at}s")`)));
+    this.pill.replaceChildren(el("b", {}, text), el("span", {}, "Actions now start a branch: ", el("code", {}, `lab.fork(at="${at}s")`)));
   }
 }

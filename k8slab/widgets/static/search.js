@@ -57,7 +57,7 @@ export class Search {
     this.list.hidden = !this.wanted;
     this.input.setAttribute("aria-expanded", String(!this.list.hidden));
     const more = number - this.found.length;
-    const note = !number ? "Nothing is called so." : more ? `and ${more} more` : "";
+    const note = !number ? "No matches." : more ? `and ${more} more` : "";
     this.list.replaceChildren(...this.found.map((thing, index) => this.option(thing, index)), ...(note ? [el("li", { class: "k8slab-hint", role: "presentation" }, note)] : []));
     this.mark();
   }

@@ -32,7 +32,7 @@ export class Session {
     for (const name of ["paused", "speed", "selected", "theme", "height", "namespace", "system", "mode", "branch"]) {
       model.on(`change:${name}`, () => this.changed());
     }
-    model.on("comm_live_update", () => this.lose("The kernel of this board is gone: run the cell again."));
+    model.on("comm_live_update", () => this.lose("The kernel has stopped. To bring the board back, run the cell again."));
     model.on("change:notice", () => this.views.forEach((view) => view.toast(model.get("notice"))));
     if (this.mismatch) model.send({ k: "picture" });
     else this.hello(0);
@@ -56,7 +56,7 @@ export class Session {
     this.timer = setTimeout(() => {
       if (this.timeline.seq >= 0) return;
       if (tries < 7) this.hello(tries + 1);
-      else this.lose("No kernel answers: run the cell again.");
+      else this.lose("The kernel is not responding. To bring the board back, run the cell again.");
     }, patience);
   }
 
@@ -85,10 +85,14 @@ export class Session {
       this.views.forEach((view) => view.fly(message));
     } else if (message.k === "told") {
       this.told = message;
+    } else if (message.k === "seek") {
+      this.seekTime(message.t ?? Infinity);
     } else if (message.k === "names") {
       this.replica.name(message, buffers);
       if (!this.replica.unnamed) this.curious.splice(0).forEach((then) => then());
     } else if (message.k === "snap" || message.k === "d") {
+      // The whole history follows, possibly that of another lab.
+      if (message.k === "snap" && message.history) Object.assign(this, { events: [], marks: [], detail: null, seen: this.seen + 1 });
       if (!this.timeline.take(message, buffers)) this.model.send({ k: "resync" });
       if (message.ev) this.events.push(...message.ev);
       this.seen += message.ev ? message.ev.length : 0;
@@ -112,7 +116,7 @@ export class Session {
     this.model.set("intent", { n: `${Date.now()}.${this.counter}`, verb, target, args });
     this.model.save_changes();
     clearTimeout(this.waiting);
-    this.waiting = setTimeout(() => this.lose("No answer yet: the kernel is busy, or it was restarted. Then run the cell again."), PATIENCE * 3);
+    this.waiting = setTimeout(() => this.lose("The kernel has not responded yet. It may be busy. If you restarted it, run the cell again."), PATIENCE * 3);
   }
 
   select(target) {

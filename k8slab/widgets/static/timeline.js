@@ -9,6 +9,11 @@ export class Timeline {
   constructor(replica) {
     this.replica = replica;
     this.seq = -1;
+    /** @type {any[]} */
+    this.frames = [];
+    this.cursor = this.start = 0;
+    /** @type {((message: any) => boolean) | null} Returns whether its owner applies the new frames later. */
+    this.defer = null;
     this.now = 0; // lab time of the newest message, microseconds
     this.reset();
   }
@@ -17,6 +22,7 @@ export class Timeline {
     this.frames = []; // {t, view, from, to, looks}: the records of one instant, and how nodes look after it
     this.cursor = 0; // how many frames are applied
     this.past = null; // the lab time that is looked at, where it is not now
+    this.behind = null; // the lab time that is shown while a jump is animated
     this.start = this.now;
     this.bytes = 0;
   }
@@ -27,7 +33,7 @@ export class Timeline {
 
   // The lab time that is shown.
   get time() {
-    return this.live ? this.now : this.past;
+    return this.past ?? this.behind ?? this.now;
   }
 
   // Take a message; returns false where one is missing and everything must be asked for again.
@@ -43,13 +49,13 @@ export class Timeline {
     if (this.seq < 0 || message.seq <= this.seq) return true;
     if (message.seq !== this.seq + 1) return false;
     this.seq = message.seq;
-    const live = this.live;
+    const shown = this.time;
     this.now = message.t;
-    if (buffers.length) this.add(message, buffers, live);
+    if (buffers.length) this.add(message, buffers, shown);
     return true;
   }
 
-  add(message, [records, marks, nodes, pods, strings], live) {
+  add(message, [records, marks, nodes, pods, strings], shown) {
     const looks = this.replica.learn(message, nodes, pods, strings, false);
     let from = 0;
     for (let at = 0; at < marks.byteLength; at += MARK_SIZE) {
@@ -62,7 +68,8 @@ export class Timeline {
       if (!from) this.frames.push({ t: message.t, view: records, from, to: from, looks: [] });
       this.frames[this.frames.length - 1].looks = looks;
     }
-    if (live) this.apply(this.frames.length);
+    if (this.live && this.defer?.(message)) this.behind = shown;
+    else if (this.live) this.apply(this.frames.length);
     while (this.bytes > MAX_BYTES && this.cursor > 1) this.forget();
   }
 
@@ -93,6 +100,7 @@ export class Timeline {
   }
 
   apply(cursor) {
+    this.behind = null;
     const wanted = Math.max(0, Math.min(cursor, this.frames.length));
     while (this.cursor < wanted) this.run(this.frames[this.cursor++], false);
     while (this.cursor > wanted) this.run(this.frames[--this.cursor], true);

@@ -1,9 +1,11 @@
 title: Autoscaling
 about: |
-  The number of copies follows the load: quickly up, slowly down.
+  The number of replicas follows the load. It goes up quickly and down slowly.
 steps:
 - say: |
-    One copy that asks for a fifth of a CPU, and an autoscaler: on average half of that is to be used.
+    One replica requests 200m of CPU.
+
+    A HorizontalPodAutoscaler aims for an average usage of 50% of that request.
   apply: |
     apiVersion: apps/v1
     kind: Deployment
@@ -29,34 +31,34 @@ steps:
   expect:
     kubectl get deployment php-apache: 1/1
 - predict:
-    question: A client asks without a pause. How many copies are there five minutes later?
+    question: A client sends requests nonstop. How many replicas are there five minutes later?
     choices:
     - text: "1"
-      why: Its CPU is used far beyond the half that is to be used.
+      why: A single replica uses far more than the 50% target, so the autoscaler adds more.
     - text: Between 4 and 9
       right: true
-      why: "The formula: copies x used / wanted. More copies share the load until the average fits."
+      why: "Desired replicas = current replicas × current usage ÷ target usage."
     - text: "10"
-      why: It stops where the average fits. The maximum is only a limit.
+      why: Scaling stops when the average reaches the target. The maximum is only a limit.
   say: |
-    More copies, until each of them uses about half of what it asked for.
+    The autoscaler adds replicas until each uses about half of its request.
   notes: |
-    `kubectl get hpa` shows used and wanted. Metrics come every 15 seconds, so nothing happens before.
+    `kubectl get hpa` shows the current and the target usage. Metrics arrive every 15 seconds, so scaling is never instant.
   do: >-
     kubectl create deployment load --image=busybox:1.36 --
     sh -c "while sleep 0.01; do wget -q -O- http://php-apache; done"
   wait: 5m
   expect:
-    kubectl get events --field-selector=reason=SuccessfulRescale: cpu resource utilization (percentage of request) above target
+    kubectl get hpa php-apache: /50%
 - say: |
-    The load has ended a minute ago, and all copies are still there.
+    The load stopped a minute ago, but all replicas are still running.
 
-    The autoscaler waits five minutes before it believes that it is over.
+    The autoscaler waits five minutes before it scales down. This is the stabilization window.
   do: kubectl delete deployment load
   wait: 1m
   expect:
-    kubectl get events --field-selector=reason=SuccessfulRescale: above target
-- say: Then it goes down to one copy.
+    kubectl get hpa php-apache: 0%/50%
+- say: After the stabilization window, it scales down to one replica.
   wait: 7m
   expect:
     kubectl get deployment php-apache: 1/1

@@ -1,8 +1,8 @@
-title: A master dies
+title: The control plane fails
 about: |
-  The only machine of the control plane loses its power: API server, etcd, scheduler and controllers at once.
+  The only control plane node loses power. The API server, etcd, the scheduler and the controllers all stop.
 steps:
-- say: A web server, and a client that asks it every ten seconds.
+- say: A web server has three replicas, and a client sends it a request every ten seconds.
   apply: |
     apiVersion: apps/v1
     kind: Deployment
@@ -28,44 +28,45 @@ steps:
       containers:
       - name: client
         image: busybox:1.36
-        command: [sh, -c, "while sleep 10; do wget -q -O /dev/null http://web && echo answered || echo lost; done"]
+        command: [sh, -c, "while sleep 10; do wget -q -O /dev/null http://web && echo request succeeded || echo request failed; done"]
   wait: 40s
   expect:
     kubectl get deployment web: 3/3
-    kubectl logs client --tail=1: answered
+    kubectl logs client --tail=1: request succeeded
 - predict:
-    question: The control plane loses its power. What happens to the web server?
+    question: The control plane node loses power. What happens to the web server?
     choices:
-    - text: It goes on
+    - text: It keeps running
       right: true
-      why: Containers are run by kubelets, and addresses lead to Pods without the API server's help.
-    - text: It stops, since nobody manages it any more
-      why: The control plane decides. It carries nothing, neither processes nor requests.
+      why: Containers run on the workers, and Service traffic does not pass through the API server.
+    - text: It stops, because nothing manages it
+      why: The control plane makes decisions. It does not run your containers or carry their traffic.
   say: |
-    `kubectl` gets no answer. The containers run on.
+    `kubectl` cannot connect, but the containers keep running.
 
-    But nobody watches over them: what fails now, stays so.
-  notes: The board still shows the lab, since you look at the machines from outside. A user of the cluster sees nothing.
+    No controller is running, so a lost Pod would not be replaced.
+  notes: The board still works because it looks at the lab from outside. A real user would see only the error.
   do:
   - fail_node control-plane-1
-  - kubectl get pods
   wait: 2m
   expect:
     kubectl get pods: Unable to connect
 - say: |
-    A worker dies as well, and nothing at all happens: no `NotReady`, no new Pods.
+    Now a worker fails too, and the cluster does not react.
+
+    The node is not marked `NotReady`, and its Pods are not replaced.
   do: fail_node worker-1
   wait: 8m
   expect:
     kubectl get nodes: Unable to connect
 - say: |
-    Both are back. The control plane reads in etcd what was wanted, looks at what there is, and catches up.
+    Both nodes are back. The controllers read the desired state and reconcile the cluster.
 
-    That is why a cluster that matters has three machines for its control plane.
+    For high availability, production clusters have three control plane nodes.
   do:
   - recover_node control-plane-1
   - recover_node worker-1
   wait: 4m
   expect:
     kubectl get deployment web: 3/3
-    kubectl get node worker-1 control-plane-1 --no-headers: [control-plane-1 Ready, worker-1 Ready]
+    kubectl get node control-plane-1 worker-1: [control-plane-1 Ready, worker-1 Ready]

@@ -1,9 +1,11 @@
 title: A full disk
 about: |
-  A program writes and writes. Who has to go, and what does the node say about it?
+  An application fills a node's disk. Which Pod is evicted, and what does the node report?
 steps:
 - say: |
-    A web server on every worker, and a program that will soon write a very large file.
+    A web server runs on every worker.
+
+    The Pod `writer` is about to write a very large file.
   apply: |
     apiVersion: apps/v1
     kind: Deployment
@@ -31,30 +33,32 @@ steps:
     kubectl get deployment web: 3/3
     kubectl get pod writer: Running
 - predict:
-    question: The file takes 95 GB of the node's 100 GB. Who has to go?
+    question: The file takes 95 GB of the node's 100 GB. Which Pods are evicted?
     choices:
-    - text: Nobody. The program gets an error
-      why: Only when the disk is really full. The kubelet acts before, at 10 % free space.
-    - text: All Pods of the node
-      why: One after the other, until there is room again. Here one was enough.
-    - text: The Pod that has written most beyond what it asked for
+    - text: None. The application gets a write error
+      why: Writes fail only on a full disk. The kubelet acts earlier, when less than 10% is free.
+    - text: All Pods on the node
+      why: The kubelet evicts one Pod at a time until there is enough space. Here, one was enough.
+    - text: The Pod that exceeds its storage request the most
       right: true
-      why: The kubelet ranks its Pods by that, and evicts the first.
+      why: Among Pods of equal priority, the kubelet evicts that one first.
   say: |
-    The writer is evicted, and its files go with it.
+    The kubelet evicts `writer` and deletes its files.
 
-    A Pod on its own does not come back: nobody asked for copies of it.
+    No controller owns this Pod, so it is not replaced.
   wait: 2m
   expect:
     kubectl get pod writer -o jsonpath='{.status.reason}': Evicted
     kubectl get deployment web: 3/3
 - say: |
-    The node says `DiskPressure`, for five minutes after the last time. Until then it gets no new Pods.
-  notes: A taint does that. `kubectl describe node worker-1` shows both, the condition and the taint.
-  do: kubectl describe node worker-1
+    The node reports `DiskPressure` for five more minutes.
+
+    During that time, a taint keeps new Pods away from it.
+  notes: The delay stops the condition from flapping. `kubectl describe node worker-1` shows the condition and the taint.
   expect:
+    kubectl get node worker-1 -o jsonpath='{.status.conditions[?(@.type=="DiskPressure")].reason}': KubeletHasDiskPressure
     kubectl get node worker-1 -o jsonpath='{.spec.taints[*].key}': node.kubernetes.io/disk-pressure
-- say: Then all is as before.
+- say: The condition clears, and the node accepts new Pods again.
   wait: 6m
   expect:
-    kubectl describe node worker-1: KubeletHasNoDiskPressure
+    kubectl get node worker-1 -o jsonpath='{.status.conditions[?(@.type=="DiskPressure")].reason}': KubeletHasNoDiskPressure

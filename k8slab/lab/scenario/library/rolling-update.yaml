@@ -1,44 +1,46 @@
-title: A rolling update, and a bad one
+title: Rolling update and rollback
 about: |
-  A new version comes in while the old one works on. Then comes one that does not exist.
+  A new version rolls out while the old one keeps serving. Then a broken version follows.
 steps:
-- say: Four copies of version 1.28.
+- say: Four replicas run nginx 1.28.
   do: kubectl create deployment web --image=nginx:1.28 --replicas=4
   wait: 20s
   expect:
     kubectl get deployment web: 4/4
 - say: |
-    Version 1.29 arrives copy by copy: at most one more than wanted, and at most one missing.
+    A rolling update replaces the Pods gradually.
 
-    A second ReplicaSet grows while the first one shrinks.
-  notes: A quarter may be missing and a quarter too many, unless `maxUnavailable` and `maxSurge` say otherwise.
+    A new ReplicaSet scales up while the old one scales down. At most one Pod is extra, and at most one is unavailable.
+  notes: Both `maxSurge` and `maxUnavailable` default to 25%, which is one Pod out of four.
   do: kubectl set image deployment/web nginx=nginx:1.29
   wait: 40s
   expect:
     kubectl rollout status deployment/web: successfully rolled out
     kubectl get pods -l app=web -o jsonpath='{.items[*].spec.containers[0].image}': nginx:1.29 nginx:1.29 nginx:1.29
 - predict:
-    question: Somebody mistypes the version, `nginx:1.999`. How many copies can still answer a minute later?
+    question: The next update has a typo, `nginx:1.999`. How many replicas are available a minute later?
     choices:
     - text: None
-      why: Old copies are ended only as far as new ones are ready. None ever is.
+      why: The rollout removes more old Pods only when new ones become ready, and none does.
     - text: Three
       right: true
-      why: One old copy may be missing. For the next one to go, a new one would have to be ready.
+      why: One Pod may be unavailable. The next one is removed only when a new Pod is ready.
     - text: Four
-      why: One copy was ended at once, since one of four may be missing.
+      why: One old Pod was removed at once, because `maxUnavailable` allows it.
   say: |
-    The update is stuck, and three old copies still answer.
+    The rollout is stuck, but three old replicas keep serving.
 
-    A mistake costs you a quarter, not everything.
-  notes: After ten minutes the Deployment says `ProgressDeadlineExceeded`. It never goes back by itself.
+    The typo costs a quarter of the capacity.
+  notes: After ten minutes the Deployment reports `ProgressDeadlineExceeded`. It never rolls back automatically.
   do: kubectl set image deployment/web nginx=nginx:1.999
   wait: 1m
   expect:
     kubectl get deployment web: 3/4
     kubectl get pods -l app=web: ImagePull
 - say: |
-    Back to the version before, in seconds: its ReplicaSet has been kept for this.
+    A rollback takes only seconds.
+
+    The Deployment keeps its old ReplicaSets for this purpose.
   do: kubectl rollout undo deployment/web
   wait: 20s
   expect:

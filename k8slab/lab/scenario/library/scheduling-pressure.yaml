@@ -1,11 +1,11 @@
 title: Scheduling under pressure
 about: |
-  Three workers with 8 CPUs each, and more wishes than there is room for. Who gets a place?
+  Three workers have 8 CPUs each, and the Pods request more than that. Which Pods get to run?
 steps:
 - say: |
-    Six Pods ask for 3 CPUs each: two on every worker.
+    Six Pods request 3 CPUs each, so two fit on each worker.
 
-    What counts is what they **ask** for, not what they use.
+    The scheduler counts what Pods **request**, not what they use.
   apply: |
     apiVersion: apps/v1
     kind: Deployment
@@ -22,34 +22,38 @@ steps:
   expect:
     kubectl get deployment crunch: 6/6
 - predict:
-    question: Each worker has about 2 CPUs left, 6 in all. A seventh Pod asks for 3. What becomes of it?
+    question: Each worker has about 2 CPUs left, 6 in total. A seventh Pod requests 3. What happens to it?
     choices:
-    - text: It runs on two workers, with a part on each
-      why: A Pod is never divided. It needs one node that has room for all of it.
+    - text: It is split across two workers
+      why: A Pod always runs on one node, which must have room for all of it.
     - text: It stays Pending
       right: true
-      why: No single node has 3 CPUs that is free of promises.
-    - text: It runs, and everybody gets a little less
-      why: That is what happens to Pods that use more than they asked for. A request is a promise.
+      why: No single node has 3 CPUs that are not already requested.
+    - text: It runs, and every Pod gets a little less CPU
+      why: The scheduler never lets the requests on a node exceed its allocatable CPU.
   say: |
-    `Pending`. The scheduler says why for every node, and tries again whenever something changes.
+    The Pod stays `Pending`.
+
+    The scheduler reports why, and tries again when the cluster changes.
   notes: |
-    `lab.explain("pod/crunch")` shows the table: which filter said no, on which node.
+    `lab.explain("pod/crunch")` shows which filter rejected each node.
   do: kubectl scale deployment crunch --replicas=7
   wait: 10s
   expect:
     kubectl get deployment crunch: 6/7
-    kubectl get events --field-selector=reason=FailedScheduling: 3 Insufficient cpu
+    kubectl get events --field-selector=reason=FailedScheduling -o jsonpath='{.items[0].message}': 3 Insufficient cpu
 - predict:
-    question: Now comes a Pod with a higher priority, and asks for 3 CPUs as well. What happens?
+    question: A Pod with a higher priority also requests 3 CPUs. What happens to it?
     choices:
-    - text: It waits behind the one that was there first
-      why: Priority comes before age. It would even go first in the queue.
+    - text: It waits behind the Pod that is already Pending
+      why: The scheduling queue is ordered by priority first, and only then by age.
     - text: It takes the place of a running Pod
       right: true
-      why: The scheduler looks for the node on which the least has to go. This is called preemption.
+      why: The scheduler removes as few lower-priority Pods as it can. This is called preemption.
   say: |
-    A running Pod had to go. Its Deployment makes another one, which waits now too.
+    A running Pod was preempted.
+
+    Its ReplicaSet created a replacement, which is `Pending` too.
   apply: |
     apiVersion: scheduling.k8s.io/v1
     kind: PriorityClass
@@ -68,7 +72,7 @@ steps:
     kubectl get pod urgent: Running
     kubectl get deployment crunch: 5/7
 - say: |
-    Ask for less, and there is room for everybody.
+    With a request of 1 CPU each, all the Pods fit.
   do: kubectl set resources deployment crunch --requests=cpu=1
   wait: 2m
   expect:

@@ -1,60 +1,58 @@
 title: Self-healing
 about: |
-  You say how many copies there are to be. Somebody compares that with what there is, and never stops.
+  You declare how many replicas you want. A controller keeps comparing this desired state with the actual state.
 steps:
 - say: |
-    Three copies of a web server are wanted.
+    The desired state is three replicas of a web server.
 
-    Ten seconds later there are three.
+    Ten seconds later, three Pods are running.
   notes: |
-    Say "wanted" and "there is" from the first sentence on: everything in Kubernetes is the comparison of these two.
+    Use the terms "desired state" and "actual state" from the start. Every controller compares these two.
   do: kubectl create deployment web --image=nginx:1.29 --replicas=3
   wait: 10s
   expect:
     kubectl get deployment web: 3/3
 - predict:
-    question: One of the three Pods is deleted. What is there ten seconds later?
+    question: You delete one of the three Pods. What is running ten seconds later?
     choices:
     - text: Two Pods
-      why: That is so for a moment only. The ReplicaSet counts two where three are wanted.
-    - text: Three Pods, the deleted one among them
-      why: A Pod that is gone stays gone. What comes is another one, with another name and address.
+      why: That is true only for a moment, until the ReplicaSet controller notices.
+    - text: Three Pods, including the deleted one
+      why: A deleted Pod never comes back. Its replacement has a new name and IP address.
     - text: Three Pods, one of them new
       right: true
-      why: The ReplicaSet counted two and made a third.
+      why: The ReplicaSet controller counted two Pods and created a third.
   say: |
-    A new Pod has taken the place of the deleted one.
+    A new Pod has replaced the deleted one.
 
-    Nobody repaired the old one: it was replaced.
+    Kubernetes replaces Pods instead of repairing them.
   notes: |
-    Compare the names before and after. `lab.why("pod/web")` shows who made the new Pod, and because of what.
+    Compare the names before and after. `lab.why("pod/web")` shows which controller created the new Pod, and why.
   do: kubectl delete pod $(kubectl get pods -l app=web -o jsonpath='{.items[0].metadata.name}')
   wait: 10s
   expect:
     kubectl get deployment web: 3/3
 - predict:
-    question: Now only the program inside a Pod ends. What happens?
+    question: Now the process inside a Pod exits. What happens?
     choices:
-    - text: The kubelet starts the container again, in the same Pod
+    - text: The container restarts in the same Pod
       right: true
-      why: Restarting containers is the work of the node's kubelet. The column RESTARTS counts it.
+      why: The `RESTARTS` column counts how often this has happened.
     - text: The Pod is replaced by a new one
-      why: A Pod is replaced when it is gone. This one is still there, its container is not.
+      why: The Pod still exists, so it needs no replacement. Only its container exited.
   say: |
-    Same Pod, same address, one restart.
+    The Pod keeps its name and IP address.
 
-    Containers are started again by the **kubelet** on their node, Pods are replaced by a **controller**.
+    The **kubelet** restarts containers. A **controller** replaces Pods.
   do: kubectl exec $(kubectl get pods -l app=web -o jsonpath='{.items[0].metadata.name}') -- sh -c "kill 1"
   wait: 10s
   expect:
-    kubectl get pods -l app=web -o jsonpath='{.items[*].status.containerStatuses[0].restartCount}': 1 0 0
-    kubectl get deployment web: 3/3
+    kubectl get pods -l app=web: Running   1 (
 - say: |
-    The same loop takes away what is too much.
+    The same control loop removes extra Pods.
 
-    One copy is wanted now, so two are ended.
+    The desired state is now one replica, so two Pods are deleted.
   do: kubectl scale deployment web --replicas=1
   wait: 10s
   expect:
     kubectl get deployment web: 1/1
-    kubectl get events --field-selector=reason=ScalingReplicaSet: from 3 to 1

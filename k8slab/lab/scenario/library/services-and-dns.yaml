@@ -1,8 +1,8 @@
 title: Services and DNS
 about: |
-  Pods come and go, and their addresses with them. How does a client find them?
+  Pods come and go, and their IP addresses change. How does a client find them?
 steps:
-- say: Two web servers, and a Pod from which we ask.
+- say: Two Pods run a web server. A third Pod is the client.
   do:
   - kubectl create deployment web --image=nginx:1.29 --replicas=2
   - kubectl run client --image=busybox:1.36 -- sleep 1d
@@ -11,50 +11,53 @@ steps:
     kubectl get deployment web: 2/2
     kubectl get pod client: Running
 - say: |
-    A Service gives them one address and one name that stay.
+    A Service gives the web servers one stable IP address and one DNS name.
   do:
   - kubectl expose deployment web --port=80
-  - kubectl exec client -- nslookup web.default.svc.cluster.local
   wait: 5s
   expect:
-    kubectl exec client -- wget -q -O- http://web: Welcome to nginx!
+    kubectl get service web: ClusterIP
+    kubectl exec client -- sh -c 'wget -qO- http://web | grep title': Welcome to nginx!
 - predict:
-    question: All Pods of the web server are replaced. What does the client have to change?
+    question: All web server Pods are replaced. What must the client change?
     choices:
     - text: Nothing
       right: true
-      why: The Service follows its selector. Its own address and name are the same as before.
-    - text: The address
-      why: The Pods' addresses are new. Who asks the Service never knew them.
+      why: The Service finds the new Pods by their labels. Its own IP address and name do not change.
+    - text: The IP address that it connects to
+      why: The Pods have new IP addresses, but the client uses only the Service's address.
   say: |
-    New Pods, new addresses, and the same answer under the same name.
+    The new Pods have new IP addresses, but the same name still works.
   do:
   - kubectl get endpointslices -l kubernetes.io/service-name=web
   - kubectl delete pods -l app=web
   wait: 20s
   expect:
-    kubectl exec client -- wget -q -O- http://web: Welcome to nginx!
+    kubectl get endpointslices -l kubernetes.io/service-name=web: IPv4
+    kubectl exec client -- sh -c 'wget -qO- http://web | grep title': Welcome to nginx!
 - predict:
-    question: A Pod in another namespace asks for `http://web`. Does it get the page?
+    question: A Pod in another namespace requests `http://web`. Does it get the page?
     choices:
-    - text: Yes, names are the same in the whole cluster
-      why: Then two teams could not both have a `web`.
-    - text: No, it has to ask for `http://web.default`
+    - text: Yes, a name means the same in every namespace
+      why: If it did, two teams could not both have a Service named `web`.
+    - text: No, it must use `http://web.default`
       right: true
-      why: A short name is looked for in the client's own namespace.
+      why: DNS looks up a short name in the client's own namespace.
   say: |
-    `web` is a name in `default`. From elsewhere it is `web.default`.
+    The short name `web` works only in the `default` namespace.
+
+    Other namespaces use `web.default`.
   do:
   - kubectl create namespace shop
-  - kubectl run client --namespace=shop --image=busybox:1.36 -- sleep 1d
+  - kubectl run client -n shop --image=busybox:1.36 -- sleep 1d
   wait: 10s
   expect:
-    kubectl exec client --namespace=shop -- wget -q -O- http://web: bad address
-    kubectl exec client --namespace=shop -- wget -q -O- http://web.default: Welcome to nginx!
+    kubectl exec client -n shop -- wget -qO- http://web: bad address
+    kubectl exec client -n shop -- sh -c 'wget -qO- http://web.default | grep title': Welcome to nginx!
 - say: |
-    A selector that fits nobody: the Service is there, but nobody stands behind it.
+    With a typo in its selector, the Service matches no Pods and has no endpoints.
 
-    This is the first thing to look at when a Service does not answer.
+    Check this first when a Service does not respond.
   do: |
     kubectl set selector service web app=wbe
   wait: 5s

@@ -1,0 +1,228 @@
+// The board: nodes and Pods on a canvas, with the pointer's actions and the hidden grid for keyboards.
+
+import { el } from "../../../k8slab/widgets/static/elements.js";
+import { blocks, CHIPS, detail, hit, TILES } from "../../../k8slab/widgets/static/layout.js";
+import { Mirror, nodeText, podText } from "../../../k8slab/widgets/static/mirror.js";
+import { Painter } from "../../../k8slab/widgets/static/paint.js";
+import type { Session } from "../../../k8slab/widgets/static/session.js";
+import { type CardPlan, layoutCards } from "./cardLayout";
+import { Cards } from "./cards";
+import type { Changes, Cluster, Rect, Thing } from "./types";
+
+/** The scheduler places most Pods at once. The tray opens only for those that wait this long, in milliseconds. */
+const TRAY_DELAY = 200;
+/** The board keeps its height unless it could shrink by this many pixels, so that the page below it rarely moves. */
+const SHRINK = 100;
+/** Up to this many Pods keep their names even if the board has to scroll. */
+const ALWAYS_NAMED = 12;
+
+interface BoardActions {
+  select(target: string): void;
+  tip(text: string, event?: PointerEvent): void;
+  refresh(): void;
+}
+
+/** The space that the view gives to the board. */
+export interface Space {
+  /** The height in pixels that the board tries to stay within. */
+  height: number;
+  /** A board that is too high can scroll or grow. `fill` also stretches a board that is too low. */
+  fit: "scroll" | "shrink" | "grow" | "fill";
+  scales: number[];
+  /** Whether the inspector has taken some of the height. Named Pods do not turn into icons because of that. */
+  shared: boolean;
+}
+
+interface BoardScene {
+  still: boolean;
+  found: Uint8Array | null;
+  changes: Changes;
+}
+
+type Plan = Pick<CardPlan, "lod" | "height" | "place"> & { byNode: Map<number, Rect> };
+
+export class Board {
+  readonly element: HTMLElement;
+  readonly mirror: Mirror;
+  readonly painter: Painter;
+  private readonly canvas: HTMLCanvasElement = el("canvas", { "aria-hidden": "true" });
+  private readonly spacer: HTMLElement = el("div", { class: "k8slab-spacer" }, this.canvas);
+  private readonly replica: Cluster;
+  private readonly cards: Cards;
+  private plan: Plan | null = null;
+  private cardPlan: CardPlan | null = null;
+  private scale = 1;
+  private height = 0;
+  private arranged = { content: "", size: "" };
+  private waitingSince = 0;
+  private mirrorVersion = -1;
+  private mirroring = 0;
+  private hover: Thing | null = null;
+  private focus: Thing | null = null;
+  private lastFound: (Thing & { target: string; snapshot: number }) | null = null;
+
+  /** `root` is the element whose colours the board takes. */
+  constructor(
+    private session: Session,
+    private actions: BoardActions,
+    root: HTMLElement,
+  ) {
+    this.replica = session.replica as unknown as Cluster;
+    this.mirror = new Mirror(session.replica, (thing: Thing | null) => this.focusOn(thing));
+    this.element = el("div", { class: "k8slab-scroll" }, this.spacer, this.mirror.element);
+    this.painter = new Painter(this.canvas, root);
+    this.cards = new Cards(this.painter);
+    this.element.addEventListener("scroll", () => actions.refresh());
+    for (const near of ["pointerenter", "focusin"]) this.element.addEventListener(near, () => session.named());
+    this.canvas.addEventListener("pointermove", (event) => this.point(event));
+    this.canvas.addEventListener("pointerleave", () => this.point(null));
+    this.canvas.addEventListener("click", (event) => this.click(event));
+  }
+
+  close(): void {
+    clearTimeout(this.mirroring);
+  }
+
+  /** Paint what is in sight, and return whether something still moves. */
+  paint(now: number, space: Space, { still, found, changes }: BoardScene): boolean {
+    const { painter, replica } = this;
+    const waiting = replica.waiting.used > 0;
+    this.waitingSince = waiting ? this.waitingSince || (this.plan && !still ? now : -TRAY_DELAY) : 0;
+    const showTray = waiting && now - this.waitingSince >= TRAY_DELAY;
+    this.arrange(now, space, still, changes.deleted, showTray);
+    const top = this.element.scrollTop / this.scale;
+    const scene = { now, top, found, created: changes.created };
+    painter.begin(top);
+    let moving = waiting && !showTray;
+    if (this.cardPlan) moving = this.cards.paint(replica, this.cardPlan, scene) || moving;
+    else painter.blocks.paint(replica, this.plan, scene);
+    painter.paintMarks(this.plan, { hover: this.hover, focus: this.focus, selected: this.selection() });
+    return moving;
+  }
+
+  private arrange(now: number, space: Space, still: boolean, deleted: number[], showTray: boolean): void {
+    const { replica, painter } = this;
+    const width = Math.max(240, this.element.clientWidth);
+    const content = `${replica.version}|${deleted}|${showTray}`;
+    const size = `${width}|${space.height}|${space.fit}|${space.scales}|${devicePixelRatio}`;
+    if (content === this.arranged.content && size === this.arranged.size) return;
+    const resized = size !== this.arranged.size;
+    this.arranged = { content, size };
+    const before = this.cardPlan;
+    const lod = detail(replica, this.plan?.lod);
+    if (lod === CHIPS) this.session.named();
+    if (lod === CHIPS || lod === TILES) {
+      const count = replica.list().reduce((sum, node) => sum + node.own.used, replica.waiting.used);
+      const iconsAllowed = count > ALWAYS_NAMED && (!space.shared || before?.lod !== CHIPS);
+      const lods = lod === TILES ? [TILES] : iconsAllowed ? [CHIPS, TILES] : [CHIPS];
+      const room = { width, height: space.height, scales: space.scales, stretch: space.fit === "fill", lods };
+      const measure = painter.measure.bind(painter);
+      const plan = layoutCards({ replica, measure, deleted, showTray }, room, resized ? null : before);
+      const sameForm = before?.style === plan.style && before.width === plan.width;
+      this.cards.follow(replica, plan, now, sameForm && !still);
+      this.plan = this.cardPlan = plan;
+    } else {
+      this.cardPlan = null;
+      this.plan = blocks(replica, width, lod) as unknown as Plan;
+    }
+    this.scale = this.cardPlan?.scale ?? 1;
+    this.resize(width, Math.round(this.plan.height * this.scale), space, resized);
+    this.reflect();
+  }
+
+  private resize(width: number, whole: number, space: Space, resized: boolean): void {
+    const { painter, scale } = this;
+    let height = space.fit === "fill" ? space.height : Math.min(whole, space.height);
+    if (space.fit === "grow" && this.cardPlan) height = whole;
+    if (space.fit !== "shrink" && !resized && this.height - height < SHRINK) height = Math.max(height, this.height);
+    const shrunk = height < this.height;
+    this.height = height;
+    this.spacer.style.height = `${Math.max(whole, height)}px`;
+    this.element.style.height = `${height}px`;
+    const ratio = (devicePixelRatio || 1) * scale;
+    if (painter.width !== width / scale || painter.height !== height / scale || painter.ratio !== ratio) {
+      painter.resize(width / scale, height / scale, ratio);
+      this.canvas.style.width = `${width}px`;
+      this.canvas.style.height = `${height}px`;
+    }
+    if (resized && shrunk) this.reveal(this.selection());
+  }
+
+  /** Update the grid for keyboards a little later, because it costs more than a frame of the canvas. */
+  private reflect(): void {
+    this.mirroring ||= window.setTimeout(
+      () => {
+        this.mirroring = 0;
+        if (this.mirrorVersion === this.replica.version) return;
+        this.mirrorVersion = this.replica.version;
+        this.mirror.update();
+      },
+      this.mirrorVersion < 0 ? 0 : 300,
+    );
+  }
+
+  /** Return what is selected. It stays selected after it is deleted, so that its past can be inspected. */
+  selection(): Thing | null {
+    const target: string = this.session.model.get("selected");
+    if (!target) return null;
+    this.session.named();
+    const found = this.replica.find(target);
+    if (found) this.lastFound = { target, snapshot: this.replica.snapshot, ...found };
+    const last = this.lastFound;
+    return found ?? (last?.target === target && last.snapshot === this.replica.snapshot ? last : null);
+  }
+
+  targetOf(thing: Thing): string {
+    return thing.kind === "node" ? `node/${this.replica.nodes[thing.slot].name}` : this.replica.target(thing.slot);
+  }
+
+  private thingAt(event: MouseEvent): Thing | null {
+    const box = this.canvas.getBoundingClientRect();
+    const [x, y] = [event.clientX - box.left, event.clientY - box.top + this.element.scrollTop];
+    return this.plan && hit(this.replica, this.plan, x / this.scale, y / this.scale);
+  }
+
+  private point(event: PointerEvent | null): void {
+    const { replica } = this;
+    const thing = event && this.thingAt(event);
+    const same = thing && thing.kind === this.hover?.kind && thing.slot === this.hover.slot;
+    this.hover = thing;
+    this.canvas.style.cursor = thing ? "pointer" : "default";
+    if (thing) {
+      const text = thing.kind === "node" ? nodeText(replica.nodes[thing.slot]) : podText(replica, thing.slot);
+      const hint = thing.kind === "node" ? "\nThe bars show what its Pods request" : "";
+      this.actions.tip(text.replaceAll(", ", "\n") + hint, event);
+    } else this.actions.tip("");
+    if (!same) this.actions.refresh();
+  }
+
+  private click(event: MouseEvent): void {
+    const thing = this.thingAt(event);
+    this.session.named(() => this.actions.select(thing ? this.targetOf(thing) : ""));
+    if (thing) this.mirror.goTo(thing);
+    this.actions.tip("");
+    this.focusOn(null);
+  }
+
+  /** Select a node or Pod and scroll to it. */
+  choose(thing: Thing): void {
+    this.actions.select(this.targetOf(thing));
+    this.focusOn(thing);
+  }
+
+  focusOn(thing: Thing | null): void {
+    this.focus = thing;
+    this.reveal(thing);
+    this.actions.refresh();
+  }
+
+  private reveal(thing: Thing | null): void {
+    const place: Rect | null = thing && this.plan && this.painter.placeOf(this.plan, thing);
+    if (!place) return;
+    const { scrollTop, clientHeight } = this.element;
+    const top = place.y * this.scale;
+    const bottom = top + Math.min(place.h * this.scale, clientHeight);
+    if (top < scrollTop) this.element.scrollTop = top - 12;
+    else if (bottom > scrollTop + clientHeight) this.element.scrollTop = bottom - clientHeight + 12;
+  }
+}

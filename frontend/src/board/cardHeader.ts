@@ -1,0 +1,249 @@
+// The content of a node's card other than the user's Pods: name, status, resource meters, taints and system Pods.
+
+import { CORDONED, POWERED_OFF, READY } from "../../../k8slab/widgets/static/replica.js";
+import type { ClusterNode, Measure } from "./types";
+
+export const PAD = 10;
+const LINE = 17;
+const SMALL = 11;
+const TITLE = 14;
+const SPACE = 8;
+const SYSTEM_ICON = 14;
+const SYSTEM_PITCH = 16;
+const SHORT_BAR = 30;
+const SYSTEM = "kube-system";
+/** Taints that repeat what the node's status says. */
+const STATUS_TAINT = /^node\.kubernetes\.io\/(unreachable|not-ready|unschedulable):/;
+
+/** A text with its baseline at `y`, relative to the card. */
+export interface Label {
+  text: string;
+  x: number;
+  y: number;
+  colour: string;
+  size: number;
+  weight: number;
+}
+
+export interface Meter {
+  x: number;
+  y: number;
+  w: number;
+  share: number;
+}
+
+/** Equal cells in rows, relative to the card. */
+export interface Grid {
+  x: number;
+  y: number;
+  w: number;
+  h: number;
+  columns: number;
+  gap: number;
+}
+
+/**
+ * `detailed` has meters with numbers, and `brief` small ones. `minimal` omits the meters and taints that need another
+ * line. `slim` is for a node without user Pods, and omits such meters only.
+ */
+export type HeaderForm = "detailed" | "brief" | "minimal" | "slim";
+
+interface Usage {
+  name: string;
+  share: number;
+  text: string;
+}
+
+function usageOf(node: ClusterNode): Usage[] {
+  const cores = (milli: number) => Math.round(milli / 10) / 100;
+  const gib = (mib: number) => Math.round(mib / 102.4) / 10;
+  const share = (used: number, total: number) => (total ? Math.min(1, used / total) : 0);
+  const usage = [
+    { name: "CPU", share: share(node.usedCpu, node.cpu), text: `${cores(node.usedCpu)} / ${cores(node.cpu)}` },
+    {
+      name: "Mem",
+      share: share(node.usedMemory, node.memory),
+      text: `${gib(node.usedMemory)} / ${gib(node.memory)}Gi`,
+    },
+  ];
+  // The Pod limit matters only on a node that may reach it.
+  const pods = { name: "Pods", share: share(node.count, node.most), text: `${node.count} / ${node.most}` };
+  return pods.share >= 0.5 ? [...usage, pods] : usage;
+}
+
+function statusOf(node: ClusterNode): [text: string, colour: string][] {
+  const words: [string, string][] = [node.state === READY ? ["Ready", "muted"] : ["NotReady", "vermillion-line"]];
+  if (node.flags & POWERED_OFF) words.push(["Powered off", "vermillion-line"]);
+  if (node.flags & CORDONED) words.push(["Cordoned", "orange-line"]);
+  return words;
+}
+
+function taintsOf(node: ClusterNode): string[] {
+  const shown = node.taints ? node.taints.split(", ").filter((taint) => !STATUS_TAINT.test(taint)) : [];
+  return shown.map((taint) => taint.slice(taint.lastIndexOf("/") + 1));
+}
+
+/** Shorten a text in the middle until it fits, because generated names differ at the end. */
+export function shorten(text: string, room: number, width: (text: string) => number): string {
+  let shown = text;
+  for (let kept = text.length - 1; kept > 1 && width(shown) > room; kept--) {
+    shown = `${text.slice(0, Math.ceil(kept / 2))}…${text.slice(text.length - Math.floor(kept / 2))}`;
+  }
+  return shown;
+}
+
+/** Lays out one card from the top. What does not fit on a line moves to the next one, so nothing overlaps. */
+export class CardHeader {
+  readonly labels: Label[] = [];
+  readonly meters: Meter[] = [];
+  system: Grid = { x: 0, y: 0, w: SYSTEM_ICON, h: SYSTEM_ICON, columns: 1, gap: SYSTEM_PITCH - SYSTEM_ICON };
+  /** The height above the user's Pods, and the height below them. */
+  readonly top: number;
+  bottom = PAD - 2;
+  private systemInFooter = false;
+  private x = PAD;
+  private y = 21;
+  private readonly end: number;
+  /** The right end of the free space on the current line. */
+  private right: number;
+
+  constructor(
+    private node: ClusterNode,
+    width: number,
+    private measure: Measure,
+    form: HeaderForm,
+  ) {
+    this.end = this.right = width - PAD;
+    this.word(node.name, "ink", TITLE, 600);
+    for (const [text, colour] of statusOf(node)) this.word(text, colour, 12, colour === "muted" ? 400 : 600);
+    if (form === "detailed") {
+      this.longMeters();
+      this.systemInFooter = node.theirs.used > 0;
+    } else {
+      this.systemAtRight(form === "slim");
+      this.shortMeters(form !== "brief");
+    }
+    this.taints(form);
+    this.top = this.y + (form === "minimal" ? 6 : 9);
+    if (form === "minimal") this.bottom -= 2;
+    if (this.systemInFooter) this.bottom += 6 + this.footerRows() * SYSTEM_PITCH;
+  }
+
+  /** Place the footer, once the card's height is known. */
+  finish(height: number): void {
+    if (!this.systemInFooter) return;
+    const y = height - PAD + 3 - this.footerRows() * SYSTEM_PITCH;
+    this.labels.push({ text: SYSTEM, x: PAD, y: y + 11, colour: "muted", size: SMALL, weight: 400 });
+    this.system = { ...this.system, x: this.footerStart(), y, columns: this.footerColumns() };
+  }
+
+  private footerStart(): number {
+    return PAD + this.measure(SYSTEM, SMALL) + 6;
+  }
+
+  private footerColumns(): number {
+    return Math.max(1, Math.floor((this.end - this.footerStart()) / SYSTEM_PITCH));
+  }
+
+  private footerRows(): number {
+    return Math.ceil(this.node.theirs.slots.length / this.footerColumns());
+  }
+
+  private newLine(): void {
+    [this.x, this.y, this.right] = [PAD, this.y + LINE, this.end];
+  }
+
+  private fits(width: number): boolean {
+    return this.x + width <= this.right;
+  }
+
+  private word(whole: string, colour: string, size = SMALL, weight = 400): void {
+    const width = (text: string) => this.measure(text, size, weight);
+    if (this.x > PAD && !this.fits(width(whole))) this.newLine();
+    const text = shorten(whole, this.right - this.x, width);
+    this.labels.push({ text, x: this.x, y: this.y, colour, size, weight });
+    this.x += width(text) + SPACE;
+  }
+
+  private small(text: string, x: number): void {
+    this.labels.push({ text, x, y: this.y, colour: "muted", size: SMALL, weight: 400 });
+  }
+
+  private systemAtRight(labelled: boolean): void {
+    const count = this.node.theirs.slots.length;
+    if (!count) return;
+    if (!this.fits(count * SYSTEM_PITCH)) this.newLine();
+    this.systemInFooter = !this.fits(count * SYSTEM_PITCH);
+    if (this.systemInFooter) {
+      this.y -= LINE;
+      this.x = this.end;
+      return;
+    }
+    this.right -= count * SYSTEM_PITCH - this.system.gap;
+    this.system = { ...this.system, x: this.right, y: this.y - 11.5, columns: count };
+    const label = this.measure(SYSTEM, SMALL) + 6;
+    if (labelled && this.fits(label)) {
+      this.right -= label;
+      this.small(SYSTEM, this.right);
+    }
+    this.right -= SPACE + 2;
+  }
+
+  private shortMeters(optional: boolean): void {
+    const usage = usageOf(this.node);
+    const widths = usage.map(({ name }) => this.measure(name, SMALL) + 4 + SHORT_BAR + SPACE);
+    const total = widths.reduce((sum, width) => sum + width, -SPACE);
+    if (this.fits(total)) {
+      this.right -= total + 2 * SPACE;
+      let x = this.right + 2 * SPACE;
+      usage.forEach((each, index) => {
+        this.shortMeter(each, x);
+        x += widths[index];
+      });
+    } else if (!optional) {
+      this.newLine();
+      usage.forEach((each, index) => {
+        if (!this.fits(widths[index] - SPACE)) this.newLine();
+        this.shortMeter(each, this.x);
+        this.x += widths[index];
+      });
+    }
+  }
+
+  private shortMeter({ name, share }: Usage, x: number): void {
+    this.small(name, x);
+    this.meters.push({ x: x + this.measure(name, SMALL) + 4, y: this.y - 7, w: SHORT_BAR, share });
+  }
+
+  private longMeters(): void {
+    const usage = usageOf(this.node);
+    const inRow = this.end - PAD >= 330 ? 2 : 1;
+    const width = (this.end - PAD - (inRow - 1) * 2 * SPACE) / inRow;
+    const nameWidth = this.measure("Mem", SMALL) + 6;
+    const widest = Math.max(...["0.0 / 15.9Gi", ...usage.map(({ text }) => text)].map((t) => this.measure(t, SMALL)));
+    usage.forEach(({ name, share, text }, index) => {
+      if (index % inRow === 0) this.newLine();
+      const x = PAD + (index % inRow) * (width + 2 * SPACE);
+      const w = Math.max(12, width - nameWidth - widest - 6);
+      this.small(name, x);
+      this.meters.push({ x: x + nameWidth, y: this.y - 7, w, share });
+      this.small(text, x + nameWidth + w + 6);
+    });
+    this.x = this.end;
+  }
+
+  private taints(form: HeaderForm): void {
+    const taints = taintsOf(this.node);
+    const width = (text: string) => this.measure(text, SMALL);
+    for (const taint of taints) {
+      const text = `Taint: ${taint}`;
+      if (this.fits(width(text))) this.word(text, "muted");
+      else if (form === "minimal" || (form === "slim" && taint === "control-plane:NoSchedule")) continue;
+      else if (width(text) <= this.end - PAD) this.word(text, "muted");
+      else {
+        this.newLine();
+        for (const part of text.split(/(?<=:) ?/)) this.word(part, "muted");
+      }
+    }
+  }
+}

@@ -1,0 +1,257 @@
+// The layout of a small cluster: a card for each node, in the most detailed style that shows every Pod without scrolling.
+
+import { CHIPS, TILES } from "../../../k8slab/widgets/static/layout.js";
+import { CONTROL_PLANE, NO_NODE } from "../../../k8slab/widgets/static/replica.js";
+import { CardHeader, type Grid, type HeaderForm, PAD } from "./cardHeader";
+import type { Cluster, ClusterNode, Measure, Rect } from "./types";
+
+const MARGIN = 10;
+const GAP = 8;
+const CHIP_GAP = 4;
+const TRAY_TITLE = 28;
+export const NOT_SCHEDULED = "Not scheduled";
+/** A roomier style must fit with this much height to spare, so that a board at the limit does not switch to and fro. */
+const SLACK = 30;
+export const NAME_SIZE = 13;
+export const STATUS_SIZE = 11;
+/** The width of a chip that is not available for text. */
+export const CHIP_INSET = 34;
+
+export interface Style {
+  lod: string;
+  chipHeight: number;
+  header: HeaderForm;
+  /** Whether cards are closer together, and a chip may leave out the end of the Pod's name. */
+  tight?: boolean;
+}
+
+const STYLES: Style[] = [
+  { lod: CHIPS, chipHeight: 38, header: "detailed" },
+  { lod: CHIPS, chipHeight: 38, header: "brief" },
+  { lod: CHIPS, chipHeight: 24, header: "brief" },
+  { lod: CHIPS, chipHeight: 22, header: "minimal", tight: true },
+  { lod: TILES, chipHeight: 18, header: "detailed" },
+  { lod: TILES, chipHeight: 18, header: "minimal", tight: true },
+];
+
+export interface Card extends Rect {
+  node: ClusterNode;
+  header: CardHeader;
+  /** The grid of the user's Pods; null for a control plane node that runs none. */
+  grid: Grid | null;
+}
+
+export interface CardPlan {
+  lod: string;
+  style: Style;
+  scale: number;
+  width: number;
+  height: number;
+  cards: Card[];
+  byNode: Map<number, Card>;
+  /** The box of the Pods that have no node; null while there are none. */
+  tray: Rect | null;
+  /** The cell of each deleted Pod that is still shown. */
+  deleted: Map<number, number>;
+  /** Whether every chip has room for its Pod's full name. */
+  fullNames: boolean;
+  place(slot: number): Rect | null;
+}
+
+export interface Room {
+  width: number;
+  height: number;
+  /** The magnifications to try, largest first. */
+  scales: number[];
+  /** Whether the cards grow to fill the height. */
+  stretch: boolean;
+  /** The levels of detail to choose from. */
+  lods: string[];
+}
+
+export interface Content {
+  replica: Cluster;
+  measure: Measure;
+  deleted: number[];
+  showTray: boolean;
+}
+
+/** Return the layout for a room. If nothing fits, the board scrolls in the lowest layout of the first level of detail. */
+export function layoutCards(content: Content, room: Room, before: CardPlan | null): CardPlan {
+  const arranger = new Arranger(content);
+  let lowest: CardPlan | null = null;
+  let slack = before ? SLACK : 0;
+  const attempts = STYLES.filter(({ lod }) => room.lods.includes(lod)).flatMap((style) =>
+    room.scales.map((scale) => ({ style, scale })),
+  );
+  if (!attempts.some(({ style, scale }) => style === before?.style && scale === before.scale)) slack = 0;
+  for (const { style, scale } of attempts) {
+    if (style === before?.style && scale === before.scale) slack = 0;
+    const [width, height] = [room.width / scale, room.height / scale];
+    for (const columns of arranger.columnChoices(style, width)) {
+      const plan = arranger.arrange(style, scale, width, columns, 0);
+      if (plan.height + slack <= height) {
+        return room.stretch ? arranger.arrange(style, scale, width, columns, height - plan.height) : plan;
+      }
+      if (!lowest || (plan.lod === lowest.lod && plan.height * scale < lowest.height * lowest.scale)) lowest = plan;
+    }
+  }
+  return lowest as CardPlan;
+}
+
+/** Return the status that a Pod's chip shows. */
+export function statusText(replica: Cluster, slot: number, stateName: string): string {
+  const reason = replica.reasonOf(slot);
+  return stateName === "NotReady" && reason === "Running" ? "Not ready" : reason || stateName;
+}
+
+function cellAt(grid: Grid, cell: number, origin: Rect): Rect {
+  const [row, column] = [Math.floor(cell / grid.columns), cell % grid.columns];
+  const { w, h, gap } = grid;
+  return { x: origin.x + grid.x + column * (w + gap), y: origin.y + grid.y + row * (h + gap), w, h };
+}
+
+function gridHeight(grid: Grid, cells: number, leastRows: number): number {
+  return Math.max(leastRows, Math.ceil(cells / grid.columns)) * (grid.h + grid.gap) - grid.gap;
+}
+
+/** Spread cards evenly: five cards make rows of 3 and 2, not 4 and 1. */
+function evenColumns(count: number, width: number, least: number): number {
+  const most = Math.max(1, Math.min(count, Math.floor((width - 2 * MARGIN + GAP) / (least + GAP))));
+  return Math.max(1, Math.ceil(count / Math.ceil(count / most)) || 1);
+}
+
+class Arranger {
+  private readonly deleted = new Map<number, number>();
+  /** The number of cells in use on each node, by its slot. */
+  private readonly cells = new Map<number, number>();
+  private readonly slim: ClusterNode[];
+  private readonly full: ClusterNode[];
+  private widths?: Record<"app" | "name" | "full" | "twoLines", number>;
+
+  constructor(private content: Content) {
+    const nodes = content.replica.list();
+    for (const node of nodes) this.seatDeleted(node);
+    const isSlim = (node: ClusterNode) => nodes.length > 1 && node.flags & CONTROL_PLANE && !this.cells.get(node.slot);
+    this.slim = nodes.filter(isSlim);
+    this.full = nodes.filter((node) => !isSlim(node));
+  }
+
+  /** Give each deleted Pod its old cell, or the first free one. */
+  private seatDeleted(node: ClusterNode): void {
+    const { replica, deleted } = this.content;
+    const slots = [...node.own.slots];
+    const isFree = (cell: number) => (slots[cell] ?? -1) < 0;
+    for (const slot of deleted.filter((each) => replica.oldNode[each] === node.slot)) {
+      let cell = Math.max(0, replica.oldCell[slot]);
+      if (!isFree(cell)) for (cell = 0; !isFree(cell); ) cell++;
+      slots[cell] = slot;
+      this.deleted.set(slot, cell);
+    }
+    this.cells.set(node.slot, slots.length);
+  }
+
+  /** Measure the widest text of each kind that a chip can hold. */
+  private textWidths() {
+    if (this.widths) return this.widths;
+    const { replica, measure } = this.content;
+    const usual = measure("ContainerCreating", STATUS_SIZE);
+    const widths = { app: 0, name: 0, full: 0, twoLines: usual };
+    const slots = [...this.full.flatMap((node) => node.own.slots), ...replica.waiting.slots, ...this.deleted.keys()];
+    for (const slot of slots.filter((each) => each >= 0)) {
+      const app = measure(replica.apps[slot], NAME_SIZE, 600);
+      const suffix = replica.suffix(slot) ? measure(replica.suffix(slot), NAME_SIZE) + 5 : 0;
+      const status = Math.max(usual, measure(replica.reasonOf(slot), STATUS_SIZE));
+      const rest = measure(replica.names[slot].slice(replica.apps[slot].length), NAME_SIZE);
+      const twoLines = Math.min(Math.max(app + suffix, status), Math.max(app, suffix + status));
+      widths.app = Math.max(widths.app, app);
+      widths.name = Math.max(widths.name, app + suffix);
+      widths.full = Math.max(widths.full, app + rest);
+      widths.twoLines = Math.max(widths.twoLines, twoLines);
+    }
+    this.widths = widths;
+    return widths;
+  }
+
+  private chipWidth(style: Style): number {
+    if (style.lod === TILES) return style.chipHeight;
+    const { app, name, twoLines } = this.textWidths();
+    if (style.tight) return CHIP_INSET + Math.max(app, Math.min(name, 100));
+    return (
+      CHIP_INSET + (style.chipHeight > 30 ? twoLines : name + this.content.measure("Terminating", STATUS_SIZE) + 8)
+    );
+  }
+
+  private grid(style: Style, width: number, y: number, cells: number): Grid {
+    const [inner, least, h] = [width - 2 * PAD, this.chipWidth(style), style.chipHeight];
+    const columnsOf = (chip: number) => Math.max(1, Math.floor((inner + CHIP_GAP) / (chip + CHIP_GAP)));
+    let columns = columnsOf(least);
+    if (style.lod === TILES) return { x: PAD, y, w: h, h, columns, gap: CHIP_GAP };
+    // Full names match kubectl's output, so chips grow for them as long as that costs no further row.
+    const wide = columnsOf(Math.max(least, CHIP_INSET + this.textWidths().full));
+    if (h > 30 && Math.ceil(cells / wide) <= Math.ceil(cells / columns)) columns = wide;
+    return { x: PAD, y, w: (inner + CHIP_GAP) / columns - CHIP_GAP, h, columns, gap: CHIP_GAP };
+  }
+
+  /** Return the numbers of columns to try. Two columns with a gap in the last row look worse than one. */
+  columnChoices(style: Style, width: number): number[] {
+    const columns = evenColumns(this.full.length, width, Math.max(170, this.chipWidth(style) + 2 * PAD));
+    if (columns === 1 || this.full.length > 8) return [columns];
+    return columns === 2 && this.full.length % 2 ? [1, 2] : [columns, 1];
+  }
+
+  arrange(style: Style, scale: number, width: number, columns: number, spare: number): CardPlan {
+    const { replica, measure, showTray } = this.content;
+    const cards: Card[] = [];
+    const busiest = Math.max(1, ...this.cells.values());
+    const [margin, gap] = style.tight ? [6, 5] : [MARGIN, GAP];
+    let y = margin;
+    const addRows = (nodes: ClusterNode[], inRow: number, slim: boolean) => {
+      const w = (width - 2 * margin + gap) / inRow - gap;
+      // Cards side by side keep room for a few Pods, so that the board rarely changes its height.
+      const leastRows = inRow > 1 && style === STYLES[0] && scale === 1 && nodes.length <= inRow ? 3 : 1;
+      for (let first = 0; first < nodes.length; first += inRow) {
+        const row = nodes.slice(first, first + inRow);
+        const headers = row.map((node) => new CardHeader(node, w, measure, slim ? "slim" : style.header));
+        const top = Math.max(...headers.map((header) => header.top));
+        const bottom = Math.max(...headers.map((header) => header.bottom));
+        const cells = Math.max(...row.map((node) => this.cells.get(node.slot) ?? 0));
+        const grid = slim ? null : this.grid(style, w, top, busiest);
+        const body = grid ? gridHeight(grid, cells, leastRows) + spare / Math.ceil(nodes.length / inRow) : -6;
+        const h = top + body + bottom;
+        row.forEach((node, index) => {
+          headers[index].finish(h);
+          cards.push({ node, header: headers[index], grid, x: margin + index * (w + gap), y, w, h });
+        });
+        y += h + gap;
+      }
+    };
+    addRows(this.slim, evenColumns(this.slim.length, width, 200), true);
+    const waiting = replica.waiting.slots.length;
+    // A tight tray has its title beside the Pods instead of above them.
+    const indent = style.tight ? measure(NOT_SCHEDULED, 12, 600) + PAD : 0;
+    const trayGrid = this.grid(style, width - 2 * margin - indent, style.tight ? 4 : TRAY_TITLE, waiting);
+    trayGrid.x += indent;
+    const trayHeight = trayGrid.y + gridHeight(trayGrid, waiting, 1) + (style.tight ? 4 : PAD - 2);
+    const tray = showTray ? { x: margin, y, w: width - 2 * margin, h: trayHeight } : null;
+    if (tray) y += tray.h + gap;
+    addRows(this.full, columns, false);
+
+    const byNode = new Map(cards.map((card) => [card.node.slot, card]));
+    const { deleted } = this;
+    const place = (slot: number): Rect | null => {
+      const isDeleted = deleted.has(slot);
+      const cell = deleted.get(slot) ?? (replica.state[slot] ? replica.cell[slot] : -1);
+      const node = isDeleted ? replica.oldNode[slot] : replica.node[slot];
+      if (cell < 0) return null;
+      if (node === NO_NODE) return tray && cellAt(trayGrid, cell, tray);
+      const card = byNode.get(node);
+      const grid = replica.theirs[slot] ? card?.header.system : card?.grid;
+      return card && grid ? cellAt(grid, cell, card) : null;
+    };
+    const chip = Math.min(tray ? trayGrid.w : width, ...cards.map((card) => card.grid?.w ?? width));
+    const fullNames = style.chipHeight > 30 && chip >= CHIP_INSET + this.textWidths().full;
+    const height = y - gap + margin;
+    return { lod: style.lod, style, scale, width, height, cards, byNode, tray, deleted, fullNames, place };
+  }
+}

@@ -1,0 +1,209 @@
+// Paints a small cluster: node cards, the tray of unscheduled Pods, and the Pods, which move to their places.
+
+import type { Painter } from "../../../k8slab/widgets/static/paint.js";
+import { POWERED_OFF, READY } from "../../../k8slab/widgets/static/replica.js";
+import { PAD, shorten } from "./cardHeader";
+import { type Card, type CardPlan, CHIP_INSET, NAME_SIZE, NOT_SCHEDULED, STATUS_SIZE, statusText } from "./cardLayout";
+import type { Cluster, Look, Rect } from "./types";
+
+declare const LOOK: Look;
+
+// Durations in milliseconds.
+const MOVE = 450;
+const FADE = 260;
+const PULSE = 700;
+const MAX_MOVING = 400;
+const NEARLY_FULL = 0.85;
+
+/** A box on its way from one place to another. */
+interface Motion {
+  from: Rect;
+  to: Rect;
+  start: number;
+}
+
+interface ShownPod extends Motion {
+  state: number;
+  born: number;
+  pulse: number;
+}
+
+export interface Scene {
+  now: number;
+  /** The Pods that match the search, by slot; null without a search. */
+  found: Uint8Array | null;
+  created: Set<number>;
+}
+
+const progress = (start: number, now: number, duration: number) => (start ? Math.min(1, (now - start) / duration) : 1);
+
+function position({ from, to, start }: Motion, now: number): Rect {
+  const rest = (1 - progress(start, now, MOVE)) ** 3;
+  const between = (key: keyof Rect) => to[key] + (from[key] - to[key]) * rest;
+  return { x: between("x"), y: between("y"), w: to.w, h: between("h") };
+}
+
+function redirect(before: Motion | undefined, to: Rect, now: number): Motion {
+  if (!before) return { from: to, to, start: 0 };
+  const same = before.to.x === to.x && before.to.y === to.y && before.to.h === to.h;
+  return same ? { from: before.from, to, start: before.start } : { from: position(before, now), to, start: now };
+}
+
+export class Cards {
+  private boxes = new Map<number, Motion>();
+  private pods = new Map<number, ShownPod>();
+  private fading: [slot: number, pod: ShownPod, since: number][] = [];
+  private restsAt = 0;
+
+  constructor(private painter: Painter) {}
+
+  /** Adopt a new layout. With `animate`, cards and Pods move there, and a new Pod comes from the control plane. */
+  follow(replica: Cluster, plan: CardPlan, now: number, animate: boolean): void {
+    const slots = plan.cards.flatMap(({ node }) => [...node.own.slots, ...node.theirs.slots]);
+    const origin = plan.cards.find((card) => !card.grid);
+    const pods = new Map<number, ShownPod>();
+    let changes = 0;
+    for (const slot of [...slots, ...replica.waiting.slots, ...plan.deleted.keys()]) {
+      const to = slot < 0 ? null : plan.place(slot);
+      if (!to) continue;
+      const before = this.pods.get(slot);
+      const state = replica.state[slot];
+      const pulse = before && before.state !== state && state ? now : (before?.pulse ?? 0);
+      const pod = { ...redirect(before, to, now), state, pulse, born: before?.born ?? now };
+      if (!before && origin && state && !replica.theirs[slot]) {
+        Object.assign(pod, { from: { ...to, x: origin.x + PAD, y: origin.y }, start: now });
+      }
+      if (!before || pod.start === now || pulse === now) changes += 1;
+      pods.set(slot, pod);
+      this.pods.delete(slot);
+    }
+    const moves = animate && changes + this.pods.size <= MAX_MOVING;
+    const boxes = plan.cards.map((card) => {
+      const before = moves ? this.boxes.get(card.node.slot) : undefined;
+      return [card.node.slot, redirect(before, card, now)] as const;
+    });
+    if (moves) for (const [slot, pod] of this.pods) this.fading.push([slot, pod, now]);
+    else {
+      this.fading = [];
+      for (const pod of pods.values()) pod.start = pod.born = pod.pulse = 0;
+    }
+    const changed = changes > 0 || this.pods.size > 0 || boxes.some(([, box]) => box.start === now);
+    if (changed || !moves) this.restsAt = moves ? now + PULSE : 0;
+    this.boxes = new Map(boxes);
+    this.pods = pods;
+  }
+
+  /** Paint what is in sight, and return whether something still moves. */
+  paint(replica: Cluster, plan: CardPlan, scene: Scene): boolean {
+    const { painter } = this;
+    const { now, found } = scene;
+    if (plan.tray) this.paintTray(plan.tray, replica.waiting.used, plan.style.tight);
+    for (const card of plan.cards) {
+      const box = position(this.boxes.get(card.node.slot) as Motion, now);
+      if (painter.seen(box)) this.paintCard(replica, plan, card, box);
+    }
+    this.fading = this.fading.filter(([, , since]) => now - since < FADE);
+    for (const [slot, pod, since] of this.fading) {
+      this.paintPod(replica, plan, slot, pod, scene, 1 - progress(since, now, FADE));
+    }
+    // Moving Pods are painted last, so that they pass over the others.
+    for (const moving of [false, true]) {
+      for (const [slot, pod] of this.pods) {
+        if (progress(pod.start, now, MOVE) < 1 !== moving || !painter.seen(pod.to)) continue;
+        this.paintPod(replica, plan, slot, pod, scene, progress(pod.born, now, FADE) * (found?.[slot] === 0 ? 0.2 : 1));
+      }
+    }
+    return now < this.restsAt;
+  }
+
+  private paintTray({ x, y, w, h }: Rect, count: number, titleOnly = false): void {
+    const { painter } = this;
+    painter.box(x, y, w, h, 8, "card", "yellow-line", 1.25, [5, 4]);
+    painter.text(NOT_SCHEDULED, x + PAD, y + 19, "ink", 12, 600);
+    const note = count === 1 ? "1 Pod is waiting for a node" : `${count} Pods are waiting for a node`;
+    if (!titleOnly) painter.text(note, x + PAD + painter.measure(NOT_SCHEDULED, 12, 600) + 8, y + 19, "muted", 12);
+  }
+
+  private paintCard(replica: Cluster, plan: CardPlan, { node, header, grid }: Card, { x, y, w, h }: Rect): void {
+    const { painter } = this;
+    const fill = node.flags & POWERED_OFF ? "hairline" : "card";
+    if (node.state === READY) painter.box(x, y, w, h, 8, fill, "line");
+    else painter.box(x, y, w, h, 8, fill, "vermillion-line", 1.75, [6, 4]);
+    for (const each of header.labels) {
+      painter.text(each.text, x + each.x, y + each.y, each.colour, each.size, each.weight);
+    }
+    for (const meter of header.meters) {
+      painter.box(x + meter.x, y + meter.y, meter.w, 6, 3, "line");
+      const colour = meter.share > NEARLY_FULL ? "orange-line" : "accent";
+      if (meter.share) painter.box(x + meter.x, y + meter.y, Math.max(4, meter.w * meter.share), 6, 3, colour);
+    }
+    if (!grid || node.own.used || [...plan.deleted.keys()].some((slot) => replica.oldNode[slot] === node.slot)) return;
+    const empty = replica.namespace ? "None in this namespace" : node.count ? "Only system Pods" : "No Pods";
+    painter.text(empty, x + PAD, y + grid.y + Math.min(grid.h, 24) / 2 + 4, "muted", 12);
+  }
+
+  private paintPod(replica: Cluster, plan: CardPlan, slot: number, pod: ShownPod, scene: Scene, alpha: number): void {
+    const { painter } = this;
+    const context = painter.context as CanvasRenderingContext2D;
+    const box = position(pod, scene.now);
+    const { x, y, w, h } = box;
+    const { name, colours } = LOOK.states[pod.state];
+    const pulse = progress(pod.pulse, scene.now, PULSE);
+    if (pulse < 1) {
+      const out = 2 + 4 * pulse;
+      context.globalAlpha = alpha * 0.7 * (1 - pulse);
+      painter.box(x - out, y - out, w + 2 * out, h + 2 * out, 6 + out, null, colours.line, 2);
+    }
+    // Healthy system Pods are muted, so that the user's Pods stand out.
+    context.globalAlpha = replica.theirs[slot] && name === "Running" ? alpha * 0.5 : alpha;
+    if (w <= 20) {
+      if (pod.state) painter.icon(pod.state, x, y, w);
+    } else {
+      const isNew = scene.created.has(slot);
+      painter.box(x, y, w, h, 6, "card");
+      context.globalAlpha = alpha * 0.14;
+      if (pod.state) painter.box(x, y, w, h, 6, colours.fill);
+      context.globalAlpha = alpha;
+      if (!pod.state) painter.box(x, y, w, h, 6, null, "faint", 1.25, [4, 3]);
+      if (isNew) painter.box(x, y, w, h, 6, null, "accent", 1.5);
+      painter.icon(pod.state, x + 7, y + h / 2 - 8, 16);
+      const status = pod.state ? statusText(replica, slot, name) : "Deleted";
+      const ink = name === "CrashLoop" || name === "Failed" ? "vermillion-line" : "muted";
+      this.paintLabels(replica, plan, slot, box, { status, ink, isNew, isDeleted: !pod.state });
+    }
+    context.globalAlpha = 1;
+  }
+
+  /** Write a Pod's name and status into its chip, and leave out the less important parts if they do not fit. */
+  private paintLabels(
+    replica: Cluster,
+    plan: CardPlan,
+    slot: number,
+    box: Rect,
+    { status, ink, isNew, isDeleted }: { status: string; ink: string; isNew: boolean; isDeleted: boolean },
+  ): void {
+    const { painter } = this;
+    const twoLines = box.h > 30;
+    const start = box.x + CHIP_INSET - 5;
+    const end = box.x + box.w - 4;
+    let [x, y] = [start, box.y + (twoLines ? 16.5 : box.h / 2 + 4.5)];
+    const write = (text: string, colour: string, size: number, weight = 400, gap = 5): boolean => {
+      const width = painter.measure(text, size, weight);
+      if (x + width > end) return false;
+      if (text) painter.text(text, x, y, colour, size, weight);
+      x += text ? width + gap : 0;
+      return true;
+    };
+    const nameInk = isDeleted ? "muted" : "ink";
+    const [name, app] = [replica.names[slot], replica.apps[slot]];
+    const shortApp = shorten(app, end - start, (text) => painter.measure(text, NAME_SIZE, 600));
+    const rest = plan.fullNames ? name.slice(app.length) : replica.suffix(slot);
+    write(shortApp, nameInk, NAME_SIZE, 600, plan.fullNames ? 0 : 5);
+    const named = write(rest, nameInk, NAME_SIZE);
+    if (twoLines) [x, y] = [start, y + 15];
+    if (twoLines && !named) write(rest, nameInk, NAME_SIZE);
+    if (twoLines) status = shorten(status, end - x, (text) => painter.measure(text, STATUS_SIZE));
+    if (twoLines || status !== "Running") write(status, ink, STATUS_SIZE, 400, 6);
+    if (isNew) write("new", "accent", STATUS_SIZE, 600);
+  }
+}

@@ -1,0 +1,193 @@
+// The toolbar: the clock with its controls, the choice of picture, and the filters.
+
+import { MODES } from "../../../k8slab/widgets/static/controls.js";
+import { button, el, ICONS, svg } from "../../../k8slab/widgets/static/elements.js";
+import type { Session } from "../../../k8slab/widgets/static/session.js";
+import { clockText } from "../../../k8slab/widgets/static/timeline.js";
+
+const SPEEDS = [0.5, 1, 2, 5, 10, 30, 60, 300];
+
+export interface ToolbarActions {
+  play(): void;
+  step(): void;
+  live(): void;
+  seekTime(microseconds: number): void;
+  set(trait: string, value: unknown): void;
+  branch(index: number): void;
+  compare(): void;
+  create(): void;
+  help(): void;
+}
+
+type Mark = [time: number, kind: string, text: string, end: number];
+
+function select(label: string, choose: (value: string) => void): HTMLSelectElement {
+  const made: HTMLSelectElement = el("select", { class: "k8slab-select", "aria-label": label, title: label });
+  made.addEventListener("change", () => choose(made.value));
+  return made;
+}
+
+/** Give a menu these options. It is rebuilt only when they change, so that an open menu stays open. */
+function offer(menu: HTMLSelectElement, options: [value: string | number, label: string][], chosen: unknown): void {
+  const key = JSON.stringify(options);
+  if (menu.dataset.options !== key)
+    menu.replaceChildren(...options.map(([value, text]) => el("option", { value }, text)));
+  if (menu.dataset.options !== key || menu.dataset.chosen !== String(chosen)) menu.value = String(chosen);
+  Object.assign(menu.dataset, { options: key, chosen });
+}
+
+export class Toolbar {
+  readonly element: HTMLElement;
+  readonly create: HTMLButtonElement;
+  private readonly play: HTMLButtonElement;
+  private readonly step: HTMLButtonElement;
+  private readonly live: HTMLButtonElement;
+  private readonly compare: HTMLButtonElement;
+  private readonly speed: HTMLSelectElement;
+  private readonly branch: HTMLSelectElement;
+  private readonly namespace: HTMLSelectElement;
+  private readonly tabs: HTMLButtonElement[];
+  private readonly clock: HTMLElement = el("span", { class: "k8slab-clock", role: "timer", title: "Lab time" }, "0.0s");
+  private readonly pace: HTMLElement = el("span", { class: "k8slab-pace" });
+  private readonly marks: HTMLElement = el("div", { class: "k8slab-marks", "aria-hidden": "true" });
+  /** The time axis, in milliseconds. */
+  private readonly bar: HTMLInputElement = el("input", { type: "range", class: "k8slab-bar", step: 100 });
+  private readonly system: HTMLInputElement = el("input", { type: "checkbox" });
+  private readonly systemLabel: HTMLElement;
+  private shown = { pace: "", marks: "" };
+
+  constructor(
+    private actions: ToolbarActions,
+    private search: HTMLElement,
+  ) {
+    const iconButton = (label: string, title: string, action: () => void, icon?: string) => {
+      const made = button(label, title, action, icon);
+      made.setAttribute("aria-label", title.replace(/ \(.*|:.*/, ""));
+      return made;
+    };
+    this.play = button("Play", "Start or pause the lab's clock (p)", actions.play, "play");
+    this.play.classList.add("k8slab-play");
+    this.step = iconButton("Step", "Step: advance one second (s)", actions.step, "step");
+    this.step.classList.add("k8slab-step");
+    this.live = button("Live", "Return to the present (l)", actions.live, "live");
+    this.live.classList.add("k8slab-live");
+    this.speed = select("Speed", (speed) => actions.set("speed", Number(speed)));
+    this.speed.classList.add("k8slab-speed");
+    this.bar.setAttribute("aria-label", "Go back in time");
+    this.bar.addEventListener("input", () => actions.seekTime(Number(this.bar.value) * 1000));
+    this.tabs = MODES.map(([mode, label, title]) => {
+      const onclick = () => actions.set("mode", mode);
+      return el(
+        "button",
+        { type: "button", role: "tab", class: "k8slab-mode", "data-mode": mode, title, onclick },
+        label,
+      );
+    });
+    const onkeydown = (event: KeyboardEvent) => this.moveTab(event);
+    const modes = el("div", { class: "k8slab-modes", role: "tablist", "aria-label": "View", onkeydown }, ...this.tabs);
+    this.branch = select("Branch", (index) => actions.branch(Number(index)));
+    this.compare = button("Compare", "Show how the branches differ at this time", actions.compare, undefined);
+    this.namespace = select("Namespace", (name) => actions.set("namespace", name));
+    this.system.addEventListener("change", () => actions.set("system", this.system.checked));
+    this.systemLabel = el("label", { class: "k8slab-check", title: "Show system Pods" }, this.system, "kube-system");
+    this.create = button("Create…", "Create a Deployment", actions.create, undefined);
+    const more = iconButton("⋯", "More: search, filters and help", () => {
+      more.setAttribute("aria-expanded", String(this.element.classList.toggle("is-open")));
+    });
+    more.classList.add("k8slab-more");
+    more.setAttribute("aria-expanded", "false");
+    const help = iconButton("?", "Keyboard shortcuts (?)", actions.help);
+    const axis = el("div", { class: "k8slab-axis" }, this.bar, this.marks);
+    const group = (name: string, ...parts: HTMLElement[]) => el("div", { class: `k8slab-group ${name}` }, ...parts);
+    this.element = el(
+      "div",
+      { class: "k8slab-toolbar", role: "group", "aria-label": "Clock and filters" },
+      group("k8slab-time", this.play, this.step, this.speed, this.clock, this.pace, this.live, axis),
+      group("k8slab-what", modes, more),
+      group("k8slab-branches", this.branch, this.compare),
+      group("k8slab-filters", search, this.namespace, this.systemLabel, this.create, help),
+    );
+  }
+
+  /** Move the keyboard to the search field, which a narrow toolbar hides until now. */
+  focusSearch(): void {
+    if (!this.search.offsetWidth)
+      this.element.querySelector<HTMLElement>('[aria-expanded="false"].k8slab-more')?.click();
+    this.search.querySelector("input")?.focus();
+  }
+
+  update({ timeline, replica, model, marks }: Session, replaying: boolean): void {
+    const past = !timeline.live;
+    this.showPace(past ? replaying : !model.get("paused"), past);
+    const speed: number = model.get("speed");
+    const speeds = [...new Set([...SPEEDS, speed])].sort((a, b) => a - b);
+    offer(
+      this.speed,
+      speeds.map((each) => [each, `${each}×`]),
+      speed,
+    );
+    this.clock.textContent = clockText(timeline.time);
+    this.bar.min = String(Math.floor(timeline.start / 1e5) * 100);
+    this.bar.max = String(Math.ceil(timeline.now / 1e5) * 100);
+    this.bar.disabled = timeline.now === timeline.start;
+    if (document.activeElement !== this.bar || !past) this.bar.value = String(Math.ceil(timeline.time / 1e5) * 100);
+    this.bar.setAttribute("aria-valuetext", clockText(timeline.time));
+    this.showMarks(marks, timeline.start, timeline.now);
+
+    const mode = model.get("mode");
+    for (const tab of this.tabs) {
+      tab.setAttribute("aria-selected", String(tab.dataset.mode === mode));
+      tab.tabIndex = tab.dataset.mode === mode ? 0 : -1;
+    }
+    this.search.hidden = this.systemLabel.hidden = mode !== "board";
+    const branch: { names: string[]; at: number } = model.get("branch");
+    (this.branch.parentElement as HTMLElement).hidden = branch.names.length < 2;
+    offer(this.branch, [...branch.names.entries()], branch.at);
+    const chosen: string = model.get("namespace");
+    const used: string[] = (replica.namespaces() ?? []).filter((name: string) => name !== "kube-system");
+    const names = [...new Set(["", ...used.sort(), chosen])];
+    offer(
+      this.namespace,
+      names.map((name) => [name, name || "All namespaces"]),
+      chosen,
+    );
+    this.system.checked = model.get("system");
+  }
+
+  private moveTab(event: KeyboardEvent): void {
+    const by = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
+    if (!by) return;
+    const tab = this.tabs.at((this.tabs.indexOf(event.target as HTMLButtonElement) + by) % this.tabs.length);
+    tab?.click();
+    tab?.focus();
+  }
+
+  private showPace(running: boolean, past: boolean): void {
+    if (this.shown.pace === `${running}|${past}`) return;
+    this.shown.pace = `${running}|${past}`;
+    const icon = svg(14, 16, { d: running ? ICONS.pause : ICONS.play, fill: "currentColor" });
+    this.play.replaceChildren(icon, el("span", {}, running ? "Pause" : past ? "Replay" : "Play"));
+    this.pace.textContent = running ? "Playing" : "Paused";
+    this.pace.classList.toggle("is-playing", running);
+    this.pace.hidden = this.step.disabled = past;
+    this.live.hidden = !past;
+  }
+
+  /** Mark commands, faults and long jumps below the time axis. */
+  private showMarks(marks: Mark[], start: number, now: number): void {
+    const key = `${marks.length}|${start}|${Math.round(now / 1e5)}`;
+    if (key === this.shown.marks) return;
+    this.shown.marks = key;
+    const percent = (time: number) => (100 * (Math.max(time, start) - start)) / Math.max(now - start, 1);
+    const ticks = marks
+      .filter((mark) => mark[3] >= start)
+      .map(([time, kind, text, end]) => {
+        const onclick = () => this.actions.seekTime(time);
+        const tick = el("span", { class: `is-${kind}`, title: `${clockText(time)}: ${text}`, onclick });
+        tick.style.left = `${percent(time)}%`;
+        if (end > time) tick.style.width = `${percent(end) - percent(time)}%`;
+        return tick;
+      });
+    this.marks.replaceChildren(...ticks);
+  }
+}

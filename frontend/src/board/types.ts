@@ -1,0 +1,75 @@
+// Types that the parts of the board share.
+
+export interface Rect {
+  x: number;
+  y: number;
+  w: number;
+  h: number;
+}
+
+/** A node or a Pod, by its slot in the replica. */
+export interface Thing {
+  kind: string;
+  slot: number;
+}
+
+/** The Pods of one place. A Pod keeps its index in `slots`; a free cell holds -1. */
+export interface Cells {
+  slots: number[];
+  used: number;
+}
+
+/** A node as replica.js keeps it. CPU is in millicores and memory in MiB. `theirs` holds the kube-system Pods. */
+export interface ClusterNode {
+  slot: number;
+  name: string;
+  taints: string;
+  state: number;
+  flags: number;
+  cpu: number;
+  memory: number;
+  most: number;
+  usedCpu: number;
+  usedMemory: number;
+  count: number;
+  own: Cells;
+  theirs: Cells;
+}
+
+/** The fields of replica.js that the board reads. The arrays are indexed by a Pod's slot. */
+export interface Cluster {
+  version: number;
+  snapshot: number;
+  namespace: string;
+  pods: number;
+  nodes: ClusterNode[];
+  waiting: Cells;
+  names: string[];
+  apps: string[];
+  node: Uint16Array;
+  state: Uint8Array;
+  cell: Int32Array;
+  theirs: Uint8Array;
+  oldNode: Uint16Array;
+  oldCell: Int32Array;
+  list(): ClusterNode[];
+  suffix(slot: number): string;
+  reasonOf(slot: number): string;
+  target(slot: number): string;
+  visible(slot: number): boolean;
+  find(target: string): Thing | null;
+}
+
+/** The Pods that the latest cell or action created and deleted. */
+export interface Changes {
+  created: Set<number>;
+  deleted: number[];
+}
+
+/** The table of Pod states that `k8slab/widgets/module.py` declares at the top of the bundle. */
+export interface Look {
+  states: { name: string; colours: Record<string, string> }[];
+}
+
+/** Return the width of a text in pixels. */
+export type Measure = (text: string, size: number, weight?: number) => number;

@@ -1,0 +1,397 @@
+// The live view: one session for each model, and any number of views of it.
+
+import type { AnyModel } from "@anywidget/types";
+import { Feed, helpDialog, Legend } from "../../../k8slab/widgets/static/controls.js";
+import { createDialog } from "../../../k8slab/widgets/static/create.js";
+import { el } from "../../../k8slab/widgets/static/elements.js";
+import { keepCell, takePlace } from "../../../k8slab/widgets/static/host.js";
+import { Inspector } from "../../../k8slab/widgets/static/inspector.js";
+import { press } from "../../../k8slab/widgets/static/keys.js";
+import { showMismatch } from "../../../k8slab/widgets/static/mismatch.js";
+import { Replay } from "../../../k8slab/widgets/static/replay.js";
+import { Search } from "../../../k8slab/widgets/static/search.js";
+import { Session } from "../../../k8slab/widgets/static/session.js";
+import { Stage } from "../../../k8slab/widgets/static/stage.js";
+import { Tip } from "../../../k8slab/widgets/static/tip.js";
+import { Board, type Space } from "./board";
+import { CatchUp } from "./catchUp";
+import { Toolbar } from "./toolbar";
+import type { ClusterNode, Thing } from "./types";
+
+// Sizes in pixels.
+const MIN_HEIGHT = 300;
+const NARROW = 760;
+/** From this width on, the inspector and the events are beside the picture. */
+const SIDE_BY_SIDE = 860;
+/** The toolbar, the legend and the notebook's own bars, which must stay in sight in a small window. */
+const ROOM_AROUND = 200;
+/** The steps by which a full-screen board may shrink before it leaves out details. Names stay above 20 px at 1080p. */
+const SCREEN_SCALES = [1, 0.94, 0.88, 0.82];
+
+/** Where the view is: in a cell's output, in the dock, below a slide, or below a slide in full screen. */
+type Place = "inline" | "dock" | "slide" | "screen";
+
+interface Notice {
+  text?: string;
+  level?: string;
+}
+
+class View {
+  readonly root: HTMLElement = el("div", { class: "k8slab-view", tabindex: -1, hidden: true });
+  readonly board: Board;
+  readonly stage: Stage;
+  readonly replay: Replay;
+  readonly toolbar: Toolbar;
+  private readonly model: AnyModel;
+  private readonly search: Search;
+  private readonly legend: Legend;
+  private readonly inspector: Inspector;
+  private readonly feed = new Feed();
+  private readonly tip = new Tip(() => this.picture);
+  private readonly picture: HTMLElement;
+  private readonly panel: HTMLElement;
+  private readonly body: HTMLElement;
+  private readonly creator: HTMLElement;
+  private readonly help: HTMLElement = helpDialog(() => this.toggleHelp());
+  private readonly message: HTMLElement = el("div", { class: "k8slab-toast", role: "status", hidden: true });
+  private readonly speaker: HTMLElement = el("div", { class: "k8slab-hidden", "aria-live": "polite" });
+  private readonly loss: HTMLElement = el("p", { class: "k8slab-loss", role: "alert", hidden: true });
+  private readonly still = matchMedia("(prefers-reduced-motion: reduce)");
+  private readonly closing = new AbortController();
+  private readonly timers = { frame: 0, speech: 0, toast: 0 };
+  /** Hosts render a widget before they attach it, so a view starts as not visible. */
+  private visible = false;
+  private theme = "";
+  private legendVersion = -1;
+  private inspected = "";
+  private narrow = false;
+  private staged: unknown = null;
+  private stagedAt = 0;
+  private wasPaused = true;
+
+  constructor(
+    readonly session: Session,
+    private catchUp: CatchUp,
+    element: HTMLElement,
+  ) {
+    this.model = session.model;
+    const actions = {
+      play: () => this.togglePlay(),
+      step: () => session.intend("step", "", { duration: 1 }),
+      set: (trait: string, value: unknown) => this.save(trait, value),
+      seekTime: (time: number) => this.replay.slide(time),
+      live: () => this.replay.scrub(Infinity),
+      branch: (at: number) => session.intend("branch", "", { at }),
+      compare: () => session.ask("", "compare"),
+      create: () => this.toggleCreate(),
+      help: () => this.toggleHelp(),
+      select: (target: string) => session.select(target),
+      ask: (target: string, what: string, typed?: string) => session.ask(target, what, typed),
+      refresh: () => this.request(),
+      tip: (text: string, event?: PointerEvent) => this.tip.show(text, event),
+      act: (verb: string, target: string, args?: object) => this.act(verb, target, args),
+    };
+    this.replay = new Replay(session);
+    this.board = new Board(session, actions, this.root);
+    this.stage = new Stage(actions);
+    this.inspector = new Inspector(actions);
+    this.search = new Search(session.replica, {
+      named: (then: () => void) => session.named(then),
+      look: (thing: Thing) => this.board.focusOn(thing),
+      choose: (thing: Thing) => this.board.choose(thing),
+      changed: actions.refresh,
+    });
+    this.toolbar = new Toolbar(actions, this.search.element);
+    this.legend = new Legend((node: ClusterNode) => {
+      this.save("mode", "board");
+      this.board.choose({ kind: "node", slot: node.slot });
+    });
+    this.legend.element.append(this.replay.pill);
+    this.creator = createDialog(actions.act, actions.create);
+    this.picture = el("div", { class: "k8slab-board" }, this.board.element, this.stage.element, this.tip.element);
+    this.panel = el("div", { class: "k8slab-panel" }, this.inspector.element, this.feed.element);
+    this.body = el("div", { class: "k8slab-body" }, this.picture, this.legend.element, this.panel);
+    this.root.dataset.lmSuppressShortcuts = "true";
+    this.root.append(this.loss, this.toolbar.element, this.body, this.message, this.help, this.creator, this.speaker);
+    element.classList.add("k8slab-view-host");
+    element.append(this.root);
+    this.applyTheme();
+    this.watch();
+    session.add(this);
+    this.request();
+  }
+
+  /** Whether this view shows changes as movement. */
+  get animates(): boolean {
+    return this.visible && !document.hidden && !this.still.matches && this.model.get("mode") === "board";
+  }
+
+  /** Show why the kernel does not answer. */
+  showLoss(): void {
+    const lost: string = this.session.lost ?? "";
+    this.loss.hidden = !lost;
+    this.loss.textContent = lost;
+    // Without a kernel and without a saved picture, the reason is all that there is to show.
+    if (this.root.hidden && lost && !document.querySelector(`[data-k8slab-kept="${this.model.get("kept")}"]`)) {
+      this.root.replaceChildren(this.loss);
+      this.root.hidden = false;
+    }
+  }
+
+  private watch(): void {
+    const { signal } = this.closing;
+    const request = () => this.request();
+    // The page's new colours can be read only in the next frame.
+    const recolour = () =>
+      requestAnimationFrame(() => {
+        this.theme = "";
+        this.request();
+      });
+    this.still.addEventListener("change", request, { signal });
+    matchMedia("(prefers-color-scheme: dark)").addEventListener("change", recolour, { signal });
+    for (const name of ["visibilitychange", "fullscreenchange"]) document.addEventListener(name, request, { signal });
+    window.addEventListener("resize", request, { signal });
+    const sizes = new ResizeObserver(request);
+    for (const part of [this.body, this.board.element, this.legend.element]) sizes.observe(part);
+    const sight = new IntersectionObserver((entries) => {
+      // A busy page reports several changes at once, and the last one holds.
+      this.visible = entries[entries.length - 1].isIntersecting;
+      this.request();
+    });
+    sight.observe(this.root);
+    const themes = new MutationObserver(recolour);
+    themes.observe(document.body, { attributeFilter: ["class", "data-jp-theme-light", "data-jp-theme-name"] });
+    for (const observer of [sizes, sight, themes]) signal.addEventListener("abort", () => observer.disconnect());
+    signal.addEventListener("abort", keepCell(this.root));
+    this.root.addEventListener("keydown", (event) => press(this, event));
+    this.root.addEventListener("focusout", (event) => {
+      if (!this.board.mirror.element.contains(event.relatedTarget as Node)) this.board.focusOn(null);
+    });
+  }
+
+  close(): void {
+    this.closing.abort();
+    cancelAnimationFrame(this.timers.frame);
+    clearTimeout(this.timers.speech);
+    clearTimeout(this.timers.toast);
+    this.board.close();
+    this.session.remove(this);
+  }
+
+  private applyTheme(): void {
+    const theme = this.model.get("theme");
+    if (theme === "auto") delete this.root.dataset.theme;
+    else this.root.dataset.theme = theme;
+  }
+
+  /** Ask for a frame. Many changes share one, and a view that is out of sight paints nothing. */
+  request(): void {
+    // The notebook shows its saved picture until the kernel has answered.
+    if (this.root.hidden && this.session.timeline.seq >= 0) takePlace(this.root, this.model.get("kept"));
+    if (this.timers.frame || this.closing.signal.aborted || !this.visible || document.hidden) return;
+    this.timers.frame = requestAnimationFrame((now) => {
+      this.timers.frame = 0;
+      this.frame(now);
+    });
+  }
+
+  private frame(now: number): void {
+    const { timeline } = this.session;
+    if (timeline.seq < 0 || !this.root.isConnected) return;
+    if (this.theme !== this.model.get("theme")) {
+      this.theme = this.model.get("theme");
+      this.applyTheme();
+      this.board.painter.readColours();
+    }
+    this.replay.step(now, this.model.get("speed"));
+    this.updateParts();
+    const isBoard = this.model.get("mode") === "board";
+    this.board.element.hidden = !isBoard;
+    this.stage.element.hidden = isBoard;
+    const space = this.arrange(isBoard);
+    const moving = isBoard ? this.paintBoard(now, space) : this.paintStage(now, space);
+    this.root.dataset.time = String(timeline.time);
+    this.revealInspector();
+    if (moving || this.replay.playing) this.request();
+  }
+
+  private place(): Place {
+    if (this.root.closest(".k8slab-docked")) return "dock";
+    const stage = this.root.closest(".k8slab-stage");
+    return !stage ? "inline" : stage === document.fullscreenElement ? "screen" : "slide";
+  }
+
+  /** Put the panel beside or below the picture, and return the space that is left for the picture. */
+  private arrange(isBoard: boolean): Space {
+    const place = this.place();
+    const inspecting = !this.inspector.element.hidden;
+    const showsEvents = isBoard && (place === "inline" || place === "dock");
+    if (this.root.dataset.place !== place) this.root.dataset.place = place;
+    const side = this.root.clientWidth >= SIDE_BY_SIDE && (inspecting || showsEvents);
+    this.root.classList.toggle("is-side", side);
+    this.root.classList.toggle("is-inspecting", inspecting);
+    const shared = inspecting && !side;
+    const taken = shared ? this.panel.offsetHeight : 0;
+    if (place === "inline" || place === "slide") {
+      const inWindow = place === "inline" ? Math.max(MIN_HEIGHT, innerHeight - ROOM_AROUND - taken) : Infinity;
+      const height = Math.min(this.model.get("height"), inWindow);
+      return { height, fit: place === "slide" ? "grow" : "scroll", scales: [1], shared };
+    }
+    const free = this.body.clientHeight - this.legend.element.offsetHeight - 1;
+    if (place === "dock") {
+      const share = !shared ? 1 : this.inspector.tab ? 0.3 : 0.48;
+      return { height: Math.max(60, Math.floor(free * share)), fit: "shrink", scales: [1], shared };
+    }
+    const largest = Math.max(1.15, Math.min(innerWidth / 1010, innerHeight / 568));
+    return { height: free - taken, fit: "fill", scales: SCREEN_SCALES.map((step) => step * largest), shared };
+  }
+
+  private paintBoard(now: number, space: Space): boolean {
+    const scene = { still: this.still.matches, found: this.search.matches(), changes: this.catchUp.changes() };
+    return this.board.paint(now, space, scene);
+  }
+
+  private paintStage(now: number, space: Space): boolean {
+    const narrow = this.root.clientWidth < NARROW;
+    if (narrow !== this.narrow) this.model.send({ k: "room", narrow });
+    this.narrow = narrow;
+    const zoom = space.scales[space.scales.length - 1];
+    this.stage.element.style.zoom = String(zoom);
+    this.stage.element.style.maxHeight = `${space.height / zoom}px`;
+    this.showStage();
+    this.stage.mark(this.model.get("selected"));
+    const passed = Math.min(100, now - (this.stagedAt || now));
+    this.stagedAt = now;
+    const paused = this.model.get("paused");
+    if (paused && !this.wasPaused) this.stage.halt();
+    this.wasPaused = paused;
+    return this.stage.move(passed, paused);
+  }
+
+  private showStage(): void {
+    const message = this.session.stage;
+    if (!message || message.mode !== this.model.get("mode") || message === this.staged) return;
+    this.staged = message;
+    this.stage.show(message);
+  }
+
+  /** Send requests flying over the diagram. */
+  fly(message: Parameters<Stage["fly"]>[0]): void {
+    if (!this.visible || document.hidden) return;
+    // The diagram may have arrived together with the requests, before any frame has shown it.
+    this.showStage();
+    const [playing, speed] = [!this.model.get("paused"), this.model.get("speed")];
+    this.stage.fly(message, { playing, speed, still: this.still.matches });
+    this.stagedAt = 0;
+    this.request();
+  }
+
+  /** Update the elements around the picture. */
+  private updateParts(): void {
+    const { replica, timeline, detail, told, events, seen } = this.session;
+    const past = !timeline.live;
+    this.toolbar.update(this.session, this.replay.playing);
+    if (this.legendVersion !== replica.version) {
+      this.legendVersion = replica.version;
+      this.legend.update(replica);
+      this.announceSoon();
+    }
+    this.root.classList.toggle("is-past", past);
+    this.replay.tell(timeline);
+    const target = this.model.get("selected");
+    const card = detail?.target === target && past === (detail.t !== null) ? detail.card : null;
+    const answers = told?.what === "compare" || (told?.target === target && told.what === this.inspector.tab);
+    this.inspector.show({ target, thing: this.board.selection(), replica, past, card, told: answers ? told : null });
+    this.feed.update(events, seen, timeline.time < timeline.now ? timeline.time : Infinity);
+  }
+
+  /** Scroll the page just enough to show the inspector after the user has selected something in this view. */
+  private revealInspector(): void {
+    const inspected = this.inspector.element.hidden ? "" : `${this.model.get("selected")}|${this.inspector.tab}`;
+    if (inspected === this.inspected) return;
+    this.inspected = inspected;
+    if (!inspected || !this.root.matches(":hover, :focus-within")) return;
+    const part = this.root.classList.contains("is-side") ? this.inspector.element.firstElementChild : this.panel;
+    part?.scrollIntoView({ block: "nearest" });
+  }
+
+  /** Tell screen readers the summary, at most every two seconds so that it can be heard to the end. */
+  private announceSoon(): void {
+    this.timers.speech ||= window.setTimeout(() => {
+      this.timers.speech = 0;
+      const text = Legend.summary(this.session.replica);
+      if (this.speaker.textContent !== text) this.speaker.textContent = text;
+    }, 2000);
+  }
+
+  togglePlay(): void {
+    const verb = this.model.get("paused") ? "play" : "pause";
+    if (this.session.timeline.live) this.session.intend(verb, "", { speed: this.model.get("speed") });
+    else this.replay.toggle();
+    this.request();
+  }
+
+  save(trait: string, value: unknown): void {
+    this.model.set(trait, value);
+    this.model.save_changes();
+    this.request();
+  }
+
+  /** Ask the kernel for an action. An action in the past starts a branch. */
+  act(verb: string, target: string, args: object = {}): void {
+    const { timeline } = this.session;
+    const when = timeline.live ? {} : { past: Math.round(timeline.time) };
+    // The lab takes a Pod's namespace separately, as kubectl does.
+    const [kind, namespace, name] = target.split("/");
+    if (kind === "pod") this.session.intend(verb, `pod/${name}`, { namespace, ...args, ...when });
+    else this.session.intend(verb, kind === "node" ? namespace : target, { ...args, ...when });
+  }
+
+  escape(): void {
+    if (!this.help.hidden) this.toggleHelp();
+    else if (!this.creator.hidden) this.toggleCreate();
+    else this.session.select("");
+  }
+
+  private toggleCreate(): void {
+    this.creator.hidden = !this.creator.hidden;
+    (this.creator.hidden ? this.toolbar.create : this.creator.querySelector("input"))?.focus();
+  }
+
+  toggleHelp(): void {
+    this.help.hidden = !this.help.hidden;
+    if (this.help.hidden) this.board.mirror.focus();
+    else this.help.querySelector("button")?.focus({ preventScroll: true });
+  }
+
+  toast(notice: Notice | null): void {
+    if (!notice?.text) return;
+    const isError = notice.level === "error";
+    this.message.textContent = notice.text;
+    this.message.classList.toggle("is-error", isError);
+    this.message.hidden = false;
+    clearTimeout(this.timers.toast);
+    this.timers.toast = window.setTimeout(() => this.message.toggleAttribute("hidden", true), isError ? 9000 : 4500);
+  }
+}
+
+function connect(model: AnyModel): { session: Session; catchUp: CatchUp } {
+  const session = new Session(model);
+  return { session, catchUp: new CatchUp(session, () => [...session.views].some((view: View) => view.animates)) };
+}
+
+export default () => {
+  let shared: ReturnType<typeof connect> | undefined;
+  return {
+    initialize({ model }: { model: AnyModel }) {
+      shared = connect(model);
+      return () => shared?.session.close();
+    },
+    render({ model, el: element }: { model: AnyModel; el: HTMLElement }) {
+      shared ??= connect(model);
+      if (shared.session.mismatch) return showMismatch(shared.session, element);
+      const view = new View(shared.session, shared.catchUp, element);
+      return () => view.close();
+    },
+  };
+};

@@ -1,0 +1,94 @@
+// The content of a slide as elements. Everything that a scenario or the cluster wrote is inserted as text.
+
+/** A slide, as `plain` in k8slab/widgets/present.py sends it. */
+export interface Page {
+  number: number;
+  last: number;
+  say: string;
+  notes: string;
+  /** Each command, its output, and the parts of the output to highlight. */
+  lines: [command: string, output: string, highlights: string[]][];
+  missed: string[];
+  question: Question | null;
+}
+
+/** A prediction question. `right` counts from 1, and is 0 until the answer is shown. */
+interface Question {
+  text: string;
+  choices: string[];
+  right: number;
+  reasons: string[];
+}
+
+export function element<Name extends keyof HTMLElementTagNameMap>(
+  name: Name,
+  className: string,
+  ...children: (Node | string)[]
+): HTMLElementTagNameMap[Name] {
+  const made = document.createElement(name);
+  made.className = className;
+  made.append(...children);
+  return made;
+}
+
+/** Turn `code` and **strong** spans into elements. */
+function formatted(text: string): (Node | string)[] {
+  return text.split(/(`[^`]+`|\*\*[^*]+\*\*)/).map((part, index) => {
+    if (index % 2 === 0) return part;
+    return part.startsWith("`") ? element("code", "", part.slice(1, -1)) : element("strong", "", part.slice(2, -2));
+  });
+}
+
+export function paragraphs(text: string): HTMLElement[] {
+  const parts = text.trim().split(/\n\s*\n/);
+  return parts.filter(Boolean).map((part) => element("p", "", ...formatted(part)));
+}
+
+function highlighted(output: string, texts: string[]): (Node | string)[] {
+  const parts: (Node | string)[] = [];
+  let end = 0;
+  for (const text of texts.toSorted((a, b) => output.indexOf(a) - output.indexOf(b))) {
+    const at = output.indexOf(text);
+    if (at < end) continue;
+    parts.push(output.slice(end, at), element("mark", "", text));
+    end = at + text.length;
+  }
+  return [...parts, output.slice(end)];
+}
+
+/** Return the commands of a slide with their output. */
+export function commandLog(page: Page): HTMLElement {
+  const entries = page.lines.flatMap(([command, output, texts]) => {
+    // Wrapping would break the columns of a table.
+    const kind = /^[A-Z][A-Z -]+ {2,}[A-Z]/.test(output) ? "table" : "";
+    return [element("pre", "command", command), output ? element("pre", kind, ...highlighted(output, texts)) : ""];
+  });
+  const log = element("div", "log", ...entries);
+  log.tabIndex = 0;
+  return log;
+}
+
+const letter = (number: number) => element("b", "letter", String.fromCharCode(64 + number));
+
+/** Return the choices of an open question. */
+export function choices(question: Question, chosen: number, choose: (number: number) => void): HTMLElement {
+  const buttons = question.choices.map((text, index) => {
+    const button = element("button", "choice", letter(index + 1), element("span", "", ...formatted(text)));
+    button.type = "button";
+    button.setAttribute("aria-pressed", String(chosen === index + 1));
+    button.addEventListener("click", () => choose(index + 1));
+    return button;
+  });
+  return element("div", "choices", ...buttons);
+}
+
+/** Return the right answer, and the audience's choice if that was another, each with its explanation. */
+export function verdict(question: Question, chosen: number): HTMLElement[] {
+  return [...new Set([question.right, chosen])].filter(Boolean).map((number) => {
+    const isRight = number === question.right;
+    const lead = !isRight ? "✗ You chose: " : number === chosen ? "✓ Correct: " : "✓ Answer: ";
+    const answer = element("b", "", lead, ...formatted(question.choices[number - 1]));
+    const reason = element("div", "", ...formatted(question.reasons[number - 1]));
+    return element("div", isRight ? "verdict right" : "verdict wrong", answer, reason);
+  });
+}

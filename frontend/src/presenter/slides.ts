@@ -1,0 +1,176 @@
+// The presenter: the slides of a scenario, their buttons and keys, and text that fits the screen.
+
+import type { AnyModel } from "@anywidget/types";
+import { addStyle } from "../bundles";
+import { choices, commandLog, element, type Page, paragraphs, verdict } from "./content";
+import css from "./slides.css";
+
+const KEYS: Record<string, string> = {
+  ArrowRight: "next",
+  PageDown: "next",
+  " ": "next",
+  Enter: "next",
+  ArrowLeft: "back",
+  PageUp: "back",
+  Backspace: "back",
+  r: "reset",
+  n: "notes",
+  f: "full",
+};
+/** Text shrinks to this share of its size to fit. Anything longer scrolls. */
+const SMALLEST = 0.5;
+
+addStyle(css);
+
+/** Find the largest font size at which the content of a box needs no scrolling. */
+function fitText(box: HTMLElement): void {
+  const fits = (share: number) => {
+    box.style.setProperty("--fit", String(share));
+    return box.scrollHeight <= box.clientHeight && box.scrollWidth <= box.clientWidth;
+  };
+  let share = 1;
+  while (!fits(share) && share > SMALLEST) share -= 0.04;
+}
+
+class Slides {
+  private readonly closing = new AbortController();
+  private stage: HTMLElement | null = null;
+  /** Notes belong to this view only, so that the presenter can open a second view on another screen. */
+  private showsNotes = false;
+
+  constructor(
+    private model: AnyModel,
+    private root: HTMLElement,
+  ) {
+    const { signal } = this.closing;
+    root.classList.add("k8slab-present");
+    root.tabIndex = 0;
+    const draw = () => this.draw();
+    model.on("change", draw);
+    document.addEventListener("fullscreenchange", draw, { signal });
+    // The host attaches the element after rendering it, which the observer sees as a change of size.
+    const sizes = new ResizeObserver(() => {
+      this.listen();
+      requestAnimationFrame(() => this.fit());
+    });
+    sizes.observe(root);
+    signal.addEventListener("abort", () => {
+      sizes.disconnect();
+      model.off("change", draw);
+    });
+    draw();
+  }
+
+  close(): void {
+    this.closing.abort();
+  }
+
+  private get isFull(): boolean {
+    return this.stage !== null && document.fullscreenElement === this.stage;
+  }
+
+  /** Take the keys wherever the user has clicked on the stage, before the board or the notebook sees them. */
+  private listen(): void {
+    if (this.stage) return;
+    this.stage = this.root.closest(".k8slab-stage");
+    if (!this.stage) return;
+    const { signal } = this.closing;
+    this.stage.dataset.theme = this.model.get("theme");
+    this.stage.dataset.lmSuppressShortcuts = "true";
+    this.stage.addEventListener("keydown", (event) => this.press(event), { signal, capture: true });
+    const regain = () => this.stage?.contains(document.activeElement) || this.root.focus({ preventScroll: true });
+    this.stage.addEventListener("click", () => setTimeout(regain, 30), { signal });
+  }
+
+  private press(event: KeyboardEvent): void {
+    const target = event.target as HTMLElement;
+    if (event.ctrlKey || event.metaKey || event.altKey || event.shiftKey) return;
+    // The board has keys of its own. Page Up and Page Down always turn slides, because remote controls send them.
+    if (target.closest(".k8slab-view") && !event.key.startsWith("Page")) return;
+    if (target.closest("button") && (event.key === " " || event.key === "Enter")) return;
+    const key = event.key.length === 1 ? event.key.toLowerCase() : event.key;
+    const { question } = this.model.get("page") as Page;
+    const choice = key.length === 1 && question && !question.right ? "abcde".indexOf(key) + 1 : 0;
+    if (choice && choice <= (question?.choices.length ?? 0)) this.choose(choice);
+    else if (KEYS[key]) this.act(KEYS[key]);
+    else return;
+    event.preventDefault();
+    event.stopPropagation();
+  }
+
+  private act(action: string): void {
+    if (action === "notes") {
+      this.showsNotes = this.model.get("notes") && !this.showsNotes;
+      this.draw();
+    } else if (action !== "full") this.model.send({ k: action });
+    else if (this.isFull) document.exitFullscreen();
+    else this.stage?.requestFullscreen?.();
+  }
+
+  private choose(number: number): void {
+    this.model.set("chosen", number);
+    this.model.save_changes();
+  }
+
+  private bar(page: Page): HTMLElement {
+    const busy: boolean = this.model.get("busy");
+    const button = (label: string, action: string, title: string, disabled = false) => {
+      const made = Object.assign(element("button", `to-${action}`, label), { type: "button", title, disabled });
+      if (label.length === 1) made.setAttribute("aria-label", title);
+      made.addEventListener("click", () => this.act(action));
+      return made;
+    };
+    const extras = element(
+      "span",
+      "extras",
+      this.model.get("notes") ? button("Notes", "notes", "Show or hide your notes (N)") : "",
+      button("Restart", "reset", "Go back to the first slide (R)", busy || !page.number),
+      button(this.isFull ? "Exit full screen" : "Full screen", "full", "Enter or leave full screen (F)"),
+    );
+    return element(
+      "div",
+      "bar",
+      button("←", "back", "Previous slide", busy || !page.number),
+      element("span", "place", busy ? "Running" : `${page.number} / ${page.last}`),
+      button(this.isFull ? "→" : "Next →", "next", "Next slide", busy || page.number === page.last),
+      extras,
+    );
+  }
+
+  private draw(): void {
+    const page: Page = this.model.get("page");
+    const { question } = page;
+    const chosen: number = this.model.get("chosen");
+    const asks = question !== null && !question.right;
+    const focused = this.root.contains(document.activeElement);
+    const text = element("div", "text", element("div", "say", ...paragraphs(asks ? question.text : page.say)));
+    if (asks) text.prepend(element("p", "kicker", "Predict"));
+    else if (question) text.append(...verdict(question, chosen));
+    const keys = `→ next · ← back · F full screen${this.model.get("notes") ? " · N notes" : ""} · R restart`;
+    if (!page.number) text.append(element("p", "hint", keys));
+    const problems: string[] = [this.model.get("problem"), ...page.missed.map((each) => `Unexpected result: ${each}`)];
+    text.append(...problems.filter(Boolean).map((problem) => element("p", "problem", problem)));
+    if (this.showsNotes) text.append(element("div", "notes", ...paragraphs(page.notes || "This slide has no notes.")));
+    const slide = element("div", page.number ? "slide" : "slide title", text);
+    if (asks) slide.append(choices(question, chosen, (number) => this.choose(number)));
+    else if (page.lines.length) slide.append(commandLog(page));
+    this.root.replaceChildren(this.bar(page), slide);
+    this.fit();
+    // The button that had the keyboard was replaced.
+    if (focused) this.root.focus({ preventScroll: true });
+  }
+
+  private fit(): void {
+    for (const box of this.root.querySelectorAll<HTMLElement>(".slide > *")) fitText(box);
+    const log = this.root.querySelector<HTMLElement>(".log");
+    const last = [...this.root.querySelectorAll("mark")].pop();
+    if (log && last) log.scrollTop = last.offsetTop - log.clientHeight / 2;
+  }
+}
+
+export default {
+  render({ model, el }: { model: AnyModel; el: HTMLElement }) {
+    const slides = new Slides(model, el);
+    return () => slides.close();
+  },
+};
