@@ -162,7 +162,7 @@ def test_the_panels_shell_and_what_goes_wrong_in_it(front):
     front.message(k="tell", target="pod/default/nobody", what="logs")
     assert "not found" in front.last("told")["text"]
     front.message(k="tell", target="pod/default/nobody", what="format")
-    assert "nothing called" in front.last("told")["text"]
+    assert "has no tab" in front.last("told")["text"]
 
 
 def test_acting_in_the_past_makes_a_branch_and_leaves_the_rest_alone(front):
