@@ -48,7 +48,7 @@ class ShellView(KeptWidget):
     def __init__(self, lab: Any, node: str | None = None, command: str = "") -> None:
         if node is not None:
             lab.node(node)
-        self._lab, self._cluster, self._node = lab, lab.cluster, node
+        self._lab, self._node = lab, node
         self._player = player_of(lab)
         self._kept = _Transcript(self)
         self._tabs: dict[int, ShellTab] = {}
@@ -70,10 +70,10 @@ class ShellView(KeptWidget):
     @lab.setter
     def lab(self, lab: Any) -> None:
         with self._guard:
-            if lab is self._lab and lab.cluster is self._cluster:
+            if lab is self._lab:
                 return
             self._disconnect()
-            self._lab, self._cluster, self._player = lab, lab.cluster, player_of(lab)
+            self._lab, self._player = lab, player_of(lab)
             if self._node not in lab.cluster.kubelets:
                 self._node = None
             if self._views:
@@ -151,7 +151,7 @@ class ShellView(KeptWidget):
     def _handle_in_tab(self, tab: ShellTab, message: dict[str, Any], view: str) -> None:
         kind, text = message.get("k"), str(message.get("text", ""))
         if kind == "resize":
-            tab.session.resize(max(int(message["columns"]), 1), max(int(message["rows"]), 1))
+            tab.resize(int(message["columns"]), int(message["rows"]))
         elif kind == "draft":
             tab.draft = text
         elif kind == "save":
@@ -190,7 +190,7 @@ class ShellView(KeptWidget):
     def _open_tab(self) -> ShellTab:
         if len(self._tabs) >= MAX_TABS:
             raise K8sLabError(f"A terminal has at most {MAX_TABS} tabs. Close one to open another.")
-        tab = ShellTab(next(self._numbers), self._lab._shell_session(self._node), self.command)
+        tab = ShellTab(next(self._numbers), self._lab._shell_session, self._node, self.command)
         self._tabs[tab.number] = tab
         return tab
 
@@ -205,13 +205,12 @@ class ShellView(KeptWidget):
 
     def _send_update(self, tab: ShellTab, view: str = "") -> None:
         """Send what is new in a tab. An answer to the input of ``view`` is sent even if nothing is new."""
-        update = tab.poll(always=bool(view))
+        # `exit` closes a tab, but not the last one. A lost connection closes none, so that its message can be read.
+        update = tab.poll(always=bool(view), may_close=bool(view) and len(self._tabs) > 1)
         if update is None:
             return
         if tab.mode == "closed" and not self.command:
             del self._tabs[tab.number]
-            if not self._tabs:
-                self.send({"k": "update", **self._open_tab().state()})
         self.send({"k": "update", **update, "view": view})
         self._kept.outdate()
 
@@ -219,7 +218,6 @@ class ShellView(KeptWidget):
         """Send new output and the time. The player calls this."""
         with self._guard:
             lab = self._lab
-            self.lab = lab  # `lab.become` replaces the cluster, which ends the shells
             # A running cell holds the lock, and the player must not wait for it.
             if not self._views or not lab.lock.acquire(timeout=0.05):
                 return

@@ -4,7 +4,10 @@ from __future__ import annotations
 
 import re
 import time
+from collections.abc import Callable
 from typing import Any
+
+from k8slab.errors import K8sLabError
 
 #: The number of characters of output that the kernel keeps for each tab.
 MAX_SCROLLBACK = 100_000
@@ -16,10 +19,15 @@ _HOST = re.compile(r"\w@([\w.-]+)")
 
 
 class ShellTab:
-    """A tab on a ``k8slab.lab.shell_session.ShellSession``. With ``command``, it runs that command and closes."""
+    """A tab on the ``ShellSession`` that ``log_in(node)`` returns. With ``command``, it runs only that command.
 
-    def __init__(self, number: int, session: Any, command: str = "") -> None:
-        self.number, self.session = number, session
+    When the session ends and the tab stays open, the tab asks for a node and logs in again.
+    """
+
+    def __init__(self, number: int, log_in: Callable[[str | None], Any], node: str | None, command: str = "") -> None:
+        self.number, self.session = number, log_in(node)
+        self._log_in, self._is_logged_out, self._size = log_in, False, (80, 24)
+        self._message = ""  # output of the tab itself
         self.title, self.mode, self.prompt, self.scrollback = "shell", "busy", "", ""
         self.draft: str | None = None  # the editor's unsaved text
         self._command = command
@@ -29,13 +37,25 @@ class ShellTab:
         self._saved: str | None = None
         self._next_poll = 0.0
         if command:
-            session.send_line(command)
+            self.session.send_line(command)
         self.poll()
 
     def enter(self, line: str) -> None:
         """Send a line to the shell."""
         self._echo += f"{self.prompt}{line}\n"
-        self.session.send_line(line)
+        if not self._is_logged_out:
+            self.session.send_line(line)
+            return
+        try:
+            self.session = self._log_in(line.strip() or self.session.node)
+            self.session.resize(*self._size)
+        except K8sLabError as error:
+            self._message = f"{error}\n"
+
+    def resize(self, columns: int, rows: int) -> None:
+        """Tell the shell the size of the screen."""
+        self._size = (columns, rows)
+        self.session.resize(columns, rows)
 
     def interrupt(self, line: str) -> None:
         """Press Ctrl-C after typing ``line``."""
@@ -61,6 +81,7 @@ class ShellTab:
 
     def close(self) -> None:
         """End the shell and what runs in it."""
+        self._is_logged_out = False
         self.session.close()
 
     def state(self) -> dict[str, Any]:
@@ -73,8 +94,11 @@ class ShellTab:
         shown = {"title": self.title, "mode": self.mode, "prompt": self.prompt, "edit": edit}
         return {"tab": self.number, "output": self.scrollback, **shown}
 
-    def poll(self, always: bool = False) -> dict[str, Any] | None:
-        """Return an update with the new output. Returns None if nothing is new, unless ``always`` is set."""
+    def poll(self, always: bool = False, may_close: bool = False) -> dict[str, Any] | None:
+        """Return an update with the new output. Returns None if nothing is new, unless ``always`` is set.
+
+        With ``may_close``, the tab closes if its session has ended.
+        """
         if not always and (self.mode == "closed" or time.monotonic() < self._next_poll):
             return None
         output, mode, prompt, edit = self.session.poll()
@@ -82,6 +106,12 @@ class ShellTab:
         if self._command and mode == "line":
             mode = "closed"
             self.session.close()
+        elif mode == "closed" and not self._command and (self._is_logged_out or not may_close):
+            mode, prompt = "line", f"Logged out. Log in to node [{self.session.node}]: "
+            self._is_logged_out = True
+        else:
+            self._is_logged_out = False
+        output, self._message = self._message + output, ""
         prompt = prompt if mode == "line" else ""
         if not (always or output) and (mode, prompt) == (self.mode, self.prompt) and edit is self._edit:
             return None

@@ -13,6 +13,8 @@ import { TaskPane } from "./workbench-task";
 
 /** In a narrower panel the three panes are stacked. */
 const SIDE_BY_SIDE_PIXELS = 900;
+/** The shares of task, terminal and board. On a laptop they give the terminal 80 columns. */
+const SHARES = [0.245, 0.48, 0.275];
 
 export class Workbench extends BoxPanel {
   private readonly parts: Part[];
@@ -21,6 +23,7 @@ export class Workbench extends BoxPanel {
   private readonly panes = new SplitPanel({ spacing: 1 });
   private readonly status = element("span", { class: "k8slab-workbench-status", role: "status" });
   private restarted = false;
+  private isArranged = false;
 
   constructor(
     private readonly panel: NotebookPanel,
@@ -35,14 +38,15 @@ export class Workbench extends BoxPanel {
     this.terminal = terminal;
     const hasTask = this.parts.some(({ role }) => role !== "setup");
     for (const pane of [this.task, terminal, board]) this.panes.addWidget(pane);
-    for (const pane of this.panes.widgets) SplitPanel.setStretch(pane, 1);
+    SplitPanel.setStretch(terminal, 1);
     this.task.setHidden(!hasTask);
-    this.panes.setRelativeSizes(hasTask ? [0.26, 0.45, 0.29] : [0, 0.6, 0.4]);
     const bar = element(
       "div",
       { class: "k8slab-workbench-bar" },
       button("← Back to the notebook", leave),
       this.status,
+      ...(hasTask ? [this.toggle("Task", this.task)] : []),
+      this.toggle("Board", board),
       button("Start again", () => this.startAgain()),
       button("Save", () => this.save()),
       button("Download notebook", () => this.download(), { title: "Download the notebook to hand in" }),
@@ -69,7 +73,27 @@ export class Workbench extends BoxPanel {
   }
 
   protected override onResize(): void {
-    this.panes.orientation = this.node.clientWidth < SIDE_BY_SIDE_PIXELS ? "vertical" : "horizontal";
+    const width = this.node.clientWidth;
+    const orientation = width < SIDE_BY_SIDE_PIXELS ? "vertical" : "horizontal";
+    if (!width || (this.isArranged && orientation === this.panes.orientation)) return;
+    this.isArranged = true;
+    this.panes.orientation = orientation;
+    this.arrange();
+  }
+
+  private arrange(): void {
+    this.panes.setRelativeSizes(this.panes.widgets.map((pane, index) => (pane.isHidden ? 0 : SHARES[index])));
+  }
+
+  /** Return a checkbox that shows or hides a pane, which makes room for wide output in the terminal. */
+  private toggle(name: string, pane: Widget): HTMLElement {
+    const box = element("input", { type: "checkbox", checked: "" });
+    box.addEventListener("change", () => {
+      pane.setHidden(!box.checked);
+      this.arrange();
+      this.tellTerminal("k8slab-focus");
+    });
+    return element("label", {}, box, name);
   }
 
   private async setUp(needsLab: boolean): Promise<void> {

@@ -29,6 +29,7 @@ function offerWorkbench(panel: NotebookPanel, dock: Dock, opensFirst: boolean): 
   const leave = (workbench: Workbench) => {
     sessionStorage.setItem(key(), "closed");
     dock.of(panel).takeBack();
+    dock.of(panel).board.show();
     workbench.dispose();
     for (const part of notebookParts) part.show();
     dock.enable(panel);

@@ -41,7 +41,9 @@ class TerminalView {
     const { signal } = this.ending;
     const add = button("+", () => this.send({ k: "open" }), { title: "New tab", "aria-label": "New tab" });
     const bar = element("div", { class: "k8slab-terminal-bar" }, this.tabList, add, this.clock.node);
+    const paused = element("div", { class: "k8slab-terminal-paused" }, "Lab time is paused. Resume it, or skip ahead.");
     root.append(bar, this.notice, this.panes);
+    this.panes.append(paused);
     root.hidden = true;
     root.classList.toggle("is-single-command", Boolean(model.get("command")));
     parent.append(root);
@@ -111,6 +113,8 @@ class TerminalView {
     this.history.splice(0, Infinity, ...history);
     for (const tab of this.tabs.values()) tab.dispose();
     this.tabs.clear();
+    this.active = tabs.at(-1)?.tab ?? 0;
+    for (const { tab } of tabs) this.addTab(tab);
     for (const update of tabs) this.update(update);
     if (hadFocus || this.model.get("command")) this.tabs.get(this.active)?.focus();
     this.root.dispatchEvent(new Event("k8slab-ready", { bubbles: true }));
