@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 
@@ -107,6 +107,29 @@ def fetch(lab: Lab, url: str, namespace: str = "default") -> str:
 def connects(lab: Lab, host: str, port: int, namespace: str = "default") -> bool:
     """Whether a temporary Pod can open a TCP connection to a port."""
     return _visit(lab, namespace, f"nc -z -w 3 {host} {port}").exit_code == 0
+
+
+def eventually(lab: Lab, condition: Callable[[], object], seconds: int = 360) -> bool:
+    """Let time pass until ``condition()`` is true, for at most ``seconds``, and return whether it became true.
+
+    Unlike ``lab.run_until``, it looks only every 10 seconds, so the condition may run kubectl commands. The default
+    outlasts the kubelet's longest restart back-off, which a correct repair may have to wait for.
+    """
+    deadline = lab.now + seconds
+    while not condition():
+        if lab.now >= deadline:
+            return False
+        lab.run("10s")
+    return True
+
+
+def rolled_out(lab: Lab, name: str, namespace: str = "default") -> bool:
+    """Whether a Deployment exists and has exactly its desired replicas, all of them up to date and available."""
+    found = find(lab, "deployments", name, namespace)
+    if found is None or found.status.observedGeneration != found.metadata.generation:
+        return False
+    counts = found.status.replicas, found.status.updatedReplicas, found.status.availableReplicas
+    return all((count or 0) == found.spec.replicas for count in counts)
 
 
 @contextmanager

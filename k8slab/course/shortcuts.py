@@ -64,7 +64,7 @@ def without_shortcuts(scenario: str, journal: Journal) -> tuple[Journal, str]:
         return journal, ""
     return Journal([*prepared, *kept]), (
         f"Using {' or '.join(used)} does not count as a repair, because a real cluster has no such shortcut. "
-        "Run `lab = exercise.lab()` to start again, and fix the cause."
+        "Remove that step, run the first code cell to start again, and fix the cause."
     )
 
 

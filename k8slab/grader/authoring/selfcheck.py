@@ -71,7 +71,8 @@ def _grade(notebooks: dict[str, Any], exercise: Path, rubric: Rubric, template: 
         out = Path(folder)
         for part in ("feedback", "executed"):
             (out / part).mkdir()
-        settings = Settings(exercise.parent, out, {exercise.name: rubric}, exercise.name, many=True)
+        rubrics = {exercise.name: rubric._replace(pictures=False)}
+        settings = Settings(exercise.parent, out, rubrics, exercise.name, many=True)
         results = {}
         for learner, content in notebooks.items():
             path = out / f"{learner}.ipynb"

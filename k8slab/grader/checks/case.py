@@ -27,6 +27,7 @@ class Begun(NamedTuple):
     value: Any
     error: K8sLabError | None
     labs: list[Lab]
+    shortcuts: str
 
 
 class Together:
@@ -127,7 +128,7 @@ class PastCase(Case):
         begun = together.begun.get(key)
         if begun is None:
             together.begun[key] = begun = self._begun(prepare, arguments, setup)
-        self.labs[:] = begun.labs
+        self.labs[:], self.shortcuts = begun.labs, begun.shortcuts
         if begun.error is not None:
             raise begun.error
         if together.later:
@@ -144,7 +145,7 @@ class PastCase(Case):
             error = problem
         finally:
             self._together.later = later
-        return Begun(value, error, self.labs[:])
+        return Begun(value, error, self.labs[:], self.shortcuts)
 
     def replay(self) -> Lab:
         """Replay the learner's journal on a new lab, without shortcuts and without what only components do."""
@@ -155,6 +156,7 @@ class PastCase(Case):
         journal, self.shortcuts = without_shortcuts(self._scenario, journal)
         if not together.relived:
             together.relived.append(pastlab.relive(journal, self._scenario))
+            self.settle(together.relived[0])
         if any("journal" in later.answers for later in together.later):
             together.leave()
         lab = together.relived.pop()

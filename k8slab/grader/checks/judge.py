@@ -161,7 +161,7 @@ def judge(
         together.later = checks[number + 1 :]
         case = PastCase(question.evidence, question.seed, question.known, together, lent)
         try:
-            answer = _run(check, case)
+            answer = _run(check, case, question.pictures)
         except _Elsewhere as fork:
             if os.waitpid(fork.pid, 0)[1]:
                 return False
@@ -201,15 +201,16 @@ def _give_time(seconds: float) -> None:
     signal.setitimer(signal.ITIMER_REAL, PATIENCE * seconds)
 
 
-def _run(check: Check, case: Case) -> Answer | None:
+def _run(check: Check, case: Case, pictures: bool) -> Answer | None:
     """Run a check. Returns None where there was too little memory for it."""
     try:
         check.function(case)
     except (MemoryError, RecursionError):
         return None
     except K8sLabError as error:
-        trouble = "" if isinstance(error, Failed) else str(error)
-        return Answer(False, str(error), case.picture(), _saved(case), trouble, cacheable=not trouble)
+        trouble, hint = ("", error.hint) if isinstance(error, Failed) else (str(error), "")
+        picture, lab = (case.picture(), _saved(case)) if pictures else ("", b"")
+        return Answer(False, str(error), picture, lab, trouble, cacheable=not trouble, hint=hint)
     except Exception as error:
         name = type(error).__name__
         reason = f"the check could not be completed on this answer ({name})"

@@ -33,7 +33,8 @@ class Evidence(NamedTuple):
 class Question(msgspec.Struct):
     """What is to be judged: the checks of these names in this order (none: all), with the seed of their clusters.
 
-    ``seconds`` of CPU time are what a check may take; ``known`` are earlier measurements.
+    ``seconds`` of CPU time are what a check may take; ``known`` are earlier measurements. With ``pictures``, a
+    failed check comes with a picture and a file of its lab.
     """
 
     evidence: Evidence
@@ -41,6 +42,7 @@ class Question(msgspec.Struct):
     seconds: float
     checks: list[str] = []
     known: dict[str, Any] = {}
+    pictures: bool = True
 
 
 class Answer(msgspec.Struct):
@@ -60,3 +62,4 @@ class Answer(msgspec.Struct):
     cacheable: bool = False
     measured: dict[str, Any] = {}
     labs: dict[str, int] = {}
+    hint: str = ""

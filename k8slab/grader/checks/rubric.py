@@ -21,6 +21,7 @@ class Rubric(NamedTuple):
     """How one exercise is graded; ``folder`` has the checks that count, ``public`` the exercise's own files.
 
     ``private`` are the paths of submissions and grades, which checks must not read even inside these folders.
+    Without ``pictures``, a failed check gets no picture and no saved lab, which is faster.
     """
 
     exercise: str
@@ -31,6 +32,7 @@ class Rubric(NamedTuple):
     folder: Path
     public: Path | None = None
     private: tuple[Path, ...] = ()
+    pictures: bool = True
 
     def access(self) -> tuple[tuple[str, ...], tuple[str, ...]]:
         """The paths that jailed checks may read, and the folders that they may list. No notebook is among them."""
@@ -46,7 +48,8 @@ class Rubric(NamedTuple):
     def digest(self) -> str:
         """SHA-256 over the hidden checks and what counts: results say which rubric they were made with."""
         text = (self.folder / "checks.py").read_bytes()
-        return hashlib.sha256(text + repr(self[:5]).encode()).hexdigest()
+        # Verdicts are cached by this digest, and those without pictures must not reach a feedback page.
+        return hashlib.sha256(text + repr(self[:5]).encode() + (b"" if self.pictures else b"plain")).hexdigest()
 
 
 def load_rubrics(folder: Path, exercises: Path) -> dict[str, Rubric]:

@@ -78,7 +78,7 @@ class Bench:
         """
         known = self.known(rubric)
         verdicts = {name: known.find(name, evidence) for name in known.checks}
-        question = Question(evidence, rubric.seed, seconds, known=known.measured)
+        question = Question(evidence, rubric.seed, seconds, known=known.measured, pictures=rubric.pictures)
         # Checks whose answers recur run first, so that their verdicts are not cached under the other answers.
         missing = [name for name, verdict in verdicts.items() if verdict is None]
         question.checks = sorted(missing, key=lambda name: not known.has_met(name, evidence))
@@ -203,9 +203,10 @@ def _receive(channel: socket.socket, deadline: float, seen: set[str]) -> Answer 
 
 
 def _verdict(check: dict[str, Any], answer: Answer, tier: str) -> dict[str, Any]:
-    """A check's verdict. Its name, title, points and hint do not come from the untrusted answer."""
+    """A check's verdict. Its name, title and points do not come from the untrusted answer."""
     if answer.passed:
         return check | {"status": "passed", "score": check["max_score"], "hint": "", "isolation": tier}
     told = {"output": answer.output, "picture": answer.picture, "trouble": answer.trouble[:500]}
+    told["hint"] = answer.hint or check["hint"]
     lab = {"lab": base64.b64encode(answer.lab).decode()} if answer.lab else {}
     return check | told | lab | {"stumbled": answer.stumbled and bool(answer.trouble), "isolation": tier}
