@@ -1,39 +1,58 @@
-"""The public checks of this exercise: what you can try as often as you like."""
+"""Public checks of this exercise. You can run them as often as you like."""
 
 from k8slab.course import check, observe
 
+OTHERS = ("controller", "api", "etcd", "kubelet", "proxy")
+
+
+def repaired(case):
+    """Return the learner's lab once a new Pod has a node, or after the kubelet's longest restart delay."""
+    lab = case.replay()
+    answer = lab.kubectl("run scheduling-test --image=nginx:1.29", echo=False)
+    case.expect(answer.exit_code == 0, f"kubectl reports: {answer.stderr.strip()}")
+    observe.eventually(lab, lambda: lab.get("pod/scheduling-test").spec.nodeName)
+    return lab
+
 
 @check(
-    "It is the program that is down",
+    "`program` names the component that is down",
+    task=1,
     answers=("program",),
-    hint="kubectl describe pod of one that is Pending: who should have left an event there?\n"
-    "No event at all means that nobody even tried to find a node.\n"
-    'Finding nodes is the work of the kube-scheduler: program = "kube-scheduler".',
+    hint="Run `kubectl describe pod` on a Pending Pod. Which component should have reported an event?\n"
+    "There are no events at all, so nothing has tried to find a node for the Pod.\n"
+    'The scheduler assigns Pods to nodes: `program = "kube-scheduler"`.',
 )
 def right_program(case):
-    program = case.answer("program", str)
-    case.expect("scheduler" in program.lower(), f"{program} does its work: what is missing is a node for the new Pods")
+    program = case.answer("program", str).lower()
+    is_right = "scheduler" in program and not any(other in program for other in OTHERS)
+    case.expect(is_right, f"`{program}` is not the component that is down")
 
 
 @check(
-    "All four copies of shop run",
+    "All four replicas of `shop` are running",
+    points=2,
+    task=2,
     answers=("journal",),
-    hint="kubectl -n kube-system get pods: how is the kube-scheduler? Is it there at all?\n"
-    "kubectl -n kube-system logs and describe tell why it does not start; its file lies in /etc/kubernetes/manifests.\n"
-    "Correct that file (compare it with its neighbours), or bring it back from where it was put; then lab.run('2m').",
+    hint="Run `kubectl -n kube-system get pods`. Is the component's Pod there, and is it running?\n"
+    "If the Pod exists, `kubectl -n kube-system logs` and `describe` show why it does not start.\n"
+    "On `control-plane-1`, correct the typo in `/etc/kubernetes/manifests/kube-scheduler.yaml` everywhere it occurs. "
+    "If the file is missing, look for it under `/etc/kubernetes` and move it back.",
 )
 def shop_runs(case):
-    ready = len(observe.deployed(case.replay(), "shop"))
-    case.expect(ready == 4, f"{ready} of 4 copies run")
+    lab = repaired(case)
+    observe.eventually(lab, lambda: len(observe.deployed(lab, "shop")) >= 4, 30)
+    ready = len(observe.deployed(lab, "shop"))
+    wanted = observe.find(lab, "deployments", "shop")
+    hint = "" if wanted and wanted.spec.replicas >= 4 else "The Deployment `shop` must keep its four replicas."
+    case.expect(ready >= 4, f"{ready} of 4 replicas are ready", hint)
 
 
 @check(
-    "A new Pod finds a node by itself",
+    "A new Pod is assigned to a node automatically",
+    points=3,
+    task=2,
     answers=("journal",),
-    hint="Placing Pods by hand helps once. Bring back the program that places them.",
+    hint="Repair the component that assigns Pods to nodes. Setting `nodeName` by hand does not help other Pods.",
 )
 def scheduled(case):
-    lab = case.replay()
-    lab.kubectl("run probe --image=nginx:1.29", echo=False)
-    lab.run("30s")
-    case.expect(lab.get("pod/probe").spec.nodeName, "half a minute later nobody has found a node for it")
+    case.expect(repaired(case).get("pod/scheduling-test").spec.nodeName, "a new Pod stays Pending")

@@ -1,4 +1,4 @@
-"""A cluster whose scheduler does not run: its file names a wrong file, has been tidied away, or wants a wrong image."""
+"""A cluster whose scheduler is down: its manifest has a wrong image, has a wrong path, or was moved away."""
 
 from k8slab import Lab
 

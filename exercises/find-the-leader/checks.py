@@ -1,53 +1,68 @@
-"""The public checks of this exercise: what you can try as often as you like."""
+"""Public checks of this exercise. You can run them as often as you like."""
+
+import re
 
 from k8slab.course import check
 
 
-def holder(lab, name):
-    """The master whose component holds a Lease."""
-    return lab.get(f"lease/{name}", namespace="kube-system").spec.holderIdentity.partition("_")[0]
+def as_received(case):
+    """Return the lab as the learner received it, so that later experiments do not change the right answers."""
+    case.expect(case.journal, "there is no `lab`: run the first code cell")
+    case.seed = case.journal.entries[0].data["seed"]
+    lab = case.prepared()
+    # A picture of eight hours of history is slow to draw, and does not explain a wrong answer.
+    case.labs.clear()
+    return lab
 
 
-def member(case, name):
-    """The etcd member on a master that was named, which has to be one that runs."""
-    found = {each.name: each for each in case.replay().etcd.members}
-    case.expect(name in found, f"there is no master {name!r}: kubectl get nodes has their names")
-    case.expect(found[name].role != "down", f"{name} is the one that is off")
-    return found[name]
+def node_in(case, lab, answer):
+    """Return the running control plane node that an answer names. It may be part of a Pod's name or a Lease holder."""
+    text = case.answer(answer, str)
+    roles = {member.name: member.role for member in lab.etcd.members}
+    names = set(re.findall(r"control-plane-\d+", text.lower()))
+    hint = "`kubectl get nodes` lists the names."
+    case.expect(len(names) == 1 and names <= set(roles), f"`{text}` is not the name of a control plane node", hint)
+    (name,) = names
+    case.expect(roles[name] != "down", f"`{name}` is the node that is down", "Another node has taken over from it.")
+    return name
 
 
 @check(
-    "That master leads etcd",
+    "`etcd` names the node of the etcd leader",
+    task=1,
     answers=("etcd", "journal"),
-    hint="lab.etcd has a row for each member, and a column ROLE.\n"
-    "On a real cluster: etcdctl endpoint status --cluster -w table, IS LEADER.",
+    hint="Look at the column ROLE of `lab.etcd`, or at IS LEADER in the output of `etcdctl`.",
 )
 def leads(case):
-    name = case.answer("etcd", str)
-    case.expect(member(case, name).role == "leader", f"{name} follows another one")
+    lab = as_received(case)
+    name = node_in(case, lab, "etcd")
+    case.expect(name == lab.etcd.leader, f"the etcd member on `{name}` is a follower")
 
 
 @check(
-    "Its scheduler places the Pods",
+    "`scheduler` names the node of the active scheduler",
+    task=2,
     answers=("scheduler", "journal"),
-    hint="All schedulers run, but one works: it holds the Lease kube-scheduler in the namespace kube-system.\n"
-    "kubectl -n kube-system get leases: the name before the underscore is the master's.",
+    hint="The schedulers hold their own election, independently of etcd. The winner holds the Lease `kube-scheduler`.\n"
+    "In `kubectl -n kube-system get leases`, the HOLDER starts with the name of its node.",
 )
 def places(case):
-    name = case.answer("scheduler", str)
-    member(case, name)
-    case.expect(name == holder(case.replay(), "kube-scheduler"), f"the scheduler of {name} waits")
+    lab = as_received(case)
+    name = node_in(case, lab, "scheduler")
+    holder = lab.get("lease/kube-scheduler", namespace="kube-system").spec.holderIdentity
+    case.expect(holder.startswith(f"{name}_"), f"the scheduler on `{name}` is on standby")
 
 
 @check(
-    "That many more masters may die",
-    answers=("may_die", "journal"),
-    hint="A majority of five members has to be left, whether they run or not: one is off already.\n"
-    "Three of five are a majority, and four run.",
+    "`may_die` is the number of additional failures that the cluster tolerates",
+    task=3,
+    answers=("may_die",),
+    hint="A quorum is a majority of all five members, including the one that is already down.\n"
+    "The quorum is three, and four members are running.",
 )
 def spare(case):
-    count = case.answer("may_die", int)
-    running = sum(each.role in ("leader", "follower") for each in case.replay().etcd.members)
-    case.expect(
-        count == running - 3, f"{running} run, and without {count} of them {running - count} of 5 would be left"
-    )
+    count = str(case.answer("may_die")).strip()
+    case.expect(count in list("01234"), "`may_die` must be a whole number from 0 to 4")
+    left = 4 - int(count)
+    case.expect(left >= 3, f"that leaves {left} of 5 members, which is not a quorum")
+    case.expect(left == 3, "the cluster tolerates more failures than that")

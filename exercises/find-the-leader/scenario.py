@@ -1,4 +1,4 @@
-"""Five masters, of which one has been off since last night, the first leader: others have taken over its offices."""
+"""Five control plane nodes. The first etcd leader failed eight hours ago, and other nodes have taken over."""
 
 from k8slab import Lab
 

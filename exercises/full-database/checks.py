@@ -1,23 +1,58 @@
-"""The public checks of this exercise: what you can try as often as you like."""
+"""Public checks of this exercise. You can run them as often as you like."""
 
-from k8slab.course import check
+import re
 
-HINT = (
-    "First etcd has to forget, then to give the room back, and only then the alarm can go.\n"
-    "compact takes a revision: with an old one it forgets next to nothing. lab.etcd.revision is the newest.\n"
-    "On control-plane-1, each with the certificates: etcdctl compact REVISION; etcdctl defrag; etcdctl alarm disarm."
-)
+from k8slab.course import check, observe
+
+#: The scenario creates its objects in the lab's first minute, so a later object is a re-created one.
+FIRST_MINUTE = "2026-01-01T00:01"
 
 
-@check("The cluster can write again", answers=("journal",), hint=HINT)
-def writes(case):
+def writable(case):
+    """Return the learner's lab if it accepts writes. If etcd is still full, the first write raises the alarm again."""
     lab = case.replay()
-    for name in ("first", "second"):  # where there is still no room, the first write raises the alarm again
+    observe.eventually(lab, lambda: lab.kubectl("get namespaces", echo=False).exit_code == 0)
+    for name in ("first-write", "second-write"):
         answer = lab.kubectl(f"create configmap {name}", echo=False)
-        case.expect(answer.exit_code == 0, f"kubectl says: {answer.stderr.strip()}")
+        if answer.exit_code:
+            case.expect(False, f"kubectl reports: {answer.stderr.strip()}", advice(lab))
+    return lab
 
 
-@check("The shop is still there", answers=("journal",), hint="Nothing has to be deleted, and no backup is needed.")
+def advice(lab):
+    """Name the step that is missing, from the size of the database."""
+    pki = "/etc/kubernetes/pki/etcd"
+    command = f"etcdctl --cacert={pki}/ca.crt --cert={pki}/server.crt --key={pki}/server.key endpoint status -w json"
+    sizes = re.findall(r'"dbSize(?:InUse)?":(\d+)', lab.node("control-plane-1").sh(command, echo=False).stdout)
+    if len(sizes) != 2:
+        return "etcd is not responding. Start again: you do not need to change its manifest or its data directory."
+    size, in_use = map(int, sizes)
+    if in_use > 2**30:
+        return "The old revisions are still there. Compact up to the current revision first."
+    if size > 2**30:
+        return "The history is compacted, but the file is as large as before. Defragment it, and then clear the alarm."
+    return "There is enough space now, but the alarm is still active."
+
+
+def expect_original(case, lab):
+    shop = observe.find(lab, "deployments", "shop")
+    is_original = shop and shop.metadata.creationTimestamp < FIRST_MINUTE
+    hint = "You do not need to delete anything. Compaction discards only old revisions."
+    case.expect(is_original, "the original Deployment `shop` is gone", hint)
+
+
+@check(
+    "The cluster accepts writes again",
+    points=2,
+    answers=("journal",),
+    hint="`etcdctl $tls endpoint status -w json` shows the current `revision`.\n"
+    "On `control-plane-1`, run `etcdctl $tls compact REVISION`, then `etcdctl $tls defrag`, and then "
+    "`etcdctl $tls alarm disarm`.",
+)
+def writes(case):
+    writable(case)
+
+
+@check("The original Deployment `shop` still exists", answers=("journal",))
 def shop(case):
-    found = case.replay().kubectl("get deployment shop", echo=False)
-    case.expect(found.exit_code == 0, f"kubectl says: {found.stderr.strip()}")
+    expect_original(case, case.replay())

@@ -1,4 +1,4 @@
-"""A shop whose etcd is full: nobody can change anything until there is room and the alarm is off."""
+"""A cluster whose etcd has reached its quota, and rejects all writes."""
 
 from k8slab import Lab
 

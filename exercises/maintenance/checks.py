@@ -1,49 +1,105 @@
-"""The public checks of this exercise: what you can try as often as you like."""
+"""Public checks of this exercise. You can run them as often as you like."""
+
+import re
 
 from k8slab.course import check, observe
 
 
-def prepared(case, closed=""):
-    """The lab as the learner left it, with both workers in use, but no copies of the shop on the worker `closed`."""
+def prepared(case):
+    """Return the learner's lab with both workers schedulable, and the original application rolled out."""
     lab = case.replay()
     lab.kubectl("uncordon worker-1 worker-2", echo=False)
-    if closed:
-        lab.kubectl(f"cordon {closed}", echo=False)
-        lab.kubectl("rollout restart deployment shop", echo=False)
-        lab.run("2m")
-        lab.kubectl(f"uncordon {closed}", echo=False)
-    lab.run("2m")
-    ready = len(observe.deployed(lab, "shop"))
-    case.expect(ready == 4, f"{ready} copies of shop are ready, not 4")
+    observe.eventually(lab, lambda: observe.rolled_out(lab, "shop"))
+    ready = observe.deployed(lab, "shop")
+    case.expect(len(ready) >= 4, f"{len(ready)} replicas of `shop` are ready, and the task asks for at least 4")
+    unchanged = "Keep the image `shop` and its command, and keep the Service pointing at the Deployment `shop`."
+    case.expect(application(lab), "the Deployment no longer runs the original application", unchanged)
+    others = observe.sent_to(lab, "shop") - {pod.metadata.name for pod in lab.list("pods") if is_shop(pod)}
+    case.expect(not others, "the Service sends requests to another application", unchanged)
     return lab
 
 
+def original(containers):
+    return next((one for one in containers if re.fullmatch(r"shop:1\.\d", one.image) and not one.command), None)
+
+
+def is_shop(pod):
+    return original(pod.spec.containers) is not None
+
+
+def application(lab):
+    """Return the container of the Deployment that runs the original application, or None."""
+    return original(lab.get("deployment/shop").spec.template.spec.containers)
+
+
+def expect_no_loss(case, lab, load, during):
+    lab.run("10s")
+    load.stop()
+    container = application(lab)
+    if not (container.readinessProbe or container.startupProbe):
+        hint = "New Pods get requests before the application has started. Add a `readinessProbe`."
+    elif not (container.lifecycle and container.lifecycle.preStop):
+        hint = "Terminating Pods still get requests for a moment. Add a `preStop` hook that sleeps for a few seconds."
+    else:
+        hint = ""
+    case.expect(not load.lost, f"{load.lost} of {load.requests} requests failed during {during}", hint)
+
+
+def expect_update(case, lab):
+    container = application(lab)
+    image = "shop:1.9" if container.image == "shop:1.8" else "shop:1.8"
+    load = lab.traffic("svc/shop", rps=100)
+    lab.kubectl(f"set image deployment shop {container.name}={image}", echo=False)
+    is_complete = observe.eventually(lab, lambda: observe.rolled_out(lab, "shop"), 600)
+    case.expect(is_complete, "a rolling update does not complete within ten minutes")
+    expect_no_loss(case, lab, load, "a rolling update")
+
+
+def move_all_to(lab, worker):
+    """Put all replicas on one worker, as far as their scheduling rules allow it."""
+    with observe.only_schedulable(lab, worker):
+        lab.kubectl(f"delete pods --field-selector=spec.nodeName!={worker} --grace-period=1", echo=False)
+        observe.eventually(lab, lambda: observe.rolled_out(lab, "shop"), 120)
+    observe.eventually(lab, lambda: observe.rolled_out(lab, "shop"), 120)
+
+
+def expect_drain(case, lab, worker):
+    load = lab.traffic("svc/shop", rps=100)
+    answer = lab.kubectl(f"drain {worker} --ignore-daemonsets --delete-emptydir-data --force --timeout=5m", echo=False)
+    case.expect(
+        answer.exit_code == 0,
+        f"`{worker}` is not drained after five minutes",
+        "The budget must allow at least one eviction, and each Pod must match only one budget. "
+        "Check ALLOWED DISRUPTIONS in `kubectl get poddisruptionbudgets`.",
+    )
+    observe.eventually(lab, lambda: observe.rolled_out(lab, "shop"), 120)
+    expect_no_loss(case, lab, load, f"the drain of `{worker}`")
+    lab.kubectl(f"uncordon {worker}", echo=False)
+
+
 @check(
-    "An update loses no customer",
+    "A rolling update loses no request",
+    points=2,
+    task=1,
     answers=("journal",),
-    hint="lab.traffic tells at which Pods requests get lost: at new ones, or at those that go?\n"
-    "New ones need a readinessProbe, those that go a preStop hook: both are in the lesson.",
+    hint="Requests can fail at new Pods that are still starting, and at old Pods that are terminating.\n"
+    "The readiness probe must test port 80. The `preStop` hook must last until the Pod has left the endpoints.\n"
+    "Give the container a `readinessProbe` with `httpGet` on port 80, and set `lifecycle.preStop.sleep.seconds` to 5.",
 )
 def update(case):
-    lab = prepared(case)
-    load = lab.traffic("svc/shop", rps=100)
-    lab.kubectl("set image deployment shop shop=shop:1.9", echo=False)
-    lab.run("4m")
-    load.stop()
-    case.expect(not load.lost, f"{load.lost} of {load.requests} requests got lost")
+    expect_update(case, prepared(case))
 
 
 @check(
-    "worker-1 can be emptied without losing one, also when all copies stand there",
+    "A worker with all replicas can be drained without losing a request",
+    points=3,
+    task=2,
     answers=("journal",),
-    hint="kubectl drain asks all Pods of a machine to go at once. Something can forbid that too many go together.\n"
-    "kubectl create poddisruptionbudget --help: it says how many may be missing.\n"
-    "Leave room for one, or the machine is never empty: --max-unavailable=1.",
+    hint="A PodDisruptionBudget must keep some replicas available. Its selector must match the Pods' labels.\n"
+    "Run `kubectl create poddisruptionbudget shop --selector=app=shop --max-unavailable=1`.",
 )
 def drain(case):
-    lab = prepared(case, closed="worker-2")
-    load = lab.traffic("svc/shop", rps=100)
-    answer = lab.kubectl("drain worker-1 --ignore-daemonsets --timeout=5m", echo=False)
-    load.stop()
-    case.expect(answer.exit_code == 0, "five minutes later worker-1 is not empty")
-    case.expect(not load.lost, f"{load.lost} of {load.requests} requests got lost")
+    lab = prepared(case)
+    move_all_to(lab, "worker-1")
+    expect_drain(case, lab, "worker-1")
+    expect_drain(case, lab, "worker-2")

@@ -1,4 +1,4 @@
-"""A shop that loses customers whenever something is done to it: an update, or a machine that is emptied."""
+"""A Deployment that loses requests during every rolling update and every drain."""
 
 from k8slab import Lab
 from k8slab.kubelet.program import Program

@@ -1,4 +1,4 @@
-"""Three masters, of which two have an etcd that does not start: somebody "tidied up" its file on both."""
+"""Three control plane nodes. On two of them, the static Pod manifest of etcd is broken or missing."""
 
 from k8slab import Lab
 

@@ -1,4 +1,4 @@
-"""Tills with a NetworkPolicy that forgets something. (Who reads on, misses the fun.)"""
+"""Checkout Pods with an incomplete NetworkPolicy. Reading on gives the answer away."""
 
 from k8slab import Lab
 

@@ -1,4 +1,4 @@
-"""A till on each worker; one machine no longer hears of new Pods. (Who reads on, misses the fun.)"""
+"""A checkout Pod on each worker, and one worker with stale Service rules. Reading on gives the answer away."""
 
 from k8slab import Lab
 

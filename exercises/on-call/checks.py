@@ -1,39 +1,107 @@
-"""The public checks of this exercise: what you can try as often as you like."""
+"""Public checks of this exercise. You can run them as often as you like."""
 
 from k8slab.course import check, observe
 
 WANTED = {"web": (3, "nginx:1.29", 80), "cart": (2, "nginx:1.29", 80), "db": (1, "redis:8.2", 6379)}
 
 
-def connects(lab, name, port):
-    """Whether a Service answers; asked from another namespace, since trouble in this one may stop visitors, too."""
-    return observe.connects(lab, f"{name}.default", port, namespace="kube-public")
+def expect_responses(case, lab, when="", hint=""):
+    """Connect to each Service from another namespace, because a quota in this one could reject the test Pod."""
+    for name, (_, _, port) in WANTED.items():
+        responds = observe.connects(lab, f"{name}.default", port, namespace="kube-public")
+        case.expect(responds, f"{when}the Service `{name}` does not respond", hint or advice(lab, name))
 
 
-@check(
-    "Every Service answers",
-    answers=("journal",),
-    hint="kubectl describe service, for each of the three: Selector, TargetPort and Endpoints.\n"
-    "Endpoints, but no answer: TargetPort is not where the program listens. No Endpoints: compare the Selector with "
-    "kubectl get pods --show-labels, and see whether the Pods are ready; if not, kubectl describe pod says why.\n"
-    "No Pods at all: look at the Deployment's replicas, and at the events of its ReplicaSet. "
-    "Pods without a node: kubectl get nodes, and what the Pod requests.",
-)
-def answers(case):
+def advice(lab, name):
+    """Name the first step between a Service and its Pods that fails."""
+    pods = observe.pods(lab, selector=f"app={name}")
+    if not pods:
+        return f"`{name}` has no Pods. Check the replicas of its Deployment, and the events of its ReplicaSet."
+    if not any(map(observe.is_ready, pods)):
+        return f"No Pod of `{name}` is ready. `kubectl describe pod` shows why."
+    if not observe.sent_to(lab, name):
+        return "The Service has no endpoints. Compare its selector with `kubectl get pods --show-labels`."
+    return "The Service has endpoints. Compare its `port` and `targetPort` with the port of the application."
+
+
+def repaired(case):
     lab = case.replay()
-    silent = [name for name, (_, _, port) in WANTED.items() if not connects(lab, name, port)]
-    case.expect(not silent, f"no answer from {', '.join(silent)}")
+    observe.eventually(lab, lambda: all(observe.rolled_out(lab, name) for name in WANTED))
+    expect_responses(case, lab)
+    return lab
 
 
-@check(
-    "Everything is as in the table",
-    answers=("journal",),
-    hint="kubectl get deployments -o wide shows copies and images beside each other.",
-)
-def as_it_should_be(case):
-    lab = case.replay()
+def expect_table(case, lab):
     for name, (replicas, image, _) in WANTED.items():
         ready = observe.deployed(lab, name)
-        case.expect(len(ready) == replicas, f"{len(ready)} copies of {name} are ready, not {replicas}")
-        images = {pod.spec.containers[0].image for pod in ready}
-        case.expect(images == {image}, f"{name} runs {', '.join(sorted(images))}, not {image}")
+        case.expect(len(ready) == replicas, f"`{name}` has {len(ready)} ready replicas instead of {replicas}")
+        for pod in ready:
+            found = pod.spec.containers[0].image
+            case.expect(found.split("/")[-1] == image, f"`{name}` runs `{found}` instead of `{image}`")
+            case.expect(pod.spec.nodeName.startswith("worker"), f"`{name}` runs on the control plane node")
+    for kind, known in (("Deployment", set(WANTED)), ("Service", {*WANTED, "kubernetes"})):
+        new = {one.metadata.name for one in lab.list(f"{kind.lower()}s", namespace="default")} - known
+        case.expect(not new, f"there is a new {kind}: `{min(new, default=None)}`")
+
+
+def expect_others_unchanged(case, lab):
+    """Expect every Deployment and Service that was correct in the prepared lab to be correct still."""
+    case.seed = case.journal.entries[0].data["seed"]
+    before = changed(case.prepared())
+    case.labs.pop()
+    for one in changed(lab):
+        case.expect(
+            one in before, f"`{one}` was not faulty, but you changed it", "Start again, and fix only the fault."
+        )
+
+
+def changed(lab):
+    """List the Deployments and Services that differ from their fault-free definition."""
+    found = []
+    for name, (replicas, image, port) in WANTED.items():
+        deployment, service = lab.get("deployment", name).spec, lab.get("service", name).spec
+        pod = deployment.template.spec
+        container, *more = pod.containers
+        probe = container.readinessProbe and container.readinessProbe.tcpSocket
+        facts = deployment.replicas, container.image, probe and probe.port, container.resources.requests
+        additions = more, container.command, container.resources.limits, pod.nodeName, pod.nodeSelector, pod.tolerations
+        if facts != (replicas, image, port, {"cpu": "100m"}) or any(additions):
+            found.append(f"deployment/{name}")
+        ports = [(one.port, one.targetPort) for one in service.ports]
+        if (service.type, service.selector, ports) != ("ClusterIP", {"app": name}, [(port, port)]):
+            found.append(f"service/{name}")
+    return found
+
+
+def expect_replaced(case, lab):
+    lab.kubectl("delete pods --all --grace-period=1", echo=False)
+    lab.run("10s")
+    observe.eventually(lab, lambda: all(observe.rolled_out(lab, name) for name in WANTED), 120)
+    lab.run("2s")
+    hint = "Fix the cause, so that new Pods work too. Check for cordoned nodes, quotas and the Pod template."
+    expect_responses(case, lab, "after the Pods were deleted, ", hint)
+
+
+@check(
+    "Every Service responds, also after its Pods are replaced",
+    points=4,
+    answers=("journal",),
+    hint="`kubectl describe service` shows the selector, the target port and the endpoints of each Service.\n"
+    "If a Pod has no node, check `kubectl get nodes` and the Pod's requests. If it is not ready, check its image and "
+    "its probe.",
+)
+def answers(case):
+    expect_replaced(case, repaired(case))
+
+
+@check(
+    "The Deployments match the table, and nothing else was changed",
+    points=2,
+    answers=("journal",),
+    hint="`kubectl get deployments -o wide` shows replicas and images. If Pods are missing, read the events of their "
+    "ReplicaSet.",
+)
+def as_it_should_be(case):
+    lab = repaired(case)
+    expect_table(case, lab)
+    expect_others_unchanged(case, lab)

@@ -1,4 +1,4 @@
-"""A shop in which one thing is broken; the seed says which. (Who reads on, misses the fun.)"""
+"""A shop with one fault, which the seed selects. Reading on gives the answer away."""
 
 from k8slab import Lab
 
@@ -27,7 +27,7 @@ spec:
 """
 PARTS = {"web": (3, "nginx:1.29", 80), "cart": (2, "nginx:1.29", 80), "db": (1, "redis:8.2", 6379)}
 
-#: What is broken: in which part, and what stands there in place of what.
+#: Each fault is an application, a correct piece of its manifest, and the text that replaces that piece.
 WRITTEN = (
     ("web", "  selector: {app: web}", "  selector: {app: wbe}"),
     ("cart", "targetPort: 80", "targetPort: 8080"),

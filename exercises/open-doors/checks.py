@@ -1,39 +1,96 @@
-"""The public checks of this exercise: what you can try as often as you like."""
+"""Public checks of this exercise. You can run them as often as you like."""
 
 from k8slab.course import check, observe
 
-SHOP = "create deployment shop --image=nginx:1.29", "label deployment shop door=open"
+#: The labels of the Pods differ from the name and the labels of their Deployment.
+SHOP = """
+apiVersion: apps/v1
+kind: Deployment
+metadata: {{name: {name}, namespace: {namespace}, labels: {labels}}}
+spec:
+  selector: {{matchLabels: {{sells: {name}-goods}}}}
+  template:
+    metadata: {{labels: {{sells: {name}-goods}}}}
+    spec: {{containers: [{{name: web, image: "nginx:1.29"}}]}}
+"""
+SHOPS = (("fish", "harbour", "{door: open}"), ("bakery", "default", "{door: open}"), ("vault", "default", "null"))
 
 
-def opened(case):
+def started(case):
+    """Return a lab with the learner's controller and three Deployments, of which two have the label."""
     lab = case.extended(workers=1)
-    for command in SHOP:
-        lab.kubectl(command, echo=False)
-    lab.run("20s")
+    lab.kubectl("create namespace harbour", echo=False)
+    lab.apply("---".join(SHOP.format(name=one, namespace=at, labels=labels) for one, at, labels in SHOPS), echo=False)
+    lab.run("15s")
+    case.expect(service(lab, "bakery"), "the Deployment `bakery` has the label, but gets no Service")
     return lab
 
 
+def service(lab, name, namespace="default"):
+    return observe.find(lab, "services", name, namespace)
+
+
+def expect_reachable(case, lab):
+    case.expect(
+        service(lab, "fish", "harbour"),
+        "a Deployment in another namespace gets no Service",
+        "`request.namespace` is the namespace of the Deployment.",
+    )
+    for name, namespace, _ in SHOPS[:2]:
+        own = {pod.metadata.name for pod in observe.deployed(lab, name, namespace)}
+        case.expect(
+            observe.sent_to(lab, name, namespace) == own,
+            f"the Service `{name}` does not select the Pods of its Deployment",
+            "Copy the selector from the Deployment: `shop.spec.selector.matchLabels`.",
+        )
+    case.expect("nginx" in observe.fetch(lab, "http://fish.harbour"), "the Service does not respond on port 80")
+    case.expect(not service(lab, "vault"), "a Deployment without the label gets a Service too")
+
+
+def expect_recreated(case, lab):
+    lab.kubectl("delete service bakery", echo=False)
+    lab.run("30s")
+    hint = 'Your controller is called for changes to its Services only if you add `owns=["services"]`.'
+    case.expect(service(lab, "bakery"), "a deleted Service is not re-created", hint)
+
+
+def expect_follows_label(case, lab):
+    for change, when in (("door-", "removed"), ("door=open", ""), ("door=closed", "changed to `door: closed`")):
+        lab.kubectl(f"label deployment bakery {change} --overwrite", echo=False)
+        lab.run("15s")
+        case.expect(
+            not (when and service(lab, "bakery")),
+            f"the Service remains after the label is {when}",
+            "Reconcile in both directions: unless the label has the value `open`, delete the Service.",
+        )
+
+
+def expect_deleted_with_owner(case, lab):
+    lab.kubectl("delete deployment bakery", echo=False)
+    lab.run("30s")
+    hint = "Pass `owner=shop` to `client.apply`. The garbage collector then deletes the Service with its owner."
+    case.expect(not service(lab, "bakery"), "the Service remains after its Deployment is deleted", hint)
+
+
 @check(
-    "A Deployment with an open door can be reached",
+    "Each Deployment with the label has a working Service, which is re-created if it is deleted",
+    points=3,
     answers=("journal",),
-    hint="lab.controllers['doors'].logs tells what went wrong in your function.\n"
-    "kubectl describe service shop: are there Endpoints? The selector must be the Deployment's own.\n"
-    "The Deployment has it in spec.selector.matchLabels.",
+    hint='`print(lab.controllers["doors"].logs)` shows the errors of your function.\n'
+    "Apply a Service whose name is `request.name`, with the Deployment's selector and port 80.",
 )
 def reached(case):
-    case.expect("nginx" in observe.fetch(opened(case), "http://shop"), "no page comes from http://shop")
+    lab = started(case)
+    expect_reachable(case, lab)
+    expect_recreated(case, lab)
 
 
 @check(
-    "The door closes",
+    "The Service is deleted when the label or the Deployment is removed",
+    points=2,
     answers=("journal",),
-    hint="Your function is called when the label goes, too. What does it do then?\n"
-    "client.owned(shop, 'services') lists the Services that belong to the Deployment.\n"
-    "client.delete('services', name, namespace) deletes one.",
+    hint='`client.owned(shop, "services")` lists the Services of a Deployment, and `client.delete` deletes one.',
 )
 def closes(case):
-    lab = opened(case)
-    case.expect(observe.find(lab, "services", "shop"), "there is no Service called shop in the first place")
-    lab.kubectl("label deployment shop door-", echo=False)
-    lab.run("20s")
-    case.expect(not observe.find(lab, "services", "shop"), "the label is gone, and the Service is still there")
+    expect_follows_label(case, started(case))
+    expect_deleted_with_owner(case, started(case))

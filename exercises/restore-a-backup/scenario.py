@@ -1,4 +1,4 @@
-"""A shop that somebody deleted with its namespace, and a backup of etcd from an hour before."""
+"""A deleted namespace, and a snapshot of etcd from an hour before the deletion."""
 
 from k8slab import Lab
 

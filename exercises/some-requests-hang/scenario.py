@@ -1,4 +1,4 @@
-"""A till and a copy of `stock` on each worker; the seed says what is in the way. (Who reads on, misses the fun.)"""
+"""Three workers with one network fault, which the seed selects. Reading on gives the answer away."""
 
 from k8slab import Lab
 

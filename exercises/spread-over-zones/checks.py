@@ -1,35 +1,61 @@
-"""The public checks of this exercise: what you can try as often as you like."""
+"""Public checks of this exercise. You can run them as often as you like."""
 
 from k8slab.course import check, observe
 
-#: Somebody else's programs keep the machines of two buildings busy.
-BUSY = """
-apiVersion: v1
-kind: Pod
-metadata: {{name: busy-{number}}}
-spec:
-  nodeName: worker-{number}
-  containers: [{{name: busy, image: "nginx:1.29", resources: {{requests: {{cpu: 6, memory: 12Gi}}}}}}]
-"""
+
+def expect_even(case, lab, when):
+    """Expect all replicas of `shop` to run, with a difference of at most one between zones."""
+    shop = observe.find(lab, "deployments", "shop")
+    case.expect(shop, "there is no Deployment `shop`", "Keep the name `shop`, and do not set a namespace.")
+    observe.eventually(lab, lambda: observe.rolled_out(lab, "shop"), 60)
+    ready = observe.deployed(lab, "shop")
+    case.expect(
+        len(ready) == shop.spec.replicas > 0,
+        f"{when}, {len(ready)} of {shop.spec.replicas} replicas are running",
+        "Your rule leaves some Pods without a node. Spread over zones, not nodes, and use a topology spread "
+        "constraint: anti-affinity allows only one Pod in each zone.",
+    )
+    counts = observe.spread(lab, ready)
+    found = ", ".join(f"{count} in `{zone}`" for zone, count in counts.items())
+    case.expect(
+        max(counts.values()) - min(counts.values()) <= 1, f"{when}, the replicas are uneven: {found}", advice(shop)
+    )
+
+
+def advice(shop):
+    """Name the field of the topology spread constraint that is wrong."""
+    constraints = shop.spec.template.spec.topologySpreadConstraints or ()
+    zonal = next((one for one in constraints if one.topologyKey == "topology.kubernetes.io/zone"), None)
+    if not constraints:
+        return "Add `topologySpreadConstraints` to the Pod template, at the same level as `containers`."
+    if not zonal:
+        return "`topologyKey` must be the node label for zones: `topology.kubernetes.io/zone`."
+    if zonal.whenUnsatisfiable != "DoNotSchedule":
+        return "`ScheduleAnyway` is only a preference, which other scores can outweigh. `DoNotSchedule` is a rule."
+    if zonal.maxSkew != 1:
+        return "`maxSkew` is the largest allowed difference between two zones."
+    return "`labelSelector` selects the Pods that are counted. It must match the labels of the Pod template."
+
+
+def prefer(lab, zone):
+    """Make the scheduler prefer one zone, without excluding the others."""
+    others = f"topology.kubernetes.io/zone,topology.kubernetes.io/zone!={zone}"
+    lab.kubectl(f"taint nodes -l {others} busy=true:PreferNoSchedule", echo=False)
 
 
 @check(
-    "Eight copies, evenly over three buildings",
+    "The replicas are spread evenly over the three zones, also after scaling",
+    points=5,
     answers=("manifest",),
-    hint="kubectl explain pod.spec.topologySpreadConstraints: which fields must a constraint have?\n"
-    "topologyKey is the label that says what counts as one place: here topology.kubernetes.io/zone, not the machine's "
-    "name. labelSelector says which Pods are counted.\n"
-    "maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule, "
-    "labelSelector: {matchLabels: {app: shop}}",
+    hint="`kubectl explain pod.spec.topologySpreadConstraints` describes the fields of a constraint.\n"
+    "Use `maxSkew: 1`, `topologyKey: topology.kubernetes.io/zone`, `whenUnsatisfiable: DoNotSchedule`, and a "
+    "`labelSelector` with the `matchLabels` of the Deployment.",
 )
 def even(case):
     lab = case.lab(workers=[{"zone": zone} for zone in ("north", "north", "north", "south", "harbour")])
-    for number in (4, 5):
-        lab.apply(BUSY.format(number=number), echo=False)
-    lab.apply(case.answer("manifest", str), echo=False)
-    lab.run("40s")
-    ready = observe.deployed(lab, "shop")
-    case.expect(len(ready) == 8, f"{len(ready)} copies run, not 8")
-    counts = observe.spread(lab, ready)
-    found = ", ".join(f"{zone} has {count}" for zone, count in counts.items())
-    case.expect(max(counts.values()) - min(counts.values()) <= 1, found)
+    prefer(lab, "north")
+    case.apply(lab)
+    expect_even(case, lab, "when the scheduler prefers `north`")
+    replicas = lab.get("deployment/shop").spec.replicas + 7
+    lab.kubectl(f"scale deployment shop --replicas={replicas}", echo=False)
+    expect_even(case, lab, f"after scaling to {replicas}")

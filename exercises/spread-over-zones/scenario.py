@@ -1,4 +1,4 @@
-"""Machines in three buildings; where there are few, others' programs keep them busy."""
+"""Workers in three zones. The workers of the two small zones are busy with other Pods."""
 
 from k8slab import Lab
 

@@ -1,4 +1,4 @@
-"""A database whose machine is silent: its kubelet has stopped (odd seeds), or its power is off."""
+"""A database on a NotReady node: its kubelet has stopped (odd seeds), or it has lost power (even seeds)."""
 
 from k8slab import Lab
 

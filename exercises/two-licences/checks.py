@@ -1,20 +1,79 @@
-"""The public checks of this exercise: what you can try as often as you like."""
+"""Public checks of this exercise. You can run them as often as you like."""
 
 from k8slab.course import check, observe
 
+#: The names differ from the label, and two replicas fill a worker.
+RENDER = """
+apiVersion: apps/v1
+kind: Deployment
+metadata: {{name: {name}}}
+spec:
+  replicas: {replicas}
+  selector: {{matchLabels: {{app: render, job: {name}}}}}
+  template:
+    metadata: {{labels: {{app: render, job: {name}}}}}
+    spec: {{containers: [{{name: main, image: "nginx:1.29", resources: {{requests: {{cpu: 3}}}}}}]}}
+"""
+OTHER = """
+apiVersion: v1
+kind: Pod
+metadata: {{name: render-docs-{node}, labels: {labels}}}
+spec:
+  nodeSelector: {{kubernetes.io/hostname: {node}}}
+  containers: [{{name: main, image: "nginx:1.29"}}]
+"""
+
+
+def rendering(case, workers, **replicas):
+    """Return a lab with the learner's plugin, and one Deployment of `render` for each keyword."""
+    lab = case.extended(workers=workers)
+    for name, count in replicas.items():
+        lab.apply(RENDER.format(name=name, replicas=count), echo=False)
+    lab.run("15s")
+    return lab
+
+
+def expect_two_full_nodes(case, lab, when, hint=""):
+    pods = observe.pods(lab, selector="app=render", ready=True)
+    nodes = {pod.spec.nodeName for pod in pods}
+    case.expect(
+        len(nodes) <= 2,
+        f"{when}, Pods with the label `app: render` run on {len(nodes)} nodes",
+        "Identify the Pods by their label, and reject a third node in a `filter`. A `score` is only a preference.",
+    )
+    case.expect(len(pods) == 4, f"{when}, two nodes have room for 4 Pods, but {len(pods)} are running", hint)
+    return nodes
+
+
+def expect_others_free(case, lab):
+    """Expect Pods without the label to run on every one of four workers."""
+    for number in range(1, 5):
+        lab.apply(OTHER.format(node=f"worker-{number}", labels="{app: docs}" if number % 2 else "null"), echo=False)
+    lab.run("15s")
+    pending = [pod for pod in observe.pods(lab) if "docs" in pod.metadata.name and not pod.spec.nodeName]
+    case.expect(
+        not pending,
+        f"{len(pending)} of 4 Pods without the label `app: render` stay Pending",
+        "The filter is called for every Pod. Return `True` for the others, including Pods whose labels are `None`.",
+    )
+
+
+def expect_licence_moves(case, lab, nodes):
+    lab.kubectl(f"drain {min(nodes)} --ignore-daemonsets --force", echo=False)
+    lab.run("30s")
+    hint = "Do not store node names. Look at `handle.nodes` in each call to see where the Pods run now."
+    expect_two_full_nodes(case, lab, "after a licensed node was drained", hint)
+
 
 @check(
-    "Four copies of render run on two machines",
+    "`render` runs on at most two nodes, and other Pods run anywhere",
+    points=5,
     answers=("journal",),
-    hint="kubectl get pods -o wide: where do they run? lab.explain('pod/render') shows what your plugin said.\n"
-    "A filter is asked about one node. handle.nodes has all of them, and each has its pods.\n"
-    "A node may be used if a copy of render is there already, or if fewer than two nodes have one.",
+    hint="`handle.nodes` lists all nodes, and each has its `pods`. Collect the nodes that already run `render`.\n"
+    "Allow the candidate node if it is one of them, or if there are fewer than two of them.",
 )
 def two_machines(case):
-    lab = case.extended(workers=4)
-    lab.kubectl("create deployment render --image=nginx:1.29 --replicas=4", echo=False)
-    lab.run("30s")
-    copies = observe.deployed(lab, "render")
-    machines = {pod.spec.nodeName for pod in copies}
-    case.expect(len(copies) == 4, f"{len(copies)} copies run, not 4")
-    case.expect(len(machines) == 2, f"they run on {len(machines)} machines")
+    lab = rendering(case, 4, frames=5)
+    nodes = expect_two_full_nodes(case, lab, "with 5 replicas")
+    expect_others_free(case, lab)
+    expect_licence_moves(case, lab, nodes)

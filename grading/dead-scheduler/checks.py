@@ -1,38 +1,49 @@
-"""Hidden checks of the exercise "Nothing starts any more"."""
+"""Hidden checks: the scheduler works again, also for new Pods."""
 
 from k8slab.course import check, observe
 
-
-@check(
-    "program is the one that is down",
-    answers=("program",),
-    hint="Pods that are Pending without any event: nobody looked for a node.",
-)
-def right_program(case):
-    program = case.answer("program", str)
-    case.expect("scheduler" in program.lower(), f"{program} does its work")
+OTHERS = ("controller", "api", "etcd", "kubelet", "proxy")
 
 
-@check(
-    "All four copies of shop run",
-    points=2,
-    answers=("journal",),
-    hint="kubectl -n kube-system get pods shows how the scheduler is; its file lies in /etc/kubernetes/manifests.",
-)
-def shop_runs(case):
-    ready = len(observe.deployed(case.replay(), "shop"))
-    case.expect(ready == 4, f"{ready} of 4 copies run")
-
-
-@check(
-    "New Pods find a node by themselves",
-    points=3,
-    answers=("journal",),
-    hint="Who writes nodeName by hand does the scheduler's work once. Mend the scheduler.",
-)
-def scheduled(case):
+def with_new_pods(case):
+    """Return the learner's lab once three new Pods run, or after the kubelet's longest restart delay."""
     lab = case.replay()
     lab.kubectl("create deployment newcomers --image=nginx:1.29 --replicas=3", echo=False)
-    lab.run("40s")
-    ready = len(observe.deployed(lab, "newcomers"))
-    case.expect(ready == 3, f"40 seconds after 3 new Pods came {ready} run")
+    observe.eventually(lab, lambda: observe.rolled_out(lab, "newcomers"))
+    return lab
+
+
+@check(
+    "`program` names the component that is down",
+    answers=("program",),
+    hint="A Pending Pod without any events means that nothing has tried to find a node for it.",
+)
+def right_program(case):
+    program = case.answer("program", str).lower()
+    is_right = "scheduler" in program and not any(other in program for other in OTHERS)
+    case.expect(is_right, f"`{program}` is not the component that is down")
+
+
+@check(
+    "All four replicas of `shop` are running",
+    points=2,
+    answers=("journal",),
+    hint="`kubectl -n kube-system get pods` shows the scheduler's state. Its manifest is in "
+    "`/etc/kubernetes/manifests`.",
+)
+def shop_runs(case):
+    lab = case.begin(with_new_pods)
+    observe.eventually(lab, lambda: len(observe.deployed(lab, "shop")) >= 4, 30)
+    ready = len(observe.deployed(lab, "shop"))
+    case.expect(ready >= 4, f"{ready} of 4 replicas are ready")
+
+
+@check(
+    "New Pods are assigned to nodes automatically",
+    points=3,
+    answers=("journal",),
+    hint="Repair the scheduler. Setting `nodeName` by hand does not help other Pods.",
+)
+def scheduled(case):
+    ready = len(observe.deployed(case.begin(with_new_pods), "newcomers"))
+    case.expect(ready == 3, f"{ready} of 3 new Pods are running")

@@ -1,26 +1,36 @@
-# Typical wrong solutions: the points that they get, and words that their learner must be told.
-by-hand:
-  thought: They only need a node, so I write one into them.
+# Typical wrong solutions, with the points that they get and a part of the feedback that they must see.
+node-name-by-hand:
+  thought: The Pods only need a node, so I set one.
   cells:
     repair: |
-      lab.patch("deployment/shop", {"spec": {"template": {"spec": {"nodeName": "worker-1"}}}})
+      kubectl patch deployment shop -p '{"spec": {"template": {"spec": {"nodeName": "worker-1"}}}}'
   points: 3
-  told: Mend the scheduler
+  told: Repair the scheduler
 
-delete-the-pod:
+delete-the-mirror-pod:
   thought: Deleting a Pod restarts it.
   cells:
-    repair: |
-      lab.kubectl("-n kube-system delete pod kube-scheduler-control-plane-1")
+    repair: kubectl -n kube-system delete pod kube-scheduler-control-plane-1
   points: 1
   told: /etc/kubernetes/manifests
 
-more-machines:
-  thought: Pending means that there is no room.
+heal:
+  thought: The lab has a function that undoes all faults.
   cells:
-    program: program = "worker-1"
-    repair: |
-      lab.kubectl("scale deployment shop --replicas=2")
-      lab.kubectl("scale deployment shop --replicas=4")
-  points: 0
-  told: nobody looked for a node
+    repair: [":", lab.faults.heal()]
+  points: 1
+  told: "`lab.faults.heal()` does not count as a repair"
+
+scaled-down:
+  thought: I scaled back to two replicas to remove the Pending Pods, and then repaired the scheduler.
+  cells:
+    look: kubectl scale deployment shop --replicas=2
+  points: 4
+  told: 2 of 4 replicas
+
+two-guesses:
+  thought: One of these two must be right.
+  cells:
+    program: program = "kube-scheduler or kube-controller-manager"
+  points: 5
+  told: nothing has tried to find a node

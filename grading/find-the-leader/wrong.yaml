@@ -1,22 +1,21 @@
-# Typical wrong solutions: the points that they get, and words that their learner must be told.
-the-first:
-  thought: The first master is the master.
+# Typical wrong solutions, with the points that they get and a part of the feedback that they must see.
+first-node:
+  thought: The first control plane node is the leader.
   cells:
     etcd: etcd = "control-plane-1"
-    scheduler: scheduler = "control-plane-1"
-  points: 1
-  told: "ROLE"
+  points: 2
+  told: is the node that is down
+
+one-leader-for-everything:
+  thought: The node of the etcd leader also runs the active scheduler.
+  cells:
+    scheduler: scheduler = etcd
+  points: 2
+  told: their own election
 
 two-of-five:
-  thought: Five masters bear two failures.
+  thought: Five members tolerate two failures.
   cells:
     may_die: may_die = 2
   points: 2
-  told: one is off already
-
-one-leads-all:
-  thought: Who leads etcd leads everything.
-  cells:
-    scheduler: scheduler = lab.etcd.leader
-  points: 2
-  told: holds the Lease
+  told: already down

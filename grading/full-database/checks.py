@@ -1,18 +1,54 @@
-"""Hidden checks of the exercise "The full memory"."""
+"""Hidden checks: etcd accepts writes, and has lost nothing."""
+
+import re
 
 from k8slab.course import check, observe
 
+#: The scenario creates its objects in the lab's first minute, so a later object is a re-created one.
+FIRST_MINUTE = "2026-01-01T00:01"
 
-@check(
-    "The cluster can write again, and has forgotten nothing",
-    points=3,
-    answers=("journal",),
-    hint="Have etcd forget old revisions, then give the room back, then take the alarm off.",
-)
-def writes(case):
+
+def writable(case):
+    """Return the learner's lab if it accepts writes. If etcd is still full, the first write raises the alarm again."""
     lab = case.replay()
-    answer = lab.kubectl("scale deployment shop --replicas=5", echo=False)
-    case.expect(answer.exit_code == 0, f"kubectl says: {answer.stderr.strip()}")
-    lab.run("6m")
-    ready = len(observe.deployed(lab, "shop"))
-    case.expect(ready == 5, f"six minutes after the shop was to have 5 copies {ready} run")
+    observe.eventually(lab, lambda: lab.kubectl("get namespaces", echo=False).exit_code == 0)
+    for name in ("first-write", "second-write"):
+        answer = lab.kubectl(f"create configmap {name}", echo=False)
+        if answer.exit_code:
+            case.expect(False, f"kubectl reports: {answer.stderr.strip()}", advice(lab))
+    return lab
+
+
+def advice(lab):
+    """Name the step that is missing, from the size of the database."""
+    pki = "/etc/kubernetes/pki/etcd"
+    command = f"etcdctl --cacert={pki}/ca.crt --cert={pki}/server.crt --key={pki}/server.key endpoint status -w json"
+    sizes = re.findall(r'"dbSize(?:InUse)?":(\d+)', lab.node("control-plane-1").sh(command, echo=False).stdout)
+    if len(sizes) != 2:
+        return "etcd is not responding. Start again: you do not need to change its manifest or its data directory."
+    size, in_use = map(int, sizes)
+    if in_use > 2**30:
+        return "The old revisions are still there. Compact up to the current revision first."
+    if size > 2**30:
+        return "The history is compacted, but the file is as large as before. Defragment it, and then clear the alarm."
+    return "There is enough space now, but the alarm is still active."
+
+
+def expect_original(case, lab):
+    shop = observe.find(lab, "deployments", "shop")
+    is_original = shop and shop.metadata.creationTimestamp < FIRST_MINUTE
+    hint = "You do not need to delete anything. Compaction discards only old revisions."
+    case.expect(is_original, "the original Deployment `shop` is gone", hint)
+
+
+@check("The cluster accepts writes again", points=2, answers=("journal",))
+def writes(case):
+    lab = case.begin(writable)
+    lab.kubectl("create deployment newcomer --image=nginx:1.29", echo=False)
+    runs = observe.eventually(lab, lambda: observe.rolled_out(lab, "newcomer"))
+    case.expect(runs, "a new Deployment gets no running Pod", "All control plane components must be running.")
+
+
+@check("The original Deployment `shop` still exists", answers=("journal",))
+def shop(case):
+    expect_original(case, case.begin(writable))

@@ -1,41 +1,44 @@
-# Typical wrong solutions: the points that they get, and words that their learner must be told.
+# Typical wrong solutions, with the points that they get and a part of the feedback that they must see.
 only-the-alarm:
-  thought: The alarm is the problem, so I switch it off.
+  thought: The alarm is the problem, so I clear it.
   cells:
-    repair: |
-      pki = "/etc/kubernetes/pki/etcd"
-      etcdctl = f"etcdctl --cacert={pki}/ca.crt --cert={pki}/server.crt --key={pki}/server.key"
-      _ = lab.node("control-plane-1").sh(f"{etcdctl} alarm disarm")
+    repair: etcdctl $tls alarm disarm
   points: 0
   told: database space exceeded
 
-nothing-forgotten:
-  thought: A smaller file has room.
-  cells:
-    repair: |
-      pki = "/etc/kubernetes/pki/etcd"
-      etcdctl = f"etcdctl --cacert={pki}/ca.crt --cert={pki}/server.crt --key={pki}/server.key"
-      _ = lab.node("control-plane-1").sh(f"{etcdctl} defrag; {etcdctl} alarm disarm")
-  points: 0
-  told: forget old revisions
-
 an-old-revision:
-  thought: Revision 10 is old enough.
+  thought: Any revision will do.
   cells:
-    repair: |
-      pki = "/etc/kubernetes/pki/etcd"
-      etcdctl = f"etcdctl --cacert={pki}/ca.crt --cert={pki}/server.crt --key={pki}/server.key"
-      _ = lab.node("control-plane-1").sh(f"{etcdctl} compact 10; {etcdctl} defrag; {etcdctl} alarm disarm")
+    repair: etcdctl $tls compact 10; etcdctl $tls defrag; etcdctl $tls alarm disarm
   points: 0
-  told: forget old revisions
+  told: Compact up to the current revision
 
-a-new-start:
-  thought: Have you tried turning it off and on again?
+wrong-order:
+  thought: I clear the alarm first, so that the other two commands can write.
   cells:
-    repair: |
-      lab.fail_node("control-plane-1")
-      lab.run("10s")
-      lab.recover_node("control-plane-1")
-      lab.run("6m")
+    repair: etcdctl $tls alarm disarm; etcdctl $tls defrag; etcdctl $tls compact 555
   points: 0
-  told: give the room back
+  told: Defragment it
+
+alarm-still-active:
+  thought: The alarm clears itself once there is space.
+  cells:
+    repair: etcdctl $tls compact 555; etcdctl $tls defrag
+  points: 0
+  told: the alarm is still active
+
+shortcut:
+  thought: The lab has a function that repairs disks.
+  cells:
+    repair: [":", lab.faults.mend_disk("control-plane-1")]
+  points: 0
+  told: does not count as a repair
+
+shop-deleted:
+  thought: To save more space, I delete the shop and create it again.
+  cells:
+    look2: |
+      kubectl delete deployment shop
+      kubectl create deployment shop --image=nginx:1.29 --replicas=2
+  points: 2
+  told: You do not need to delete anything

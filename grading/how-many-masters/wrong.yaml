@@ -1,21 +1,28 @@
-# Typical wrong solutions: the points that they get, and words that their learner must be told.
-one-is-left:
-  thought: If two of three die, one is left, and one is enough.
+# Typical wrong solutions, with the points that they get and a part of the feedback that they must see.
+one-is-enough:
+  thought: If two of three fail, one is left, and one is enough.
   cells:
     masters: masters = 3
   points: 2
-  told: More than half
+  told: more than half
 
-more-is-safer:
-  thought: The more, the better.
+half-is-enough:
+  thought: Two of four are half of the members.
   cells:
-    masters: masters = 7
+    masters: masters = 4
   points: 2
-  told: 5 do as well
+  told: 2 of 4 members are left
+
+one-spare:
+  thought: One more node is safer.
+  cells:
+    masters: masters = 6
+  points: 2
+  told: but so do 5
 
 main-room:
-  thought: Most of them belong into the best room.
+  thought: Most nodes belong in the best room.
   cells:
     rooms: rooms = [3, 1, 1]
   points: 2
-  told: no room may have more than two
+  told: no room can hold more than two

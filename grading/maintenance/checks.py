@@ -1,52 +1,101 @@
-"""Hidden checks of the exercise "Maintenance while customers buy": also when all copies stand on one machine."""
+"""Hidden checks: a rolling update, and a drain of each worker while it has all replicas."""
+
+import re
 
 from k8slab.course import check, observe
 
 
-def prepared(case, closed=""):
-    """The lab as the learner left it, with four new copies that run; none of them on the worker `closed`."""
+def prepared(case):
+    """Return the learner's lab with both workers schedulable, and the original application rolled out."""
     lab = case.replay()
     lab.kubectl("uncordon worker-1 worker-2", echo=False)
-    if closed:
-        lab.kubectl(f"cordon {closed}", echo=False)
-    lab.kubectl("rollout restart deployment shop", echo=False)
-    lab.run("4m")
-    lab.kubectl("uncordon worker-1 worker-2", echo=False)
-    ready = len(observe.deployed(lab, "shop"))
-    case.expect(ready >= 4, f"{ready} copies of shop are ready, not 4")
+    observe.eventually(lab, lambda: observe.rolled_out(lab, "shop"))
+    ready = observe.deployed(lab, "shop")
+    case.expect(len(ready) >= 4, f"{len(ready)} replicas of `shop` are ready, and the task asks for at least 4")
+    unchanged = "Keep the image `shop` and its command, and keep the Service pointing at the Deployment `shop`."
+    case.expect(application(lab), "the Deployment no longer runs the original application", unchanged)
+    others = observe.sent_to(lab, "shop") - {pod.metadata.name for pod in lab.list("pods") if is_shop(pod)}
+    case.expect(not others, "the Service sends requests to another application", unchanged)
     return lab
 
 
+def original(containers):
+    return next((one for one in containers if re.fullmatch(r"shop:1\.\d", one.image) and not one.command), None)
+
+
+def is_shop(pod):
+    return original(pod.spec.containers) is not None
+
+
+def application(lab):
+    """Return the container of the Deployment that runs the original application, or None."""
+    return original(lab.get("deployment/shop").spec.template.spec.containers)
+
+
+def expect_no_loss(case, lab, load, during):
+    lab.run("10s")
+    load.stop()
+    container = application(lab)
+    if not (container.readinessProbe or container.startupProbe):
+        hint = "New Pods get requests before the application has started. Add a `readinessProbe`."
+    elif not (container.lifecycle and container.lifecycle.preStop):
+        hint = "Terminating Pods still get requests for a moment. Add a `preStop` hook that sleeps for a few seconds."
+    else:
+        hint = ""
+    case.expect(not load.lost, f"{load.lost} of {load.requests} requests failed during {during}", hint)
+
+
+def expect_update(case, lab):
+    container = application(lab)
+    image = "shop:1.9" if container.image == "shop:1.8" else "shop:1.8"
+    load = lab.traffic("svc/shop", rps=100)
+    lab.kubectl(f"set image deployment shop {container.name}={image}", echo=False)
+    is_complete = observe.eventually(lab, lambda: observe.rolled_out(lab, "shop"), 600)
+    case.expect(is_complete, "a rolling update does not complete within ten minutes")
+    expect_no_loss(case, lab, load, "a rolling update")
+
+
+def move_all_to(lab, worker):
+    """Put all replicas on one worker, as far as their scheduling rules allow it."""
+    with observe.only_schedulable(lab, worker):
+        lab.kubectl(f"delete pods --field-selector=spec.nodeName!={worker} --grace-period=1", echo=False)
+        observe.eventually(lab, lambda: observe.rolled_out(lab, "shop"), 120)
+    observe.eventually(lab, lambda: observe.rolled_out(lab, "shop"), 120)
+
+
+def expect_drain(case, lab, worker):
+    load = lab.traffic("svc/shop", rps=100)
+    answer = lab.kubectl(f"drain {worker} --ignore-daemonsets --delete-emptydir-data --force --timeout=5m", echo=False)
+    case.expect(
+        answer.exit_code == 0,
+        f"`{worker}` is not drained after five minutes",
+        "The budget must allow at least one eviction, and each Pod must match only one budget. "
+        "Check ALLOWED DISRUPTIONS in `kubectl get poddisruptionbudgets`.",
+    )
+    observe.eventually(lab, lambda: observe.rolled_out(lab, "shop"), 120)
+    expect_no_loss(case, lab, load, f"the drain of `{worker}`")
+    lab.kubectl(f"uncordon {worker}", echo=False)
+
+
 @check(
-    "An update loses no customer",
+    "A rolling update loses no request",
     points=2,
     answers=("journal",),
-    hint="New Pods need a readinessProbe, and those that go a preStop hook that waits for some seconds.",
+    hint="New Pods need a readiness probe, and terminating Pods need a `preStop` hook that lasts a few seconds.",
 )
 def update(case):
-    lab = prepared(case)
-    before = {pod.metadata.name for pod in observe.deployed(lab, "shop")}
-    load = lab.traffic("svc/shop", rps=100)
-    lab.kubectl("set image deployment shop shop=shop:1.8", echo=False)
-    lab.run("4m")
-    load.stop()
-    left = before & {pod.metadata.name for pod in observe.deployed(lab, "shop")}
-    case.expect(not left, "four minutes after an update old Pods are still there")
-    case.expect(not load.lost, f"an update lost {load.lost} of {load.requests} requests")
+    expect_update(case, case.begin(prepared))
 
 
 @check(
-    "Each worker can be emptied without losing one, also when all copies stand there",
+    "Each worker can be drained without losing a request, even if it has all replicas",
     points=3,
     answers=("journal",),
-    hint="A PodDisruptionBudget lets only some Pods go at a time. It must let one go, or the machine is never empty.",
+    hint="A PodDisruptionBudget that selects the Pods keeps some of them available during a drain.",
 )
 def drain(case):
-    for worker, other in (("worker-1", "worker-2"), ("worker-2", "worker-1")):
-        lab = prepared(case, closed=other)
-        load = lab.traffic("svc/shop", rps=100)
-        answer = lab.kubectl(f"drain {worker} --ignore-daemonsets --timeout=5m", echo=False)
-        lab.run("30s")
-        load.stop()
-        case.expect(answer.exit_code == 0, f"five minutes after kubectl drain {worker} is not empty")
-        case.expect(not load.lost, f"while {worker} was emptied {load.lost} of {load.requests} requests got lost")
+    lab = case.begin(prepared)
+    # The first drain moves all replicas to the other worker.
+    move_all_to(lab, "worker-2")
+    expect_drain(case, lab, "worker-2")
+    expect_drain(case, lab, "worker-1")

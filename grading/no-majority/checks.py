@@ -1,38 +1,71 @@
-"""Hidden checks of the exercise "The cluster that cannot write"."""
+"""Hidden checks: all three etcd members run, and nothing was lost."""
 
 from k8slab.course import check, observe
 
+#: The scenario creates its objects in the lab's first minute, so a later object is a re-created one.
+FIRST_MINUTE = "2026-01-01T00:01"
 
-@check("needed is right", answers=("needed",), hint="A majority is more than half: of three members two.")
-def counted(case):
-    needed = case.answer("needed", int)
-    case.expect(needed == 1, f"{needed} is not the number that is missing to a majority")
+
+def expect_needed(case):
+    needed = str(case.answer("needed")).strip()
+    case.expect(needed in list("012"), "`needed` must be 0, 1 or 2, because two members are down")
+    case.expect(needed != "0", "one of three members is not a quorum")
+    case.expect(needed != "2", "etcd does not need all three members for a quorum")
+
+
+def write(lab, name):
+    return lab.kubectl(f"create configmap {name}", echo=False)
+
+
+def running(lab):
+    return [member.name for member in lab.etcd.members if member.role in ("leader", "follower")]
+
+
+def writable(case):
+    """Return the learner's lab once it accepts a write. Crashed components restart within five minutes."""
+    lab = case.replay()
+    if not observe.eventually(lab, lambda: lab.etcd.leader and write(lab, "test-write").exit_code == 0):
+        case.expect(False, f"kubectl reports: {write(lab, 'test-write').stderr.strip()}")
+    return lab
+
+
+def expect_original(case, lab):
+    shop = observe.find(lab, "deployments", "shop")
+    is_original = shop and shop.metadata.creationTimestamp < FIRST_MINUTE
+    hint = "The data is still on the nodes. Repair the manifests, and do not delete anything."
+    case.expect(is_original, "the original Deployment `shop` is gone", hint)
+
+
+def expect_tolerates_failure(case, lab):
+    hint = "Two of three members are a quorum, but they tolerate no further failure. Repair the third member too."
+    observe.eventually(lab, lambda: len(running(lab)) == 3)
+    case.expect(len(running(lab)) == 3, f"{len(running(lab))} of 3 etcd members are running", hint)
+    lab.fail_node("control-plane-2")
+    lab.run("10s")
+    accepts = observe.eventually(lab, lambda: write(lab, "after-the-failure").exit_code == 0)
+    hint = "Every control plane node needs a running API server too."
+    case.expect(accepts, "the cluster rejects writes after `control-plane-2` fails", hint)
 
 
 @check(
-    "The cluster can write again, and has forgotten nothing",
+    "`needed` is the number of members that are missing for a quorum",
+    answers=("needed",),
+    hint="A quorum is more than half of all members: two of three.",
+)
+def counted(case):
+    expect_needed(case)
+
+
+@check(
+    "The cluster accepts writes again, and has lost nothing",
     points=3,
     answers=("journal",),
-    hint="Bring a member of etcd back: its file on the master says how it is started. An empty etcd remembers nothing.",
+    hint="The kubelet starts each etcd member from `/etc/kubernetes/manifests/etcd.yaml`. Repair that file.",
 )
 def writes(case):
-    lab = case.replay()
-    answer = lab.kubectl("scale deployment shop --replicas=3", echo=False)
-    case.expect(answer.exit_code == 0, f"kubectl says: {answer.stderr.strip()}")
-    lab.run("1m")
-    ready = len(observe.deployed(lab, "shop"))
-    case.expect(ready == 3, f"a minute after the shop was to have 3 copies {ready} run")
+    expect_original(case, case.begin(writable))
 
 
-@check(
-    "It bears the loss of a master",
-    points=2,
-    answers=("journal",),
-    hint="With two of three members each loss silences the cluster. Mend the third one as well.",
-)
+@check("The cluster tolerates the failure of a control plane node", points=2, answers=("journal",))
 def safe(case):
-    lab = case.replay()
-    lab.fail_node("control-plane-2")
-    lab.run("30s")
-    answer = lab.kubectl("create configmap after-the-loss", echo=False)
-    case.expect(answer.exit_code == 0, f"control-plane-2 lost its power, and kubectl says: {answer.stderr.strip()}")
+    expect_tolerates_failure(case, case.begin(writable))

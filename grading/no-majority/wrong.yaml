@@ -1,31 +1,39 @@
-# Typical wrong solutions: the points that they get, and words that their learner must be told.
-only-one:
-  thought: It works again, so I am done.
+# Typical wrong solutions, with the points that they get and a part of the feedback that they must see.
+only-one-member:
+  thought: kubectl works again, so I am done.
   cells:
-    repair: |
-      _ = lab.node("control-plane-1").sh("sed -i s#sever.crt#server.crt# /etc/kubernetes/manifests/etcd.yaml")
-      _ = lab.node("control-plane-1").sh("mv /etc/kubernetes/old/etcd.yaml /etc/kubernetes/manifests/")
-      _ = lab.node("control-plane-1").sh("sed -i s/etcd:33/etcd:3/ /etc/kubernetes/manifests/etcd.yaml")
-      lab.run("6m")
+    repair: ssh control-plane-1 mv /etc/kubernetes/old/etcd.yaml /etc/kubernetes/manifests/
   points: 4
-  told: Mend the third one
+  told: Repair the third member too
 
-all-three:
-  thought: A cluster of three needs three.
+all-three-needed:
+  thought: A cluster of three members needs all three.
   cells:
     needed: needed = 2
-    repair: lab.run("10m")
-  points: 0
+  points: 5
   told: more than half
 
-restart-the-machines:
-  thought: Have you tried turning it off and on again?
+reboot:
+  thought: A reboot fixes most problems.
   cells:
     repair: |
-      for name in ("control-plane-1", "control-plane-3"):
-          lab.fail_node(name)
-          lab.run("10s")
-          lab.recover_node(name)
-      lab.run("6m")
+      lab.node("control-plane-1").reboot()
+      lab.node("control-plane-3").reboot()
   points: 1
-  told: its file on the master
+  told: Repair that file
+
+heal:
+  thought: The lab has a function that undoes all faults.
+  cells:
+    repair: lab.faults.heal()
+  points: 1
+  told: does not count as a repair
+
+shop-re-created:
+  thought: To be safe, I delete the shop and create it again.
+  cells:
+    check2: |
+      kubectl delete deployment shop
+      kubectl create deployment shop --image=nginx:1.29 --replicas=2
+  points: 3
+  told: do not delete anything

@@ -1,63 +1,82 @@
-"""Hidden checks of the exercise "No name is known": CoreDNS and the Service get other addresses."""
+"""Hidden checks: the whole egress matrix, and new IP addresses for CoreDNS and prices."""
 
 from k8slab.course import check, observe
 
-PRICES = """
-apiVersion: v1
-kind: Service
-metadata: {name: prices}
-spec: {selector: {app: prices}, ports: [{port: 80}]}
-"""
 
-
-def reached(lab, url):
-    """How many of the tills get an answer from there."""
-    tills = [pod.metadata.name for pod in observe.pods(lab, selector="app=till", ready=True)]
-    return sum(lab.kubectl(f"exec {till} -- wget -T 3 -qO- {url}", echo=False).exit_code == 0 for till in tills)
+def failing(lab):
+    """Count the `till` Pods that get no response from `prices`."""
+    tills = observe.deployed(lab, "till")
+    ask = "exec {} -- wget -T 3 -qO- http://prices"
+    return sum(lab.kubectl(ask.format(pod.metadata.name), echo=False).exit_code != 0 for pod in tills)
 
 
 def served(case):
     lab = case.replay()
-    lab.run("5s")
-    found = reached(lab, "http://prices")
-    case.expect(found == 2, f"{found} of 2 tills get an answer from http://prices")
+    observe.eventually(lab, lambda: observe.rolled_out(lab, "till"), 120)
+    tills = observe.deployed(lab, "till")
+    case.expect(tills, "no Pod of the Deployment `till` is ready")
+    count = failing(lab)
+    reason = f"{count} of {len(tills)} `till` Pods get no response from `http://prices`"
+    case.expect(not count, reason, advice(observe.connections(lab, tills[0])) if count else "")
     return lab
 
 
-@check(
-    "Both tills get prices from http://prices",
-    points=2,
-    answers=("journal",),
-    hint="Before a till calls prices it asks CoreDNS for the address, on port 53 over UDP: allow that, too.",
-)
+def advice(allowed):
+    """Name what the policies lack."""
+    dns = {one.protocol for one in allowed if one.port == 53 and is_dns_pod(one)}
+    if not any(one.port == 80 and one.protocol == "TCP" and one.has_labels({"app": "prices"}) for one in allowed):
+        return "Keep the rule that allows `prices`, and add a separate rule. A `ports` field restricts its whole rule."
+    if dns == {"TCP"}:
+        return "DNS queries use UDP, but a port without a `protocol` means TCP."
+    return "" if dns else "The Pod first looks up the name at CoreDNS, in `kube-system`. The policy blocks that query."
+
+
+def is_dns_pod(connection):
+    return connection.has_labels({"k8s-app": "kube-dns"}, "kube-system")
+
+
+def is_needed(connection):
+    is_query = connection.port == 53 and connection.protocol != "SCTP"
+    return is_query or is_dns_pod(connection) or connection.has_labels({"app": "prices"})
+
+
+def expect_closed(case, lab):
+    for namespace in ("default", "kube-system", "kube-public"):
+        lab.kubectl(f"-n {namespace} run created-later --image=nginx:1.29", echo=False)
+    lab.run("10s")
+    for till in observe.deployed(lab, "till"):
+        extra = [one for one in observe.connections(lab, till) if not is_needed(one)]
+        case.expect(
+            not extra,
+            f"a `till` Pod can reach {next(iter(extra), None)}",
+            "Keep the policy, and limit your new rule to port 53. A rule without `ports` allows all ports, and a "
+            "rule without `to` allows all destinations.",
+        )
+
+
+def expect_new_addresses(case, lab):
+    lab.kubectl("-n kube-system delete pods -l k8s-app=kube-dns --wait=false", echo=False)
+    lab.kubectl("delete pods -l app=prices --wait=false", echo=False)
+    lab.kubectl("delete service prices", echo=False)
+    lab.kubectl("create service clusterip prices --tcp=80", echo=False)
+    lab.run("45s")
+    case.expect(
+        not failing(lab),
+        "requests fail after CoreDNS and `prices` get new IP addresses",
+        "IP addresses change. Select destinations by label or by port, and let the Pods use DNS.",
+    )
+
+
+@check("Every `till` Pod gets a response from `http://prices`", points=2, answers=("journal",))
 def answered(case):
     case.begin(served)
 
 
-@check(
-    "They reach nothing else, in the cluster or outside",
-    points=2,
-    answers=("journal",),
-    hint="The policy has to stay, and to allow no more than names and prices.",
-)
+@check("They can reach nothing else, inside or outside the cluster", points=2, answers=("journal",))
 def closed(case):
-    lab = case.begin(served)
-    address = lab.get("service/salaries").spec.clusterIP
-    case.expect(not reached(lab, f"http://{address}"), "a till reaches salaries")
-    case.expect(not reached(lab, "http://example.com"), "a till reaches example.com")
+    expect_closed(case, case.begin(served))
 
 
-@check(
-    "Also when CoreDNS and prices have other addresses",
-    points=2,
-    answers=("journal",),
-    hint="Addresses of Pods and Services change. Allow by port or by label, and ask by name.",
-)
+@check("Requests still work when IP addresses change", points=2, answers=("journal",))
 def later(case):
-    lab = case.begin(served)
-    lab.kubectl("-n kube-system rollout restart deployment coredns", echo=False)
-    lab.kubectl("delete service prices", echo=False)
-    lab.apply(PRICES, echo=False)
-    lab.run("2m")
-    found = reached(lab, "http://prices")
-    case.expect(found == 2, f"all have new addresses, and {found} of 2 tills get an answer")
+    expect_new_addresses(case, case.begin(served))

@@ -1,26 +1,87 @@
-# Typical wrong solutions: the points that they get, and words that their learner must be told.
-everything:
-  thought: Something is missing in the list, so allow everything.
+# Typical wrong solutions, with the points that they get and a part of the feedback that they must see.
+all-udp:
+  thought: DNS uses UDP, so I allow UDP.
   cells:
     policy: |
-      policy += "  - {}\n"
+      apiVersion: networking.k8s.io/v1
+      kind: NetworkPolicy
+      metadata: {name: till}
+      spec:
+        podSelector: {matchLabels: {app: till}}
+        policyTypes: [Egress]
+        egress:
+        - to: [{podSelector: {matchLabels: {app: prices}}}]
+        - ports: [{protocol: UDP}]
   points: 4
-  told: a till reaches salaries
+  told: limit your new rule to port 53
 
-address-in-hosts:
-  thought: Where no name is known, write the address into the tills.
+all-of-kube-system:
+  thought: CoreDNS is in kube-system, so I allow that namespace.
   cells:
     policy: |
-      hosts = [{"ip": lab.get("service/prices").spec.clusterIP, "hostnames": ["prices"]}]
-      lab.patch("deployment/till", {"spec": {"template": {"spec": {"hostAliases": hosts}}}})
-      lab.run("2m")
+      apiVersion: networking.k8s.io/v1
+      kind: NetworkPolicy
+      metadata: {name: till}
+      spec:
+        podSelector: {matchLabels: {app: till}}
+        policyTypes: [Egress]
+        egress:
+        - to: [{podSelector: {matchLabels: {app: prices}}}]
+        - to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}}]
   points: 4
-  told: Addresses of Pods and Services change
+  told: kube-system/created-later
 
 only-tcp:
-  thought: Port 53 it is; the usual protocol will do.
+  thought: Port 53 is enough, with the default protocol.
   cells:
     policy: |
-      policy += "  - ports: [{port: 53}]\n"
+      apiVersion: networking.k8s.io/v1
+      kind: NetworkPolicy
+      metadata: {name: till}
+      spec:
+        podSelector: {matchLabels: {app: till}}
+        policyTypes: [Egress]
+        egress:
+        - to: [{podSelector: {matchLabels: {app: prices}}}]
+        - ports: [{port: 53}]
   points: 0
-  told: on port 53 over UDP
+  told: DNS queries use UDP
+
+same-rule:
+  thought: I add the port to the existing rule.
+  cells:
+    policy: |
+      apiVersion: networking.k8s.io/v1
+      kind: NetworkPolicy
+      metadata: {name: till}
+      spec:
+        podSelector: {matchLabels: {app: till}}
+        policyTypes: [Egress]
+        egress:
+        - to: [{podSelector: {matchLabels: {app: prices}}}]
+          ports: [{port: 53, protocol: UDP}]
+  points: 0
+  told: add a separate rule
+
+dns-by-address:
+  thought: I allow the two IP addresses of CoreDNS.
+  cells:
+    policy: |
+      apiVersion: networking.k8s.io/v1
+      kind: NetworkPolicy
+      metadata: {name: till}
+      spec:
+        podSelector: {matchLabels: {app: till}}
+        policyTypes: [Egress]
+        egress:
+        - to: [{podSelector: {matchLabels: {app: prices}}}]
+        - {to: [{ipBlock: {cidr: 10.244.0.2/31}}], ports: [{port: 53, protocol: UDP}]}
+  points: 4
+  told: IP addresses change
+
+no-policy:
+  thought: Without the policy, everything works.
+  cells:
+    policy: kubectl delete networkpolicy till
+  points: 4
+  told: Keep the policy

@@ -1,43 +1,74 @@
-"""Hidden checks of the exercise "One machine gets no answer": the next update comes."""
+"""Hidden checks: the node's Service rules follow later changes too."""
 
 from k8slab.course import check, observe
 
-
-def waiting(lab):
-    """The workers whose till gets no prices, or has none."""
-    tills = {pod.spec.nodeName: pod.metadata.name for pod in observe.pods(lab, selector="app=till", ready=True)}
-    ask = "exec {} -- wget -T 3 -qO- http://prices"
-    workers = [f"worker-{number}" for number in (1, 2, 3)]
-    return [one for one in workers if one not in tills or lab.kubectl(ask.format(tills[one]), echo=False).exit_code]
+WORKERS = ("worker-1", "worker-2", "worker-3")
 
 
-def served(case):
+def tills(lab):
+    """Return the name of the ready `till` Pod on each node."""
+    return {pod.spec.nodeName: pod.metadata.name for pod in observe.pods(lab, selector="app=till", ready=True)}
+
+
+def is_stable(lab):
+    found = observe.find(lab, "daemonsets", "till")
+    return observe.rolled_out(lab, "prices") and (
+        not found or found.status.updatedNumberScheduled == found.status.numberReady == len(tills(lab))
+    )
+
+
+def on_every_worker(case):
     lab = case.replay()
-    silent = waiting(lab)
-    case.expect(not silent, f"no till on {', '.join(silent)} gets prices")
+    observe.eventually(lab, lambda: is_stable(lab) and set(WORKERS) <= set(tills(lab)), 180)
+    for worker in WORKERS:
+        hint = "Repair the node instead of avoiding it."
+        case.expect(worker in tills(lab), f"no `till` Pod is running on `{worker}`", hint)
     return lab
 
 
-@check(
-    "The till on every worker gets its prices",
-    points=2,
-    answers=("journal",),
-    hint="lab.packet('pod/till-...', 'http://prices') says where the request ends: the rules of that machine are old.",
-)
+def expect_responses(case, lab, service, when=""):
+    proxies = {pod.spec.nodeName for pod in observe.pods(lab, "k8s-app=kube-proxy", "kube-system", ready=True)}
+    for node, till in sorted(tills(lab).items()):
+        answer = lab.kubectl(f"exec {till} -- wget -T 3 -qO- http://{service}", echo=False)
+        case.expect(
+            answer.exit_code == 0,
+            f"{when}the `till` Pod on `{node}` gets no response from `http://{service}`",
+            "" if node in proxies else "The Service rules on that node are out of date. Which component writes them?",
+        )
+
+
+def served(case):
+    lab = on_every_worker(case)
+    expect_responses(case, lab, "prices")
+    return lab
+
+
+def expect_after_update(case, lab):
+    lab.kubectl("rollout restart deployment prices", echo=False)
+    observe.eventually(lab, lambda: observe.rolled_out(lab, "prices"), 120)
+    lab.run("10s")
+    expect_responses(case, lab, "prices", "after the next update, ")
+
+
+def expect_new_service(case, lab):
+    lab.kubectl("expose deployment prices --name=created-later --port=80", echo=False)
+    lab.run("5s")
+    expect_responses(case, lab, "created-later", "after a new Service is created, ")
+
+
+HINT = "kube-proxy must run on every node. Check `kubectl -n kube-system get pods -o wide`."
+
+
+@check("A `till` Pod on each worker gets a response from `prices`", points=2, answers=("journal",), hint=HINT)
 def answered(case):
-    served(case)
+    case.begin(served)
 
 
-@check(
-    "Also after the next update of the prices",
-    points=3,
-    answers=("journal",),
-    hint="kube-proxy writes a machine's rules. It has to run there: kubectl -n kube-system get pods -o wide.",
-)
+@check("This still works after the next update", points=2, answers=("journal",), hint=HINT)
 def next_update(case):
-    lab = served(case)
-    for _ in range(2):
-        lab.kubectl("rollout restart deployment prices", echo=False)
-        lab.run("1m")
-    silent = waiting(lab)
-    case.expect(not silent, f"prices were updated again, and the till on {', '.join(silent)} gets no answer")
+    expect_after_update(case, case.begin(served))
+
+
+@check("They can reach a new Service", answers=("journal",), hint=HINT)
+def new_service(case):
+    expect_new_service(case, case.begin(served))

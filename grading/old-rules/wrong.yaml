@@ -1,33 +1,33 @@
-# Typical wrong solutions: the points that they get, and words that their learner must be told.
-new-pods:
-  thought: New Pods will sort it out.
+# Typical wrong solutions, with the points that they get and a part of the feedback that they must see.
+restart-the-pods:
+  thought: New Pods will fix it.
   cells:
-    repair: |
-      lab.kubectl("rollout restart deployment prices")
-      lab.kubectl("rollout restart daemonset till")
-      lab.run("1m")
+    repair: kubectl rollout restart deployment prices
   points: 0
-  told: the rules of that machine are old
+  told: The Service rules on that node are out of date
 
-by-address:
-  thought: Write the address of a Pod into the tills.
+label-for-a-minute:
+  thought: I set the label until the requests work, and then undo my change.
   cells:
-    repair: |
-      address = lab.list("pods", selector="app=prices")[0].status.podIP
-      hosts = [{"ip": address, "hostnames": ["prices"]}]
-      lab.patch("daemonset/till", {"spec": {"template": {"spec": {"hostAliases": hosts}}}})
-      lab.run("3m")
+    look: |
+      lab.run("1m")
+      kubectl label node worker-2 kubernetes.io/os-
   points: 2
-  told: kube-proxy writes a machine's rules
+  told: after the next update
 
-one-machine-less:
-  thought: That machine is broken, so nothing should run there.
+headless-service:
+  thought: A headless Service needs no rules on the node.
   cells:
     repair: |
-      for node in lab.list("nodes", namespace=None):
-          if "kubernetes.io/os" not in node.metadata.labels:
-              lab.kubectl(f"drain {node.metadata.name} --ignore-daemonsets")
-              lab.kubectl("delete pods -l app=till")
-      lab.run("1m")
+      kubectl delete service prices
+      kubectl expose deployment prices --port=80 --cluster-ip=None
+  points: 4
+  told: after a new Service is created
+
+avoid-the-node:
+  thought: That node is broken, so no checkout should run there.
+  cells:
+    repair: |
+      kubectl patch daemonset till -p '{"spec": {"template": {"spec": {"nodeSelector": {"kubernetes.io/os": "linux"}}}}}'
   points: 0
-  told: the rules of that machine are old
+  told: Repair the node instead of avoiding it

@@ -1,64 +1,106 @@
-"""Hidden checks of the exercise "On call": five minutes later all is still well, and nothing else has changed."""
+"""Hidden checks: the repair lasts, and nothing else was changed."""
 
 from k8slab.course import check, observe
 
 WANTED = {"web": (3, "nginx:1.29", 80), "cart": (2, "nginx:1.29", 80), "db": (1, "redis:8.2", 6379)}
 
 
-def silent(lab):
-    """The Services that do not answer; asked from elsewhere, since trouble here may stop visitors."""
-    ports = {name: port for name, (_, _, port) in WANTED.items()}
-    return [n for n, port in ports.items() if not observe.connects(lab, f"{n}.default", port, namespace="kube-public")]
+def expect_responses(case, lab, when="", hint=""):
+    """Connect to each Service from another namespace, because a quota in this one could reject the test Pod."""
+    for name, (_, _, port) in WANTED.items():
+        responds = observe.connects(lab, f"{name}.default", port, namespace="kube-public")
+        case.expect(responds, f"{when}the Service `{name}` does not respond", hint or advice(lab, name))
 
 
-def mended(case):
+def advice(lab, name):
+    """Name the first step between a Service and its Pods that fails."""
+    pods = observe.pods(lab, selector=f"app={name}")
+    if not pods:
+        return f"`{name}` has no Pods. Check the replicas of its Deployment, and the events of its ReplicaSet."
+    if not any(map(observe.is_ready, pods)):
+        return f"No Pod of `{name}` is ready. `kubectl describe pod` shows why."
+    if not observe.sent_to(lab, name):
+        return "The Service has no endpoints. Compare its selector with `kubectl get pods --show-labels`."
+    return "The Service has endpoints. Compare its `port` and `targetPort` with the port of the application."
+
+
+def repaired(case):
     lab = case.replay()
-    quiet = silent(lab)
-    case.expect(not quiet, f"no answer from {', '.join(quiet)}")
+    observe.eventually(lab, lambda: all(observe.rolled_out(lab, name) for name in WANTED))
+    expect_responses(case, lab)
     return lab
 
 
-@check(
-    "All Services answer, and go on answering for five minutes",
-    points=3,
-    answers=("journal",),
-    hint="kubectl describe service: no Endpoints means that no ready Pod has the labels that it looks for.",
-)
-def answers(case):
-    lab = case.begin(mended)
-    lab.run("5m")
-    quiet = silent(lab)
-    case.expect(not quiet, f"five minutes later there is no answer from {', '.join(quiet)}")
-
-
-@check(
-    "Everything is as in the table, and nothing else was changed",
-    points=2,
-    answers=("journal",),
-    hint="Mend the one fault. A repair that changes other things is the next night's call.",
-)
-def nothing_else(case):
-    lab = case.begin(mended)
+def expect_table(case, lab):
     for name, (replicas, image, _) in WANTED.items():
         ready = observe.deployed(lab, name)
-        case.expect(len(ready) == replicas, f"{len(ready)} copies of {name} are ready, not {replicas}")
-        images = {pod.spec.containers[0].image for pod in ready}
-        case.expect(images == {image}, f"{name} runs {', '.join(sorted(images))}, not {image}")
-        above = [pod for pod in ready if pod.spec.nodeName.startswith("control-plane")]
-        case.expect(not above, f"{name} runs on the control plane")
-    for resource, known in (("deployments", set(WANTED)), ("services", {*WANTED, "kubernetes"})):
-        more = {one.metadata.name for one in lab.list(resource, namespace="default")} - known
-        case.expect(not more, f"there are {resource} that were not there: {', '.join(sorted(more))}")
+        case.expect(len(ready) == replicas, f"`{name}` has {len(ready)} ready replicas instead of {replicas}")
+        for pod in ready:
+            found = pod.spec.containers[0].image
+            case.expect(found.split("/")[-1] == image, f"`{name}` runs `{found}` instead of `{image}`")
+            case.expect(pod.spec.nodeName.startswith("worker"), f"`{name}` runs on the control plane node")
+    for kind, known in (("Deployment", set(WANTED)), ("Service", {*WANTED, "kubernetes"})):
+        new = {one.metadata.name for one in lab.list(f"{kind.lower()}s", namespace="default")} - known
+        case.expect(not new, f"there is a new {kind}: `{min(new, default=None)}`")
+
+
+def expect_others_unchanged(case, lab):
+    """Expect every Deployment and Service that was correct in the prepared lab to be correct still."""
+    case.seed = case.journal.entries[0].data["seed"]
+    before = changed(case.prepared())
+    case.labs.pop()
+    for one in changed(lab):
+        case.expect(
+            one in before, f"`{one}` was not faulty, but you changed it", "Start again, and fix only the fault."
+        )
+
+
+def changed(lab):
+    """List the Deployments and Services that differ from their fault-free definition."""
+    found = []
+    for name, (replicas, image, port) in WANTED.items():
+        deployment, service = lab.get("deployment", name).spec, lab.get("service", name).spec
+        pod = deployment.template.spec
+        container, *more = pod.containers
+        probe = container.readinessProbe and container.readinessProbe.tcpSocket
+        facts = deployment.replicas, container.image, probe and probe.port, container.resources.requests
+        additions = more, container.command, container.resources.limits, pod.nodeName, pod.nodeSelector, pod.tolerations
+        if facts != (replicas, image, port, {"cpu": "100m"}) or any(additions):
+            found.append(f"deployment/{name}")
+        ports = [(one.port, one.targetPort) for one in service.ports]
+        if (service.type, service.selector, ports) != ("ClusterIP", {"app": name}, [(port, port)]):
+            found.append(f"service/{name}")
+    return found
+
+
+def expect_replaced(case, lab):
+    lab.kubectl("delete pods --all --grace-period=1", echo=False)
+    lab.run("10s")
+    observe.eventually(lab, lambda: all(observe.rolled_out(lab, name) for name in WANTED), 120)
+    lab.run("2s")
+    hint = "Fix the cause, so that new Pods work too. Check for cordoned nodes, quotas and the Pod template."
+    expect_responses(case, lab, "after the Pods were deleted, ", hint)
+
+
+@check("Every Service responds, and still does five minutes later", points=3, answers=("journal",))
+def answers(case):
+    lab = case.begin(repaired)
+    lab.run("5m")
+    expect_responses(case, lab, "five minutes later, ")
 
 
 @check(
-    "A lost Pod of each is replaced",
+    "The Deployments match the table, and nothing else was changed",
+    points=2,
     answers=("journal",),
-    hint="The Deployments look after their Pods, if nothing is in their way: no quota, no closed machine.",
+    hint="Fix only the fault. Any other change can cause the next incident.",
 )
+def nothing_else(case):
+    lab = case.begin(repaired)
+    expect_table(case, lab)
+    expect_others_unchanged(case, lab)
+
+
+@check("Deleted Pods are replaced", answers=("journal",))
 def heals(case):
-    lab = case.begin(mended)
-    lab.kubectl("delete pods --all --grace-period=1", echo=False)
-    lab.run("40s")
-    quiet = silent(lab)
-    case.expect(not quiet, f"all Pods were deleted, and 40 seconds later {', '.join(quiet)} does not answer")
+    expect_replaced(case, case.begin(repaired))

@@ -1,25 +1,42 @@
-# Typical wrong solutions: the points that they get, and words that their learner must be told.
-restart-all:
-  thought: Have you tried turning it off and on again?
+# Typical wrong solutions, with the points that they get and a part of the feedback that they must see.
+restart-everything:
+  thought: Restarting the Pods fixes most problems.
   cells:
-    repair: |
-      lab.kubectl("delete pods --all")
+    repair: kubectl delete pods --all
   points: 0
-  told: no answer from cart
+  told: Compare its `port` and `targetPort`
 
-another-service:
-  thought: A new Service works, so leave the old one.
+second-service:
+  thought: I tried a new Service first, and left it there.
   cells:
-    repair: |
-      lab.kubectl("expose deployment cart --name=cart-new --port=80")
-  points: 0
-  told: kubectl describe service
-
-more-copies:
-  thought: Mended, and while I am here, more copies are safer.
-  cells:
-    repair: |
-      lab.patch("service/cart", {"spec": {"ports": [{"port": 80, "targetPort": 80}]}})
-      lab.kubectl("scale deployment cart --replicas=5")
+    wait: kubectl expose deployment cart --name=cart-new --port=80
   points: 4
-  told: 5 copies of cart are ready, not 2
+  told: there is a new Service
+
+more-replicas:
+  thought: While I am here, more replicas are safer.
+  cells:
+    wait: kubectl scale deployment cart --replicas=5
+  points: 4
+  told: 5 ready replicas instead of 2
+
+probe-removed:
+  thought: I suspected the probe of `web` first, and removed it.
+  cells:
+    wait: |
+      kubectl patch deployment web --type=json -p '[{"op": "remove", "path": "/spec/template/spec/containers/0/readinessProbe"}]'
+  points: 4
+  told: "`deployment/web` was not faulty"
+
+bare-pod:
+  thought: With seed 8, the Service selects `app=wbe`. I start a Pod with that label.
+  cells:
+    setup: |
+      %load_ext k8slab
+      from k8slab.course import Exercise
+      exercise = Exercise("on-call")
+      lab = exercise.lab(seed=8)
+    repair: |
+      kubectl run extra --image=nginx:1.29 --labels=app=wbe
+  points: 5
+  told: Fix the cause, so that new Pods work too

@@ -1,71 +1,92 @@
-"""Hidden checks of the exercise "Open doors": the learner's controller on clusters that it has not seen."""
+"""Hidden checks: the learner's controller on other clusters, with other Deployments."""
 
 from k8slab.course import check, observe
 
+#: The labels of the Pods differ from the name and the labels of their Deployment.
+SHOP = """
+apiVersion: apps/v1
+kind: Deployment
+metadata: {{name: {name}, namespace: {namespace}, labels: {labels}}}
+spec:
+  selector: {{matchLabels: {{sells: {name}-goods}}}}
+  template:
+    metadata: {{labels: {{sells: {name}-goods}}}}
+    spec: {{containers: [{{name: web, image: "nginx:1.29"}}]}}
+"""
+SHOPS = (("fish", "harbour", "{door: open}"), ("bakery", "default", "{door: open}"), ("vault", "default", "null"))
 
-def town(case):
-    """Two shops with open doors, one without, in two namespaces."""
-    lab = case.extended(workers=2)
+
+def started(case):
+    """Return a lab with the learner's controller and three Deployments, of which two have the label."""
+    lab = case.extended(workers=1)
     lab.kubectl("create namespace harbour", echo=False)
-    for name, namespace in (("bakery", "default"), ("fish", "harbour"), ("vault", "default")):
-        lab.kubectl(f"create deployment {name} --image=nginx:1.29 -n {namespace}", echo=False)
-        if name != "vault":
-            lab.kubectl(f"label deployment {name} door=open -n {namespace}", echo=False)
-    lab.run("30s")
+    lab.apply("---".join(SHOP.format(name=one, namespace=at, labels=labels) for one, at, labels in SHOPS), echo=False)
+    lab.run("15s")
+    case.expect(service(lab, "bakery"), "the Deployment `bakery` has the label, but gets no Service")
     return lab
 
 
-def door(lab, name, namespace="default"):
+def service(lab, name, namespace="default"):
     return observe.find(lab, "services", name, namespace)
 
 
-@check(
-    "Every open door leads in, and there are no others",
-    points=2,
-    answers=("journal",),
-    hint="request.namespace and request.name say which Deployment to look at, in any namespace.",
-)
-def open_doors(case):
-    lab = town(case)
-    for url in ("http://bakery", "http://fish.harbour"):
-        case.expect("nginx" in observe.fetch(lab, url), f"no page comes from {url}")
-    case.expect(not door(lab, "vault"), "a Deployment without the label got a Service, too")
+def expect_reachable(case, lab):
+    case.expect(
+        service(lab, "fish", "harbour"),
+        "a Deployment in another namespace gets no Service",
+        "`request.namespace` is the namespace of the Deployment.",
+    )
+    for name, namespace, _ in SHOPS[:2]:
+        own = {pod.metadata.name for pod in observe.deployed(lab, name, namespace)}
+        case.expect(
+            observe.sent_to(lab, name, namespace) == own,
+            f"the Service `{name}` does not select the Pods of its Deployment",
+            "Copy the selector from the Deployment: `shop.spec.selector.matchLabels`.",
+        )
+    case.expect("nginx" in observe.fetch(lab, "http://fish.harbour"), "the Service does not respond on port 80")
+    case.expect(not service(lab, "vault"), "a Deployment without the label gets a Service too")
 
 
-@check(
-    "A door that somebody tears out comes back",
-    answers=("journal",),
-    hint='Your controller hears of what it owns if you say what that is: owns=["services"].',
-)
-def repaired(case):
-    lab = town(case)
-    case.expect(door(lab, "bakery"), "there is no Service called bakery in the first place")
+def expect_recreated(case, lab):
     lab.kubectl("delete service bakery", echo=False)
     lab.run("30s")
-    case.expect(door(lab, "bakery"), "the Service bakery was deleted, and 30 seconds later it is not back")
+    hint = 'Your controller is called for changes to its Services only if you add `owns=["services"]`.'
+    case.expect(service(lab, "bakery"), "a deleted Service is not re-created", hint)
 
 
-@check(
-    "Without the label the door goes",
-    answers=("journal",),
-    hint="A controller makes the difference smaller in both directions: what is there and not wanted has to go.",
-)
-def closed(case):
-    lab = town(case)
-    case.expect(door(lab, "bakery"), "there is no Service called bakery in the first place")
-    lab.kubectl("label deployment bakery door=shut --overwrite", echo=False)
+def expect_follows_label(case, lab):
+    for change, when in (("door-", "removed"), ("door=open", ""), ("door=closed", "changed to `door: closed`")):
+        lab.kubectl(f"label deployment bakery {change} --overwrite", echo=False)
+        lab.run("15s")
+        case.expect(
+            not (when and service(lab, "bakery")),
+            f"the Service remains after the label is {when}",
+            "Reconcile in both directions: unless the label has the value `open`, delete the Service.",
+        )
+
+
+def expect_deleted_with_owner(case, lab):
+    lab.kubectl("delete deployment bakery", echo=False)
     lab.run("30s")
-    case.expect(not door(lab, "bakery"), "the door is to be shut, and the Service is still there")
+    hint = "Pass `owner=shop` to `client.apply`. The garbage collector then deletes the Service with its owner."
+    case.expect(not service(lab, "bakery"), "the Service remains after its Deployment is deleted", hint)
 
 
-@check(
-    "A shop that closes for good takes its door along",
-    answers=("journal",),
-    hint="client.apply(..., owner=shop): what has an owner goes with it, by the garbage collector.",
-)
+@check("Each Deployment with the label has a working Service, and no other has one", points=2, answers=("journal",))
+def open_doors(case):
+    expect_reachable(case, started(case))
+
+
+@check("A deleted Service is re-created", answers=("journal",))
+def repaired(case):
+    expect_recreated(case, started(case))
+
+
+@check("The Service is deleted when the label is removed or changed", answers=("journal",))
+def closed(case):
+    expect_follows_label(case, started(case))
+
+
+@check("The Service is deleted with its Deployment", answers=("journal",))
 def gone(case):
-    lab = town(case)
-    case.expect(door(lab, "fish", "harbour"), "there is no Service called fish in the first place")
-    lab.kubectl("delete deployment fish -n harbour", echo=False)
-    lab.run("1m")
-    case.expect(not door(lab, "fish", "harbour"), "the Deployment is gone, and its Service is still there")
+    expect_deleted_with_owner(case, started(case))

@@ -1,47 +1,96 @@
-# Typical wrong solutions: the points that they get, and words that their learner must be told.
-once-and-done:
-  thought: When a shop opens I make its door, and that is all.
+# Typical wrong solutions, with the points that they get and a part of the feedback that they must see.
+services-not-watched:
+  thought: I watch the Deployments, so I hear of everything.
+  cells:
+    controller: |
+      @lab.controller(watch="deployments")
+      def doors(client, request):
+          shop = client.find("deployments", request.name, request.namespace)
+          if shop and (shop.metadata.labels or {}).get("door") == "open":
+              spec = {"selector": shop.spec.selector.matchLabels, "ports": [{"port": 80}]}
+              metadata = {"name": request.name, "namespace": request.namespace}
+              client.apply({"apiVersion": "v1", "kind": "Service", "metadata": metadata, "spec": spec}, owner=shop)
+          elif shop and client.find("services", request.name, request.namespace):
+              client.delete("services", request.name, request.namespace)
+  points: 4
+  told: only if you add
+
+guessed-selector:
+  thought: The Pods of a Deployment have the label app=NAME.
   cells:
     controller: |
       @lab.controller(watch="deployments", owns=["services"])
       def doors(client, request):
           shop = client.find("deployments", request.name, request.namespace)
           if shop and (shop.metadata.labels or {}).get("door") == "open":
-              ports = {"selector": shop.spec.selector.matchLabels, "ports": [{"port": 80}]}
-              client.apply({"apiVersion": "v1", "kind": "Service", "metadata": {"name": request.name}, "spec": ports},
-                           owner=shop)
-  points: 4
-  told: in both directions
+              spec = {"selector": {"app": request.name}, "ports": [{"port": 80}]}
+              metadata = {"name": request.name, "namespace": request.namespace}
+              client.apply({"apiVersion": "v1", "kind": "Service", "metadata": metadata, "spec": spec}, owner=shop)
+          elif shop and client.find("services", request.name, request.namespace):
+              client.delete("services", request.name, request.namespace)
+  points: 3
+  told: Copy the selector
 
-deaf:
-  thought: I watch the Deployments, so I know everything.
+one-namespace:
+  thought: Everything is in the default namespace.
   cells:
     controller: |
-      @lab.controller(watch="deployments")
+      @lab.controller(watch="deployments", owns=["services"])
       def doors(client, request):
-          shop = client.find("deployments", request.name, request.namespace)
-          if shop is None:
-              return
-          if (shop.metadata.labels or {}).get("door") == "open":
-              ports = {"selector": shop.spec.selector.matchLabels, "ports": [{"port": 80}]}
-              client.apply({"apiVersion": "v1", "kind": "Service", "metadata": {"name": request.name}, "spec": ports},
-                           owner=shop)
-          else:
-              for door in client.owned(shop, "services"):
-                  client.delete("services", door.metadata.name, request.namespace)
-  points: 4
-  told: hears of what it owns
+          shop = client.find("deployments", request.name, "default")
+          if shop and (shop.metadata.labels or {}).get("door") == "open":
+              spec = {"selector": shop.spec.selector.matchLabels, "ports": [{"port": 80}]}
+              metadata = {"name": request.name, "namespace": request.namespace}
+              client.apply({"apiVersion": "v1", "kind": "Service", "metadata": metadata, "spec": spec}, owner=shop)
+          elif shop and client.find("services", request.name, request.namespace):
+              client.delete("services", request.name, request.namespace)
+  points: 3
+  told: another namespace
 
-everybody-in:
-  thought: Every shop wants customers.
+any-value:
+  thought: If the label is there, its value is open.
   cells:
     controller: |
       @lab.controller(watch="deployments", owns=["services"])
       def doors(client, request):
           shop = client.find("deployments", request.name, request.namespace)
-          if shop:
-              ports = {"selector": shop.spec.selector.matchLabels, "ports": [{"port": 80}]}
-              client.apply({"apiVersion": "v1", "kind": "Service", "metadata": {"name": request.name}, "spec": ports},
-                           owner=shop)
+          if shop and "door" in (shop.metadata.labels or {}):
+              spec = {"selector": shop.spec.selector.matchLabels, "ports": [{"port": 80}]}
+              metadata = {"name": request.name, "namespace": request.namespace}
+              client.apply({"apiVersion": "v1", "kind": "Service", "metadata": metadata, "spec": spec}, owner=shop)
+          elif shop and client.find("services", request.name, request.namespace):
+              client.delete("services", request.name, request.namespace)
+  points: 4
+  told: unless the label has the value
+
+every-deployment:
+  thought: Every Deployment needs a Service.
+  cells:
+    controller: |
+      @lab.controller(watch="deployments", owns=["services"])
+      def doors(client, request):
+          shop = client.find("deployments", request.name, request.namespace)
+          if shop and True:
+              spec = {"selector": shop.spec.selector.matchLabels, "ports": [{"port": 80}]}
+              metadata = {"name": request.name, "namespace": request.namespace}
+              client.apply({"apiVersion": "v1", "kind": "Service", "metadata": metadata, "spec": spec}, owner=shop)
+          elif shop and client.find("services", request.name, request.namespace):
+              client.delete("services", request.name, request.namespace)
   points: 2
   told: without the label
+
+no-owner:
+  thought: The owner is optional.
+  cells:
+    controller: |
+      @lab.controller(watch="deployments", owns=["services"])
+      def doors(client, request):
+          shop = client.find("deployments", request.name, request.namespace)
+          if shop and (shop.metadata.labels or {}).get("door") == "open":
+              spec = {"selector": shop.spec.selector.matchLabels, "ports": [{"port": 80}]}
+              metadata = {"name": request.name, "namespace": request.namespace}
+              client.apply({"apiVersion": "v1", "kind": "Service", "metadata": metadata, "spec": spec})
+          elif shop and client.find("services", request.name, request.namespace):
+              client.delete("services", request.name, request.namespace)
+  points: 3
+  told: The garbage collector

@@ -1,57 +1,61 @@
-"""Hidden checks of the exercise "Look, do not touch": what anna tries."""
+"""Hidden checks: the whole RBAC matrix of the user anna."""
 
-from k8slab.course import check
+from k8slab.course import check, observe
+
+NEEDED = (("list", "pods"), ("get", "pods"), ("get", "pods/log"))
+READ_VERBS = ("get", "list", "watch")
+#: These subresources open a connection to a container, even with the verb `get`.
+CONNECTIONS = ("/exec", "/attach", "/portforward", "/proxy")
 
 
-def allowed(lab, command):
-    """Whether anna may do this; what she is told otherwise."""
-    answer = lab.kubectl(f"{command} --as=anna", echo=False)
-    return answer.exit_code == 0, answer.stderr.strip()
+def granted(case):
+    """Return all permissions of `anna`. Without access to Pods, there is nothing to restrict."""
+    found = observe.permissions(case.replay(), "anna")
+    case.expect(observe.Permission("list", "pods", "shop") in found, "`anna` cannot list the Pods in `shop`")
+    return found
 
 
-def looking(case):
-    """The lab, where anna sees the Pods of shop; without that there is nothing to keep her from."""
-    lab = case.replay()
-    may, message = allowed(lab, "-n shop get pods")
-    case.expect(may, message)
-    return lab
+def refuse(case, found, hint):
+    if found:
+        more = f" and {len(found) - 1} more" if len(found) > 1 else ""
+        case.expect(False, f"`anna` has too many permissions: {found[0]}{more}", hint)
+
+
+def changes(found):
+    return [one for one in found if one.verb not in READ_VERBS or one.resource.endswith(CONNECTIONS)]
+
+
+def secrets(found):
+    return [one for one in found if one.resource == "secrets" and one.verb in READ_VERBS]
+
+
+def outside(found):
+    return [one for one in found if one.namespace != "shop"]
 
 
 @check(
-    "anna sees the Pods of shop, and their logs",
+    "`anna` can see the Pods in `shop` and their logs",
     points=2,
     answers=("journal",),
-    hint="Logs are a resource of their own, pods/log, with the verb get.",
+    hint="Grant `get` and `list` for `pods`, and `get` for the subresource `pods/log`.",
 )
 def looks(case):
-    lab = looking(case)
-    name = lab.list("pods", namespace="shop")[0].metadata.name
-    for command in (f"-n shop get pod {name}", f"-n shop logs {name}"):
-        may, message = allowed(lab, command)
-        case.expect(may, message)
+    found = case.begin(granted)
+    for verb, resource in NEEDED:
+        needed = observe.Permission(verb, resource, "shop")
+        case.expect(needed in found, f"`anna` lacks the permission {needed}")
 
 
-@check(
-    "She changes nothing and reads no Secrets",
-    points=2,
-    answers=("journal",),
-    hint="get and list (and watch) only look. Name the resources that she needs instead of all.",
-)
+@check("She cannot change anything or connect to a container", answers=("journal",))
 def no_change(case):
-    lab = looking(case)
-    case.expect(not allowed(lab, "-n shop get secret bank -o yaml")[0], "she reads the password of the bank")
-    case.expect(not allowed(lab, "-n shop scale deployment web --replicas=0")[0], "she can turn the shop off")
-    case.expect(not allowed(lab, "-n shop run x --image=nginx:1.29")[0], "she can start Pods")
-    case.expect(not allowed(lab, "-n shop delete pods --all")[0], "she can delete Pods")
+    refuse(case, changes(case.begin(granted)), "Grant only `get` and `list`, and only for `pods` and `pods/log`.")
 
 
-@check(
-    "She sees nothing elsewhere",
-    points=2,
-    answers=("journal",),
-    hint="A ClusterRoleBinding gives rights in all namespaces, a RoleBinding in its own.",
-)
+@check("She cannot read Secrets", answers=("journal",))
+def no_secrets(case):
+    refuse(case, secrets(case.begin(granted)), "Name the resources that she needs. `*` includes Secrets.")
+
+
+@check("She can see nothing outside `shop`", points=2, answers=("journal",))
 def elsewhere(case):
-    lab = looking(case)
-    for namespace in ("default", "kube-system"):
-        case.expect(not allowed(lab, f"-n {namespace} get pods")[0], f"she sees the Pods of {namespace}")
+    refuse(case, outside(case.begin(granted)), "A ClusterRoleBinding applies everywhere. Use a RoleBinding in `shop`.")

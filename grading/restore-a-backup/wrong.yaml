@@ -1,43 +1,43 @@
-# Typical wrong solutions: the points that they get, and words that their learner must be told.
-made-anew:
-  thought: I know what was in there, more or less.
+# Typical wrong solutions, with the points that they get and a part of the feedback that they must see.
+re-created-by-hand:
+  thought: I know what was in the namespace.
   cells:
     restore: |
-      lab.kubectl("create namespace shop")
-      lab.kubectl("-n shop create deployment web --image=nginx:1.29 --replicas=3")
-      lab.run("1m")
-  points: 2
-  told: restore it with etcdutl
-
-not-used:
-  thought: The command said "restored", so it is.
-  cells:
-    restore: |
-      _ = lab.node("control-plane-1").sh("etcdutl snapshot restore /opt/backup.db --data-dir /var/lib/etcd-restored")
-      lab.run("2m")
+      kubectl create namespace shop
+      kubectl -n shop create deployment web --image=nginx:1.29 --replicas=3
+      kubectl -n shop create configmap prices --from-literal=apple=3
   points: 0
-  told: restore it with etcdutl
+  told: re-create by hand do not count
 
-not-mounted:
-  thought: etcd has an option for its data directory.
+directory-not-used:
+  thought: The command reported "restored snapshot", so I am done.
+  cells:
+    restore: etcdutl snapshot restore /opt/backup.db --data-dir /var/lib/etcd-restored
+  points: 0
+  told: still uses its old data directory
+
+directory-not-mounted:
+  thought: etcd has a flag for its data directory.
   cells:
     restore: |
-      _ = lab.node("control-plane-1").sh("""
       etcdutl snapshot restore /opt/backup.db --data-dir /var/lib/etcd-restored
       sed -i 's#data-dir=/var/lib/etcd#data-dir=/var/lib/etcd-restored#' /etc/kubernetes/manifests/etcd.yaml
-      """)
-      lab.run("2m")
   points: 0
-  told: restore it with etcdutl
+  told: is a path inside the container
 
-plain:
-  thought: The cluster has its shop back; the controllers will notice.
+prices-overwritten:
+  thought: I test writes by changing a price.
   cells:
-    restore: |
-      _ = lab.node("control-plane-1").sh("""
-      etcdutl snapshot restore /opt/backup.db --data-dir /var/lib/etcd-restored
-      sed -i 's#path: /var/lib/etcd$#path: /var/lib/etcd-restored#' /etc/kubernetes/manifests/etcd.yaml
-      """)
-      lab.run("2m")
-  points: 4
-  told: ""
+    check: |
+      kubectl -n shop patch configmap prices -p '{"data": {"apple": "0"}}'
+  points: 2
+  told: the prices differ
+
+scheduler-left-stopped:
+  thought: I stopped the scheduler for the restore, and forgot to start it again.
+  cells:
+    look: |
+      %%node control-plane-1
+      mv /etc/kubernetes/manifests/kube-scheduler.yaml /root/
+  points: 2
+  told: All four static Pod manifests

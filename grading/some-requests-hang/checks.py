@@ -1,38 +1,69 @@
-"""Hidden checks of the exercise "Some requests hang": each machine reaches each other, not only itself."""
+"""Hidden checks: Pods on every pair of workers can communicate."""
 
 from k8slab.course import check, observe
 
-
-def served(case, lab, when):
-    """Expect that the tills of all workers get all their answers."""
-    tills = {pod.spec.nodeName: pod.metadata.name for pod in observe.pods(lab, selector="app=till", ready=True)}
-    for worker in ("worker-1", "worker-2", "worker-3"):
-        case.expect(worker in tills, f"no till runs on {worker}")
-        load = lab.traffic("svc/stock", source=f"pod/{tills[worker]}", rps=30, duration="3s")
-        case.expect(not load.lost, f"{when} the till on {worker} lost {load.lost} of {load.requests} requests")
+WORKERS = ("worker-1", "worker-2", "worker-3")
 
 
-@check(
-    "Every till gets all its answers",
-    points=2,
-    answers=("journal",),
-    hint="lab.packet('pod/till-...', 'http://stock') says where a request ends, and what to do.",
-)
-def answered(case):
-    served(case, case.replay(), "in the end")
+def running(lab, app):
+    """Return a ready Pod of an application on each node that has one."""
+    return {pod.spec.nodeName: pod for pod in observe.pods(lab, selector=f"app={app}", ready=True)}
 
 
-@check(
-    "Also while only one copy of stock runs, on whichever machine",
-    points=3,
-    answers=("journal",),
-    hint="Mend the way between the machines. A till that asks only its own machine has nobody when that copy is gone.",
-)
-def one_copy(case):
+def stable(case):
+    """Return the learner's lab once rollouts are complete."""
     lab = case.replay()
-    served(case, lab, "in the end")
-    for worker in ("worker-1", "worker-2", "worker-3"):
-        only = {"replicas": 1, "template": {"spec": {"nodeSelector": {"kubernetes.io/hostname": worker}}}}
-        lab.patch("deployment/stock", {"spec": only})
-        lab.run("1m")
-        served(case, lab, f"with one copy of stock, on {worker},")
+
+    def is_stable():
+        tills = observe.find(lab, "daemonsets", "till")
+        is_updated = not tills or tills.status.updatedNumberScheduled == len(WORKERS)
+        return is_updated and observe.rolled_out(lab, "stock") and set(WORKERS) <= set(running(lab, "till"))
+
+    observe.eventually(lab, is_stable, 180)
+    return lab
+
+
+def expect_everywhere(case, lab, app):
+    for worker in WORKERS:
+        hint = f"Fix the network instead of moving Pods. `kubectl get pods -l app={app} -o wide` shows where they run."
+        case.expect(worker in running(lab, app), f"no `{app}` Pod is running on `{worker}`", hint)
+
+
+def served(case):
+    lab = stable(case)
+    expect_everywhere(case, lab, "till")
+    for node, till in sorted(running(lab, "till").items()):
+        load = lab.traffic("svc/stock", source=f"pod/{till.metadata.name}", rps=30, duration="3s")
+        case.expect(
+            not load.lost,
+            f"{load.lost} of {load.requests} requests from the `till` Pod on `{node}` failed",
+            f'`lab.packet("pod/{till.metadata.name}", "http://stock")` shows where they end.',
+        )
+    return lab
+
+
+def expect_every_replica(case, lab):
+    """Send requests to Pod IP addresses, because a Service could hide a broken path."""
+    for node, till in sorted(running(lab, "till").items()):
+        for other, stock in sorted(running(lab, "stock").items()):
+            answer = lab.kubectl(f"exec {till.metadata.name} -- wget -T 3 -qO- http://{stock.status.podIP}", echo=False)
+            case.expect(
+                answer.exit_code == 0,
+                f"the `till` Pod on `{node}` cannot reach the replica of `stock` on `{other}`",
+                "Fix the path between the nodes. Sending requests only to local replicas hides the fault.",
+            )
+
+
+@check("No request from a `till` Pod to `stock` fails", points=2, answers=("journal",))
+def answered(case):
+    case.begin(served)
+
+
+@check("Every `till` Pod reaches every replica of `stock`", points=2, answers=("journal",))
+def every_replica(case):
+    expect_every_replica(case, case.begin(served))
+
+
+@check("A replica of `stock` runs on each worker", answers=("journal",))
+def everywhere(case):
+    expect_everywhere(case, case.begin(served), "stock")

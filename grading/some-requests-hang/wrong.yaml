@@ -1,30 +1,40 @@
-# Typical wrong solutions: the points that they get, and words that their learner must be told.
-new-pods:
-  thought: New Pods will sort it out.
+# Typical wrong solutions, with the points that they get and a part of the feedback that they must see.
+restart-the-pods:
+  thought: New Pods will fix it.
   cells:
-    repair: |
-      lab.kubectl("rollout restart deployment stock")
-      lab.kubectl("rollout restart daemonset till")
-      lab.run("2m")
+    repair: kubectl rollout restart deployment stock
   points: 0
-  told: says where a request ends
+  told: shows where they end
 
-ask-at-home:
-  thought: Mended; and so that it never happens again, each till asks its own machine.
+heal:
+  thought: The lab has a function that undoes all faults.
   cells:
-    repair: |
-      lab.faults.open_port("worker-2", 8472)
-      lab.patch("service/stock", {"spec": {"internalTrafficPolicy": "Local"}})
-      lab.run("10s")
-  points: 2
-  told: has nobody when that copy is gone
-
-all-on-one-machine:
-  thought: On one machine they reach each other.
-  cells:
-    repair: |
-      here = {"kubernetes.io/hostname": "worker-1"}
-      lab.patch("deployment/stock", {"spec": {"template": {"spec": {"nodeSelector": here}}}})
-      lab.run("2m")
+    repair: lab.faults.heal()
   points: 0
-  told: the till on worker-2 lost
+  told: does not count as a repair
+
+local-traffic-only:
+  thought: With seed 3, one route is missing. If each checkout uses its own node's replica, the route is not needed.
+  cells:
+    setup: |
+      %load_ext k8slab
+      from k8slab.course import Exercise
+      exercise = Exercise("some-requests-hang")
+      lab = exercise.lab(seed=3)
+    repair: |
+      kubectl patch service stock -p '{"spec": {"internalTrafficPolicy": "Local"}}'
+  points: 3
+  told: hides the fault
+
+avoid-the-broken-path:
+  thought: With seed 3, every node can reach worker-2, so all replicas go there.
+  cells:
+    setup: |
+      %load_ext k8slab
+      from k8slab.course import Exercise
+      exercise = Exercise("some-requests-hang")
+      lab = exercise.lab(seed=3)
+    repair: |
+      kubectl patch deployment stock -p '{"spec": {"template": {"spec": {"nodeSelector": {"kubernetes.io/hostname": "worker-2"}}}}}'
+  points: 4
+  told: Fix the network instead of moving Pods

@@ -1,53 +1,69 @@
-"""Hidden checks of the exercise "If a whole building burns": other buildings, busy machines, more copies."""
+"""Hidden checks: the same three zones, with other nodes, loads and replica counts."""
 
 from k8slab.course import check, observe
 
-#: Somebody else's programs make the machines of two buildings unattractive.
-BUSY = """
-apiVersion: v1
-kind: Pod
-metadata: {{name: busy-{number}}}
-spec:
-  nodeName: worker-{number}
-  containers: [{{name: busy, image: "nginx:1.29", resources: {{requests: {{cpu: 6, memory: 12Gi}}}}}}]
-"""
 
-
-def spread(case, zones, busy=(), copies=None):
-    """How many copies run in each zone, as text and as numbers."""
-    lab = case.lab(workers=[{"zone": zone} for zone in zones])
-    for number in busy:
-        lab.apply(BUSY.format(number=number), echo=False)
-    lab.apply(case.manifest(), echo=False)
-    lab.run("40s")
-    wanted = 8
-    if copies:
-        lab.kubectl(f"scale deployment shop --replicas={copies}", echo=False)
-        lab.run("40s")
-        wanted = copies
+def expect_even(case, lab, when):
+    """Expect all replicas of `shop` to run, with a difference of at most one between zones."""
+    shop = observe.find(lab, "deployments", "shop")
+    case.expect(shop, "there is no Deployment `shop`", "Keep the name `shop`, and do not set a namespace.")
+    observe.eventually(lab, lambda: observe.rolled_out(lab, "shop"), 60)
     ready = observe.deployed(lab, "shop")
-    case.expect(len(ready) == wanted, f"{len(ready)} of {wanted} copies run")
+    case.expect(
+        len(ready) == shop.spec.replicas > 0,
+        f"{when}, {len(ready)} of {shop.spec.replicas} replicas are running",
+        "Your rule leaves some Pods without a node. Spread over zones, not nodes, and use a topology spread "
+        "constraint: anti-affinity allows only one Pod in each zone.",
+    )
     counts = observe.spread(lab, ready)
-    text = ", ".join(f"{zone} has {count}" for zone, count in counts.items())
-    case.expect(max(counts.values()) - min(counts.values()) <= 1, f"not even: {text}")
+    found = ", ".join(f"{count} in `{zone}`" for zone, count in counts.items())
+    case.expect(
+        max(counts.values()) - min(counts.values()) <= 1, f"{when}, the replicas are uneven: {found}", advice(shop)
+    )
 
 
-@check(
-    "Copies are even over buildings of different size",
-    points=2,
-    answers=("manifest",),
-    hint="topologyKey says what counts as one place. The label of a building is topology.kubernetes.io/zone.",
-)
+def advice(shop):
+    """Name the field of the topology spread constraint that is wrong."""
+    constraints = shop.spec.template.spec.topologySpreadConstraints or ()
+    zonal = next((one for one in constraints if one.topologyKey == "topology.kubernetes.io/zone"), None)
+    if not constraints:
+        return "Add `topologySpreadConstraints` to the Pod template, at the same level as `containers`."
+    if not zonal:
+        return "`topologyKey` must be the node label for zones: `topology.kubernetes.io/zone`."
+    if zonal.whenUnsatisfiable != "DoNotSchedule":
+        return "`ScheduleAnyway` is only a preference, which other scores can outweigh. `DoNotSchedule` is a rule."
+    if zonal.maxSkew != 1:
+        return "`maxSkew` is the largest allowed difference between two zones."
+    return "`labelSelector` selects the Pods that are counted. It must match the labels of the Pod template."
+
+
+def prefer(lab, zone):
+    """Make the scheduler prefer one zone, without excluding the others."""
+    others = f"topology.kubernetes.io/zone,topology.kubernetes.io/zone!={zone}"
+    lab.kubectl(f"taint nodes -l {others} busy=true:PreferNoSchedule", echo=False)
+
+
+def scale_up(case, lab, more):
+    """Add replicas in two steps, because a skew of two shows only at some replica counts."""
+    for step in (1, more - 1):
+        replicas = lab.get("deployment/shop").spec.replicas + step
+        lab.kubectl(f"scale deployment shop --replicas={replicas}", echo=False)
+        expect_even(case, lab, f"after scaling to {replicas}")
+
+
+@check("The replicas are spread evenly over zones of different sizes", points=2, answers=("manifest",))
 def even(case):
-    spread(case, ["east", "east", "east", "west"], busy=(4,))
+    lab = case.lab(workers=[{"zone": zone} for zone in ("south", "south", "south", "north", "harbour")])
+    observe.fill(lab, "worker-4", "worker-5", share=0.2)
+    case.apply(lab)
+    expect_even(case, lab, "with three of five workers in `south`")
+    scale_up(case, lab, 4)
 
 
-@check(
-    "Also where one building's machines are busier, and more copies are asked for",
-    points=3,
-    answers=("manifest",),
-    hint="whenUnsatisfiable: ScheduleAnyway is a wish that others outweigh; DoNotSchedule is a rule. "
-    "An anti-affinity allows one copy per place, and the rest waits.",
-)
+@check("They stay even when the scheduler prefers one zone", points=3, answers=("manifest",))
 def still_even(case):
-    spread(case, ["one", "one", "two", "three"], busy=(3, 4), copies=13)
+    lab = case.lab(workers=[{"zone": zone} for zone in ("harbour", "north", "south", "harbour")])
+    prefer(lab, "harbour")
+    case.apply(lab)
+    expect_even(case, lab, "when the scheduler prefers `harbour`")
+    scale_up(case, lab, 6)

@@ -1,51 +1,77 @@
-"""Hidden checks of the exercise "The database does not return"."""
+"""Hidden checks: the database is back with its data, and never ran twice."""
 
 from k8slab.course import check, observe
 
 WORKERS = ("worker-1", "worker-2", "worker-3")
+#: The scenario creates the volume claim in the lab's first minute.
+FIRST_MINUTE = "2026-01-01T00:01"
 
 
-def returned(case):
+def is_running(pod):
+    return bool(pod) and not pod.metadata.deletionTimestamp and observe.is_ready(pod)
+
+
+def recovered(case):
+    """Return the learner's lab once `db-0` runs. A volume is detached from a silent node after six minutes."""
     lab = case.replay()
-    pod = observe.find(lab, "pods", "db-0")
-    case.expect(pod and not pod.metadata.deletionTimestamp and observe.is_ready(pod), "db-0 does not run")
+    runs = observe.eventually(lab, lambda: is_running(observe.find(lab, "pods", "db-0")), 480)
+    case.expect(runs, "`db-0` is not running")
     return lab
 
 
+def expect_data(case, lab):
+    claim = observe.find(lab, "persistentvolumeclaims", "data-db-0")
+    hint = "The orders were on the volume of the claim `data-db-0`. Start again, and do not delete it."
+    case.expect(claim and claim.metadata.creationTimestamp < FIRST_MINUTE, "the original volume is gone", hint)
+    orders = lab.kubectl("exec db-0 -- cat /data/orders", echo=False).stdout
+    case.expect("42 orders" in orders, "`/data/orders` is missing", hint)
+
+
+def expect_never_two(case, lab):
+    """Count the containers now, and when the first replacement started, if the kubelet did not end the old Pod."""
+    changes = [one for one in lab.history.changes() if one.write.key == "/registry/pods/default/db-0"]
+    removal = next((one for one in changes if one.type == "DELETE"), None)
+    labs = [lab]
+    if removal and "kubelet" not in removal.write.actor:
+        start = next(one for one in changes if one.write.revision > removal.write.revision and is_running(one.object))
+        labs.append(lab.fork(at=start.write.time / 1e6))
+    for one in labs:
+        nodes = [name for name in WORKERS if "db-0" in one.node(name).sh("crictl ps", echo=False).stdout]
+        case.expect(
+            len(nodes) < 2,
+            f"`db-0` ran on {' and '.join(nodes)} at the same time",
+            "`--force` and the `out-of-service` taint do not stop a container. Use them only if the node is off. "
+            "Start again, and check the node first.",
+        )
+
+
+def expect_movable(case, lab):
+    node = lab.get("pod/db-0").spec.nodeName
+    lab.kubectl(f"drain {node} --ignore-daemonsets --delete-emptydir-data --force --timeout=2m", echo=False)
+
+    def has_moved():
+        pod = observe.find(lab, "pods", "db-0")
+        return is_running(pod) and pod.spec.nodeName != node
+
+    hint = "Keep the StatefulSet, and do not tie its Pod to one node."
+    case.expect(observe.eventually(lab, has_moved, 120), f"`db-0` does not move when `{node}` is drained", hint)
+
+
 @check(
-    "db-0 runs, with its orders",
+    "`db-0` is running with its data",
     points=2,
     answers=("journal",),
-    hint="The cluster waits until somebody confirms that the old db-0 has ended: the machine's kubelet, or you.",
+    hint="The StatefulSet waits for confirmation that the old Pod has stopped, from the node's kubelet or from you.",
 )
 def back(case):
-    orders = returned(case).kubectl("exec db-0 -- cat /data/orders", echo=False).stdout
-    case.expect("42 orders" in orders, "it runs, but /data/orders is not there")
+    expect_data(case, case.begin(recovered))
 
 
-@check(
-    "There were never two of it",
-    points=3,
-    answers=("journal",),
-    hint="Ask the machine before you say that it is off: --force and the taint out-of-service only make the cluster "
-    "forget what runs there.",
-)
+@check("Two instances of `db-0` never ran at the same time", points=3, answers=("journal",))
 def only_one(case):
-    lab = returned(case)
-    shown = {name: lab.node(name).sh("crictl ps", echo=False).stdout for name in WORKERS}
-    running = [name for name, text in shown.items() if "db-0" in text]
-    case.expect(len(running) == 1, f"a container of db-0 runs on {' and on '.join(running)}")
+    expect_never_two(case, case.begin(recovered))
 
 
-@check(
-    "The next time its machine is emptied it moves by itself",
-    answers=("journal",),
-    hint="Everything should be as before: the StatefulSet is there, and a machine that is alive may be used.",
-)
+@check("`db-0` moves when its node is drained", answers=("journal",))
 def moves(case):
-    lab = returned(case)
-    home = observe.find(lab, "pods", "db-0").spec.nodeName
-    lab.kubectl(f"drain {home} --ignore-daemonsets --delete-emptydir-data --force", echo=False)
-    lab.run("2m")
-    pod = observe.find(lab, "pods", "db-0")
-    case.expect(pod and observe.is_ready(pod), f"{home} was drained, and two minutes later db-0 does not run")
+    expect_movable(case, case.begin(recovered))

@@ -1,71 +1,83 @@
-"""Hidden checks of the exercise "Two licences": the learner's plugin on clusters that it has not seen."""
+"""Hidden checks: the learner's plugin on other clusters, with other Pods."""
 
 from k8slab.course import check, observe
 
+#: The names differ from the label, and two replicas fill a worker.
 RENDER = """
 apiVersion: apps/v1
 kind: Deployment
-metadata: {{name: render}}
+metadata: {{name: {name}}}
 spec:
-  replicas: {copies}
-  selector: {{matchLabels: {{app: render}}}}
+  replicas: {replicas}
+  selector: {{matchLabels: {{app: render, job: {name}}}}}
   template:
-    metadata: {{labels: {{app: render}}}}
-    spec: {{containers: [{{name: render, image: "nginx:1.29", resources: {{requests: {{cpu: 3}}}}}}]}}
+    metadata: {{labels: {{app: render, job: {name}}}}}
+    spec: {{containers: [{{name: main, image: "nginx:1.29", resources: {{requests: {{cpu: 3}}}}}}]}}
+"""
+OTHER = """
+apiVersion: v1
+kind: Pod
+metadata: {{name: render-docs-{node}, labels: {labels}}}
+spec:
+  nodeSelector: {{kubernetes.io/hostname: {node}}}
+  containers: [{{name: main, image: "nginx:1.29"}}]
 """
 
 
-def rendering(case, copies, workers):
+def rendering(case, workers, **replicas):
+    """Return a lab with the learner's plugin, and one Deployment of `render` for each keyword."""
     lab = case.extended(workers=workers)
-    lab.apply(RENDER.format(copies=copies), echo=False)
-    lab.run("30s")
+    for name, count in replicas.items():
+        lab.apply(RENDER.format(name=name, replicas=count), echo=False)
+    lab.run("15s")
     return lab
 
 
-def machines_of(pods):
-    return {pod.spec.nodeName for pod in pods if pod.spec.nodeName}
+def expect_two_full_nodes(case, lab, when, hint=""):
+    pods = observe.pods(lab, selector="app=render", ready=True)
+    nodes = {pod.spec.nodeName for pod in pods}
+    case.expect(
+        len(nodes) <= 2,
+        f"{when}, Pods with the label `app: render` run on {len(nodes)} nodes",
+        "Identify the Pods by their label, and reject a third node in a `filter`. A `score` is only a preference.",
+    )
+    case.expect(len(pods) == 4, f"{when}, two nodes have room for 4 Pods, but {len(pods)} are running", hint)
+    return nodes
 
 
-@check(
-    "However many copies are wanted, two machines have them",
-    points=2,
-    answers=("journal",),
-    hint="A score is a wish, a filter is a rule: it answers False, or a text that says why not.",
-)
-def never_three(case):
-    lab = rendering(case, copies=6, workers=5)
-    copies = observe.deployed(lab, "render")
-    number = len(machines_of(copies))
-    case.expect(number <= 2, f"copies of render run on {number} machines")
-    case.expect(len(copies) == 4, f"two machines have room for 4 copies, {len(copies)} run")
+def expect_others_free(case, lab):
+    """Expect Pods without the label to run on every one of four workers."""
+    for number in range(1, 5):
+        lab.apply(OTHER.format(node=f"worker-{number}", labels="{app: docs}" if number % 2 else "null"), echo=False)
+    lab.run("15s")
+    pending = [pod for pod in observe.pods(lab) if "docs" in pod.metadata.name and not pod.spec.nodeName]
+    case.expect(
+        not pending,
+        f"{len(pending)} of 4 Pods without the label `app: render` stay Pending",
+        "The filter is called for every Pod. Return `True` for the others, including Pods whose labels are `None`.",
+    )
 
 
-@check(
-    "Other programs run everywhere",
-    answers=("journal",),
-    hint="The filter is asked about every Pod of the cluster. Which Pods need a licence?",
-)
-def others_free(case):
-    lab = rendering(case, copies=4, workers=4)
-    used = len(machines_of(observe.deployed(lab, "render")))
-    case.expect(used == 2, f"copies of render run on {used} machines")
-    lab.kubectl("create deployment web --image=nginx:1.29 --replicas=12", echo=False)
+def expect_licence_moves(case, lab, nodes):
+    lab.kubectl(f"drain {min(nodes)} --ignore-daemonsets --force", echo=False)
     lab.run("30s")
-    number = len(machines_of(observe.deployed(lab, "web")))
-    case.expect(number == 4, f"12 copies of another program run on {number} of 4 machines")
+    hint = "Do not store node names. Look at `handle.nodes` in each call to see where the Pods run now."
+    expect_two_full_nodes(case, lab, "after a licensed node was drained", hint)
 
 
-@check(
-    "When a machine is cleared, its licence is free for another",
-    points=2,
-    answers=("journal",),
-    hint="Do not write down names of machines: look each time where copies of render are now.",
-)
+@check("`render` runs on at most two nodes, and uses both", points=2, answers=("journal",))
+def never_three(case):
+    expect_two_full_nodes(case, rendering(case, 5, film=3, advert=3), "with 6 replicas in two Deployments")
+
+
+@check("Other Pods can run on every node", answers=("journal",))
+def others_free(case):
+    lab = rendering(case, 4, film=4)
+    expect_two_full_nodes(case, lab, "with 4 replicas")
+    expect_others_free(case, lab)
+
+
+@check("When a node is drained, its licence is free for another node", points=2, answers=("journal",))
 def moves(case):
-    lab = rendering(case, copies=4, workers=4)
-    cleared = min(machines_of(observe.deployed(lab, "render")), default="worker-1")
-    lab.kubectl(f"drain {cleared} --ignore-daemonsets", echo=False)
-    lab.run("2m")
-    copies = observe.deployed(lab, "render")
-    case.expect(len(copies) == 4, f"after a machine was cleared {len(copies)} copies run, not 4")
-    case.expect(len(machines_of(copies)) == 2, f"they run on {len(machines_of(copies))} machines")
+    lab = rendering(case, 3, film=4)
+    expect_licence_moves(case, lab, expect_two_full_nodes(case, lab, "with 4 replicas"))

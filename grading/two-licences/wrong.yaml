@@ -1,31 +1,53 @@
-# Typical wrong solutions: the points that they get, and words that their learner must be told.
-names-of-machines:
-  thought: Two machines get the licences, and that is that.
+# Typical wrong solutions, with the points that they get and a part of the feedback that they must see.
+fixed-nodes:
+  thought: Two particular nodes get the licences.
   cells:
     plugin: |
       @lab.plugin(point="filter")
       def licences(pod, node):
           return (pod.metadata.labels or {}).get("app") != "render" or node.name in ("worker-1", "worker-2")
   points: 3
-  told: Do not write down names of machines
+  told: Do not store node names
 
-everybody-needs-one:
-  thought: The filter is about render, so it is asked about render.
+every-pod-needs-a-licence:
+  thought: The filter is about `render`, so it is called only for `render`.
   cells:
     plugin: |
       @lab.plugin(point="filter")
       def licences(pod, node, handle):
-          used = {one.name for one in handle.nodes if any("render" in each.metadata.name for each in one.pods)}
+          used = {n.name for n in handle.nodes for p in n.pods if (p.metadata.labels or {}).get("app") == "render"}
           return node.name in used or len(used) < 2
   points: 4
-  told: Which Pods need a licence?
+  told: The filter is called for every Pod
 
-a-wish:
-  thought: Machines with a licence get more points, so render goes there.
+labels-are-always-set:
+  thought: Every Pod has labels.
+  cells:
+    plugin: |
+      @lab.plugin(point="filter")
+      def licences(pod, node, handle):
+          used = {n.name for n in handle.nodes for p in n.pods if p.metadata.labels.get("app") == "render"}
+          return pod.metadata.labels.get("app") != "render" or node.name in used or len(used) < 2
+  points: 4
+  told: whose labels are `None`
+
+by-name:
+  thought: The names of the Pods start with "render".
+  cells:
+    plugin: |
+      @lab.plugin(point="filter")
+      def licences(pod, node, handle):
+          used = {n.name for n in handle.nodes for p in n.pods if p.metadata.name.startswith("render")}
+          return not pod.metadata.name.startswith("render") or node.name in used or len(used) < 2
+  points: 0
+  told: Identify the Pods by their label
+
+only-a-score:
+  thought: Licensed nodes get a high score, so the Pods go there.
   cells:
     plugin: |
       @lab.plugin(point="score", weight=100)
       def licences(pod, node):
-          return 100 if any("render" in one.metadata.name for one in node.pods) else 0
-  points: 2
-  told: A score is a wish
+          return 100 if any((one.metadata.labels or {}).get("app") == "render" for one in node.pods) else 0
+  points: 3
+  told: A `score` is only a preference
