@@ -2,7 +2,7 @@
 
 from k8slab.course import check, observe
 
-#: The names differ from the label, and two replicas fill a worker.
+#: Two replicas fill a worker.
 RENDER = """
 apiVersion: apps/v1
 kind: Deployment

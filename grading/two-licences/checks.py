@@ -2,7 +2,7 @@
 
 from k8slab.course import check, observe
 
-#: The names differ from the label, and two replicas fill a worker.
+#: Two replicas fill a worker.
 RENDER = """
 apiVersion: apps/v1
 kind: Deployment
@@ -72,12 +72,12 @@ def never_three(case):
 
 @check("Other Pods can run on every node", answers=("journal",))
 def others_free(case):
-    lab = rendering(case, 4, film=4)
+    lab = rendering(case, 4, render=4)
     expect_two_full_nodes(case, lab, "with 4 replicas")
     expect_others_free(case, lab)
 
 
 @check("When a node is drained, its licence is free for another node", points=2, answers=("journal",))
 def moves(case):
-    lab = rendering(case, 3, film=4)
+    lab = rendering(case, 3, render=4)
     expect_licence_moves(case, lab, expect_two_full_nodes(case, lab, "with 4 replicas"))

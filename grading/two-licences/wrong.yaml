@@ -39,7 +39,7 @@ by-name:
       def licences(pod, node, handle):
           used = {n.name for n in handle.nodes for p in n.pods if p.metadata.name.startswith("render")}
           return not pod.metadata.name.startswith("render") or node.name in used or len(used) < 2
-  points: 0
+  points: 2
   told: Identify the Pods by their label
 
 only-a-score:
