@@ -1,18 +1,30 @@
-"""papermill's engine of this project: cells run in a jailed worker instead of a Jupyter kernel.
+"""The papermill engine ``k8slab``: cells run in a jailed worker instead of a Jupyter kernel.
 
-Registered as the entry point ``papermill.engine: k8slab``. The notebook that comes out is for reading; no score is ever
-read from it.
+The executed notebook is only for reading; no score is ever taken from it.
 """
 
 from __future__ import annotations
 
-from typing import Any
+import contextlib
+import os
+import select
+import socket
+from pathlib import Path
+from typing import IO, Any
 
 from nbformat import NotebookNode, from_dict
 from papermill.engines import Engine
+from papermill.iorw import LocalHandler, papermill_io
+from papermill.log import logger
 
 from k8slab.grader.run_cache import Player
+from k8slab.grader.sandbox.meter import Allowance
 from k8slab.grader.sandbox.session import Session, Template
+
+#: Seconds of CPU time for a whole notebook, unless ``--execution-timeout`` is given.
+TIMEOUT = 300
+#: Limits for the copy of the notebook's folder.
+MAX_FILES, MAX_BYTES = 1_000, 64 * 2**20
 
 
 class LabEngine(Engine):
@@ -20,23 +32,58 @@ class LabEngine(Engine):
 
     @classmethod
     def execute_managed_notebook(
-        cls, nb_man: Any, kernel_name: str, session: Session | Player | None = None, **_: Any
+        cls,
+        nb_man: Any,
+        kernel_name: str,
+        session: Session | Player | None = None,
+        input_path: Any = None,
+        execution_timeout: float | None = None,
+        log_output: bool = False,
+        stdout_file: IO[str] | None = None,
+        stderr_file: IO[str] | None = None,
+        **_: Any,
     ) -> None:
-        """Run every code cell; a cell that fails does not stop the others.
+        """Run every code cell. A cell that fails does not stop the others; one that exceeds the timeout does.
 
-        ``session`` is the worker to use; without one (``papermill --engine k8slab``) a worker of its own is started.
+        ``session`` is the worker to use. Without one, a worker starts in a copy of the notebook's folder, and the
+        other arguments mean what they mean in papermill.
         """
-        if session is None:
-            with_own_session(nb_man)
+        cells = [(number, cell) for number, cell in enumerate(nb_man.nb.cells, 1) if cell.cell_type == "code"]
+        cells = [(number, cell) for number, cell in cells if cell.source.strip()]
+        if session is not None:
+            for number, cell in cells:
+                nb_man.cell_start(cell, number - 1)
+                _complete(nb_man, number, cell, session.run(number, cell.source))
             return
-        for number, cell in enumerate(nb_man.nb.cells, 1):
-            if cell.cell_type == "code" and cell.source.strip():
-                _run(nb_man, number, cell, session)
+        seconds = execution_timeout if execution_timeout and execution_timeout > 0 else None
+        total = seconds * len(cells) if seconds else TIMEOUT
+        with Template() as template, contextlib.closing(Session(template, total)) as own:
+            if folder := _folder(input_path):
+                _provide(own, folder)
+            for number, cell in cells:
+                nb_man.cell_start(cell, number - 1)
+                answer = own.run(number, cell.source, _Deadline(seconds) if seconds else None)
+                for output in answer["outputs"]:
+                    _log(output, log_output, {"stdout": stdout_file, "stderr": stderr_file})
+                is_late = seconds and answer["status"] == "timeout"
+                if is_late:
+                    message = f"The cell did not finish within {seconds:g} seconds (--execution-timeout)."
+                    error = {"output_type": "error", "ename": "CellTimeoutError", "evalue": message}
+                    printed = [output for output in answer["outputs"] if output["output_type"] != "error"]
+                    answer = {**answer, "outputs": [*printed, {**error, "traceback": [message]}]}
+                _complete(nb_man, number, cell, answer)
+                if is_late:
+                    break
 
 
-def _run(nb_man: Any, number: int, cell: NotebookNode, session: Session | Player) -> None:
-    nb_man.cell_start(cell, number - 1)
-    answer = session.run(number, cell.source)
+class _Deadline(Allowance):
+    """A limit in wall-clock seconds, which is how papermill measures a cell."""
+
+    def wait(self, channel: socket.socket, pid: int, share: float = 1.0) -> bool:
+        return bool(select.select([channel], [], [], self.cpu)[0])
+
+
+def _complete(nb_man: Any, number: int, cell: NotebookNode, answer: dict[str, Any]) -> None:
     cell.outputs = [from_dict(output) for output in answer["outputs"]]
     cell.execution_count = number
     for output in cell.outputs:
@@ -47,11 +94,42 @@ def _run(nb_man: Any, number: int, cell: NotebookNode, session: Session | Player
     nb_man.cell_complete(cell, number - 1)
 
 
-def with_own_session(nb_man: Any, timeout: float = 300) -> None:
-    """Run a managed notebook in a worker that lives for this run alone."""
-    with Template() as template:
-        session = Session(template, timeout)
-        try:
-            LabEngine.execute_managed_notebook(nb_man, "", session)
-        finally:
-            session.close()
+def _log(output: dict[str, Any], log_output: bool, files: dict[str, IO[str] | None]) -> None:
+    stream = output.get("name", "")
+    text = "".join(output.get("text") or output.get("data", {}).get("text/plain", ""))
+    if log_output and text:
+        (logger.warning if stream == "stderr" else logger.info)(text)
+    if file := files.get(stream):
+        file.write(text)
+        file.flush()
+
+
+def _folder(input_path: Any) -> Path | None:
+    """Return the folder that ``--cwd`` names, or else the folder of a local notebook."""
+    handler = papermill_io.get_handler(input_path) if isinstance(input_path, str) else None
+    if not isinstance(handler, LocalHandler):
+        return None
+    # The handler remembers where papermill was started, and reveals that only when it is given another folder.
+    started = handler.cwd(None)
+    handler.cwd(started)
+    return Path.cwd() if started and Path(started) != Path.cwd() else Path(input_path).resolve().parent
+
+
+def _provide(session: Session, folder: Path) -> None:
+    """Copy a folder into the worker's home, upper levels first, without hidden files and symbolic links."""
+    pending, files, room = [folder], MAX_FILES, MAX_BYTES
+    for parent in pending:
+        for path in sorted(parent.glob("[!.]*")):
+            files -= 1
+            if files < 0:
+                logger.warning(f"The notebook sees only the first {MAX_FILES:,} files of {folder}.")
+                return
+            if path.is_symlink() or not os.access(path, os.R_OK):
+                logger.warning(f"The notebook does not see {path}: it is a symbolic link or unreadable.")
+            elif path.is_dir():
+                pending.append(path)
+            elif path.is_file() and path.stat().st_size > room:
+                logger.warning(f"The notebook does not see {path}: the limit is {MAX_BYTES >> 20} MiB in total.")
+            elif path.is_file():
+                room -= path.stat().st_size
+                session.provide(path.relative_to(folder).as_posix(), path.read_bytes())

@@ -104,9 +104,12 @@ class Session:
             if path.is_file() and path.suffix != ".ipynb":
                 self.provide(f"{folder.name}/{path.name}", path.read_bytes())
 
-    def run(self, number: int, source: str) -> dict[str, Any]:
-        """Run a cell; ``number`` names it in the report. Returns status and outputs in the notebook format."""
-        answer, interrupted = self._ask({"op": "run", "source": source}, self._left, SHARE)
+    def run(self, number: int, source: str, allowance: Allowance | None = None) -> dict[str, Any]:
+        """Run a cell; ``number`` names it in the report. Returns status and outputs in the notebook format.
+
+        ``allowance`` replaces the cell's share of the session's time.
+        """
+        answer, interrupted = self._ask({"op": "run", "source": source}, allowance or self._left, SHARE)
         status, shown = answer["status"], outputs.checked(answer["outputs"])
         if interrupted and status == "error":
             status = "timeout"
