@@ -8,6 +8,12 @@ import papermill.iorw
 
 STORED = datetime(2026, 3, 1, 12, tzinfo=UTC)
 TOKEN = "sv=2026-02-06&sig=c2VjcmV0"
+#: The content type of each uploaded file.
+TYPES = {}
+
+
+def _store(files, key, data, content_type):
+    files[key], TYPES[key] = data, content_type
 
 
 def amazon(monkeypatch, files):
@@ -18,7 +24,7 @@ def amazon(monkeypatch, files):
     client = SimpleNamespace(
         get_paginator=lambda name: SimpleNamespace(paginate=pages),
         download_fileobj=lambda bucket, key, file: file.write(files[key]),
-        put_object=lambda **given: files.update({given["Key"]: given["Body"]}),
+        put_object=lambda **given: _store(files, given["Key"], given["Body"], given["ContentType"]),
     )
     made = SimpleNamespace(s3=SimpleNamespace(meta=SimpleNamespace(client=client)))
     monkeypatch.setattr(papermill.iorw, "S3", lambda: made)
@@ -34,7 +40,7 @@ def google(monkeypatch, files):
     made = SimpleNamespace(
         find=find,
         cat_file=lambda path: files[path.removeprefix("class/")],
-        pipe_file=lambda path, data: files.update({path.removeprefix("class/"): data}),
+        pipe_file=lambda path, data, content_type: _store(files, path.removeprefix("class/"), data, content_type),
     )
     monkeypatch.setattr(papermill.iorw, "GCSFileSystem", lambda: made)
     return "gs://class/{}"
@@ -51,11 +57,15 @@ def azure(monkeypatch, files):
         return SimpleNamespace(
             list_blobs=blobs,
             download_blob=lambda key: SimpleNamespace(readinto=lambda file: file.write(files[key])),
-            upload_blob=lambda key, data, overwrite: files.update({key: data}),
+            upload_blob=lambda key, data, overwrite, content_settings: _store(files, key, data, content_settings),
         )
 
     monkeypatch.setattr(papermill.iorw, "AzureBlobStore", object)
-    monkeypatch.setitem(sys.modules, "azure.storage.blob", SimpleNamespace(ContainerClient=connect))
+    monkeypatch.setitem(
+        sys.modules,
+        "azure.storage.blob",
+        SimpleNamespace(ContainerClient=connect, ContentSettings=lambda content_type: content_type),
+    )
     return "abs://school.blob.core.windows.net/class/{}?" + TOKEN
 
 

@@ -1,5 +1,6 @@
 """What a worker cannot see, use or reach."""
 
+import ctypes
 import os
 import socket
 
@@ -7,7 +8,7 @@ import pytest
 
 from k8slab.errors import K8sLabError
 from k8slab.grader.batch import grade_folder
-from k8slab.grader.sandbox import jail
+from k8slab.grader.sandbox import jail, landlock
 from k8slab.grader.sandbox.child import Child
 from k8slab.grader.sandbox.session import Session, Template
 from tests.grader.submitting import EXERCISES, REFERENCE, ROOT, RUBRICS, grade, lost
@@ -75,3 +76,9 @@ def test_a_batch_asks_for_trust_where_nothing_shuts_notebooks_in(tmp_path, monke
         grade_folder(tmp_path, EXERCISES, RUBRICS, tmp_path / "out")
     assert not (tmp_path / "out").exists()
     assert grade_folder(tmp_path, EXERCISES, RUBRICS, tmp_path / "out", trust=True) == 0
+
+
+def test_the_landlock_rule_has_the_kernels_layout_and_names_it():
+    """Python 3.14 warns about ``_pack_`` without ``_layout_``; the kernel's structure is packed into 12 bytes."""
+    rule = landlock._PathBeneath
+    assert (ctypes.sizeof(rule), rule.fd.offset, rule._layout_) == (12, 8, "ms")

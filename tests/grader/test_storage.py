@@ -70,6 +70,8 @@ def test_a_class_in_a_bucket_is_graded_and_nothing_of_it_vanishes(cloud, monkeyp
     sent = {key.removeprefix("grades/"): data for key, data in files.items() if key.startswith("grades/feedback/")}
     assert sent == {name: data for name, data in held(tmp_path).items() if name.startswith("feedback/")}
     assert files["grades/grades.csv"] == (tmp_path / "grades.csv").read_bytes()
+    assert clouds.TYPES.pop("grades/class.html") == "text/html; charset=utf-8"
+    assert clouds.TYPES.pop("grades/grades.json") == "application/json"
     assert ("grades/batch.json" in files) == (cloud is not clouds.azure)
     told = capsys.readouterr().out
     assert f"files to {storage.without_token(address.format('grades/'))}\n" in told
@@ -96,7 +98,7 @@ def test_other_storages_take_texts(monkeypatch, tmp_path):
     assert held(storage.fetch(address.format("other.ipynb"), tmp_path / "one")) == {"other.ipynb": b"x"}
     (folder / "lab.k8slab").write_bytes(b"\xff")
     told = storage.send(folder, address.format("out"))
-    assert told == f"sent 2 files to own://class/out; 1 that are no texts stay in {folder}"
+    assert told == f"sent 2 files to own://class/out; 1 binary files remain only in {folder}"
     assert files["out/j.doe/web.yaml"] == "ä".encode()
 
 
@@ -105,8 +107,8 @@ def test_other_storages_take_texts(monkeypatch, tmp_path):
     [
         ("abs://school.blob.core.windows.net/class/hw?" + clouds.TOKEN, "/class/hw: there is no such file or folder$"),
         ("abs://school.blob.core.windows.net/class/hw?sig=wrong", r"failed to authenticate .*/class\?\.\.\.$"),
-        ("abs://school/class", "is abs://ACCOUNT.blob.core.windows.net/CONTAINER/FOLDER$"),
-        ("ftp://school/class", "papermill knows no such storage"),
+        ("abs://school/class", "form abs://ACCOUNT.blob.core.windows.net/CONTAINER/FOLDER$"),
+        ("ftp://school/class", "papermill does not support this storage"),
     ],
 )
 def test_a_mistake_is_one_line_without_the_token(address, told, monkeypatch, tmp_path):

@@ -5,6 +5,7 @@ papermill's own handlers are made for notebooks: they take every file for lines 
 
 from __future__ import annotations
 
+import mimetypes
 import re
 from collections.abc import Iterator
 from datetime import datetime
@@ -15,6 +16,8 @@ from typing import Any, NamedTuple, Protocol
 from k8slab.errors import K8sLabError
 
 _AZURE = re.compile(r"abs://(?P<host>\w+\.blob\.core\.windows\.net)/(?P<box>[^/?]+)(?P<key>[^?]*)\??(?P<token>.*)")
+#: Has only Python's own entries: the Windows registry may call a CSV file an Excel workbook.
+_TYPES = mimetypes.MimeTypes()
 
 
 class Stored(NamedTuple):
@@ -60,7 +63,8 @@ class S3:
 
     def write(self, key: str, path: Path) -> None:
         """Copy a file there; it belongs to the bucket's owner, as with papermill."""
-        self._client.put_object(Bucket=self._bucket, Key=key, Body=path.read_bytes(), ACL="bucket-owner-full-control")
+        options = {"ACL": "bucket-owner-full-control", "ContentType": content_type(path)}
+        self._client.put_object(Bucket=self._bucket, Key=key, Body=path.read_bytes(), **options)
 
 
 class Google:
@@ -84,7 +88,7 @@ class Google:
 
     def write(self, key: str, path: Path) -> None:
         """Copy a file there."""
-        self._system.pipe_file(f"{self._bucket}/{key}", path.read_bytes())
+        self._system.pipe_file(f"{self._bucket}/{key}", path.read_bytes(), content_type=content_type(path))
 
 
 class Azure:
@@ -96,7 +100,9 @@ class Azure:
         iorw.AzureBlobStore()  # names the extra, where that is missing
         found = _AZURE.fullmatch(address)
         if found is None:
-            raise K8sLabError("an address in Azure's storage is abs://ACCOUNT.blob.core.windows.net/CONTAINER/FOLDER")
+            raise K8sLabError(
+                "an Azure Storage address has the form abs://ACCOUNT.blob.core.windows.net/CONTAINER/FOLDER"
+            )
         credential = found["token"] or import_module("azure.identity").EnvironmentCredential()
         connect = import_module("azure.storage.blob").ContainerClient
         self._container = connect(f"https://{found['host']}", found["box"], credential=credential)
@@ -114,7 +120,16 @@ class Azure:
 
     def write(self, key: str, path: Path) -> None:
         """Copy a file there."""
-        self._container.upload_blob(key, path.read_bytes(), overwrite=True)
+        settings = import_module("azure.storage.blob").ContentSettings(content_type=content_type(path))
+        self._container.upload_blob(key, path.read_bytes(), overwrite=True, content_settings=settings)
+
+
+def content_type(path: Path) -> str:
+    """Return the media type of a file, so that a browser shows a page instead of downloading it."""
+    if path.suffix == ".ipynb":
+        return "application/x-ipynb+json"
+    found = _TYPES.guess_type(path.name)[0] or "application/octet-stream"
+    return f"{found}; charset=utf-8" if found.startswith("text/") else found
 
 
 def _split(address: str) -> tuple[str, str]:

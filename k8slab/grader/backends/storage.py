@@ -111,7 +111,7 @@ def send(grades: Path, address: str, but: Collection[str] = ()) -> str:
         sent = {name: path for name, path in files.items() if not isinstance(bucket, _Texts) or _is_text(path)}
         _copy(bucket, bucket.write, {f"{bucket.key}/{name}".lstrip("/"): path for name, path in sent.items()})
     left = len(files) - len(sent)
-    rest = f"; {left} that are no texts stay in {grades}" if left else ""
+    rest = f"; {left} binary files remain only in {grades}" if left else ""
     return f"sent {len(sent)} files to {without_token(address)}{rest}"
 
 
@@ -136,7 +136,9 @@ def _bucket(address: str) -> Bucket:
     handler = iorw.papermill_io.get_handler(address)
     kind = handler if isinstance(handler, type) else type(handler)
     if kind is iorw.LocalHandler:
-        raise K8sLabError("papermill knows no such storage; it knows s3://, gs://, abs://, adl:// and hdfs://")
+        raise K8sLabError(
+            "papermill does not support this storage; it supports s3://, gs://, abs://, adl:// and hdfs://"
+        )
     ways: dict[type, Callable[[str], Bucket]]
     ways = {iorw.S3Handler: buckets.S3, iorw.GCSHandler: buckets.Google, iorw.ABSHandler: buckets.Azure}
     return ways[kind](address) if kind in ways else _Texts(address, handler)

@@ -31,6 +31,8 @@ class _Ruleset(ctypes.Structure):
 
 class _PathBeneath(ctypes.Structure):
     _pack_ = 1
+    # ctypes implements packing only in this layout, and Python 3.14 warns unless it is named.
+    _layout_ = "ms"
     _fields_ = (("access", ctypes.c_uint64), ("fd", ctypes.c_int32))
 
 
