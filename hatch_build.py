@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import importlib.util
-import json
 import re
 import shutil
 import sys
@@ -39,7 +38,7 @@ def readme_elsewhere(text: str) -> str:
 
 
 class CourseHook(BuildHookInterface):
-    """Builds the front end, and packs the learners' version of the course as ``k8slab/content``."""
+    """Builds the front end, and packs the course without solutions: in a wheel, as ``k8slab/content``."""
 
     def dependencies(self) -> list[str]:
         """Ask for Node.js as a Python package if the front end must be built and this machine has none."""
@@ -49,18 +48,21 @@ class CourseHook(BuildHookInterface):
     def initialize(self, version: str, build_data: dict[str, Any]) -> None:
         """Add the front end and the released course; an editable install reads the course from the source tree."""
         _module(Path(self.root), "frontend/build.py").build()
-        if version == "editable" or self.target_name == "sdist":
+        if version == "editable":
             return
         self._folder = tempfile.mkdtemp()
         root, out = Path(self.root), Path(self._folder)
         release = _module(root, "k8slab/course/release.py")
-        for part in ("notebooks", "exercises"):
+        prefix = "" if self.target_name == "sdist" else "k8slab/content/"
+        for part in ("notebooks", "exercises", "lite"):
             for path in sorted((root / part).rglob("*")):
-                if path.is_file() and not {"__pycache__", ".ipynb_checkpoints"} & set(path.parts):
+                if path.is_file() and not {"__pycache__", ".ipynb_checkpoints", "node_modules"} & set(
+                    path.relative_to(root).parts
+                ):
                     _copy(release, path, out / path.relative_to(root))
-            build_data["force_include"][str(out / part)] = f"k8slab/content/{part}"
+            build_data["force_include"][str(out / part)] = prefix + part
         for page in _PAGES:
-            build_data["force_include"][str(root / page)] = f"k8slab/content/{page}"
+            build_data["force_include"][str(root / page)] = prefix + page
 
     def finalize(self, version: str, build_data: dict[str, Any], artifact_path: str) -> None:
         """Remove the temporary folder."""
@@ -72,8 +74,9 @@ def _copy(release: Any, source: Path, target: Path) -> None:
     if source.suffix != ".ipynb":
         shutil.copy(source, target)
         return
-    notebook = release.release_notebook(json.loads(source.read_text(encoding="utf-8")))
-    target.write_text(json.dumps(notebook, indent=1, ensure_ascii=False) + "\n", encoding="utf-8")
+    release.write_notebook(release.release_notebook(release.read_notebook(source)), target)
+    if source.name == "exercise.ipynb":
+        release.copy_extras(source.parent, target.parent)
 
 
 def _module(root: Path, path: str) -> Any:

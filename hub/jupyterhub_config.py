@@ -1,16 +1,9 @@
-"""A JupyterHub for a class on one Linux machine: each account of the machine has its own JupyterLab with the course.
+"""JupyterHub with the bundled course: `jupyterhub -f hub/jupyterhub_config.py`.
 
-jupyterhub -f hub/jupyterhub_config.py
+`k8slab hub` writes such a file for any course, and does not need the repository.
 """
 
-import sys
-from pathlib import Path
+from k8slab.kernel.hub import configure
 
 c = get_config()  # noqa: F821
-
-# Who has an account on this machine may log in with it.
-c.Authenticator.allow_all = True
-c.Spawner.cmd = [sys.executable, str(Path(__file__).resolve().with_name("singleuser.py"))]
-c.Spawner.default_url = "/lab/tree/k8slab-course/start.ipynb"
-# What nobody has used for an hour ends; notebooks are saved, and a lab is there again when its cells are run.
-c.Spawner.args = ["--MappingKernelManager.cull_idle_timeout=3600", "--ServerApp.shutdown_no_activity_timeout=7200"]
+configure(c)

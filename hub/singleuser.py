@@ -1,14 +1,6 @@
-"""Starts one learner's JupyterLab, once their copy of the course is there and up to date."""
+"""Start one learner's server. Copies of the configuration file of earlier releases run this script."""
 
-import os
-from pathlib import Path
-
-from jupyterhub.singleuser import main
-
-from k8slab.course.folder import prepare
-from k8slab.kernel.launch import jupyter_environment
+from k8slab.kernel.hub import main
 
 if __name__ == "__main__":
-    prepare(Path("k8slab-course"))
-    os.environ.update(jupyter_environment())
     main()

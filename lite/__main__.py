@@ -1,4 +1,4 @@
-"""`python -m lite FOLDER`: builds the site. `lite/build` makes the environment that it needs."""
+"""`python -m lite FOLDER`: builds the site. `k8slab site` and `lite/build` set up its environment."""
 
 from __future__ import annotations
 
@@ -32,19 +32,22 @@ def main() -> None:
     parser = argparse.ArgumentParser(prog="python -m lite", description="Build the lab that runs in a browser.")
     parser.add_argument("out", type=Path, help="folder for the site; what is in it is replaced")
     parser.add_argument("--cache", type=Path, default=Path(sys.prefix, "lite"), help="folder for downloads")
+    parser.add_argument("--course", type=Path, help="a course folder (default: the bundled course)")
     arguments = parser.parse_args()
-    build(arguments.out.resolve(), arguments.cache.resolve())
+    build(arguments.out.resolve(), arguments.cache.resolve(), arguments.course)
 
 
-def build(out: Path, cache: Path) -> None:
-    """Build the site into a folder."""
+def build(out: Path, cache: Path, source: Path | None = None) -> None:
+    """Build the site of the course in `source` (by default the bundled one) into a folder."""
     work = cache / "work"
     shutil.rmtree(work, ignore_errors=True)
     work.mkdir(parents=True)
     pyodide = runtime.fetch(cache / "npm")
-    course.write(work / "course")
+    course.write(work / "course", source)
+    # The tour runs bundled lessons, which this course may leave out.
+    course.write(work / "tour")
     python = work / "python"
-    runtime.assemble(pyodide, archives(pyodide, cache, work), python, course=work / "course", out=work / "out")
+    runtime.assemble(pyodide, archives(pyodide, cache, work), python, course=work / "tour", out=work / "out")
     (work / "jupyter-lite.json").write_text(json.dumps(settings()), encoding="utf-8")
     (work / "jupyter_lite_config.json").write_text(json.dumps(options(out)), encoding="utf-8")
     (work / "overrides.json").write_text(json.dumps(PREFERENCES), encoding="utf-8")

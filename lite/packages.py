@@ -6,8 +6,10 @@ import shutil
 import subprocess
 import sys
 import zipfile
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from pathlib import Path
+
+import k8slab
 
 HERE = Path(__file__).parent
 PLATFORM = "pyemscripten_2026_0_wasm32"
@@ -46,15 +48,22 @@ def fetch(into: Path) -> None:
 
 
 def build_own(into: Path) -> None:
-    """Build k8slab's own wheel."""
-    pip("wheel", "--no-deps", "--no-build-isolation", "--wheel-dir", into, HERE.parent)
+    """Build k8slab's wheel from the repository, or from the installed package if the builder is part of one."""
+    if (HERE.parent / "pyproject.toml").is_file():
+        pip("wheel", "--no-deps", "--no-build-isolation", "--wheel-dir", into, HERE.parent)
+        return
+    package = Path(k8slab.__file__).parent
+    paths = [path for path in sorted(package.rglob("*")) if path.is_file() and "__pycache__" not in path.parts]
+    into.mkdir(parents=True, exist_ok=True)
+    files = {path.relative_to(package.parent).as_posix(): path.read_bytes() for path in paths}
+    write_wheel("k8slab", files, into, k8slab.__version__)
 
 
-def write_wheel(name: str, files: dict[str, str], into: Path) -> None:
+def write_wheel(name: str, files: Mapping[str, str | bytes], into: Path, version: str = "0") -> None:
     """Write a wheel with these files."""
-    about = f"Metadata-Version: 2.1\nName: {name}\nVersion: 0\n"
-    with zipfile.ZipFile(into / f"{name.replace('-', '_')}-0-py3-none-any.whl", "w") as wheel:
-        for path, text in {f"{name.replace('-', '_')}-0.dist-info/METADATA": about, **files}.items():
+    about = f"Metadata-Version: 2.1\nName: {name}\nVersion: {version}\n"
+    with zipfile.ZipFile(into / f"{name.replace('-', '_')}-{version}-py3-none-any.whl", "w") as wheel:
+        for path, text in {f"{name.replace('-', '_')}-{version}.dist-info/METADATA": about, **files}.items():
             wheel.writestr(path, text)
 
 

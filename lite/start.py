@@ -9,11 +9,12 @@ from html import escape
 from pathlib import Path
 from urllib.parse import quote
 
+import k8slab
 from k8slab.course.path import checks_beside
 from k8slab.course.syllabus import ExerciseEntry, LessonEntry, read_course, syllabus
 
 HERE = Path(__file__).parent
-LOGO = HERE.parent / "k8slab/kernel/logo/logo-svg.svg"
+LOGO = Path(k8slab.__file__).parent / "kernel/logo/logo-svg.svg"
 
 
 def write(course: Path, site: Path, fetched: Iterable[str]) -> None:
@@ -21,6 +22,7 @@ def write(course: Path, site: Path, fetched: Iterable[str]) -> None:
     lessons = syllabus(course)
     page = (HERE / "start.html").read_text(encoding="utf-8")
     for mark, text in {
+        "<!-- title -->": escape(read_course(course).title),
         "<!-- first -->": _address(lessons[0], course),
         "<!-- lessons -->": "\n".join(_lesson(lesson, course) for lesson in lessons),
         "/* fetched */ []": json.dumps(list(fetched)),

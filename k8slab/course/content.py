@@ -1,10 +1,14 @@
-"""Where lessons and exercises lie: in a learner's folder, in the installed package, or in the source tree."""
+"""Lookup of lessons and exercises: in a learner's folder, in the installed package, or in the source tree."""
 
 from __future__ import annotations
 
+import atexit
+import shutil
+import tempfile
 from difflib import get_close_matches
 from pathlib import Path
 
+from k8slab.course.release import ReleaseError, copy_extras, inline_checks
 from k8slab.errors import K8sLabError
 
 
@@ -47,7 +51,25 @@ def _find(name: str, start: Path) -> Path | None:
         for folder in (*(base / part / name for part in parts), base):
             if folder.name == name and any((folder / file).is_file() for file in ("checks.py", "questions.yaml")):
                 return folder
+            if folder.name == name and _has_inline_checks(folder):
+                return _expanded(folder)
     return None
+
+
+def _has_inline_checks(folder: Path) -> bool:
+    try:
+        return bool(inline_checks(folder))
+    except ReleaseError:
+        return False  # A learner's damaged notebook must not hide the bundled checks.
+
+
+def _expanded(exercise: Path) -> Path:
+    """Copy a one-notebook exercise, as last saved, to a temporary folder in which its public checks are a file."""
+    folder = Path(tempfile.mkdtemp(prefix="k8slab-"), exercise.name)
+    atexit.register(shutil.rmtree, folder.parent, ignore_errors=True)
+    folder.mkdir()
+    copy_extras(exercise, folder)
+    return folder
 
 
 def nearest(name: str) -> str:

@@ -23,7 +23,7 @@ from k8slab.course.content import CourseError, content
 from k8slab.course.links import GLOSSARY, START, linked
 from k8slab.course.path import CoursePath
 from k8slab.course.progress import FOLDER
-from k8slab.course.release import release_notebook
+from k8slab.course.release import ReleaseError, inline_checks, release_notebook
 from k8slab.course.syllabus import COURSE_FILE, LESSONS, SUPPORT, Course, Entry, LessonEntry, read_course
 
 __all__ = ["START", "CourseError", "fingerprint", "notebook_bytes", "prepare", "released_files"]
@@ -63,6 +63,8 @@ def released_files(course: Course) -> Iterator[tuple[str, bytes]]:
     for entry in course.entries:
         yield entry.place, notebook_bytes(entry.path, entry, course)
         target = f"{LESSONS}/{SUPPORT}/{entry.name}" if isinstance(entry, LessonEntry) else f"exercises/{entry.name}"
+        if not isinstance(entry, LessonEntry) and (checks := inline_checks(entry.support)):
+            yield f"{target}/checks.py", checks.encode()
         for path in sorted(entry.support.rglob("*")):
             name = path.relative_to(entry.support)
             if path.is_file() and path != entry.path and not HIDDEN & set(name.parts):
@@ -82,7 +84,10 @@ def notebook_bytes(path: Path, entry: Entry | None = None, course: Course | None
     notebook = _notebook(path)
     if notebook is None:
         raise CourseError(f"{path} is not a valid notebook")
-    notebook = release_notebook(notebook)
+    try:
+        notebook = release_notebook(notebook)
+    except ReleaseError as error:
+        raise CourseError(f"{path}: {error}") from None
     if entry is not None and course is not None:
         notebook = linked(notebook, entry, course)
     return (json.dumps(notebook, indent=1, ensure_ascii=False) + "\n").encode()

@@ -1,4 +1,7 @@
-"""The learner's version of an exercise: the same notebook without solutions."""
+"""The learner's version of a notebook: no solutions, hidden checks or outputs.
+
+The build hook loads this file on its own, so it imports nothing else from the course.
+"""
 
 from __future__ import annotations
 
@@ -11,76 +14,132 @@ from typing import Any
 from k8slab.errors import K8sLabError
 
 BEGIN, END = "### BEGIN SOLUTION", "### END SOLUTION"
-_REGION = re.compile(rf"^([ \t]*){BEGIN}\n.*?^[ \t]*{END}[ \t]*$", re.S | re.M)
-PLACEHOLDER = "# YOUR CODE HERE"
+PLACEHOLDER, YAML_PLACEHOLDER = "# Write your answer here.", "# Write your YAML here."
+#: The first lines of the cells that hold the checks of a one-notebook exercise.
+PUBLIC, HIDDEN = "### PUBLIC CHECKS", "### HIDDEN CHECKS"
+#: The subfolder of a handout that has the exercise's lesson.
+LESSON = "lesson"
+
+_REGION = re.compile(rf"^([ \t]*){BEGIN}[ \t\r]*\n.*?^[ \t]*{END}[ \t\r]*$", re.S | re.M)
+#: Misspelled markers and those of other tools are recognized too, so that nothing secret is released by mistake.
+_MARKER = re.compile(rf"{BEGIN}|{END}|^[ \t]*#+[ \t]*(?:BEGIN|END)[ _-]*SOLUTIONS?\b.*", re.I | re.M)
+_CHECKS = re.compile(r"^[ \t]*#+[ \t]*(?:BEGIN )?(PUBLIC|HIDDEN)[ _-]*(?:CHECK|TEST)S?[ \t\r#:]*$", re.I | re.M)
 
 
 class ReleaseError(K8sLabError):
-    """An exercise's notebook is not one; the message says where."""
+    """A notebook cannot be released; the message says where."""
 
 
 def strip_solution(source: str, where: str = "cell") -> str:
-    """A cell's source with every solution region replaced by a placeholder.
+    """Replace every solution region in a cell's source with a placeholder.
 
-    Raises ReleaseError where a region is not closed: a solution must never slip through.
+    Raises ReleaseError if a region is not closed or a marker is misspelled.
     """
-    stripped = _REGION.sub(rf"\1{PLACEHOLDER}", source)
-    for marker in (BEGIN, END):
-        if marker in stripped:
-            raise ReleaseError(f"{where}: a line '{marker}' without its partner")
+
+    def placeholder(region: re.Match[str]) -> str:
+        is_yaml = "\nkind:" in region[0] and '"""' not in source
+        return region[1] + (YAML_PLACEHOLDER if is_yaml else PLACEHOLDER)
+
+    stripped = _REGION.sub(placeholder, source)
+    if marker := _MARKER.search(stripped):
+        raise ReleaseError(f"{where}: found {marker[0].strip()!r}; put each solution between {BEGIN!r} and {END!r}")
     return stripped
 
 
 def replace_solution(source: str, solution: str) -> str:
-    """A cell's source with another solution in place of the reference's; all of it where it has no solution region."""
+    """Return a cell's source with another solution in its solution region; without a region, only that solution."""
     return _REGION.sub(lambda _: solution.rstrip("\n"), source) if BEGIN in source else solution
 
 
+def kind_of_checks(cell: dict[str, Any]) -> str:
+    """Return ``PUBLIC`` or ``HIDDEN`` for a cell that defines checks, and an empty string for any other cell."""
+    kinds = (
+        {kind.upper() for kind in _CHECKS.findall("".join(cell["source"]))} if cell["cell_type"] != "markdown" else ()
+    )
+    return HIDDEN if "HIDDEN" in kinds else PUBLIC if kinds else ""
+
+
+def checks_in(notebook: dict[str, Any], kind: str) -> str:
+    """Return a notebook's ``PUBLIC`` or ``HIDDEN`` checks as the text of a Python file; empty if there are none."""
+    return "\n\n".join(
+        "".join(cell["source"]).rstrip() + "\n" for cell in notebook["cells"] if kind_of_checks(cell) == kind
+    )
+
+
 def release_notebook(notebook: dict[str, Any]) -> dict[str, Any]:
-    """A notebook (as JSON data) without solutions and outputs; what belongs to instructors alone is left out."""
+    """Return a notebook (as JSON data) without solutions, checks, outputs and cells tagged ``instructor``."""
     cells = []
     for number, cell in enumerate(notebook["cells"], 1):
-        if "instructor" in cell.get("metadata", {}).get("tags", ()):
+        if "instructor" in cell.get("metadata", {}).get("tags", ()) or kind_of_checks(cell):
             continue
-        source = cell["source"] if isinstance(cell["source"], str) else "".join(cell["source"])
+        source = "".join(cell["source"])
         released = {**cell, "source": strip_solution(source, f"cell {number}").splitlines(keepends=True)}
         if cell["cell_type"] == "code":
+            if re.search(r"^@check\(", source, re.M):
+                raise ReleaseError(f"cell {number} defines a check: begin it with the line {PUBLIC!r} or {HIDDEN!r}")
             released.update(outputs=[], execution_count=None)
         cells.append(released)
-    return {**notebook, "cells": cells}
+    # Saved widget state shows the solved cluster.
+    metadata = {name: value for name, value in notebook.get("metadata", {}).items() if name != "widgets"}
+    return {**notebook, "metadata": metadata, "cells": cells}
 
 
 def release(exercise: Path, out: Path) -> Path:
-    """Write the learner's version of the exercise in a folder to ``out/<name>``; returns the notebook's path.
+    """Write the learner's version of the exercise in a folder to ``out/<name>``; return the notebook's path.
 
-    Files that are there already are left alone where they differ: they may be a learner's work. Raises ReleaseError
-    where the folder holds no exercise.
+    An existing notebook is kept, because it may be a learner's work. Raises ReleaseError.
     """
-    notebook = read_exercise(exercise)
+    notebook = release_notebook(read_exercise(exercise))
     folder = out / exercise.resolve().name
+    if folder.resolve() == exercise.resolve():
+        raise ReleaseError(f"{folder} is the exercise itself: choose another folder with --out")
     folder.mkdir(parents=True, exist_ok=True)
     target = folder / "exercise.ipynb"
     if not target.exists():
-        text = json.dumps(release_notebook(notebook), indent=1, ensure_ascii=False)
-        target.write_text(text + "\n", encoding="utf-8")
+        write_notebook(notebook, target)
     copy_extras(exercise, folder)
     return target
 
 
 def read_exercise(exercise: Path) -> dict[str, Any]:
-    """The notebook (as JSON data) of the exercise in a folder. Raises ReleaseError where there is none."""
-    source = exercise / "exercise.ipynb"
+    """Return the notebook (as JSON data) of the exercise in a folder. Raises ReleaseError if there is none."""
+    if not (exercise / "exercise.ipynb").is_file():
+        raise ReleaseError(f"there is no exercise in {exercise}: exercise.ipynb is missing")
+    return read_notebook(exercise / "exercise.ipynb")
+
+
+def read_notebook(path: Path) -> dict[str, Any]:
+    """Return a notebook as JSON data. Raises ReleaseError if the file is not a notebook."""
     try:
-        notebook: dict[str, Any] = json.loads(source.read_text(encoding="utf-8"))
-    except OSError:
-        raise ReleaseError(f"there is no exercise in {exercise}: exercise.ipynb is missing") from None
-    except ValueError as error:
-        raise ReleaseError(f"{source} is not a notebook: {error}") from None
+        notebook: dict[str, Any] = json.loads(path.read_bytes())
+        if not all("source" in cell and "cell_type" in cell for cell in notebook["cells"]):
+            raise ValueError("a cell has no source or type")
+    except (ValueError, KeyError, TypeError) as error:
+        raise ReleaseError(f"{path} is not a notebook: {error}") from None
     return notebook
 
 
+def write_notebook(notebook: dict[str, Any], path: Path) -> None:
+    """Write a notebook in the format that Jupyter uses, and create its folder."""
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_text(json.dumps(notebook, indent=1, ensure_ascii=False) + "\n", encoding="utf-8")
+
+
+def inline_checks(exercise: Path) -> str:
+    """Return the public checks of a one-notebook exercise; empty for any other folder. Raises ReleaseError."""
+    if not (exercise / "exercise.ipynb").is_file():
+        return ""
+    checks = checks_in(read_exercise(exercise), PUBLIC)
+    if checks and (exercise / "checks.py").is_file():
+        raise ReleaseError(f"{exercise} has public checks both in checks.py and in its notebook: remove one of them")
+    return checks
+
+
 def copy_extras(exercise: Path, folder: Path) -> None:
-    """Copy what lies beside an exercise's notebook: its public checks, and the files that they and the notebook use."""
+    """Copy an exercise's public checks and the other files next to its notebook, except other notebooks."""
     for extra in sorted(exercise.iterdir()):
-        if extra.is_file() and extra.name != "exercise.ipynb":
-            shutil.copy(extra, folder / extra.name)
+        # Another notebook may be a backup with the solution.
+        if extra.is_file() and extra.suffix != ".ipynb" and not extra.name.startswith("."):
+            shutil.copyfile(extra, folder / extra.name)
+    if checks := inline_checks(exercise):
+        (folder / "checks.py").write_text(checks, encoding="utf-8")

@@ -12,10 +12,7 @@ from pathlib import Path
 from k8slab.course.own import identity
 from k8slab.grader.submission import Submission
 
-NAMELESS = (
-    "It was worked on without a login, so with the numbers and names that everybody without one has. It counts all the "
-    "same."
-)
+NAMELESS = "The notebook names no login, so it has the default numbers and names. It is graded all the same."
 
 
 def candidates(one: Submission, exercise: Path) -> tuple[str, ...]:
@@ -35,4 +32,4 @@ def owner(one: Submission, asked: str, said: str) -> tuple[str, str]:
     if not one.logins or identity(said) in map(identity, one.logins):
         return said, ""
     whose = asked or one.logins[0]
-    return whose, f"It says that it is the work of {said!r}, who is not {whose}: only what fits {whose} counts."
+    return whose, f"The notebook names {said!r}, who is not {whose}. It was graded with the values of {whose}."

@@ -1,33 +1,31 @@
-"""Grading a batch again as it was graded before, and whose points that changes."""
+"""``k8slab regrade``: grade a batch again with its stored options, and list the changes."""
 
 from __future__ import annotations
 
 import tempfile
 from collections.abc import Iterator, Sequence
 from pathlib import Path
+from typing import Any
 
-import msgspec
-
-from k8slab.errors import K8sLabError
-from k8slab.grader.batch import FILE, Order, grade_all
+from k8slab.grader import order as orders
+from k8slab.grader.batch import grade_all
 from k8slab.grader.reports.result import Result, read_all
 
 
-def regrade(grades: Path, workers: int = 1, *, diff: bool = False) -> Iterator[str]:
-    """Grade again what the results in ``grades`` came of; yields lines on who has other points now, and why.
+def regrade(grades: Path, workers: int = 1, *, diff: bool = False, **overrides: Any) -> Iterator[str]:
+    """Grade the submissions of a grades folder again; yield lines that say whose points changed, and why.
 
-    With ``diff`` everything stays as it is. Raises K8sLabError where the folder does not say how it was made.
+    With ``diff`` nothing is saved. ``overrides`` replace fields of the stored ``Order``. Raises K8sLabError.
     """
     before = read_all(grades)
-    try:
-        order = msgspec.json.decode((grades / FILE).read_bytes(), type=Order)
-    except (OSError, msgspec.MsgspecError):
-        raise K8sLabError(f"{grades / FILE} does not say how these grades were made: grade once more first") from None
+    order, moved = orders.load(grades, overrides)
+    yield from moved
+    needed = {one.exercise for one in before if one.exercise}
     if diff:
         with tempfile.TemporaryDirectory(prefix="k8slab-") as folder:
-            graded = grade_all(order, Path(folder), workers, home=grades)
+            graded = grade_all(order, Path(folder), workers, home=grades, needed=needed)
     else:
-        graded = grade_all(order, grades, workers)
+        graded = grade_all(order, grades, workers, needed=needed)
     yield from changes(before, graded.results)
     yield from graded.notes
 
@@ -46,8 +44,8 @@ def changes(before: Sequence[Result], after: Sequence[Result]) -> Iterator[str]:
         yield from _reasons(known, new)
     for gone in old.values():
         changed += 1
-        yield f"{gone.learner}  {gone.exercise}  {gone.score:g} -> no result any more"
-    yield f"{changed} of {len(after)} have other points" if changed else "nobody has other points"
+        yield f"{gone.learner}  {gone.exercise}  {gone.score:g} -> no result"
+    yield f"{changed} of {len(after)} grades changed" if changed else "no grades changed"
 
 
 def _reasons(old: Result | None, new: Result) -> Iterator[str]:

@@ -25,14 +25,15 @@ class LaunchError(K8sLabError):
     """JupyterLab cannot be started; the message says what to do."""
 
 
-def launch(folder: Path, port: int, browser: bool = True) -> int:
-    """Start JupyterLab on a copy of the course in ``folder``; returns its exit code.
+def launch(folder: Path, port: int, browser: bool = True, source: Path | None = None) -> int:
+    """Start JupyterLab on a copy of a course in ``folder``, and return its exit code.
 
-    Without a browser at hand only the address is printed. Raises LaunchError where JupyterLab is not installed.
+    ``source`` is the course; by default the bundled one. Without a browser, only the URL is printed. Raises
+    LaunchError if JupyterLab is not installed.
     """
     if importlib.util.find_spec("jupyterlab") is None:
         raise LaunchError(f"JupyterLab is not installed here: {install_command('k8slab[lab]')}")
-    for newer in prepare(folder):
+    for newer in prepare(folder, source):
         print(f"A newer version of a notebook that you changed was saved next to it: {newer}", flush=True)
     _make_kernel_known()
     command = [

@@ -39,7 +39,7 @@ def test_test_cells_judge_the_answers_in_the_notebook(monkeypatch):
     exec(cells["runs"], namespace)
     exec(cells["reached"], namespace)
     namespace["manifest"] = namespace["manifest"].replace("app: page}\n  ports", "app: pages}\n  ports")
-    with pytest.raises(NotMet, match="What to look at: The Service `page` selects") as caught:
+    with pytest.raises(NotMet, match="Hint: The Service `page` selects") as caught:
         exec(cells["reached"], namespace)
     assert caught.value._render_traceback_()[0] == "no page came back from http://page"
 

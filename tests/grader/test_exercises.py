@@ -25,18 +25,18 @@ def test_a_new_exercise_is_as_it_should_be(made, template):
 
 def test_a_wrong_solution_that_gets_other_points_or_words_is_told(made, template):
     path = made / "grading/slow-starter/wrong.yaml"
-    path.write_text(path.read_text().replace("points: 0", "points: 1").replace("told: one", "told: two"))
+    path.write_text(path.read_text().replace("points: 0", "points: 1").replace("expected 1", "expected 2"))
     lines = []
     assert check_exercise(made / "exercises/slow-starter", made / "grading", lines.append, template) == 1
     assert "no-such-image gets 0 points, not 1" in lines[-1]
-    assert "is not told 'two running Pod was wanted'" in lines[-1]
+    assert "is not told 'expected 2 running Pod'" in lines[-1]
 
 
 def test_an_exercise_is_never_written_over(made):
     before = (made / "grading/course.toml").read_text()
     with pytest.raises(K8sLabError, match="already"):
         new_exercise("slow-starter", made / "exercises", made / "grading")
-    with pytest.raises(K8sLabError, match="small letters"):
+    with pytest.raises(K8sLabError, match="lowercase letters"):
         new_exercise("../x", made / "exercises", made / "grading")
     assert (made / "grading/course.toml").read_text() == before
 

@@ -55,7 +55,7 @@ def test_own_answers_count_and_a_neighbours_do_not(hand_in):
 def test_a_neighbours_name_in_the_notebook_does_not_help(hand_in):
     result = hand_in(solved("ann", says="ann"), "ben")
     assert result.score < 5
-    assert "the work of 'ann', who is not ben" in result.flags[0]
+    assert "names 'ann', who is not ben" in result.flags[0]
 
 
 def test_who_gave_no_name_at_home_has_the_points_and_a_note(hand_in):

@@ -45,7 +45,7 @@ def told(learner, score, output, **more):
 def test_the_class_page_groups_what_several_were_told(tmp_path):
     results = [told("ada", 1, ""), *(told(name, 0, "<b>no</b> Pod") for name in ("ben", "cem")), told("eva", 0, "odd")]
     page = overview.page(results, tmp_path, {"x": "First steps"}, ["<dora>"])
-    assert "No point yet." in page and "&lt;dora&gt;" in page
+    assert "No points." in page and "&lt;dora&gt;" in page
     assert "First steps" in page and "0.2 of 1 points" in page
     assert "2 ×" in page and "&lt;b&gt;no&lt;/b&gt; Pod" in page and "<b>no" not in page
     assert "1 of 4" in page

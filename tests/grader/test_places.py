@@ -1,11 +1,17 @@
-"""The files with which a class gets a place to work: Binder's and JupyterHub's."""
+"""The set-ups that give a class a place to work: Binder, JupyterHub and the browser site."""
 
+import os
 import re
+import runpy
+import subprocess
 import sys
 from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
+
+from k8slab.cli import main
+from k8slab.kernel import hub
 
 ROOT = Path(__file__).parents[2]
 
@@ -21,11 +27,42 @@ def test_they_install_this_package_from_the_pinned_constraints(folder):
     assert set(others) <= set(pinned)
 
 
-def test_each_learner_gets_a_course_of_their_own():
+@pytest.mark.parametrize("is_own", [False, True])
+def test_each_learner_on_the_hub_gets_a_copy_of_the_course(tmp_path, monkeypatch, is_own):
     path = ROOT / "hub/jupyterhub_config.py"
+    if is_own:
+        assert main(["course", "new", str(tmp_path / "course")]) == 0
+        assert main(["hub", str(tmp_path / "hub"), "--course", str(tmp_path / "course")]) == 0
+        path = tmp_path / "hub/jupyterhub_config.py"
     config = SimpleNamespace(Authenticator=SimpleNamespace(), Spawner=SimpleNamespace())
-    exec(compile(path.read_text(), str(path), "exec"), {"get_config": lambda: config, "__file__": str(path)})
-    python, program = config.Spawner.cmd
-    assert python == sys.executable
-    assert "prepare(Path('k8slab-course'))".replace("'", '"') in Path(program).read_text()
-    assert config.Spawner.default_url == "/lab/tree/k8slab-course/start.ipynb"
+    runpy.run_path(str(path), {"get_config": lambda: config})
+    assert config.Spawner.cmd[:4] == [sys.executable, "-P", "-m", hub.__name__]
+    started = []
+    monkeypatch.setitem(sys.modules, "jupyterhub.singleuser", SimpleNamespace(main=lambda: started.append(sys.argv)))
+    monkeypatch.setattr(sys, "argv", [*config.Spawner.cmd[3:], *config.Spawner.args])
+    monkeypatch.setattr(os, "environ", dict(os.environ))
+    monkeypatch.chdir(tmp_path)
+    hub.main()
+    assert started == [[hub.__name__, *config.Spawner.args]]
+    assert Path(config.Spawner.default_url.removeprefix("/lab/tree/")).is_file()
+    assert Path("k8slab-course/exercises/my-exercise/checks.py").is_file() == is_own
+
+
+@pytest.mark.parametrize("on_binder", [False, True])
+def test_binder_keeps_only_the_learners_course(tmp_path, on_binder):
+    repository, tools = tmp_path / "repository", tmp_path / "bin"
+    for name in ("grading", "exercises", ".git", ".local", "binder"):
+        (repository / name).mkdir(parents=True)
+    tools.mkdir()
+    (tools / "k8slab").write_text('#!/bin/sh\nif [ "$1" = course ]; then mkdir "$5"; fi\n')
+    (tools / "k8slab").chmod(0o755)
+    environment = {"PATH": f"{tools}:{os.defpath}", **({"REPO_DIR": str(repository)} if on_binder else {})}
+    subprocess.run(["sh", ROOT / "binder/postBuild"], cwd=repository, env=environment, check=True)
+    kept = {".local", "binder", "k8slab-course"} | (set() if on_binder else {"grading", "exercises", ".git"})
+    assert {path.name for path in repository.iterdir()} == kept
+
+
+def test_the_site_never_replaces_other_files(tmp_path, capsys):
+    (tmp_path / "thesis.txt").write_text("mine")
+    assert main(["site", str(tmp_path)]) == 1
+    assert "is not empty" in capsys.readouterr().err

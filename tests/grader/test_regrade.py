@@ -1,4 +1,4 @@
-"""A check is mended, a person has given points: who has other points now, and what stays."""
+"""Regrading: after a check is fixed, with points by hand, and after the grades folder has moved."""
 
 import json
 
@@ -37,11 +37,11 @@ def scores(grades):
     return {one.learner: one.score for one in read_all(grades)}
 
 
-def test_whose_points_a_mended_check_changes(graded):
-    assert list(regrade(graded, diff=True)) == ["nobody has other points"]
+def test_whose_points_a_fixed_check_changes(graded):
+    assert list(regrade(graded, diff=True)) == ["no grades changed"]
     checks = graded.parent / "self-healing/checks.py"
     checks.write_text(CHECKS.replace("<= 5", "<= 15").replace("too far", "much too far"))
-    told = ["ben  self-healing  0 -> 2 of 2", "    0 -> 2  It takes about 350 s", "1 of 3 have other points"]
+    told = ["ben  self-healing  0 -> 2 of 2", "    0 -> 2  It takes about 350 s", "1 of 3 grades changed"]
     before = (graded / "grades.json").read_bytes()
     assert list(regrade(graded, diff=True)) == told
     assert (graded / "grades.json").read_bytes() == before
@@ -51,21 +51,24 @@ def test_whose_points_a_mended_check_changes(graded):
 
 def test_what_a_person_gave_survives(graded):
     table = graded / "by-hand.csv"
-    assert table.read_text() == "assignment,student_id,check,points,comment\n"
-    rows = "self-healing;cem;about;1,5;Measured from NotReady\n;ada;;-0,5;\n;ben;;;See me <b>\n;eva;;1;\n"
+    assert table.read_text(encoding="utf-8-sig") == "assignment,student_id,check,points,comment\n"
+    rows = "self-healing;cem;about;1,5;Measured from NotReady\n;ada;;-0,5;\n;ben;;;See me <b>\n;ben;nothing;1;\n"
     table.write_text("assignment;student_id;check;points;comment\n" + rows, encoding="utf-16")
     told = list(regrade(graded))
     assert told[0] == "ada  self-healing  2 -> 1.5 of 2"
-    assert told[-2:] == ["2 of 3 have other points", "by-hand.csv, row 5: there is no result of eva"]
+    assert told[-2:] == [
+        "2 of 3 grades changed",
+        "warning: by-hand.csv, row 5 was not used: ben has no check 'nothing' in any assignment",
+    ]
     assert scores(graded) == {"ada": 1.5, "ben": 0, "cem": 1.5}
     assert "See me &lt;b&gt;" in (graded / "feedback/ben.html").read_text()
     assert "by hand: 1.5 / 2" in (graded / "feedback/cem.html").read_text()
     table.write_text("assignment,student_id,check,points,comment\n,ada,,many,\n")
-    with pytest.raises(K8sLabError, match=r"row 2: 'many' is no number"):
+    with pytest.raises(K8sLabError, match=r"row 2: 'many' is not a number"):
         list(regrade(graded))
 
 
 def test_grades_that_do_not_say_how_they_were_made(graded):
     (graded / "batch.json").unlink()
-    with pytest.raises(K8sLabError, match="grade once more first"):
+    with pytest.raises(K8sLabError, match="run `k8slab grade` again"):
         list(regrade(graded))

@@ -20,7 +20,7 @@ def test_solutions_never_slip_into_a_release(tmp_path):
     released = release_notebook(REFERENCE)
     text = json.dumps(released)
     assert "BEGIN SOLUTION" not in text and "tolerationSeconds: 20" not in text
-    assert text.count("YOUR CODE HERE") == 4
+    assert text.count("# Write your") == json.dumps(REFERENCE).count("BEGIN SOLUTION") > 0
     with pytest.raises(ReleaseError, match="cell 3"):
         strip_solution("### BEGIN SOLUTION\nx = 1\n", "cell 3")
     path = release(EXERCISES / "self-healing", tmp_path)

@@ -19,6 +19,7 @@ from typing import Any
 from k8slab import textfile
 from k8slab.course.check import Case, Check
 from k8slab.course.exercise import Exercise, load_checks
+from k8slab.course.handout import relinked
 from k8slab.course.prepared import scenario_of
 from k8slab.course.release import BEGIN, PLACEHOLDER, copy_extras, read_exercise
 from k8slab.course.shell import journal_of, plain_answers
@@ -72,7 +73,7 @@ class Hidden:
         with contextlib.redirect_stderr(io.StringIO()):
             verdict = self._checks[name].run(_CaseHere(evidence, self._seed, lab))
         if not verdict.passed:
-            raise NotMet("\n".join(filter(None, (verdict.reason, verdict.hint and f"What to look at: {verdict.hint}"))))
+            raise NotMet("\n".join(filter(None, (verdict.reason, verdict.hint and f"Hint: {verdict.hint}"))))
 
 
 class _CaseHere(PastCase):
@@ -137,7 +138,8 @@ def write_source(exercise: Path, rubric: Rubric, course: Path) -> Path:
 
     Returns the notebook's path. Raises ReleaseError where the folder holds no exercise.
     """
-    notebook = read_exercise(exercise)
+    # nbgrader hands out the notebook without its lesson.
+    notebook = relinked(read_exercise(exercise), lambda _: None)
     folder = course / "source" / rubric.exercise
     folder.mkdir(parents=True, exist_ok=True)
     copy_extras(exercise, folder)

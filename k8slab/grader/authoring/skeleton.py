@@ -1,23 +1,25 @@
-"""The skeleton of a new exercise: a small one that works, to change into one's own."""
+"""Skeletons of a new course and a new exercise: small ones that work, for the author to change."""
 
 from __future__ import annotations
 
 import json
 import re
+import textwrap
 from pathlib import Path
 from typing import Any
 
+from k8slab.course.release import BEGIN, END, HIDDEN, PUBLIC
+from k8slab.course.syllabus import COURSE_FILE, LESSONS, LessonEntry, read_course
 from k8slab.errors import K8sLabError
 
 _NAME = re.compile(r"[a-z0-9]+(-[a-z0-9]+)*")
+#: The number of bundled lessons that a new course starts with.
+FIRST_LESSONS = 6
+OWN_LESSON, OWN_EXERCISE = "my-lesson", "my-exercise"
 
 INTRO = """# Exercise: {title}
 
-Belongs to the [lesson](../../notebooks/en/03-pod.ipynb) that this notebook's metadata names, under `k8slab`.
-
-**You will** write a manifest whose Pod runs.
-
-Give your answer to the name `manifest`. Nothing else in this notebook is graded, so try whatever you like."""
+This exercise follows the lesson on [Pods](../../lessons/pods.ipynb). Run the next cell first."""
 
 SETUP = """%load_ext k8slab
 from k8slab import Lab
@@ -26,72 +28,52 @@ from k8slab.course import Exercise
 exercise = Exercise("{name}")
 lab = Lab(workers=2, seed=1)"""
 
-ANSWER = '''manifest = ""
-### BEGIN SOLUTION
-manifest = """
-apiVersion: v1
+TASK = """## Task
+
+Write a manifest that runs exactly one Pod, with any image. Your manifest is graded on a different cluster."""
+
+POD = """apiVersion: v1
 kind: Pod
+metadata:
+  name: hello
+spec:
+  containers:
+  - name: hello
+    image: nginx:1.29
+"""
+
+DEPLOYMENT = """apiVersion: apps/v1
+kind: Deployment
 metadata: {name: hello}
-spec: {containers: [{name: hello, image: "nginx:1.29"}]}
-"""
-### END SOLUTION'''
-
-END = """## Before you hand it in
-
-Save this notebook, then run the last cell. It runs everything once more from the top, as grading does, so it finds
-answers that only live in your session."""
-
-PUBLIC = '''"""The public checks of this exercise: what a learner can try as often as they like.
-
-If answers must not be passed on, give each learner other numbers and names. A file `own.py` beside this one draws them:
-
-    def own(random):
-        return {"copies": random.randint(2, 9), "name": random.choice(["shop", "bank", "farm"])}
-
-`exercise.task()` shows the text of `task.md` with them ("{copies} copies of {name}"); checks find them in `case.own`.
+spec:
+  selector: {matchLabels: {app: hello}}
+  template:
+    metadata: {labels: {app: hello}}
+    spec: {containers: [{name: hello, image: "nginx:1.29"}]}
 """
 
-from k8slab.course import check
+SUBMIT = """## Before you submit
+
+Save this notebook and run the last cell. It runs the saved notebook from the top, as the grader does."""
+
+PUBLIC_CHECKS = """from k8slab.course import check
 
 
-@check(
-    "The manifest is accepted",
-    answers=("manifest",),
-    hint="Which command would you look at?\\nWhat does its answer mean?\\nThe worked solution.",
-)
+@check("The API server accepts the manifest", answers=("manifest",), hint="Read the error below your YAML cell.")
 def accepted(case):
-    lab = case.lab(workers=1)
-    lab.apply(case.manifest(), echo=False)
-'''
+    case.applied(workers=1)
+"""
 
-HIDDEN = '''"""Hidden checks of the exercise: other clusters, other failures."""
-
-from k8slab.course import check
+HIDDEN_CHECKS = """from k8slab.course import check
 
 
-@check("Its Pod runs", points=2, answers=("manifest",), hint="kubectl describe pod says what it waits for.")
+@check("Exactly one Pod runs", points=2, answers=("manifest",), hint="`kubectl describe pod` shows why a Pod waits.")
 def runs(case):
-    lab = case.lab(workers=3)
-    lab.apply(case.manifest(), echo=False)
-    lab.run_until_ready("2m")
-    phases = [pod.status.phase for pod in lab.list("pods", namespace="default")]
-    case.expect(phases == ["Running"], f"one running Pod was wanted, there are: {', '.join(phases) or 'none'}")
-'''
-
-WRONG = '''# Typical wrong solutions: the points that they get, and words that their learner must be told.
-no-such-image:
-  thought: Any name of an image will do.
-  cells:
-    manifest: |
-      manifest = """
-      apiVersion: v1
-      kind: Pod
-      metadata: {name: hello}
-      spec: {containers: [{name: hello, image: "nginx:nope"}]}
-      """
-  points: 0
-  told: one running Pod was wanted
-'''
+    lab = case.applied(workers=3)
+    lab.run("1m")
+    running = [pod for pod in lab.list("pods", namespace="default") if pod.status.phase == "Running"]
+    case.expect(len(running) == 1, f"expected 1 running Pod, found {len(running)}")
+"""
 
 TABLE = """
 [exercises.{name}]
@@ -99,48 +81,130 @@ title = "{title}"
 answers = ["manifest"]
 """
 
+COURSE = """# Each name is a bundled lesson or exercise, or one of your own in lessons/ or exercises/.
+# Lessons are numbered in this order. After a change, run: k8slab course check
+title: {title}
+lessons:
+{chosen}- name: {lesson}
+  exercises: [{exercise}]
+# Remove the # signs to include more of the bundled lessons.
+{others}"""
 
-def new_exercise(name: str, exercises: Path, rubrics: Path) -> list[Path]:
-    """Write the skeleton of an exercise; returns its files. Nothing is written where one of them exists already.
 
-    Raises K8sLabError for a name that cannot be one, and where there is such an exercise.
+def new_exercise(name: str, exercises: Path, rubrics: Path, one_notebook: bool = False) -> list[Path]:
+    """Write the skeleton of an exercise and return its files.
+
+    Raises K8sLabError, and writes nothing, if the name is invalid or the exercise exists.
     """
     if not _NAME.fullmatch(name):
-        raise K8sLabError(f"{name!r} cannot name an exercise: use small letters, digits and '-', as in slow-starter")
+        raise K8sLabError(
+            f"{name!r} cannot name an exercise: use lowercase letters, digits and '-', as in slow-starter"
+        )
     if (exercises / name).exists() or (rubrics / name).exists():
         raise K8sLabError(f"there is an exercise {name} already")
     title = name.replace("-", " ").capitalize()
-    course = rubrics / "course.toml"
-    known = course.read_text(encoding="utf-8") if course.exists() else '[course]\ntitle = "My course"\n'
-    files = {
-        exercises / name / "exercise.ipynb": json.dumps(_notebook(name, title), indent=1, ensure_ascii=False) + "\n",
-        exercises / name / "checks.py": PUBLIC,
-        rubrics / name / "checks.py": HIDDEN,
-        rubrics / name / "wrong.yaml": WRONG,
-        course: known.rstrip("\n") + "\n" + TABLE.format(name=name, title=title),
-    }
+    files = {exercises / name / "exercise.ipynb": _exercise(name, title, one_notebook)}
+    if not one_notebook:
+        tables = rubrics / "course.toml"
+        known = tables.read_text(encoding="utf-8") if tables.exists() else "# What is graded in each exercise.\n"
+        files |= {
+            exercises
+            / name
+            / "checks.py": f'"""Public checks: learners run them and can read them."""\n\n{PUBLIC_CHECKS}',
+            rubrics / name / "checks.py": f'"""Hidden checks: they give the points."""\n\n{HIDDEN_CHECKS}',
+            rubrics / name / "wrong.yaml": _wrong_solutions(),
+            rubrics / name / "right.yaml": _right_solutions(),
+            tables: known.rstrip("\n") + "\n" + TABLE.format(name=name, title=title),
+        }
+    return _write(files)
+
+
+def new_course(folder: Path) -> list[Path]:
+    """Write a course of the first bundled lessons, with an example lesson and exercise; return its files.
+
+    Raises K8sLabError if the folder is not empty.
+    """
+    if folder.exists() and (folder.is_file() or any(folder.glob("[!.]*"))):
+        raise K8sLabError(f"{folder} exists and is not an empty folder: choose another name")
+    lessons = [_listed(lesson) for lesson in read_course().lessons]
+    text = COURSE.format(
+        title=json.dumps(re.sub(r"[-_]+", " ", folder.resolve().name).capitalize(), ensure_ascii=False),
+        chosen="".join(lessons[:FIRST_LESSONS]),
+        lesson=OWN_LESSON,
+        exercise=OWN_EXERCISE,
+        others=textwrap.indent("".join(lessons[FIRST_LESSONS:]), "#"),
+    )
+    written = _write({folder / COURSE_FILE: text, folder / LESSONS / f"{OWN_LESSON}.ipynb": _lesson()})
+    return written + new_exercise(OWN_EXERCISE, folder / "exercises", folder / "grading", one_notebook=True)
+
+
+def _write(files: dict[Path, str]) -> list[Path]:
     for path, text in files.items():
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_text(text, encoding="utf-8")
     return list(files)
 
 
-def _notebook(name: str, title: str) -> dict[str, Any]:
+def _listed(lesson: LessonEntry) -> str:
+    return f"- name: {lesson.name}\n  exercises: [{', '.join(one.name for one in lesson.exercises)}]\n"
+
+
+def _solution(name: str, thought: str, source: str, more: str = "") -> str:
+    return f"{name}:\n  thought: {thought}\n  cells:\n    manifest: |\n{textwrap.indent(source, ' ' * 6)}{more}"
+
+
+def _wrong_solutions() -> str:
+    more = "  points: 0\n  told: expected 1 running Pod\n"
+    entry = _solution("no-such-image", "Any image tag will do.", POD.replace("1.29", "nope"), more)
+    return f"# Typical wrong solutions, with the points and a part of the feedback that each must get.\n{entry}"
+
+
+def _right_solutions() -> str:
+    entries = (
+        _solution("deployment", "A Deployment with one replica runs one Pod.", DEPLOYMENT),
+        _solution("other-name", "The task does not name the Pod.", POD.replace("hello", "web")),
+        _solution("imperative", "kubectl can create the Pod.", "kubectl run hello --image=nginx:1.29\n"),
+    )
+    return "# Different right solutions, written from the task text. Each must get all points.\n" + "".join(entries)
+
+
+def _exercise(name: str, title: str, with_checks: bool) -> str:
     cells = [
         _cell("markdown", "intro", INTRO.format(title=title)),
-        _cell("code", "setup", SETUP.format(name=name)),
-        _cell("markdown", "task1", "## 1. A Pod that runs\n\nPut a manifest into `manifest`."),
-        _cell("code", "manifest", ANSWER),
-        _cell("code", "check1", "exercise.check(manifest=manifest)"),
-        _cell("markdown", "end", END),
-        _cell("code", "rehearse", "exercise.rehearse()"),
+        _cell("code", "setup", SETUP.format(name=name), "setup"),
+        _cell("markdown", "task1", TASK),
+        _cell("code", "manifest", f"{BEGIN}\n{POD}{END}", "answer"),
+        _cell("code", "check1", "exercise.check()"),
+        _cell("markdown", "end", SUBMIT, "notebook-only"),
+        _cell("code", "rehearse", "exercise.rehearse()", "notebook-only"),
     ]
+    if with_checks:
+        cells.append(_cell("code", "public-checks", f"{PUBLIC}\n{PUBLIC_CHECKS.rstrip()}"))
+        cells.append(_cell("code", "hidden-checks", f"{HIDDEN}\n{HIDDEN_CHECKS.rstrip()}"))
+    return _notebook(cells, {"exercise": name, "lesson": "pods", "minutes": 20})
+
+
+def _lesson() -> str:
+    intro = "# My lesson\n\nReplace this text with your own. Run the next cell to start a cluster."
+    end = f"Now try [the exercise](../exercises/{OWN_EXERCISE}/exercise.ipynb)."
+    cells = [
+        _cell("markdown", "intro", intro),
+        _cell("code", "setup", "%load_ext k8slab\nfrom k8slab import Lab\n\nlab = Lab(workers=2, seed=1)"),
+        _cell("markdown", "create", "A cell can hold a kubectl command, a YAML manifest or Python."),
+        _cell("code", "command", "kubectl create deployment web --image=nginx:1.29 --replicas=2"),
+        _cell("code", "view", "lab.run_until_ready()\nlab.view()"),
+        _cell("markdown", "end", end),
+    ]
+    return _notebook(cells, {"lesson": OWN_LESSON, "minutes": 10})
+
+
+def _notebook(cells: list[dict[str, Any]], about: dict[str, Any]) -> str:
     kernel = {"display_name": "K8s Lab", "language": "python", "name": "k8slab"}
-    about = {"exercise": name, "lesson": "03-pod", "minutes": 20}
     metadata = {"k8slab": about, "kernelspec": kernel, "language_info": {"name": "python"}}
-    return {"cells": cells, "metadata": metadata, "nbformat": 4, "nbformat_minor": 5}
+    return json.dumps({"cells": cells, "metadata": metadata, "nbformat": 4, "nbformat_minor": 5}, indent=1) + "\n"
 
 
-def _cell(kind: str, name: str, source: str) -> dict[str, Any]:
-    cell = {"cell_type": kind, "id": name, "metadata": {}, "source": source.splitlines(keepends=True)}
+def _cell(kind: str, name: str, source: str, tag: str = "") -> dict[str, Any]:
+    metadata = {"tags": [tag]} if tag else {}
+    cell = {"cell_type": kind, "id": name, "metadata": metadata, "source": source.splitlines(keepends=True)}
     return cell if kind == "markdown" else {**cell, "execution_count": None, "outputs": []}

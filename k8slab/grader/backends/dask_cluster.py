@@ -25,6 +25,7 @@ from k8slab.grader.reports.result import Result
 from k8slab.grader.result_cache import keep
 from k8slab.grader.sandbox.session import Template
 from k8slab.grader.submission import Submission, handed_in
+from k8slab.installer import install_command
 
 #: So many submissions are on their way for each thread of the cluster: enough for all to have work.
 AHEAD = 3
@@ -55,7 +56,7 @@ def grade_afar(address: str, found: Sequence[Submission], settings: Settings) ->
     try:
         import distributed
     except ImportError:
-        raise K8sLabError("grading on a Dask cluster needs Dask: pip install 'k8slab[dask]'") from None
+        raise K8sLabError(f"grading on a Dask cluster needs Dask: {install_command('k8slab[dask]')}") from None
     try:
         client = distributed.Client(address, timeout=ANSWERING, set_as_default=False)
     except (OSError, ValueError) as error:
@@ -120,7 +121,7 @@ def _itself(course: Course) -> Course:
 def _grade(course: Course, task: Task, handed: list[tuple[str, bytes | str]]) -> tuple[bytes, bytes]:
     """The result of a submission in JSON, and its executed notebook."""
     if course.release != version():
-        raise K8sLabError(f"a worker of the Dask cluster has another release of k8slab: {version()}")
+        raise K8sLabError(f"a worker of the Dask cluster has a different release of k8slab: {version()}")
     with _LOCK:
         template, place = _template(), _place(course)
     with tempfile.TemporaryDirectory(prefix="k8slab-") as folder:

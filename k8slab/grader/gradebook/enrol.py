@@ -1,35 +1,52 @@
-"""Hand-ins and a class's list put together."""
+"""Matching of submissions to the learners in a roster."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from pathlib import Path
+from typing import NamedTuple
 
-from k8slab.grader.gradebook.exports import moment
+from k8slab.grader.gradebook.dates import DateError, read_time
 from k8slab.grader.gradebook.roster import Roster
 from k8slab.grader.intake.handin import HandIn, HandIns
 
 
-def enrol(hand_ins: HandIns, lists: Sequence[Path]) -> list[str]:
-    """Give each learner the id and the name that a list has for them; returns who handed in nothing.
+class Enrolment(NamedTuple):
+    """What the rosters say: the names of learners without a submission by ID, warnings, and unreadable dates."""
 
-    Some systems number learners anew in each assignment: only a list joins their exercises. Moodle's worksheet also
-    says when something was handed in, which its downloads do not. Raises K8sLabError.
+    missing: dict[str, str]
+    warnings: list[str]
+    bad_dates: list[str]
+
+
+def enrol(hand_ins: HandIns, rosters: Sequence[Path], date_order: str = "") -> Enrolment:
+    """Give each submission the ID and name that a roster has for its learner. Raises K8sLabError.
+
+    Some systems renumber learners in each assignment, so only a roster links their exercises. Moodle's worksheet also
+    has the submission times, which its downloads lack.
     """
-    missing: dict[str, None] = {}
-    present = set()
-    for path in lists:
+    found = Enrolment({}, [], [])
+    present, matched = set(), set()
+    for path in rosters:
         roster = Roster(path)
+        found.warnings.extend(filter(None, [roster.sheet.encoding_warning()]))
         for number, one in enumerate(hand_ins):
             row = roster.find(one.key, one.id, one.name)
             if row is not None:
-                hand_ins[number] = _known(one, roster, row)
+                hand_ins[number] = _known(one, roster, row, date_order, found.bad_dates)
                 present.add(roster.person(row))
-        missing.update(dict.fromkeys(map(roster.person, roster.rows)))
+                matched.add(number)
+        found.missing.update({roster.person(row): roster.name(row) for row in roster.rows})
+    if rosters and (unknown := {one.id: None for number, one in enumerate(hand_ins) if number not in matched}):
+        found.warnings.append(f"Not in the roster: {', '.join(unknown)}")
     hand_ins.sort(key=lambda one: (one.id.casefold(), one.source, one.attempt))
-    return [person for person in missing if person and person not in present]
+    return found._replace(missing={key: name for key, name in found.missing.items() if key and key not in present})
 
 
-def _known(one: HandIn, roster: Roster, row: int) -> HandIn:
-    when = one.when or moment(roster.sheet.value(row, roster.layout.when))
+def _known(one: HandIn, roster: Roster, row: int, date_order: str, bad_dates: list[str]) -> HandIn:
+    try:
+        when = one.when or read_time(roster.sheet.value(row, roster.layout.when), date_order)
+    except DateError as error:
+        when = None
+        bad_dates.append(f"{roster.path}, row {row + 1}: {error}")
     return one._replace(id=roster.person(row), name=roster.name(row) or one.name, when=when, logins=roster.ids(row))

@@ -1,4 +1,4 @@
-"""Grades and feedback written into a learning system's own export, and all else in it left as it is."""
+"""Entry of grades and feedback into a learning system's export; everything else in the file stays the same."""
 
 from __future__ import annotations
 
@@ -8,10 +8,13 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import NamedTuple
 
+import msgspec
+
 from k8slab.errors import K8sLabError
+from k8slab.grader.assignments import majority
 from k8slab.grader.gradebook.exports import Column, points
 from k8slab.grader.gradebook.roster import Roster
-from k8slab.grader.reports.result import Result, best
+from k8slab.grader.reports.result import NOT_SUBMITTED, WRONG_EXERCISE, Result, best
 
 _YES = "", "yes", "ja", "oui", "sí", "sì", "sim"
 #: Some systems read comments as HTML, in which `<name>` would vanish.
@@ -39,27 +42,39 @@ def give_back(results: Sequence[Result], path: Path, column: str = "") -> Filled
     exercises: dict[str, list[Result]] = defaultdict(list)
     for one in results:
         exercises[one.exercise].append(one)
-    notes: list[str] = []
-    count = 0
+    notes = [warning] if (warning := roster.sheet.encoding_warning()) else []
+    targets: dict[Column, list[Result]] = defaultdict(list)
+    titled = any(_titled(roster, exercise) for exercise in exercises)
     for exercise, each in exercises.items():
-        target = _column(roster, exercise, column, len(exercises) == 1)
-        if target:
-            chosen = best(each)
-            if len(chosen) < len(each):
-                notes.append(f"{exercise}: some learners have several results; the best counts")
-            count += sum(_enter(roster, target, one, notes) for one in chosen)
+        if target := _column(roster, exercise, column, len(exercises) == 1, titled):
+            targets[target] += each
         else:
             notes.append(f"{exercise or 'unreadable notebooks'}: no column for it")
-    if not count and len(exercises) > 1:
+    if not targets:
         raise K8sLabError(f"{path} has no column for {', '.join(filter(None, exercises))}: name one with --column")
+    count = 0
+    for target, each in targets.items():
+        each = _of_one_exercise(roster, target, each, notes)
+        chosen = best(each)
+        if len(chosen) < len(each):
+            notes.append(f"{each[0].exercise}: some learners have several results; the best counts")
+        count += sum(_enter(roster, target, one, notes) for one in chosen)
     return Filled(roster.sheet.data(), count, notes, roster.layout.system)
 
 
-def _column(roster: Roster, exercise: str, wanted: str, only: bool) -> Column | None:
-    """The column for an exercise: the named one, the one with its name, or the only one."""
-    columns = roster.layout.grades
-    if wanted or not only or len(columns) > 1:
-        columns = tuple(one for one in columns if _plain(wanted or exercise) in _plain(one.title))
+def _titled(roster: Roster, title: str) -> list[Column]:
+    """Return the columns that have this text in their title."""
+    return [one for one in roster.layout.grades if title and _plain(title) in _plain(one.title)]
+
+
+def _column(roster: Roster, exercise: str, wanted: str, only: bool, titled: bool) -> Column | None:
+    """Return the column for an exercise: the ``wanted`` one, the one with its name, or the only one.
+
+    ``only`` means that there is no other exercise, ``titled`` that a column has the name of some exercise.
+    """
+    columns = _titled(roster, wanted or exercise)
+    if not wanted and not titled and len(roster.layout.grades) == 1:
+        columns = list(roster.layout.grades)
     if len(columns) == 1:
         return columns[0]
     if only or columns:
@@ -68,33 +83,74 @@ def _column(roster: Roster, exercise: str, wanted: str, only: bool) -> Column | 
     return None
 
 
+def _of_one_exercise(roster: Roster, column: Column, results: list[Result], notes: list[str]) -> list[Result]:
+    """Return the results for a column. Learners who submitted only another exercise than the rest get no points."""
+    if len({one.exercise for one in results}) == 1:
+        return results
+    rows = [(_row(roster, one), one) for one in results]
+    listed = [(row, one) for row, one in rows if row is not None]
+    names = sorted({one.exercise for _, one in listed if one.exercise})
+    expected = [name for name in names if _plain(name) in _plain(column.title)] or majority(
+        (row, one.exercise) for row, one in listed if one.exercise
+    )
+    if len(expected) != 1:
+        raise K8sLabError(
+            f"{roster.path}: the column {column.title!r} takes one exercise, but the learners in it have grades for "
+            f"{', '.join(names) or 'none'}: grade again with --exercise NAME"
+        )
+    right = [one for one in results if one.exercise == expected[0]]
+    served = {row for row, one in listed if one.exercise == expected[0]}
+    for row, one in listed:
+        if row not in served:
+            message = f"the notebook is for {one.exercise or 'no known exercise'}, but the assignment is {expected[0]}"
+            notes.append(f"{_who(one)} gets no points: {message}")
+            nothing = {"score": 0.0, "penalty": 0.0, "tests": [], "max_score": right[0].max_score}
+            changed = {"exercise": expected[0], "verdict": WRONG_EXERCISE, "message": message}
+            right.append(msgspec.structs.replace(one, **nothing, **changed))
+    return right
+
+
+def _row(roster: Roster, result: Result) -> int | None:
+    return roster.find(result.origin.key, result.student or result.learner, result.origin.name)
+
+
+def _who(result: Result) -> str:
+    name, student = result.origin.name, result.student or result.learner
+    return f"{name} ({student})" if name and name.casefold() != student.casefold() else name or student
+
+
 def _plain(title: str) -> str:
     return re.sub(r"[\W_]+", "", title).casefold()
 
 
 def _enter(roster: Roster, column: Column, result: Result, notes: list[str]) -> bool:
     """Write one grade; false, with a note, where that cannot be."""
-    origin, sheet, layout = result.origin, roster.sheet, roster.layout
-    row = roster.find(origin.key, result.student or result.learner, origin.name)
-    who = origin.name or result.student or result.learner
+    sheet, layout = roster.sheet, roster.layout
+    row, who = _row(roster, result), _who(result)
     old = sheet.value(row, column.number) if row is not None else ""
     if row is None:
         problem = "is not in the list"
     elif result.verdict == "error":
-        problem = "was not graded by a fault of the grader's; the cell stays as it is"
+        problem = "was not graded because the grader failed; the cell is unchanged"
     elif layout.open is not None and sheet.value(row, layout.open).casefold() not in _YES:
         problem = "has a grade that is locked"
     elif old and not points(old) and not re.fullmatch(r"[0.,-]+", old):
-        problem = f"has {old!r} there, which stays"
+        problem = f"has {old!r} there, which was kept"
     elif layout.maximum is not None and not points(sheet.value(row, layout.maximum)):
-        problem = f"has {sheet.value(row, layout.maximum)!r} as maximum, which is no number of points"
+        problem = f"has {sheet.value(row, layout.maximum)!r} as maximum, which is not a number of points"
     else:
         most = points(sheet.value(row, layout.maximum)) or column.maximum or result.max_score
         grade = result.score * most / result.max_score if result.max_score else 0.0
         if points(old) != grade or not old:
             sheet.put(row, column.number, _number(grade, sheet.value(row, layout.maximum)))
+        if not 0 <= round(grade, 2) <= most:
+            notes.append(f"{who} gets {grade:.4g} of {most:g}; some systems, such as Moodle, skip such a grade")
         if layout.feedback is not None:
-            sheet.put(row, layout.feedback, comment(result))
+            text = comment(result)
+            if not sheet.can_hold(text):
+                text = f"{result.score:g} of {result.max_score:g} points. See the feedback page."
+                notes.append(f'{who} gets no comment: the encoding lacks its characters; save the file as "CSV UTF-8"')
+            sheet.put(row, layout.feedback, text)
         return True
     notes.append(f"{who} {problem}")
     return False
@@ -110,11 +166,11 @@ def comment(result: Result) -> str:
     """A result in a line or two: points, and what to look at. It begins with a number, so it is no formula."""
     lines = [f"{result.score:g} of {result.max_score:g} points."]
     if result.penalty:
-        lines.append(f"{result.penalty:g} points were taken off for being late.")
+        lines.append(f"{result.penalty:g} points were deducted for late submission.")
     lines += result.comments
     for test in result.tests:
-        if test["status"] != "passed":
-            lines.append(f"Not yet: {test['title']}. {test.get('hint') or ''}".strip())
-    if result.verdict != "graded" and not result.tests:
+        if test["status"] != "passed" and result.verdict != NOT_SUBMITTED:
+            lines.append(f"Not passed: {test['title']}. {test.get('hint') or ''}".strip())
+    if result.verdict not in ("graded", NOT_SUBMITTED) and (not result.tests or result.verdict == WRONG_EXERCISE):
         lines.append(f"The notebook could not be graded: {result.message or result.verdict}.")
     return " ".join(lines).translate(_BRACKETS)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import secrets
 import zipfile
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
@@ -10,7 +11,7 @@ from pathlib import Path
 from k8slab.errors import K8sLabError
 from k8slab.grader.gradebook.formats import FORMATS
 from k8slab.grader.gradebook.giveback import give_back
-from k8slab.grader.intake.systems import SYSTEMS
+from k8slab.grader.intake.systems import SYSTEMS, nbgrader
 from k8slab.grader.reports.plaintext import clean
 from k8slab.grader.reports.result import Result, lab_file, read_all
 
@@ -23,7 +24,7 @@ def return_all(grades: Path, exports: Sequence[Path], out: Path, column: str, fo
     results = read_all(grades)
     for path in exports:
         if path.resolve().parent == out.resolve():
-            raise K8sLabError(f"{path} lies in {out}: choose another folder with --out, so that it is not overwritten")
+            raise K8sLabError(f"{path} is in {out}: choose another folder with --out, so that it is not overwritten")
     filled = [(path, give_back(results, path, column)) for path in exports]
     out.mkdir(parents=True, exist_ok=True)
     for path, one in filled:
@@ -39,11 +40,21 @@ def return_all(grades: Path, exports: Sequence[Path], out: Path, column: str, fo
 def _feedback(results: Sequence[Result], grades: Path, out: Path, sakai: Path | None) -> Iterator[str]:
     """A zip for each learning system that takes one, with each learner's files under the names that it looks for."""
     back = {system.name: system.back for system in SYSTEMS}
-    pages: dict[str, dict[str, Path]] = defaultdict(dict)
+    pages: dict[str, dict[str, Path | str]] = defaultdict(dict)
     for one in results:
         way = back.get(one.origin.system)
-        names = {f"{one.exercise or 'feedback'}.html": Path(one.feedback).name} if one.feedback else {}
-        # The page leads to the clusters of failed checks: they stand beside it.
+        title = one.exercise or "feedback"
+        if one.origin.system == nbgrader.SYSTEM.name:
+            # nbgrader finds a page by the name of its notebook and the submission's secret.
+            title = Path(one.submission).stem or title
+            receipt = dict(one.origin.receipt)
+            if nbgrader.SECRET not in receipt:
+                yield f"  {one.student or one.learner} has no {nbgrader.SECRET}, so cannot fetch the feedback"
+            # `nbgrader release_feedback` stops for the whole class at the first missing file.
+            receipt = {nbgrader.TIMESTAMP: one.origin.when, nbgrader.SECRET: secrets.token_hex(), **receipt}
+            pages[one.origin.system] |= {way(one.origin.place, name): text for name, text in receipt.items()}
+        names = {f"{title}.html": Path(one.feedback).name} if one.feedback else {}
+        # The page leads to the clusters of failed checks: they go next to it.
         names |= {name: name for name in (Path(lab_file(one, test)).name for test in one.tests)}
         for theirs, ours in names.items():
             name, file = way(one.origin.place, theirs) if way else "", grades / "feedback" / ours
@@ -57,5 +68,5 @@ def _feedback(results: Sequence[Result], grades: Path, out: Path, sakai: Path | 
         path = out / f"feedback-{system.lower()}.zip"
         with zipfile.ZipFile(path, "w", zipfile.ZIP_DEFLATED) as archive:
             for name, file in files.items():
-                archive.write(file, name)
+                archive.writestr(name, file if isinstance(file, str) else file.read_bytes())
         yield f"wrote {path} with {len(files)} files"

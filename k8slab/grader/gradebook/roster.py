@@ -1,4 +1,4 @@
-"""A learning system's own list of learners, and who of them is who."""
+"""Rosters: a learning system's list of learners, and the lookup of a learner in it."""
 
 from __future__ import annotations
 
@@ -6,8 +6,19 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable
 from pathlib import Path
 
+from k8slab.errors import K8sLabError
 from k8slab.grader.gradebook.exports import layout_of
 from k8slab.grader.gradebook.sheet import Sheet
+from k8slab.grader.gradebook.workbook import worksheets
+
+
+def read_sheets(path: Path) -> list[Sheet]:
+    """Return the table in a CSV file, or the worksheets of an .xlsx workbook. Raises K8sLabError."""
+    try:
+        data = path.read_bytes()
+    except OSError as error:
+        raise K8sLabError(f"cannot read {path}: {error.strerror}") from None
+    return worksheets(data, str(path)) if data.startswith(b"PK\x03\x04") else [Sheet(data, str(path))]
 
 
 class Roster:
@@ -15,8 +26,7 @@ class Roster:
 
     def __init__(self, path: Path) -> None:
         self.path = path
-        self.sheet = Sheet.read(path)
-        self.layout = layout_of(self.sheet, str(path))
+        self.sheet, self.layout = layout_of(read_sheets(path), str(path))
         rows = range(self.layout.header + 1, len(self.sheet.rows))
         # Totals, units and points possible have no id.
         self.rows = [row for row in rows if any(self.ids(row))]

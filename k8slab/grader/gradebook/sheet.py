@@ -1,16 +1,16 @@
-"""A table in a text file in which single cells are changed, and every other byte stays as it is.
+"""CSV files in which single cells can be changed while every other byte stays the same.
 
-Learning systems refuse files whose header, order, encoding or quoting changed, so none of it is written anew.
+Learning systems refuse files whose header, order, encoding or quoting has changed.
 """
 
 from __future__ import annotations
 
 import codecs
 import re
-from pathlib import Path
 from typing import NamedTuple
 
 from k8slab.errors import K8sLabError
+from k8slab.grader.gradebook import code_pages
 from k8slab.grader.reports.plaintext import from_cell
 
 _MARKS = {codecs.BOM_UTF8: "utf-8", codecs.BOM_UTF16_LE: "utf-16-le", codecs.BOM_UTF16_BE: "utf-16-be"}
@@ -18,7 +18,7 @@ MAX_BYTES = 64 * 2**20
 
 
 class Cell(NamedTuple):
-    """A cell's value, and where it stands in the text with its quotes."""
+    """A cell's value, and its position in the text, including quotes."""
 
     value: str
     start: int
@@ -27,31 +27,60 @@ class Cell(NamedTuple):
 
 
 class Sheet:
-    """The cells of a file of comma, semicolon or tab separated values. Raises K8sLabError for what is none.
+    """The cells of a file of comma, semicolon or tab separated values. Raises K8sLabError for any other file.
 
-    ``is_doubtful`` says that it is in some legacy code page: its ASCII letters are certain, others are not.
+    ``is_doubtful`` means that the file is in an unidentified legacy code page, so only its ASCII text is reliable.
     """
+
+    is_doubtful = False
+    _code_page: code_pages.CodePage | None = None
 
     def __init__(self, data: bytes, name: str = "the table") -> None:
         if len(data) > MAX_BYTES or data.startswith((b"PK\x03\x04", b"\xd0\xcf\x11\xe0")):
-            raise K8sLabError(f"{name} is no text file with separated values: export it as CSV")
+            raise K8sLabError(f"{name} is not a CSV or .xlsx file: export it as CSV")
+        self.name, self._data = name, data
         self._mark = next((mark for mark in _MARKS if data.startswith(mark)), b"")
-        self._encoding, self._text = _decoded(data[len(self._mark) :], _MARKS.get(self._mark, ""))
-        self.is_doubtful = self._encoding not in ("utf-8", *_MARKS.values())
+        content = data[len(self._mark) :]
+        self._encoding = _MARKS.get(self._mark) or (
+            "utf-16-le" if content[3:] and not any(content[1:64:2]) else "utf-8"
+        )
+        try:
+            self._text = content.decode(self._encoding)
+        except UnicodeDecodeError:
+            self._code_page = code_pages.certain(content)
+            self.is_doubtful = self._code_page is None
+            self._encoding = self._code_page.codec if self._code_page else "ascii"
+            self._text = content.decode(self._encoding, "surrogateescape")
         self.separator = _separator(self._text)
-        self.rows = _cells(self._text, self.separator)
+        self.rows = _cells(self._text, self.separator, name)
         self._changed: dict[tuple[int, int], str] = {}
 
-    @classmethod
-    def read(cls, path: Path) -> Sheet:
-        """The table in a file. Raises K8sLabError."""
-        try:
-            return cls(path.read_bytes(), str(path))
-        except OSError as error:
-            raise K8sLabError(f"cannot read {path}: {error.strerror}") from None
+    def encoding_problem(self) -> str:
+        """Return the message for a file whose encoding is in doubt."""
+        likely = " or ".join(page.name for page in code_pages.candidates(self._data))
+        guess = (
+            f"it may be {likely}" if likely else "it is damaged or in a legacy code page, such as GBK or Windows-1251"
+        )
+        return f'{self.name} is not UTF-8 ({guess}): save it as "CSV UTF-8"'
+
+    def encoding_warning(self) -> str:
+        """Return what the instructor should know about the file's encoding; empty for Unicode."""
+        if self.is_doubtful:
+            return f"{self.encoding_problem()}. Its names were not used."
+        if self._code_page is None:
+            return ""
+        sample = next((cell.value for row in self.rows for cell in row if not cell.value.isascii()), "")
+        advice = 'If that is garbled, save the file as "CSV UTF-8".'
+        return f"{self.name} was read as {self._code_page.name}, for example {sample[:40]!r}. {advice}"
+
+    def can_hold(self, value: str) -> bool:
+        """Return whether the file's encoding has all characters of a text."""
+        # Python reads GBK as GB18030, whose additional characters a GBK reader would garble.
+        encoding = "gbk" if self._encoding == "gb18030" else self._encoding
+        return value.encode(encoding, "replace").decode(encoding) == value
 
     def value(self, row: int, column: int | None) -> str:
-        """What a cell says; empty where a row is too short."""
+        """Return a cell's text; empty if the row is too short."""
         cells = self.rows[row]
         if column is None or column >= len(cells):
             return ""
@@ -60,7 +89,7 @@ class Sheet:
     def put(self, row: int, column: int, value: str) -> None:
         """Give a cell another value. Raises K8sLabError where the row has no such cell."""
         if column >= len(self.rows[row]):
-            raise K8sLabError(f"row {row + 1} of the table has no column {column + 1}")
+            raise K8sLabError(f"row {row + 1} of {self.name} has no column {column + 1}")
         self._changed[row, column] = value
 
     def data(self) -> bytes:
@@ -75,25 +104,9 @@ class Sheet:
         return self._mark + "".join([*parts, self._text[at:]]).encode(self._encoding, "surrogateescape")
 
     def _written(self, value: str, cell: Cell) -> str:
-        # What a legacy code page lacks becomes a question mark; the rest of the file is not touched for it.
-        value = value.encode(self._encoding, "replace").decode(self._encoding)
         if cell.quoted or re.search(rf'["\r\n{self.separator}]', value):
             return '"' + value.replace('"', '""') + '"'
         return value
-
-
-def _decoded(data: bytes, marked: str) -> tuple[str, str]:
-    """Encoding and text, so that encoding the text again gives the same bytes."""
-    if not marked and len(data) > 3 and not any(data[1:64:2]):
-        marked = "utf-16-le"
-    for encoding in (marked or "utf-8", "cp1252"):
-        try:
-            text = data.decode(encoding)
-        except UnicodeDecodeError:
-            continue
-        if text.encode(encoding) == data:
-            return encoding, text
-    return "ascii", data.decode("ascii", "surrogateescape")
 
 
 def _separator(text: str) -> str:
@@ -102,14 +115,14 @@ def _separator(text: str) -> str:
     return max(",;\t", key=start.count)
 
 
-def _cells(text: str, separator: str) -> list[list[Cell]]:
+def _cells(text: str, separator: str, name: str) -> list[list[Cell]]:
     field = re.compile(rf'("(?:[^"]|"")*"[^{separator}\r\n]*|(?!")[^{separator}\r\n]*)({separator}|\r\n|\n|\r|\Z)')
     rows: list[list[Cell]] = [[]]
     at = 0
     while at < len(text):
         match = field.match(text, at)
         if match is None:
-            raise K8sLabError(f"a quote in line {text.count(chr(10), 0, at) + 1} of the table has no end")
+            raise K8sLabError(f"a quote in line {text.count(chr(10), 0, at) + 1} of {name} is not closed")
         raw, end = match.groups()
         quoted = raw.startswith('"')
         value = raw[1 : raw.rindex('"')].replace('""', '"') if quoted else raw

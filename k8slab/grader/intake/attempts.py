@@ -57,4 +57,5 @@ def _of_everybody(claim: Claim, number: int, work: Work, people: list[Person]) -
             notebook=work.notebook,
             files=work.files,
             left_out=work.left_out,
+            receipt=person.receipt,
         )

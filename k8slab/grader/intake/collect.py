@@ -32,7 +32,7 @@ def require(paths: Sequence[Path]) -> None:
     """Raise K8sLabError for the first path that is not there."""
     for path in paths:
         if not path.exists():
-            raise K8sLabError(f"{path} is not a folder of submissions, nor a download: there is no such file")
+            raise K8sLabError(f"{path} is not a folder of submissions or a download: there is no such file")
 
 
 def collect(paths: Sequence[Path], into: Path, *, names: str = "", every_attempt: bool = False) -> HandIns:
@@ -47,9 +47,11 @@ def collect(paths: Sequence[Path], into: Path, *, names: str = "", every_attempt
     found: list[HandIn] = []
     left_out: list[LeftOut] = []
     with Unpacking(into) as unpacking:
-        for path in paths:
-            for download in _downloads(path, custom, unpacking):
-                found += _hand_ins(download, unpacking, every_attempt, left_out)
+        downloads = (download for path in paths for download in _downloads(path, custom, unpacking))
+        for number, download in enumerate(downloads):
+            made = _hand_ins(download, unpacking, every_attempt, left_out)
+            # Two downloads can have the same name: Canvas calls each one submissions.zip.
+            found += [one._replace(assignment=f"{number}/{one.assignment}") for one in made]
     if not found:
         where = ", ".join(map(str, paths))
         raise K8sLabError(f"no notebook in {where}: it should hold NAME.ipynb, a folder per learner, or a download")
@@ -119,7 +121,18 @@ def _hand_ins(
         one_task = [(claim, sets.get(claim.about, []), people.get(claim.about, [])) for claim in attempts]
         for one in hand_ins(one_task, unpacking, every_attempt, system is BY_HAND):
             known = system in SYSTEMS
-            yield one._replace(system=system.name if known else "", key=one.key if known else "", source=download.name)
+            parts = download.name, *(_above(one.place, system) if known else ()), attempts[0].task
+            one = one._replace(source=download.name, assignment="/".join(filter(None, parts)))
+            yield one._replace(system=system.name if known else "", key=one.key if known else "")
+
+
+def _above(path: str, system: System) -> list[str]:
+    """Return the folders above the system's own names: several downloads may have been unpacked side by side."""
+    parts, claim = path.split("/"), system.claim(path)
+    depth = 0
+    while claim and system.claim("/".join(parts[depth + 1 :])) == claim:
+        depth += 1
+    return parts[:depth]
 
 
 def _claim(entry: Entry, system: System) -> Claim | None:
@@ -133,7 +146,7 @@ def _claim(entry: Entry, system: System) -> Claim | None:
 
 def _why_nobodys(entry: Entry, system: System) -> str:
     if system.is_note(entry.path):
-        return f"a note of {system.name}'s"
+        return f"metadata from {system.name}"
     return why_no_work(entry.path) or "belongs to no learner"
 
 

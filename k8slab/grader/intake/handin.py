@@ -28,7 +28,8 @@ class HandIn(NamedTuple):
     such system is known), ``logins`` what else a class's list has for them. ``notebook`` is None where none was handed
     in. ``late`` is None where the system does not say it; ``when`` has a time zone where one is known. ``source`` is
     the download, ``place`` the path within it. Every file that was handed in stands in ``notebook``, ``files`` or
-    ``left_out``.
+    ``left_out``. ``assignment`` is the same for all hand-ins of one assignment, and ends with its title. ``receipt``
+    is as in ``Origin``.
     """
 
     id: str
@@ -44,6 +45,8 @@ class HandIn(NamedTuple):
     source: str = ""
     place: str = ""
     logins: tuple[str, ...] = ()
+    assignment: str = ""
+    receipt: tuple[tuple[str, str], ...] = ()
 
 
 class HandIns(list[HandIn]):

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from pathlib import PurePath
 from typing import NamedTuple
 
+from k8slab.course.release import LESSON
 from k8slab.grader.intake.entries import Broken, Entry, Unpacking, is_zip, listed
 from k8slab.grader.intake.handin import File, LeftOut
 from k8slab.grader.intake.junk import is_checkpoint, is_notebook, original, why_no_work
@@ -102,6 +103,8 @@ def _free(name: str, used: set[str]) -> str:
 
 def _by_exercise(found: list[_Found], left_out: list[LeftOut], several: bool) -> list[Work]:
     notebooks = [one for one in found if is_notebook(one.file.name)]
+    # A handout includes its lesson, and some learners submit the whole folder.
+    notebooks = [one for one in notebooks if PurePath(one.file.name).parent.name != LESSON] or notebooks
     if not notebooks:
         # Browsers save notebooks as .json or .txt; what they say decides.
         texts = [one for one in found if one.file.name.lower().endswith((".json", ".txt"))]

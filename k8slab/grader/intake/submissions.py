@@ -39,6 +39,7 @@ def _submission(one: HandIn, several: bool, used: set[str]) -> Submission:
         attempt=one.attempt,
         when=one.when.isoformat(" ", "minutes") if one.when else "",
         late=one.late,
+        receipt=one.receipt,
     )
     files = tuple((file.name, file.path) for file in one.files)
     left_out = tuple((left.name, left.why) for left in one.left_out if not why_no_work(left.name))
@@ -63,7 +64,7 @@ def write_list(hand_ins: HandIns, path: Path, missing: Sequence[str] = ()) -> No
 
 def _rows(hand_ins: HandIns) -> Iterator[tuple[object, ...]]:
     for one in hand_ins:
-        late = "" if one.late is None else "late" if one.late else "in time"
+        late = "" if one.late is None else "late" if one.late else "on time"
         who = safe_name(one.id), one.name, one.attempt, one.when or "", late
         if one.notebook:
             yield (*who, one.notebook.name, "graded", one.source)

@@ -10,7 +10,7 @@ from jinja2 import Environment, Template
 from markupsafe import Markup
 
 from k8slab.course.predict import marked
-from k8slab.grader.reports.result import Result
+from k8slab.grader.reports.result import NOT_SUBMITTED, WRONG_EXERCISE, Result
 
 #: What all pages look like, light and dark.
 STYLE = """
@@ -54,40 +54,42 @@ _PAGE = """<!doctype html>
 {% if result.verdict != "graded" %}<p class="note"><b>{{ heading }}</b>
 {{ result.message }}</p>{% endif %}
 {% for flag in result.flags %}<p class="note">{{ flag | marked }}</p>{% endfor %}
-{% for comment in result.comments %}<p class="note"><b>From your teacher:</b> {{ comment }}</p>{% endfor %}
+{% for comment in result.comments %}<p class="note"><b>From your instructor:</b> {{ comment }}</p>{% endfor %}
 {% for test in result.tests %}
 <article class="{{ test.status }}">
 <header><span>{{ "✓" if test.status == "passed" else "✗" }} {{ test.title }}</span>
-<span>{% if test.by_hand %}by hand: {% endif %}{{ "%g" % test.score }} / {{ "%g" % test.max_score }}</span></header>
+<span>{% if test.by_hand %}set by hand: {% endif %}{{ "%g" % test.score }} / {{ "%g" % test.max_score }}</span></header>
 {% if test.status != "passed" %}<p>{{ test.output | marked }}</p>
-{% if test.hint %}<p><b>What to look at:</b> {{ test.hint | marked }}</p>{% endif %}
+{% if test.hint %}<p><b>Hint:</b> {{ test.hint | marked }}</p>{% endif %}
 {% if test.picture %}
-<details open><summary>The cluster at that moment, and its way there</summary>
+<details open><summary>The cluster when the check failed, and how it got there</summary>
 <figure>{{ picture(test) }}</figure></details>
 {% endif %}
-{% if test.lab %}<p class="soft">Look around in this cluster yourself: put
-<a href="{{ test.lab | urlencode }}">its file</a> beside a notebook, and run there
+{% if test.lab %}<p class="soft">To explore this cluster, save
+<a href="{{ test.lab | urlencode }}">its file</a> next to a notebook and run
 <code>from k8slab import Lab; lab = Lab.load("{{ test.lab }}"); lab.view()</code></p>{% endif %}
 {% endif %}
 </article>
 {% endfor %}
-{% if result.lesson and result.tests | rejectattr("status", "eq", "passed") | list %}<p><b>To read again:</b> the lesson
-<code>{{ result.lesson }}</code> of the course</p>{% endif %}
-<footer>You see it differently? Show your teacher this page. It was made from
-{{ result.submission or "your notebook" }} ({{ result.submission_sha256[:16] or "unread" }}), with the checks
-{{ result.rubric_sha256[:16] or "of this exercise" }}, seed {{ result.seed }}, isolation
-{{ result.isolation or "none needed" }}.</footer>
+{% if result.lesson and result.tests | rejectattr("status", "eq", "passed") | list %}<p><b>Lesson to review:</b>
+<code>{{ result.lesson }}</code></p>{% endif %}
+<footer>If you disagree with this grade, show this page to your instructor.{% if result.submission_sha256 %}
+
+Notebook: {{ result.submission }} ({{ result.submission_sha256[:16] }}). Checks: {{ result.rubric_sha256[:16] }}.
+Seed: {{ result.seed }}. Isolation: {{ result.isolation or "none needed" }}.{% endif %}</footer>
 </body></html>
 """
 
-#: What people read of a verdict; of "graded" where nothing was right.
+#: The heading for each verdict; that for "graded" appears only with zero points.
 HEADINGS = {
-    "graded": "No point yet.",
+    "graded": "No points.",
     "unreadable": "This notebook could not be read.",
     "timeout": "A cell took too long and was stopped.",
     "memory": "A cell needed too much memory and was stopped.",
-    "crashed": "A cell ended the process that ran the notebook.",
+    "crashed": "A cell crashed the process that ran the notebook.",
     "error": "This notebook could not be graded.",
+    WRONG_EXERCISE: "This notebook is for a different exercise.",
+    NOT_SUBMITTED: "No notebook was submitted; these points were given by hand.",
 }
 
 #: Elements that no picture needs.

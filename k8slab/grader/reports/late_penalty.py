@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import math
 import re
+from collections.abc import Sequence
 from datetime import datetime
 from typing import NamedTuple
 
@@ -30,15 +31,15 @@ def rule(due: str, costs: str = "") -> Rule | None:
     """
     if not due:
         if costs:
-            raise K8sLabError("--late needs --due: since when is it late?")
+            raise K8sLabError("--late needs --due: give the deadline too")
         return None
     try:
         moment = datetime.fromisoformat(due)
     except ValueError:
-        raise K8sLabError(f"--due: {due!r} is no time such as '2026-02-10 23:59'") from None
+        raise K8sLabError(f"--due: {due!r} is not a time such as '2026-02-10 23:59'") from None
     match = _RULE.fullmatch(costs.strip()) if costs else None
     if costs and not match:
-        raise K8sLabError(f"--late: {costs!r} is no rule such as '10% a day, at most 50%'")
+        raise K8sLabError(f"--late: {costs!r} is not a rule such as '10% a day, at most 50%'")
     if re.fullmatch(r"\d{4}-?\d\d-?\d\d", due.strip()):
         moment = moment.replace(hour=23, minute=59, second=59)
     share, most = (match[1], match[2] or 100) if match else (0, 100)
@@ -47,6 +48,17 @@ def rule(due: str, costs: str = "") -> Rule | None:
 
 def _local(moment: datetime) -> datetime:
     return moment.astimezone().replace(tzinfo=None) if moment.tzinfo else moment
+
+
+def unknown_times(results: Sequence[Result], late: Rule | None) -> list[str]:
+    """Return a warning about the submissions to which the deadline could not be applied."""
+    unknown = [one for one in results if not one.origin.when and one.origin.late is not False and one.submission]
+    if late is None or not unknown:
+        return []
+    return [
+        f"No late penalty was applied to {', '.join(one.student or one.learner for one in unknown)}: the submission "
+        "time is unknown. For Moodle, give the grading worksheet with --roster; otherwise use by-hand.csv."
+    ]
 
 
 def days_late(when: str, due: datetime) -> int:
@@ -62,7 +74,7 @@ def charge(result: Result, late: Rule | None) -> None:
         return
     if not origin.when:
         if origin.late:
-            result.flags.append("Handed in late; by how much is not known, so no points were taken off.")
+            result.flags.append("Submitted late. The exact time is not known, so no points were deducted.")
         return
     days = days_late(origin.when, late.due)
     result.origin = msgspec.structs.replace(origin, days_late=days, late=days > 0)
@@ -70,4 +82,4 @@ def charge(result: Result, late: Rule | None) -> None:
         result.penalty = round(result.score * min(days * late.share, late.most), 2)
         result.score = round(result.score - result.penalty, 2)
         if result.penalty:
-            result.flags.append(f"{days} {'day' if days == 1 else 'days'} late: {result.penalty:g} points taken off.")
+            result.flags.append(f"{days} {'day' if days == 1 else 'days'} late: {result.penalty:g} points deducted.")

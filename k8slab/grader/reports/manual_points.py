@@ -1,93 +1,151 @@
-"""Points and comments that a person gives. They have a table of their own, so no regrade loses them.
+"""Points and comments that an instructor gives by hand. They have their own table, so a regrade keeps them.
 
-``by-hand.csv`` lies beside ``grades.csv`` and names learners and exercises as that does. A row with a check's title (or
-name) says how many points that check gets; one without adds its points to the grade, or takes them off.
+``by-hand.csv`` is next to ``grades.csv`` and uses the same names for learners and exercises. A row with a check's title
+(or name) sets the points of that check. A row without one adds its points to the grade, or subtracts them.
 """
 
 from __future__ import annotations
 
+import math
+import unicodedata
+from collections.abc import Sequence
 from pathlib import Path
 from typing import NamedTuple
 
 from k8slab.errors import K8sLabError
+from k8slab.grader.gradebook.exports.layout import header_with
+from k8slab.grader.gradebook.roster import read_sheets
 from k8slab.grader.gradebook.sheet import Sheet
 from k8slab.grader.reports.result import Result
+from k8slab.grader.submission import safe_name
 
 FILE = "by-hand.csv"
+WORKBOOK = "by-hand.xlsx"
 COLUMNS = ("assignment", "student_id", "check", "points", "comment")
 
 
 class Entry(NamedTuple):
-    """A row: its number, whom and which check it is about, and what it gives."""
+    """A row: where it is, which learner and check it is about, and what it gives."""
 
-    row: int
+    place: str
     assignment: str
     student: str
     check: str
     points: float | None
     comment: str
 
+    def is_for(self, result: Result) -> bool:
+        """Return whether the row names this result's learner and exercise."""
+        is_learner = _same(self.student) == _same(result.student or result.learner)
+        return is_learner and self.assignment.casefold() in ("", result.exercise.casefold())
+
 
 class ByHand:
-    """What a person has given, and which rows of it found nobody."""
+    """The rows of the table. Points stay between zero and the maximum unless ``unlimited`` is set."""
 
-    def __init__(self, entries: list[Entry]) -> None:
-        self._entries = entries
-        self._used: set[int] = set()
+    def __init__(self, entries: list[Entry], unlimited: bool = False, warnings: Sequence[str] = ()) -> None:
+        self._entries, self._unlimited = entries, unlimited
+        self._used: set[Entry] = set()
+        self._warnings = set(warnings)
 
     @classmethod
-    def read(cls, grades: Path) -> ByHand:
-        """The table in a folder of grades; an empty one is put there to be filled in. Raises K8sLabError."""
-        path = grades / FILE
-        if not path.is_file():
-            path.write_text(",".join(COLUMNS) + "\n", encoding="utf-8")
-        sheet = Sheet.read(path)
-        header = [sheet.value(0, column).casefold() for column in range(len(sheet.rows[0]))]
-        missing = [name for name in COLUMNS if name not in header]
-        if missing:
-            raise K8sLabError(f"{path} has no column {', '.join(missing)}: its first row should be {','.join(COLUMNS)}")
-        places = [header.index(name) for name in COLUMNS]
-        entries = []
-        for row in range(1, len(sheet.rows)):
-            assignment, student, check, points, comment = (sheet.value(row, place) for place in places)
-            if student:
-                given = _number(points, f"{path}, row {row + 1}")
-                entries.append(Entry(row + 1, assignment, student, check, given, comment))
-        return cls(entries)
+    def read(cls, grades: Path, unlimited: bool = False) -> ByHand:
+        """Read the table in a grades folder, and create an empty one if there is none. Raises K8sLabError."""
+        if not (grades / FILE).is_file():
+            # The byte order mark makes Excel open and save the file as UTF-8.
+            (grades / FILE).write_text(",".join(COLUMNS) + "\n", encoding="utf-8-sig")
+        sheets = [read_sheets(grades / name)[0] for name in (FILE, WORKBOOK) if (grades / name).is_file()]
+        tables = [_entries(sheet) for sheet in sheets]
+        if len(tables) > 1 and all(tables):
+            raise K8sLabError(f"both {FILE} and {WORKBOOK} in {grades} have rows: move them into one of the files")
+        warnings = [warning for sheet in sheets if (warning := sheet.encoding_warning())]
+        return cls([entry for table in tables for entry in table], unlimited, warnings)
+
+    def without_result(self, results: Sequence[Result]) -> list[Entry]:
+        """Return the rows for which there is no submission."""
+        return [one for one in self._entries if not any(map(one.is_for, results))]
+
+    def checks_named(self, student: str, exercise: str) -> set[str]:
+        """Return the checks for which a learner has a row."""
+        result = Result(exercise=exercise, learner=student, verdict="")
+        return {one.check for one in self._entries if one.is_for(result)}
 
     def apply(self, result: Result) -> None:
-        """Give a result what its learner was given by hand."""
-        for one in self._entries:
-            if one.student != (result.student or result.learner) or one.assignment not in ("", result.exercise):
-                continue
+        """Add the points and comments for this result's learner to it."""
+        places = []
+        for one in filter(lambda entry: entry.is_for(result), self._entries):
             found = [test for test in result.tests if one.check in (test["name"], test["title"])]
             if one.check and not found:
                 continue
-            self._used.add(one.row)
+            self._used.add(one)
             if one.comment:
                 result.comments.append(one.comment)
             if one.points is None:
                 continue
-            gained = one.points
+            places.append(one.place)
             for test in found:
-                gained -= test["score"]
-                test["score"], test["by_hand"] = one.points, True
-                test["status"] = "passed" if one.points >= test["max_score"] else "failed"
-            result.score = round(result.score + gained, 2)
+                points = self._limited(one.points, test["max_score"], one.place, f"the check {test['name']}")
+                result.score += points - test["score"]
+                test["score"], test["by_hand"] = points, True
+                test["status"] = "passed" if points >= test["max_score"] else "failed"
             if not found:
-                result.comments.append(f"{one.points:+g} points by hand.")
+                result.score += one.points
+                result.comments.append(f"Points adjusted by hand: {one.points:+g}.")
+        if places:
+            total = round(result.score, 2)
+            result.score = self._limited(total, result.max_score, places[-1], result.student or result.learner)
+            if result.score != total:
+                result.comments.append(f"The total is limited to {result.score:g}.")
 
-    def unused(self) -> list[str]:
-        """A line for each row that found no learner, exercise or check."""
-        return [
-            f"{FILE}, row {one.row}: there is no {one.check or 'result'} of {one.student} {one.assignment}".rstrip()
+    def _limited(self, points: float, maximum: float, place: str, whose: str) -> float:
+        limited = min(max(points, 0.0), maximum)
+        if limited != points:
+            outcome = "kept" if self._unlimited else f"limited to {limited:g} (--unlimited-points allows it)"
+            self._warnings.add(f"{place}: {whose} would get {points:g} of {maximum:g} points; {outcome}")
+        return points if self._unlimited else limited
+
+    def warnings(self) -> list[str]:
+        """Return a line for each row that had no effect, or not the effect that it asks for."""
+        unused = [
+            f"{one.place} was not used: {one.student} has no {f'check {one.check!r}' if one.check else 'result'} in "
+            f"{one.assignment or 'any assignment'}"
             for one in self._entries
-            if one.row not in self._used
+            if one not in self._used
         ]
+        return sorted(self._warnings) + unused
+
+
+def _same(student: str) -> str:
+    return safe_name(student).casefold()
+
+
+def _entries(sheet: Sheet) -> list[Entry]:
+    if sheet.is_doubtful:
+        raise K8sLabError(sheet.encoding_problem())
+    found = header_with(sheet, *COLUMNS)
+    if found is None:
+        raise K8sLabError(f"{sheet.name} lacks a column: its first row should be {','.join(COLUMNS)}")
+    header, titles = found
+    entries = []
+    for row in range(header + 1, len(sheet.rows)):
+        place = f"{Path(sheet.name).name}, row {row + 1}"
+        assignment, student, check, points, comment = values = [sheet.value(row, titles[name]) for name in COLUMNS]
+        if any(cell.value.strip() for cell in sheet.rows[row][len(sheet.rows[header]) :]):
+            raise K8sLabError(f"{place} has more cells than the header: put quotes around a cell that has a comma")
+        if student:
+            entries.append(Entry(place, assignment, student, check, _number(points, place), comment))
+        elif any(values):
+            raise K8sLabError(f"{place} has no student_id: copy it from grades.csv")
+    return entries
 
 
 def _number(text: str, place: str) -> float | None:
+    if not text:
+        return None
     try:
-        return float(text.replace(",", ".")) if text else None
+        number = float(unicodedata.normalize("NFKC", text).replace(",", ".").replace("−", "-"))
     except ValueError:
-        raise K8sLabError(f"{place}: {text!r} is no number of points") from None
+        number = math.nan
+    if not math.isfinite(number):
+        raise K8sLabError(f"{place}: {text!r} is not a number of points")
+    return number

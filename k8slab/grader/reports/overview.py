@@ -20,7 +20,7 @@ NAMED = 8
 _PAGE = """<!doctype html>
 <html lang="en"><head><meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<title>The class</title>
+<title>Class results</title>
 <style>
 {{ style }}
 h2 { margin: 2.6rem 0 .2rem; } h3 { font-size: 1.05rem; margin: 1.8rem 0 .5rem; }
@@ -30,49 +30,52 @@ h2 { margin: 2.6rem 0 .2rem; } h3 { font-size: 1.05rem; margin: 1.8rem 0 .5rem; 
 .ticks { display: flex; gap: 3px; font-size: .8rem; color: var(--soft); } .ticks span { flex: 1; text-align: center; }
 table { border-collapse: collapse; width: 100%; } td { padding: .35rem .6rem .35rem 0; vertical-align: top;
         border-top: 1px solid var(--line); overflow-wrap: anywhere; } td.number { white-space: nowrap; width: 1%; }
-td .bar { width: 7rem; margin-top: .5rem; } td.name { width: 9rem; } .axis { font-size: .8rem; text-align: center; }
+td .bar { width: 7rem; margin-top: .5rem; } td.name { width: 14rem; } .axis { font-size: .8rem; text-align: center; }
 pre { overflow-x: auto; font-size: .85rem; } summary { cursor: pointer; }
 @media (max-width: 34rem) { td .bar { width: 3rem; } td.name { width: 5.5rem; } }
 a { color: inherit; }
 </style></head><body>
-<h1>The class</h1><div class="soft">{{ count }} submissions</div>
+<h1>Class results</h1><div class="soft">{{ count }} {{ "result" if count == 1 else "results" }}</div>
+{% for warning in warnings %}<p class="note"><b>Warning:</b> {{ warning }}</p>{% endfor %}
 {% for part in parts %}
 <h2>{{ part.title }}</h2>
-<div class="soft">{{ part.results | length }} submissions, {{ "%.1f" % part.mean }} of {{ "%g" % part.maximum }} points
+<div class="soft">{{ part.results | length }} {{ "result" if part.results | length == 1 else "results" }},
+{{ "%.1f" % part.mean }} of {{ "%g" % part.maximum }} points
 on average{% if part.late %}; {{ part.late }} late{% endif %}</div>
 <h3>Points</h3>
-<div class="columns" role="img" aria-label="How many learners have how many points">
+<div class="columns" role="img" aria-label="Number of learners by points">
 {% for number, height in part.columns %}
 <div>{{ number or "" }}<i style="height:{{ height }}rem"></i></div>{% endfor %}</div>
 <div class="ticks">{% for tick in part.ticks %}<span>{{ tick }}</span>{% endfor %}</div>
-<div class="soft axis">points, and above each column how many learners have them</div>
-{% if part.odd %}<h3>Who needs you</h3>
+<div class="soft axis">Points. The number above each bar counts learners.</div>
+{% if part.odd %}<h3>Needs your attention</h3>
 <table>{% for one in part.odd %}<tr>
 <td class="name"><a href="{{ one.feedback | urlencode }}">{{ name_of(one) }}</a></td>
 <td>{{ headings[one.verdict] }} <span class="soft">{{ one.message }}</span></td></tr>{% endfor %}</table>{% endif %}
-<h3>Checks, the hardest first</h3>
+<h3>Checks, hardest first</h3>
 <table>{% for title, passed, percent in part.checks %}
 <tr><td>{{ title }}</td><td class="number">{{ passed }} of {{ part.results | length }}</td>
 <td class="number"><div class="bar"><div style="width:{{ percent }}%"></div></div></td></tr>{% endfor %}</table>
-{% if part.mistakes %}<h3>What several were told</h3>
+{% if part.mistakes %}<h3>Common mistakes</h3>
 <table>{% for title, told, learners in part.mistakes %}
 <tr><td class="number">{{ learners | length }} ×</td><td>{{ told }}<br><span class="soft">{{ title }}:
 {% for one in learners[:named] %}
 <a href="{{ one.feedback | urlencode }}">{{ name_of(one) }}</a>{{ ", " if not loop.last }}
 {% endfor %}{% if learners | length > named %}and {{ learners | length - named }} more{% endif %}</span></td></tr>
 {% endfor %}</table>{% endif %}
-{% if part.alike %}<h3>Worth a look: lines that hardly anybody else has</h3>
-<p class="soft">Learners who worked together, or read the same page, look like this too.</p>
+{% if part.alike %}<h3>Similar submissions</h3>
+<p class="soft">These notebooks share lines that few others have. That is not proof of copying:
+learners who study together or use the same source also look like this.</p>
 {% for pair in part.alike %}<details><summary>{{ part.names[pair.first] }} and {{ part.names[pair.second] }}:
 {{ pair.lines | length }} lines</summary><pre>{{ pair.lines[:20] | join("\n") }}</pre></details>{% endfor %}{% endif %}
-<h3>Everybody</h3>
+<h3>All learners</h3>
 <table>{% for one in part.everybody %}<tr>
 <td class="name"><a href="{{ one.feedback | urlencode }}">{{ name_of(one) }}</a></td>
 <td class="number">{{ "%g" % one.score }} of {{ "%g" % one.max_score }}</td>
 <td class="number"><div class="bar"><div style="width:{{ percent_of(one) }}%"></div></div></td>
 <td class="soft">{{ one.flags | select("in", part.notes) | join(" ") }}</td></tr>{% endfor %}</table>
 {% endfor %}
-{% if missing %}<h2>Not handed in</h2><p>{{ missing | join(", ") }}</p>{% endif %}
+{% if missing %}<h2>Not submitted</h2><p>{{ missing | join(", ") }}</p>{% endif %}
 </body></html>
 """
 
@@ -96,21 +99,42 @@ class _Part(NamedTuple):
     alike: list[Alike]
 
 
-def page(results: Sequence[Result], out: Path, titles: dict[str, str], missing: Sequence[str] = ()) -> str:
-    """The page of a batch whose files lie in ``out``; ``titles`` are the exercises', ``missing`` handed in nothing."""
+def page(
+    results: Sequence[Result],
+    out: Path,
+    titles: dict[str, str],
+    missing: Sequence[str] = (),
+    warnings: Sequence[str] = (),
+) -> str:
+    """Return the page of a batch whose files are in ``out``; ``missing`` has the learners without a submission."""
+    names = _names(results)
     by_exercise: dict[str, list[Result]] = defaultdict(list)
     for result in results:
         by_exercise[result.exercise].append(result)
-    parts = [_part(titles.get(name, name) or "No exercise", found, out) for name, found in by_exercise.items()]
+    parts = [_part(titles.get(name, name) or "No exercise", found, out, names) for name, found in by_exercise.items()]
     template = Environment(autoescape=True, trim_blocks=True, lstrip_blocks=True).from_string(_PAGE)
-    shown = {"parts": parts, "count": len(results), "missing": missing, "headings": HEADINGS}
-    return template.render(shown, style=STYLE, named=NAMED, name_of=name_of, percent_of=percent_of)
+    shown = {"parts": parts, "count": len(results), "missing": missing, "headings": HEADINGS, "warnings": warnings}
+    return template.render(
+        shown, style=STYLE, named=NAMED, name_of=lambda one: names[one.learner], percent_of=percent_of
+    )
 
 
-def _part(title: str, results: list[Result], out: Path) -> _Part:
+def _names(results: Sequence[Result]) -> dict[str, str]:
+    """Return the name to show for each result, with the learner's ID if several learners share the name."""
+    ids: dict[str, set[str]] = defaultdict(set)
+    for one in results:
+        ids[name_of(one).casefold()].add(one.student or one.learner)
+    return {
+        one.learner: name_of(one)
+        + (f" ({one.student or one.learner})" if len(ids[name_of(one).casefold()]) > 1 else "")
+        for one in results
+    }
+
+
+def _part(title: str, results: list[Result], out: Path, names: dict[str, str]) -> _Part:
     maximum = max(result.max_score for result in results)
     steps = max(min(round(maximum), 10), 1)
-    spread = Counter(round(steps * result.score / maximum) if maximum else 0 for result in results)
+    spread = Counter(min(max(round(steps * result.score / (maximum or 1)), 0), steps) for result in results)
     highest = max(spread.values())
     columns = [(spread[step], round(7 * spread[step] / highest, 2)) for step in range(steps + 1)]
     ticks = [f"{maximum * step / steps:g}" for step in range(steps + 1)]
@@ -121,7 +145,6 @@ def _part(title: str, results: list[Result], out: Path) -> _Part:
     late = sum(bool(result.origin.late) for result in results)
     everybody = sorted(results, key=lambda one: name_of(one).casefold())
     notes = {flag for result in results for flag in result.flags if not flag.startswith(("Cell ", "`"))}
-    names = {result.learner: name_of(result) for result in results}
     return _Part(
         title,
         results,
@@ -155,7 +178,7 @@ def _mistakes(results: list[Result]) -> list[tuple[str, str, list[Result]]]:
     titles: dict[str, dict[str, None]] = defaultdict(dict)
     for result in results:
         for test in result.tests:
-            if test["status"] != "passed":
+            if test["status"] != "passed" and test["output"]:
                 told[test["output"]][result.learner] = result
                 titles[test["output"]][test["title"]] = None
     found = [("; ".join(titles[text]), text, list(who.values())) for text, who in told.items() if len(who) > 1]

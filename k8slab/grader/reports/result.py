@@ -16,8 +16,9 @@ from k8slab.grader.reports.plaintext import as_text
 
 SCHEMA = "k8slab-result/1"
 
-#: graded, or why it could not be (wholly): see reference grading: "a verdict for every submission, always".
-VERDICTS = ("graded", "unreadable", "timeout", "memory", "crashed", "error")
+WRONG_EXERCISE, NOT_SUBMITTED = "wrong-exercise", "not-submitted"
+#: Every result has one of these: "graded", or the reason why it was not graded completely.
+VERDICTS = ("graded", "unreadable", "timeout", "memory", "crashed", "error", WRONG_EXERCISE, NOT_SUBMITTED)
 
 
 class Result(msgspec.Struct, kw_only=True):
@@ -66,7 +67,7 @@ def best(results: Sequence[Result]) -> list[Result]:
 
 
 def lab_file(result: Result, test: Mapping[str, Any]) -> str:
-    """Under which name the cluster of a failed check lies beside the learner's page."""
+    """Under which name the cluster of a failed check is saved next to the learner's page."""
     return f"{result.learner}-{test['name']}.k8slab"
 
 

@@ -27,9 +27,9 @@ TIERS = ("full", "landlock", "process")
 #: Only Linux has what shuts a process in; elsewhere the limits are all there is.
 LINUX = sys.platform == "linux"
 WEAK = (
-    "this machine can limit notebooks, but not shut them in, as Linux with Landlock can: they would run with your "
-    "rights, and could read and change your files. Grade in a Linux container or virtual machine, or add --trust "
-    "(trust=True) where you trust everybody who handed in"
+    "this machine cannot isolate notebooks, which needs Linux with Landlock. They would run with your permissions and "
+    "could read and change your files. Grade in a Linux container or virtual machine, or add --trust (trust=True) if "
+    "you trust every submission"
 )
 
 _NEWIPC, _NEWUSER, _NEWPID, _NEWNET = 0x08000000, 0x10000000, 0x20000000, 0x40000000

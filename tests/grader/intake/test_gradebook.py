@@ -29,7 +29,7 @@ FAILED = {
     "output": "no",
     "hint": "Ask",
 }
-COMMENT = "8 of 10 points. Not yet: It stays. Ask"
+COMMENT = "8 of 10 points. Not passed: It stays. Ask"
 
 MOODLE = (
     'Identifier,"Full name","Email address",Status,Grade,"Maximum grade","Grade can be changed",'
@@ -91,7 +91,8 @@ def test_only_grade_and_feedback_change(tmp_path, name):
         text = text.replace(old, new)
     filled = give_back([result()], path)
     assert filled.data == text.encode(encoding)
-    assert (filled.entered, filled.notes) == (1, [])
+    assert filled.entered == 1
+    assert [note for note in filled.notes if "was read as Windows-1252" not in note] == []
 
 
 def test_what_cannot_be_entered_is_named(tmp_path):
@@ -102,10 +103,10 @@ def test_what_cannot_be_entered_is_named(tmp_path):
     assert found.data == path.read_bytes()
     assert found.notes == ["Cy has a grade that is locked", "Di is not in the list"]
     path.write_text(MOODLE.replace("100.00", "Satisfactory"))
-    assert give_back([result()], path).notes == ["Ada has 'Satisfactory' as maximum, which is no number of points"]
+    assert give_back([result()], path).notes == ["Ada has 'Satisfactory' as maximum, which is not a number of points"]
     path.write_text(CANVAS)
     found = give_back([result(student="bo", origin=Origin())], path)
-    assert found.notes == ["bo has 'EX' there, which stays"]
+    assert found.notes == ["bo has 'EX' there, which was kept"]
     assert found.data == path.read_bytes()
 
 
@@ -151,7 +152,7 @@ def test_a_list_joins_exercises_and_tells_who_is_missing(tmp_path):
         pack(tmp_path / f"{key}.zip", [f"Ada_{key}_assignsubmission_file/a.ipynb"]) for key in ("1234567", "7654321")
     ]
     found = collect(tmp_path, *files)
-    assert enrol(found, lists) == ["bo@example.org", "cy@example.org"]
+    assert list(enrol(found, lists).missing) == ["bo@example.org", "cy@example.org"]
     assert [one.id for one in found] == ["ada@example.org"] * 2
 
 
@@ -181,7 +182,7 @@ def test_moodles_worksheet_tells_when_something_was_handed_in(tmp_path):
             f'Identifier,Grade,Maximum grade,Email address,{title}\nParticipant 12,,10,ada@x.org,"{text}"\n'
         )
         found = collect(tmp_path, pack(tmp_path / "x.zip", ["Ada_12_assignsubmission_file/a.ipynb"]))
-        assert enrol(found, [path]) == []
+        assert enrol(found, [path]) == ({}, [], [])
         assert found[0].when == datetime(2026, 2, 10, 17, 30)
 
 
@@ -191,7 +192,7 @@ def test_people_are_found_by_hand_written_names_only_if_nobody_shares_them(tmp_p
         "Username,Name,Email\nab1,Ada Byron,ada@example.org\nbe1,Bo Ek,x@example.org\nbe2,Bo Ek,y@example.org\n"
     )
     found = collect(tmp_path, pack(tmp_path / "x.zip", ["Ada_Byron.ipynb", "bo ek.ipynb"]))
-    assert enrol(found, [path]) == ["be1", "be2"]
+    assert enrol(found, [path]) == ({"be1": "Bo Ek", "be2": "Bo Ek"}, ["Not in the roster: bo ek"], [])
     assert [one.id for one in found] == ["ab1", "bo ek"]
 
 
@@ -226,7 +227,7 @@ def test_feedback_goes_back_under_the_names_that_systems_look_for(tmp_path, grad
     list(return_all(grades, [], tmp_path / "out", "", []))
     for system, (_, name) in PLACES.items():
         with zipfile.ZipFile(tmp_path / "out" / f"feedback-{system.lower()}.zip") as archive:
-            assert archive.namelist() == [name]
+            assert [one for one in archive.namelist() if not one.endswith(".txt")] == [name]
             assert archive.read(name) == system.encode()
 
 

@@ -4,19 +4,22 @@ from __future__ import annotations
 
 from k8slab.errors import K8sLabError
 from k8slab.grader.gradebook.exports import blackboard, canvas, lists, moodle, sakai
-from k8slab.grader.gradebook.exports.layout import Column, Layout, moment, points
+from k8slab.grader.gradebook.exports.layout import Column, Layout, points
 from k8slab.grader.gradebook.sheet import Sheet
 
-__all__ = ["Column", "Layout", "layout_of", "moment", "points"]
+__all__ = ["Column", "Layout", "layout_of", "points"]
 
 #: The titles that say most come first.
 _FINDERS = moodle.layout, canvas.layout, blackboard.layout, sakai.layout, lists.layout
 
 
-def layout_of(sheet: Sheet, name: str) -> Layout:
-    """The layout of a list. Raises K8sLabError where no title names learners."""
+def layout_of(sheets: list[Sheet], name: str) -> tuple[Sheet, Layout]:
+    """Return the first sheet that lists learners, and its layout. Raises K8sLabError if there is none."""
     for find in _FINDERS:
-        if found := find(sheet):
-            return found
-    start = ", ".join(cell.value for cell in sheet.rows[0][:8])
+        for sheet in sheets:
+            if found := find(sheet):
+                return sheet, found
+    if any(sheet.is_doubtful for sheet in sheets):
+        raise K8sLabError(sheets[0].encoding_problem())
+    start = ", ".join(cell.value for sheet in sheets[:1] for cell in sheet.rows[0][:8])
     raise K8sLabError(f"{name} has no column that names learners (Identifier, Username, ID); it begins: {start}")

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable
-from datetime import datetime
 from typing import NamedTuple
 
 from k8slab.grader.gradebook.sheet import Sheet
@@ -48,7 +47,7 @@ def header_with(sheet: Sheet, *needed: str) -> tuple[int, dict[str, int]] | None
     for row in range(min(len(sheet.rows), 10)):
         titles: dict[str, int] = {}
         for number in range(len(sheet.rows[row])):
-            titles.setdefault(sheet.value(row, number).lower(), number)
+            titles.setdefault(" ".join(sheet.value(row, number).lower().split()), number)
         if all(any(title in titles for title in one.split("|")) for one in needed):
             return row, titles
     return None
@@ -62,31 +61,6 @@ def numbers(titles: dict[str, int], *wanted: str) -> tuple[int, ...]:
 def first(titles: dict[str, int], *wanted: str) -> int | None:
     """The number of the first of the wanted titles that is there."""
     return next(iter(numbers(titles, *wanted)), None)
-
-
-_MONTHS = "jan feb mar apr may jun jul aug sep oct nov dec".split()
-_OTHER_MONTHS = {"mär": "mar", "mai": "may", "okt": "oct", "dez": "dec"}
-_MOMENT = re.compile(r"(\d{1,2})\.? (\w{3})\w* (\d{4}),? (\d{1,2}):(\d\d)(?: ?([AP])M)?")
-
-
-def moment(text: str) -> datetime | None:
-    """A time as Moodle writes it in English or German; None for anything else.
-
-    >>> moment("Tuesday, 10 February 2026, 5:30 PM"), moment("Dienstag, 3. März 2026, 17:30"), moment("-")
-    (datetime.datetime(2026, 2, 10, 17, 30), datetime.datetime(2026, 3, 3, 17, 30), None)
-    """
-    match = _MOMENT.search(text)
-    if not match:
-        return None
-    day, name, year, hour, minute, half = match.groups()
-    month = _OTHER_MONTHS.get(name.lower(), name.lower())
-    if month not in _MONTHS:
-        return None
-    hours = int(hour) % 12 + 12 * (half == "P") if half else int(hour)
-    try:
-        return datetime(int(year), _MONTHS.index(month) + 1, int(day), hours, int(minute))
-    except ValueError:
-        return None
 
 
 def points(text: str) -> float:

@@ -8,8 +8,12 @@ from k8slab.grader.gradebook.sheet import Sheet
 _IDS = (
     *("student_id", "sid", "username", "login", "identifier", "id", "id number"),
     *("email", "email address", "github_username"),
+    *("student id", "student number", "e-mail", "matrikelnummer", "学号", "學號", "学籍番号"),
 )
-_NAMES = ("first name", "last name"), ("first_name", "last_name"), ("first name", "surname"), ("name",), ("full name",)
+_NAMES = (
+    *(("first name", "last name"), ("first_name", "last_name"), ("first name", "surname")),
+    *(("name",), ("full name",), ("姓名",), ("氏名",)),
+)
 
 
 def layout(sheet: Sheet) -> Layout | None:

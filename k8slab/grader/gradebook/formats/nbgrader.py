@@ -12,6 +12,7 @@ from typing import Any
 from k8slab.errors import K8sLabError
 from k8slab.grader.reports.plaintext import as_text
 from k8slab.grader.reports.result import Result
+from k8slab.installer import install_command
 
 _TITLES = (
     *("assignment", "duedate", "timestamp", "student_id", "last_name", "first_name", "email"),
@@ -39,7 +40,7 @@ def write_gradebook(results: Sequence[Result], out: Path) -> Path:
     try:
         from nbgrader.api import Gradebook
     except ImportError:
-        raise K8sLabError("nbgrader's gradebook is written by nbgrader: pip install nbgrader") from None
+        raise K8sLabError(f"writing nbgrader's gradebook needs nbgrader: {install_command('nbgrader')}") from None
     path = out / "gradebook.db"
     # SQLAlchemy warns of how nbgrader itself uses it.
     with warnings.catch_warnings(action="ignore"), Gradebook(f"sqlite:///{path.resolve()}") as book:

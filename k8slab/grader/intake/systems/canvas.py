@@ -1,6 +1,7 @@
 """Canvas' "Download submissions": `byronada_LATE_101_9001_exercise.ipynb`: name, user id, file id, file.
 
 The name is the sortable one without spaces and punctuation. Texts and links have no file id, anonymous ones no user id.
+A late anonymous file begins with the mark: `LATE_anon_Ab3dE_9001_exercise.ipynb`.
 """
 
 from __future__ import annotations
@@ -10,21 +11,22 @@ from collections.abc import Sequence
 
 from k8slab.grader.intake.systems.claim import ABOVE, Claim, System
 
-_ANONYMOUS = re.compile(
-    ABOVE + r"(?P<name>anon)_(?P<late>LATE_)?(?P<user>[0-9A-Za-z]{5})_(?P<number>\d+)_(?P<file>[^/]+)"
-)
-_TEXT = re.compile(
-    ABOVE + r"(?:(?P<name>\w+?)_)?(?P<late>LATE_)?(?P<user>\d+)_(?P<number>)(?P<file>(?:text|link)\.html)"
-)
-_FILE = re.compile(ABOVE + r"(?:(?P<name>\w+?)_)?(?P<late>LATE_)?(?P<user>\d+)_(?P<number>\d+)_(?P<file>[^/]+)")
+_REST = r"_(?:(?P<number>\d+)_|(?=(?:text|link)\.html$))(?P<file>[^/]+)"
+_ANONYMOUS = re.compile(ABOVE + r"(?:LATE_)?(?P<name>anon)_(?:LATE_)?(?P<user>[0-9A-Za-z]{5})" + _REST)
+_NAMED = re.compile(ABOVE + r"(?:(?!LATE_)(?P<name>\w+?)_)?(?:LATE_)?(?P<user>\d+)" + _REST)
+
+
+def _match(path: str) -> re.Match[str] | None:
+    return _ANONYMOUS.fullmatch(path) or _NAMED.fullmatch(path)
 
 
 def _claim(path: str) -> Claim | None:
-    match = _ANONYMOUS.fullmatch(path) or _TEXT.fullmatch(path) or _FILE.fullmatch(path)
+    match = _match(path)
     if not match:
         return None
     name, user = match["name"] or "", match["user"]
-    return Claim(user, match["file"], id=f"{name}_{user}".strip("_"), name=name, late=bool(match["late"]))
+    is_late = "LATE" in path[: match.start("user")].rpartition("/")[2].split("_")
+    return Claim(user, match["file"], id=f"{name}_{user}".strip("_"), name=name, late=is_late)
 
 
 def _plausible(claims: Sequence[Claim]) -> bool:
@@ -36,8 +38,8 @@ def _plausible(claims: Sequence[Claim]) -> bool:
 def _back(place: str, file: str) -> str:
     """Canvas finds the submission by the user's and the file's number."""
     name = place.rpartition("/")[2]
-    match = _ANONYMOUS.fullmatch(name) or _FILE.fullmatch(name)
-    return name[: match.start("file")] + file if match else ""
+    match = _match(name)
+    return name[: match.start("file")] + file if match and match["number"] else ""
 
 
 SYSTEM = System("Canvas", _claim, plausible=_plausible, back=_back)

@@ -42,6 +42,7 @@ class Person(NamedTuple):
     id: str = ""
     name: str = ""
     when: datetime | None = None
+    receipt: tuple[tuple[str, str], ...] = ()
 
 
 def _says_nothing(texts: dict[str, str]) -> dict[About, list[Person]]:

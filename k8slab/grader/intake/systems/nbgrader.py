@@ -1,6 +1,7 @@
 """nbgrader's folders: `submitted/ada/hw1/hw1.ipynb`, and `inbound/ada+hw1+2026-01-31 15:00:00.000000 UTC+x/`.
 
-The latter is the exchange's, which keeps every attempt. `timestamp.txt` says when it was handed in.
+The latter is the exchange's, which keeps every attempt. `timestamp.txt` has the submission time.
+`nbgrader release_feedback` needs that file and `submission_secret.txt` next to each feedback page.
 """
 
 from __future__ import annotations
@@ -10,6 +11,7 @@ from datetime import UTC, datetime
 
 from k8slab.grader.intake.systems.claim import ABOVE, About, Claim, Person, System
 
+TIMESTAMP, SECRET = RECEIPT = "timestamp.txt", "submission_secret.txt"
 _MOMENT = r"\d{4}-\d\d-\d\d \d\d[:_]\d\d[:_]\d\d(?:\.\d+)? ?\w*"
 _EXCHANGE = re.compile(ABOVE + rf"([^/+]+)\+([^/+]+)\+({_MOMENT})(?:\+[^/]*)?/(.+)")
 _SUBMITTED = re.compile(ABOVE + r"submitted/([^/]+)/([^/]+)/(.+)")
@@ -37,15 +39,18 @@ def _when(text: str) -> datetime | None:
 
 
 def _is_note(path: str) -> bool:
-    return path.endswith("/timestamp.txt")
+    return path.rpartition("/")[2] in RECEIPT
 
 
 def _people(texts: dict[str, str]) -> dict[About, list[Person]]:
-    found = {}
+    receipts: dict[About, dict[str, str]] = {}
     for path, text in texts.items():
-        if claim := _claim(path):
-            found[claim.about] = [Person(when=_when(text))]
-    return found
+        if (claim := _claim(path)) and claim.file in RECEIPT:
+            receipts.setdefault(claim.about, {})[claim.file] = text
+    return {
+        about: [Person(when=_when(files.get(TIMESTAMP, "")), receipt=tuple(files.items()))]
+        for about, files in receipts.items()
+    }
 
 
 def _back(place: str, file: str) -> str:

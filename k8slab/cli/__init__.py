@@ -1,0 +1,51 @@
+"""The ``k8slab`` command. Each group of commands has a module, which imports its code only when a command runs."""
+
+from __future__ import annotations
+
+import argparse
+import io
+import sys
+from collections.abc import Sequence
+
+from k8slab import __version__
+from k8slab.cli import authoring, cluster, grading, jupyter
+from k8slab.errors import K8sLabError
+
+
+def main(argv: Sequence[str] | None = None) -> int:
+    """Run the command line; returns the exit code. A user's mistake is one line on standard error."""
+    if isinstance(sys.stdout, io.TextIOWrapper):
+        # In a pipe or file Windows writes an old code page, which lacks some letters of names and paths.
+        sys.stdout.reconfigure(errors="replace")
+    arguments = _parser().parse_args(argv)
+    try:
+        return arguments.run(arguments) or 0
+    except (K8sLabError, OSError) as error:
+        print(_message(error), file=sys.stderr)
+        return 1
+    except ModuleNotFoundError as error:
+        if not arguments.extra or (error.name or "").startswith("k8slab"):
+            raise
+        from k8slab.installer import install_command
+
+        needs = f"this needs {error.name}, which is not installed"
+        print(f"error: {needs}: {install_command(f'k8slab[{arguments.extra}]')}", file=sys.stderr)
+        return 1
+    except KeyboardInterrupt:
+        return 130
+
+
+def _message(error: Exception) -> str:
+    if isinstance(error, OSError) and error.filename:
+        return f"error: cannot open {error.filename}: {error.strerror}"
+    return error.line() if isinstance(error, K8sLabError) else f"error: {error}"
+
+
+def _parser() -> argparse.ArgumentParser:
+    parser = argparse.ArgumentParser(prog="k8slab", description="Learn how Kubernetes works by running it in Jupyter.")
+    parser.add_argument("--version", action="version", version=f"k8slab {__version__}")
+    parser.set_defaults(extra="")
+    commands = parser.add_subparsers(metavar="COMMAND", required=True)
+    for group in (jupyter, cluster, authoring, grading):
+        group.add(commands)
+    return parser

@@ -1,0 +1,128 @@
+"""Commands for authors: ``course`` and ``exercise``."""
+
+from __future__ import annotations
+
+import argparse
+from pathlib import Path
+
+from k8slab.cli.common import Commands, say
+
+
+def add(commands: Commands) -> None:
+    """Add these commands to the parser."""
+    _add_course(commands)
+    _add_exercise(commands)
+
+
+def _add_course(commands: Commands) -> None:
+    course = commands.add_parser("course", help="create, check and release your own course")
+    actions = course.add_subparsers(metavar="ACTION", required=True)
+    new = actions.add_parser("new", help="create a course folder with an example lesson and exercise")
+    new.add_argument("course", type=Path, metavar="DIR", help="the folder to create")
+    new.set_defaults(run=_new_course, extra="grading")
+    check = actions.add_parser("check", help="check the links, run your lessons and test your exercises")
+    check.add_argument("--all", action="store_true", help="run the bundled lessons and exercises too")
+    check.set_defaults(run=_check_course, extra="grading")
+    release = actions.add_parser("release", help="write the learners' version, without solutions and hidden checks")
+    release.add_argument("--out", type=Path, required=True, metavar="DIR", help="folder for the learners' version")
+    release.add_argument("--bundled", action="store_true", help="release the bundled course instead")
+    release.set_defaults(run=_release_course)
+    for action in (check, release):
+        action.add_argument("course", type=Path, nargs="?", default=".", metavar="DIR", help="the course (default: .)")
+
+
+def _add_exercise(commands: Commands) -> None:
+    exercise = commands.add_parser("exercise", help="create, check and release one exercise")
+    actions = exercise.add_subparsers(metavar="ACTION", required=True)
+    new = actions.add_parser("new", help="write the skeleton of a new exercise")
+    new.add_argument("name", help="its name, for example slow-starter")
+    new.add_argument("--one-notebook", action="store_true", help="put the checks into the notebook, not into files")
+    new.add_argument("--exercises", type=Path, default="exercises", help="folder of exercises (default: %(default)s)")
+    new.set_defaults(run=_new, extra="grading")
+    check = actions.add_parser("check", help="test the checks on the reference, right and wrong solutions")
+    check.set_defaults(run=_check, extra="grading")
+    release = actions.add_parser("release", help="write a handout: the exercise without solutions, and its lesson")
+    release.add_argument("--out", type=Path, required=True, metavar="DIR", help="folder for the handout")
+    release.add_argument(
+        "--nbgrader", action="store_true", help="write nbgrader's source version into the nbgrader course in --out"
+    )
+    release.set_defaults(run=_release, extra="grading")
+    for action in (check, release):
+        action.add_argument("exercise", type=Path, help="folder of the exercise, or the name of a bundled exercise")
+    for action in (new, check, release):
+        action.add_argument(
+            "--rubrics", type=Path, default="grading", help="folder of the hidden checks (default: %(default)s)"
+        )
+
+
+def _new_course(arguments: argparse.Namespace) -> int:
+    from k8slab.grader.authoring.skeleton import new_course
+
+    written = new_course(arguments.course)
+    for path in written:
+        say(f"wrote {path}")
+    say(f"Choose your lessons in {written[0]}, then run: k8slab course check {arguments.course}")
+    return 0
+
+
+def _check_course(arguments: argparse.Namespace) -> int:
+    from k8slab.grader.authoring.course_check import check_course
+
+    return check_course(arguments.course, say, arguments.all)
+
+
+def _release_course(arguments: argparse.Namespace) -> int:
+    from k8slab.course.handout import release_course
+
+    release_course(None if arguments.bundled else arguments.course, arguments.out)
+    say(f"Wrote the learners' version to {arguments.out}. Learners open it with: k8slab lab --course {arguments.out}")
+    return 0
+
+
+def _new(arguments: argparse.Namespace) -> int:
+    from k8slab.grader.authoring.skeleton import new_exercise
+
+    for path in new_exercise(arguments.name, arguments.exercises, arguments.rubrics, arguments.one_notebook):
+        say(f"wrote {path}")
+    folder = arguments.exercises / arguments.name
+    say(f"Edit the exercise, list it in course.yaml and run: k8slab exercise check {folder}")
+    return 0
+
+
+def _folder(given: Path) -> Path:
+    """Return the folder of an exercise that is given as a folder, as its notebook or by name."""
+    from k8slab.course.content import content
+
+    if given.name == "exercise.ipynb":
+        return given.parent
+    is_name = given.parent in (Path(), Path("exercises"))
+    others = (Path("exercises", given.name), content() / "exercises" / given.name) if is_name else ()
+    return next((folder for folder in (given, *others) if (folder / "exercise.ipynb").is_file()), given)
+
+
+def _release(arguments: argparse.Namespace) -> int:
+    exercise = _folder(arguments.exercise)
+    if not arguments.nbgrader:
+        from k8slab.course.handout import write_handout
+
+        if (kept := arguments.out / exercise.resolve().name / "exercise.ipynb").exists():
+            say(f"warning: kept {kept}, which may be a learner's work. Delete it to get the current version.")
+        say(f"wrote {write_handout(exercise, arguments.out)}")
+        return 0
+    from k8slab.grader.authoring.nbgrader_cells import write_source
+    from k8slab.grader.sources import open_exercise
+
+    with open_exercise(exercise, arguments.rubrics) as sources:
+        ((name, rubric),) = sources.load().items()
+        say(f"wrote {write_source(sources.exercises / name, rubric, arguments.out)}")
+    say(f"Now run in {arguments.out}: nbgrader generate_assignment {name}")
+    return 0
+
+
+def _check(arguments: argparse.Namespace) -> int:
+    from k8slab.grader.authoring.selfcheck import check_exercise
+    from k8slab.grader.sources import open_exercise
+
+    exercise = _folder(arguments.exercise).resolve()
+    with open_exercise(exercise, arguments.rubrics) as sources:
+        return check_exercise(sources.exercises / exercise.name, sources.rubrics, say)

@@ -1,0 +1,92 @@
+"""Commands that give learners a place to work: ``lab``, ``site``, ``hub``, ``kernel``, ``docs`` and ``doctor``."""
+
+from __future__ import annotations
+
+import argparse
+from pathlib import Path
+
+from k8slab.cli.common import Commands, say
+from k8slab.errors import K8sLabError
+
+_COURSE = "a course folder, or its released version (default: the bundled course)"
+
+
+def add(commands: Commands) -> None:
+    """Add these commands to the parser."""
+    lab = commands.add_parser("lab", help="open your copy of the course in JupyterLab")
+    lab.add_argument("--course", type=Path, metavar="DIR", help=_COURSE)
+    lab.add_argument("--dir", default="k8slab-course", help="folder for your copy of the course (default: %(default)s)")
+    lab.add_argument("--port", type=int, default=8888, help="port to listen on (default: %(default)s)")
+    lab.add_argument("--no-browser", action="store_true", help="print the URL instead of opening it")
+    lab.set_defaults(run=_lab, extra="lab")
+
+    site = commands.add_parser("site", help="build a course as a static site that runs in the browser")
+    site.add_argument("out", type=Path, metavar="DIR", help="folder for the site; an earlier site is replaced")
+    site.add_argument("--course", type=Path, metavar="DIR", help=_COURSE)
+    site.set_defaults(run=_site)
+
+    hub = commands.add_parser("hub", help="set up JupyterHub for a class")
+    hub.add_argument("out", type=Path, metavar="DIR", help="folder for the configuration and the learners' course")
+    hub.add_argument("--course", type=Path, metavar="DIR", help=_COURSE)
+    hub.set_defaults(run=_hub, extra="hub")
+
+    kernel = commands.add_parser("kernel", help="manage the Jupyter kernel that runs kubectl and YAML cells")
+    actions = kernel.add_subparsers(metavar="ACTION", required=True)
+    install = actions.add_parser("install", help="register the kernel with Jupyter")
+    install.add_argument("--user", action="store_true", help="for this user instead of this environment")
+    install.set_defaults(run=_install, extra="lab")
+
+    commands.add_parser("docs", help="list the pages of the manual").set_defaults(run=_docs)
+    commands.add_parser("doctor", help="check this installation and suggest fixes").set_defaults(run=_doctor)
+
+
+def _lab(arguments: argparse.Namespace) -> int:
+    from k8slab.kernel.launch import launch
+
+    folder = Path(arguments.dir)
+    if arguments.course and arguments.course.resolve() == folder.resolve():
+        raise K8sLabError(f"your copy cannot be in {folder}, which is the course itself: choose a folder with --dir")
+    return launch(folder, arguments.port, browser=not arguments.no_browser, source=arguments.course)
+
+
+def _site(arguments: argparse.Namespace) -> int:
+    from k8slab.kernel.browser_site import build_site
+
+    build_site(arguments.out, arguments.course, say)
+    say(f"Wrote the site to {arguments.out}. Copy it to a web server with HTTPS, or try it with:")
+    say(f"python -m http.server --bind 127.0.0.1 --directory {arguments.out}")
+    return 0
+
+
+def _hub(arguments: argparse.Namespace) -> int:
+    from k8slab.grader.sources import PACKAGE, bundled_solutions, installed_solutions
+    from k8slab.kernel.hub import write_hub
+
+    if installed_solutions():
+        raise K8sLabError(f"learners could read {PACKAGE} in this environment: install the hub in another one")
+    config = write_hub(arguments.out, arguments.course)
+    if checkout := bundled_solutions():
+        say(f"warning: k8slab runs from {checkout}, where learners can read the solutions: install its wheel instead")
+    say(f"Wrote {config} and the learners' course. Start the hub with: jupyterhub -f {config}")
+    return 0
+
+
+def _install(arguments: argparse.Namespace) -> int:
+    from k8slab.kernel.install import install
+
+    print(f"installed the kernel 'K8s Lab' in {install(user=arguments.user)}")
+    return 0
+
+
+def _docs(arguments: argparse.Namespace) -> int:
+    from k8slab.course.content import content
+
+    for page in sorted((content() / "docs").glob("*.md")):
+        say(str(page))
+    return 0
+
+
+def _doctor(arguments: argparse.Namespace) -> int:
+    from k8slab.kernel.doctor import report
+
+    return report(say)

@@ -1,0 +1,72 @@
+"""JupyterHub for a class on one Linux machine: each account gets JupyterLab and its own copy of the course.
+
+Run as a program, this module starts one learner's server: ``python -m k8slab.kernel.hub [COURSE] [OPTIONS]``.
+"""
+
+from __future__ import annotations
+
+import os
+import sys
+from importlib import import_module
+from pathlib import Path
+from typing import Any
+
+from k8slab.course.folder import START, prepare
+from k8slab.course.handout import release_course
+from k8slab.kernel.launch import jupyter_environment
+
+#: The learner's copy of the course, in their home folder.
+COPY = "k8slab-course"
+CONFIG_FILE, COURSE = "jupyterhub_config.py", "course"
+_CONFIG = f'''"""JupyterHub settings, written by `k8slab hub`. Add your own below; running it again keeps this file."""
+
+from pathlib import Path
+
+from k8slab.kernel.hub import configure
+
+c = get_config()  # noqa: F821
+configure(c, Path(__file__).with_name("{COURSE}"))
+
+# Without a certificate, passwords travel unencrypted.
+# c.JupyterHub.ssl_key = "key.pem"
+# c.JupyterHub.ssl_cert = "certificate.pem"
+'''
+
+
+def configure(config: Any, course: Path | None = None) -> None:
+    """Set JupyterHub's options. ``course`` is a released course that all accounts can read (default: bundled)."""
+    config.Authenticator.allow_all = True
+    # -P keeps a folder named k8slab in the learner's home from replacing the package.
+    config.Spawner.cmd = [sys.executable, "-P", "-m", "k8slab.kernel.hub", *([str(course.resolve())] if course else [])]
+    config.Spawner.default_url = f"/lab/tree/{COPY}/{START}"
+    # Idle kernels can stop, because running a notebook's cells again restores its lab.
+    config.Spawner.args = [
+        "--MappingKernelManager.cull_idle_timeout=3600",
+        "--ServerApp.shutdown_no_activity_timeout=7200",
+    ]
+
+
+def write_hub(folder: Path, source: Path | None = None) -> Path:
+    """Write the learners' version of a course and a configuration file to a folder; return that file.
+
+    An existing configuration file is kept. Raises K8sLabError.
+    """
+    release_course(source, folder / COURSE)
+    # Each learner's server reads the course with the learner's own permissions.
+    for path in (folder, folder / COURSE, *(folder / COURSE).rglob("*")):
+        path.chmod(path.stat().st_mode | (0o055 if path.is_dir() else 0o044))
+    if not (folder / CONFIG_FILE).exists():
+        (folder / CONFIG_FILE).write_text(_CONFIG, encoding="utf-8")
+    return folder / CONFIG_FILE
+
+
+def main() -> None:
+    """Create or update the learner's copy of the course, and start their server."""
+    has_course = len(sys.argv) > 1 and not sys.argv[1].startswith("-")
+    prepare(Path(COPY), Path(sys.argv.pop(1)) if has_course else None)
+    os.environ.update(jupyter_environment())
+    import_module("jupyterhub.singleuser").main()
+
+
+if __name__ == "__main__":
+    main()

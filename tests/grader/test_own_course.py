@@ -1,0 +1,113 @@
+"""An instructor's own course: checks, handouts, releases and one-notebook exercises."""
+
+import contextlib
+import json
+import re
+
+import pytest
+
+from k8slab.cli import main
+from k8slab.course import Exercise
+from k8slab.course.release import ReleaseError, release_notebook
+from k8slab.errors import K8sLabError
+from k8slab.grader.authoring import course_check
+from k8slab.grader.sources import open_sources
+
+EXERCISE, LESSON = "exercises/my-exercise/exercise.ipynb", "lessons/my-lesson.ipynb"
+
+
+@pytest.fixture
+def course(tmp_path):
+    assert main(["course", "new", str(tmp_path / "course")]) == 0
+    return tmp_path / "course"
+
+
+def edit(path, old, new):
+    text = path.read_text(encoding="utf-8")
+    assert old in text
+    path.write_text(text.replace(old, new), encoding="utf-8")
+
+
+def test_the_check_finds_dead_links_failing_cells_and_wrong_references(course, template, monkeypatch):
+    monkeypatch.setattr(course_check, "Template", lambda: contextlib.nullcontext(template))
+    links = "[a](podz.ipynb) ![b](missing.svg) [c](glossary.md#No-such-term) [left out](etcd.ipynb) `[d](code.md)`"
+    edit(course / LESSON, "Replace this text with your own.", links)
+    edit(course / LESSON, "lab.view()", "1 / 0")
+    edit(course / EXERCISE, "image: nginx:1.29", "image: nginx:nope")
+    lines = []
+    assert course_check.check_course(course, lines.append) == 1
+    text = "\n".join(lines)
+    assert re.findall(r"the link to (\S+) is dead", text) == ["podz.ipynb", "missing.svg", "glossary.md#No-such-term"]
+    assert "my-lesson.ipynb, cell 5: ZeroDivisionError" in text
+    assert "the reference must get all points" in text
+    assert lines[-1] == "5 problems found."
+
+
+@pytest.mark.parametrize(
+    "source",
+    [
+        "### BEGIN SOLUTION\nsecret",
+        "# BEGIN SOLUTION\nsecret\n# END SOLUTION",
+        "## begin solution\nsecret\n## end solution",
+        "### HIDEN CHECKS\n@check('secret')\ndef one(case): ...",
+    ],
+)
+def test_a_misspelled_marker_stops_the_release(source):
+    with pytest.raises(ReleaseError, match="cell 1"):
+        release_notebook({"cells": [{"cell_type": "code", "source": source}]})
+
+
+@pytest.mark.parametrize(
+    "source", ["### BEGIN SOLUTION \r\nsecret\r\n### END SOLUTION\r\n", "x = 1\n# hidden tests\nsecret"]
+)
+def test_other_spellings_are_removed(source):
+    notebook = {"cells": [{"cell_type": "code", "source": source}], "metadata": {"widgets": {"state": "secret"}}}
+    assert "secret" not in json.dumps(release_notebook(notebook))
+
+
+def test_an_author_can_try_a_one_notebook_exercise_in_place(course):
+    exercise = Exercise("my-exercise", course / "exercises/my-exercise")
+    assert not exercise.check(manifest="kind: Nothing").passed
+
+
+def test_hidden_checks_count_and_else_the_public_ones(course):
+    def counted():
+        with open_sources(course) as sources:
+            rubric = sources.load()["my-exercise"]
+            return rubric.title, rubric.answers, [check.name for check in rubric.checks()]
+
+    assert counted() == ("My exercise", ["manifest"], ["runs"])
+    edit(course / EXERCISE, "HIDDEN CHECKS", "PUBLIC CHECKS")
+    assert counted() == ("My exercise", ["manifest"], ["accepted", "runs"])
+    edit(course / EXERCISE, '"exercise": "my-exercise"', '"exercise": "copied"')
+    with pytest.raises(K8sLabError, match="calls itself 'copied'"):
+        counted()
+
+
+def test_a_release_replaces_an_earlier_one_but_no_other_work(course, tmp_path, capsys):
+    out = tmp_path / "out"
+    command = ["course", "release", str(course), "--out", str(out)]
+    assert main(command) == 0
+    edit(course / "course.yaml", "[one-time-task, sidecar]", "[one-time-task]")
+    assert main(command) == 0
+    assert not (out / "exercises/sidecar").exists()
+    with pytest.raises(K8sLabError, match="learners' version"), open_sources(out):
+        pass
+    edit(out / EXERCISE, "Write your YAML here.", "My work")
+    assert main(command) == main([*command[:-1], str(course)]) == 1
+    assert "not from a release" in capsys.readouterr().err
+    assert "My work" in (out / EXERCISE).read_text(encoding="utf-8")
+
+
+@pytest.mark.parametrize(("name", "lesson"), [("self-healing", "node-failure"), ("my-exercise", "my-lesson")])
+def test_all_links_of_a_handout_work(course, monkeypatch, name, lesson):
+    monkeypatch.chdir(course)
+    edit(course / EXERCISE, "lessons/pods.ipynb", "lessons/my-lesson.ipynb")
+    assert main(["exercise", "release", name, "--out", "handout"]) == 0
+    folder = course / "handout" / name
+    assert (folder / "checks.py").is_file()
+    assert f"](lesson/{lesson}.ipynb" in (folder / "exercise.ipynb").read_text(encoding="utf-8")
+    for page in folder.rglob("*.ipynb"):
+        cells = json.loads(page.read_text(encoding="utf-8"))["cells"]
+        text = "".join("".join(cell["source"]) for cell in cells if cell["cell_type"] == "markdown")
+        assert [link for link in re.findall(r"\]\(([^):#]+)[)#]", text) if not (page.parent / link).is_file()] == []
