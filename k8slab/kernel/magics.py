@@ -11,6 +11,7 @@ from k8slab.kernel.cells import bare_kubectl, speak_kubernetes
 from k8slab.kernel.expansion import expand
 from k8slab.kernel.machines import MachineMagics
 from k8slab.kernel.paused_clock import PausedClock
+from k8slab.kernel.recorded import RecordedMagics
 from k8slab.kernel.repeated import repeat_hint
 from k8slab.kernel.suggestion import suggested
 from k8slab.kernel.typist import typing_into
@@ -140,6 +141,7 @@ def load(shell: Any) -> None:
 
     LabMagics(shell).register()
     MachineMagics(shell).register()
+    RecordedMagics(shell).register()
     showing.register(shell)
     transformers = shell.input_transformers_cleanup
     if speak_kubernetes not in transformers:

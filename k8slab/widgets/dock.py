@@ -11,6 +11,7 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
+    from k8slab.widgets.recording import RecordingFeed
     from k8slab.widgets.view import ClusterView
 
 COMM_TARGET = "k8slab.dock"
@@ -28,6 +29,9 @@ class Dock:
         self._shell = shell
         self._comms: list[Any] = []
         self._options: Mapping[str, Any] = {}
+        self._labs = 0
+        self._records = False
+        self._feed: RecordingFeed | None = None
         self._variable: Any = None  # the value of `lab` after the last cell
         shell.kernel.comm_manager.register_target(COMM_TARGET, self._connect)
         shell.events.register("pre_run_cell", self._before_cell)
@@ -43,6 +47,8 @@ class Dock:
         self._follow(lab)
 
     def _before_cell(self, _info: Any = None) -> None:
+        if self._feed is not None:
+            self._feed.refresh()
         # An action in the past moves the board to a fork, but cells go on working on the original lab.
         if self.view is not None and self.view.lab is not self.lab:
             self.view.follow(self.lab)
@@ -58,6 +64,10 @@ class Dock:
     def _follow(self, lab: Any) -> None:
         if lab is not self.lab:
             self.lab = lab
+            self._labs += 1
+            if self._feed is not None:
+                self._feed.close()
+                self._feed = None
             if self.view is not None:
                 self.view.follow(lab)
             if self.terminal is not None:
@@ -71,19 +81,31 @@ class Dock:
         self._announce()
 
     def _on_message(self, message: Any) -> None:
-        if message["content"]["data"].get("open") == "terminal" and self.lab is not None:
-            if self.terminal is None:
-                self.terminal = self.lab.shell()
-            self._announce()
+        wanted = message["content"]["data"].get("open")
+        if wanted == "terminal" and self.lab is not None and self.terminal is None:
+            self.terminal = self.lab.shell()
+        elif wanted == "recording":
+            self._records = True
+            if self._feed is not None:
+                self._feed.resend()
+        self._announce()
 
     def _announce(self) -> None:
-        """Tell every page the model IDs of the widgets."""
-        if not self._comms:
+        """Create what the pages have asked for, and tell them the model IDs of the widgets."""
+        if not self._comms or self.lab is None:
             return
-        if self.view is None and self.lab is not None:
+        if self.view is None:
             self.view = self.lab.view(**self._options)
-        for comm in self._comms:
-            comm.send({"board": getattr(self.view, "model_id", ""), "terminal": getattr(self.terminal, "model_id", "")})
+        if self._records and self._feed is None:
+            from k8slab.widgets.recording import RecordingFeed
+
+            self._feed = RecordingFeed(self.lab, self._send)
+        models = {"board": getattr(self.view, "model_id", ""), "terminal": getattr(self.terminal, "model_id", "")}
+        self._send({**models, "labs": self._labs})
+
+    def _send(self, data: dict[str, Any]) -> None:
+        for comm in tuple(self._comms):
+            comm.send(data)
 
     def _ipython_display_(self, **_: Any) -> None:
         """Show nothing more: ``lab.dock()`` has already written its output."""

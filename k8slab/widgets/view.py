@@ -281,7 +281,7 @@ class ClusterView(KeptWidget):
             if isinstance(args.get("past"), int):
                 self._fork(args["past"])
             if verb != "fork":
-                with self._lab.lock:
+                with self._lab._acting(f"board: {verb} {target}"):
                     self._say(perform(self._lab, verb, target, args), "info")
 
     def refresh(self) -> None:

@@ -73,6 +73,9 @@ class Lab:
         self._player: Any = None
         self.asked: list[tuple[str, str, dict[str, Any]]] = []
 
+    def _acting(self, description: str) -> Any:
+        return self.lock
+
     def submit(self, verb: str, target: str = "", args: dict[str, Any] | None = None) -> str:
         self.asked.append((verb, target, args or {}))
         if target == "broken":

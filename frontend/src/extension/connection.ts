@@ -10,13 +10,25 @@ const TARGET = "k8slab.dock";
 export interface Models {
   board: string;
   terminal: string;
+  /** How many labs this kernel's dock has shown. */
+  labs: number;
 }
 
-const NONE: Models = { board: "", terminal: "" };
+/** A `%%recorded` cell, with the IDs of the notebook cell that ran before it and of the previous recorded cell. */
+export interface RecordedCell {
+  id: string;
+  source: string;
+  after: string;
+  previous: string;
+}
+
+const NONE: Models = { board: "", terminal: "", labs: 0 };
 
 export class Connection {
   models = NONE;
   readonly changed = new Signal<this, Models>(this);
+  readonly recorded = new Signal<this, RecordedCell>(this);
+  private records = false;
   private comm: Kernel.IComm | null = null;
   private wanted = false;
   /** Whether the kernel closed the comm because it does not know the target. */
@@ -40,6 +52,12 @@ export class Connection {
     this.connect();
   }
 
+  /** Ask the kernel to send the learner's terminal and board actions. */
+  startRecording(): void {
+    this.records = true;
+    this.comm?.send({ open: "recording" });
+  }
+
   /** Ask the kernel for the terminal widget. */
   requestTerminal(): void {
     if (this.models.board && !this.models.terminal) this.comm?.send({ open: "terminal" });
@@ -51,12 +69,16 @@ export class Connection {
     const comm = kernel.createComm(TARGET);
     this.comm = comm;
     comm.onMsg = ({ content }) => {
-      if (this.comm === comm) this.update(content.data as unknown as Models);
+      if (this.comm !== comm) return;
+      const data = content.data as unknown as Models | { recorded: RecordedCell[] };
+      if ("recorded" in data) for (const cell of data.recorded) this.recorded.emit(cell);
+      else this.update(data);
     };
     comm.onClose = () => {
       if (this.comm === comm) this.refused = true;
     };
     comm.open({});
+    if (this.records) this.startRecording();
   }
 
   private onExecuted(_: unknown, { notebook }: { notebook: unknown }): void {
@@ -76,7 +98,6 @@ export class Connection {
   }
 
   private update(models: Models): void {
-    if (models.board === this.models.board && models.terminal === this.models.terminal) return;
     this.models = models;
     this.changed.emit(models);
   }

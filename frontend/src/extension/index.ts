@@ -6,6 +6,7 @@ import { dockPlugin } from "./dock";
 import { fallbackPlugin } from "./fallback";
 import { highlightingPlugin } from "./highlighting";
 import { launcherPlugin } from "./launcher";
+import { recordedPlugin } from "./recorded";
 import css from "./style.css";
 import { titlesPlugin } from "./titles";
 import { workbenchPlugin } from "./workbench";
@@ -16,4 +17,13 @@ const style: JupyterFrontEndPlugin<void> = {
   activate: () => addStyle(css),
 };
 
-export default [style, dockPlugin, fallbackPlugin, highlightingPlugin, titlesPlugin, workbenchPlugin, launcherPlugin];
+export default [
+  style,
+  dockPlugin,
+  fallbackPlugin,
+  highlightingPlugin,
+  titlesPlugin,
+  recordedPlugin,
+  workbenchPlugin,
+  launcherPlugin,
+];

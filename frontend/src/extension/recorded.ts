@@ -1,0 +1,104 @@
+// Keeps an exercise's terminal and board actions in the notebook as `%%recorded` cells, so that they are graded.
+
+import type { JupyterFrontEndPlugin } from "@jupyterlab/application";
+import { Dialog, showDialog } from "@jupyterlab/apputils";
+import type { Cell, CodeCell } from "@jupyterlab/cells";
+import { INotebookTracker, NotebookActions, type NotebookPanel } from "@jupyterlab/notebook";
+import { Signal } from "@lumino/signaling";
+import type { Connection, RecordedCell } from "./connection";
+import { type Dock, IDock } from "./dock";
+import { courseMetadata, forEachNotebook } from "./notebooks";
+
+const MAGIC = "%%recorded ";
+
+export function isRecorded(cell: Cell): cell is CodeCell {
+  return cell.model.type === "code" && cell.model.sharedModel.source.startsWith(MAGIC);
+}
+
+/** Delete the recorded cells from a position on, by default all of them. */
+export function clearRecorded(panel: NotebookPanel, from = 0): void {
+  const cells = panel.content.widgets;
+  for (let index = cells.length - 1; index >= from; index--) {
+    if (isRecorded(cells[index])) panel.model?.sharedModel.deleteCell(index);
+  }
+}
+
+class Recording {
+  /** The cell that ran last. The browser site's kernel is not told the IDs of cells. */
+  private lastRun = "";
+  private labsSeen = 0;
+
+  constructor(
+    private readonly panel: NotebookPanel,
+    private readonly connection: Connection,
+  ) {
+    connection.recorded.connect((_, cell) => this.store(cell), this);
+    connection.startRecording();
+    NotebookActions.executed.connect(this.onExecuted, this);
+    panel.disposed.connect(() => Signal.clearData(this));
+    for (const cell of panel.content.widgets.filter(isRecorded)) cell.addClass("k8slab-recorded");
+  }
+
+  private indexOf(id: string): number {
+    return this.panel.content.widgets.findIndex((cell) => cell.model.sharedModel.source.startsWith(`${MAGIC}${id}\n`));
+  }
+
+  private store({ id, source, after, previous }: RecordedCell): void {
+    const cells = this.panel.content.widgets;
+    const existing = cells[this.indexOf(id)]?.model.sharedModel;
+    if (existing) {
+      if (existing.source !== source) existing.setSource(source);
+      return;
+    }
+    // The cell goes below both, so that running an upper cell again cannot reorder the actions.
+    const above = Math.max(
+      cells.findIndex((cell) => cell.model.id === (after || this.lastRun)),
+      this.indexOf(previous),
+    );
+    const index = above < 0 ? cells.length : above + 1;
+    const metadata = { editable: false, trusted: true, jupyter: { source_hidden: true } };
+    this.panel.model?.sharedModel.insertCell(index, { cell_type: "code", source, metadata });
+    this.panel.content.widgets[index].addClass("k8slab-recorded");
+  }
+
+  /** Run the recorded cells that directly follow a cell, because they belong to it. The lab skips what it has. */
+  private async onExecuted(_: unknown, run: { notebook: unknown; cell: Cell; success: boolean }): Promise<void> {
+    const { content, sessionContext } = this.panel;
+    if (run.notebook !== content || run.cell.model.type !== "code" || isRecorded(run.cell)) return;
+    this.lastRun = run.cell.model.id;
+    const { labs } = this.connection.models;
+    const isReplaced = labs > 1 && labs !== this.labsSeen;
+    this.labsSeen = labs;
+    const next = content.widgets.indexOf(run.cell) + 1;
+    const isWaiting = (cell: Cell) => isRecorded(cell) && cell.model.executionState !== "running";
+    if (!run.success || !content.widgets.slice(next).some(isWaiting)) return;
+    if (isReplaced && (await askToDiscard())) return clearRecorded(this.panel, next);
+    const below = content.widgets.slice(next);
+    const end = below.findIndex((cell) => !isWaiting(cell));
+    const cells = end < 0 ? below : below.slice(0, end);
+    if (cells.length) await NotebookActions.runCells(content, cells, sessionContext);
+  }
+}
+
+async function askToDiscard(): Promise<boolean> {
+  const answer = await showDialog({
+    title: "You have a new cluster",
+    body: "This notebook holds what you did earlier in the terminal and on the board. Those actions are graded with it.",
+    buttons: [Dialog.cancelButton({ label: "Keep and replay them" }), Dialog.warnButton({ label: "Discard them" })],
+    defaultButton: 0,
+  });
+  return answer.button.accept;
+}
+
+export const recordedPlugin: JupyterFrontEndPlugin<void> = {
+  id: "k8slab:recorded",
+  description: "Stores the terminal and board actions of an exercise in its notebook.",
+  autoStart: true,
+  requires: [INotebookTracker, IDock],
+  activate(_app, tracker: INotebookTracker, dock: Dock) {
+    forEachNotebook(tracker, async (panel) => {
+      await panel.context.ready;
+      if (courseMetadata(panel).exercise) new Recording(panel, dock.of(panel).connection);
+    });
+  },
+};
