@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import sys
 from collections.abc import Callable
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -38,6 +39,14 @@ class Session:
         from k8slab.lab.editor import of_environment
 
         return of_environment() if self.files is textfile.read else None
+
+    def open_terminal(self, command: str) -> bool:
+        """Show a terminal below the cell that runs a command; False unless a user sits at a live front end."""
+        if (self.keyboard is None and sys.platform != "emscripten") or not self._cluster.kubelets:
+            return False
+        from k8slab.widgets.editor import show_editor
+
+        return show_editor(self._lab, command)
 
     def run_until(self, predicate: Callable[[], object], timeout_us: int) -> bool:
         """Let virtual time pass until ``predicate()`` holds, at most ``timeout_us`` microseconds."""

@@ -103,6 +103,7 @@ class ShellSession:
     def _answer(self, line: str) -> None:
         if isinstance(self._request, LineRequest):
             self._request.text = line
+            self._console.remember(line)
             self._step(plain(self._prompt) + line if line.strip() else "")
 
     def interrupt(self) -> None:
@@ -162,9 +163,9 @@ class ShellSession:
             self._step()
 
     def complete(self, line: str, cursor: int) -> Completion:
-        """Return the completions of the word before the cursor. There are none in a container."""
+        """Return the completions of the word before the cursor."""
         with self.lab.lock:
-            if not isinstance(self._request, LineRequest) or self._request.shell is None:
+            if not isinstance(self._request, LineRequest):
                 return Completion(cursor, [])
             return complete(self.lab, self._request.shell(), line[:cursor])
 

@@ -11,6 +11,7 @@ from typing import NamedTuple
 TEXT, EOF, INTERRUPT, SIZE = "text", "eof", "interrupt", "size"
 SCREEN, SAVED, CLOSED = "screen", "saved", "closed"
 """Arrivals from the lab's own terminal: it can show an editor, the editor saved a text, the editor was closed."""
+PROMPT = "prompt"
 CLEAR, ALTERNATE, NORMAL = "\x1b[H\x1b[2J", "\x1b[?1049h", "\x1b[?1049l"
 """Escape sequences: erase the screen, switch to the alternate screen, and switch back."""
 _ESCAPE = re.compile(r"\x1b(?:\[[0-9;?]*[ -/]*[@-~]|O[A-Za-z]|.)", re.S)
@@ -44,7 +45,7 @@ class FullScreen(NamedTuple):
     """A program's request that the terminal show a text in an editor or a pager.
 
     Attributes:
-        program: `vim`, `nano` or `less`.
+        program: `vim`, `nano` or `less`. A shell sends PROMPT with its directory as the name, for completion.
         name: the file's name.
         text: its content.
         refusal: why the file cannot be written; empty if it can.

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from k8slab.runtime.console import PROMPT, FullScreen
 from k8slab.runtime.dialects import DASH
 from k8slab.runtime.outcome import Interrupted, Jump
 from k8slab.runtime.users import users
@@ -67,6 +68,8 @@ def _read(shell: Shell, name: str, text: str, prompting: bool) -> str | None:
     """The next line, "" at the end of input, None where Ctrl-C took it back."""
     if prompting:
         shell.write("> " if text else _prompt(shell, name))
+    if prompting and shell.has_screen:
+        shell.emit("screen", FullScreen(PROMPT, shell.cwd, ""))
     try:
         return shell.readline()
     except Interrupted:

@@ -58,7 +58,7 @@ def _candidates(lab: Lab, shell: Shell, words: list[str], word: str) -> list[str
         folders = (*PROGRAMS, *shell.vars.get("PATH", "").split(":"))
         installed = (name for folder in folders for name in shell.files.names(folder))
         return _starting(word, {*shell.builtins, *shell.aliases, *shell.functions, *installed})
-    if words[0] in ("kubectl", "k"):
+    if words[0] in ("kubectl", "k") and shell.is_machine:
         return _kubectl(lab, shell, words[1:], word)
     if words == ["ssh"]:
         user, at, _ = word.rpartition("@")

@@ -17,15 +17,15 @@ from k8slab.lab.interactive.waits import Console, LineRequest, Process, ScreenRe
 from k8slab.lab.machine import MachineSession
 from k8slab.lab.objects import COMMAND_TIME
 from k8slab.runtime.budget import OverBudget
-from k8slab.runtime.console import ALTERNATE, CLOSED, ERR, NORMAL, OUT, SAVED, SCREEN, FullScreen
+from k8slab.runtime.console import ALTERNATE, CLOSED, ERR, NORMAL, OUT, PROMPT, SAVED, SCREEN, FullScreen
 from k8slab.runtime.crash import CRASHED, crashed
 from k8slab.runtime.host_barrier import confined
 from k8slab.runtime.outcome import Departure, Interrupted
+from k8slab.shell import Shell
 from k8slab.sim.clock import MILLISECOND
 
 if TYPE_CHECKING:
     from k8slab.lab.interactive.script import Script
-    from k8slab.shell import Shell
 
 LOG_POLL = 250 * MILLISECOND
 """How often `logs -f` reads the log."""
@@ -79,6 +79,7 @@ class _Relay(Waitable):
         self._request: LineRequest | ScreenRequest | None = None
         self._window = (24, 80)
         self._echo = self._tail = ""
+        self._cwd = self._session.process.cwd
         self._heard_at, self._is_alternate = console.clock.now, False
         if has_screen:
             self._send("screen", SCREEN, "")
@@ -92,12 +93,22 @@ class _Relay(Waitable):
             self._send("resize", *self._window)
         self._show()
         self._pass_answer()
-        if self._dialogue.screens:
-            self._request = ScreenRequest(self._dialogue.screens.pop())
+        for screen in self._dialogue.screens:
+            if screen.program == PROMPT:
+                self._cwd = screen.name
+            else:
+                self._request = ScreenRequest(screen)
+        self._dialogue.screens.clear()
         is_quiet = bool(self._tail) and self._console.clock.now >= self._heard_at + QUIET
         if self._session.waiting or is_quiet or self.is_ready():
             self._write(self._tail)
-            self._tail, self._request = "", self._request or LineRequest()
+            self._tail, self._request = "", self._request or LineRequest(self._shell)
+
+    def _shell(self) -> Shell:
+        """Return a shell with the container's files and commands, for completion."""
+        process = self._session.process
+        files = (process.neighbour or process).files_at(self._console.clock.now)
+        return Shell(process.env, files, cwd=self._cwd, mounts=process.mounts, commands=process.commands)
 
     def _show(self) -> None:
         """Pass on new output, without the echo of what the terminal has shown already."""
@@ -178,8 +189,7 @@ class KubectlProcess(Process):
     def step(self) -> None:
         """Resume the command as long as it has nothing to wait for."""
         console = self._console
-        is_new = self._steps is not None and self._wait is None
-        if self.code is not None or (is_new and console.lab.playing and console.clock.now < console.settled_at):
+        if self.code is not None:
             return
         revision = console.cluster.store.revision
         try:

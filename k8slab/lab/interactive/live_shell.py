@@ -17,6 +17,7 @@ from k8slab.runtime.jobs import written
 from k8slab.runtime.outcome import FOREVER, KILLED, Blocked, Effect, Horizon, Interrupted, Job, Leave, Pipe
 from k8slab.runtime.queries import Query
 from k8slab.shell import Shell
+from k8slab.shell.builtin.table import SHELL_BUILTINS
 from k8slab.shell.syntax import Node
 from k8slab.sim.clock import MILLISECOND, SECOND
 
@@ -29,6 +30,8 @@ SHORT, AHEAD = 100 * MILLISECOND, 2 * SECOND
 in a paused lab, and an endless loop does a bounded amount of work in each poll."""
 ENDED_JOBS = 32
 """How many finished jobs `wait` still knows."""
+MAX_GENERATIONS = 4
+"""Jobs within jobs. A fork bomb dies out at this depth."""
 _EXITS = ("exit", "logout", "reboot")
 _STREAMS = {1: OUT, 2: ERR}
 
@@ -98,6 +101,21 @@ class _Loop:
         return state
 
 
+def _history(shell: LiveShell, argv: list[str]) -> int:
+    """`history [COUNT]`, and `history -c`."""
+    history = shell.owner.console.history
+    if argv[1:] == ["-c"]:
+        shell.cursor.next("history", history.clear)
+        return 0
+    lines = shell.cursor.next("history", lambda: list(history))
+    count = int(argv[1][:9]) if argv[1:] and argv[1].isdecimal() else len(lines)
+    shell.write("".join(f"{number:5}  {line}\n" for number, line in lines[max(0, len(lines) - count) :]))
+    return 0
+
+
+_BUILTINS = {dialect: {**table, "history": _history} for dialect, table in SHELL_BUILTINS.items()}
+
+
 class LiveShell(Shell):
     """The shell of a `Script`, its `owner`."""
 
@@ -105,6 +123,9 @@ class LiveShell(Shell):
     cursor: Cursor
     is_live = attended = True
     skips = False
+    _window = (24, 80)
+    generation = 0
+    """In how many background jobs this shell is nested."""
 
     def rewind(self, start: Snapshot, cursor: Cursor) -> None:
         """Prepare for another run from the start."""
@@ -170,7 +191,7 @@ class LiveShell(Shell):
         result, cursor.clock, files, jobs, window = wait.wake
         # A typed line starts at the lab's time, so that the shell does not get further ahead with each command.
         self.now = cursor.clock if isinstance(wait.waitable, LineRequest) else max(self.now, cursor.clock)
-        self.last_window = window
+        self._window = window
         for path, text in files.items():
             self.files.put(path, text)
         for job in (*self.jobs, *self.inherited):
@@ -209,12 +230,15 @@ class LiveShell(Shell):
 
     # -- the user ---------------------------------------------------------------------------------------------------
 
-    last_window = (24, 80)
+    @property
+    def builtins(self) -> dict[str, Any]:
+        """The builtin commands, with a `history` that has lines."""
+        return _BUILTINS[self.dialect]
 
     @property
     def window(self) -> tuple[int, int]:
-        """The terminal's rows and columns."""
-        return self.last_window
+        """The terminal's rows and columns at the end of the last wait."""
+        return self._window
 
     @property
     def has_screen(self) -> bool:
@@ -269,6 +293,8 @@ class LiveShell(Shell):
         """Return the answer to a query, which is asked only in the first run that reaches it."""
         answer: Any
         if isinstance(query, queries.Kubectl):
+            if not self.cursor.next("settled", self.owner.console.is_settled):
+                self._wait(lambda: Condition(self.owner.console.is_settled))
             start = partial(self.owner.start_kubectl, query.words, query.stdin)
             answer = (*self._attend(start, streams_at_once=False), 0)
         elif isinstance(query, node_queries.Login):
@@ -308,18 +334,25 @@ class LiveShell(Shell):
         """Start a background job. One that shares a pipe or a program's memory with this shell runs to its end now."""
         number = max((job.number for job in self.children if job.end > self.now), default=0) + 1
         job = Job(self.new_pid(), written(node), self.now, number)
+        self.generation += 1
+        try:
+            if self.generation > MAX_GENERATIONS or not self._start_job(job, node):
+                self.fault("fork: Resource temporarily unavailable")
+                job.end, job.code = 0, 1
+        finally:
+            self.generation -= 1
+        self.jobs.append(job)
+        return job
+
+    def _start_job(self, job: Job, node: Node) -> bool:
         if node[0] == "callback" or not self.can_resume():
             with self.apart():
                 job.code = self.leaving(node)
             job.end = 0
-        else:
-            if self.prompts:
-                self.complain(f"[{number}] {job.pid}")
-            if not self.cursor.next("job", lambda: self.owner.start_job(job.pid, node)):
-                self.fault("fork: Resource temporarily unavailable")
-                job.end, job.code = 0, 1
-        self.jobs.append(job)
-        return job
+            return True
+        if self.prompts:
+            self.complain(f"[{job.number}] {job.pid}")
+        return self.cursor.next("job", lambda: self.owner.start_job(job.pid, node))
 
     def end_job(self, job: Job, number: int) -> None:
         """End a background job with a signal."""

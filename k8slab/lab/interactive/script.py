@@ -28,7 +28,9 @@ MAX_JOBS, MAX_LOGINS = 50, 10
 CHEAP, REST = 300, 200
 """After a run of more than CHEAP commands and waits, a script rests for REST microseconds of lab time for each. A long
 pipeline has no checkpoints, and replaying it in every frame would leave no CPU time for the lab."""
-PROFILE = "alias k=kubectl; if [ -f ~/.bashrc ]; then . ~/.bashrc; fi"
+PROFILE = (
+    "export SHELL=/bin/bash SHLVL=1 TERM=xterm-256color; alias k=kubectl; [ ! -f ~/.bashrc ] || . ~/.bashrc"
+)
 DIVERGED = "k8slab: the shell was restarted because the commands of a pipeline changed each other's files.\n"
 
 
@@ -74,7 +76,7 @@ class Script(Process):
         self._written: set[str] = set()
         self._is_interrupted = False
         self.shell = self._new_shell(LiveShell, self._read_disk())
-        self.shell.owner, self.shell.last_window = self, console.window
+        self.shell.owner, self.shell._window = self, console.window
         self.shell.tty = self.shell.inputs[0] = Input([], True) if stdin is None else text_input(stdin)
         self._start = Snapshot.of(self.shell)
 
@@ -277,8 +279,7 @@ class Script(Process):
         self._jobs = {number: each for number, each in self._jobs.items() if each.code is None or number in known}
         self._jobs[pid] = job
         self.console.jobs.append(job)
-        if not self.shell.job:
-            job.step()  # The next command may use the job's port. Jobs of jobs wait, or a fork bomb would recurse.
+        job.step()  # The next command may use the job's port.
         return True
 
     @unconfined

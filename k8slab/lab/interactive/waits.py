@@ -13,6 +13,7 @@ if TYPE_CHECKING:
     from k8slab.lab.lab import Lab
     from k8slab.shell import Shell
 
+MAX_HISTORY = 1000
 Sink = Callable[[str, str], None]
 """Receives a stream (`OUT` or `ERR`) and a text."""
 
@@ -24,6 +25,7 @@ class Console:
         window: rows and columns.
         jobs: the background jobs that are running, on any node.
         settled_at: the lab time at which the controllers have begun to act on kubectl's last change.
+        history: the last lines that were typed, with their numbers.
     """
 
     def __init__(self, lab: Lab) -> None:
@@ -31,6 +33,16 @@ class Console:
         self.window = (24, 80)
         self.jobs: list[Script] = []
         self.settled_at = 0
+        self.history: deque[tuple[int, str]] = deque(maxlen=MAX_HISTORY)
+
+    def is_settled(self) -> bool:
+        """Check whether the next kubectl may run. As in cells it meets a cluster that has reacted, unless paused."""
+        return self.clock.now >= self.settled_at or not self.lab.playing
+
+    def remember(self, line: str) -> None:
+        """Add a line to the history."""
+        if line.strip():
+            self.history.append((self.history[-1][0] + 1 if self.history else 1, line.removesuffix("\n")))
 
 
 class Waitable:
@@ -73,11 +85,11 @@ class LineRequest(Waitable):
     """A wait for a line from the keyboard.
 
     Attributes:
-        shell: returns a copy of the shell that reads the line, for completion; None in a container.
+        shell: returns a copy of the shell that reads the line, for completion.
         text: the line with its newline, "" for Ctrl-D, None until then.
     """
 
-    def __init__(self, shell: Callable[[], Shell] | None = None) -> None:
+    def __init__(self, shell: Callable[[], Shell]) -> None:
         self.shell = shell
         self.text: str | None = None
 
