@@ -1,4 +1,4 @@
-"""A hidden check with a mistake of its own costs nobody points, and the batch says so."""
+"""A broken hidden check costs no learner points, and the batch reports it."""
 
 import pytest
 
@@ -19,14 +19,14 @@ def test_a_check_that_stumbles_over_the_reference_costs_nobody(template, rubric,
     untouched = grade(template, settings, notebook("manifest = ''"))
     assert [(one.score, one.max_score) for one in (answered, untouched)] == [(1, 1), (0, 1)]
     (line,) = report([answered, untouched])
-    assert "The check right of self-healing has a mistake of its own" in line
+    assert "The check right of self-healing is broken" in line
 
 
 def test_an_answer_that_nobody_thought_of_is_shown_to_the_instructor(template, rubric):
     settings = rubric("int(case.answer('manifest').count('replicas') or 'none')")
     result = grade(template, settings, notebook("manifest = 'x'"))
     assert (result.score, result.tests[0]["status"]) == (0, "failed")
-    assert "could not be completed on 1 answers, as someone's" in report([result])[0]
+    assert "could not be completed on 1 answers, such as someone's" in report([result])[0]
 
 
 def test_a_refused_answer_is_a_verdict_like_any_other(template, rubric):

@@ -1,6 +1,6 @@
 """Broken hidden checks: those that also fail on the reference solution.
 
-Nobody loses points by such a check: who gave the answers that it asks for has its points, and the batch names it.
+Every learner who gave the answers that such a check needs gets its points, and the batch reports the check.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from k8slab.grader.sandbox.forks import Template
 
 #: No answer brings these about; told apart without a reference solution.
 _ALWAYS = ("NameError", "UnboundLocalError", "ImportError", "ModuleNotFoundError")
-EXCUSED = "this check has a mistake of its own, which costs nobody points"
+EXCUSED = "this check is broken, so you do not lose points for it"
 
 
 def excuse(
@@ -52,7 +52,7 @@ def _answered(names: Iterable[str], evidence: Evidence) -> bool:
 
 
 def report(results: Iterable[Result]) -> list[str]:
-    """A line for each check that stumbled: what the instructor has to mend, or to look at."""
+    """Return one line for each check that raised an error, with what the instructor should do."""
     found: dict[tuple[str, str, bool], list[tuple[str, str]]] = {}
     for result in results:
         for test in result.tests:
@@ -63,9 +63,9 @@ def report(results: Iterable[Result]) -> list[str]:
     for (exercise, name, own), cases in found.items():
         learner, trouble = cases[0]
         what = (
-            "has a mistake of its own, so its points were given to everybody who answered: mend it and grade again"
+            "is broken, so everyone who answered got its points: fix it and grade again"
             if own
-            else f"could not be completed on {len(cases)} answers, as {learner}'s: look at them yourself"
+            else f"could not be completed on {len(cases)} answers, such as {learner}'s: review them by hand"
         )
         lines.append(f"The check {name} of {exercise} {what} ({trouble})")
     return lines

@@ -142,7 +142,9 @@ class Borrowed:
         try:
             if self._calls > MAX_CALLS:
                 self._is_over = True
-                raise _Wrong(f"{name} was called {MAX_CALLS:,} times: does it change something even if all is well?")
+                raise _Wrong(
+                    f"{name} was called {MAX_CALLS:,} times: does it make a change even when nothing is wrong?"
+                )
             return self._talk({"op": what, "with": asked}, serve)
         except _Wrong as wrong:
             self.trouble = str(wrong)
@@ -165,7 +167,7 @@ class Borrowed:
             if reply is not None:
                 frames.send(self._channel, reply)
         self._break_off()
-        raise _Wrong(f"it asked the cluster for more than {MAX_REQUESTS} things in one call")
+        raise _Wrong(f"it sent more than {MAX_REQUESTS} requests in one call")
 
     def _break_off(self) -> None:
         """Let nobody wait for it a second time."""
@@ -199,7 +201,7 @@ class _Cluster:
         try:
             request = load_request(plain)
         except (msgspec.ValidationError, TypeError) as error:
-            return _refusal(400, "BadRequest", f"this is no request: {error}")
+            return _refusal(400, "BadRequest", f"this is not a valid request: {error}")
         is_theirs = request.verb not in READS and is_components(Entry(0, "request", plain))
         if request.verb not in VERBS or request.subresource not in SUBRESOURCES or is_theirs:
             what = f"{request.verb} {request.resource}/{request.subresource}".rstrip("/")
