@@ -1,46 +1,82 @@
-"""The public checks of this exercise: what you can try as often as you like."""
+"""Public checks of the exercise "Find the lost Pod"."""
 
 from k8slab.course import check, observe
 
 
+def failed_nodes(case):
+    """List the nodes that lost power, starting with the one in the scenario."""
+    return [entry.data["targets"][0] for entry in case.journal or () if entry.data.get("verb") == "fail_node"]
+
+
+def restored(case):
+    """Return the learner's cluster, with the nodes that they switched off as an experiment running again."""
+    lab = case.replay()
+    first, *own = failed_nodes(case)
+    for name in sorted(set(own) - {first}):
+        lab.recover_node(name)
+        lab.run("30s")
+    return lab
+
+
+def orders(lab):
+    return [pod for pod in observe.pods(lab, ready=True) if observe.uses(pod, "redis:8.2")]
+
+
 @check(
-    "machine is where orders ran",
+    "`machine` is the node on which orders ran",
     task=1,
     answers=("machine", "journal"),
-    hint="kubectl get pods -o wide shows one column more.\n"
-    "The column NODE names each Pod's machine; it is still known for a Pod that is Terminating.\n"
-    'kubectl get pod orders -o wide, and then machine = "worker-..." with the number that you see there.',
+    hint="`kubectl get pods -o wide` has a column `NODE`, also for a Pod that is Terminating.\n"
+    'Find the row of `orders`, and write its node like this: `machine = "worker-9"`.',
 )
 def right_machine(case):
-    machine = case.answer("machine", str).strip()
-    dead = [entry.data["targets"][0] for entry in case.journal or () if entry.data.get("verb") == "fail_node"]
-    case.expect(dead, "this is not the lab that exercise.lab() makes")
-    case.expect(machine.startswith("worker-"), f"{machine} is not a machine of this cluster: kubectl get nodes")
-    case.expect(machine == dead[0], f"orders did not run on {machine}")
+    machine, failed = case.answer("machine", str).strip().lower(), failed_nodes(case)
+    case.expect(failed, "`lab` is not the lab that exercise.lab() creates")
+    case.expect(
+        machine == failed[0],
+        f"orders did not run on {machine}",
+        hint="" if machine.startswith("worker-") else "Enter a node's name as `kubectl get nodes` shows it.",
+    )
 
 
 @check(
-    "Other programs reach orders on port 6379",
+    "Other Pods reach orders on port 6379",
+    task=2,
     answers=("journal",),
-    hint="kubectl get pods,services: does a program run, and is there a Service called orders?\n"
-    "A Service gives Pods one name; kubectl expose makes one for a Deployment.\n"
-    "kubectl create deployment orders --image=redis:8.2 --port=6379, then kubectl expose deployment orders.",
+    hint="You need a running Pod and a Service named `orders`. `kubectl get pods,services` shows what exists.\n"
+    "Run `kubectl create deployment orders --image=redis:8.2`, then `kubectl expose deployment orders "
+    "--port=6379`.",
 )
 def reached(case):
-    case.expect(observe.connects(case.replay(), "orders", 6379), "nothing answers at orders, port 6379")
+    lab = restored(case)
+    service = observe.find(lab, "services", "orders")
+    case.expect(service, "there is no Service named orders")
+    case.expect(orders(lab), "no Pod with the image redis:8.2 is ready")
+    case.expect(
+        observe.connects(lab, "orders", 6379),
+        "nothing answers at orders on port 6379",
+        hint="The Service needs the port 6379 and the labels of your Pods. `kubectl describe service orders` shows "
+        "both. To replace it, run `kubectl delete service orders` first.",
+    )
 
 
 @check(
-    "It comes back when its Pod is lost",
+    "It comes back after the next node failure",
+    task=2,
     answers=("journal",),
-    hint="Who would make a new Pod? kubectl describe pod names it after 'Controlled By'.\n"
-    "What kubectl run makes belongs to nobody. A Deployment keeps a number of copies.\n"
-    "kubectl create deployment orders --image=redis:8.2 --port=6379 instead of kubectl run.",
+    hint="Nothing replaces a standalone Pod. A Deployment replaces its Pods.\n"
+    "Run `kubectl create deployment orders --image=redis:8.2`.",
 )
 def comes_back(case):
-    lab = case.replay()
-    for pod in observe.pods(lab):
-        if pod.spec.containers[0].image.startswith("redis"):
-            lab.kubectl(f"delete pod {pod.metadata.name} --grace-period=1", echo=False)
-    lab.run("40s")
-    case.expect(observe.connects(lab, "orders", 6379), "its Pod was deleted, and 40 seconds later nothing answers")
+    lab = restored(case)
+    case.expect(orders(lab), "no Pod with the image redis:8.2 is ready")
+    failed = orders(lab)[0].spec.nodeName
+    lab.fail_node(failed)
+    lab.run("7m")
+    left = [pod for pod in orders(lab) if pod.spec.nodeName != failed]
+    case.expect(left, f"7 minutes after {failed} failed, orders does not run on another node")
+    # Standalone Pods on two nodes survive one failure, but nothing replaces them.
+    for pod in left:
+        lab.kubectl(f"delete pod {pod.metadata.name} --grace-period=1", echo=False)
+    lab.run("30s")
+    case.expect(orders(lab), "after its remaining Pods were deleted, nothing replaced them")

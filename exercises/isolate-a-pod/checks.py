@@ -1,31 +1,59 @@
-"""The public checks of this exercise: what you can try as often as you like."""
+"""Public checks of the exercise "Isolate a faulty Pod"."""
 
 from k8slab.course import check, observe
 
 
+def faulty(lab):
+    """Return the faulty Pod, or None if it is gone. A Pod that the learner created does not count."""
+    pod = observe.showing(lab, "ERROR")
+    return pod if pod and pod.metadata.generateName else None
+
+
 @check(
-    "The sick Pod runs, and belongs to nobody",
+    "The faulty Pod runs, but no longer belongs to the Deployment",
     answers=("journal",),
-    hint="kubectl describe pod: whom does 'Controlled By' name?\n"
-    "A ReplicaSet lets go of a Pod that its selector no longer finds: kubectl describe replicaset shows the selector.\n"
-    "kubectl label pod <name> app=study --overwrite. Is it deleted already? Run this notebook again from the top.",
+    hint="A ReplicaSet releases a Pod whose labels no longer match its selector.\n"
+    "Run `kubectl label pod NAME app-` with the name of the faulty Pod.",
 )
 def alone(case):
-    pod = observe.showing(case.replay(), "ERROR")
-    case.expect(pod, "no Pod that says ERROR runs any more: it cannot be studied")
-    case.expect(not pod.metadata.ownerReferences, "it still belongs to the ReplicaSet")
+    pod = faulty(case.replay())
+    case.expect(
+        pod,
+        "the faulty Pod is no longer running, so the developers cannot examine it",
+        hint="A deleted Pod cannot be restored. Run the first code cell to start again, and change its labels instead.",
+    )
+    case.expect(not pod.metadata.ownerReferences, "the faulty Pod still belongs to the Deployment's ReplicaSet")
 
 
 @check(
-    "Customers are sent to four healthy copies",
+    "The Service sends requests to four healthy replicas only",
     answers=("journal",),
-    hint="kubectl describe service web: what does its Selector look for?\n"
-    "It is another label than the ReplicaSet's, and the sick Pod may still carry it.\n"
-    "kubectl label pod <name> site- takes that label off; the minus at the end does it.",
+    hint="`kubectl describe service web` shows the selector and the endpoints.\n"
+    "Run `kubectl label pod NAME site-` with the name of the faulty Pod.",
 )
 def served(case):
     lab = case.replay()
-    sent = observe.sent_to(lab, "web")
-    pod = observe.showing(lab, "ERROR")
-    case.expect(not pod or pod.metadata.name not in sent, "the Service still sends customers to the sick Pod")
-    case.expect(len(sent) == 4, f"the Service has {len(sent)} Pods to send customers to, not 4")
+    service, pod = observe.find(lab, "services", "web"), faulty(lab)
+    case.expect(
+        service and service.spec.selector == {"site": "hats"},
+        "the Service was changed, but only the Pod may be changed",
+        hint="Run the first code cell to start again.",
+    )
+    case.expect(
+        not pod or pod.metadata.name not in observe.sent_to(lab, "web"),
+        "the Service still sends requests to the faulty Pod",
+        hint="The Service selects Pods by a different label than the Deployment does.",
+    )
+    case.expect("nginx" in observe.fetch(lab, "http://web"), "http://web does not return the shop's page")
+    deployment = observe.find(lab, "deployments", "web")
+    case.expect(
+        deployment and deployment.spec.replicas == 4 and len(lab.list("replicasets", namespace="default")) == 1,
+        "the Deployment was changed, but only the Pod may be changed",
+        hint="Run the first code cell to start again.",
+    )
+    healthy = {one.metadata.name for one in observe.deployed(lab, "web") if one != pod} & observe.sent_to(lab, "web")
+    case.expect(
+        len(healthy) == 4,
+        f"the number of healthy replicas behind the Service is {len(healthy)}, not 4",
+        hint="The Deployment creates a replacement only when the faulty Pod no longer matches its selector.",
+    )

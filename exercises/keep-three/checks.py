@@ -1,56 +1,81 @@
-"""The public checks of this exercise: what you can try as often as you like."""
+"""Public checks of the exercise "Keep three replicas running"."""
 
 from k8slab.course import check, observe
 
 
+def restored(case):
+    """Return the learner's cluster, with any failure that they injected as an experiment undone."""
+    lab = case.replay()
+    lab.faults.heal()
+    lab.run("20s")
+    return lab
+
+
+def replicas(case, lab):
+    """Return the three ready Pods of the Deployment."""
+    case.expect(observe.find(lab, "deployments", "shop"), "there is no Deployment named shop")
+    found = observe.deployed(lab, "shop")
+    case.expect(len(found) == 3, f"the number of ready replicas of shop is {len(found)}, not 3")
+    return found
+
+
 @check(
-    "A lost copy comes back",
+    "The Deployment shop replaces a deleted Pod",
     task=2,
     answers=("journal",),
-    hint="kubectl get deployments: is there one called shop, and what does READY say?\n"
-    "What kubectl run makes belongs to nobody. A Deployment keeps a number of copies.\n"
-    "kubectl create deployment shop --image=nginx:1.29 --replicas=3",
+    hint="`kubectl get deployments` should show `shop` with `3/3` under `READY`.\n"
+    "`kubectl scale deployment shop --replicas=3` changes the number of replicas of an existing Deployment.\n"
+    "To create it, run `kubectl create deployment shop --image=nginx:1.29 --replicas=3`.",
 )
 def comes_back(case):
-    lab = case.replay()
-    found = observe.deployed(lab, "shop")
-    case.expect(len(found) == 3, f"the Deployment shop has {len(found)} copies that are ready, not 3")
+    lab = restored(case)
+    found = replicas(case, lab)
+    case.expect(
+        all(observe.uses(pod, "nginx:1.29") for pod in found),
+        f"shop uses the image {found[0].spec.containers[0].image}, not nginx:1.29",
+        hint="Run `kubectl delete deployment shop`, and create it again.",
+    )
     lab.kubectl(f"delete pod {found[0].metadata.name}", echo=False)
     lab.run("30s")
     now = len(observe.deployed(lab, "shop"))
-    case.expect(now == 3, f"one copy was deleted, and 30 seconds later there are {now}")
+    case.expect(now == 3, f"30 seconds after a Pod was deleted, {now} of 3 replicas are ready")
 
 
 @check(
-    "There are three, not more",
+    "Only the Deployment's three Pods are left",
     task=2,
     answers=("journal",),
-    hint="kubectl get pods: which names are not like the others?\n"
-    "Nobody takes away what was started by hand.\n"
-    "kubectl delete pods shop-2 shop-3",
+    hint="`kubectl get pods` should list three Pods, each with a generated name.",
 )
 def not_more(case):
-    names = [pod.metadata.name for pod in observe.pods(case.replay())]
-    case.expect(len(names) == 3, f"the Pods that run are {', '.join(names) or 'none'}")
+    servers = [pod for pod in observe.pods(restored(case)) if "nginx" in pod.spec.containers[0].image]
+    alone = [pod.metadata.name for pod in servers if not pod.metadata.ownerReferences]
+    case.expect(
+        not alone,
+        f"standalone Pods are still running: {', '.join(alone)}",
+        hint=f"A Deployment does not delete Pods that it does not own. Run `kubectl delete pod {' '.join(alone)}`.",
+    )
+    case.expect(len(servers) == 3, f"the number of web server Pods is {len(servers)}, not 3")
 
 
 @check(
-    "maker is who created the new copy",
+    "`maker` names the controller that created the Pod",
     task=3,
     answers=("maker",),
-    hint='lab.why("pod/shop") tells who did what with the newest copy.\n'
-    "Open the table below the picture, and look for the line that says `created`: the name stands under WHO.\n"
-    'maker = "replicaset-controller"',
+    hint="Run `kubectl describe replicaset shop`, and find the event `Created pod` at the end.\n"
+    'The column `From` has the name: `maker = "replicaset-controller"`.',
 )
 def created(case):
-    said = case.answer("maker", str).lower().replace("-", "").replace(" ", "")
+    answer = case.answer("maker", str).strip()
+    letters = "".join(filter(str.isalpha, answer.lower())).removeprefix("the")
     others = {
-        "controllers": "there are many controllers: open the table below the picture, which names each",
-        "scheduler": "the scheduler chose its machine: the Pod was there already",
-        "kubelet": "the kubelet started its container: the Pod was there already",
-        "deployment": "the Deployment's controller made the ReplicaSet. Who made the Pod?",
-        "admin": "kubernetes-admin is you: you deleted a Pod, and created none",
+        "controllers": "there are many controllers: name the one that created the Pod",
+        "manager": "kube-controller-manager runs many controllers: name the one that created the Pod",
+        "scheduler": "the scheduler chose a node for the Pod, but the Pod already existed",
+        "kubelet": "the kubelet started the container, but the Pod already existed",
+        "deployment": "the Deployment controller created the ReplicaSet, not the Pod",
+        "admin": "kubernetes-admin is you, and you only deleted a Pod",
     }
     for word, reason in others.items():
-        case.expect(word not in said, reason)
-    case.expect(said.removesuffix("controller") == "replicaset", f"{case.answer('maker')} did not create it")
+        case.expect(word not in letters, reason)
+    case.expect(letters.removesuffix("controller") == "replicaset", f"{answer} did not create the Pod")

@@ -1,39 +1,72 @@
-"""The public checks of this exercise: what you can try as often as you like."""
+"""Public checks of the exercise "Run a task once"."""
 
 from k8slab.course import check, observe
 from k8slab.kubelet.program import Program
 
 
-def ran(case, exit_code, time):
-    """The Pods that the manifest led to, and how often the program was started."""
+def run_report(case, exit_code, duration, workers):
+    """Apply the manifest to a lab on which report:1.0 exits with this code. Return the lab after ``duration``."""
     report = Program(runs_for="20s", ports=(), exit_code=exit_code)
-    lab = case.applied(programs={"report:1.0": report}, workers=1)
-    lab.run(time)
-    pods = lab.list("pods", namespace="default")
-    return pods, sum(1 + observe.restarts(pod) for pod in pods)
+    lab = case.applied(programs={"report:1.0": report}, workers=workers)
+    case.expect(not lab.list("cronjobs"), "a CronJob runs on a schedule, not once", hint="For a single run, use a Job.")
+    lab.run(duration)
+    pods = [pod for pod in all_pods(lab) if observe.uses(pod, "report:1.0")]
+    case.expect(pods, "no Pod uses the image report:1.0")
+    case.expect(
+        all(observe.runs_default_command(pod, "report:1.0") for pod in pods),
+        "the program in report:1.0 did not run, because the manifest replaces its command",
+        hint="Remove `command` and `args` from the container.",
+    )
+    case.expect(statuses(lab), "the container was never started")
+    return lab
+
+
+def all_pods(lab):
+    """Return the last state of every Pod, including those that a Job has cleaned up."""
+    changes = (change for change in lab.cluster.history.changes() if "/pods/" in change.write.key)
+    return {change.object.metadata.uid: change.object for change in changes}.values()
+
+
+def statuses(lab):
+    """Return the last status of every container that used report:1.0."""
+    started = (pod.status for pod in all_pods(lab) if pod.status)
+    found = (
+        one for status in started for one in (*(status.initContainerStatuses or ()), *(status.containerStatuses or ()))
+    )
+    return [one for one in found if one.image.endswith("report:1.0")]
+
+
+def starts(lab):
+    return sum(1 + status.restartCount for status in statuses(lab))
 
 
 @check(
-    "It runs once, to its end",
+    "It runs once, to completion",
     answers=("manifest",),
-    hint="kubectl get pods: what do STATUS and RESTARTS say a few minutes later?\n"
-    "A Pod restarts what has ended, unless its restartPolicy forbids it. For work with an end there is the kind Job.\n"
-    "kubectl create job report --image=report:1.0 --dry-run=client -o yaml prints the manifest.",
+    hint="A Job (`apiVersion: batch/v1`) runs a Pod until it succeeds.\n"
+    "`kubectl create job report --image=report:1.0 --dry-run=client -o yaml` prints a manifest to start from.",
 )
 def once(case):
-    pods, starts = ran(case, 0, "4m")
-    case.expect(pods, "four minutes later there is no Pod")
-    case.expect(starts == 1, f"within four minutes it was started {starts} times")
-    case.expect(pods[0].status.phase == "Succeeded", f"its Pod is {pods[0].status.phase}, not Succeeded")
+    lab = run_report(case, 0, "3m", workers=1)
+    case.expect(
+        starts(lab) == 1,
+        f"the report succeeded, but it was started {starts(lab)} times in 3 minutes",
+        hint="A Pod's `restartPolicy` is `Always` by default, and a Deployment allows nothing else. Use a Job.",
+    )
+    ended = statuses(lab)[0].state.terminated
+    case.expect(ended and ended.exitCode == 0, "the report was stopped before it finished")
 
 
 @check(
-    "It is tried again when it fails",
+    "It is retried after a failure",
     answers=("manifest",),
-    hint="Whose work is it to try again? Look at kubectl describe job, or at the Pod's restartPolicy.\n"
-    "A bare Pod with restartPolicy: Never is tried once. A Job makes a new Pod.\n"
-    "kubectl create job report --image=report:1.0 --dry-run=client -o yaml prints the manifest.",
+    hint="A Job creates a new Pod when one fails.\n"
+    "`kubectl create job report --image=report:1.0 --dry-run=client -o yaml` prints a manifest to start from.",
 )
 def again(case):
-    _, starts = ran(case, 1, "3m")
-    case.expect(starts > 1, "it failed, and three minutes later nobody had tried again")
+    lab = run_report(case, 1, "80s", workers=1)
+    case.expect(
+        starts(lab) > 1,
+        "the report failed, and it was not retried",
+        hint="A standalone Pod with `restartPolicy: Never` runs only once. A Job retries up to `backoffLimit` times.",
+    )

@@ -1,41 +1,53 @@
-"""The public checks of this exercise: what you can try as often as you like."""
+"""Public checks of the exercise "Repair a manifest"."""
 
 from k8slab.course import check, observe
 
 
+def started(case, workers):
+    lab = case.applied(workers=workers)
+    lab.run("45s")
+    return lab
+
+
+def servers(lab):
+    return [pod for pod in observe.pods(lab, ready=True) if "nginx" in pod.spec.containers[0].image]
+
+
 @check(
-    "The cluster accepts it",
+    "The cluster accepts the manifest",
     answers=("manifest",),
-    hint="Read the message from its end: it names the object, then the field.\n"
-    "kubectl api-resources shows the apiVersion of each kind; a variable's value is a text, never a number.\n"
-    'A Deployment has apiVersion: apps/v1, and the variable value: "100", with quotation marks.',
+    hint="Run the YAML cell. Its error message names the line.\n"
+    'A Deployment needs `apiVersion: apps/v1`, and the variable needs `value: "100"`, with quotes.',
 )
 def accepted(case):
     case.applied(workers=1)
 
 
 @check(
-    "Three copies run",
+    "Three replicas run, with LIMIT set to 100",
     answers=("manifest",),
-    hint="kubectl get pods: what does the column STATUS say?\n"
-    "ImagePullBackOff: there is no such image. kubectl describe pod names it.\n"
-    "The version is nginx:1.29; two digits were swapped.",
+    hint="Look at the column `STATUS` of `kubectl get pods`. `kubectl describe pod NAME` shows the reason.\n"
+    "Two digits of the image tag are swapped. It must be `nginx:1.29`.",
 )
 def runs(case):
-    lab = case.applied(workers=1)
-    lab.run("40s")
-    ready = len(observe.pods(lab, ready=True))
-    case.expect(ready == 3, f"40 seconds later {ready} copies are ready, not 3")
+    lab = case.begin(started, 1)
+    ready = [pod for pod in servers(lab) if pod.metadata.ownerReferences]
+    case.expect(len(ready) == 3, f"after 45 seconds, the number of ready nginx replicas is {len(ready)}, not 3")
+    for pod in servers(lab):
+        value = lab.kubectl(f"exec {pod.metadata.name} -- printenv LIMIT", echo=False).stdout.strip()
+        case.expect(
+            value == "100",
+            f"LIMIT is {value or 'not set'} in the container, but it must be 100",
+            hint='Keep the variable under `env`, and write its value as a string: `value: "100"`.',
+        )
 
 
 @check(
-    "Other programs reach it as http://page",
+    "Other Pods can load http://page",
     answers=("manifest",),
-    hint="kubectl describe service page: what stands after Endpoints?\n"
-    "Nothing there means that its selector finds no Pod. kubectl get pods --show-labels shows what it could find.\n"
-    "The Pods carry app: page, so the Service's selector must be {app: page}, too.",
+    hint="`kubectl describe service page` lists the Service's Pods after `Endpoints`.\n"
+    "The Pods have the label `app: page`, so the Service's selector must be `app: page` too.",
 )
 def reached(case):
-    lab = case.applied(workers=1)
-    lab.run("40s")
-    case.expect("nginx" in observe.fetch(lab, "http://page"), "no page came back from http://page")
+    lab = case.begin(started, 1)
+    case.expect("nginx" in observe.fetch(lab, "http://page"), "http://page does not return the web page")

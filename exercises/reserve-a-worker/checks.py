@@ -1,4 +1,4 @@
-"""The public checks of this exercise: what you can try as often as you like."""
+"""Public checks of the exercise "Reserve a node"."""
 
 from k8slab.course import check, observe
 
@@ -8,27 +8,67 @@ def on_reserved(pods):
 
 
 @check(
-    "All of web runs, and none of it on worker-2",
+    "Other Pods stay off worker-2",
     task=1,
     answers=("journal",),
-    hint="kubectl get pods -o wide: who is still on worker-2?\n"
-    "A taint with the effect NoSchedule keeps new Pods away. What runs there already may stay.\n"
-    "kubectl taint node worker-2 only=render:NoExecute sends away whoever does not tolerate it; then lab.run('30s').",
+    hint="A taint has the form `KEY=VALUE:EFFECT`. You choose the key and the value.\n"
+    "Run `kubectl taint node worker-2 dedicated=render:NoExecute`.",
 )
 def web_elsewhere(case):
-    web = observe.deployed(case.replay(), "web")
-    case.expect(len(web) == 6, f"{len(web)} copies of web run, not 6")
-    case.expect(not on_reserved(web), f"{len(on_reserved(web))} copies of web run on worker-2")
+    lab = case.replay()
+    web = observe.deployed(lab, "web")
+    case.expect(len(web) == 6, f"the number of ready replicas of web is {len(web)}, not 6")
+    case.expect(
+        not on_reserved(web),
+        f"worker-2 still runs {len(on_reserved(web))} of the Pods of web",
+        hint="The effect `NoSchedule` only keeps new Pods away. `NoExecute` also evicts the Pods that are running.",
+    )
+    case.expect(
+        not lab.get("node/worker-2").spec.unschedulable or on_reserved(observe.deployed(lab, "render")),
+        "worker-2 is cordoned, which keeps render out too",
+        hint="Taint the node, then run `kubectl uncordon worker-2`.",
+    )
+    with observe.only_schedulable(lab, "worker-2"):
+        lab.kubectl("run newcomer --image=nginx:1.29 -n kube-public", echo=False)
+        lab.run("5s")
+        case.expect(
+            not on_reserved(observe.pods(lab, namespace="kube-public")),
+            "when no other node was available, a new Pod without a toleration was scheduled on worker-2",
+            hint="Use a taint with the effect `NoSchedule` or `NoExecute`. `PreferNoSchedule` is not enough.",
+        )
 
 
 @check(
-    "Two copies of render run on worker-2",
+    "Both replicas of render run on worker-2",
+    task=2,
     answers=("journal",),
-    hint="kubectl describe pod of a copy that waits, or runs elsewhere: what do Node-Selectors and Tolerations say?\n"
-    "A toleration lets a Pod in, but does not lead it there. spec.nodeSelector does, by a label of the node.\n"
-    "nodeSelector: {kubernetes.io/hostname: worker-2}, and a toleration with the key, value and effect of your taint.",
+    hint="`tolerations` and `nodeSelector` belong in `spec.template.spec`, next to `containers`.\n"
+    "`tolerations` is a list whose item has `key`, `value` and `effect` as in your taint. Below "
+    "`nodeSelector`, write `kubernetes.io/hostname: worker-2`.",
 )
 def render_there(case):
-    render = observe.deployed(case.replay(), "render")
-    there = len(on_reserved(render))
-    case.expect(len(render) == there == 2, f"{there} copies of render run on worker-2, {len(render) - there} elsewhere")
+    lab = case.replay()
+    case.expect(observe.find(lab, "deployments", "render"), "there is no Deployment named render")
+    render = observe.deployed(lab, "render")
+    case.expect(
+        len(render) == 2,
+        f"the number of ready replicas of render is {len(render)}, not 2",
+        hint="The toleration must match the key, value and effect of your taint. `kubectl describe node worker-2` "
+        "shows the taint.",
+    )
+    case.expect(all(observe.uses(pod, "nginx:1.29") for pod in render), "render does not use the image nginx:1.29")
+    with observe.only_schedulable(lab, "worker-1", "worker-3"):
+        lab.kubectl(f"delete pod {render[0].metadata.name} --grace-period=1", echo=False)
+        lab.run("5s")
+        placed = {pod.spec.nodeName for pod in (*render, *observe.deployed(lab, "render", ready=False))}
+        case.expect(
+            placed <= {"worker-2", None},
+            "a replica of render can be scheduled on a node other than worker-2",
+            hint="A toleration allows a Pod on a node, but does not restrict it to that node. Add a `nodeSelector`.",
+        )
+    lab.run("20s")
+    case.expect(
+        len(on_reserved(observe.deployed(lab, "render"))) == 2,
+        "a new replica of render cannot start on worker-2",
+        hint="The Pod template needs a toleration for each taint of the node.",
+    )

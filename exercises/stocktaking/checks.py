@@ -1,36 +1,81 @@
-"""The public checks of this exercise: what you can try as often as you like."""
+"""Public checks of the exercise "Find your team's Pods"."""
 
-from k8slab.course import check
+from collections import Counter
+
+from k8slab.course import check, observe
+
+
+def prepared(case):
+    return case.prepared()
+
+
+def team_pods(case, lab, selector=""):
+    return lab.list("pods", selector=f"team={case.own['team']}{selector}")
+
+
+def by_namespace(case, lab):
+    return Counter(pod.metadata.namespace for pod in team_pods(case, lab))
 
 
 @check(
-    "There is a number of Pods",
+    "`pods` is the number of your team's Pods",
+    task=1,
     answers=("pods",),
-    hint="kubectl get pods shows one namespace. Which option shows all?\n"
-    "-A shows all namespaces, -l team=... only the Pods with this label, --no-headers leaves out the first line.\n"
-    "kubectl get pods -A -l team=... --no-headers | wc -l",
+    hint="Run `kubectl get pods -A -l team=TEAM` with the name of your team.\n"
+    "Append `--no-headers | wc -l` to count the lines.",
 )
 def counted(case):
-    case.expect(case.answer("pods", int) > 0, "your team does run something")
+    given = str(case.answer("pods", (int, float, str))).strip().removesuffix(".0")
+    case.expect(given != "0", "there is no answer yet: `pods` is still 0")
+    counts = by_namespace(case, case.begin(prepared))
+    hints = {str(count): "That is the number in one namespace. `-A` lists all namespaces." for count in counts.values()}
+    hints[str(counts.total() + 1)] = "Do not count the header line."
+    case.expect(
+        given == str(counts.total()), f"the team {case.own['team']} does not have {given} Pods", hints.get(given, "")
+    )
 
 
 @check(
-    "There is such a namespace",
+    "`busiest` is the namespace with the most of them",
+    task=2,
     answers=("busiest",),
-    hint="kubectl get namespaces lists them.\nThe first column of kubectl get pods -A is the namespace.",
+    hint="The first column of `kubectl get pods -A -l team=TEAM` is the namespace. Which one appears most often?",
 )
 def somewhere(case):
-    known = [one.metadata.name for one in case.prepared().list("namespaces")]
-    case.expect(case.answer("busiest", str) in known, f"there are {', '.join(known)}")
+    given = case.answer("busiest", str).strip().lower()
+    counts = by_namespace(case, case.begin(prepared))
+    case.expect(given in counts, f"the team {case.own['team']} has no Pods in a namespace named {given}")
+    case.expect(counts[given] == max(counts.values()), f"another namespace has more of the team's Pods than {given}")
 
 
 @check(
-    "The Service is accepted, and called as your team",
+    "The Service reaches your team's web servers, and no other Pods",
+    task=3,
     answers=("manifest",),
-    hint="metadata has the fields name and namespace.\nkubectl create service clusterip --help shows a beginning.",
+    hint="Copy the example, and change the name, the namespace, the selector and both ports.",
 )
 def accepted(case):
-    lab = case.prepared()
-    lab.apply(case.answer("manifest", str), echo=False)
-    names = [one.metadata.name for one in lab.list("services")]
-    case.expect(case.own["team"] in names, f"there is no Service called {case.own['team']}")
+    team, port = case.own["team"], case.own["port"]
+    lab = case.begin(prepared)
+    case.apply(lab)
+    lab.run("5s")
+    namespace = by_namespace(case, lab).most_common(1)[0][0]
+    case.expect(any(one.metadata.name == team for one in lab.list("services")), f"there is no Service named {team}")
+    case.expect(
+        observe.find(lab, "services", team, namespace),
+        "the Service is not in the namespace that has the most Pods of your team",
+        hint="A Service selects Pods only in its own namespace. Set `metadata.namespace`.",
+    )
+    wanted = {pod.metadata.name for pod in team_pods(case, lab, ",part=web") if pod.metadata.namespace == namespace}
+    found = observe.sent_to(lab, team, namespace)
+    case.expect(
+        found == wanted,
+        f"the Service selects {len(found & wanted)} of your {len(wanted)} web servers in its namespace"
+        + (", and also other Pods" if found - wanted else ""),
+        hint="A selector can have several labels, and a Pod must have all of them. You need `team` and `part`.",
+    )
+    case.expect(
+        "nginx" in observe.fetch(lab, f"http://{team}:{port}", namespace),
+        f"http://{team}:{port} does not return a web page",
+        hint=f"Clients use `port: {port}`. The Pods listen on `targetPort: 80`.",
+    )

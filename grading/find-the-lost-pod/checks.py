@@ -1,41 +1,77 @@
-"""Hidden checks of the exercise "Find the lost Pod": the next machine dies."""
+"""Hidden checks of the exercise "Find the lost Pod"."""
 
 from k8slab.course import check, observe
 
 
+def failed_nodes(case):
+    """List the nodes that lost power, starting with the one in the scenario."""
+    return [entry.data["targets"][0] for entry in case.journal or () if entry.data.get("verb") == "fail_node"]
+
+
+def restored(case):
+    """Return the learner's cluster, with the nodes that they switched off as an experiment running again."""
+    lab = case.replay()
+    first, *own = failed_nodes(case)
+    for name in sorted(set(own) - {first}):
+        lab.recover_node(name)
+        lab.run("30s")
+    return lab
+
+
+def orders(lab):
+    return [pod for pod in observe.pods(lab, ready=True) if observe.uses(pod, "redis:8.2")]
+
+
 @check(
-    "machine is where orders ran",
+    "machine is the node on which orders ran",
     answers=("machine", "journal"),
-    hint="kubectl get pods -o wide names the machine of each Pod, also of one that is Terminating.",
+    hint="`kubectl get pods -o wide` shows the node of each Pod, also of one that is Terminating.",
 )
 def right_machine(case):
-    machine = case.answer("machine", str).strip()
-    dead = [entry.data["targets"][0] for entry in case.journal or () if entry.data.get("verb") == "fail_node"]
-    case.expect(dead, "the lab is not the one that exercise.lab() makes")
-    case.expect(machine == dead[0], f"orders did not run on {machine}")
+    machine, failed = case.answer("machine", str).strip().lower(), failed_nodes(case)
+    case.expect(failed, "`lab` is not the lab that exercise.lab() creates")
+    case.expect(
+        machine == failed[0],
+        f"orders did not run on {machine}",
+        hint="" if machine.startswith("worker-") else "Enter a node's name as `kubectl get nodes` shows it.",
+    )
 
 
 @check(
-    "Other programs reach orders on port 6379",
+    "Other Pods reach orders on port 6379",
     points=2,
     answers=("journal",),
-    hint="A Service called orders, made with kubectl expose, gives the Pods one name.",
+    hint="A Service named orders gives the Pods a stable name. `kubectl expose` creates one.",
 )
 def reached(case):
-    case.expect(observe.connects(case.replay(), "orders", 6379), "nothing answers at orders, port 6379")
+    lab = restored(case)
+    service = observe.find(lab, "services", "orders")
+    case.expect(service, "there is no Service named orders")
+    case.expect(orders(lab), "no Pod with the image redis:8.2 is ready")
+    case.expect(
+        observe.connects(lab, "orders", 6379),
+        "nothing answers at orders on port 6379",
+        hint="The Service needs the port 6379 and the labels of your Pods. `kubectl describe service orders` shows "
+        "both. To replace it, run `kubectl delete service orders` first.",
+    )
 
 
 @check(
-    "It survives the next power cut",
+    "It comes back after the next node failure",
     points=2,
     answers=("journal",),
-    hint="A Pod made with kubectl run belongs to nobody. A Deployment makes a new one on a living machine.",
+    hint="Nothing replaces a standalone Pod. A Deployment creates a new Pod on a healthy node.",
 )
 def survives(case):
-    lab = case.replay()
-    homes = {pod.spec.nodeName for pod in observe.pods(lab, ready=True) if "redis" in pod.spec.containers[0].image}
-    case.expect(homes, "no copy of redis runs")
-    for name in sorted(homes):
-        lab.fail_node(name)
+    lab = restored(case)
+    case.expect(orders(lab), "no Pod with the image redis:8.2 is ready")
+    failed = orders(lab)[0].spec.nodeName
+    lab.fail_node(failed)
     lab.run("7m")
-    case.expect(observe.connects(lab, "orders", 6379), "7 minutes after its machine died nothing answers at orders")
+    left = [pod for pod in orders(lab) if pod.spec.nodeName != failed]
+    case.expect(left, f"7 minutes after {failed} failed, orders does not run on another node")
+    # Standalone Pods on two nodes survive one failure, but nothing replaces them.
+    for pod in left:
+        lab.kubectl(f"delete pod {pod.metadata.name} --grace-period=1", echo=False)
+    lab.run("30s")
+    case.expect(orders(lab), "after its remaining Pods were deleted, nothing replaced them")

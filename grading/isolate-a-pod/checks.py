@@ -1,42 +1,70 @@
-"""Hidden checks of the exercise "Isolate a sick Pod"."""
+"""Hidden checks of the exercise "Isolate a faulty Pod"."""
 
 from k8slab.course import check, observe
 
 
+def faulty(lab):
+    """Return the faulty Pod, or None if it is gone. A Pod that the learner created does not count."""
+    pod = observe.showing(lab, "ERROR")
+    return pod if pod and pod.metadata.generateName else None
+
+
 @check(
-    "The sick Pod still runs, and belongs to nobody",
+    "The faulty Pod runs, but no longer belongs to the Deployment",
     points=2,
     answers=("journal",),
-    hint="Deleting ends it for good. A label that the ReplicaSet's selector does not find sets it free.",
+    hint="A ReplicaSet releases a Pod whose labels no longer match its selector.",
 )
 def alone(case):
-    pod = observe.showing(case.replay(), "ERROR")
-    case.expect(pod, "no Pod that says ERROR runs any more")
-    case.expect(not pod.metadata.ownerReferences, "the Pod that says ERROR still belongs to the ReplicaSet")
+    pod = faulty(case.replay())
+    case.expect(
+        pod,
+        "the faulty Pod is no longer running, so the developers cannot examine it",
+        hint="A deleted Pod cannot be restored. Run the first code cell to start again, and change its labels instead.",
+    )
+    case.expect(not pod.metadata.ownerReferences, "the faulty Pod still belongs to the Deployment's ReplicaSet")
 
 
 @check(
-    "No customer sees ERROR",
+    "The Service sends no requests to the faulty Pod",
     points=2,
     answers=("journal",),
-    hint="The Service looks for another label than the ReplicaSet: kubectl describe service web.",
+    hint="The Service selects Pods by a different label than the Deployment does: see `kubectl describe service web`.",
 )
 def no_error(case):
     lab = case.replay()
-    sent = observe.sent_to(lab, "web")
-    pod = observe.showing(lab, "ERROR")
-    case.expect(not pod or pod.metadata.name not in sent, "the Service sends customers to the Pod that says ERROR")
-    case.expect("nginx" in observe.fetch(lab, "http://web"), "a customer got no page from http://web")
+    service, pod = observe.find(lab, "services", "web"), faulty(lab)
+    case.expect(
+        service and service.spec.selector == {"site": "hats"},
+        "the Service was changed, but only the Pod may be changed",
+        hint="Run the first code cell to start again.",
+    )
+    case.expect(
+        not pod or pod.metadata.name not in observe.sent_to(lab, "web"),
+        "the Service still sends requests to the faulty Pod",
+        hint="The Service selects Pods by a different label than the Deployment does.",
+    )
+    case.expect("nginx" in observe.fetch(lab, "http://web"), "http://web does not return the shop's page")
 
 
 @check(
-    "Four healthy copies belong to web, and are kept at four",
+    "Four healthy replicas answer the Service's requests",
     points=2,
     answers=("journal",),
-    hint="The Deployment replaces what leaves its set. It needs no change.",
+    hint="The Deployment replaces a Pod that no longer matches its selector. It needs no change.",
 )
 def full(case):
     lab = case.replay()
-    pod = observe.showing(lab, "ERROR")
-    found = [one for one in observe.deployed(lab, "web") if not pod or one.metadata.name != pod.metadata.name]
-    case.expect(len(found) == 4, f"{len(found)} healthy copies of web are ready, not 4")
+    pod = faulty(lab)
+    deployment = observe.find(lab, "deployments", "web")
+    case.expect(
+        deployment and deployment.spec.replicas == 4 and len(lab.list("replicasets", namespace="default")) == 1,
+        "the Deployment was changed, but only the Pod may be changed",
+        hint="Run the first code cell to start again.",
+    )
+    healthy = {one.metadata.name for one in observe.deployed(lab, "web") if one != pod} & observe.sent_to(lab, "web")
+    case.expect(
+        len(healthy) == 4,
+        f"the number of healthy replicas behind the Service is {len(healthy)}, not 4",
+        hint="The Deployment creates a replacement only when the faulty Pod no longer matches its selector.",
+    )

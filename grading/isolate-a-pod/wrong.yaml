@@ -1,30 +1,57 @@
-# Typical wrong solutions: the points that they get, and words that their learner must be told.
+# Wrong solutions, with the points and a part of the feedback that each must get.
 deleted:
-  thought: A sick Pod is replaced by deleting it.
+  thought: Deleting a faulty Pod replaces it.
   cells:
     isolate: |
-      for pod in lab.list("pods", namespace="default"):
-          if "ERROR" in lab.kubectl(f"exec {pod.metadata.name} -- curl -s localhost", echo=False).stdout:
-              lab.kubectl(f"delete pod {pod.metadata.name}")
-  points: 4
-  told: Deleting ends it for good
+      from k8slab.course import observe
 
-one-label:
-  thought: The ReplicaSet has let go of it, so it is out.
-  cells:
-    isolate: |
-      for pod in lab.list("pods", namespace="default"):
-          if "ERROR" in lab.kubectl(f"exec {pod.metadata.name} -- curl -s localhost", echo=False).stdout:
-              lab.kubectl(f"label pod {pod.metadata.name} app=study --overwrite")
+      sick = next(name for name, page in observe.pages(lab, observe.pods(lab)).items() if "ERROR" in page)
+      kubectl delete pod {sick}
   points: 4
-  told: The Service looks for another label
+  told: no longer running
 
-out-of-the-service:
-  thought: No customer gets there any more, that will do.
+deployment-label-only:
+  thought: The ReplicaSet has released the Pod, so it gets no requests.
   cells:
     isolate: |
-      for pod in lab.list("pods", namespace="default"):
-          if "ERROR" in lab.kubectl(f"exec {pod.metadata.name} -- curl -s localhost", echo=False).stdout:
-              lab.kubectl(f"label pod {pod.metadata.name} site-")
+      from k8slab.course import observe
+
+      sick = next(name for name, page in observe.pages(lab, observe.pods(lab)).items() if "ERROR" in page)
+      kubectl label pod {sick} app-
+  points: 4
+  told: still sends requests
+
+service-label-only:
+  thought: The Pod gets no requests, and that is enough.
+  cells:
+    isolate: |
+      from k8slab.course import observe
+
+      sick = next(name for name, page in observe.pages(lab, observe.pods(lab)).items() if "ERROR" in page)
+      kubectl label pod {sick} site-
   points: 2
-  told: still belongs to the ReplicaSet
+  told: still belongs to
+
+service-changed:
+  thought: The Service can use the Deployment's selector.
+  cells:
+    isolate: |
+      from k8slab.course import observe
+
+      sick = next(name for name, page in observe.pages(lab, observe.pods(lab)).items() if "ERROR" in page)
+      kubectl label pod {sick} app-
+      kubectl set selector service web app=web
+  points: 4
+  told: the Service was changed
+
+scaled-up:
+  thought: A fifth replica makes up for the faulty one.
+  cells:
+    isolate: |
+      from k8slab.course import observe
+
+      sick = next(name for name, page in observe.pages(lab, observe.pods(lab)).items() if "ERROR" in page)
+      kubectl label pod {sick} app- site-
+      kubectl scale deployment web --replicas=5
+  points: 4
+  told: the Deployment was changed

@@ -1,57 +1,82 @@
-"""Hidden checks of the exercise "Three copies, day and night": a machine dies, too."""
+"""Hidden checks of the exercise "Keep three replicas running"."""
 
 from k8slab.course import check, observe
 
 
+def restored(case):
+    """Return the learner's cluster, with any failure that they injected as an experiment undone."""
+    lab = case.replay()
+    lab.faults.heal()
+    lab.run("20s")
+    return lab
+
+
+def replicas(case, lab):
+    """Return the three ready Pods of the Deployment."""
+    case.expect(observe.find(lab, "deployments", "shop"), "there is no Deployment named shop")
+    found = observe.deployed(lab, "shop")
+    case.expect(len(found) == 3, f"the number of ready replicas of shop is {len(found)}, not 3")
+    return found
+
+
 @check(
-    "Lost copies come back within half a minute",
+    "The Deployment shop replaces deleted Pods",
     points=2,
     answers=("journal",),
-    hint="Pods made with kubectl run belong to nobody. A Deployment called shop keeps three copies.",
+    hint="Nothing replaces a standalone Pod. A Deployment named shop keeps three replicas running.",
 )
 def comes_back(case):
-    lab = case.replay()
-    found = observe.deployed(lab, "shop")
-    case.expect(len(found) == 3, f"the Deployment shop has {len(found)} copies that are ready, not 3")
+    lab = restored(case)
+    found = replicas(case, lab)
+    case.expect(
+        all(observe.uses(pod, "nginx:1.29") for pod in found),
+        f"shop uses the image {found[0].spec.containers[0].image}, not nginx:1.29",
+        hint="Run `kubectl delete deployment shop`, and create it again.",
+    )
     for pod in found[:2]:
         lab.kubectl(f"delete pod {pod.metadata.name}", echo=False)
     lab.run("30s")
     now = len(observe.deployed(lab, "shop"))
-    case.expect(now == 3, f"two copies were deleted, and 30 seconds later there are {now}")
+    case.expect(now == 3, f"30 seconds after a Pod was deleted, {now} of 3 replicas are ready")
 
 
 @check(
-    "The shop survives a power cut",
+    "The Deployment shop replaces Pods that are lost with their node",
     points=2,
     answers=("journal",),
-    hint="A Deployment's Pods are made anew on living machines, about six minutes after the power cut.",
+    hint="A Deployment replaces the Pods of a failed node after about six minutes, if they may run on another node.",
 )
 def survives(case):
-    lab = case.replay()
-    found = observe.deployed(lab, "shop")
-    case.expect(found, "no copy of the Deployment shop is ready")
-    dead = found[0].spec.nodeName
-    lab.fail_node(dead)
+    lab = restored(case)
+    failed = replicas(case, lab)[0].spec.nodeName
+    lab.fail_node(failed)
     lab.run("7m")
-    living = [pod for pod in observe.deployed(lab, "shop") if pod.spec.nodeName != dead]
-    case.expect(len(living) == 3, f"7 minutes after {dead} lost its power there are {len(living)} copies elsewhere")
+    left = [pod for pod in observe.deployed(lab, "shop") if pod.spec.nodeName != failed]
+    case.expect(len(left) == 3, f"7 minutes after {failed} failed, {len(left)} of 3 replicas run on other nodes")
 
 
 @check(
-    "There are three, not more",
+    "Only the Deployment's three Pods are left",
     answers=("journal",),
-    hint="What was started by hand runs on beside the Deployment's copies until somebody deletes it.",
+    hint="Standalone Pods keep running until you delete them.",
 )
 def not_more(case):
-    found = len(observe.pods(case.replay()))
-    case.expect(found == 3, f"the number of Pods that run is {found}, not 3")
+    servers = [pod for pod in observe.pods(restored(case)) if "nginx" in pod.spec.containers[0].image]
+    alone = [pod.metadata.name for pod in servers if not pod.metadata.ownerReferences]
+    case.expect(
+        not alone,
+        f"standalone Pods are still running: {', '.join(alone)}",
+        hint=f"A Deployment does not delete Pods that it does not own. Run `kubectl delete pod {' '.join(alone)}`.",
+    )
+    case.expect(len(servers) == 3, f"the number of web server Pods is {len(servers)}, not 3")
 
 
 @check(
-    "maker is who created the new copy",
+    "maker names the controller that created the Pod",
     answers=("maker",),
-    hint='lab.why("pod/shop") has a line that says `created`, and who did it.',
+    hint="`kubectl describe replicaset shop` shows the event `Created pod`, and which controller reported it.",
 )
 def created(case):
-    said = case.answer("maker", str).lower().replace("-", "").replace(" ", "")
-    case.expect(said.removesuffix("controller") == "replicaset", f"{case.answer('maker')} did not create it")
+    answer = case.answer("maker", str).strip()
+    letters = "".join(filter(str.isalpha, answer.lower())).removeprefix("the")
+    case.expect(letters.removesuffix("controller") == "replicaset", f"{answer} did not create the Pod")

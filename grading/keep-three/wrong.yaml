@@ -1,23 +1,79 @@
-# Typical wrong solutions: the points that they get, and words that their learner must be told.
-by-hand-again:
-  thought: One is missing, so I start one.
+# Wrong solutions, with the points and a part of the feedback that each must get.
+standalone-again:
+  thought: One Pod is missing, so I start another.
   cells:
     deployment: |
-      lab.kubectl("run shop-1 --image=nginx:1.29")
+      kubectl run shop-1 --image=nginx:1.29
   points: 1
-  told: belong to nobody
+  told: there is no Deployment named shop
 
-five-copies:
-  thought: The Deployment has three. Done.
+five-pods:
+  thought: The Deployment has three replicas, so I am done.
   cells:
     deployment: |
-      lab.kubectl("create deployment shop --image=nginx:1.29 --replicas=3")
+      kubectl create deployment shop --image=nginx:1.29 --replicas=3
   points: 5
-  told: is 4, not 3
+  told: 'standalone Pods are still running: shop-2, shop-3'
+
+one-replica:
+  thought: Two Pods are left, so one replica makes three.
+  cells:
+    deployment: |
+      kubectl create deployment shop --image=nginx:1.29 --replicas=1
+  points: 1
+  told: is 1, not 3
+
+other-image:
+  thought: Any web server will do.
+  cells:
+    deployment: |
+      kubectl create deployment shop --image=httpd:2.4 --replicas=3
+      kubectl delete pod shop-2 shop-3
+  points: 3
+  told: not nginx:1.29
+
+other-tag:
+  thought: Any version will do.
+  cells:
+    deployment: |
+      kubectl create deployment shop --image=nginx:1.28 --replicas=3
+      kubectl delete pod shop-2 shop-3
+  points: 4
+  told: not nginx:1.29
+
+pinned:
+  thought: All replicas can stay on one node.
+  cells:
+    deployment:
+    - |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: shop
+      spec:
+        replicas: 3
+        selector:
+          matchLabels:
+            app: shop
+        template:
+          metadata:
+            labels:
+              app: shop
+          spec:
+            nodeSelector:
+              kubernetes.io/hostname: worker-1
+            containers:
+            - name: shop
+              image: nginx:1.29
+    - |
+      kubectl delete pod shop-2 shop-3
+  points: 4
+  told: 0 of 3 replicas run on other nodes
 
 the-scheduler:
-  thought: Somebody has put it onto that machine, so that was its maker.
+  thought: The scheduler put the Pod on its node, so it created it.
   cells:
-    maker: maker = "kube-scheduler"
+    maker: |
+      maker = "default-scheduler"
   points: 5
-  told: kube-scheduler did not create it
+  told: did not create the Pod

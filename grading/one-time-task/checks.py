@@ -1,41 +1,75 @@
-"""Hidden checks of the exercise "Once, and done"."""
+"""Hidden checks of the exercise "Run a task once"."""
 
 from k8slab.course import check, observe
 from k8slab.kubelet.program import Program
 
 
-def ran(case, exit_code, time, **setup):
-    """The Pods that the manifest led to, and how often the program was started."""
-    report = Program(runs_for="25s", ports=(), exit_code=exit_code)
-    lab = case.applied(programs={"report:1.0": report}, **setup)
-    lab.run(time)
-    pods = [pod for pod in lab.list("pods", namespace="default") if "report:1.0" in pod.spec.containers[0].image]
-    return pods, sum(1 + observe.restarts(pod) for pod in pods)
+def run_report(case, exit_code, duration, workers):
+    """Apply the manifest to a lab on which report:1.0 exits with this code. Return the lab after ``duration``."""
+    report = Program(runs_for="20s", ports=(), exit_code=exit_code)
+    lab = case.applied(programs={"report:1.0": report}, workers=workers)
+    case.expect(not lab.list("cronjobs"), "a CronJob runs on a schedule, not once", hint="For a single run, use a Job.")
+    lab.run(duration)
+    pods = [pod for pod in all_pods(lab) if observe.uses(pod, "report:1.0")]
+    case.expect(pods, "no Pod uses the image report:1.0")
+    case.expect(
+        all(observe.runs_default_command(pod, "report:1.0") for pod in pods),
+        "the program in report:1.0 did not run, because the manifest replaces its command",
+        hint="Remove `command` and `args` from the container.",
+    )
+    case.expect(statuses(lab), "the container was never started")
+    return lab
+
+
+def all_pods(lab):
+    """Return the last state of every Pod, including those that a Job has cleaned up."""
+    changes = (change for change in lab.cluster.history.changes() if "/pods/" in change.write.key)
+    return {change.object.metadata.uid: change.object for change in changes}.values()
+
+
+def statuses(lab):
+    """Return the last status of every container that used report:1.0."""
+    started = (pod.status for pod in all_pods(lab) if pod.status)
+    found = (
+        one for status in started for one in (*(status.initContainerStatuses or ()), *(status.containerStatuses or ()))
+    )
+    return [one for one in found if one.image.endswith("report:1.0")]
+
+
+def starts(lab):
+    return sum(1 + status.restartCount for status in statuses(lab))
 
 
 @check(
-    "It runs once, to its end",
+    "It runs once, to completion",
     points=3,
     answers=("manifest",),
-    hint="A Pod's restartPolicy is Always unless you say otherwise. For work with an end there is the kind Job.",
+    hint="A Pod's restartPolicy is Always by default. For a task that finishes, use a Job.",
 )
 def once(case):
-    pods, starts = ran(case, 0, "10m", workers=2)
-    case.expect(pods, "ten minutes later there is no Pod that ran report:1.0")
-    case.expect(starts == 1, f"within ten minutes it was started {starts} times")
-    case.expect(pods[0].status.phase == "Succeeded", f"its Pod is {pods[0].status.phase}, not Succeeded")
+    lab = run_report(case, 0, "6m", workers=2)
+    case.expect(
+        starts(lab) == 1,
+        f"the report succeeded, but it was started {starts(lab)} times in 6 minutes",
+        hint="A Pod's `restartPolicy` is `Always` by default, and a Deployment allows nothing else. Use a Job.",
+    )
+    ended = statuses(lab)[0].state.terminated
+    case.expect(ended and ended.exitCode == 0, "the report was stopped before it finished")
 
 
 @check(
-    "It is tried again when it fails",
+    "It is retried after a failure",
     points=2,
     answers=("manifest",),
-    hint="A bare Pod with restartPolicy: Never is tried once. A Job makes another.",
+    hint="A standalone Pod with restartPolicy: Never runs only once. A Job retries up to backoffLimit times.",
 )
 def again(case):
-    pods, starts = ran(case, 1, "3m", workers=1)
-    case.expect(pods, "there is no Pod that ran report:1.0")
-    case.expect(starts > 1, "it failed, and three minutes later nobody had tried again")
-    # Who starts over after success as well has not understood the failure either.
-    _, after_success = ran(case, 0, "2m", workers=1)
-    case.expect(after_success == 1, "it is started again whether it failed or not")
+    lab = run_report(case, 3, "80s", workers=1)
+    case.expect(
+        starts(lab) > 1,
+        "the report failed, and it was not retried",
+        hint="A standalone Pod with `restartPolicy: Never` runs only once. A Job retries up to `backoffLimit` times.",
+    )
+    # A container that always restarts does not tell failure from success.
+    policies = {pod.spec.restartPolicy for pod in all_pods(lab) if observe.uses(pod, "report:1.0")}
+    case.expect("Always" not in policies, "it is restarted whether it fails or succeeds")

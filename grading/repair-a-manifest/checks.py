@@ -3,46 +3,51 @@
 from k8slab.course import check, observe
 
 
-def applied(case, **setup):
-    lab = case.applied(**setup)
+def started(case, workers):
+    lab = case.applied(workers=workers)
     lab.run("45s")
     return lab
 
 
+def servers(lab):
+    return [pod for pod in observe.pods(lab, ready=True) if "nginx" in pod.spec.containers[0].image]
+
+
 @check(
-    "Three copies run, on any cluster",
+    "Three replicas run",
     points=2,
     answers=("manifest",),
-    hint="kubectl get pods and kubectl describe pod say what a Pod waits for; an error names the field.",
+    hint="`kubectl get pods` and `kubectl describe pod` show what a Pod is waiting for.",
 )
 def runs(case):
-    for workers in (1, 3):
-        ready = len(observe.pods(applied(case, workers=workers), ready=True))
-        case.expect(ready == 3, f"{ready} copies are ready, not 3")
+    lab = case.begin(started, 3)
+    ready = [pod for pod in servers(lab) if pod.metadata.ownerReferences]
+    case.expect(len(ready) == 3, f"after 45 seconds, the number of ready nginx replicas is {len(ready)}, not 3")
 
 
 @check(
-    "The program knows its LIMIT",
+    "LIMIT is 100 in each replica",
     answers=("manifest",),
-    hint='Nothing was to be taken out. The value of a variable is a text: value: "100".',
+    hint='The value of an environment variable is a string: `value: "100"`.',
 )
 def limit(case):
-    lab = applied(case, workers=1)
-    pods = observe.pods(lab, ready=True)
-    case.expect(pods, "no copy runs that could be asked")
-    said = lab.kubectl(f"exec {pods[0].metadata.name} -- printenv LIMIT", echo=False).stdout.strip()
-    case.expect(said == "100", f"LIMIT is {said or 'not set'} in the container, not 100")
+    lab = case.begin(started, 3)
+    case.expect(servers(lab), "no replica is running")
+    for pod in servers(lab):
+        value = lab.kubectl(f"exec {pod.metadata.name} -- printenv LIMIT", echo=False).stdout.strip()
+        case.expect(
+            value == "100",
+            f"LIMIT is {value or 'not set'} in the container, but it must be 100",
+            hint='Keep the variable under `env`, and write its value as a string: `value: "100"`.',
+        )
 
 
 @check(
-    "Other programs reach it as http://page, also after its Pods were replaced",
+    "Other Pods can load http://page",
     points=2,
     answers=("manifest",),
-    hint="A Service finds Pods by their labels: kubectl describe service page shows its Selector and Endpoints.",
+    hint="A Service selects Pods by their labels. `kubectl describe service page` shows its Selector and Endpoints.",
 )
 def reached(case):
-    lab = applied(case, workers=2)
-    case.expect("nginx" in observe.fetch(lab, "http://page"), "no page came back from http://page")
-    lab.kubectl("delete pods --all --grace-period=1", echo=False)
-    lab.run("20s")
-    case.expect("nginx" in observe.fetch(lab, "http://page"), "after its Pods were replaced no page came back")
+    lab = case.begin(started, 3)
+    case.expect("nginx" in observe.fetch(lab, "http://page"), "http://page does not return the web page")

@@ -1,28 +1,182 @@
-# Typical wrong solutions: the points that they get, and words that their learner must be told.
-taken-out:
-  thought: The cluster complains about the variable, so away with it.
+# Wrong solutions, with the points and a part of the feedback that each must get.
+variable-removed:
+  thought: The cluster rejects the variable, so I remove it.
   cells:
     manifest: |
-      manifest = manifest.replace("apiVersion: v1\nkind: Deployment", "apiVersion: apps/v1\nkind: Deployment")
-      manifest = manifest.replace("        env:\n        - name: LIMIT\n          value: 100\n", "")
-      manifest = manifest.replace("1.92", "1.29").replace("app: pages", "app: page")
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: page
+      spec:
+        replicas: 3
+        selector:
+          matchLabels:
+            app: page
+        template:
+          metadata:
+            labels:
+              app: page
+          spec:
+            containers:
+            - name: page
+              image: nginx:1.29
+      ---
+      apiVersion: v1
+      kind: Service
+      metadata:
+        name: page
+      spec:
+        selector:
+          app: page
+        ports:
+        - port: 80
   points: 4
-  told: Nothing was to be taken out
+  told: LIMIT is not set
 
-accepted-is-done:
-  thought: There is no error message any more, so it works.
+other-value:
+  thought: A unit turns the number into a string.
   cells:
     manifest: |
-      manifest = manifest.replace("apiVersion: v1\nkind: Deployment", "apiVersion: apps/v1\nkind: Deployment")
-      manifest = manifest.replace("value: 100", 'value: "100"')
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: page
+      spec:
+        replicas: 3
+        selector:
+          matchLabels:
+            app: page
+        template:
+          metadata:
+            labels:
+              app: page
+          spec:
+            containers:
+            - name: page
+              image: nginx:1.29
+              env:
+              - name: LIMIT
+                value: 100m
+      ---
+      apiVersion: v1
+      kind: Service
+      metadata:
+        name: page
+      spec:
+        selector:
+          app: page
+        ports:
+        - port: 80
+  points: 4
+  told: LIMIT is 100m
+
+one-replica:
+  thought: One replica is enough to serve the page.
+  cells:
+    manifest: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: page
+      spec:
+        replicas: 1
+        selector:
+          matchLabels:
+            app: page
+        template:
+          metadata:
+            labels:
+              app: page
+          spec:
+            containers:
+            - name: page
+              image: nginx:1.29
+              env:
+              - name: LIMIT
+                value: "100"
+      ---
+      apiVersion: v1
+      kind: Service
+      metadata:
+        name: page
+      spec:
+        selector:
+          app: page
+        ports:
+        - port: 80
+  points: 3
+  told: is 1, not 3
+
+no-more-errors:
+  thought: There are no more error messages, so it works.
+  cells:
+    manifest: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: page
+      spec:
+        replicas: 3
+        selector:
+          matchLabels:
+            app: page
+        template:
+          metadata:
+            labels:
+              app: page
+          spec:
+            containers:
+            - name: page
+              image: nginx:1.92
+              env:
+              - name: LIMIT
+                value: "100"
+      ---
+      apiVersion: v1
+      kind: Service
+      metadata:
+        name: page
+      spec:
+        selector:
+          app: page
+        ports:
+        - port: 80
   points: 0
-  told: 0 copies are ready
+  told: what a Pod is waiting for
 
 pods-run:
-  thought: All Pods run, so customers see the page.
+  thought: All Pods run, so the page can be loaded.
   cells:
     manifest: |
-      manifest = manifest.replace("apiVersion: v1\nkind: Deployment", "apiVersion: apps/v1\nkind: Deployment")
-      manifest = manifest.replace("1.92", "1.29").replace("value: 100", 'value: "100"')
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: page
+      spec:
+        replicas: 3
+        selector:
+          matchLabels:
+            app: page
+        template:
+          metadata:
+            labels:
+              app: page
+          spec:
+            containers:
+            - name: page
+              image: nginx:1.29
+              env:
+              - name: LIMIT
+                value: "100"
+      ---
+      apiVersion: v1
+      kind: Service
+      metadata:
+        name: page
+      spec:
+        selector:
+          app: pages
+        ports:
+        - port: 80
   points: 3
   told: shows its Selector and Endpoints

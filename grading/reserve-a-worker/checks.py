@@ -1,4 +1,4 @@
-"""Hidden checks of the exercise "Reserve a worker": more Pods come."""
+"""Hidden checks of the exercise "Reserve a node"."""
 
 from k8slab.course import check, observe
 
@@ -8,41 +8,75 @@ def on_reserved(pods):
 
 
 @check(
-    "web runs, and has left worker-2",
+    "All replicas of web run on other nodes",
     points=2,
     answers=("journal",),
-    hint="The effect NoSchedule lets stay what is there already; NoExecute sends it away, and so does kubectl drain.",
+    hint="The effect NoSchedule does not move running Pods. NoExecute evicts them, and so does kubectl drain.",
 )
 def cleared(case):
-    web = observe.deployed(case.replay(), "web")
-    case.expect(len(web) == 6, f"{len(web)} copies of web run, not 6")
-    case.expect(not on_reserved(web), f"{len(on_reserved(web))} copies of web run on worker-2")
+    lab = case.replay()
+    web = observe.deployed(lab, "web")
+    case.expect(len(web) == 6, f"the number of ready replicas of web is {len(web)}, not 6")
+    case.expect(
+        not on_reserved(web),
+        f"worker-2 still runs {len(on_reserved(web))} of the Pods of web",
+        hint="The effect `NoSchedule` only keeps new Pods away. `NoExecute` also evicts the Pods that are running.",
+    )
 
 
 @check(
-    "No new Pod lands on worker-2",
+    "No new Pod is scheduled on worker-2 without a toleration",
     points=2,
     answers=("journal",),
-    hint="Only a taint keeps away Pods that know nothing of it: kubectl taint node worker-2 ...",
+    hint="Taint the node with the effect NoSchedule or NoExecute. PreferNoSchedule is only a preference.",
 )
 def kept_free(case):
     lab = case.replay()
-    lab.kubectl("create deployment newcomers --image=nginx:1.29 --replicas=8", echo=False)
-    lab.run("20s")
-    newcomers = observe.deployed(lab, "newcomers", ready=False)
-    case.expect(not on_reserved(newcomers), f"of 8 new Pods {len(on_reserved(newcomers))} went to worker-2")
+    case.expect(
+        not lab.get("node/worker-2").spec.unschedulable or on_reserved(observe.deployed(lab, "render")),
+        "worker-2 is cordoned, which keeps render out too",
+        hint="Taint the node, then run `kubectl uncordon worker-2`.",
+    )
+    with observe.only_schedulable(lab, "worker-2"):
+        lab.kubectl("run newcomer --image=nginx:1.29 -n kube-public", echo=False)
+        lab.run("5s")
+        case.expect(
+            not on_reserved(observe.pods(lab, namespace="kube-public")),
+            "when no other node was available, a new Pod without a toleration was scheduled on worker-2",
+            hint="Use a taint with the effect `NoSchedule` or `NoExecute`. `PreferNoSchedule` is not enough.",
+        )
 
 
 @check(
-    "Every copy of render runs on worker-2",
+    "Every replica of render runs on worker-2",
     points=2,
     answers=("journal",),
-    hint="A toleration opens the door; spec.nodeSelector, or an affinity, leads the Pod to it.",
+    hint="A toleration allows a Pod on a tainted node. A nodeSelector or a required node affinity restricts it to "
+    "that node.",
 )
 def render_there(case):
     lab = case.replay()
-    case.expect(len(observe.deployed(lab, "render")) == 2, "two ready copies of a Deployment called render were wanted")
-    lab.kubectl("scale deployment render --replicas=5", echo=False)
-    lab.run("30s")
-    there = len(on_reserved(observe.deployed(lab, "render")))
-    case.expect(there == 5, f"of 5 copies of render {there} run on worker-2")
+    case.expect(observe.find(lab, "deployments", "render"), "there is no Deployment named render")
+    render = observe.deployed(lab, "render")
+    case.expect(
+        len(render) == 2,
+        f"the number of ready replicas of render is {len(render)}, not 2",
+        hint="The toleration must match the key, value and effect of your taint. `kubectl describe node worker-2` "
+        "shows the taint.",
+    )
+    case.expect(all(observe.uses(pod, "nginx:1.29") for pod in render), "render does not use the image nginx:1.29")
+    with observe.only_schedulable(lab, "worker-1", "worker-3"):
+        lab.kubectl(f"delete pod {render[0].metadata.name} --grace-period=1", echo=False)
+        lab.run("5s")
+        placed = {pod.spec.nodeName for pod in (*render, *observe.deployed(lab, "render", ready=False))}
+        case.expect(
+            placed <= {"worker-2", None},
+            "a replica of render can be scheduled on a node other than worker-2",
+            hint="A toleration allows a Pod on a node, but does not restrict it to that node. Add a `nodeSelector`.",
+        )
+    lab.run("20s")
+    case.expect(
+        len(on_reserved(observe.deployed(lab, "render"))) == 2,
+        "a new replica of render cannot start on worker-2",
+        hint="The Pod template needs a toleration for each taint of the node.",
+    )

@@ -1,50 +1,273 @@
-# Typical wrong solutions: the points that they get, and words that their learner must be told.
-guests-stay:
-  thought: A taint keeps Pods away, whichever its effect.
+# Wrong solutions, with the points and a part of the feedback that each must get.
+web-stays:
+  thought: A taint keeps Pods away, whatever its effect.
   cells:
     clear: |
-      kubectl taint node worker-2 only=render:NoSchedule
-      lab.run("30s")
+      kubectl taint node worker-2 gpu=yes:NoSchedule
     render: |
       apiVersion: apps/v1
       kind: Deployment
-      metadata: {name: render}
+      metadata:
+        name: render
       spec:
         replicas: 2
-        selector: {matchLabels: {app: render}}
+        selector:
+          matchLabels:
+            app: render
         template:
-          metadata: {labels: {app: render}}
+          metadata:
+            labels:
+              app: render
           spec:
-            tolerations: [{key: only, operator: Exists}]
-            nodeSelector: {kubernetes.io/hostname: worker-2}
-            containers: [{name: render, image: "nginx:1.29"}]
+            tolerations:
+            - key: gpu
+              operator: Exists
+            nodeSelector:
+              kubernetes.io/hostname: worker-2
+            containers:
+            - name: render
+              image: nginx:1.29
   points: 4
-  told: NoExecute sends it away
+  told: does not move running Pods
 
-tolerated-is-sent:
-  thought: Who tolerates the taint goes there.
+web-deleted:
+  thought: Without web, no Pod of web runs on the node.
   cells:
+    clear: |
+      kubectl taint node worker-2 gpu=yes:NoSchedule
+      kubectl delete deployment web
     render: |
       apiVersion: apps/v1
       kind: Deployment
-      metadata: {name: render}
+      metadata:
+        name: render
       spec:
         replicas: 2
-        selector: {matchLabels: {app: render}}
+        selector:
+          matchLabels:
+            app: render
         template:
-          metadata: {labels: {app: render}}
+          metadata:
+            labels:
+              app: render
           spec:
-            tolerations: [{key: only, operator: Exists}]
-            containers: [{name: render, image: "nginx:1.29"}]
+            tolerations:
+            - key: gpu
+              operator: Exists
+            nodeSelector:
+              kubernetes.io/hostname: worker-2
+            containers:
+            - name: render
+              image: nginx:1.29
   points: 4
-  told: leads the Pod to it
+  told: is 0, not 6
 
-drained-only:
-  thought: drain empties the machine, uncordon opens it for render.
+no-taint:
+  thought: drain empties the node, and uncordon opens it for render.
   cells:
     clear: |
       kubectl drain worker-2 --ignore-daemonsets
-      lab.run("30s")
       kubectl uncordon worker-2
   points: 4
-  told: Only a taint keeps away Pods
+  told: a new Pod without a toleration was scheduled
+
+prefer-no-schedule:
+  thought: PreferNoSchedule is the polite form of NoSchedule.
+  cells:
+    clear: |
+      kubectl taint node worker-2 gpu=yes:PreferNoSchedule
+      kubectl drain worker-2 --ignore-daemonsets
+      kubectl uncordon worker-2
+    render: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: render
+      spec:
+        replicas: 2
+        selector:
+          matchLabels:
+            app: render
+        template:
+          metadata:
+            labels:
+              app: render
+          spec:
+            tolerations:
+            - key: gpu
+              operator: Exists
+            nodeSelector:
+              kubernetes.io/hostname: worker-2
+            containers:
+            - name: render
+              image: nginx:1.29
+  points: 4
+  told: only a preference
+
+left-cordoned:
+  thought: drain keeps all Pods away.
+  cells:
+    clear: |
+      kubectl drain worker-2 --ignore-daemonsets
+  points: 2
+  told: worker-2 is cordoned
+
+toleration-only:
+  thought: A Pod that tolerates a taint goes to that node.
+  cells:
+    render: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: render
+      spec:
+        replicas: 2
+        selector:
+          matchLabels:
+            app: render
+        template:
+          metadata:
+            labels:
+              app: render
+          spec:
+            tolerations:
+            - key: dedicated
+              operator: Equal
+              value: render
+              effect: NoExecute
+            containers:
+            - name: render
+              image: nginx:1.29
+  points: 4
+  told: on a node other than worker-2
+
+preferred-affinity:
+  thought: The highest weight is as good as a rule.
+  cells:
+    render: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: render
+      spec:
+        replicas: 2
+        selector:
+          matchLabels:
+            app: render
+        template:
+          metadata:
+            labels:
+              app: render
+          spec:
+            tolerations:
+            - key: dedicated
+              operator: Equal
+              value: render
+              effect: NoExecute
+            affinity:
+              nodeAffinity:
+                preferredDuringSchedulingIgnoredDuringExecution:
+                - weight: 100
+                  preference:
+                    matchExpressions:
+                    - {key: kubernetes.io/hostname, operator: In, values: [worker-2]}
+            containers:
+            - name: render
+              image: nginx:1.29
+  points: 4
+  told: on a node other than worker-2
+
+tainted-afterwards:
+  thought: Pods that are already there need no toleration.
+  cells:
+    clear: |
+      kubectl drain worker-2 --ignore-daemonsets
+      kubectl uncordon worker-2
+    render:
+    - |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: render
+      spec:
+        replicas: 2
+        selector:
+          matchLabels:
+            app: render
+        template:
+          metadata:
+            labels:
+              app: render
+          spec:
+            nodeSelector:
+              kubernetes.io/hostname: worker-2
+            containers:
+            - name: render
+              image: nginx:1.29
+    - |
+      lab.run("10s")
+      kubectl taint node worker-2 gpu=yes:NoSchedule
+  points: 4
+  told: cannot start on worker-2
+
+one-replica:
+  thought: One replica shows that it works.
+  cells:
+    render: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: render
+      spec:
+        replicas: 1
+        selector:
+          matchLabels:
+            app: render
+        template:
+          metadata:
+            labels:
+              app: render
+          spec:
+            tolerations:
+            - key: dedicated
+              operator: Equal
+              value: render
+              effect: NoExecute
+            nodeSelector:
+              kubernetes.io/hostname: worker-2
+            containers:
+            - name: render
+              image: nginx:1.29
+  points: 4
+  told: is 1, not 2
+
+other-image:
+  thought: The image is only a placeholder.
+  cells:
+    render: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: render
+      spec:
+        replicas: 2
+        selector:
+          matchLabels:
+            app: render
+        template:
+          metadata:
+            labels:
+              app: render
+          spec:
+            tolerations:
+            - key: dedicated
+              operator: Equal
+              value: render
+              effect: NoExecute
+            nodeSelector:
+              kubernetes.io/hostname: worker-2
+            containers:
+            - name: render
+              image: httpd:2.4
+  points: 4
+  told: does not use the image

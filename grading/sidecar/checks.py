@@ -1,39 +1,85 @@
-"""Hidden checks of the exercise "A helper that knows when to stop"."""
+"""Hidden checks of the exercise "Add a sidecar to a Job"."""
 
 from k8slab.course import check, observe
 
+SCRIPT = 'for n in 1 2 3 4 5; do echo "hat $n" >> /var/log/report.log; sleep 5; done'
 
-def ran(case, time, **setup):
-    lab = case.applied(**setup)
-    lab.run(time)
-    case.expect(observe.find(lab, "jobs", "report"), "there is no Job called report")
+
+def started(case, workers, pause=5):
+    """Apply the manifest with ``pause`` seconds between the report's lines. Return the lab once the report runs."""
+    lab = case.applied(workers=workers)
+    job = observe.find(lab, "jobs", "report")
+    case.expect(job, "there is no Job named report")
+    spec = job.spec.template.spec
+    names = [one.name for one in (*spec.containers, *(spec.initContainers or ()))]
+    case.expect("report" in [one.name for one in spec.containers], "report is not one of the Pod's containers")
+    case.expect("log" in names, "the Pod has no container named log")
+    if pause != 5:
+        applied = job.metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"]
+        lab.kubectl("delete job report --cascade=foreground", echo=False)
+        lab.apply(applied.replace("report.log; sleep 5; done", f"report.log; sleep {pause}; done"), echo=False)
+    case.expect(
+        lab.run_until(lambda lab: is_running(lab, "report"), "1m"),
+        "the container report did not start within a minute",
+        hint="An ordinary init container must exit before the others start. Give it `restartPolicy: Always`.",
+    )
     return lab
 
 
+def is_running(lab, name):
+    for pod in observe.pods(lab, selector="job-name=report"):
+        statuses = (*(pod.status.initContainerStatuses or ()), *(pod.status.containerStatuses or ()))
+        if any(status.name == name and status.state.running for status in statuses):
+            return True
+    return False
+
+
+def printed(lab):
+    return lab.kubectl("logs job/report -c log", echo=False).stdout
+
+
 @check(
-    "The helper prints the lines while they are written",
+    "log prints the file while it is written",
     points=2,
     answers=("manifest",),
-    hint="Both containers must mount the same volume at /var/log, and the helper must run beside the report.",
+    hint="Both containers must mount the same volume, and log must run for as long as the report does.",
 )
 def shown(case):
-    lab = ran(case, "18s", workers=2)
-    said = lab.kubectl("logs job/report -c log", echo=False)
-    case.expect("hat 1" in said.stdout, said.stderr.strip() or "while the report runs, log shows none of its lines")
-    lab.run("30s")
-    said = lab.kubectl("logs job/report -c log", echo=False)
-    case.expect("hat 5" in said.stdout, "the last line is missing in its log")
+    lab = started(case, workers=2, pause=20)
+    lab.run("2s")
+    # A line that the manifest cannot know shows that log reads the file.
+    line = f"cap {case.seed * 7}"
+    lab.kubectl(f"exec job/report -c report -- sh -c 'echo {line} >> /var/log/report.log'", echo=False)
+    lab.run("15s")
+    case.expect(
+        "hat 1" in printed(lab) and line in printed(lab),
+        "while the report is running, log does not print what is written to the file",
+        hint="Both containers must mount the same `emptyDir` volume at `/var/log`.",
+    )
+    lab.run("81s")
+    case.expect("hat 5" in printed(lab), "when the report takes longer, log does not print its last line")
 
 
 @check(
-    "The Job is complete when the report is done",
+    "The Job completes when the report finishes",
     points=3,
     answers=("manifest",),
-    hint="A sidecar (an init container with restartPolicy: Always) is stopped when the others have ended.",
+    hint="A sidecar (an init container with restartPolicy: Always) is stopped when the regular containers have exited.",
 )
 def complete(case):
-    lab = ran(case, "2m", workers=1)
-    job = observe.find(lab, "jobs", "report")
-    case.expect(job.status and job.status.succeeded == 1, "two minutes later the Job is not complete")
-    said = lab.kubectl("logs job/report -c log", echo=False)
-    case.expect("hat" in said.stdout, "it is, but no helper called log has printed anything")
+    lab = started(case, workers=1)
+    report = next(one for one in lab.get("job/report").spec.template.spec.containers if one.name == "report")
+    words = " ".join((*(report.command or ()), *(report.args or ()))).split()
+    case.expect(words[1:] == ["-c", *SCRIPT.split()], "the command of the container report was changed")
+    lab.run("15s")
+    case.expect(is_running(lab, "log"), "log is not running while the report runs")
+    # The report needs 10 more seconds, and a sidecar that ignores SIGTERM is killed 30 seconds later.
+    lab.run("50s")
+    jobs = (
+        change.object for change in lab.cluster.history.changes() if change.write.key.endswith("/jobs/default/report")
+    )
+    case.expect(
+        any(job.status and job.status.succeeded for job in jobs),
+        "the report has finished, but the Job is not complete",
+        hint="A Pod finishes only when all its regular containers have exited. Make `log` a sidecar container.",
+    )

@@ -1,56 +1,76 @@
-"""Hidden checks of the exercise "Stocktaking": each learner's own team, on a cluster with the same Pods elsewhere."""
+"""Hidden checks of the exercise "Find your team's Pods"."""
 
 from collections import Counter
 
 from k8slab.course import check, observe
 
 
-def team_of(case, lab, selector=""):
+def prepared(case):
+    return case.prepared()
+
+
+def team_pods(case, lab, selector=""):
     return lab.list("pods", selector=f"team={case.own['team']}{selector}")
 
 
-def busiest_of(pods):
-    return Counter(pod.metadata.namespace for pod in pods).most_common(1)[0][0]
+def by_namespace(case, lab):
+    return Counter(pod.metadata.namespace for pod in team_pods(case, lab))
 
 
 @check(
-    "All Pods of the team are counted",
+    "pods is the number of the team's Pods",
     points=2,
     answers=("pods",),
-    hint="kubectl get pods -A -l team=... shows the Pods with this label in all namespaces.",
+    hint="`kubectl get pods -A -l team=TEAM` lists the Pods with this label in all namespaces.",
 )
 def counted(case):
-    number = len(team_of(case, case.prepared()))
-    given = case.answer("pods", int)
-    case.expect(given == number, f"the team {case.own['team']} does not have {given} Pods")
+    given = str(case.answer("pods", (int, float, str))).strip().removesuffix(".0")
+    case.expect(given != "0", "there is no answer yet: `pods` is still 0")
+    counts = by_namespace(case, case.begin(prepared))
+    case.expect(given == str(counts.total()), f"the team {case.own['team']} does not have {given} Pods")
 
 
 @check(
-    "The busiest namespace is found",
+    "busiest is the namespace with the most of them",
     answers=("busiest",),
-    hint="The first column of kubectl get pods -A -l team=... is the namespace: which comes most often?",
+    hint="The first column of `kubectl get pods -A -l team=TEAM` is the namespace.",
 )
 def busiest(case):
-    found = busiest_of(team_of(case, case.prepared()))
-    given = case.answer("busiest", str)
-    case.expect(given == found, f"the team {case.own['team']} has more Pods elsewhere than in {given!r}")
+    given = case.answer("busiest", str).strip().lower()
+    counts = by_namespace(case, case.begin(prepared))
+    case.expect(given in counts, f"the team {case.own['team']} has no Pods in a namespace named {given}")
+    case.expect(counts[given] == max(counts.values()), f"another namespace has more of the team's Pods than {given}")
 
 
 @check(
-    "The Service reaches the team's web pages, and nothing else",
+    "The Service reaches the team's web servers, and no other Pods",
     points=2,
     answers=("manifest",),
-    hint="A selector may name several labels; a Pod must have them all. kubectl describe service shows the Endpoints.",
+    hint="A selector can have several labels, and a Pod must have all of them. `kubectl describe service` shows "
+    "the endpoints.",
 )
 def reached(case):
-    lab, team = case.prepared(), case.own["team"]
-    place = busiest_of(team_of(case, lab))
-    lab.apply(case.manifest(), echo=False)
-    lab.run("10s")
-    wanted = {pod.metadata.name for pod in team_of(case, lab, ",part=web") if pod.metadata.namespace == place}
-    found = observe.sent_to(lab, team, place)
-    case.expect(found, f"a Service called {team} in the team's busiest namespace reaches no Pod")
-    right = len(found & wanted)
-    case.expect(found == wanted, f"it reaches {len(found)} Pods, of which {right} are the team's web pages")
-    page = observe.fetch(lab, f"http://{team}:{case.own['port']}", place)
-    case.expect("nginx" in page, f"no page comes from http://{team}:{case.own['port']}")
+    team, port = case.own["team"], case.own["port"]
+    lab = case.begin(prepared)
+    case.apply(lab)
+    lab.run("5s")
+    namespace = by_namespace(case, lab).most_common(1)[0][0]
+    case.expect(any(one.metadata.name == team for one in lab.list("services")), f"there is no Service named {team}")
+    case.expect(
+        observe.find(lab, "services", team, namespace),
+        "the Service is not in the namespace that has the most Pods of your team",
+        hint="A Service selects Pods only in its own namespace. Set `metadata.namespace`.",
+    )
+    wanted = {pod.metadata.name for pod in team_pods(case, lab, ",part=web") if pod.metadata.namespace == namespace}
+    found = observe.sent_to(lab, team, namespace)
+    case.expect(
+        found == wanted,
+        f"the Service selects {len(found & wanted)} of your {len(wanted)} web servers in its namespace"
+        + (", and also other Pods" if found - wanted else ""),
+        hint="A selector can have several labels, and a Pod must have all of them. You need `team` and `part`.",
+    )
+    case.expect(
+        "nginx" in observe.fetch(lab, f"http://{team}:{port}", namespace),
+        f"http://{team}:{port} does not return a web page",
+        hint=f"Clients use `port: {port}`. The Pods listen on `targetPort: 80`.",
+    )

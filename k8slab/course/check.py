@@ -30,8 +30,9 @@ Value = TypeVar("Value")
 
 NO_CODE = "`lab` has no controller or plugin of yours: register one with @lab.controller(...) or @lab.plugin(...)"
 NO_MANIFEST = "there is no answer yet: write your YAML in the answer cell and run that cell"
-#: A cluster has settled when nothing has changed for QUIET. A check waits at most SETTLING for that.
-QUIET, SETTLING = "5s", "1m"
+#: A cluster has settled when nothing has changed for QUIET, which outlasts an image pull. A check waits at most
+#: SETTLING for that.
+QUIET, SETTLING = "20s", "90s"
 
 
 class Failed(K8sLabError):

@@ -53,6 +53,21 @@ def has_ended(pod: Any) -> bool:
     return is_terminal(pod)
 
 
+def uses(pod: Any, image: str) -> bool:
+    """Whether a container of a Pod uses this image, with or without Docker Hub's prefix."""
+    return bool(_containers_with(pod, image))
+
+
+def runs_default_command(pod: Any, image: str) -> bool:
+    """Whether a container of a Pod uses this image without replacing its command or its arguments."""
+    return any(not one.command and not one.args for one in _containers_with(pod, image))
+
+
+def _containers_with(pod: Any, image: str) -> list[Any]:
+    containers = (*pod.spec.containers, *(pod.spec.initContainers or ()))
+    return [one for one in containers if one.image.removeprefix("docker.io/").removeprefix("library/") == image]
+
+
 def restarts(pod: Any) -> int:
     """Count the restarts of all containers of a Pod."""
     return sum(one.restartCount or 0 for one in (pod.status.containerStatuses if pod.status else None) or ())
