@@ -20,7 +20,7 @@ def alone(case):
     case.expect(
         pod,
         "the faulty Pod is no longer running, so the developers cannot examine it",
-        hint="A deleted Pod cannot be restored. Run the first code cell to start again, and change its labels instead.",
+        hint="A deleted Pod cannot be restored. Start again with a new cluster, and change its labels instead.",
     )
     case.expect(not pod.metadata.ownerReferences, "the faulty Pod still belongs to the Deployment's ReplicaSet")
 
@@ -37,7 +37,7 @@ def no_error(case):
     case.expect(
         service and service.spec.selector == {"site": "hats"},
         "the Service was changed, but only the Pod may be changed",
-        hint="Run the first code cell to start again.",
+        hint="Undo that change, or start again with a new cluster.",
     )
     case.expect(
         not pod or pod.metadata.name not in observe.sent_to(lab, "web"),
@@ -60,7 +60,7 @@ def full(case):
     case.expect(
         deployment and deployment.spec.replicas == 4 and len(lab.list("replicasets", namespace="default")) == 1,
         "the Deployment was changed, but only the Pod may be changed",
-        hint="Run the first code cell to start again.",
+        hint="Undo that change, or start again with a new cluster.",
     )
     healthy = {one.metadata.name for one in observe.deployed(lab, "web") if one != pod} & observe.sent_to(lab, "web")
     case.expect(

@@ -14,8 +14,8 @@ from k8slab import textfile
 from k8slab.course.answers import field, is_blank, is_manifest_name, manifest_in, objects_in, yaml_cells
 from k8slab.course.check import Check, Verdict, checks_of, run_checks
 from k8slab.course.content import CourseError, find, is_handed_out, nearest
+from k8slab.course.feedback import START_AGAIN, NextStep
 from k8slab.course.feedback import Feedback as Feedback
-from k8slab.course.feedback import NextStep
 from k8slab.course.own import Task, learner_here, own_values
 from k8slab.course.predict import Prediction
 from k8slab.course.prepared import prepare, scenario_of
@@ -31,7 +31,6 @@ if TYPE_CHECKING:
     from k8slab.lab import Lab
 
 SAVED = "This is the result of your saved notebook, run from the top. Grading does the same on other clusters."
-START_AGAIN = "To start again with a new cluster, run the first code cell of this notebook."
 ONLY_CELLS = "If the checks passed earlier, save the notebook and make sure that it contains every command you used."
 IN_BROWSER = (
     "These checks used your current session. To make sure that the notebook also works from the top, as it must for "

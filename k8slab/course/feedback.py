@@ -9,6 +9,8 @@ from typing import NamedTuple
 from k8slab.course.check import Verdict
 from k8slab.course.predict import marked
 
+START_AGAIN = "To start again with a new cluster, run the first code cell of this notebook."
+
 _GREEN, _RED = "#009E73", "#D55E00"
 _INDENT = "margin:.15rem 0 .15rem 1.6em"
 
@@ -85,7 +87,11 @@ class Feedback:
             link = f'<a href="{escape(self.next_step.link)}">{escape(self.next_step.title)}</a>'
             parts.append(f'<div style="margin:.5rem 0 0;font-weight:600">Next: {link}</div>')
         if self._footer:
-            parts.append(f'<div style="opacity:.8;font-size:.9em;margin:.4rem 0 0">{marked(self._footer)}</div>')
+            # The workbench has no cells, and hides this class.
+            hidden = ' class="k8slab-notebook-only"' if self._footer == START_AGAIN else ""
+            parts.append(
+                f'<div{hidden} style="opacity:.8;font-size:.9em;margin:.4rem 0 0">{marked(self._footer)}</div>'
+            )
         return (
             f'<div class="k8slab-feedback" data-passed="{str(self.passed).lower()}" '
             'style="font-family:var(--jp-ui-font-family,system-ui);max-width:46rem;'

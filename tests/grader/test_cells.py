@@ -12,7 +12,7 @@ from k8slab.grader.authoring.nbgrader_cells import NotMet, source_version, write
 from k8slab.grader.checks.rubric import load_rubrics
 from tests.grader.submitting import EXERCISES, RUBRICS
 
-NAME = "repair-a-manifest"
+NAME = "one-time-task"
 RUBRIC = load_rubrics(RUBRICS, EXERCISES)[NAME]
 
 
@@ -35,13 +35,13 @@ def test_test_cells_judge_the_answers_in_the_notebook(monkeypatch):
         cell["metadata"].get("nbgrader", {}).get("grade_id"): "".join(cell["source"]) for cell in notebook["cells"]
     }
     namespace = {"exercise": Exercise(NAME, EXERCISES)}
-    exec(cells["manifest-solution"], namespace)
-    exec(cells["runs"], namespace)
-    exec(cells["reached"], namespace)
-    namespace["manifest"] = namespace["manifest"].replace("app: page}\n  ports", "app: pages}\n  ports")
-    with pytest.raises(NotMet, match="Hint: The Service `page` selects") as caught:
-        exec(cells["reached"], namespace)
-    assert caught.value._render_traceback_()[0] == "no page came back from http://page"
+    namespace["manifest"] = cells["manifest-solution"]
+    exec(cells["once"], namespace)
+    exec(cells["again"], namespace)
+    namespace["manifest"] = namespace["manifest"].replace("  template:", "  backoffLimit: 0\n  template:")
+    with pytest.raises(NotMet, match="What to look at: A standalone Pod") as caught:
+        exec(cells["again"], namespace)
+    assert caught.value._render_traceback_()[0] == "the report failed, and it was not retried"
 
 
 @pytest.mark.skipif(not shutil.which("nbgrader"), reason="nbgrader is not installed")
