@@ -24,7 +24,9 @@ lite:  ## the whole course as a site that runs in a browser alone: dist/lite
 lite-serve: lite  ## look at it
 	PYTHONPATH=. .venv-lite/bin/python -m lite.serve dist/lite
 
+# Many tests start Python. Where PYTHONDONTWRITEBYTECODE is set, each would compile the whole package again.
 test: $(STAMP)  ## all tests
+	$(BIN)/python -m compileall -q -j $(WORKERS) k8slab
 	$(BIN)/python -m pytest -n $(WORKERS) --dist loadfile
 
 # Neither a browser, a served cluster, real clients, nor whole stories: what to run while working.
