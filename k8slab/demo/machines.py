@@ -79,7 +79,7 @@ def told(shapes: list[NodeShape]) -> str:
     sizes |= shapes[0].get("resources", {}) if shapes else {}
     parts = [f"{name}: {amount}" for name, amount in sizes.items()]
     parts += sorted({f"{key}={value}" for shape in shapes for key, value in shape.get("labels", {}).items()})
-    return f"The workers are such as the application asks for: {', '.join(parts)}" if parts else ""
+    return f"The workers are set up as the application requires: {', '.join(parts)}" if parts else ""
 
 
 def _size(pods: list[tuple[Amounts, int]], workers: int) -> Amounts:

@@ -38,7 +38,7 @@ def _texts(name: str, recursive: bool) -> Iterable[str]:
     if not folder.is_dir():
         return [read(name)]
     if (folder / CHART).is_file():
-        raise K8sLabError(f"{name} is a Helm chart, which helm renders: helm template {name} | k8slab demo -f -")
+        raise K8sLabError(f"{name} is a Helm chart. Render it first: helm template {name} | k8slab demo -f -")
     if any((folder / each).is_file() for each in NAMES):
         return _built(name)
     return [read(each) for each in files_of(name, recursive)]

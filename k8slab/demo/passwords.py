@@ -13,7 +13,7 @@ from k8slab.lab import Lab
 VALUE = "changeme"
 CLAIMS = "persistentvolumeclaims"
 KINDS = ("secrets", "configmaps", CLAIMS)
-PROMISED = "No manifest brings these, so they are made as people would make them by hand:"
+PROMISED = "No manifest defines these objects, so the demo creates them:"
 
 
 CLAIM = """\

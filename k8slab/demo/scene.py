@@ -25,7 +25,7 @@ def perform(
     answer = ""
     while not performance.ended:
         if not performance.page.asks:
-            ask("\nEnter: go on ")
+            ask("\nPress Enter to continue ")
         page = performance.next()
         if page.asks:
             answer = _ask(story, page, ask)
@@ -70,7 +70,7 @@ def _answer(story: Story, page: Page, answer: str) -> None:
         f"\nWhat happened: {right}. {_plain(choices[right - 1].text)}: {_plain(choices[right - 1].why)}".rstrip(": ")
     )
     if answer.isdecimal() and 0 < int(answer) <= len(choices) and int(answer) != right:
-        story.line(f"You said {answer}. {_plain(choices[int(answer) - 1].why)}".rstrip(": "))
+        story.line(f"You chose {answer}. {_plain(choices[int(answer) - 1].why)}".rstrip(": "))
 
 
 def _plain(text: str) -> str:

@@ -91,7 +91,7 @@ def tell(
     story = Story(lab, say)
     text = manifest if manifest is not None else files("k8slab.demo").joinpath("guestbook.yaml").read_text()
     application = Application(text)
-    story.chapter("A cluster, and an application for it")
+    story.chapter("Create a cluster and deploy an application")
     story.kubectl("get nodes")
     if machines:
         story.line(machines)
@@ -120,7 +120,7 @@ def _prepare(story: Story, application: Application) -> None:
     lab = story.lab
     if application.filled:
         filled = ", ".join(f"{place}: {value}" for place, value in application.filled.items())
-        story.line(f"Filled in, as people do before they apply it: {filled}")
+        story.line(f"Filled in these placeholders: {filled}")
     known = {namespace.metadata.name for namespace in lab.list("namespaces")}
     for name in application.namespaces():
         if name not in known:
@@ -142,13 +142,13 @@ def _prepare(story: Story, application: Application) -> None:
         _apply(story, application.definitions, "apply --server-side")  # they may be too long for an annotation
         lab.run(DEFINED)
     for operator in application.operators(lab.cluster.server.scheme):
-        story.line(f"Installed, since it acts on what the manifest has: {operator.name}")
+        story.line(f"Installed an operator that the manifest needs: {operator.name}")
         _apply(story, operator.definitions)
         _apply(story, operator.manifest)
         lab.run(DEFINED)
     foreign = application.foreign(lab.cluster.server.scheme)
     if foreign:
-        story.line(f"Left out, since nothing here defines these kinds: {', '.join(foreign)}")
+        story.line(f"Skipped these kinds, because nothing defines them: {', '.join(foreign)}")
 
 
 def _load(story: Story, images: list[str]) -> None:
@@ -157,7 +157,7 @@ def _load(story: Story, images: list[str]) -> None:
     for image in images:
         with suppress(InvalidReference):
             if image in cluster.images and cluster.images.loaded(image) is None:
-                story.line(f"Loaded onto the nodes, since it is never pulled: {image}")
+                story.line(f"Loaded onto the nodes, because it is never pulled: {image}")
                 for node in cluster.kubelets:
                     cluster.faults.order_runtime(node, "pull", image)
 
@@ -180,7 +180,7 @@ def _wait(story: Story, timeout: float, tests: str) -> None:
     _ready(lab, timeout)
     story.line(f"All Pods are Ready after {format_duration(round((lab.now - start) * SECOND))}.")
     if tests:
-        story.line("Helm's tests, now that everything runs:")
+        story.line("Everything is running, so Helm's tests can start:")
         _apply(story, tests)
         _ready(lab, timeout)
     _show_pods(story)
@@ -203,10 +203,10 @@ def _store(story: Story) -> None:
     """See to what volumes still wait for."""
     lab = story.lab
     for name in storage.provisioners(lab):
-        story.line(f"Installed, since claims wait for it: a stand-in for {name}")
+        story.line(f"Installed for the pending volume claims: a stand-in for {name}")
         _apply(story, storage.provisioner(name))
     for path in storage.directories(lab):
-        story.line(f"Made on the nodes, since a volume expects it there: {path}")
+        story.line(f"Created on the nodes, because a volume needs it: {path}")
         for node in lab.cluster.kubelets:
             lab.cluster.faults.write_file(node, f"{path}/", "")
 
@@ -246,7 +246,7 @@ def _show_pods(story: Story) -> None:
 
 def _fail(story: Story, victim: str) -> None:
     lab = story.lab
-    story.chapter(f"{victim} loses its power")
+    story.chapter(f"{victim} loses power")
     start, revision = lab.clock.now, lab.history.revision
     lab.fail_node(victim)
     lab.run(70)
@@ -254,7 +254,7 @@ def _fail(story: Story, victim: str) -> None:
     story.kubectl("get nodes")
     story.show(lab.picture())
     lab.run(OUTAGE - 70)
-    story.line("What happened, from the moment of the power cut:")
+    story.line("What happened after the power failure:")
     _tell_changes(story, revision, start)
     _show_pods(story)
     story.show(lab.picture())

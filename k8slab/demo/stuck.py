@@ -11,12 +11,12 @@ from k8slab.sim.duration import format_duration
 
 EVENTS, LINES = 6, 3
 """So many of the last ones are told of each Pod."""
-FOLDER = "Where other files bring what is missing: k8slab demo -f FOLDER takes all of a folder."
+FOLDER = "If other files define what is missing, pass their directory: k8slab demo -f FOLDER"
 
 
 def told(lab: Lab, timeout: float) -> str:
     """What does not run after `timeout` virtual seconds, and what is known of the reasons."""
-    lines = [f"not everything runs after {format_duration(round(timeout * SECOND))} of virtual time:"]
+    lines = [f"not everything is running after {format_duration(round(timeout * SECOND))} of virtual time:"]
     snapshot = lab.cluster.snapshot()
     events = snapshot.list("events")
     for pod in snapshot.list("pods"):
@@ -31,7 +31,7 @@ def told(lab: Lab, timeout: float) -> str:
     if any(event.reason == "FailedMount" and 'configmap "' in event.message for event in events):
         lines.append(FOLDER)
     if len(lines) == 1:
-        lines.append("a Deployment has fewer ready Pods than it wants; see kubectl get deployments -A")
+        lines.append("a Deployment has fewer ready Pods than desired; see kubectl get deployments -A")
     return "\n".join(lines)
 
 
@@ -46,12 +46,12 @@ def _awaited(pod: Any) -> Iterator[str]:
     """What a Pod waits for of which no event tells."""
     conditions = {each.type: each.status for each in (pod.status and pod.status.conditions) or ()}
     if not pod.spec.nodeName and not conditions:
-        yield f"no scheduler has looked at it: none runs whose name is {pod.spec.schedulerName}"
+        yield f"it has not been scheduled: no running scheduler is named {pod.spec.schedulerName}"
     for gate in pod.spec.schedulingGates or ():
-        yield f"nobody has removed its scheduling gate {gate.name}"
+        yield f"it still has the scheduling gate {gate.name}"
     for gate in pod.spec.readinessGates or ():
         if conditions.get(gate.conditionType) != "True":
-            yield f"nobody has set the condition of its readiness gate {gate.conditionType}"
+            yield f"no condition is set for its readiness gate {gate.conditionType}"
 
 
 def _shown(events: Iterable[Any]) -> list[str]:
@@ -65,7 +65,7 @@ def _refused(events: Iterable[Any]) -> list[str]:
         for event in events
         if event.reason == "FailedCreate"
     }
-    return [line for name, event in last.items() for line in (f"{name} makes no Pods", *_shown([event]))]
+    return [line for name, event in last.items() for line in (f"{name} cannot create Pods", *_shown([event]))]
 
 
 def _logs(lab: Lab, pod: Any) -> Iterator[str]:

@@ -374,7 +374,7 @@ spec:
     assert main(["demo", "-f", str(path), "--timeout", "2m"]) == 1
     told = capsys.readouterr().err
     assert "nc: bad address 'db'" in told
-    assert "statefulset default/zk makes no Pods" in told and 'serviceaccount "operatr" not found' in told
+    assert "statefulset default/zk cannot create Pods" in told and 'serviceaccount "operatr" not found' in told
 
 
 def test_old_versions_are_refused_with_the_present_ones(tmp_path, capsys):
@@ -480,7 +480,7 @@ def test_the_demo_brings_the_operators_that_a_lab_has(tmp_path, capsys):
     path.write_text(OPERATED)
     assert main(["demo", "-f", str(path)]) == 0
     told = capsys.readouterr().out
-    assert "Left out, since nothing here defines these kinds: Application (argoproj.io/v1alpha1)\n" in told
+    assert "Skipped these kinds, because nothing defines them: Application (argoproj.io/v1alpha1)\n" in told
     assert "rollout.argoproj.io/shop created" in told and "\nshop-" in told
     assert "secret/" not in told, "the certificate's Secret is cert-manager's"
 
@@ -530,11 +530,14 @@ spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: acm
     ("manifest", "said"),
     [
         (deployment(SPREAD, replicas=3), "topology.kubernetes.io/zone=zone-3"),
-        (deployment("nodeName: k8s-node2"), "k8s-node2 loses its power"),
-        (deployment("nodeName: worker-2"), "worker-2 loses its power"),
+        (deployment("nodeName: k8s-node2"), "k8s-node2 loses power"),
+        (deployment("nodeName: worker-2"), "worker-2 loses power"),
         (deployment(container="ports: [{containerPort: 80, hostPort: 80}]", replicas=4), "worker-4"),
         (deployment(container="resources: {requests: {ephemeral-storage: 200Gi}}"), "ephemeral_storage: 260Gi"),
-        (deployment(container="imagePullPolicy: Never"), "Loaded onto the nodes, since it is never pulled: acme/app:1"),
+        (
+            deployment(container="imagePullPolicy: Never"),
+            "Loaded onto the nodes, because it is never pulled: acme/app:1",
+        ),
         (deployment("volumes: [{name: d, hostPath: {path: /data/app, type: Directory}}]"), "there: /data/app"),
         (stored("provisioner: driver.longhorn.io"), "a stand-in for driver.longhorn.io"),
         (stored(ZONAL), "zone=north"),

@@ -39,7 +39,7 @@ def test_the_demo_tells_what_happens_when(capsys, tmp_path):
     text = capsys.readouterr().out
     story = [line.split("  ") for line in text.splitlines()]
     assert "NotReady" in text and "Terminating" in text
-    order = ("== Everything starts", "loses its power", "node becomes NotReady", "Pod evicted", "Pod created")
+    order = ("== Everything starts", "loses power", "node becomes NotReady", "Pod evicted", "Pod created")
     places = [
         text.index(words) for words in (*order, "comes back", "node becomes Ready", "Desired equals actual again")
     ]
@@ -87,14 +87,14 @@ def test_readers_in_a_terminal_answer_and_go_on_when_they_like():
 
     perform(Lab(), find("self-healing"), lines.append, ask)
     assert prompts == [
-        "Enter: go on",
-        "Enter: go on",
+        "Press Enter to continue",
+        "Press Enter to continue",
         "Your prediction:",
-        "Enter: go on",
+        "Press Enter to continue",
         "Your prediction:",
-        "Enter: go on",
+        "Press Enter to continue",
     ]
-    assert any(line.startswith("You said 1. That is so for a moment only.") for line in lines)
+    assert any(line.startswith("You chose 1. That is true only for a moment") for line in lines)
 
 
 def test_the_same_seed_tells_the_same_story():
@@ -131,8 +131,8 @@ def test_what_is_stuck_is_shown_with_its_events(tmp_path, capsys):
 @pytest.mark.parametrize(
     ("field", "reason"),
     [
-        ("schedulerName: mine", "none runs whose name is mine"),
-        ("schedulingGates: [{name: example.com/quota}]", "its scheduling gate example.com/quota"),
+        ("schedulerName: mine", "no running scheduler is named mine"),
+        ("schedulingGates: [{name: example.com/quota}]", "the scheduling gate example.com/quota"),
         ("readinessGates: [{conditionType: example.com/known}]", "its readiness gate example.com/known"),
     ],
 )

@@ -16,6 +16,9 @@ const SHRINK = 100;
 /** Up to this many Pods keep their names even if the board has to scroll. */
 const ALWAYS_NAMED = 12;
 
+/** How many spare pixels the cards may absorb. In the dock, that is any space too low for the events. */
+const STRETCH = { scroll: 0, grow: 0, shrink: 68, fill: Infinity };
+
 interface BoardActions {
   select(target: string): void;
   tip(text: string, event?: PointerEvent): void;
@@ -26,7 +29,7 @@ interface BoardActions {
 export interface Space {
   /** The height in pixels that the board tries to stay within. */
   height: number;
-  /** A board that is too high can scroll or grow. `fill` also stretches a board that is too low. */
+  /** `scroll` is for a page, `shrink` for the dock, `grow` never scrolls, and `fill` always takes the whole height. */
   fit: "scroll" | "shrink" | "grow" | "fill";
   scales: number[];
   /** Whether the inspector has taken some of the height. Named Pods do not turn into icons because of that. */
@@ -115,7 +118,7 @@ export class Board {
       const count = replica.list().reduce((sum, node) => sum + node.own.used, replica.waiting.used);
       const iconsAllowed = count > ALWAYS_NAMED && (!space.shared || before?.lod !== CHIPS);
       const lods = lod === TILES ? [TILES] : iconsAllowed ? [CHIPS, TILES] : [CHIPS];
-      const room = { width, height: space.height, scales: space.scales, stretch: space.fit === "fill", lods };
+      const room = { width, height: space.height, scales: space.scales, stretch: STRETCH[space.fit], lods };
       const measure = painter.measure.bind(painter);
       const plan = layoutCards({ replica, measure, deleted, showTray }, room, resized ? null : before);
       const sameForm = before?.style === plan.style && before.width === plan.width;

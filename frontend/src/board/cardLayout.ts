@@ -51,8 +51,8 @@ export interface CardPlan {
   byNode: Map<number, Card>;
   /** The box of the Pods that have no node; null while there are none. */
   tray: Rect | null;
-  /** The cell of each deleted Pod that is still shown. */
-  deleted: Map<number, number>;
+  /** The deleted Pods that are still shown. */
+  deleted: number[];
   /** Whether every chip has room for its Pod's full name. */
   fullNames: boolean;
   place(slot: number): Rect | null;
@@ -63,8 +63,8 @@ export interface Room {
   height: number;
   /** The magnifications to try, largest first. */
   scales: number[];
-  /** Whether the cards grow to fill the height. */
-  stretch: boolean;
+  /** The cards grow to fill the height if at most this many pixels are left. */
+  stretch: number;
   /** The levels of detail to choose from. */
   lods: string[];
 }
@@ -91,7 +91,8 @@ export function layoutCards(content: Content, room: Room, before: CardPlan | nul
     for (const columns of arranger.columnChoices(style, width)) {
       const plan = arranger.arrange(style, scale, width, columns, 0);
       if (plan.height + slack <= height) {
-        return room.stretch ? arranger.arrange(style, scale, width, columns, height - plan.height) : plan;
+        const spare = height - plan.height;
+        return spare <= room.stretch ? arranger.arrange(style, scale, width, columns, spare) : plan;
       }
       if (!lowest || (plan.lod === lowest.lod && plan.height * scale < lowest.height * lowest.scale)) lowest = plan;
     }
@@ -122,33 +123,26 @@ function evenColumns(count: number, width: number, least: number): number {
 }
 
 class Arranger {
-  private readonly deleted = new Map<number, number>();
-  /** The number of cells in use on each node, by its slot. */
-  private readonly cells = new Map<number, number>();
+  /** The position of each chip in its card or in the tray: the oldest Pod comes first, and there are no gaps. */
+  private readonly order = new Map<number, number>();
+  /** The number of chips of each node, by its slot. */
+  private readonly chips = new Map<number, number>();
   private readonly slim: ClusterNode[];
   private readonly full: ClusterNode[];
-  private widths?: Record<"app" | "name" | "full" | "twoLines", number>;
+  private widths?: Record<"app" | "name" | "full" | "status" | "twoLines", number>;
 
   constructor(private content: Content) {
-    const nodes = content.replica.list();
-    for (const node of nodes) this.seatDeleted(node);
-    const isSlim = (node: ClusterNode) => nodes.length > 1 && node.flags & CONTROL_PLANE && !this.cells.get(node.slot);
+    const { replica, deleted } = content;
+    const nodes = replica.list();
+    for (const { slot: node, own } of [...nodes, { slot: NO_NODE, own: replica.waiting }]) {
+      const gone = deleted.filter((slot) => node !== NO_NODE && replica.oldNode[slot] === node);
+      const slots = [...own.slots.filter((slot) => slot >= 0), ...gone].sort((a, b) => a - b);
+      for (const [index, slot] of slots.entries()) this.order.set(slot, index);
+      this.chips.set(node, slots.length);
+    }
+    const isSlim = (node: ClusterNode) => nodes.length > 1 && node.flags & CONTROL_PLANE && !this.chips.get(node.slot);
     this.slim = nodes.filter(isSlim);
     this.full = nodes.filter((node) => !isSlim(node));
-  }
-
-  /** Give each deleted Pod its old cell, or the first free one. */
-  private seatDeleted(node: ClusterNode): void {
-    const { replica, deleted } = this.content;
-    const slots = [...node.own.slots];
-    const isFree = (cell: number) => (slots[cell] ?? -1) < 0;
-    for (const slot of deleted.filter((each) => replica.oldNode[each] === node.slot)) {
-      let cell = Math.max(0, replica.oldCell[slot]);
-      if (!isFree(cell)) for (cell = 0; !isFree(cell); ) cell++;
-      slots[cell] = slot;
-      this.deleted.set(slot, cell);
-    }
-    this.cells.set(node.slot, slots.length);
   }
 
   /** Measure the widest text of each kind that a chip can hold. */
@@ -156,9 +150,8 @@ class Arranger {
     if (this.widths) return this.widths;
     const { replica, measure } = this.content;
     const usual = measure("ContainerCreating", STATUS_SIZE);
-    const widths = { app: 0, name: 0, full: 0, twoLines: usual };
-    const slots = [...this.full.flatMap((node) => node.own.slots), ...replica.waiting.slots, ...this.deleted.keys()];
-    for (const slot of slots.filter((each) => each >= 0)) {
+    const widths = { app: 0, name: 0, full: 0, status: 0, twoLines: usual };
+    for (const slot of this.order.keys()) {
       const app = measure(replica.apps[slot], NAME_SIZE, 600);
       const suffix = replica.suffix(slot) ? measure(replica.suffix(slot), NAME_SIZE) + 5 : 0;
       const status = Math.max(usual, measure(replica.reasonOf(slot), STATUS_SIZE));
@@ -167,6 +160,7 @@ class Arranger {
       widths.app = Math.max(widths.app, app);
       widths.name = Math.max(widths.name, app + suffix);
       widths.full = Math.max(widths.full, app + rest);
+      widths.status = Math.max(widths.status, status);
       widths.twoLines = Math.max(widths.twoLines, twoLines);
     }
     this.widths = widths;
@@ -182,14 +176,15 @@ class Arranger {
     );
   }
 
-  private grid(style: Style, width: number, y: number, cells: number): Grid {
+  private grid(style: Style, width: number, y: number, cells: number, leastRows = 1): Grid {
     const [inner, least, h] = [width - 2 * PAD, this.chipWidth(style), style.chipHeight];
     const columnsOf = (chip: number) => Math.max(1, Math.floor((inner + CHIP_GAP) / (chip + CHIP_GAP)));
     let columns = columnsOf(least);
     if (style.lod === TILES) return { x: PAD, y, w: h, h, columns, gap: CHIP_GAP };
-    // Full names match kubectl's output, so chips grow for them as long as that costs no further row.
-    const wide = columnsOf(Math.max(least, CHIP_INSET + this.textWidths().full));
-    if (h > 30 && Math.ceil(cells / wide) <= Math.ceil(cells / columns)) columns = wide;
+    // Chips grow to hold the full name (two lines) or the status (one line), if that costs no further row.
+    const { full, name, status } = this.textWidths();
+    const wide = columnsOf(Math.max(least, CHIP_INSET + (h > 30 ? full : name + status + 6)));
+    if (Math.ceil(cells / wide) <= Math.max(leastRows, Math.ceil(cells / columns))) columns = wide;
     return { x: PAD, y, w: (inner + CHIP_GAP) / columns - CHIP_GAP, h, columns, gap: CHIP_GAP };
   }
 
@@ -203,7 +198,10 @@ class Arranger {
   arrange(style: Style, scale: number, width: number, columns: number, spare: number): CardPlan {
     const { replica, measure, showTray } = this.content;
     const cards: Card[] = [];
-    const busiest = Math.max(1, ...this.cells.values());
+    // Icons keep their cells, because hundreds of them would move whenever one Pod is deleted.
+    const named = style.lod === CHIPS;
+    const cellsOf = (node: ClusterNode) => (named ? (this.chips.get(node.slot) ?? 0) : node.own.slots.length);
+    const busiest = Math.max(1, ...this.full.map(cellsOf));
     const [margin, gap] = style.tight ? [6, 5] : [MARGIN, GAP];
     let y = margin;
     const addRows = (nodes: ClusterNode[], inRow: number, slim: boolean) => {
@@ -215,8 +213,8 @@ class Arranger {
         const headers = row.map((node) => new CardHeader(node, w, measure, slim ? "slim" : style.header));
         const top = Math.max(...headers.map((header) => header.top));
         const bottom = Math.max(...headers.map((header) => header.bottom));
-        const cells = Math.max(...row.map((node) => this.cells.get(node.slot) ?? 0));
-        const grid = slim ? null : this.grid(style, w, top, busiest);
+        const cells = Math.max(...row.map(cellsOf));
+        const grid = slim ? null : this.grid(style, w, top, busiest, leastRows);
         const body = grid ? gridHeight(grid, cells, leastRows) + spare / Math.ceil(nodes.length / inRow) : -6;
         const h = top + body + bottom;
         row.forEach((node, index) => {
@@ -227,7 +225,7 @@ class Arranger {
       }
     };
     addRows(this.slim, evenColumns(this.slim.length, width, 200), true);
-    const waiting = replica.waiting.slots.length;
+    const waiting = named ? replica.waiting.used : replica.waiting.slots.length;
     // A tight tray has its title beside the Pods instead of above them.
     const indent = style.tight ? measure(NOT_SCHEDULED, 12, 600) + PAD : 0;
     const trayGrid = this.grid(style, width - 2 * margin - indent, style.tight ? 4 : TRAY_TITLE, waiting);
@@ -238,13 +236,13 @@ class Arranger {
     addRows(this.full, columns, false);
 
     const byNode = new Map(cards.map((card) => [card.node.slot, card]));
-    const { deleted } = this;
+    const deleted = named ? this.content.deleted.filter((slot) => this.order.has(slot)) : [];
     const place = (slot: number): Rect | null => {
-      const isDeleted = deleted.has(slot);
-      const cell = deleted.get(slot) ?? (replica.state[slot] ? replica.cell[slot] : -1);
-      const node = isDeleted ? replica.oldNode[slot] : replica.node[slot];
+      const own = named && !replica.theirs[slot];
+      const cell = own ? (this.order.get(slot) ?? -1) : replica.state[slot] ? replica.cell[slot] : -1;
+      const node = replica.state[slot] ? replica.node[slot] : replica.oldNode[slot];
       if (cell < 0) return null;
-      if (node === NO_NODE) return tray && cellAt(trayGrid, cell, tray);
+      if (node === NO_NODE) return tray && cellAt(trayGrid, named ? (this.order.get(slot) ?? 0) : cell, tray);
       const card = byNode.get(node);
       const grid = replica.theirs[slot] ? card?.header.system : card?.grid;
       return card && grid ? cellAt(grid, cell, card) : null;

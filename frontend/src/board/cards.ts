@@ -63,7 +63,7 @@ export class Cards {
     const origin = plan.cards.find((card) => !card.grid);
     const pods = new Map<number, ShownPod>();
     let changes = 0;
-    for (const slot of [...slots, ...replica.waiting.slots, ...plan.deleted.keys()]) {
+    for (const slot of [...slots, ...replica.waiting.slots, ...plan.deleted]) {
       const to = slot < 0 ? null : plan.place(slot);
       if (!to) continue;
       const before = this.pods.get(slot);
@@ -137,7 +137,7 @@ export class Cards {
       const colour = meter.share > NEARLY_FULL ? "orange-line" : "accent";
       if (meter.share) painter.box(x + meter.x, y + meter.y, Math.max(4, meter.w * meter.share), 6, 3, colour);
     }
-    if (!grid || node.own.used || [...plan.deleted.keys()].some((slot) => replica.oldNode[slot] === node.slot)) return;
+    if (!grid || node.own.used || plan.deleted.some((slot) => replica.oldNode[slot] === node.slot)) return;
     const empty = replica.namespace ? "None in this namespace" : node.count ? "Only system Pods" : "No Pods";
     painter.text(empty, x + PAD, y + grid.y + Math.min(grid.h, 24) / 2 + 4, "muted", 12);
   }
@@ -204,6 +204,9 @@ export class Cards {
     if (twoLines && !named) write(rest, nameInk, NAME_SIZE);
     if (twoLines) status = shorten(status, end - x, (text) => painter.measure(text, STATUS_SIZE));
     if (twoLines || status !== "Running") write(status, ink, STATUS_SIZE, 400, 6);
+    const namespace = replica.spaceOf(slot);
+    if (twoLines && namespace !== "default" && !replica.namespace)
+      write(`in ${namespace}`, "muted", STATUS_SIZE, 400, 6);
     if (isNew) write("new", "accent", STATUS_SIZE, 600);
   }
 }

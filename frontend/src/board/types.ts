@@ -51,8 +51,8 @@ export interface Cluster {
   cell: Int32Array;
   theirs: Uint8Array;
   oldNode: Uint16Array;
-  oldCell: Int32Array;
   list(): ClusterNode[];
+  spaceOf(slot: number): string;
   suffix(slot: number): string;
   reasonOf(slot: number): string;
   target(slot: number): string;

@@ -44,14 +44,16 @@ export function paragraphs(text: string): HTMLElement[] {
   return parts.filter(Boolean).map((part) => element("p", "", ...formatted(part)));
 }
 
-function highlighted(output: string, texts: string[]): (Node | string)[] {
+/** Mark the expected texts. In a table, a mark extends to the end of its cell. */
+function highlighted(output: string, texts: string[], isTable: boolean): (Node | string)[] {
   const parts: (Node | string)[] = [];
   let end = 0;
   for (const text of texts.toSorted((a, b) => output.indexOf(a) - output.indexOf(b))) {
     const at = output.indexOf(text);
     if (at < end) continue;
-    parts.push(output.slice(end, at), element("mark", "", text));
-    end = at + text.length;
+    const stop = at + text.length + (isTable ? output.slice(at + text.length).search(/ {2}|$/m) : 0);
+    parts.push(output.slice(end, at), element("mark", "", output.slice(at, stop)));
+    end = stop;
   }
   return [...parts, output.slice(end)];
 }
@@ -61,7 +63,10 @@ export function commandLog(page: Page): HTMLElement {
   const entries = page.lines.flatMap(([command, output, texts]) => {
     // Wrapping would break the columns of a table.
     const kind = /^[A-Z][A-Z -]+ {2,}[A-Z]/.test(output) ? "table" : "";
-    return [element("pre", "command", command), output ? element("pre", kind, ...highlighted(output, texts)) : ""];
+    return [
+      element("pre", "command", command),
+      output ? element("pre", kind, ...highlighted(output, texts, kind === "table")) : "",
+    ];
   });
   const log = element("div", "log", ...entries);
   log.tabIndex = 0;

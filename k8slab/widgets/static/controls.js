@@ -43,6 +43,7 @@ export class Legend {
       }
       if (item) {
         item.querySelector("b").textContent = String(number);
+        if (state.name === "CrashLoop" && number) item.lastChild.data = sharedReason(replica, code) || "failing to start";
         item.hidden = number === 0 && state.name !== "Running";
       }
     });
@@ -56,6 +57,15 @@ export class Legend {
       .filter(Boolean);
     return [...(bad.length > 3 ? [`${bad.length} nodes NotReady`] : bad), states.length ? `Pods: ${states.join(", ")}` : "no Pods"].join("; ");
   }
+}
+
+// The state CrashLoop also covers ImagePullBackOff and other errors, so the legend names the Pods' own status.
+function sharedReason(replica, code) {
+  const reasons = new Set();
+  for (let slot = replica.state.indexOf(code); slot >= 0 && reasons.size < 2; slot = replica.state.indexOf(code, slot + 1)) {
+    if (!replica.theirs[slot]) reasons.add(replica.reasonOf(slot));
+  }
+  return reasons.size === 1 ? [...reasons][0] : "";
 }
 
 // The cluster's own events, newest first.

@@ -289,7 +289,7 @@ export class Replica {
   }
 
   podsOf(node) {
-    return [...node.own.slots, ...node.theirs.slots].filter((slot) => slot >= 0);
+    return [...node.own.slots.toSorted((a, b) => a - b), ...node.theirs.slots].filter((slot) => slot >= 0);
   }
 
   target(slot) {

@@ -49,7 +49,7 @@ steps:
     sh -c "while sleep 0.01; do wget -q -O- http://php-apache; done"
   wait: 5m
   expect:
-    kubectl get hpa php-apache: /50%
+    kubectl get events --field-selector=reason=SuccessfulRescale -o jsonpath='{.items[0].message}': above target
 - say: |
     The load stopped a minute ago, but all replicas are still running.
 
@@ -57,7 +57,7 @@ steps:
   do: kubectl delete deployment load
   wait: 1m
   expect:
-    kubectl get hpa php-apache: 0%/50%
+    kubectl get hpa php-apache -o jsonpath='{.status.conditions[0].reason}': ScaleDownStabilized
 - say: After the stabilization window, it scales down to one replica.
   wait: 7m
   expect:

@@ -47,7 +47,7 @@ steps:
   do: kubectl exec $(kubectl get pods -l app=web -o jsonpath='{.items[0].metadata.name}') -- sh -c "kill 1"
   wait: 10s
   expect:
-    kubectl get pods -l app=web: Running   1 (
+    kubectl get pods -l app=web: 1 (
 - say: |
     The same control loop removes extra Pods.
 
