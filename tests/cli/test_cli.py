@@ -61,13 +61,13 @@ def test_a_scenario_is_told_with_its_question_and_its_answer(capsys, tmp_path):
     text = capsys.readouterr().out
     order = (
         "== Self-healing",
-        "2. Three Pods, the deleted one",
+        "2. Three Pods, including the deleted one",
         "What happened: 3. Three Pods",
         "$ kubectl delete pod web-",
     )
     places = [text.index(words) for words in order]
     assert places == sorted(places)
-    assert 'Say "wanted"' not in text, "notes are the presenter's"
+    assert "Use the terms" not in text, "notes are the presenter's"
     assert page.read_text(encoding="utf-8").count("<svg") >= 4
 
 
