@@ -6,7 +6,7 @@ In a live view, each clickable element has a ``data-act`` attribute with a fault
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from itertools import combinations
+from itertools import combinations, product
 from math import cos, dist, pi, sin
 
 from msgspec import Struct
@@ -19,6 +19,7 @@ Point = tuple[float, float]
 
 #: Pixels: the ring's width, its radius, and the radii of a member and of a message.
 WIDTH, RADIUS, SEAT, MESSAGE = 340, 108, 32, 10
+MIDDLE = RADIUS + SEAT + 24
 #: How many log entries are shown, how many of them in a narrow panel, and how many messages are listed.
 MOST, FEW, LISTED = 12, 8, 12
 TERMS = ("sky", "orange", "purple", "yellow", "green")
@@ -141,9 +142,8 @@ def _headline(seats: Sequence[Seat]) -> str:
 def _ring(
     seats: Sequence[Seat], flights: Sequence[Flight], cut: Sequence[tuple[str, str]], theme: Theme, live: bool
 ) -> Svg:
-    middle = RADIUS + SEAT + 24
     angles = {seat.name: 2 * pi * number / len(seats) - pi / 2 for number, seat in enumerate(seats)}
-    places = {name: (WIDTH / 2 + RADIUS * cos(angle), middle + RADIUS * sin(angle)) for name, angle in angles.items()}
+    places = {name: (WIDTH / 2 + RADIUS * cos(angle), MIDDLE + RADIUS * sin(angle)) for name, angle in angles.items()}
     svg = Svg(WIDTH, max(y for _, y in places.values()) + SEAT + 24, theme)
     _links(svg, places, cut, live)
     _flights(svg, places, flights, live)
@@ -156,9 +156,9 @@ def _ring(
         svg.text(x, y - 1, seat.role, 11, ink, anchor="middle")
         svg.text(x, y + 13, f"term {seat.term}", 11, ink, anchor="middle")
         # Names go on the outer side of the ring, clear of the links.
-        half = 0.56 * text_width(seat.name, 12)
-        centre = min(max(x + half * cos(angles[seat.name]) * (y < middle), half), WIDTH - half)
-        svg.text(centre, y - SEAT - 7 if y < middle else y + SEAT + 16, seat.name, weight=600, anchor="middle")
+        half = 0.62 * text_width(seat.name, 12)
+        centre = min(max(x + half * cos(angles[seat.name]) / 2, half), WIDTH - half)
+        svg.text(centre, y - SEAT - 7 if y < MIDDLE else y + SEAT + 16, seat.name, weight=600, anchor="middle")
         svg.close()
     return svg
 
@@ -176,14 +176,16 @@ def _links(svg: Svg, places: dict[str, Point], cut: Sequence[tuple[str, str]], l
 
 
 def _flights(svg: Svg, places: dict[str, Point], flights: Sequence[Flight], live: bool) -> None:
-    """Draw messages as numbered dots to the right of their link. One that finds no free spot is only listed."""
+    """Draw messages as numbered dots beside their link. One that finds no free spot is only listed."""
     taken = [(place, SEAT) for place in places.values()]
-    for flight in flights:
+    for flight in flights[:LISTED]:
         (x1, y1), (x2, y2) = places[flight.source], places[flight.to]
-        aside = (MESSAGE + 1) / dist((x1, y1), (x2, y2))
-        for part in (0.6, 0.47, 0.73, 0.34, 0.53, 0.4, 0.67, 0.25):
+        side = (MESSAGE + 1) / dist((x1, y1), (x2, y2))
+        for aside, part in product((side, -side), (0.6, 0.5, 0.73, 0.34, 0.4, 0.67, 0.25)):
             x, y = x1 + (x2 - x1) * part - (y2 - y1) * aside, y1 + (y2 - y1) * part + (x2 - x1) * aside
-            if all(dist((x, y), place) >= MESSAGE + radius for place, radius in taken):
+            # The area outside the ring is kept free for the members' names.
+            inside = dist((x, y), (WIDTH / 2, MIDDLE)) <= RADIUS - MESSAGE
+            if inside and all(dist((x, y), place) >= MESSAGE + radius for place, radius in taken):
                 taken.append(((x, y), MESSAGE))
                 svg.open(f"Drop message {_describe(flight)}" if live else _describe(flight), _drop(flight) * live)
                 fill, ink = LOOKS["candidate" if "Vote" in flight.kind else "leader"]

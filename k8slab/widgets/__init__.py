@@ -19,6 +19,7 @@ if TYPE_CHECKING:
         WhyView,
     )
     from k8slab.widgets.present import Presentation
+    from k8slab.widgets.shell import ShellView
     from k8slab.widgets.view import ClusterView
 
 _MODULES = {
@@ -35,6 +36,7 @@ _MODULES = {
     "RecoveryView": "pictures",
     "WhyView": "pictures",
     "Presentation": "present",
+    "ShellView": "shell",
     "ClusterView": "view",
 }
 
@@ -51,6 +53,7 @@ __all__ = [
     "PictureView",
     "Presentation",
     "RecoveryView",
+    "ShellView",
     "Sliders",
     "WhyView",
 ]

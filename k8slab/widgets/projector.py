@@ -18,15 +18,13 @@ PACE = 0.12
 class Projector:
     """Sends the diagrams of a lab's `Stage`, and what flies over them, with ``send(message)``.
 
-    ``namespace`` and ``past`` (an earlier lab time, microseconds; None is now) say what is looked at, ``narrow`` that
-    there is little room for it.
+    ``namespace`` and ``past`` (an earlier lab time, microseconds; None is now) say what is looked at.
     """
 
     def __init__(self, lab: Any, send: Callable[[dict[str, Any]], object]) -> None:
         self._lab, self._send = lab, send
         self._stage: Stage | None = None  # made for the first mode that is no board: a board is there sooner
         self._mode = BOARD
-        self.narrow = False
         self._revision = -1  # that was drawn last
         self._when = self._took = 0.0  # seconds
 
@@ -54,7 +52,6 @@ class Projector:
         if self._stage is None:
             return
         began = time.monotonic()
-        self._stage.narrow = self.narrow
         with self._lab.lock:
             picture = self._stage.picture(namespace, past)
             self._revision = self._lab.cluster.store.revision if self._mode != BOARD else -1
@@ -69,10 +66,10 @@ class Projector:
             return
         if now - self._when < max(PACE, 10 * self._took):
             return
-        if self._revision != self._lab.cluster.store.revision:
-            self.draw(namespace, past)
         with self._lab.lock:
             flights = self._stage.flights()
+        if self._revision != self._lab.cluster.store.revision or self._stage.connections.changed:
+            self.draw(namespace, past)
         self._when = now
         if flights is not None:
             self._send(flights)

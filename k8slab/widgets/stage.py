@@ -1,7 +1,6 @@
-"""The other modes of the live view: diagrams, and what flies over them.
+"""The diagram modes of the live view, and the requests and writes that are animated in them.
 
-Everything is read from what the cluster remembers anyway (its history, its journal) or works out for this picture (its
-traffic). The caller holds the lab's lock.
+Everything is read from the cluster's history, journal and traffic. The caller holds the lab's lock.
 """
 
 from __future__ import annotations
@@ -10,23 +9,19 @@ from collections.abc import Iterable
 from typing import Any
 
 from k8slab.cluster.causes import attributes, summarise
-from k8slab.cluster.metrics.traffic import Traffic
 from k8slab.views.causes import cause_steps
 from k8slab.views.diagram import Diagram, diagram_data
 from k8slab.views.diagram.controlplane import API_SERVER, ETCD, MANAGER, YOU, control_plane_diagram
-from k8slab.views.diagram.form import WIDTH
 from k8slab.views.diagram.owners import Places, owners_diagram
-from k8slab.views.diagram.traffic import traffic_diagram
 from k8slab.views.panel import heading, panel
 from k8slab.views.steps import CSS, steps_html
+from k8slab.widgets.connections import Connections
 from k8slab.widgets.options import BOARD, CONTROL_PLANE, OWNERS, TRAFFIC
 
 #: So many requests or writes fly at once; of more, these are shown.
 MOST = 60
 #: So many writes stand in the lanes beside the control plane, of at most so many revisions.
 LANES, LOOK_BACK = 14, 400
-#: How wide the traffic is drawn for a narrow window (pixels).
-NARROW = 640
 #: How far back the writes of a past moment fly (microseconds).
 ECHO = 3_000_000
 
@@ -36,21 +31,19 @@ class Stage:
 
     def __init__(self, lab: Any) -> None:
         self._cluster = lab.cluster
-        self._traffic = Traffic(lab.cluster)
+        self.connections = Connections(lab.cluster)
         self._places = Places()
         self._mode = BOARD
-        self.narrow = False  # whether there is room for half a diagram only
         self._time = self._revision = 0
-        self._there: set[str] = set()
 
     def enter(self, mode: str) -> None:
         """From now on this mode is shown."""
         self._mode = mode
         self._time, self._revision = self._cluster.clock.now, self._cluster.store.revision
         if mode == TRAFFIC:
-            self._traffic.open()
+            self.connections.open()
         else:
-            self._traffic.close()
+            self.connections.close()
 
     @property
     def behind(self) -> bool:
@@ -59,7 +52,7 @@ class Stage:
 
     def leave(self) -> None:
         """Nobody looks any more."""
-        self._traffic.close()
+        self.connections.close()
 
     def picture(self, namespace: str, time: int | None = None) -> dict[str, Any] | None:
         """The diagram of now, or of an earlier lab time, as a message; None for the board."""
@@ -68,15 +61,12 @@ class Stage:
         snapshot = self._cluster.snapshot(time)
         moment = self._cluster.clock.now if time is None else time
         diagram = self._diagram(snapshot, namespace, moment)
-        self._there = {box.name for box in diagram.boxes}
         data = diagram_data(diagram)
         return {"k": "stage", "mode": self._mode, "t": moment, "past": time is not None, "diagram": data}
 
     def _diagram(self, snapshot: Any, namespace: str, time: int) -> Diagram:
         if self._mode == TRAFFIC:
-            now = time == self._cluster.clock.now
-            switches = self._traffic.switches() if now else {}
-            return traffic_diagram(snapshot, namespace, switches, NARROW if self.narrow else WIDTH)
+            return self.connections.diagram(snapshot, namespace, time)
         if self._mode == OWNERS:
             return owners_diagram(snapshot, namespace, self._places)
         return control_plane_diagram(snapshot, self._cluster.components, stopped(self._cluster, time))
@@ -86,9 +76,8 @@ class Stage:
         since, revision = self._time, self._revision
         self._time, self._revision = self._cluster.clock.now, self._cluster.store.revision
         if self._mode == TRAFFIC:
-            self._traffic.open()
-            found, total = self._traffic.between(since, self._time, MOST)
-            flights = [one._asdict() for one in found if self._there.issuperset(one.way[:1])]
+            found, total = self.connections.between(since, self._time, MOST)
+            flights = [one._asdict() for one in found]
         elif self._mode == CONTROL_PLANE:
             flights = self._writes(revision, None)
             total = len(flights)
@@ -145,7 +134,7 @@ class Stage:
             told = [API_SERVER] if write.causes and actor not in (API_SERVER, YOU) else []
             way = [*told, *([actor] if actor != API_SERVER else []), API_SERVER, ETCD]
             title = f"{write.actor}: {obj.kind} {obj.metadata.name}"
-            detail = summarise(change) + (f"\nbecause: {write.note}" if " " in write.note else "")
+            detail = summarise(change) + (f"\nReason: {write.note}" if " " in write.note else "")
             found.append({"time": write.time, "way": way, "title": title, "detail": detail, "good": True, "took": 0})
         return found
 
@@ -191,9 +180,9 @@ def stopped(cluster: Any, time: int) -> set[str]:
         elif verb == "start":
             found.discard(targets[0])
         elif verb in ("fail_node", "shutdown_node"):
-            found |= {f"kubelet/{targets[0]}", *_of_master(cluster, targets[0])}
+            found |= {f"kubelet/{targets[0]}", *_of_control_plane_node(cluster, targets[0])}
         elif verb == "recover_node":
-            found -= {f"kubelet/{targets[0]}", *_of_master(cluster, targets[0])}
+            found -= {f"kubelet/{targets[0]}", *_of_control_plane_node(cluster, targets[0])}
         elif verb == "remove_manifest":
             found |= _placed(cluster, targets[0], targets[1].removesuffix(".yaml"))
         elif verb == "write_manifest":
@@ -203,8 +192,8 @@ def stopped(cluster: Any, time: int) -> set[str]:
     return found
 
 
-def _of_master(cluster: Any, machine: str) -> set[str]:
-    """The components of one of several masters."""
+def _of_control_plane_node(cluster: Any, machine: str) -> set[str]:
+    """Return the components of one of several control plane nodes."""
     return {name for name, (host, _) in cluster.places.items() if host == machine} if cluster.masters else set()
 
 

@@ -72,7 +72,6 @@ class ClusterView(KeptWidget):
     def __init__(self, lab: Any, **options: Any) -> None:
         options = checked(options)
         self.branches = Branches(lab)
-        self._narrow = False
         self._take(lab)
         self._sent = 0.0
         self._live = False
@@ -93,7 +92,6 @@ class ClusterView(KeptWidget):
         self._feed = Feed(lab.cluster, seq)
         self._player = player_of(lab)
         self._projector = Projector(lab, self._send_plain)
-        self._projector.narrow = self._narrow
         self.__dict__.pop("_inspection", None)
         self._marked = 0  # entries of the journal that are marked
         self._past: int | None = None  # the lab time at which the front end looks
@@ -131,8 +129,6 @@ class ClusterView(KeptWidget):
             self._player.ask(self, self._send_picture)
         elif kind == "look":
             self._player.ask(self, self._look, content.get("t"))
-        elif kind == "room":
-            self._player.ask(self, self._fit, bool(content.get("narrow")))
         elif kind == "tell":
             self._player.ask(self, self._tell, dict(content))
 
@@ -172,7 +168,6 @@ class ClusterView(KeptWidget):
     def _greet(self) -> None:
         # At once: a front end that hears nothing asks again, and a large cluster would be told twice.
         self.send({"k": "heard"})
-        self._narrow = self._projector.narrow = False
         self._welcome()
 
     def _welcome(self) -> None:
@@ -224,11 +219,6 @@ class ClusterView(KeptWidget):
         """Move the front end's time bar, as if somebody had dragged it."""
         self.send({"k": "seek", "t": time})
         self._look(time)
-
-    def _fit(self, narrow: bool) -> None:
-        """The front end has little room, or enough again."""
-        self._narrow = self._projector.narrow = narrow
-        self._projector.draw(self.namespace, self._past)
 
     def _tell(self, asked: dict[str, Any]) -> None:
         """Answer a tab of the panel, or what differs between the branches."""

@@ -50,7 +50,7 @@ def test_a_component_is_crashed_by_keyboard_alone(notebook, shot):
     for _ in range(9):
         if page.evaluate("document.activeElement.dataset.name") == "component/kube-scheduler":
             break
-        page.keyboard.press("ArrowRight")
+        page.keyboard.press("ArrowDown")
     page.keyboard.press("Enter")
     page.get_by_role("button", name="Crash", exact=True).click()
     page.locator('.is-bad[data-name="component/kube-scheduler"]').wait_for()

@@ -368,10 +368,10 @@ def test_diagrams_can_be_read_in_high_contrast(page, shot, mark, ground, ink):
     shown.send(Message(content, []))
     shown.settle()
     texts = shown.page.evaluate(
-        """() => [...document.querySelectorAll('.k8slab-diagram text')]
-            .map(e => [e.textContent, getComputedStyle(e).fill])"""
+        """() => [...document.querySelectorAll('.k8slab-diagram .k8slab-box span')]
+            .map(e => [e.textContent, getComputedStyle(e).color])"""
     )
-    assert "kube-scheduler" in dict(texts) and "does not run" in dict(texts)
+    assert "kube-scheduler" in dict(texts) and "not running" in dict(texts)
     for text, colour in texts:
         code = "#" + "".join(f"{int(part):02x}" for part in colour.strip("rgba()").split(",")[:3])
         assert contrast(code, ground) >= 4, (text, code)

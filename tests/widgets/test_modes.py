@@ -63,7 +63,7 @@ def test_each_mode_has_its_diagram(front, mode):
     front.frame()
     picture = front.last("stage")
     assert (picture["mode"], picture["past"]) == (mode, False)
-    assert len(picture["diagram"]["boxes"]) > 4
+    assert sum(len(card["boxes"]) for card in picture["diagram"]["cards"]) >= 3
 
 
 def test_a_mode_begins_with_what_the_last_command_did(front):
@@ -76,15 +76,36 @@ def test_a_mode_begins_with_what_the_last_command_did(front):
     assert "ConfigMap later" in lanes and "ReplicaSet" not in lanes
 
 
-def test_a_narrow_window_gets_a_narrow_picture(front):
+def test_the_traffic_diagram_shows_loops_single_requests_and_loads(front):
+    lab = front.view.lab
+    lab.kubectl("expose deployment web --port=80", echo=False)
+    lab.kubectl("run loop --image=busybox -- sh -c 'while sleep 1; do wget -qO- web; done'", echo=False)
+    lab.kubectl("run idle --image=busybox -- sleep 1000", echo=False)
+    lab.run("20s")
     front.view.mode = "traffic"
     front.frame()
-    wide = front.last("stage")["diagram"]
-    front.view._on_message(front.view, {"k": "room", "narrow": True}, [])
-    front.frame()
-    narrow = front.last("stage")["diagram"]
-    assert (wide["width"], narrow["width"]) == (1000, 640)
-    assert max(box["x"] + box["w"] for box in narrow["boxes"]) <= 640
+
+    def clients():
+        links = front.last("stage")["diagram"]["links"]
+        return {one["source"] for one in links if (one["target"], one["kind"]) == ("service/default/web", "calls")}
+
+    def run(duration):
+        lab.run(duration)
+        front.frame()
+        front.view._projector._when = front.view._projector._took = 0  # The next frame draws at once.
+        front.frame()
+
+    assert clients() == {"label/pod/default/loop"}
+    lab.run("1s")
+    lab.kubectl("exec idle -- wget -qO- web", echo=False)
+    lab.traffic("svc/web", rps=50)
+    run("1s")
+    assert clients() == {"label/pod/default/loop", "label/pod/default/idle", "label/load/0"}
+    lab.fail_node("worker-1")
+    run("5s")
+    dots = [one for one in front.last("fly")["flights"] if one["way"][0] == "label/load/0"]
+    nodes = {f"pod/default/{pod.metadata.name}": pod.spec.nodeName for pod in lab.list("pods", selector="app=web")}
+    assert {(nodes[one["way"][2]], one["good"]) for one in dots} == {("worker-1", False), ("worker-2", True)}
 
 
 def test_a_write_flies_from_who_makes_it_to_etcd(front):

@@ -11,8 +11,8 @@ import { showMismatch } from "../../../k8slab/widgets/static/mismatch.js";
 import { Replay } from "../../../k8slab/widgets/static/replay.js";
 import { Search } from "../../../k8slab/widgets/static/search.js";
 import { Session } from "../../../k8slab/widgets/static/session.js";
-import { Stage } from "../../../k8slab/widgets/static/stage.js";
 import { Tip } from "../../../k8slab/widgets/static/tip.js";
+import { Stage } from "../diagram/stage";
 import { Board, type Space } from "./board";
 import { CatchUp } from "./catchUp";
 import { Toolbar } from "./toolbar";
@@ -20,7 +20,6 @@ import type { ClusterNode, Thing } from "./types";
 
 // Sizes in pixels.
 const MIN_HEIGHT = 300;
-const NARROW = 760;
 /** From this width on, the inspector and the events are beside the picture. */
 const SIDE_BY_SIDE = 860;
 /** The toolbar, the legend and the notebook's own bars, which must stay in sight in a small window. */
@@ -64,7 +63,6 @@ class View {
   private theme = "";
   private legendVersion = -1;
   private inspected = "";
-  private narrow = false;
   private staged: unknown = null;
   private stagedAt = 0;
   private wasPaused = true;
@@ -252,9 +250,6 @@ class View {
   }
 
   private paintStage(now: number, space: Space): boolean {
-    const narrow = this.root.clientWidth < NARROW;
-    if (narrow !== this.narrow) this.model.send({ k: "room", narrow });
-    this.narrow = narrow;
     const zoom = space.scales[space.scales.length - 1];
     this.stage.element.style.zoom = String(zoom);
     this.stage.element.style.maxHeight = `${space.height / zoom}px`;

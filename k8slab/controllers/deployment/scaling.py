@@ -41,7 +41,8 @@ class Scaler:
             return replica_set
         name = replica_set.metadata.name
         direction = "up" if before < replicas else "down"
-        self.client.trace.note = f"{direction}: {name} from {before} to {replicas} of {self.deployment.spec.replicas}"
+        desired = self.deployment.spec.replicas
+        self.client.trace.note = f"scaling {name} {direction} from {before} to {replicas} ({desired} desired)"
         metadata = replica_set.metadata.replace(annotations={**known, **sizes})
         spec = replica_set.spec.replace(replicas=replicas)
         updated = self.client.update(replica_set.replace(metadata=metadata, spec=spec))

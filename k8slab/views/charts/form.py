@@ -65,7 +65,8 @@ class Chart(NamedTuple):
         """
         stacked = self.kind in (AREA, BARS)
         highest = max(self.totals() if stacked else (y for line in self.lines for _, y in line.points), default=0)
-        highest = max(highest, 0) or 1
+        # A request rate may exceed the top tick slightly, so that rounding does not make a live chart's axis jump.
+        highest = max(highest, 0) * (0.96 if self.kind == AREA else 1) or 1
         power = 10 ** floor(log10(highest / 4))
         step = next(power * factor for factor in (1, 2, 5, 10) if highest <= 5 * power * factor)
         step = max(1, round(step)) if self.unit == "replicas" else step

@@ -69,7 +69,7 @@ def marks_html(chart: Chart) -> str:
         named = dict.fromkeys(mark.text for mark in group if mark.text in texts[:_NAMED])
         more = f" and {len(texts) - _NAMED} more" if len(texts) > _NAMED else ""
         first, last = _time(group[0].time), _time(group[-1].time)
-        when = first if first == last else f"{first} to {last}"
+        when = first if group[-1].time - group[0].time < 1 else f"{first} to {last}"
         flag = span("flag bad" if any(mark.fault for mark in group) else "flag muted", index)
         entries.append((flag, f"{when}: {', '.join(named)}{more}"))
     return legend(entries) if entries else ""

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from bisect import bisect_right
 from collections.abc import Iterator
-from itertools import groupby
+from itertools import groupby, pairwise
 from statistics import median
 from typing import Any, NamedTuple
 
@@ -39,9 +39,10 @@ def load_chart(tally: Tally, title: str, end: int) -> Chart:
     every = tally.seconds
     step = max(1, -(-len(every) // MAX_INTERVALS))
     answered, lost = [], []
-    for start in range(0, len(every), step):
-        group = every[start : start + step]
-        # The last interval may be incomplete, and must not look like a drop in traffic.
+    # The last second may be incomplete. It joins the interval before it, so it does not look like a drop or peak.
+    starts = list(range(0, max(len(every) - 1, bool(every)), step))
+    for start, stop in pairwise([*starts, len(every)]):
+        group = every[start:stop]
         length = max(min(len(group) * SECOND, end - group[0].time), SECOND // 10) / SECOND
         answered.append((seconds(group[0].time), round(sum(each.answered for each in group) / length, 3)))
         lost.append((seconds(group[0].time), round(sum(each.lost for each in group) / length, 3)))

@@ -1,5 +1,5 @@
-"""Boxes with lines between them: traffic, owners, the control plane. One form for the still and the live picture."""
+"""The live view's diagrams (traffic, owners, control plane) as data. `frontend/src/diagram/` draws them."""
 
-from k8slab.views.diagram.form import Box, Diagram, Link, diagram_data, diagram_svg
+from k8slab.views.diagram.form import Box, Card, Diagram, Link, diagram_data
 
-__all__ = ["Box", "Diagram", "Link", "diagram_data", "diagram_svg"]
+__all__ = ["Box", "Card", "Diagram", "Link", "diagram_data"]

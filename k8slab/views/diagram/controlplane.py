@@ -1,59 +1,54 @@
-"""The parts of a cluster with their ports: all talk to the API server, and it alone to etcd."""
+"""The control plane diagram: every component is a client of the API server, and only the API server uses etcd."""
 
 from __future__ import annotations
 
 from collections.abc import Collection
 from typing import Any
 
-from k8slab.views.diagram.form import BAD, CARD, Box, Diagram, Link, in_order
+from k8slab.views.diagram.form import BAD, PLAIN, Box, Card, Diagram, Link, in_order
 from k8slab.views.state import NODE_READY, node_state, roles
 
-#: Narrow enough to stand beside what happens over time.
-_WIDTH = 636
 YOU, API_SERVER, ETCD = "you", "component/kube-apiserver", "component/etcd"
-MANAGER, SCHEDULER = "component/kube-controller-manager", "component/kube-scheduler"
-#: More kubelets are not drawn one by one; those in trouble are drawn first.
-MAX_KUBELETS = 16
+MANAGER = "component/kube-controller-manager"
+#: At most this many kubelets are drawn. Those of nodes that are not ready come first.
+MAX_KUBELETS = 8
 
-#: The parts above the API server from left to right: name, width, title, note, what it does.
-_PARTS: tuple[tuple[str, float, str, str, str], ...] = (
-    (YOU, 104, "You", "kubectl", "What you ask for is a request to the API server."),
-    (SCHEDULER, 132, "kube-scheduler", "port 10259", "Finds a node for each new Pod."),
-    (MANAGER, 198, "kube-controller-manager", "port 10257", "Its controllers make what there is like what you want."),
-    ("", 134, "", "an add-on", "Talks to the API server like everybody else."),
-)
-_KEEPER = "Keeps everything that there is. Only the API server asks it."
-_DOOR = "Checks each request, writes it to etcd, and tells those who watch."
-_OTHERS = ("metrics-server", "cloud-controller-manager", "csi-drivers")
-_STOPPED = "does not run"
+#: Each component's default note and its description.
+_COMPONENTS = {
+    "kube-apiserver": ("port 6443", "Validates every request, stores objects in etcd, and notifies watchers."),
+    "etcd": ("port 2379", "Stores the cluster's state. Only the API server connects to it."),
+    "kube-scheduler": ("port 10259", "Assigns each new Pod to a node."),
+    "kube-controller-manager": ("port 10257", "Runs the controllers, which reconcile actual with desired state."),
+}
+_ADD_ONS = ("metrics-server", "cloud-controller-manager", "csi-drivers")
+_ADD_ON = ("add-on", "Uses the API server like any other client.")
+_KUBELET = "Starts and probes the containers on its node, and reports their status."
+_STOPPED = "not running"
 
 
 def control_plane_diagram(snapshot: Any, components: Collection[str], stopped: Collection[str]) -> Diagram:
-    """The parts of a cluster: ``components`` are the names of those that it has, ``stopped`` do not run."""
-    boxes = []
-    x = 16.0
-    for name, width, title, note, about in _PARTS:
-        if not name:
-            title = next((other for other in _OTHERS if other in components), "")
-        if title in components or name == YOU:
-            made = name or f"component/{title}"
-            boxes.append(_part(made, x, 24, width, title, _note(title, note, snapshot, components, stopped), about))
-        x += width + 12
-    door = "port 6443: every request and every answer goes through it"
-    door = _note("kube-apiserver", door, snapshot, components, stopped)
-    boxes.append(_part(API_SERVER, 16, 128, _WIDTH - 142, "kube-apiserver", door, _DOOR))
-    store = _note("etcd", "port 2379", snapshot, components, stopped)
-    boxes.append(_part(ETCD, _WIDTH - 114, 128, 98, "etcd", store, _KEEPER))
+    """Return the diagram of a cluster that has ``components``, of which ``stopped`` are not running."""
+
+    def component(title: str) -> Box:
+        usual, about = _COMPONENTS.get(title, _ADD_ON)
+        note = _note(title, usual, snapshot, components, stopped)
+        return Box(f"component/{title}", title, note, f"{title}\n{note}\n{about}", BAD if note == _STOPPED else PLAIN)
+
     nodes = snapshot.list("nodes")
-    kubelets, y = _kubelets(nodes, stopped)
-    links = [Link(API_SERVER, box.name, "talks") for box in (*boxes, *kubelets[:4]) if box.name != API_SERVER]
-    left = len(nodes) - MAX_KUBELETS
-    note = f"and {left} more nodes, each with its kubelet" if left > 0 else ""
-    return Diagram("The control plane", y + (26 if note else 0), [*boxes, *kubelets], links, note, _WIDTH)
+    clients = [
+        Box(YOU, "You", "kubectl", "You\nEvery kubectl command sends requests to the API server."),
+        *(component(name) for name in ("kube-scheduler", "kube-controller-manager", *_ADD_ONS) if name in components),
+        *_kubelets(nodes, stopped),
+    ]
+    cards = [Card([box], (0,)) for box in clients]
+    cards += [Card([component("kube-apiserver")], (1,), tall=True), Card([component("etcd")], (2,))]
+    links = [*(Link(box.name, API_SERVER, "talks") for box in clients), Link(API_SERVER, ETCD, "talks")]
+    hidden = len(nodes) - MAX_KUBELETS
+    return Diagram("Control plane", cards, links, f"Kubelets not shown: {hidden}." if hidden > 0 else "")
 
 
 def _note(title: str, usual: str, snapshot: Any, components: Collection[str], stopped: Collection[str]) -> str:
-    """What stands below a part's name: where there are several of it, where the leader is or how many run."""
+    """Return a component's note. For a replicated one it names the leader or counts the running replicas."""
     replicas = [each for each in components if each == title or each.startswith(f"{title}-")]
     running = [each for each in replicas or [title] if each not in stopped]
     if not running:
@@ -62,59 +57,34 @@ def _note(title: str, usual: str, snapshot: Any, components: Collection[str], st
         return usual
     lease = snapshot.get("leases", "kube-system", title)
     if lease is None or lease.spec is None or not lease.spec.holderIdentity:
-        return f"{len(running)} of {len(replicas)} run"
-    return f"on {lease.spec.holderIdentity.partition('_')[0]}"
+        return f"{len(running)} of {len(replicas)} running"
+    return f"leader on {lease.spec.holderIdentity.partition('_')[0]}"
 
 
 def about_part(selected: str, name: str, down: bool) -> dict[str, Any]:
-    """A part that is selected, as a card like those of objects (``views/object.py``) with what one can do to it."""
-    about = next((text for part, _, _, _, text in _PARTS if part == selected), "")
-    if name == "etcd":
-        about = _KEEPER
-    elif name == "kube-apiserver":
-        about = _DOOR
-    elif name.startswith("kubelet/"):
-        about = "Starts the containers of its node's Pods, probes them, and reports what has become of them."
-    act = (
-        ["start", "Start", f'lab.faults.start("{name}")', False]
-        if down
-        else ["crash", "Crash", f'lab.faults.crash("{name}")', True]
-    )
-    rows = [["Status", _STOPPED if down else "runs"], ["What it does", about]]
+    """Return the inspector's card for a selected component, in the form of `views.object.object_card`."""
+    about = _KUBELET if selected.startswith("kubelet/") else _COMPONENTS.get(name, _ADD_ON)[1]
+    verb = "start" if down else "crash"
     return {
         "title": name,
         "kind": "Component",
         "state": 0,
-        "rows": rows,
+        "rows": [["Status", _STOPPED if down else "running"], ["What it does", about]],
         "conditions": [],
         "events": [],
-        "actions": [act],
+        "actions": [[verb, verb.capitalize(), f'lab.faults.{verb}("{name}")', not down]],
     }
 
 
-def _part(name: str, x: float, y: float, width: float, title: str, note: str, about: str) -> Box:
-    return Box(
-        name, x, y, width, 48, CARD, title, note, 0, BAD if note == _STOPPED else "", f"{title}\n{note}\n{about}"
-    )
-
-
-def _kubelets(nodes: Any, stopped: Collection[str]) -> tuple[list[Box], float]:
+def _kubelets(nodes: Any, stopped: Collection[str]) -> list[Box]:
     ordered = sorted(
         in_order(nodes), key=lambda node: (node_state(node)[0] == NODE_READY, "control-plane" not in roles(node))
     )
-    shown = in_order(ordered[:MAX_KUBELETS])
-    in_row = min(max(len(shown), 1), 4)
-    width = (_WIDTH - 32 - 12 * (in_row - 1)) / in_row
     boxes = []
-    for index, node in enumerate(shown):
-        row, column = divmod(index, in_row)
-        name = f"kubelet/{node.metadata.name}"
-        ready = node_state(node)[0] == NODE_READY
-        silent = name in stopped
-        note = _STOPPED if silent else "port 10250" if ready else "NotReady"
-        title = node.metadata.name
-        x, y = 16 + column * (width + 12), 232 + row * 60
-        tone = BAD if silent or not ready else ""
-        about = f"kubelet on {title}\n{note}\nStarts the containers of its node's Pods."
-        boxes.append(Box(name, x, y, width, 48, CARD, title, f"kubelet, {note}", 0, tone, about))
-    return boxes, 232 + -(-len(shown) // in_row) * 60 + 8
+    for node in in_order(ordered[:MAX_KUBELETS]):
+        host = node.metadata.name
+        name = f"kubelet/{host}"
+        trouble = _STOPPED if name in stopped else "" if node_state(node)[0] == NODE_READY else "NotReady"
+        about = f"kubelet on {host}\n{trouble or 'port 10250'}\n{_KUBELET}"
+        boxes.append(Box(name, "kubelet", f"{host}, {trouble}" if trouble else host, about, BAD if trouble else PLAIN))
+    return boxes

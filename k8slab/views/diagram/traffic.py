@@ -1,123 +1,214 @@
-"""Services above, nodes with their Pods below: the ground over which requests fly."""
+"""The traffic diagram: each Service with its Pods, and arrows from clients to what they call."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+import re
+from collections import Counter
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from itertools import combinations
 from types import MappingProxyType
 from typing import Any
 
-from k8slab.views.diagram.form import BAD, CARD, CHIP, FRAME, OFF, PLAIN, WIDTH, Box, Diagram, Link, in_order
+from k8slab.views.diagram.form import BAD, OFF, PLAIN, Box, Card, Diagram, Link, in_order, is_system, name_of, selects
+from k8slab.views.panel import count
 from k8slab.views.state import NODE_READY, RUNNING, is_ready, node_state, pod_state
 
-#: More than these are on the board, but no good picture any more.
-MAX_NODES, MAX_PODS, MAX_SERVICES = 24, 12, 20
-MARGIN, GAP = 16, 12
-SYSTEM = "kube-system"
-
+#: The diagram shows at most this many Services, other workloads, Pods in a card, and columns.
+MAX_SERVICES, MAX_WORKLOADS, MAX_PODS, MAX_COLUMNS = 24, 12, 10, 4
+CARD_WIDTH = 235
 
 Switches = Mapping[str, tuple[tuple[str, bool], ...]]
-"""For a Pod's name in the picture, its probes and whether they are let alone."""
+"""For each Pod's box, its probes and whether each works normally."""
+
+_HOST = re.compile(r"(://|@)?([a-z0-9][a-z0-9.-]*)(:\d)?")
+_ADDRESS_VARIABLE = re.compile("HOST|ADDR|URL|URI|SERVER|ENDPOINT")
 
 
 def traffic_diagram(
-    snapshot: Any, namespace: str = "", switches: Switches = MappingProxyType({}), width: float = WIDTH
+    snapshot: Any,
+    namespace: str = "",
+    switches: Switches = MappingProxyType({}),
+    calls: Collection[tuple[str, str]] = (),
+    clients: Sequence[Box] = (),
 ) -> Diagram:
-    """The picture of a moment, ``width`` pixels wide.
+    """Return the diagram of a snapshot, optionally for one namespace.
 
-    ``namespace`` shows its Pods and Services only, ``switches`` its Pods' probes.
+    Args:
+        snapshot: the cluster at one moment.
+        namespace: "" for all except kube-system.
+        switches: the Pods' probes.
+        calls: observed requests as pairs of client and target. A client is a box or a `workload_of` name.
+        clients: boxes for clients that are not Pods.
     """
-    pods = [pod for pod in snapshot.list("pods", namespace or None) if pod.metadata.namespace != SYSTEM or namespace]
-    services = [one for one in snapshot.list("services", namespace or None) if namespace or _is_own(one)]
-    by_node: dict[str, list[Any]] = {}
+    pods, services = (
+        in_order(obj for obj in snapshot.list(resource, namespace or None) if namespace or not is_system(obj))
+        for resource in ("pods", "services")
+    )
+    down = {node.metadata.name for node in snapshot.list("nodes") if node_state(node)[0] != NODE_READY}
+    members = {name_of(one): [pod for pod in pods if selects(one, pod)] for one in services[:MAX_SERVICES]}
+    groups, hidden = _groups(services[:MAX_SERVICES], members, pods)
+    cards = [[box] for box in clients]
+    card_of = {box.name: box.name for box in clients}
+    links = []
+    for heads, own in groups:
+        cards.append([*heads, *_pod_boxes(heads[0].name, own, down, switches)])
+        card_of |= dict.fromkeys([*(box.name for box in cards[-1]), *map(name_of, own)], heads[0].name)
+        workloads = {workload_of(pod): pod for pod in own}
+        for workload, pod in workloads.items():
+            card_of.setdefault(workload, heads[0].name)
+            links += [Link(heads[0].name, target, "refers") for target in _references(pod, members)]
+    # An observed call replaces the link that was only inferred from the Pod's spec.
+    links += [Link(card_of[client], target, "calls") for client, target in calls if client in card_of]
+    shown = {box.name for boxes in cards for box in boxes}
+    links = [link for link in links if link.target in shown and card_of[link.target] != link.source]
+    links = list({link[:2]: link for link in links}.values())
+    links += [Link(name, name_of(pod), "selects") for name in members for pod in members[name] if name_of(pod) in shown]
+    columns = _columns([boxes[0].name for boxes in cards], [(card_of[a], card_of[b]) for a, b, _ in links])
+    by_head = {boxes[0].name: boxes for boxes in cards}
+    placed = [Card(by_head[head], its) for head, its in columns.items()]
+    return Diagram("Traffic", placed, links, _note(len(services), hidden), CARD_WIDTH)
+
+
+def workload_of(pod: Any) -> str:
+    """Return a name for a Pod's workload that stays the same when the Pod is replaced or rolled out."""
+    meta = pod.metadata
+    owner = next((ref for ref in meta.ownerReferences or () if ref.controller and ref.kind != "Node"), None)
+    if owner is None:
+        return name_of(pod)
+    suffix = f"-{(meta.labels or {}).get('pod-template-hash')}"
+    if owner.kind == "ReplicaSet" and owner.name.endswith(suffix):
+        return f"deployment/{meta.namespace}/{owner.name.removesuffix(suffix)}"
+    return f"{owner.kind.lower()}/{meta.namespace}/{owner.name}"
+
+
+def _groups(
+    services: list[Any], members: dict[str, list[Any]], pods: list[Any]
+) -> tuple[list[tuple[list[Box], list[Any]]], int]:
+    """Return the heading boxes and the Pods of each card, and the number of workloads that are left out."""
+    groups: dict[object, tuple[list[Box], list[Any]]] = {}
+    taken: set[str] = set()
+    # A Pod is drawn once, under the most specific Service. Services with the same Pods share a card.
+    for service in sorted(services, key=lambda one: len(members[name_of(one)])):
+        own = members[name_of(service)]
+        key = tuple(map(name_of, own)) or name_of(service)
+        heads, _ = groups.setdefault(key, ([], [pod for pod in own if name_of(pod) not in taken]))
+        heads.append(_service_box(service, own))
+        taken.update(map(name_of, own))
+    others: dict[str, list[Any]] = {}
     for pod in pods:
-        by_node.setdefault((pod.spec.nodeName if pod.spec else None) or "", []).append(pod)
-    nodes = sorted(in_order(snapshot.list("nodes")), key=lambda node: node.metadata.name not in by_node)
-    busy = [node for node in nodes if node.metadata.name in by_node or not _is_control_plane(node)]
-    boxes, y = _services(services[:MAX_SERVICES], pods, width)
-    shown = in_order(busy[:MAX_NODES])
-    more, y = _nodes(shown, by_node, y, switches, width)
-    left = len(busy) - len(shown)
-    note = f"and {left} more nodes: the board shows them all" if left > 0 else ""
-    if not services:
-        note = "No Service yet: Pods are reached through one. " + note
-    links = [
-        Link(service.name, f"pod/{pod.metadata.namespace}/{pod.metadata.name}", "leads")
-        for service, obj in zip(boxes, services, strict=False)
-        for pod in pods
-        if _selects(obj, pod)
-    ]
-    return Diagram("Requests between Pods", y + (30 if note else 6), [*boxes, *more], links, note.strip(), width)
+        if name_of(pod) not in taken:
+            others.setdefault(workload_of(pod), []).append(pod)
+    found = sorted(groups.values(), key=lambda group: group[0][0].name)
+    found += [([_workload_box(name, own[0])], own) for name, own in list(others.items())[:MAX_WORKLOADS]]
+    return found, max(0, len(others) - MAX_WORKLOADS)
 
 
-def _services(services: list[Any], pods: list[Any], room: float) -> tuple[list[Box], float]:
-    width, height = 182.0, 44.0
-    in_row = int((room - 2 * MARGIN + GAP) // (width + GAP))
-    boxes = []
-    for index, one in enumerate(services):
-        row, column = divmod(index, in_row)
-        mine = [pod for pod in pods if _selects(one, pod)]
-        ready = sum(is_ready(pod) and pod.metadata.deletionTimestamp is None for pod in mine)
-        ports = ", ".join(f":{port.port}" for port in one.spec.ports or ())
-        name = f"service/{one.metadata.namespace}/{one.metadata.name}"
-        x, y = MARGIN + column * (width + GAP), 16 + row * (height + GAP)
-        note = f"{ports}  {ready} of {len(mine)} Pods ready"
-        tone = PLAIN if ready or not one.spec.selector else BAD
-        about = f"Service {one.metadata.name}\n{one.spec.type or 'ClusterIP'} {one.spec.clusterIP or ''}\n{note}"
-        boxes.append(Box(name, x, y, width, height, CARD, one.metadata.name, note, 0, tone, about))
-    rows = -(-len(services) // in_row)
-    return boxes, 16 + rows * (height + GAP) + (28 if rows else 0)
+def _service_box(service: Any, pods: list[Any]) -> Box:
+    ready = sum(is_ready(pod) and pod.metadata.deletionTimestamp is None for pod in pods)
+    ports = ", ".join(str(port.port) for port in service.spec.ports or ())
+    state = f"{ready}/{len(pods)} ready" if service.spec.selector else "no selector"
+    note = f"Service, {f'port {ports}, ' if ports else ''}{state}"
+    about = (
+        f"Service {service.metadata.name}\n{service.spec.type or 'ClusterIP'} {service.spec.clusterIP or ''}\n{state}"
+    )
+    return Box(name_of(service), _title(service), note, about, PLAIN if ready or not service.spec.selector else BAD)
 
 
-def _nodes(
-    nodes: list[Any], by_node: dict[str, list[Any]], top: float, switches: Switches, room: float
-) -> tuple[list[Box], float]:
-    columns = max(1, min(len(nodes), 2 if room < WIDTH else 3 if len(nodes) <= 9 else 4))
-    width = (room - 2 * MARGIN - GAP * (columns - 1)) / columns
-    boxes: list[Box] = []
-    y = top
-    for start in range(0, len(nodes), columns):
-        row = nodes[start : start + columns]
-        most = max(min(len(by_node.get(node.metadata.name, ())), MAX_PODS) for node in row)
-        height = 48 + max(1, most + (most == MAX_PODS)) * 30 + 4
-        for index, node in enumerate(row):
-            x = MARGIN + index * (width + GAP)
-            boxes += _node(node, by_node.get(node.metadata.name, []), x, y, width, height, switches)
-        y += height + GAP
-    return boxes, y
+def _workload_box(name: str, pod: Any) -> Box:
+    kind, _, title = name.split("/", 2)
+    if kind == "pod":
+        return Box(f"label/{name}", "", "Pod without a Service")
+    owner = next(ref.kind for ref in pod.metadata.ownerReferences if ref.controller)
+    kind = "Deployment" if kind == "deployment" else owner
+    return Box(name, _title(pod, title), f"{kind} without a Service", f"{kind} {title}")
 
 
-def _node(node: Any, pods: list[Any], x: float, y: float, width: float, height: float, switches: Switches) -> list[Box]:
-    name = node.metadata.name
-    ready = node_state(node)[0] == NODE_READY
-    boxes = [
-        Box(f"node/{name}", x, y, width, height, FRAME, name, "" if ready else "NotReady", 0, "" if ready else BAD)
-    ]
-    about = f"kubelet on {name}\nsends the probes of its Pods"
-    boxes.append(Box(f"kubelet/{name}", x + width - 80, y + 8, 70, 24, CHIP, "kubelet", "", 0, PLAIN, about))
-    for index, pod in enumerate(pods[:MAX_PODS]):
+def _title(obj: Any, name: str = "") -> str:
+    namespace = obj.metadata.namespace
+    return (name or obj.metadata.name) + ("" if namespace == "default" else f".{namespace}")
+
+
+def _pod_boxes(card: str, pods: list[Any], down: set[str], switches: Switches) -> Iterator[Box]:
+    # If not all Pods fit, those that are not ready matter most.
+    for pod in in_order(sorted(pods, key=is_ready)[:MAX_PODS]):
         state, word = pod_state(pod)
-        title = pod.metadata.name
-        note = "" if state == RUNNING else "not ready" if word == "Running" else word
-        target = f"pod/{pod.metadata.namespace}/{title}"
-        about = f"Pod {title}\n{word}{'' if is_ready(pod) else ', not ready: no Service leads to it'}"
-        place = (x + 10, y + 44 + index * 30, width - 20, 24)
-        boxes.append(Box(target, *place, CHIP, title, note, state, PLAIN, about, switches.get(target, ())))
+        node = pod.spec.nodeName or ""
+        status = "" if state == RUNNING else "not ready" if word == "Running" else word
+        note = f"{node} is NotReady" if node in down else ", ".join(filter(None, (node, status)))
+        about = f"Pod {pod.metadata.name}\n{status or word}" + (f" on {node}" if node else "")
+        name = name_of(pod)
+        yield Box(name, pod.metadata.name, note, about, BAD if node in down else PLAIN, state, switches.get(name, ()))
     if len(pods) > MAX_PODS:
-        text = f"and {len(pods) - MAX_PODS} more Pods"
-        boxes.append(Box(f"more/{name}", x + 10, y + 44 + MAX_PODS * 30, width - 20, 24, CHIP, text, "", 0, OFF))
-    return boxes
+        yield Box(f"label/more/{card}", "", f"and {count(len(pods) - MAX_PODS, 'more Pod')}", tone=OFF)
 
 
-def _selects(service: Any, pod: Any) -> bool:
-    wanted, labels = service.spec.selector, pod.metadata.labels or {}
-    same = service.metadata.namespace == pod.metadata.namespace
-    return bool(wanted) and same and all(labels.get(key) == value for key, value in wanted.items())
+def _references(pod: Any, services: Collection[str]) -> Iterator[str]:
+    """Yield the Services whose address appears in a Pod's environment variables or command."""
+    for container in (*(pod.spec.initContainers or ()), *(pod.spec.containers or ())):
+        texts = [(one.value or "", bool(_ADDRESS_VARIABLE.search(one.name or ""))) for one in container.env or ()]
+        texts += [(word, False) for word in (*(container.command or ()), *(container.args or ()))]
+        for text, is_address in texts:
+            for scheme, host, port in _HOST.findall(text):
+                # A bare word such as "redis" counts only in a variable that is named like an address.
+                if scheme or port or is_address or ".svc" in host:
+                    service = service_at(host, pod.metadata.namespace)
+                    if service in services:
+                        yield service
 
 
-def _is_own(service: Any) -> bool:
-    meta = service.metadata
-    return meta.namespace != SYSTEM and (meta.namespace, meta.name) != ("default", "kubernetes")
+def service_at(host: str, namespace: str) -> str:
+    """Return the box name of the Service that a DNS name would refer to, seen from a namespace."""
+    name, _, rest = host.partition(".")
+    return f"service/{rest.partition('.')[0] or namespace}/{name}"
 
 
-def _is_control_plane(node: Any) -> bool:
-    return "node-role.kubernetes.io/control-plane" in (node.metadata.labels or {})
+def _columns(cards: list[str], edges: list[tuple[str, str]]) -> dict[str, list[int]]:
+    """Return the cards in drawing order, each with its column for 1 to `MAX_COLUMNS` columns."""
+    depths = _depths(cards, [(a, b) for a, b in edges if a != b])
+    sizes = Counter(depths.values())
+    columns: dict[str, list[int]] = {card: [] for card in (*depths, *cards)}
+    for number in range(1, MAX_COLUMNS + 1):
+        # Neighbouring depths are merged so that the tallest column is as short as possible.
+        choices = combinations(range(1, len(sizes)), max(0, min(number, len(sizes)) - 1))
+        cuts = min(choices, key=lambda cuts: max(_heights(sizes, cuts, number)))
+        heights = _heights(sizes, cuts, number)
+        for card, its in columns.items():
+            if card in depths:
+                its.append(sum(depths[card] >= cut for cut in cuts))
+            else:
+                its.append(heights.index(min(heights)))
+                heights[its[-1]] += 1
+    return columns
+
+
+def _heights(sizes: Mapping[int, int], cuts: Sequence[int], number: int) -> list[int]:
+    heights = [0] * number
+    for depth, size in sizes.items():
+        heights[sum(depth >= cut for cut in cuts)] += size
+    return heights
+
+
+def _depths(cards: list[str], edges: list[tuple[str, str]]) -> dict[str, int]:
+    """Return each linked card's distance from the clients, nearest first.
+
+    Links count in both directions, so the two ends of a link are never more than one column apart.
+    """
+    import networkx
+
+    graph = networkx.Graph(edges)
+    called = {target for _, target in edges}
+    depths: dict[str, int] = {}
+    for component in networkx.connected_components(graph):
+        own = [card for card in cards if card in component]
+        roots = [card for card in own if card not in called] or own[:1]
+        for depth, layer in enumerate(networkx.bfs_layers(graph, roots)):
+            depths |= dict.fromkeys(layer, depth)
+    callers = {source for source, _ in edges}
+    return {card: depths[card] for card in sorted(depths, key=lambda one: (depths[one], one not in callers, one))}
+
+
+def _note(services: int, hidden_workloads: int) -> str:
+    if not services:
+        return "There is no Service yet. Create one with kubectl expose."
+    hidden = max(0, services - MAX_SERVICES) + hidden_workloads
+    return f"Services and workloads not shown: {hidden}. Choose a namespace to see fewer." if hidden else ""

@@ -1,0 +1,53 @@
+// The legend of a diagram. It explains only the symbols that the diagram uses.
+
+import { el, svgEl } from "../../../k8slab/widgets/static/elements.js";
+import { dotElement } from "./dots";
+import type { Diagram, Link } from "./model";
+
+const LINES: [Link["kind"], string][] = [
+  ["calls", "sends requests"],
+  ["refers", "is configured to call"],
+  ["owns", "owns"],
+  ["selects", "selects"],
+  ["uses", "mounts"],
+];
+
+export function legendOf(mode: string, diagram: Diagram, drawn: Link[]): HTMLElement[] {
+  const entries = LINES.filter(([kind]) => drawn.some((link) => link.kind === kind)).map(([kind, text]) =>
+    entry(line(kind), text),
+  );
+  if (drawn.some((link) => link.kind === "calls"))
+    entries.push(entry(dot(""), "request"), entry(dot("is-bad"), "failed"));
+  if (mode === "control-plane")
+    entries.push(entry(dot(""), "write or watch event"), entry(dot("is-probe"), "heartbeat"));
+  const probes = new Set(
+    diagram.cards.flatMap((card) => card.boxes.flatMap((box) => box.switches.map(([kind]) => kind))),
+  );
+  for (const kind of probes) {
+    entries.push(entry(el("span", { class: "k8slab-switch is-on" }, kind[0]), `${kind.toLowerCase()} probe`));
+  }
+  if (probes.size) entries.push(el("span", {}, "(click to make one fail)"));
+  return entries;
+}
+
+function entry(symbol: Element, text: string): HTMLElement {
+  return el("span", {}, symbol, text);
+}
+
+function line(kind: string): SVGElement {
+  const group = svgEl("g", { class: `k8slab-link is-${kind}` });
+  group.append(svgEl("path", { d: "M-12 0H8" }), svgEl("polygon", { points: "12,0 5,-3.5 5,3.5" }));
+  return symbol(24, group);
+}
+
+function dot(look: string): SVGElement {
+  const element = dotElement({ probe: look === "is-probe" });
+  element.setAttribute("class", `k8slab-sample ${look}`);
+  return symbol(14, element);
+}
+
+function symbol(width: number, content: SVGElement): SVGElement {
+  const svg = svgEl("svg", { width, height: 14, viewBox: `${-width / 2} -7 ${width} 14`, "aria-hidden": "true" });
+  svg.append(content);
+  return svg;
+}
