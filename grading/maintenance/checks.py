@@ -32,6 +32,12 @@ def application(lab):
     return original(lab.get("deployment/shop").spec.template.spec.containers)
 
 
+def start_traffic(lab):
+    """Send requests to the cluster IP, because simulating DNS for each of them would slow grading down."""
+    address = lab.get("service/shop").spec.clusterIP
+    return lab.traffic("svc/shop" if address == "None" else f"http://{address}", rps=100)
+
+
 def expect_no_loss(case, lab, load, during):
     lab.run("10s")
     load.stop()
@@ -48,7 +54,7 @@ def expect_no_loss(case, lab, load, during):
 def expect_update(case, lab):
     container = application(lab)
     image = "shop:1.9" if container.image == "shop:1.8" else "shop:1.8"
-    load = lab.traffic("svc/shop", rps=100)
+    load = start_traffic(lab)
     lab.kubectl(f"set image deployment shop {container.name}={image}", echo=False)
     is_complete = observe.eventually(lab, lambda: observe.rolled_out(lab, "shop"), 600)
     case.expect(is_complete, "a rolling update does not complete within ten minutes")
@@ -64,7 +70,7 @@ def move_all_to(lab, worker):
 
 
 def expect_drain(case, lab, worker):
-    load = lab.traffic("svc/shop", rps=100)
+    load = start_traffic(lab)
     answer = lab.kubectl(f"drain {worker} --ignore-daemonsets --delete-emptydir-data --force --timeout=5m", echo=False)
     case.expect(
         answer.exit_code == 0,

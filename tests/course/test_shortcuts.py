@@ -2,6 +2,7 @@
 
 import pytest
 
+from k8slab.course.check import check, run_checks
 from k8slab.course.prepared import prepare
 from k8slab.course.shortcuts import START_BUTTON, replay_prepared, without_shortcuts
 from k8slab.sim.journal import Journal
@@ -69,3 +70,14 @@ def test_heal_is_no_shortcut_if_the_scenario_injects_no_fault():
     lab = prepare(scenario, 1)
     lab.faults.heal()
     assert judged(lab, scenario)[1] == ""
+
+
+def test_a_public_check_ignores_the_shortcut_and_says_so():
+    @check("The port is open", answers=("journal",))
+    def is_open(case):
+        case.expect(not case.replay().cluster.cni.links.closed, "the port is closed")
+
+    lab = prepare(SCENARIO, 1)
+    lab.faults.heal()
+    (verdict,) = run_checks([is_open], {}, 1, Journal.loads(lab.cluster.dump_journal()), lab, SCENARIO)
+    assert verdict.reason.startswith("the port is closed. Using `lab.faults.heal()` does not count")
