@@ -352,7 +352,9 @@ class LiveShell(Shell):
             return True
         if self.prompts:
             self.complain(f"[{job.number}] {job.pid}")
-        return self.cursor.next("job", lambda: self.owner.start_job(job.pid, node))
+        is_started = self.cursor.next("job", lambda: self.owner.start_job(job.pid, node))
+        self._wait(lambda: Condition(lambda: True))  # This brings in the files that the job has created.
+        return is_started
 
     def end_job(self, job: Job, number: int) -> None:
         """End a background job with a signal."""
