@@ -18,7 +18,8 @@ from k8slab.lazy import lazy_imports
 from k8slab.runtime import queries
 from k8slab.runtime.appended_files import Version, whole
 from k8slab.runtime.budget import MEMORY, PROCESS_STEPS, Budget
-from k8slab.runtime.console import EOF, SIZE, TEXT, Arrival, Input, Terminal
+from k8slab.runtime.console import EOF, SCREEN, SIZE, TEXT, Arrival, Input, Terminal
+from k8slab.runtime.dialects import SHELLS
 from k8slab.runtime.distribution import files_of
 from k8slab.runtime.exchange import Answer
 from k8slab.runtime.identity import ROOT, Identity
@@ -250,7 +251,7 @@ class Execution:
             return
         at = now - self.started + 1
         self.arrivals.extend([Arrival(at, TEXT, text)] if self.terminal is None else self.terminal.type(text, at))
-        self.forget()
+        self.forget(now if self._marks_prompts() else None)
 
     def end_input(self, now: int) -> None:
         """Standard input is closed."""
@@ -268,7 +269,12 @@ class Execution:
         """Pass on a message of the lab's terminal about its editor (`console.SCREEN`, `SAVED`, `CLOSED`)."""
         if self.terminal is not None:
             self.arrivals.append(Arrival(now - self.started + 1, kind, text))
-            self.forget()
+            self.forget(now if self._marks_prompts() else None)
+
+    def _marks_prompts(self) -> bool:
+        """Whether it is a plain shell in the lab's terminal, whose prompts are checkpoints."""
+        is_shell = self.terminal is not None and len(self.argv) == 1 and self.argv[0].rpartition("/")[2] in SHELLS
+        return is_shell and any(arrival.kind == SCREEN for arrival in self.arrivals or ())
 
     def touch(self, path: str, text: str | None, now: int) -> None:
         """Somebody else writes a file of its container, or removes it (None)."""
@@ -517,7 +523,7 @@ class Execution:
         typed = any(arrival.kind != EOF for arrival in self.arrivals or ())
         if asks(self.script) and (not typed or endless(self.script)):
             shell.main = main_loops(self.script)
-        shell.pacer = self._pacer()
+        shell.pacer, shell.marks_prompts = self._pacer(), self._marks_prompts()
         outer, self.running = self.running, shell
         shell.looked_at = outer is not None
         try:

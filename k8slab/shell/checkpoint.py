@@ -6,6 +6,7 @@ question only, since its answer is not known before its time. They go on from th
 
 from __future__ import annotations
 
+from copy import copy
 from functools import cache
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -24,6 +25,8 @@ _VALUES = (
     *("pid", "cwd", "arguments", "dialect", "name", "scripted", "status", "now", "steps", "line"),
     *("answered", "made", "started", "captured", "drawn", "debt"),
 )
+_TYPED = ("aliases", "hashed", "homes", "last_word", "limits", "sources", "umask")
+"""What a shell keeps in addition when its prompts are checkpoints."""
 
 
 class Checkpoint(NamedTuple):
@@ -84,6 +87,7 @@ def checkpoint(shell: Shell, rest: Node) -> Checkpoint | None:
     state |= {name: getattr(shell, name) for name in _VALUES}
     state["arrays"] = {name: array.copy() for name, array in shell.arrays.items()}
     state["read"] = shell.input.place
+    state["typed"] = {name: copy(getattr(shell, name)) for name in _TYPED if shell.marks_prompts}
     return Checkpoint(rest, state, shell.files.plain(), len(shell.effects))
 
 
@@ -95,6 +99,7 @@ def go_on(shell: Shell, point: Checkpoint) -> Outcome:
     for name in _VALUES:
         setattr(shell, name, point.state[name])
     shell.arrays = {name: array.copy() for name, array in point.state["arrays"].items()}
+    vars(shell).update({name: copy(value) for name, value in point.state.get("typed", {}).items()})
     shell.input.place = point.state["read"]
     shell.interrupts = [at for at in shell.interrupts if at >= shell.now]
     shell.max_steps += shell.steps

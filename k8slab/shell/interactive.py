@@ -22,14 +22,19 @@ def interact(shell: Shell, name: str = "sh", begun: Node | None = None) -> int:
     """
     prompting = shell.prompts = shell.input.terminal
     shell.options.add("expand_aliases")
-    text = ""
+    text, is_first = "", shell.first
     if begun is None:
         shell.status = 0
         _introduce(shell)
     else:
         _run(shell, begun, prompting)
     turn = shell.loop()
-    while (line := _read(shell, name, text := turn(text), prompting)) != "":
+    while True:
+        text = turn(text)
+        if is_first and not text:
+            shell.mark_prompt()
+        if (line := _read(shell, name, text, prompting)) == "":
+            break
         if line is None:
             text = ""
             continue

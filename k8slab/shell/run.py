@@ -14,6 +14,7 @@ from typing import Any
 from k8slab.patterns import PatternError
 from k8slab.runtime import titles
 from k8slab.runtime.budget import OutOfMemory, OutOfSteps
+from k8slab.runtime.console import ERR, OUT
 from k8slab.runtime.crash import CRASHED, crashed
 from k8slab.runtime.globs import glob, literal, regex, without_digits
 from k8slab.runtime.host_barrier import confined
@@ -59,6 +60,8 @@ class Shell(Calls):
     debt = 0
     """The work by which its main loop is ahead of lab time; see `pacing`."""
     first = False
+    marks_prompts = False
+    """Whether its prompts are checkpoints: it is a container's plain shell, in the lab's terminal."""
     glance = FOREVER
     """So long somebody watches a command in the foreground that surely never ends by itself."""
     patience = FOREVER
@@ -351,13 +354,22 @@ class Shell(Calls):
             if self.pacer is not None and loop[0] == "while":
                 self.pacer.turn(self)
             rest: Node = ("seq", (loop, *self.main[id(body)]))
-            point = checkpoint(self, ("typed", rest) if self.first else rest)
-            if point is not None and self.point is not None:
-                is_over = self.point.state["now"] <= self.asking_until
-                point = point._replace(before=self.point._replace(before=None) if is_over else self.point.before)
-            self.point = point or self.point
+            self._mark(checkpoint(self, ("typed", rest) if self.first else rest))
             self.rapid = 0 if not self.jobs else self.rapid
         return True
+
+    def _mark(self, point: Checkpoint | None) -> None:
+        if point is not None and self.point is not None:
+            is_over = self.point.state["now"] <= self.asking_until
+            point = point._replace(before=self.point._replace(before=None) if is_over else self.point.before)
+        self.point = point or self.point
+
+    def mark_prompt(self) -> None:
+        """Make a prompt a checkpoint, so that the next line does not run all earlier ones again."""
+        # A Ctrl-C of this instant would be delivered again after the checkpoint.
+        is_plain = self.outputs == {1: OUT, 2: ERR} and self.inputs == {0: self.tty}
+        if self.marks_prompts and is_plain and self.now not in self.tty.interrupts():
+            self._mark(checkpoint(self, ("typed", ("seq", ()))))
 
     def _for(self, name: str, words: tuple[Word, ...], body: Node) -> None:
         values = tuple(self.fields(words))

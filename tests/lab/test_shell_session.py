@@ -9,6 +9,7 @@ from k8slab import Lab
 from k8slab.lab.interactive.screen import MAX_OUTPUT, Screen
 from k8slab.lab.shell_session import EditRequest, ShellSession
 from k8slab.runtime.console import ALTERNATE, CLEAR, NORMAL
+from k8slab.shell import Shell
 from tests.lab.terminal_user import User
 
 HOME = "root@control-plane-1:~# "
@@ -149,7 +150,9 @@ def test_journalctl_follows_on_another_node(user, lab):
 
 def test_watch_redraws_within_the_window(user, lab):
     user.session.resize(40, 5)
-    assert user.type("watch -n1 'seq -s, 99; k get cm late'", 0).startswith(f"{ALTERNATE}{CLEAR}Every 1.0s: seq -s, 99;")
+    assert user.type("watch -n1 'seq -s, 99; k get cm late'", 0).startswith(
+        f"{ALTERNATE}{CLEAR}Every 1.0s: seq -s, 99;"
+    )
     lab.kubectl("create configmap late", echo=False)
     rows = user.watch(2).split(CLEAR)[-1].split("\n")
     assert (len(rows), max(map(len, rows))) == (5, 40)
@@ -195,6 +198,22 @@ def test_exec_gives_a_prompt_in_the_container(user):
     assert (user.interrupt(), user.last.prompt) == ("", "/etc # ")
     assert user.type("exit 0") == "left\n"
     assert user.type("k exec -it counter -- seq 3 | tail -1") == "3\n"
+
+
+@pytest.mark.parametrize("start", ["exec -it deploy/web -- bash", "run -it box --image=nginx -- bash"])
+def test_a_container_shell_keeps_its_state_without_running_earlier_lines_again(user, monkeypatch, start):
+    user.type(f"k {start}")
+    user.type("cd /tmp; alias hi='echo hello'; umask 077; f() { echo $x; }; x=1; echo once >> log; curl -s localhost")
+    user.type("sleep 100; x=2", 1)
+    user.interrupt()
+    user.type("sh -c true; x=$x$?; false")
+    commands = []
+    command = Shell.command
+    monkeypatch.setattr(Shell, "command", lambda shell, argv: commands.append(argv[0]) or command(shell, argv))
+    assert user.type("echo $?; hi; umask; f; cat log") == "1\nhello\n0077\n10\nonce\n"
+    assert "cd" not in commands
+    assert "exit code 3" in user.type("exit 3") or "run" in start
+    assert user.last.prompt == HOME
 
 
 def test_run_removes_its_pod_and_debug_attaches(user, lab):
