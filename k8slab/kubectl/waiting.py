@@ -52,7 +52,7 @@ def complete(steps: Steps[T], session: Any) -> T:
         try:
             wait = resume(result)
         except StopIteration as end:
-            return end.value  # type: ignore[no-any-return]
+            return end.value
         try:
             resume, result = steps.send, _result(wait, session)
         except BaseException as error:

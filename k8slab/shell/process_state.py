@@ -52,7 +52,7 @@ EVENT = 5
 """Steps to deliver one write to a client."""
 
 
-def _unchanged(state: T) -> T:
+def _unchanged(state: Any) -> Any:
     return state
 
 

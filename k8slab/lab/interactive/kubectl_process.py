@@ -41,7 +41,7 @@ class LiveSession(MachineSession):
     is_live = streams_output = True
 
     @property
-    def editor(self) -> ShellEditor:
+    def editor(self) -> Any:
         """The editor that the shell's variables name, or vi."""
         return of_shell(self.shell) or ShellEditor(self.shell, "vi")
 
@@ -222,8 +222,8 @@ class KubectlProcess(Process):
                 return None
             result = self._wait.take()
         except K8sLabError as error:
-            return self._steps.throw(error)  # type: ignore[no-any-return]
-        return self._steps.send(result)  # type: ignore[no-any-return]
+            return self._steps.throw(error)
+        return self._steps.send(result)
 
     def _waitable(self, wait: Until | Edit | Talk) -> Waitable:
         if isinstance(wait, Until):

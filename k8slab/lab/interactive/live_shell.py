@@ -15,7 +15,6 @@ from k8slab.runtime.console import ERR, OUT, FullScreen
 from k8slab.runtime.crash import Unanswered
 from k8slab.runtime.jobs import written
 from k8slab.runtime.outcome import FOREVER, KILLED, Blocked, Effect, Horizon, Interrupted, Job, Leave, Pipe
-from k8slab.runtime.queries import Query
 from k8slab.shell import Shell
 from k8slab.shell.builtin.table import SHELL_BUILTINS
 from k8slab.shell.syntax import Node
@@ -289,9 +288,8 @@ class LiveShell(Shell):
 
     # -- the world outside ------------------------------------------------------------------------------------------
 
-    def ask(self, query: Query[T]) -> T:
+    def ask(self, query: Any) -> Any:
         """Return the answer to a query, which is asked only in the first run that reaches it."""
-        answer: Any
         if isinstance(query, queries.Kubectl):
             if not self.cursor.next("settled", self.owner.console.is_settled):
                 self._wait(lambda: Condition(self.owner.console.is_settled))
@@ -304,7 +302,7 @@ class LiveShell(Shell):
             self.budget.spend(costs.REQUEST)
         if isinstance(answer, Unanswered):
             raise Unanswered(*answer.args)
-        return answer  # type: ignore[no-any-return]
+        return answer
 
     def _attend(self, start: Callable[[], Process], streams_at_once: bool) -> tuple[int, str, str]:
         """Start a process and pass on its output until it ends; return its exit code and the rest of its output."""

@@ -61,7 +61,7 @@ class Cursor:
         if logged != kind:
             raise Diverged
         self.position += 1
-        return value  # type: ignore[no-any-return]
+        return value
 
     def child(self, is_pipeline: bool = False) -> Cursor:
         """Return the cursor of the next subshell or pipeline."""
@@ -106,6 +106,7 @@ class Snapshot(NamedTuple):
 
 
 def _copied(attributes: dict[str, Any]) -> dict[str, Any]:
+    found: dict[str, Any]
     found = {name: copy(each) if isinstance(each, dict | list | set) else each for name, each in attributes.items()}
     found["arrays"] = {name: dict(array) for name, array in found["arrays"].items()}
     found["budget"] = copy(found["budget"])

@@ -28,9 +28,7 @@ MAX_JOBS, MAX_LOGINS = 50, 10
 CHEAP, REST = 300, 200
 """After a run of more than CHEAP commands and waits, a script rests for REST microseconds of lab time for each. A long
 pipeline has no checkpoints, and replaying it in every frame would leave no CPU time for the lab."""
-PROFILE = (
-    "export SHELL=/bin/bash SHLVL=1 TERM=xterm-256color; alias k=kubectl; [ ! -f ~/.bashrc ] || . ~/.bashrc"
-)
+PROFILE = "export SHELL=/bin/bash SHLVL=1 TERM=xterm-256color; alias k=kubectl; [ ! -f ~/.bashrc ] || . ~/.bashrc"
 DIVERGED = "k8slab: the shell was restarted because the commands of a pipeline changed each other's files.\n"
 
 
@@ -59,6 +57,10 @@ class Script(Process):
         started: the lab time from which its shell counts.
         waits, work: the waits, and the waits and commands, of the current run.
     """
+
+    shell: LiveShell
+    waits: int
+    work: int
 
     def __init__(self, console: Console, node: str, program: Node | None = None, stdin: str | None = None) -> None:
         super().__init__()
