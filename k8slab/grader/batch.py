@@ -214,7 +214,7 @@ def _only_by_hand(
     exercises = {one.exercise for one in results} - {""}
     made: list[Result] = []
     for row in settings.by_hand.without_result(results):
-        exercise = row.assignment or (next(iter(exercises)) if len(exercises) == 1 else "")
+        exercise = row.assignment.lower() or (next(iter(exercises)) if len(exercises) == 1 else "")
         if exercise not in settings.rubrics or any(map(row.is_for, made)):
             continue
         student = ids.get(safe_name(row.student).casefold(), row.student)

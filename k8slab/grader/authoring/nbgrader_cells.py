@@ -31,7 +31,7 @@ from k8slab.lab import Lab
 CONFIG = f'''"""nbgrader's settings for exercises of k8slab."""
 
 c = get_config()  # noqa: F821
-# An unanswered cell raises nothing, so what stands below it still runs.
+# An unanswered cell raises nothing, so the cells below it still run.
 c.ClearSolutions.code_stub = {{"python": "{PLACEHOLDER}"}}
 # Seconds for a cell; hidden checks run whole clusters.
 c.Execute.timeout = 300

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import functools
 import re
+import unicodedata
 from datetime import datetime
 from typing import Any
 
@@ -30,7 +31,7 @@ def read_time(text: str, order: str = "") -> datetime | None:
     """
     if text in _EMPTY:
         return None
-    plain = _WEEKDAY.sub(" ", text).strip()
+    plain = _WEEKDAY.sub(" ", unicodedata.normalize("NFKC", text)).strip()
     orders = ("YMD",) if re.match(r"\D*\d{4}", plain) else (order,) if order else _possible_orders(plain)
     readings = [found for one in orders if (found := _parser(one).get_date_data(plain)).date_obj]
     times = sorted({found.date_obj for found in readings})
@@ -47,8 +48,10 @@ def read_time(text: str, order: str = "") -> datetime | None:
 
 
 def _possible_orders(text: str) -> tuple[str, ...]:
-    """Return the orders to try: the year can come first only if it has two digits and the month is a number."""
-    return ORDERS if re.search(r"(?<!\d)\d\d([-/.])\d\d?\1\d\d?(?!\d)", text) and "." not in text else ORDERS[:2]
+    """Return the orders to try. A date with dots has the day first, and a two-digit year may come first."""
+    if re.search(r"\d\. ?\d\d?\. ?\d{4}", text):
+        return ("DMY",)
+    return ORDERS if re.search(r"(?<!\d)\d\d([-/.])\d\d?\1\d\d?(?!\d)", text) else ORDERS[:2]
 
 
 @functools.cache

@@ -133,7 +133,7 @@ def _enter(roster: Roster, column: Column, result: Result, notes: list[str]) -> 
     elif result.verdict == "error":
         problem = "was not graded because the grader failed; the cell is unchanged"
     elif layout.open is not None and sheet.value(row, layout.open).casefold() not in _YES:
-        problem = "has a grade that is locked"
+        problem = "has a locked grade"
     elif old and not points(old) and not re.fullmatch(r"[0.,-]+", old):
         problem = f"has {old!r} there, which was kept"
     elif layout.maximum is not None and not points(sheet.value(row, layout.maximum)):
@@ -167,7 +167,7 @@ def comment(result: Result) -> str:
     lines = [f"{result.score:g} of {result.max_score:g} points."]
     if result.penalty:
         lines.append(f"{result.penalty:g} points were deducted for late submission.")
-    lines += result.comments
+    lines += [f"{text}." if text[-1:].isalnum() else text for text in result.comments]
     for test in result.tests:
         if test["status"] != "passed" and result.verdict != NOT_SUBMITTED:
             lines.append(f"Not passed: {test['title']}. {test.get('hint') or ''}".strip())

@@ -135,7 +135,7 @@ class Unpacking:
             with archive.open(info) as source, target.open("wb") as file:
                 shutil.copyfileobj(source, file, 2**20)
         except (zipfile.BadZipFile, zlib.error, EOFError, OSError) as error:
-            raise Broken(f"it is damaged within its zip ({error}): hand it in again") from None
+            raise Broken(f"it is damaged inside its zip ({error}): hand it in again") from None
         except (RuntimeError, NotImplementedError):
             raise Broken("its zip has a password or an unusual compression: hand in the notebook itself") from None
         return target
@@ -143,6 +143,6 @@ class Unpacking:
 
 def _refuse_bombs(info: zipfile.ZipInfo) -> None:
     if info.file_size > MAX_BYTES:
-        raise Broken(f"it has {info.file_size >> 20:,} MiB unpacked, and {MAX_BYTES >> 20} are the most")
+        raise Broken(f"it has {info.file_size >> 20:,} MiB unpacked, and the limit is {MAX_BYTES >> 20} MiB")
     if info.file_size > max(MAX_DENSE_BYTES, MAX_RATIO * info.compress_size):
         raise Broken(f"it would grow from {info.compress_size >> 10:,} KiB to {info.file_size >> 20:,} MiB")

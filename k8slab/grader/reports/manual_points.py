@@ -122,10 +122,10 @@ def _same(student: str) -> str:
 def _entries(sheet: Sheet) -> list[Entry]:
     if sheet.is_doubtful:
         raise K8sLabError(sheet.encoding_problem())
-    found = header_with(sheet, *COLUMNS)
+    found = header_with(sheet, *(f"{name}|{name.replace('_', ' ')}" for name in COLUMNS))
     if found is None:
         raise K8sLabError(f"{sheet.name} lacks a column: its first row should be {','.join(COLUMNS)}")
-    header, titles = found
+    header, titles = found[0], {title.replace(" ", "_"): number for title, number in found[1].items()}
     entries = []
     for row in range(header + 1, len(sheet.rows)):
         place = f"{Path(sheet.name).name}, row {row + 1}"

@@ -48,7 +48,7 @@ def receive(channel: socket.socket, deadline: float | None = None) -> Any:
     try:
         return json.loads(_exactly(channel, length, deadline))
     except (ValueError, RecursionError):
-        raise ChannelClosed("what came is not JSON") from None
+        raise ChannelClosed("the message is not JSON") from None
 
 
 def send_sockets(channel: socket.socket, *sockets: socket.socket) -> None:

@@ -101,7 +101,7 @@ def test_what_cannot_be_entered_is_named(tmp_path):
     people = {"Cy": "1234569", "Di": "9"}
     found = give_back([result(student=name, origin=Origin(name=name, key=key)) for name, key in people.items()], path)
     assert found.data == path.read_bytes()
-    assert found.notes == ["Cy has a grade that is locked", "Di is not in the list"]
+    assert found.notes == ["Cy has a locked grade", "Di is not in the list"]
     path.write_text(MOODLE.replace("100.00", "Satisfactory"))
     assert give_back([result()], path).notes == ["Ada has 'Satisfactory' as maximum, which is not a number of points"]
     path.write_text(CANVAS)

@@ -30,6 +30,8 @@ MOODLE = "Identifier,Full name,Grade,Maximum grade,Feedback comments\n"
         "2026年03月04日 Wednesday 17:30",
         "2026年 03月 04日(水曜日) 17:30",
         "2026/3/4 17:30",
+        "04.03.2026 17:30",
+        "２０２６年３月４日　１７：３０",
         "2026-03-04T17:30:00",
     ],
 )

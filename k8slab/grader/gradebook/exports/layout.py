@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import unicodedata
 from collections.abc import Callable
 from typing import NamedTuple
 
@@ -47,7 +48,8 @@ def header_with(sheet: Sheet, *needed: str) -> tuple[int, dict[str, int]] | None
     for row in range(min(len(sheet.rows), 10)):
         titles: dict[str, int] = {}
         for number in range(len(sheet.rows[row])):
-            titles.setdefault(" ".join(sheet.value(row, number).lower().split()), number)
+            title = " ".join(unicodedata.normalize("NFKC", sheet.value(row, number)).lower().split())
+            titles.setdefault(title, number)
         if all(any(title in titles for title in one.split("|")) for one in needed):
             return row, titles
     return None
@@ -69,5 +71,5 @@ def points(text: str) -> float:
     >>> points("10.00"), points("10,5"), points("")
     (10.0, 10.5, 0.0)
     """
-    match = re.fullmatch(r"\s*(\d+)(?:[.,](\d+))?\s*", text)
+    match = re.fullmatch(r"\s*(\d+)(?:[.,](\d+))?\s*", unicodedata.normalize("NFKC", text))
     return float(f"{match[1]}.{match[2] or 0}") if match else 0.0

@@ -56,7 +56,7 @@ def named(pattern: str) -> System:
     try:
         regex = re.compile(pattern)
     except re.error as error:
-        raise K8sLabError(f"--names: {pattern!r} is no regular expression: {error}") from None
+        raise K8sLabError(f"--names: {pattern!r} is not a regular expression: {error}") from None
     if not regex.groups:
         raise K8sLabError(f"--names: {pattern!r} needs a group for the learner, as in '(?P<id>[^_]+)_(?P<file>.+)'")
 
