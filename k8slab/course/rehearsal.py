@@ -18,7 +18,7 @@ from typing import Any, NamedTuple
 
 from k8slab.course.content import is_handed_out
 from k8slab.course.own import LEARNER, learner_here
-from k8slab.course.shell import make_shell, plain_answers
+from k8slab.course.shell import is_skipped, make_shell, plain_answers
 from k8slab.errors import K8sLabError
 
 #: Seconds for the whole notebook, as in grading.
@@ -128,7 +128,7 @@ def main(notebook: str, out: str, public: str, learner: str, *names: str) -> Non
     # Modules beside the notebook can be imported, as in a kernel.
     sys.path.insert(0, "")
     errors = []
-    code = [cell["source"] for cell in cells if cell["cell_type"] == "code"]
+    code = ["" if is_skipped(cell) else cell["source"] for cell in cells if cell["cell_type"] == "code"]
     for number, source in enumerate(code, 1):
         text = source if isinstance(source, str) else "".join(source)
         result = shell.run_cell(text, store_history=True)

@@ -29,6 +29,13 @@ def make_shell() -> Any:
     return shell
 
 
+def is_skipped(cell: dict[str, Any]) -> bool:
+    """Tell whether a cell has Jupyter's tag ``skip-execution``, which the workbench gives to cells that it left out."""
+    metadata = cell.get("metadata")
+    tags = metadata.get("tags") if isinstance(metadata, dict) else None
+    return isinstance(tags, list) and "skip-execution" in tags
+
+
 def plain_answers(namespace: dict[str, Any], names: Iterable[str]) -> tuple[dict[str, Any], dict[str, str]]:
     """Return the answers of these names as JSON data, and what is wrong with each of the others.
 

@@ -15,6 +15,7 @@ from typing import Any, NamedTuple
 import msgspec
 
 from k8slab import textfile
+from k8slab.course.shell import is_skipped
 from k8slab.errors import K8sLabError
 from k8slab.grader.origin import Origin
 from k8slab.grader.reports.plaintext import clean
@@ -90,9 +91,14 @@ class _Lean(msgspec.Struct):
     metadata: dict[str, Any] = {}
 
 
+class _LeanMetadata(msgspec.Struct):
+    tags: list[str] = []
+
+
 class _LeanCell(msgspec.Struct):
     cell_type: str
     source: str | list[str]
+    metadata: _LeanMetadata | None = None
 
 
 def _parse(data: bytes) -> Any:
@@ -154,6 +160,7 @@ def _cell(number: int, cell: dict[str, Any]) -> dict[str, Any]:
     text = "".join(map(str, source)) if isinstance(source, list) else str(source)
     made: dict[str, Any] = {"id": f"cell-{number}", "metadata": {}, "source": clean(text)}
     if cell.get("cell_type") == "code":
+        made["source"] = "" if is_skipped(cell) else made["source"]
         return {"cell_type": "code", **made, "outputs": [], "execution_count": None}
     return {"cell_type": "markdown", **made}
 

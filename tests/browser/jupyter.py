@@ -13,6 +13,7 @@ import urllib.request
 from pathlib import Path
 from typing import Any
 
+from k8slab.kernel import real_shells
 from k8slab.kernel.launch import SETTINGS
 
 CHROMIUM = os.environ.get("CHROMIUM", "/usr/bin/chromium")
@@ -73,6 +74,8 @@ class Server:
             **os.environ,
             "JUPYTER_CONFIG_DIR": str(self.state / "config"),
             "JUPYTER_PATH": str(SETTINGS),
+            "JUPYTER_CONFIG_PATH": str(SETTINGS),
+            real_shells.VARIABLE: "1",
             "JUPYTER_RUNTIME_DIR": str(self.state / "runtime"),
             "JUPYTERLAB_SETTINGS_DIR": str(self.state / "settings"),
             "JUPYTERLAB_WORKSPACES_DIR": str(self.state / "workspaces"),

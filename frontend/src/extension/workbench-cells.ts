@@ -2,11 +2,15 @@
 
 import type { Cell, CodeCell } from "@jupyterlab/cells";
 import type { NotebookPanel } from "@jupyterlab/notebook";
+import { isRecorded } from "./recorded";
 
 export type Part = { role: "text"; cell: Cell } | { role: "setup" | "task" | "answer" | "check"; cell: CodeCell };
 
 /** A cell that assigns one literal to one name, such as `program = ""`. */
 export const ASSIGNMENT = /^(\w+) *= *(None|True|False|"(?:[^"\\\n]|\\.)*"|[-\d.]+|\[[-\d., ]*\])\s*(?:#.*\s*)*$/;
+
+/** Jupyter's tag for a cell that is left out when a notebook runs unattended, as it does in grading. */
+const SKIP = "skip-execution";
 
 export const sourceOf = (cell: Cell): string => cell.model.sharedModel.getSource();
 const tagsOf = (cell: Cell): string[] => cell.model.getMetadata("tags") ?? [];
@@ -15,6 +19,7 @@ const isCode = (cell: Cell): cell is CodeCell => cell.model.type === "code";
 /** Return the cells that the workbench shows or runs. A notebook that has no tags is read by what its cells contain. */
 export function partsOf(panel: NotebookPanel): Part[] {
   const cells = panel.content.widgets;
+  const recorded = new Set<Cell>(cells.filter(isRecorded));
   const first = cells.find(isCode);
   const isTagged = cells.some((cell) => tagsOf(cell).includes("task"));
   const checks = cells.map(sourceOf).filter((source) => /^exercise\.check\(/m.test(source));
@@ -23,6 +28,7 @@ export function partsOf(panel: NotebookPanel): Part[] {
     return name !== "lab" && checks.some((check) => check.includes(`${name}=${name}`));
   };
   return cells.flatMap((cell, index): Part[] => {
+    if (recorded.has(cell)) return [];
     const [tags, source] = [tagsOf(cell), sourceOf(cell)];
     if (!isCode(cell)) {
       const isHandIn = index + 1 < cells.length && sourceOf(cells[index + 1]).includes("exercise.rehearse(");
@@ -39,6 +45,33 @@ export function partsOf(panel: NotebookPanel): Part[] {
       ? [{ role: "answer", cell }]
       : [];
   });
+}
+
+/** Return the code cells that the workbench does not show, except recorded ones and those that change nothing. */
+export function hiddenCells(panel: NotebookPanel): CodeCell[] {
+  const shown = new Set<Cell>(partsOf(panel).map(({ cell }) => cell));
+  const isInert = (source: string) => !/^\s*[^#\s]/m.test(source) || source.includes("exercise.rehearse(");
+  return panel.content.widgets
+    .filter((cell) => !shown.has(cell) && !isRecorded(cell) && !isInert(sourceOf(cell)))
+    .filter(isCode);
+}
+
+/** Return the cells that rebuild the learner's cluster in a new kernel, in the order in which grading runs them. */
+export function cellsToReplay(panel: NotebookPanel): CodeCell[] {
+  const roles = new Map<Cell, string>(partsOf(panel).map(({ cell, role }) => [cell, role]));
+  const hidden = hiddenCells(panel);
+  return panel.content.widgets.filter(isCode).filter((cell) => {
+    const role = roles.get(cell);
+    const hasRun = cell.model.executionCount !== null && (role === "answer" || hidden.includes(cell));
+    return role === "setup" || role === "task" || hasRun || isRecorded(cell);
+  });
+}
+
+/** Say whether grading leaves a cell out. */
+export function setSkipped(cell: Cell, skipped: boolean): void {
+  const tags = tagsOf(cell);
+  if (tags.includes(SKIP) === skipped) return;
+  cell.model.setMetadata("tags", skipped ? [...tags, SKIP] : tags.filter((tag) => tag !== SKIP));
 }
 
 /** Tell whether a notebook's set-up creates a lab. Only such a notebook can open in the workbench. */

@@ -2,13 +2,15 @@
 // because Jupyter Notebook, which the browser site uses, has room for only one main widget.
 
 import { Dialog, showDialog } from "@jupyterlab/apputils";
+import type { Cell, ICodeCellModel } from "@jupyterlab/cells";
 import { PathExt } from "@jupyterlab/coreutils";
-import { NotebookActions, type NotebookPanel } from "@jupyterlab/notebook";
+import type { NotebookPanel } from "@jupyterlab/notebook";
 import type { Kernel } from "@jupyterlab/services";
 import { BoxPanel, SplitPanel, Widget } from "@lumino/widgets";
 import { button, element } from "../terminal/dom";
 import type { NotebookDock } from "./notebook-dock";
-import { type Part, partsOf } from "./workbench-cells";
+import { clearRecorded } from "./recorded";
+import { cellsToReplay, hiddenCells, type Part, partsOf, setSkipped } from "./workbench-cells";
 import { TaskPane } from "./workbench-task";
 
 /** In a narrower panel the three panes are stacked. */
@@ -81,6 +83,10 @@ export class Workbench extends BoxPanel {
     this.arrange();
   }
 
+  protected override onAfterShow(): void {
+    requestAnimationFrame(() => this.focusTerminal());
+  }
+
   private arrange(): void {
     this.panes.setRelativeSizes(this.panes.widgets.map((pane, index) => (pane.isHidden ? 0 : SHARES[index])));
   }
@@ -98,12 +104,19 @@ export class Workbench extends BoxPanel {
 
   private async setUp(needsLab: boolean): Promise<void> {
     if (this.isDisposed) return;
-    const roles = needsLab ? ["setup", "task"] : ["task"];
-    const cells = this.parts.filter(({ role }) => roles.includes(role)).map(({ cell }) => cell);
-    const { content, sessionContext } = this.panel;
-    const succeeded = !cells.length || (await NotebookActions.runCells(content, cells, sessionContext));
-    this.status.textContent = succeeded ? "" : "The set-up failed. Go back to the notebook to see the error.";
-    this.task.enabled = succeeded;
+    const roleOf = (cell: Cell) => this.parts.find((part) => part.cell === cell)?.role;
+    const cells = cellsToReplay(this.panel).filter((cell) => needsLab || roleOf(cell) === "task");
+    if (needsLab) this.task.reset();
+    // Keys typed during the replay would land between the recorded actions.
+    this.terminal.node.inert = true;
+    let hasFailed = false;
+    for (const cell of cells) {
+      hasFailed = !(await this.task.runCell(cell)) && roleOf(cell) === "setup";
+      if (hasFailed || this.isDisposed) break;
+    }
+    this.terminal.node.inert = false;
+    this.status.textContent = hasFailed ? "The set-up failed. Go back to the notebook to see the error." : "";
+    this.task.enabled = !hasFailed;
     this.focusTerminal();
   }
 
@@ -111,7 +124,6 @@ export class Workbench extends BoxPanel {
     if (status === "restarting" || status === "autorestarting") this.restarted = true;
     else if (status === "idle" && this.restarted) {
       this.restarted = false;
-      this.task.reset();
       void this.start();
     }
   }
@@ -123,7 +135,11 @@ export class Workbench extends BoxPanel {
       buttons: [Dialog.cancelButton(), Dialog.warnButton({ label: "Start again" })],
     });
     if (!answer.button.accept) return;
-    this.task.reset();
+    this.task.enabled = false;
+    // Running code ends the current recording, which would otherwise be stored again after it has been deleted.
+    await this.panel.sessionContext.session?.kernel?.requestExecute({ code: "pass", store_history: false }).done;
+    clearRecorded(this.panel);
+    for (const cell of this.panel.content.widgets) (cell.model as Partial<ICodeCellModel>).clearExecution?.();
     await this.setUp(true);
   }
 
@@ -137,6 +153,8 @@ export class Workbench extends BoxPanel {
 
   /** Restart the clock, which stopped because a cell ran, and save the answers. */
   private afterRun(): void {
+    // Later actions are recorded below the cell that has just run. Grading must not run hidden cells before them.
+    for (const cell of hiddenCells(this.panel)) setSkipped(cell, cell.model.executionCount === null);
     this.tellTerminal("k8slab-use");
     void this.save();
   }

@@ -25,6 +25,10 @@ export class TaskPane extends Panel {
     this.node.setAttribute("aria-label", "Task");
     this.node.tabIndex = 0;
     for (const part of parts) {
+      // The cell ran before the workbench opened, and running it again could undo later work in the terminal.
+      if (part.role === "answer" && part.cell.model.executionCount !== null && !part.cell.model.isDirty) {
+        this.lastRun.set(part.cell, sourceOf(part.cell));
+      }
       if (part.role === "text") this.addText(part.cell);
       else if (part.role === "answer") this.addAnswer(part.cell);
       else if (part.role === "check") this.addCheck(part.cell);
@@ -39,8 +43,15 @@ export class TaskPane extends Panel {
   /** Remove the results that belong to an earlier lab. */
   reset(): void {
     this.lastRun.clear();
-    for (const part of this.parts)
-      if (part.role === "answer" || part.role === "check") part.cell.model.clearExecution();
+    for (const part of this.parts) if (part.role === "check") part.cell.model.clearExecution();
+  }
+
+  /** Run a cell of the notebook. Returns whether it ended without an error. */
+  async runCell(cell: CodeCell): Promise<boolean> {
+    const source = sourceOf(cell);
+    const succeeded = await NotebookActions.runCells(this.panel.content, [cell], this.panel.sessionContext);
+    if (succeeded) this.lastRun.set(cell, source);
+    return succeeded;
   }
 
   private addNode(node: HTMLElement): void {
@@ -97,11 +108,7 @@ export class TaskPane extends Panel {
     if (control.ariaBusy) return;
     control.ariaBusy = "true";
     try {
-      for (const cell of cells) {
-        const source = sourceOf(cell);
-        if (await NotebookActions.runCells(this.panel.content, [cell], this.panel.sessionContext))
-          this.lastRun.set(cell, source);
-      }
+      for (const cell of cells) await this.runCell(cell);
     } finally {
       control.ariaBusy = null;
     }

@@ -1,14 +1,15 @@
 // The plugin that offers the workbench on every exercise that is solved on a lab.
 
 import type { JupyterFrontEndPlugin } from "@jupyterlab/application";
-import { INotebookTracker, type NotebookPanel } from "@jupyterlab/notebook";
+import type { Cell } from "@jupyterlab/cells";
+import { INotebookTracker, NotebookActions, type NotebookPanel } from "@jupyterlab/notebook";
 import { BoxLayout, Widget } from "@lumino/widgets";
 import { addStyle } from "../bundles";
 import { button, element } from "../terminal/dom";
 import { type Dock, IDock } from "./dock";
 import { courseMetadata, forEachNotebook } from "./notebooks";
 import css from "./workbench.css";
-import { createsLab } from "./workbench-cells";
+import { createsLab, setSkipped } from "./workbench-cells";
 import { Workbench } from "./workbench-panel";
 
 /** Add the button that opens the workbench. It opens at once if it was open before a page reload. */
@@ -43,6 +44,10 @@ function offerWorkbench(panel: NotebookPanel, dock: Dock, opensFirst: boolean): 
     element("span", { class: "k8slab-workbench-status" }, "Work in a terminal beside the live board, without cells."),
   );
   panel.contentHeader.addWidget(new Widget({ node: banner }));
+  const unskip = (_: unknown, { notebook, cell }: { notebook: unknown; cell: Cell }) => {
+    if (notebook === panel.content) setSkipped(cell, false);
+  };
+  NotebookActions.executed.connect(unskip, panel);
   const remembered = sessionStorage.getItem(key());
   if (remembered ? remembered === "open" : opensFirst) open();
 }

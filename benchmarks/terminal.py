@@ -1,0 +1,96 @@
+"""The terminal's latency in JupyterLab and in the browser site: key to echo, and Enter to the frame with the output.
+
+The kernel and the browser share the cores, so measure on an idle machine.
+"""
+
+from __future__ import annotations
+
+import subprocess
+import tempfile
+import threading
+from pathlib import Path
+from statistics import median
+from typing import Any
+
+from benchmarks.lite import ROOT, SITE
+from benchmarks.measure import Figure
+from lite.serve import server
+
+EXERCISE = "dead-scheduler"
+REPEAT = 15
+
+#: Times the next key: from its keydown event until the frame that shows `pattern` has been painted.
+_TIME_NEXT_KEY = """(rows, pattern) => {
+  const kernel = window.jupyterapp.shell.currentWidget.sessionContext.session.kernel;
+  window.timed = new Promise(resolve => addEventListener("keydown", ({timeStamp}) => {
+    let replies = 0;
+    const count = (_, {direction, msg}) => { replies += direction === "recv" && msg.content.data?.content?.k === "update"; };
+    kernel.anyMessage.connect(count);
+    const observer = new MutationObserver(() => {
+      if (!new RegExp(pattern).test(rows.textContent)) return;
+      observer.disconnect();
+      kernel.anyMessage.disconnect(count);
+      // xterm.js changes its rows in an animation frame, and a task that is queued there runs after the paint.
+      setTimeout(() => resolve([performance.now() - timeStamp, replies]));
+    });
+    observer.observe(rows, {childList: true, subtree: true});
+  }, {capture: true, once: true}));
+}"""
+
+
+def figures() -> list[Figure]:
+    """Open an exercise in the workbench, in JupyterLab and in the site, and type in its terminal."""
+    from playwright.sync_api import sync_playwright
+
+    from k8slab.course.release import release
+    from tests.browser.jupyter import CHROMIUM, FLAGS, Notebook, Server
+    from tests.lite.learner import Learner
+
+    if not Path(CHROMIUM).exists():
+        print(f"skipped: no Chromium at {CHROMIUM} (set the variable CHROMIUM to its path)")
+        return []
+    subprocess.run([ROOT / "lite/build"], check=True)
+    with sync_playwright() as playwright, tempfile.TemporaryDirectory(prefix="k8slab-bench-") as folder:
+        browser = playwright.chromium.launch(executable_path=CHROMIUM, args=FLAGS)
+        release(ROOT / "exercises" / EXERCISE, Path(folder))
+        jupyter = Server(Path(folder))
+        try:
+            notebook = Notebook(browser, jupyter, f"{EXERCISE}/exercise.ipynb")
+            found = _measure(notebook.page, "JupyterLab", "< 100 ms")
+            notebook.close()
+        finally:
+            jupyter.close()
+        with server(SITE) as serving:
+            threading.Thread(target=serving.serve_forever, daemon=True).start()
+            learner = Learner(browser, f"http://127.0.0.1:{serving.server_port}/")
+            learner.open(f"exercises/{EXERCISE}/exercise.ipynb")
+            found += _measure(learner.page, "site", "< 300 ms")
+            serving.shutdown()
+    return found
+
+
+def _measure(page: Any, where: str, target: str) -> list[Figure]:
+    from tests.browser.terminal import Workbench
+
+    terminal = Workbench(page).terminal
+
+    def timed(key: str, pattern: str) -> list[float]:
+        terminal.rows.evaluate(_TIME_NEXT_KEY, pattern)
+        terminal.press(key)
+        result: list[float] = page.evaluate("window.timed")
+        return result
+
+    echoes, answers = [], []
+    for _ in range(REPEAT):
+        terminal.press("Control+l")
+        terminal.keyboard.insert_text("kubectl get pod")
+        terminal.wait_for(r"\A.*pod\Z")
+        echoes.append(timed("s", "pods"))
+        answers.append(timed("Enter", "Pending")[0])
+        terminal.wait_for_prompt()
+    return [
+        Figure(f"{where}: key to echo, median", median(time for time, _ in echoes), "ms"),
+        Figure(f"{where}: kernel replies before an echo", sum(replies for _, replies in echoes), "", "0"),
+        Figure(f"{where}: kubectl get pods, Enter to frame, median", median(answers), "ms", target),
+        Figure(f"{where}: the same, first command of the kernel", answers[0], "ms"),
+    ]

@@ -1,0 +1,238 @@
+"""The terminal widget and its editor in JupyterLab. The tests share one notebook."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+
+from tests.browser import geometry
+from tests.browser.jupyter import Notebook, write_notebook
+
+expect = pytest.importorskip("playwright.sync_api").expect
+
+from tests.browser.terminal import LAPTOP, PATIENCE, Terminal  # noqa: E402
+
+CELLS = (
+    "%load_ext k8slab\nlab = Lab(workers=2)\nview = lab.shell()\nview",
+    "kubectl get pods",
+    "kubectl edit configmap menu",
+    "%%bash\necho real",
+)
+
+
+@pytest.fixture(scope="module")
+def notebook(chromium, server, folder):
+    write_notebook(folder / "terminal.ipynb", *CELLS)
+    server.dress("Light")
+    opened = Notebook(chromium, server, "terminal.ipynb")
+    opened.page.set_viewport_size(LAPTOP)
+    opened.run_cells(1)
+    yield opened
+    assert opened.external == []
+    opened.close()
+
+
+@pytest.fixture
+def terminal(notebook):
+    found = Terminal(notebook.page, notebook.page.locator(".jp-CodeCell").first)
+    found.focus()
+    yield found
+    assert notebook.errors == []
+
+
+def run_cell(notebook, index):
+    notebook.page.evaluate(
+        """index => { jupyterapp.shell.currentWidget.content.activeCellIndex = index;
+            return jupyterapp.commands.execute("notebook:run-cell"); }""",
+        index,
+    )
+    return notebook.page.locator(".jp-CodeCell").nth(index)
+
+
+def test_time_runs_from_the_first_key_until_a_cell_runs(notebook, terminal):
+    assert notebook.ask("lab.playing") is False
+    terminal.run("k run web --image=nginx", "pod/web created")
+    terminal.run("k get pods -w", "web +1/1 +Running")
+    terminal.press("Control+c")
+    terminal.wait_for_prompt()
+    run_cell(notebook, 1)
+    expect(terminal.clock).to_have_attribute("data-state", "idle")
+
+
+def test_a_paused_clock_stays_paused_and_can_skip_ahead(notebook, terminal):
+    terminal.run("echo on", "^on$")
+    terminal.button("Pause").click()
+    expect(terminal.clock).to_have_attribute("data-state", "paused")
+    before = notebook.ask("lab.clock.now")
+    terminal.run("sleep 8; echo awake", "sleep")
+    terminal.button("+10s").click()
+    terminal.wait_for("^awake$")
+    assert notebook.ask("lab.clock.now") == before + 10_000_000
+    terminal.button("Resume").click()
+    expect(terminal.clock).to_have_attribute("data-state", "running")
+
+
+@pytest.mark.parametrize(
+    ("text", "keys", "output"),
+    [
+        ("cho ab", ["Control+a", "e", "Control+e", "Control+t"], "ba"),
+        ("echo one two three", ["Control+w", "Alt+b", "Control+y", "Space"], "one three two"),
+        ("echo a/b c", ["Alt+b", "Control+k", "Backspace", "Alt+Backspace"], "a/"),
+        ("echo 日本語x", ["ArrowLeft", "ArrowLeft", "Backspace", "Delete"], "日x"),
+        ("echo /etc/kuberne", ["Tab", "m", "Tab"], "/etc/kubernetes/manifests/"),
+    ],
+)
+def test_readline_keys(terminal, text, keys, output):
+    terminal.press("Control+l")
+    terminal.keyboard.insert_text(text)
+    terminal.press(*keys, "Enter")
+    terminal.wait_for(rf"\A.* echo {output}\n{output}\n.*\Z")
+
+
+def test_a_wrapped_line_is_redrawn_in_place_also_after_a_resize(terminal):
+    terminal.press("Control+l")
+    text = "日本語x" * 50
+    terminal.keyboard.insert_text(f"cho {text}")
+    terminal.press("Home")
+    terminal.page.set_viewport_size({"width": 900, "height": 768})
+    terminal.press("e", "End", "y", "Enter")
+    terminal.wait_for(r"y\n.*#\Z")
+    assert "".join(terminal.lines()[:-1]).partition("# ")[2] == f"echo {text}y{text}y"
+    terminal.page.set_viewport_size(LAPTOP)
+
+
+def test_history_search_and_interrupt(terminal):
+    terminal.run("echo needle", "^needle$")
+    terminal.run("echo hay", "^hay$")
+    terminal.press("ArrowUp", "ArrowUp")
+    terminal.wait_for(r"# echo needle\Z")
+    terminal.press("Control+c", "Control+r", "n", "e", "e")
+    terminal.wait_for(r"echo needle\^C\n\(reverse-i-search\)`nee': echo needle\Z")
+    terminal.press("Enter")
+    terminal.wait_for(r"# echo needle\nneedle$")
+
+
+def test_a_key_is_echoed_while_the_kernel_is_stopped(notebook, terminal):
+    import psutil
+
+    kernel = psutil.Process(notebook.ask("__import__('os').getpid()"))
+    kernel.suspend()
+    try:
+        terminal.keyboard.type("echo local")
+        terminal.wait_for(r"echo local\Z")
+    finally:
+        kernel.resume()
+    terminal.press("Control+u")
+
+
+def test_pasted_lines_run_in_order_and_the_last_stays_editable(terminal):
+    terminal.press("Control+l")
+    terminal.paste("cat > /tmp/p <<EOF\r\na\tb\r\nEOF\r\nwc -c < /tmp/p\r\necho last")
+    terminal.wait_for(r"^4\n.*# echo last\Z")
+    terminal.press("Control+u")
+
+
+def test_keys_never_reach_the_notebook(notebook, terminal):
+    terminal.press("Escape", "d", "d", "b", "Control+u", "Shift+Enter", "Control+Enter", "Control+b", "Control+s")
+    terminal.run("echo still", "^still$")
+    cells = "jupyterapp.shell.currentWidget.content.widgets.map(cell => cell.model.sharedModel.source)"
+    assert notebook.page.evaluate(cells) == list(CELLS)
+    assert notebook.page.evaluate("jupyterapp.shell.leftCollapsed")
+
+
+def test_escape_sequences_change_nothing_and_type_nothing(notebook, terminal):
+    """The shell filters its output too, so this message goes straight to the front end."""
+    title = notebook.page.title()
+    output = "\x1b]0;x\x07\x1b]52;c;eA==\x07\x1b]8;;#\x07<img src=x>\x1b[6n\x1b[c\x9b6n\x1b]11;red\x07\x1b[31mend\n"
+    notebook.ask(f"view.send({{'k': 'update', **view._tabs[1].state(), 'output': {output!r}}})")
+    terminal.wait_for(r"<img src=x>.*end\n.*#\Z")
+    assert notebook.page.title() == title
+    assert terminal.root.locator("img, a").count() == 0
+    expect(terminal.rows.locator(".xterm-fg-1").first).to_have_text("end")
+
+
+def test_yes_can_be_stopped(terminal):
+    terminal.run("yes", r"\A(y\n){5}")
+    terminal.press("Control+c")
+    terminal.run("echo $?", "^130$")
+
+
+def test_vim(terminal, shot):
+    terminal.edit("vim /tmp/a.yaml")
+    terminal.keyboard.type(":set ts=4 et nonu\nikind: Pod\n")
+    terminal.press("Tab")
+    terminal.keyboard.type("name: a # b")
+    terminal.press("Escape")
+    expect(terminal.editor.locator(".cm-lineNumbers")).to_have_count(0)
+    terminal.keyboard.type(":set nu\n:q\n")
+    expect(terminal.editor).to_contain_text("E37: No write since last change")
+    shot(terminal.root, "terminal-vim")
+    terminal.keyboard.type(":w\n")
+    expect(terminal.editor).to_contain_text("2L, 26B written")
+    terminal.leave_editor("dd:q!\n")
+    terminal.run("cat /tmp/a.yaml", "^kind: Pod\n    name: a # b\n")
+
+
+def test_nano(terminal, shot):
+    terminal.edit("nano /tmp/n.txt")
+    terminal.keyboard.type("one\ntwo\n")
+    terminal.press("ArrowUp", "Control+k", "ArrowUp", "Control+u", "Control+o", "Enter")
+    expect(terminal.editor).to_contain_text("[ Wrote 3 lines ]")
+    terminal.press("x", "Control+x")
+    expect(terminal.editor).to_contain_text("Save modified buffer?")
+    shot(terminal.root, "terminal-nano")
+    terminal.leave_editor("y\n")
+    terminal.run("cat /tmp/n.txt", "^two\nxone\n")
+
+
+def test_tabs_scrollback_history_and_unsaved_text_survive_a_reload(notebook, terminal):
+    terminal.run("cd /etc; echo first", "^first$")
+    terminal.button("New tab").click()
+    terminal.wait_for(r"\A.*~#\Z")
+    terminal.edit("vi /tmp/draft")
+    terminal.keyboard.type("iunsaved")
+    while not notebook.ask("view._tabs[2].draft == 'unsaved\\n'"):
+        notebook.page.wait_for_timeout(200)
+    notebook.page.evaluate("jupyterapp.commands.execute('docmanager:save')")
+    notebook.page.reload()
+    expect(terminal.editor).to_contain_text("unsaved", timeout=PATIENCE)
+    terminal.button("1: control-plane-1").click()
+    terminal.press("ArrowUp")
+    terminal.wait_for(r"^first\n.*/etc# vi /tmp/draft\Z")
+    terminal.press("Control+u", "Control+d")
+    terminal.wait_for_editor()
+    terminal.leave_editor(":q!\n")
+
+
+def test_the_terminal_follows_the_theme_and_fits(notebook, terminal, shot):
+    terminal.run("k get nodes", "worker-2")
+    assert geometry.accessibility(terminal.root) == []
+    shot(terminal.root, "terminal-light")
+    notebook.page.evaluate("jupyterapp.commands.execute('apputils:change-theme', {theme: 'JupyterLab Dark'})")
+    expect(terminal.rows).to_have_css("color", "rgb(232, 234, 238)", timeout=PATIENCE)
+    assert geometry.faults(terminal.root.locator(".k8slab-terminal-bar")) == []
+    notebook.page.evaluate("jupyterapp.commands.execute('apputils:change-theme', {theme: 'JupyterLab Light'})")
+    expect(terminal.rows).to_have_css("color", "rgb(28, 33, 41)", timeout=PATIENCE)
+    expect(notebook.page.locator("#jupyterlab-splash")).to_have_count(0, timeout=PATIENCE)
+
+
+def test_kubectl_edit_in_a_cell_opens_the_editor(notebook):
+    notebook.run("lab.kubectl('create configmap menu --from-literal=soup=4')")
+    inline = Terminal(notebook.page, run_cell(notebook, 2))
+    inline.wait_for_editor()
+    inline.leave_editor(':%s/"4"/"5"/\n:x\n')
+    inline.wait_for("configmap/menu edited")
+    assert notebook.ask("[lab.get('configmap/menu').data['soup'], lab.playing]") == ["5", False]
+
+
+def test_real_shells_say_whose_kubectl_they_run(notebook):
+    expect(run_cell(notebook, 3)).to_contain_text(re.compile(r"%%bash runs this computer's own kubectl.*lab\.shell"))
+    first_output = notebook.page.evaluate(
+        """async () => { const session = await jupyterapp.serviceManager.terminals.startNew();
+            const text = await new Promise(resolve => session.messageReceived.connect(
+                (_, {type, content}) => type === "stdout" && resolve(content[0])));
+            await session.shutdown();
+            return text; }"""
+    )
+    assert re.search("This terminal runs this computer's own kubectl.*K8s Terminal", first_output.splitlines()[0])
