@@ -164,6 +164,6 @@ def test_other_names_by_a_regular_expression(tmp_path):
     path = pack(tmp_path / "x.zip", ["group 1/web--ada--2.ipynb", "group 1/web--ada--10.ipynb", "odd.ipynb"])
     found = collect(tmp_path, path, names=r"web--(?P<id>\w+)--(?P<attempt>\d+)\.ipynb")
     assert seen(found) == [("ada", "", "", 2, "web--ada--10.ipynb"), ("odd", "", "", 1, "odd.ipynb")]
-    for wrong, why in (("(", "no regular expression"), ("x", "a group for the learner")):
+    for wrong, why in (("(", "not a regular expression"), ("x", "a group for the learner")):
         with pytest.raises(K8sLabError, match=why):
             collect(tmp_path, path, names=wrong)
