@@ -68,7 +68,7 @@ def expect_new_addresses(case, lab):
 
 
 @check(
-    "Every `till` Pod gets a response from `http://prices`, also when IP addresses change",
+    "Every `till` Pod gets a response from `http://prices`, even when IP addresses change",
     points=4,
     answers=("journal",),
     hint="Add a second rule under `egress` that allows DNS queries.\n"

@@ -57,7 +57,7 @@ def expect_new_service(case, lab):
 
 
 @check(
-    "Every `till` Pod reaches `prices`, also after an update, and reaches new Services",
+    "Every `till` Pod reaches `prices`, even after an update, and reaches new Services",
     points=4,
     answers=("journal",),
     hint="kube-proxy writes the rules. Does it run on that node? Check `kubectl -n kube-system get pods -o wide`.\n"

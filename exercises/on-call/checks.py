@@ -83,7 +83,7 @@ def expect_replaced(case, lab):
 
 
 @check(
-    "Every Service responds, also after its Pods are replaced",
+    "Every Service responds, even after its Pods are replaced",
     points=4,
     answers=("journal",),
     hint="`kubectl describe service` shows the selector, the target port and the endpoints of each Service.\n"

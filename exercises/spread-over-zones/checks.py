@@ -44,7 +44,7 @@ def prefer(lab, zone):
 
 
 @check(
-    "The replicas are spread evenly over the three zones, also after scaling",
+    "The replicas are spread evenly over the three zones, even after scaling",
     points=5,
     answers=("manifest",),
     hint="`kubectl explain pod.spec.topologySpreadConstraints` describes the fields of a constraint.\n"

@@ -1,4 +1,4 @@
-"""Hidden checks: the scheduler works again, also for new Pods."""
+"""Hidden checks: the scheduler works again, including for new Pods."""
 
 from k8slab.course import check, observe
 

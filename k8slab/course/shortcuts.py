@@ -64,7 +64,7 @@ def without_shortcuts(scenario: str, journal: Journal) -> tuple[Journal, str]:
         return journal, ""
     return Journal([*prepared, *kept]), (
         f"Using {' or '.join(used)} does not count as a repair, because a real cluster has no such shortcut. "
-        "Remove that step, run the first code cell to start again, and fix the cause."
+        "Start again without it, and fix the cause."
     )
 
 
