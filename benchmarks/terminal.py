@@ -24,7 +24,9 @@ _TIME_NEXT_KEY = """(rows, pattern) => {
   const kernel = window.jupyterapp.shell.currentWidget.sessionContext.session.kernel;
   window.timed = new Promise(resolve => addEventListener("keydown", ({timeStamp}) => {
     let replies = 0;
-    const count = (_, {direction, msg}) => { replies += direction === "recv" && msg.content.data?.content?.k === "update"; };
+    const count = (_, {direction, msg}) => {
+      replies += direction === "recv" && msg.content.data?.content?.k === "update";
+    };
     kernel.anyMessage.connect(count);
     const observer = new MutationObserver(() => {
       if (!new RegExp(pattern).test(rows.textContent)) return;
