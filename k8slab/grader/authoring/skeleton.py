@@ -19,7 +19,7 @@ OWN_LESSON, OWN_EXERCISE = "my-lesson", "my-exercise"
 
 INTRO = """# Exercise: {title}
 
-This exercise follows the lesson on [Pods](../../lessons/pods.ipynb). Run the next cell first."""
+This exercise follows the lesson on [Pods](../../lessons/pods.ipynb)."""
 
 SETUP = """%load_ext k8slab
 from k8slab import Lab
@@ -170,13 +170,13 @@ def _right_solutions() -> str:
 
 def _exercise(name: str, title: str, with_checks: bool) -> str:
     cells = [
-        _cell("markdown", "intro", INTRO.format(title=title)),
+        _cell("markdown", "intro", INTRO.format(title=title), "task"),
         _cell("code", "setup", SETUP.format(name=name), "setup"),
-        _cell("markdown", "task1", TASK),
+        _cell("markdown", "task1", TASK, "task"),
         _cell("code", "manifest", f"{BEGIN}\n{POD}{END}", "answer"),
-        _cell("code", "check1", "exercise.check()"),
-        _cell("markdown", "end", SUBMIT, "notebook-only"),
-        _cell("code", "rehearse", "exercise.rehearse()", "notebook-only"),
+        _cell("code", "check1", "exercise.check()", "check"),
+        _cell("markdown", "end", SUBMIT),
+        _cell("code", "rehearse", "exercise.rehearse()"),
     ]
     if with_checks:
         cells.append(_cell("code", "public-checks", f"{PUBLIC}\n{PUBLIC_CHECKS.rstrip()}"))
