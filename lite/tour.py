@@ -26,6 +26,7 @@ def go() -> None:
     for _ in ahead.steps():
         pass
     shell.send_comm = lambda *_: None
+    pyodide_kernel.kernel_instance._parent_header = {}  # the page sets it before each cell
     os.chdir("/course/lessons")
     for lesson in LESSONS:
         for cell in json.loads(Path(lesson).read_text(encoding="utf-8"))["cells"]:
