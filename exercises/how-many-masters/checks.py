@@ -35,7 +35,9 @@ def enough(case):
     "Three members must be left, so no room can hold more than two.",
 )
 def spread(case):
-    rooms = [number(case, one, "each item of `rooms`") for one in case.answer("rooms", (list, tuple))]
+    # The workbench's text field gives a string if the brackets are left out.
+    items = str(case.answer("rooms")).strip("[]() ").replace(",", " ").split()
+    rooms = [number(case, one, "each item of `rooms`") for one in items]
     case.expect(len(rooms) == 3 and sum(rooms) == 5, "`rooms` must be a list of three numbers that add up to 5")
     reason = f"if the fullest room fails, {5 - max(rooms)} of 5 members are left, which is not a quorum"
     case.expect(has_quorum(5, max(rooms)), reason)

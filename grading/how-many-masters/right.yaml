@@ -11,7 +11,7 @@ tuple-and-formula:
     rooms: rooms = 2, 1, 2
 
 quoted:
-  thought: I put the number in quotes, as in other answer cells.
+  thought: I put my answers in quotes, as in other answer cells.
   cells:
     masters: masters = "5"
-    rooms: rooms = [2, 1, 2]
+    rooms: rooms = "2, 1, 2"
