@@ -30,8 +30,8 @@ class PausedClock:
         if self._seen is None:
             return
         (lab, time), self._seen = self._seen, None
-        # A cell that calls lab.run shows that the learner knows how to let time pass.
-        knows = result is not None and "lab.run(" in (result.info.raw_cell or "")
+        # A cell that lets time pass by itself needs no hint.
+        knows = result is not None and re.search(r"lab\.run\(|--watch", result.info.raw_cell or "")
         if lab.now == time and not lab.playing and not knows:
             self._told = True
             print(f"\n{HINT}")

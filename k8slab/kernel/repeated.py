@@ -10,7 +10,7 @@ from k8slab.lab import Lab, Output
 HINT = "Hint: You have already run this command on this cluster, so this error is harmless. You can continue.\n"
 #: The error that a command gives when its work is already done, by kubectl verb.
 _DONE = {
-    **dict.fromkeys(("create", "run", "expose", "autoscale"), re.compile("already exists")),
+    **dict.fromkeys(("create", "run", "expose", "autoscale"), re.compile("already (?:exists|allocated)")),
     **dict.fromkeys(("delete", "taint"), re.compile("not found")),
 }
 #: The commands that have succeeded on each lab.

@@ -18,7 +18,7 @@ from k8slab.course.syllabus import read_course
 
 ROOT = Path(__file__).parents[2]
 COURSE = read_course()
-NAMES = [lesson.name for lesson in COURSE.lessons[:6]]
+NAMES = [lesson.name for lesson in COURSE.lessons]
 
 
 def load(path):

@@ -24,7 +24,7 @@ def with_probes(name):
     extended = [nbformat.v4.new_code_cell(start)]
     for cell in notebook.cells:
         calls = [f"{fact['probe']}(lab.fork())" for fact in facts(name).get(cell.id, ()) if "probe" in fact]
-        if "terminal" in tags(cell) and (ROOT / "k8slab/lab/shell_session.py").exists():
+        if "terminal" in tags(cell):
             calls.append(f"type_in_terminal(lab.fork(), {cell.source.split('```')[1]!r})")
         extended += [cell, *(nbformat.v4.new_code_cell(f"_probes.{call}") for call in dict.fromkeys(calls))]
     notebook.cells = extended

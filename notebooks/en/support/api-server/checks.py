@@ -1,37 +1,36 @@
-"""The challenge of lesson 7: exactly the rights that a robot needs."""
+"""The challenge: grant a ServiceAccount exactly the permissions that it needs."""
 
 from k8slab.course import check
 
-ROBOT = "system:serviceaccount:shop:deployer"
+DEPLOYER = "system:serviceaccount:shop:deployer"
+VERBS = ("get", "list", "patch")
 
 
-def may(lab, verb, what, namespace):
-    answer = lab.kubectl(f"auth can-i {verb} {what} -n {namespace} --as={ROBOT}", echo=False)
-    return str(answer).strip() == "yes"
+def can(lab, verb, resource, namespace):
+    answer = lab.kubectl(f"auth can-i {verb} {resource} -n {namespace} --as={DEPLOYER}", echo=False)
+    return answer.stdout.strip() == "yes"
 
 
 @check(
-    "deployer may get, list and patch Deployments in shop",
+    "deployer can get, list and patch Deployments in shop",
     answers=("journal",),
-    hint="kubectl auth can-i patch deployments -n shop --as=system:serviceaccount:shop:deployer says yes or no.\n"
-    "A Role in the namespace shop says what is allowed, a RoleBinding there says to whom.\n"
-    "kubectl -n shop create role deploys --verb=get,list,patch --resource=deployments, then create rolebinding.",
+    hint="Create a Role and a RoleBinding, both with `-n shop`. To correct one, delete it and create it again.\n"
+    "In the RoleBinding, name the account as `--serviceaccount=shop:deployer`.",
 )
 def allowed(case):
     lab = case.replay()
-    missing = [verb for verb in ("get", "list", "patch") if not may(lab, verb, "deployments", "shop")]
-    case.expect(not missing, f"it may not {', '.join(missing)} Deployments in shop")
+    missing = [verb for verb in VERBS if not can(lab, verb, "deployments", "shop")]
+    case.expect(not missing, f"it lacks these verbs for Deployments in shop: {', '.join(missing)}")
 
 
 @check(
-    "and nothing else, nowhere else",
+    "deployer has no other permissions",
     answers=("journal",),
-    hint="kubectl auth can-i --list -n shop --as=system:serviceaccount:shop:deployer shows everything.\n"
-    "A ClusterRoleBinding counts everywhere; a RoleBinding in its namespace only. Name only the three verbs.",
+    hint="List only the three verbs and the one resource. Use a RoleBinding, not a ClusterRoleBinding.",
 )
 def no_more(case):
     lab = case.replay()
-    tried = [("delete", "deployments", "shop"), ("create", "deployments", "shop"), ("get", "secrets", "shop"),
-             ("delete", "pods", "shop"), ("patch", "deployments", "default")]  # fmt: skip
-    extra = [f"{verb} {what} in {where}" for verb, what, where in tried if may(lab, verb, what, where)]
-    case.expect(not extra, f"it may also {'; '.join(extra)}")
+    tried = [(verb, "deployments", "shop") for verb in ("create", "update", "delete", "watch")]
+    tried += [("get", "secrets", "shop"), ("get", "pods", "shop"), ("get", "deployments", "default")]
+    extra = [f"{verb} {resource} in {where}" for verb, resource, where in tried if can(lab, verb, resource, where)]
+    case.expect(not extra, f"it can also {'; '.join(extra)}")

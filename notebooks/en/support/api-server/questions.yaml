@@ -1,22 +1,23 @@
-# The questions of lesson 7. A `why` is shown with the answer: for the choice that was made, and for the right one.
-nobody-behind-the-door:
-  question: "The controller manager is off. What does `kubectl create deployment shop` lead to?"
+no-controllers:
+  formerly: nobody-behind-the-door
+  question: The controller manager is stopped. What happens when you run `kubectl create deployment`?
   choices:
-  - text: An error message
-    why: The API server is there, checks your wish and writes it down. That is all it promises.
-  - text: "`created`, and then nothing"
+  - text: It fails with an error
+    why: The API server only validates and stores the Deployment. It needs no controller for that.
+  - text: It succeeds, but no Pods appear
     right: true
-    why: Nobody reads the wish. When the controller manager returns, it finds it and begins.
-  - text: Two Pods, as usual
-    why: Pods are made by a controller, and all of these are in the program that is off.
+    why: The Deployment is stored, but no controller is running to act on it.
+  - text: The Pods start as usual
+    why: Controllers create the Pods, and they all run in the controller manager.
 
-which-repair:
-  question: How should the monitoring program get its right?
+which-permission:
+  formerly: which-repair
+  question: The monitoring tool needs to read Pods in its namespace. What is the best way to allow that?
   choices:
-  - text: "Bind it to `cluster-admin`: then nothing is forbidden any more"
-    why: Then whoever breaks into it owns the cluster. It only has to look at Pods.
-  - text: "A Role with `get`, `list` and `watch` for Pods, and a RoleBinding"
+  - text: Bind it to `cluster-admin`
+    why: That works, but anyone who compromises the tool then controls the whole cluster.
+  - text: Bind it to a Role that allows `get`, `list` and `watch` on Pods
     right: true
-    why: Exactly what the message names, in this namespace only.
-  - text: Run it in another namespace
-    why: Rights are not given by a place, but by a binding.
+    why: This grants only what the tool needs, and only in one namespace.
+  - text: Move it to the namespace `kube-system`
+    why: Permissions come from bindings, not from the namespace that a Pod runs in.

@@ -1,22 +1,21 @@
-# The questions of lesson 18. A `why` is shown with the answer: for the choice that was made, and for the right one.
 changed-settings:
-  question: Two minutes later, what do the page and the variable say?
+  question: You change the price from 4 to 5 in the ConfigMap. What does the Pod see two minutes later?
   choices:
-  - text: Both say 5
-    why: The page does. A running program's variables never change.
-  - text: Both say 4, until the Pod is replaced
-    why: The variable does. The mounted file was exchanged in the meantime.
-  - text: The page says 5, the variable 4
+  - text: The page and the variable both show 5
+    why: The file is updated, but the environment of a running process is not.
+  - text: The page and the variable both still show 4
+    why: The variable is unchanged, but the kubelet has updated the mounted file.
+  - text: The page shows 5, and the variable is still 4
     right: true
-    why: Files follow the ConfigMap; variables were given to the program when it started.
+    why: Mounted files follow the ConfigMap. Environment variables are set when the container starts.
 
 what-stays:
-  question: Where is the guest's entry still there after both?
+  question: The container restarts, and then the Pod is replaced. Which of the three files are left at the end?
   choices:
-  - text: In all three folders
-    why: A new container begins with the files of its image.
-  - text: "In `/shared` and `/disk`"
-    why: "`emptyDir` outlives a crash of the container, but it belongs to the Pod and goes with it."
-  - text: "Only in `/disk`"
+  - text: All three
+    why: A new container starts with only the files from its image.
+  - text: The ones in the `emptyDir` volume and in the claim
+    why: An `emptyDir` volume survives a container restart, but it is deleted with its Pod.
+  - text: Only the one in `/data`
     right: true
-    why: The claim belongs to no Pod.
+    why: The claim and its volume exist independently of any Pod.

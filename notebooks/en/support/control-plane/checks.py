@@ -1,29 +1,29 @@
-"""The challenge of lesson 6: a scheduler whose file names an image that does not exist."""
+"""The challenge: fix the scheduler's static Pod manifest."""
 
-from k8slab.course import check
+from k8slab.course import check, observe
 
 
 @check(
-    "All three copies of shop run",
+    "All three replicas of shop are running",
     answers=("journal",),
-    hint="Pods that are Pending without an event: which program has nothing to say?\n"
-    "kubectl -n kube-system get pods shows its state, /etc/kubernetes/manifests on the machine its file.\n"
-    "The file names a version that does not exist: compare it with the other three, and wait two minutes.",
+    hint="The Pods are Pending without any event. Which component does the table of symptoms point to?\n"
+    "`kubectl get pods -n kube-system` shows its status. Its manifest is in /etc/kubernetes/manifests.\n"
+    "Compare the image version in its manifest with the version of kube-apiserver.",
 )
 def shop_runs(case):
     lab = case.replay()
-    pods = [pod for pod in lab.list("pods", namespace="default") if pod.metadata.deletionTimestamp is None]
-    running = [pod for pod in pods if pod.status.phase == "Running"]
-    case.expect(len(running) == 3, f"{len(running)} of 3 copies run")
+    lab.run("2m")
+    running = len(observe.pods(lab, "app=shop", ready=True))
+    case.expect(running == 3, f"{running} of 3 replicas are running")
 
 
 @check(
-    "A new Pod finds a node by itself",
+    "New Pods are scheduled",
     answers=("journal",),
-    hint="Placing Pods by hand helps once. Bring back the program that places them.",
+    hint="Fix the component that assigns Pods to nodes. Setting `nodeName` by hand does not help the next Pod.",
 )
 def scheduled(case):
     lab = case.replay()
     lab.kubectl("run probe --image=nginx:1.29", echo=False)
-    lab.run("1m")
-    case.expect(lab.get("pod/probe").spec.nodeName, "a minute later nobody has found a node for it")
+    lab.run("2m")
+    case.expect(lab.get("pod/probe").spec.nodeName, "a new Pod still has no node after two minutes")

@@ -1,22 +1,21 @@
-# The questions of lesson 6. A `why` is shown with the answer: for the choice that was made, and for the right one.
 delete-the-scheduler:
-  question: "You delete the Pod `kube-scheduler-control-plane-1`. What then?"
+  question: You delete the Pod `kube-scheduler-control-plane-1`. What happens to it?
   choices:
-  - text: No Pod finds a node until you bring it back
-    why: For that its process would have to stop, and it did not.
-  - text: It is listed again at once; its process never stopped
+  - text: It stays deleted until you create it again
+    why: The manifest is still on the node, so the kubelet keeps running the Pod.
+  - text: It reappears at once, and its process never stopped
     right: true
-    why: You deleted the mirror that the kubelet shows to the cluster. What counts is the file on the machine.
-  - text: A new one starts, with another name
-    why: That is how it is with Pods of a Deployment. This one has a file, not a controller.
+    why: You deleted only the mirror Pod, which represents the static Pod in the API. The kubelet recreates it.
+  - text: A new Pod starts, with a different name
+    why: That happens to a Deployment's Pods. A static Pod is managed by the kubelet.
 
 no-api-server:
-  question: The API server is gone. What do the customers of your web server notice?
+  question: The API server stops. What do the users of your web server notice?
   choices:
   - text: The web server is down
-    why: Its containers run on the workers, and need no API server for it.
+    why: Its containers run on the workers, and do not need the API server to keep running.
   - text: Nothing
     right: true
-    why: Requests go from node to container, by the last rules that were known. But nothing would be mended now.
-  - text: It becomes slow
-    why: Requests do not pass through the API server.
+    why: The containers keep running, and the network rules on the nodes stay in place.
+  - text: The web server is slower
+    why: Application traffic does not pass through the API server.

@@ -1,30 +1,27 @@
-"""The challenge of lesson 9: a rollout whose controller rests."""
+"""The challenge: resume the controller that is blocking a rollout."""
 
-from k8slab.course import check
+from k8slab.course import check, observe
 
 
 @check(
-    "All four copies of shop run nginx:1.29",
+    "All four replicas of shop run nginx:1.29",
     answers=("journal",),
-    hint="Go down the chain: the Deployment wants 1.29. Is there a ReplicaSet for it? Are there Pods?\n"
-    "The missing object tells you whose step is missing: who makes ReplicaSets?\n"
-    "lab.faults.resume('deployment-controller'), then lab.run('1m').",
+    hint="Follow the chain. The Deployment asks for nginx:1.29. Is there a ReplicaSet for that image?\n"
+    "Resume the controller that creates ReplicaSets.",
 )
 def rolled_out(case):
-    lab = case.replay()
-    pods = [pod for pod in lab.list("pods", namespace="default") if pod.metadata.deletionTimestamp is None]
-    new = [pod for pod in pods if pod.spec.containers[0].image == "nginx:1.29" and pod.status.phase == "Running"]
-    case.expect(len(new) == 4, f"{len(new)} of 4 copies run nginx:1.29")
+    pods = observe.pods(case.replay(), ready=True)
+    updated = [pod for pod in pods if pod.spec.containers[0].image == "nginx:1.29"]
+    case.expect(len(updated) == 4, f"{len(updated)} of 4 replicas run nginx:1.29")
 
 
 @check(
-    "They belong to the Deployment",
+    "The Deployment manages them",
     answers=("journal",),
-    hint="Do not make Pods by hand: let the controllers do it.",
+    hint="Do not create Pods yourself. Resume the paused controller, and let it do the work.",
 )
 def owned(case):
-    lab = case.replay()
-    shop = next((one for one in lab.list("deployments", namespace="default") if one.metadata.name == "shop"), None)
-    case.expect(shop, "there is no Deployment called shop any more")
-    updated = (shop.status.updatedReplicas or 0) if shop.status else 0
-    case.expect(updated == 4, f"the Deployment knows of {updated} updated copies: is its controller awake?")
+    shop = observe.find(case.replay(), "deployments", "shop")
+    case.expect(shop, "there is no Deployment named shop")
+    current = shop.status.observedGeneration == shop.metadata.generation
+    case.expect(current and shop.status.updatedReplicas == 4, "no controller has acted on the Deployment's update")

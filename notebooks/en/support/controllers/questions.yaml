@@ -1,22 +1,21 @@
-# The questions of lesson 9. A `why` is shown with the answer: for the choice that was made, and for the right one.
 scale-the-replicaset:
-  question: The Deployment wants 4 copies. You scale its ReplicaSet to 1. How many copies are there half a minute later?
+  question: The Deployment asks for four replicas. You scale its ReplicaSet to one. How many Pods are running 30 seconds later?
   choices:
-  - text: "1"
-    why: For a moment, yes. Then somebody compared the ReplicaSet with its Deployment.
-  - text: "4"
+  - text: One
+    why: That is true for a moment, until the Deployment controller notices.
+  - text: Four, after a brief drop
     right: true
-    why: The deployment controller sets its ReplicaSet back to what the Deployment wants.
-  - text: "4: the change is refused"
-    why: It is accepted, and undone a moment later. Nothing forbids you to change what has an owner.
+    why: The Deployment controller sets the ReplicaSet back to four replicas.
+  - text: Four, because the change is rejected
+    why: The change is accepted and then undone. Having an owner does not make an object read-only.
 
 who-notices:
-  question: "All Pods are gone, and the replicaset controller rests. What does `kubectl get deployment` say after 5 minutes?"
+  question: All Pods are deleted, and the ReplicaSet controller is paused. What does `kubectl get deployment` show five minutes later?
   choices:
   - text: "`0/4` ready"
-    why: That would take somebody who counts, and the one who does is resting.
+    why: The controller that counts the Pods is paused, so the status is not updated.
   - text: "`4/4` ready"
     right: true
-    why: The number was written when somebody last counted.
+    why: The status still shows the last count that the controller made.
   - text: An error
-    why: "`kubectl` only shows what is stored. It does not look for itself."
+    why: "`kubectl` shows the stored status. It does not count the Pods itself."

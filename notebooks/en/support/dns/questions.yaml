@@ -1,22 +1,21 @@
-# The questions of lesson 13. A `why` is shown with the answer: for the choice that was made, and for the right one.
 outside-name:
-  question: "`client` wants a page from `example.com`. For how many names does it ask, until it has the address?"
+  question: "`client` requests a page from `example.com`. How many different names does it look up before it gets an IP address?"
   choices:
-  - text: "1: `example.com`"
-    why: That would be so if the Pod knew that the name is complete.
-  - text: "2: first inside the cluster, then outside"
-    why: There are three endings for the inside, and each is tried.
-  - text: "4"
+  - text: One
+    why: The Pod does not know that `example.com` is already a complete name.
+  - text: Two, one inside the cluster and one outside
+    why: There are three search domains, and the Pod tries each of them.
+  - text: Four
     right: true
-    why: "A name with fewer than five dots (`ndots:5`) is first tried with all three endings."
+    why: It tries the name with each of the three search domains, and then on its own.
 
 no-coredns:
-  question: "CoreDNS is gone; all else runs. `client` asks `web`, as a minute ago. What happens?"
+  question: CoreDNS is down, and everything else is running. What happens when `client` connects to `web`?
   choices:
-  - text: "It works: it asked before, so it knows the address"
-    why: Most programs remember nothing, and ask again each time.
-  - text: "It fails, also with the address in place of the name"
-    why: The way to the address has not changed. Only nobody tells it any more.
-  - text: "It fails by name, and works by address"
+  - text: It works, because the client remembers the IP address
+    why: Most applications do not cache DNS answers. They look the name up each time.
+  - text: It fails, both by name and by IP address
+    why: Routing to the cluster IP does not depend on DNS.
+  - text: It fails by name, but works by IP address
     right: true
-    why: Names and ways are two things. Only the first is CoreDNS's.
+    why: Name resolution and routing are separate. CoreDNS only resolves names.

@@ -1,22 +1,21 @@
-# The questions of lesson 16. A `why` is shown with the answer: for the choice that was made, and for the right one.
 old-copy:
-  question: "Your colleague has raised the price of apples. Now you save your copy, which is older, with a new price for pears. What happens?"
+  question: Your file still has the old price of apples. You send it with `kubectl replace`. What happens?
   choices:
-  - text: "Yours wins: apples cost 4 again"
-    why: Then your colleague's work would be lost, and nobody would notice.
-  - text: "Both changes are merged"
-    why: "`replace` sends the whole object, so nobody can tell which lines you meant. (`kubectl patch` and `apply` send only what you changed.)"
-  - text: "Yours is refused"
+  - text: Your file overwrites your colleague's change
+    why: That would be a lost update. The `resourceVersion` in your file prevents it.
+  - text: Both changes are merged
+    why: "`replace` sends the whole object, so the API server cannot tell which fields you meant to change."
+  - text: Your update is rejected
     right: true
-    why: Your copy says from which revision it is. There is a newer one, so you have to look again first.
+    why: The `resourceVersion` in your file is out of date. Read the object again, and repeat your change.
 
 back-in-time:
-  question: "Six Pods run: five of `shop`, one of `blog`. The backup knows two of `shop`, and no `blog`. What runs two minutes after etcd has started from the backup?"
+  question: Five `shop` Pods and one `blog` Pod are running. The backup has only two `shop` Pods. What is running two minutes after the restore?
   choices:
-  - text: "All six: a backup of etcd has no containers in it"
-    why: It has none in it. But each kubelet compares what runs with what etcd says.
-  - text: "Two of `shop`, the same as before, without a restart"
+  - text: All six Pods, because a restore does not affect containers
+    why: Each kubelet stops the containers of Pods that no longer exist in the API.
+  - text: The two original `shop` Pods, without a restart
     right: true
-    why: These two are in the backup, and they run, so there is nothing to do. For the other four no Pod is written down any more, and the kubelets stop them.
-  - text: "Two of `shop`, both started anew"
-    why: Two is right. But they never stopped; only the memory of the cluster was exchanged.
+    why: Those two are in the backup and are already running. The kubelets stop the other four.
+  - text: Two new `shop` Pods
+    why: The two original Pods are in the backup, so there is no reason to replace them.

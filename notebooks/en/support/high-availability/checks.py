@@ -1,26 +1,27 @@
-"""The challenge of lesson 17: as many masters die as the cluster bears."""
+"""The challenge: fail as many control plane nodes as the cluster tolerates."""
 
 from k8slab.course import check
 
-HINT = (
-    "How many of five are a majority? All others may die.\n"
-    "lab.etcd shows who leads; lab.etcd.leader is its name, and lab.fail_node(...) cuts its power.\n"
-    "lab.fail_node(lab.etcd.leader), lab.run('10s'), and one more."
-)
+RECOVER = '`lab.recover_node("NAME")` restores the power to a node.'
 
 
-@check("Two of five masters are off, the first leader among them", answers=("journal",), hint=HINT)
+@check("As many control plane nodes as possible are off, including the first leader", answers=("journal",))
 def as_many_as_possible(case):
-    lab = case.replay()
-    off = [each.name for each in lab.etcd.members if each.role == "down"]
-    case.expect("control-plane-1" in off, "control-plane-1 led etcd at the beginning, and is still there")
-    case.expect(len(off) >= 2, f"{len(off)} of 5 masters is off: the cluster bears one more")
-    case.expect(len(off) == 2, f"{len(off)} of 5 masters are off: that is too much")
+    members = case.replay().etcd.members
+    case.expect(len(members) == 5, "this is not the cluster with five members", hint="Run the cell that creates it.")
+    off = [member.name for member in members if member.role == "down"]
+    case.expect(
+        "control-plane-1" in off,
+        "control-plane-1, the first leader, is still running",
+        hint='Run `lab.fail_node("control-plane-1")`.',
+    )
+    case.expect(len(off) >= 2, "the cluster tolerates another failure", hint="What is the quorum of five members?")
+    case.expect(len(off) == 2, f"{len(off)} of 5 members are off, which is too many", hint=RECOVER)
 
 
-@check("The cluster can still write", answers=("journal",), hint="Without a majority nothing is written: count.")
+@check("The cluster still accepts writes", answers=("journal",), hint=f"Writes need a quorum. {RECOVER}")
 def can_write(case):
     lab = case.replay()
     lab.run("10s")
     answer = lab.kubectl("create configmap proof", echo=False)
-    case.expect(answer.exit_code == 0, f"kubectl says: {answer.stderr.strip()}")
+    case.expect(answer.exit_code == 0, f"kubectl reports: {answer.stderr.strip()}")

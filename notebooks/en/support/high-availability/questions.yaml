@@ -1,11 +1,10 @@
-# The questions of lesson 17. A `why` is shown with the answer: for the choice that was made, and for the right one.
 one-of-three:
-  question: "What works with one master of three?"
+  question: Only one of three control plane nodes is left. What still works?
   choices:
-  - text: "Everything: the last one takes over"
-    why: With one of two left it did. Alone it cannot know what the others are doing.
-  - text: "`kubectl get` works, `kubectl create` does not"
-    why: Even for reading it would have to know whether its data are still the newest.
-  - text: "`kubectl` fails, the shop sells"
+  - text: Everything, because the last node takes over
+    why: Two of three members could take over, because they are a majority. One of three is not.
+  - text: "`kubectl get` works, but `kubectl create` fails"
+    why: Reads need a quorum too. A lone member cannot know whether its data is up to date.
+  - text: "`kubectl` fails, but the shop keeps serving"
     right: true
-    why: One of three is no majority, so nothing is decided. What runs needs no decision.
+    why: etcd has no quorum, so the API is unavailable. Running containers do not depend on it.

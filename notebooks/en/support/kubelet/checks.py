@@ -1,11 +1,11 @@
-"""The challenge of lesson 10: a slow starter that may hang."""
+"""The challenge: probes for an application that starts slowly and may hang."""
 
 from k8slab.course import check, observe
 from k8slab.kubelet.program import Program
 
 
 def started(case, hangs_after=None):
-    """A lab on which the Deployment has had three minutes to start, and its Pod; its program may hang later."""
+    """Return a lab on which the Deployment has had three minutes to start, and its Pod."""
     stock = Program(ready_after="90s", ports=(80,), unhealthy_after=hangs_after)
     lab = case.applied(programs={"stock:1.0": stock}, workers=2)
     lab.run("3m")
@@ -13,28 +13,25 @@ def started(case, hangs_after=None):
 
 
 @check(
-    "It comes up without a restart",
+    "The application starts without a restart",
     answers=("manifest",),
-    hint="Which probe gives a program time to start? The table under Explain names it.\n"
-    "Its patience is periodSeconds times failureThreshold: that must be more than 90 seconds.\n"
-    "startupProbe: {httpGet: {port: 80, path: /}, periodSeconds: 5, failureThreshold: 30}",
+    hint="Add a `startupProbe` for port 80. `periodSeconds` times `failureThreshold` must exceed 90 seconds.",
 )
 def comes_up(case):
     _, pod = started(case)
-    case.expect(observe.restarts(pod) == 0, f"it was restarted {observe.restarts(pod)} times within 3 minutes")
-    case.expect(pod.status.containerStatuses[0].ready, "after 3 minutes it is not ready")
+    case.expect(observe.restarts(pod) == 0, "it was restarted before it had finished starting")
+    case.expect(pod.status.containerStatuses[0].ready, "it is not ready after three minutes")
 
 
 @check(
-    "It is restarted when it hangs",
+    "It is restarted within a minute of hanging",
     answers=("manifest",),
-    hint="Which probe leads to a restart once the program runs?\n"
-    "livenessProbe: {httpGet: {port: 80, path: /}, periodSeconds: 10}, beside the startupProbe.",
+    hint="Add a `livenessProbe` for port 80. `periodSeconds` times `failureThreshold` must be under 60 seconds.",
 )
 def restarted(case):
     lab, pod = started(case, hangs_after="200s")
-    case.expect(observe.restarts(pod) == 0, "it does not even start in peace")
-    lab.run("80s")
     case.expect(
-        observe.restarts(lab.get(f"pod/{pod.metadata.name}")) == 1, "a minute after it hung nobody had restarted it"
+        observe.restarts(pod) == 0, "it was restarted before it hung", hint="Get the startup probe right first."
     )
+    lab.run("80s")
+    case.expect(observe.restarts(lab.get(f"pod/{pod.metadata.name}")) == 1, "it was still hanging after a minute")

@@ -1,22 +1,21 @@
-# The questions of lesson 10. A `why` is shown with the answer: for the choice that was made, and for the right one.
 readiness-fails:
-  question: A readiness probe asks a port where nobody listens. What does its Pod look like after 3 minutes?
+  question: A readiness probe checks a port on which nothing is listening. What is the state of the Pod after three minutes?
   choices:
-  - text: It is restarted again and again
-    why: That is what a liveness probe would do.
-  - text: "`Running`, `0/1` ready, never restarted"
+  - text: It has been restarted several times
+    why: A failing liveness probe has that effect.
+  - text: It is running but not ready, with no restarts
     right: true
-    why: It only gets no requests. Nobody thinks that it is broken.
-  - text: "`1/1` ready, since the server works"
-    why: The server works, but the kubelet judges by the probe.
+    why: A failing readiness probe only keeps Service traffic away from the Pod.
+  - text: It is ready, because the web server works
+    why: The kubelet judges readiness by the probe alone.
 
 over-the-limit:
-  question: The container needs more memory than its limit, and the machine has plenty. What happens?
+  question: A container needs more memory than its limit allows, and its node has plenty. What happens to it?
   choices:
-  - text: It gets more, as long as there is some
-    why: With memory a limit is a wall. With processors it only makes a program slower.
-  - text: It is killed and started again, over and over
+  - text: It gets the extra memory while the node has some
+    why: A container may exceed its request, but not its limit.
+  - text: It is killed and restarted, over and over
     right: true
-    why: "`OOMKilled`, exit code 137: killed at its own limit, not at the machine's."
-  - text: It becomes slow
-    why: That is how a limit on processors works. Memory cannot be given a little later.
+    why: The kernel kills it at its limit. The reason is `OOMKilled` (out of memory), with exit code 137.
+  - text: It runs more slowly
+    why: A CPU limit slows a container down. Memory cannot be throttled in that way.

@@ -1,28 +1,21 @@
-"""The challenge of lesson 11: a Deployment with less patience."""
+"""The challenge: shorten a Deployment's toleration of a failed node."""
 
-from k8slab.course import check
+from k8slab.course import check, observe
+
+TOLERATIONS = "Add `tolerations` next to `containers`, with `tolerationSeconds` of at most 60, and run the YAML cell."
 
 
-@check(
-    "A copy of web is replaced within two minutes after its worker lost its power",
-    answers=("journal",),
-    hint="The time that a Pod waits on a silent node is one of its tolerations: kubectl describe pod web shows two.\n"
-    "Give spec.template.spec.tolerations of the Deployment your own for both keys, with tolerationSeconds.\n"
-    "30 seconds for not-ready and unreachable, effect NoExecute; then lab.run('1m') for the rollout.",
-)
+@check("A Pod of web is replaced within two minutes of a power cut", answers=("journal",))
 def quicker(case):
     lab = case.replay()
-    pods = lab.list("pods", namespace="default", selector="app=web")
-    running = [pod for pod in pods if pod.metadata.deletionTimestamp is None and pod.spec.nodeName]
-    case.expect(len(running) == 3, f"{len(running)} copies of web run, not 3")
-    victim = running[0].spec.nodeName
-    known = {pod.metadata.uid for pod in running}
-    cut = lab.now
-    lab.fail_node(victim)
+    pods = observe.deployed(lab, "web")
+    case.expect(len(pods) == 3, f"web has {len(pods)} ready replicas instead of 3", hint="Keep `replicas: 3`.")
+    known, start = {pod.metadata.uid for pod in pods}, lab.now
+    lab.fail_node(pods[0].spec.nodeName)
 
     def replaced(lab):
-        return {pod.metadata.uid for pod in lab.list("pods", namespace="default", selector="app=web")} - known
+        return {pod.metadata.uid for pod in observe.deployed(lab, "web", ready=False)} - known
 
-    case.expect(lab.run_until(replaced, "10m"), "ten minutes after the power cut nothing had been replaced")
-    took = lab.now - cut
-    case.expect(took <= 120, f"the replacement came {took:.0f} s after the power cut")
+    case.expect(lab.run_until(replaced, "10m"), "no Pod was replaced within ten minutes", hint=TOLERATIONS)
+    took = lab.now - start
+    case.expect(took <= 120, f"the Pod was replaced after {took:.0f} seconds", hint=TOLERATIONS)

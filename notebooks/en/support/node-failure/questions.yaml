@@ -1,11 +1,10 @@
-# The questions of lesson 11. A `why` is shown with the answer: for the choice that was made, and for the right one.
 db-after-20-minutes:
-  question: "Where is `db-0` 20 minutes later?"
+  question: The database's node has had no power for 20 minutes. What has happened to `db-0`?
   choices:
-  - text: On another machine, since minute six
-    why: That is where the lost copy of `web` is. A StatefulSet does not do this.
-  - text: On another machine, within seconds
-    why: Nobody knew within seconds.
-  - text: Still `Terminating`, and there is no new one
+  - text: It was replaced on another node after about six minutes
+    why: That is what happens to a Deployment's Pods. A StatefulSet is more cautious.
+  - text: It was replaced on another node within seconds
+    why: It takes about 50 seconds just to detect the failure.
+  - text: It is stuck in `Terminating`, with no replacement
     right: true
-    why: There can be only one `db-0`, and nobody can confirm that the old one is gone.
+    why: Only one `db-0` may exist, and the failed node cannot confirm that the old one has stopped.

@@ -1,22 +1,21 @@
-# The questions of lesson 14. A `why` is shown with the answer: for the choice that was made, and for the right one.
 no-service:
-  question: "`client` asks for the page of `far` by its address. There is no Service, no port was published, and the two run on different machines. What happens?"
+  question: "`client` requests a page from `far` by its IP address. They run on different nodes, and there is no Service. What happens?"
   choices:
-  - text: It fails, since Pods reach only those on their own machine
-    why: So it is with plain containers. Kubernetes asks more of a network.
-  - text: It fails until a port is published
-    why: Publishing is for visitors from outside the cluster.
-  - text: The page comes
+  - text: It fails, because Pods can reach only Pods on their own node
+    why: That is true for plain containers, but Kubernetes requires a cluster-wide Pod network.
+  - text: It fails until `far` publishes a port
+    why: Ports need to be published only for clients outside the cluster.
+  - text: It works
     right: true
-    why: Every Pod reaches every other by its address, on whichever machine. Kubernetes demands this of each network.
+    why: Every Pod can reach every other Pod by IP address, on any node.
 
 route-gone:
-  question: "`worker-1` and `worker-2` each run one copy of `web`. `client`, on one of them, sends 1,000 requests to the Service `web`. How many are answered?"
+  question: "`client` sends 1,000 requests to the Service. One of its two Pods is on the node that cannot be reached. How many requests succeed?"
   choices:
-  - text: All, since the Service leaves out the copy that cannot be reached
-    why: A Service leaves out Pods that are not ready. This one is ready, and its own machine says so.
+  - text: All of them, because the Service skips the unreachable Pod
+    why: A Service skips only Pods that are not ready, and this Pod's kubelet reports it as ready.
   - text: About half
     right: true
-    why: The rules still choose between both copies. Who is sent to the far one gets no answer.
+    why: The rules still choose between both Pods. Requests to the one on the other node get no response.
   - text: None
-    why: The copy on the same machine needs no route.
+    why: Reaching the Pod on the same node does not need the missing route.

@@ -1,22 +1,22 @@
-# The questions of lesson 15. A `why` is shown with the answer: for the choice that was made, and for the right one.
 new-version:
-  question: "Three copies run. Version 1.1 replaces them one by one, and an old Pod goes only when a new one is there. Meanwhile customers send 100 requests a second. How many of 6,000 get lost?"
+  question: You update three replicas to a new version while users send 100 requests per second. How many of the next 6,000 requests fail?
   choices:
-  - text: None, since three copies run all the time
-    why: Three run all the time. Not all of them can answer yet.
-  - text: A handful, at the moments when a Pod is replaced
-    why: Those get lost, too. But there is a bigger hole.
+  - text: None, because three Pods are always running
+    why: Three Pods are always running, but not all of them can serve requests yet.
+  - text: A handful, at the moment when each Pod is replaced
+    why: Those requests do fail, but there is a much larger gap.
   - text: About one in six
     right: true
-    why: A new Pod counts as ready as soon as its program was started. This one needs 10 seconds before it answers, and gets requests all the same.
+    why: Each new Pod receives traffic as soon as its container starts, 10 seconds before it can respond.
 
-typing-error:
-  question: "You deploy `shop:2.1`, which does not exist. What do you find 12 minutes later?"
+wrong-image:
+  formerly: typing-error
+  question: You update to `shop:2.1`, an image that does not exist. What do you find 12 minutes later?
   choices:
-  - text: No shop, since all Pods wait for the new image
-    why: An old Pod goes only when a new one is ready. None ever is.
-  - text: Three old Pods, since the Deployment went back by itself
-    why: Three old Pods, right. But a Deployment never goes back by itself.
-  - text: Three old Pods, and a new one that does not start
+  - text: No shop, because all Pods are waiting for the new image
+    why: With three replicas, an old Pod is removed only after a new one is ready.
+  - text: Three old Pods, because the Deployment rolled back
+    why: The three old Pods are still there, but a Deployment never rolls back by itself.
+  - text: Three old Pods, and one new Pod that cannot start
     right: true
-    why: Nothing gets lost, nothing moves on, and nobody goes back unless you say so.
+    why: The new Pod never becomes ready, so the rollout cannot continue.

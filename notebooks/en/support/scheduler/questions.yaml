@@ -1,22 +1,21 @@
-# The questions of lesson 8. A `why` is shown with the answer: for the choice that was made, and for the right one.
 how-many-fit:
-  question: Two idle workers with 8 processors each, 6 Pods that request 3 each. How many start?
+  question: Two idle workers have 8 CPUs each. Six Pods request 3 CPUs each. How many of them start?
   choices:
-  - text: "6: the machines are idle"
-    why: Whether a machine is busy does not matter to the scheduler.
-  - text: "5: there are 16 processors together"
-    why: A Pod cannot be cut in two. On each machine 2 processors are left over.
-  - text: "4: two on each"
+  - text: All six, because the workers are idle
+    why: The scheduler looks at requests, not at actual usage.
+  - text: Five, because there are 16 CPUs in total
+    why: A Pod cannot be split across nodes. Each worker has 2 CPUs left over.
+  - text: Four, two on each worker
     right: true
-    why: "3 + 3 fit into 8, a third one does not."
+    why: Two Pods reserve 6 of a worker's 8 CPUs, so a third does not fit.
 
 back-again:
-  question: "`worker-2` is back, and empty. How many of your Pods run there ten minutes later?"
+  question: "`worker-2` is back in service, and empty. How many of the six Pods run on it ten minutes later?"
   choices:
-  - text: "3: the load is balanced again"
-    why: Nobody moves Pods. The scheduler only looks at Pods that have no node yet.
-  - text: "0"
+  - text: Three, because the load is rebalanced
+    why: Kubernetes does not rebalance running Pods.
+  - text: None
     right: true
-    why: All Pods have a node, so there is nothing to schedule. New Pods will come here.
-  - text: "6: it is the emptier one"
-    why: Nobody moves Pods. The scheduler only looks at Pods that have no node yet.
+    why: The scheduler handles only Pods that have no node yet, and all six have one.
+  - text: All six, because it has more free capacity
+    why: Free capacity matters only when a new Pod is scheduled.

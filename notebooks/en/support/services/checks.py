@@ -1,33 +1,38 @@
-"""The challenge of lesson 12: a Service for Pods and for customers."""
+"""The challenge: a Service for clients inside and outside the cluster."""
 
 from k8slab.course import check, observe
 
 
-@check(
-    "Pods reach it as http://till",
-    answers=("journal",),
-    hint="kubectl describe service till: are there Endpoints, and which TargetPort do they have?\n"
-    "http:// asks port 80. That is the Service's port; the program's own, 8080, is the targetPort.\n"
-    "selector: {app: till} and ports: [{port: 80, targetPort: 8080}].",
-)
-def inside(case):
+def service(case):
+    """Return the learner's lab, once it has the Service."""
     lab = case.replay()
     lab.run("5s")
-    case.expect(observe.find(lab, "services", "till"), "there is no Service called till")
-    case.expect(observe.connects(lab, "till", 80), "nobody answers at port 80 of till")
+    case.expect(
+        observe.find(lab, "services", "checkout"),
+        "there is no Service named checkout",
+        hint="Start from the manifest of the Service `public`, and run your YAML cell.",
+    )
+    return lab
+
+
+@check("Pods can reach it at http://checkout", answers=("journal",))
+def inside(case):
+    lab = service(case)
+    case.expect(observe.sent_to(lab, "checkout"), "it has no endpoints", hint="Its selector must be `app: checkout`.")
+    case.expect(
+        observe.connects(lab, "checkout", 80),
+        "a connection to port 80 of the Service fails",
+        hint="`port` is the port that clients use, 80. `targetPort` is the application's port, 8080.",
+    )
 
 
 @check(
-    "Customers reach it at port 30090 of every machine",
+    "It is reachable on port 30090 of every node",
     answers=("journal",),
-    hint="kubectl get service till: which type has it, and which ports?\n"
-    "Only the types NodePort and LoadBalancer open a port on the machines.\n"
-    "type: NodePort, and nodePort: 30090 beside port and targetPort.",
+    hint="Set `type: NodePort`, and add `nodePort: 30090` next to `port` and `targetPort`.",
 )
 def outside(case):
-    lab = case.replay()
-    lab.run("5s")
+    lab = service(case)
     for node in lab.list("nodes", namespace=None):
         address = next(one.address for one in node.status.addresses if one.type == "InternalIP")
-        answers = observe.connects(lab, address, 30090)
-        case.expect(answers, f"{node.metadata.name} does not answer at port 30090")
+        case.expect(observe.connects(lab, address, 30090), f"a connection to port 30090 of {node.metadata.name} fails")

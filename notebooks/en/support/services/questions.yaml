@@ -1,22 +1,21 @@
-# The questions of lesson 12. A `why` is shown with the answer: for the choice that was made, and for the right one.
 proxy-gone:
-  question: "No machine runs `kube-proxy` any more. A Pod asks `http://web`. What happens?"
+  question: kube-proxy no longer runs on any node. What happens to a request from a Pod to `http://web`?
   choices:
-  - text: It fails, since nobody passes the request on
-    why: Nobody ever did. No request goes through kube-proxy.
-  - text: It works, as before
+  - text: It fails, because nothing forwards it
+    why: kube-proxy does not forward requests. The kernel does, by following the rules.
+  - text: It still works
     right: true
-    why: The rules that kube-proxy has written are still there, and the machine follows them by itself.
-  - text: It works only if a copy of `web` runs on the same machine
-    why: The rules name the Pods of all machines, as before.
+    why: The rules that kube-proxy wrote are still in place on every node.
+  - text: It works only if a `web` Pod runs on the same node
+    why: The rules still list the Pods on all nodes.
 
 wrong-target-port:
-  question: "`web` now says `port: 80, targetPort: 8080`. The web servers listen on port 80, and all three are listed as endpoints. A Pod asks `http://web`."
+  question: The Service now has the `targetPort` 8080, but nginx listens on port 80. What happens to a request to `http://web`?
   choices:
-  - text: "The page comes: Kubernetes finds the right port"
-    why: Nobody looks where the programs listen. The rules say 8080.
-  - text: "`Connection refused`"
+  - text: It works, because Kubernetes finds the right port
+    why: Kubernetes does not check which ports an application listens on.
+  - text: The connection is refused
     right: true
-    why: The request reaches the Pod, at a port where nobody listens.
-  - text: "`bad address`: the name is not found"
-    why: The name belongs to the Service, and that is there.
+    why: The request reaches a Pod, but nothing listens on port 8080 there.
+  - text: The name `web` cannot be resolved
+    why: The name belongs to the Service, which still exists.

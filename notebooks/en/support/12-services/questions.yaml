@@ -1,0 +1,21 @@
+proxy-gone:
+  question: kube-proxy no longer runs on any node. What happens to a request from a Pod to `http://web`?
+  choices:
+  - text: It fails, because nothing forwards it
+    why: kube-proxy does not forward requests. The kernel does, by following the rules.
+  - text: It still works
+    right: true
+    why: The rules that kube-proxy wrote are still in place on every node.
+  - text: It works only if a `web` Pod runs on the same node
+    why: The rules still list the Pods on all nodes.
+
+wrong-target-port:
+  question: The Service now has the `targetPort` 8080, but nginx listens on port 80. What happens to a request to `http://web`?
+  choices:
+  - text: It works, because Kubernetes finds the right port
+    why: Kubernetes does not check which ports an application listens on.
+  - text: The connection is refused
+    right: true
+    why: The request reaches a Pod, but nothing listens on port 8080 there.
+  - text: The name `web` cannot be resolved
+    why: The name belongs to the Service, which still exists.

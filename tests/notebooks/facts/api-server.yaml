@@ -1,0 +1,29 @@
+verbose:
+- says: a single `GET` request
+  output: verb="GET" url="https://\S+/api/v1/namespaces/default/pods
+raw:
+- says: The response is JSON
+  output: '"kind":"PodList"'
+accepted:
+- says: It succeeds, but no Pods appear
+  output: (?s)shop created.*shop +0/2 +0 +0
+watch:
+- says: watch the Pods appear
+  output: (?s)Pending.*ContainerCreating.*Running
+curl:
+- says: Invalid credentials get status 401
+  output: (?s)Unauthorized.*401.*system:anonymous.*403
+forbidden:
+- says: names the user, the verb
+  output: User "system:serviceaccount:default:monitor" cannot list resource "pods" .* in the namespace "default"
+grant:
+- says: Bind it to a Role that allows `get`, `list` and `watch` on Pods
+  output: web-\S+ +1/1 +Running
+  times: 2
+- says: Reading logs
+  probe: the_monitor_can_only_read_pods
+admission:
+- says: allows no Pods
+  output: \(Forbidden\).*exceeded quota
+- says: '| 400 |'
+  probe: status_codes_of_bad_objects

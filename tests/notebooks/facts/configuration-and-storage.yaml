@@ -1,0 +1,39 @@
+read:
+- says: uses one in two ways
+  output: Soup, 4 euros\n4\n
+read-again:
+- says: The page shows 5, and the variable is still 4
+  output: Soup, 5 euros\n4\n
+- says: when the container restarts
+  probe: a_restarted_container_gets_the_new_variable
+- says: a file mounted with `subPath` is never updated
+  probe: a_sub_path_mount_is_not_updated
+secret:
+- says: '`dG9tYXRv` is only base64-encoded'
+  output: '(?s)password: dG9tYXRv.*tomato'
+write:
+- says: the storage that the claim is bound to
+  output: guests +Bound +pvc-
+- says: Create a file in each volume
+  output: /entry
+  times: 3
+restart:
+- says: '| the container''s file system | lost |'
+  output: /opt/entry
+  times: 0
+- says: '| `emptyDir` volume | kept |'
+  output: /(scratch|data)/entry
+  times: 2
+replace:
+- says: Only the one in `/data`
+  output: /data/entry
+- says: Only the one in `/data`
+  output: /entry
+  times: 1
+- says: '| claim on a network disk | kept | kept | kept |'
+  probe: the_disk_survives_its_node
+- says: With `Delete`, the default
+  probe: deleting_the_claim_deletes_the_volume
+pending:
+- says: Its events say so
+  output: (?s)photos +Pending.*"fast" not found

@@ -1,0 +1,50 @@
+web:
+- says: '| 6443 |'
+  probe: components_listen_on_their_ports
+files:
+- says: four manifests
+  output: (etcd|kube-apiserver|kube-scheduler|kube-controller-manager)\.yaml
+  times: 4
+delete:
+- says: It reappears at once, and its process never stopped
+  output: kube-scheduler-control-plane-1 +1/1 +Running +0
+- says: It reappears at once, and its process never stopped
+  probe: deleting_a_mirror_pod_keeps_the_container
+pending:
+- says: Two Pods are `Pending`
+  output: Pending
+  times: 2
+- says: '**no event**'
+  output: No resources found
+- says: The existing Pods keep running
+  output: 1/1 +Running
+  times: 2
+not-replaced:
+- says: The scheduler has placed the pending Pods
+  output: Pending
+  times: 0
+- says: the deleted Pods have not been replaced
+  output: 1/1 +Running
+  times: 2
+replaced:
+- says: it catches up
+  output: 1/1 +Running
+  times: 4
+refused:
+- says: '`kubectl` cannot connect'
+  output: 6443.*refused
+- says: Nothing
+  probe: the_application_outlives_the_control_plane
+- says: The kubelet still restarts containers that crash
+  probe: the_application_outlives_the_control_plane
+crictl:
+- says: The web servers are still running
+  output: Running +nginx
+back:
+- says: Restore the API server
+  output: 1/1 +Running
+  times: 4
+challenge-setup:
+- says: new Pods do not start
+  output: Pending
+  times: 3

@@ -1,0 +1,48 @@
+web:
+- says: now there are six
+  output: (?m)^(deployment\.apps|replicaset\.apps|pod)/web\S* +\d
+  times: 6
+- says: You can turn one off with a flag
+  probe: a_flag_turns_off_one_controller
+- says: about forty
+  probe: about_forty_controllers
+scale:
+- says: Four, after a brief drop
+  output: 1/1 +Running
+  times: 4
+- says: Three Pods were deleted
+  output: 1/1 +Running +0 +30s
+  times: 3
+  once: true
+owner:
+- says: records which object manages another
+  output: 'Controlled By: +Deployment/web'
+stale:
+- says: No Pods exist
+  output: No resources found
+- says: '`4/4` ready'
+  output: web +4/4
+resume:
+- says: Resume the controller
+  output: 1/1 +Running
+  times: 4
+quota:
+- says: Five of eight replicas are ready
+  output: web +5/8
+events:
+- says: read the events of *its* object
+  output: 'exceeded quota: small'
+retry:
+- says: the next retry succeeds
+  output: web +8/8
+menu:
+- says: run a web server for each ConfigMap
+  output: Soup, 4 euros
+heal:
+- says: the controller creates it again
+  output: pages .*created
+- says: deletes objects whose owner is gone
+  probe: the_garbage_collector_deletes_the_page
+challenge-setup:
+- says: was updated to `nginx:1.29`
+  output: (?s)deployment.apps/shop .*nginx:1\.29.*replicaset.apps/shop-.*nginx:1\.28

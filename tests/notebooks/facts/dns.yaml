@@ -1,0 +1,35 @@
+trace:
+- says: the Pod looked up `web.default.svc.cluster.local`
+  output: web\.default\.svc\.cluster\.local
+resolv:
+- says: the cluster IP of the Service `kube-dns`
+  output: (?s)nameserver (\S+).*kube-dns +ClusterIP +\1 .*coredns-
+names:
+- says: the first of these requests is meant to fail
+  output: bad address 'stock'
+- says: '| `stock.warehouse` | any namespace |'
+  output: Welcome to nginx
+external:
+- says: Four
+  output: resolve +asks
+  times: 4
+trailing-dot:
+- says: skips the search
+  output: example\.com\.(default|svc|cluster)
+  times: 0
+by-name:
+- says: It fails by name, but works by IP address
+  output: bad address 'web'
+by-address:
+- says: It fails by name, but works by IP address
+  output: Welcome to nginx
+lookups:
+- says: '`db` resolves to both Pods'
+  output: 'Name:\s+db\.default\S+\s+Address: 10\.244'
+  times: 2
+- says: '`db-0.db` always resolves to the first one'
+  output: 'Name:\s+db-0\.db\.\S+\s+Address: 10\.244'
+  times: 1
+challenge-setup:
+- says: so the request fails
+  output: 'Could not resolve host: stock'

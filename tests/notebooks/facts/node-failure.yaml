@@ -1,0 +1,29 @@
+web:
+- says: After about **50 seconds**
+  probe: node_failure_timing
+- says: If the machine is only stopped
+  probe: a_cloud_releases_the_pod_only_when_the_machine_is_deleted
+fail:
+- says: The node is still listed as `Ready`
+  output: NotReady
+  times: 0
+not-ready:
+- says: marks the node as `NotReady` and taints it as unreachable
+  output: (?s)NotReady.*node.kubernetes.io/unreachable:NoExecute
+stuck:
+- says: It is stuck in `Terminating`, with no replacement
+  output: db-0 +\S+ +Terminating
+- says: replaced it on another node
+  output: web-\S+ +1/1 +Running
+  times: 3
+tolerations:
+- says: for **300 seconds**
+  output: NoExecute op=Exists for 300s
+  times: 2
+out-of-service:
+- says: '`db-0` is running on another node, with its data'
+  output: (?s)db-0 +1/1 +Running.*42 orders
+recover:
+- says: when the node has been repaired
+  output: NotReady
+  times: 0

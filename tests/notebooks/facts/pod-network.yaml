@@ -1,0 +1,38 @@
+addresses:
+- says: Each node has its own range
+  output: (?s)far .* 10\.244\.2\.\d+ +worker-2.*worker-2 +10\.244\.2\.0/24
+direct:
+- says: It works
+  output: Welcome to nginx
+trace:
+- says: This is the path that the request took
+  output: (?s)node/worker-1 +forward +to worker-2.*The request arrives
+routes:
+- says: to the Pod CIDR of every other node
+  output: 10\.244\.[02]\.0/24 via 192\.168
+  times: 2
+plugin:
+- says: This cluster uses kindnet
+  output: kindnet +3 +3 +3
+remove-route:
+- says: Everything still looks healthy
+  output: 1/1 +Running| Ready
+  times: 6
+half:
+- says: About half
+  output: 1,000 requests, (4[5-9]|5[0-4])\d lost
+trace-broken:
+- says: test each Pod directly
+  output: The request does not arrive
+restore:
+- says: all requests succeed again
+  output: none lost
+overlay:
+- says: UDP port 8472
+  output: '8472'
+challenge-setup:
+- says: Its nodes are `NotReady`
+  output: NotReady
+  times: 3
+- says: '| Flannel |'
+  probe: flannel_ignores_network_policies

@@ -1,0 +1,44 @@
+overload:
+- says: About half of the requests fail
+  output: 2,000 requests, (9[5-9]\d|1,0[0-4]\d) lost
+scale:
+- says: Add replicas, and try again
+  output: none lost
+first-update:
+- says: About one in six
+  output: 6,0\d\d requests, (9\d\d|1,0\d\d) lost
+- says: Most of the failures came from the *new* Pods
+  output: connection refused +\S+ +3\d\d
+  times: 3
+- says: With four or more replicas, old Pods can be removed earlier
+  probe: four_replicas_allow_one_unavailable_pod
+- says: counts as a successful rollout
+  probe: a_broken_version_rolls_out_without_a_probe
+second-update:
+- says: Only a few requests fail now
+  output: requests, [12]?\d lost
+typo:
+- says: Three old Pods, and one new Pod that cannot start
+  output: 1/1 +Running
+  times: 3
+- says: Three old Pods, and one new Pod that cannot start
+  output: 0/1 +(ImagePullBackOff|ErrImagePull)
+  times: 1
+- says: The rollout is stuck
+  output: exceeded its progress deadline
+- says: the old version is still serving
+  output: none lost
+undo:
+- says: You have to request a
+  output: successfully rolled out
+autoscale:
+- says: adjusts the number of replicas
+  output: shop +Deployment/shop .* 3 +10 +([6-9]|10)
+- says: scales up within about a minute
+  probe: the_autoscaler_is_quick_up_and_slow_down
+scale-down:
+- says: before it scales down
+  output: shop +Deployment/shop .* 3 +10 +3
+budget:
+- says: makes a drain wait
+  output: shop +N/A +1 +1

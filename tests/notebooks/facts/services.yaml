@@ -1,0 +1,37 @@
+spread:
+- says: Each Pod got about a third
+  output: pod/default/web-\S+ +3[0-6]\d\b
+  times: 3
+- says: No network interface has the cluster IP
+  probe: no_interface_has_the_cluster_ip
+rules:
+- says: one rule for each Pod
+  output: default/web ->
+  times: 3
+- says: a probability of one third
+  output: (?s)probability 0\.333.*probability 0\.5
+remove:
+- says: all its Pods are removed
+  output: kube-proxy +0 +0 +0
+still-works:
+- says: It still works
+  output: Welcome to nginx
+stale:
+- says: The endpoints are correct, but the request times out
+  output: '(?s)Endpoints: +10\.244.*timed out'
+trace:
+- says: the node's rules still point to the old ones
+  output: are out of date
+restore:
+- says: kube-proxy catches up
+  output: Welcome to nginx
+refused:
+- says: The connection is refused
+  output: Connection refused
+- says: the Service has no endpoints
+  probe: a_service_without_endpoints_refuses
+outside:
+- says: it has the same rules as every other node
+  output: (?s)control-plane-1.*200
+- says: between 30000 and 32767
+  probe: node_port_range
