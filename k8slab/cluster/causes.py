@@ -136,10 +136,13 @@ def summarise(change: Change) -> str:
     before, after = change.before, change.after
     if before.metadata.deletionTimestamp is None and after.metadata.deletionTimestamp is not None:
         return "marked for deletion"
+    if after.kind == "Lease" and _at(before, _HOLDER) == _at(after, _HOLDER):
+        return "renewed"
     parts = [text for text in (_part(before, after, path) for path in _TELLING) if text]
     return ", ".join(parts or _conditions(before, after)) or "changed"
 
 
+_HOLDER = ("spec", "holderIdentity")
 #: The fields whose change says most, by path.
 _TELLING = (
     ("spec", "nodeName"),

@@ -41,12 +41,13 @@ class Travel(Core):
 
         ``.graph`` has every field of the store that differs, as ``History.diff`` returns it.
         """
+        from k8slab.lab.composable import composable
         from k8slab.views.changes import changes_html, changes_text, differences
 
         old, new = self.at(before), self.at(after)
         rows = self.history.diff(old, new)
         found = differences((one, other) for _, one, other in self.history.differing(old, new))
-        return Display(changes_text(found), changes_html(found, rows), rows)
+        return composable("PictureView", self, Display(changes_text(found), changes_html(found, rows), rows))
 
     def fork(self, at: Duration | None = None) -> Self:
         """A lab of its own with the same past: from now on, or from an earlier time (lived through again)."""

@@ -22,11 +22,13 @@ etcd = Lab(workers=0, control_planes=3).etcd.view()
 row = HBox([etcd, lab.packet("pod/web", "http://web")])
 VBox([HBox([lab.why("pod/web"), lab.explain("pod/web")]), Tab([grid], titles=["Load"]), row])
 """
+FORMS = "VBox([lab.form(), lab.palette()])"
+ALONE = """display(lab.why("pod/web"), lab.explain("pod/web"), lab.charts(), lab.packet("pod/web", "http://web/$a$"))"""
 
 
 @pytest.fixture(scope="module")
 def notebook(chromium, server, folder):
-    write_notebook(folder / "dashboard.ipynb", DASHBOARD, CONTAINERS, "VBox([lab.form(), lab.palette()])", "chart")
+    write_notebook(folder / "dashboard.ipynb", DASHBOARD, CONTAINERS, FORMS, "chart", ALONE)
     server.dress("Light")
     made = Notebook(chromium, server, "dashboard.ipynb", viewport={"width": 1366, "height": 768})
     made.run_all()
@@ -71,6 +73,13 @@ def test_views_share_the_width_of_boxes_tabs_and_grids(notebook):
     expect(views).to_contain_text(f"{notebook.ask('load.requests')} requests,")
     assert all(0.35 < share < 0.65 for share in shares(views, *panels.all()))
     assert faults(views) == []
+
+
+def test_plain_outputs_withstand_the_styles_of_jupyterlab(notebook):
+    outputs = notebook.page.locator(".jp-CodeCell").nth(4).locator(".jp-OutputArea")
+    assert outputs.locator('[data-mime-type="text/html"] .k8s-panel').count() == 4
+    assert "http://web/$a$" in outputs.inner_text(), "MathJax has not typeset it"
+    assert faults(outputs) == []
 
 
 @pytest.mark.parametrize("theme", ["Light", "Dark"])

@@ -275,7 +275,7 @@ class Sync:
     def _create(self, old: list[ReplicaSet], revision: int) -> ReplicaSet | None:
         wanted = revisions.make(self.deployment, old, revision)
         name = wanted.metadata.name
-        self.controller.say(f"no ReplicaSet has the desired template: creating {name} with {wanted.spec.replicas}")
+        self.controller.say(f"no ReplicaSet has the desired template: creating {name}")
         try:
             created = self.client.create(wanted)
         except ApiError as error:
