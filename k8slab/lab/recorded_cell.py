@@ -22,7 +22,7 @@ if TYPE_CHECKING:
     from k8slab.lab.core import Core
 
 HEADER = "# Your actions in the terminal and on the board (#), and the changes that this cell repeats, by lab time."
-JOURNALLED = ("request", "fault", "stream", "traffic", "metric", "image")
+JOURNALLED = ("request", "fault", "stream", "traffic", "metric", "image", "note")
 """The kinds of journal entries that a cell may hold."""
 START, WAIT, END, FILE, CLIENT, NAMESPACE, COMMENT = "start", "wait", "end", "file", "client", "namespace", "#"
 _CLIENT_FIELDS = ("user", "user_agent", "server")
@@ -146,6 +146,8 @@ def _apply(lab: Core, kind: str, data: dict[str, Any], sessions: int) -> None:
         cluster.faults.write_file(data["node"], data["path"], "".join(data["rows"]))
     elif kind == NAMESPACE:
         lab.namespace = data["name"]
+    elif kind == "note":
+        cluster.gate.record(kind, data)  # Grading reads notes, such as which button caused the next entry.
     elif kind == "request":
         response = cluster.gate.handle(load_request(data), waited=True)
         if not response.is_success:

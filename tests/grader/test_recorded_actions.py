@@ -57,9 +57,8 @@ def test_ssh_and_vi_get_full_points(scheduler_cells, warm, tmp_path):
     for name, cells in (("solved", scheduler_cells), ("untouched", scheduler_cells[::2])):
         (tmp_path / f"in/{name}.ipynb").write_text(json.dumps(notebook(*cells, base=base)))
     main(["grade", str(tmp_path / "in"), "--out", str(tmp_path / "out"), "--workers", "1"])
-    rows = {
-        row["student_id"]: row for row in csv.DictReader((tmp_path / "out/grades.csv").read_text("utf-8-sig").splitlines())
-    }
+    table = (tmp_path / "out/grades.csv").read_text("utf-8-sig").splitlines()
+    rows = {row["student_id"]: row for row in csv.DictReader(table)}
     assert float(rows["solved"]["score"]) == float(rows["solved"]["max_score"]) > float(rows["untouched"]["score"])
 
 
@@ -108,16 +107,16 @@ def test_board_actions_get_full_points(template, settings):
     assert result.score == result.max_score, lost(result)
 
 
-def test_a_shortcut_on_the_board_leaves_the_journal_that_a_cell_leaves():
-    live, replayed, by_cell = labs = [Lab(workers=1) for _ in range(3)]
-    for lab in labs:
-        lab.fail_node("worker-1")
+@pytest.mark.parametrize(("fault", "undo", "target"), [("fail", "recover", "worker-1"), ("crash", "start", "etcd")])
+def test_a_shortcut_on_the_board_reaches_the_grader_as_it_would_from_a_cell(fault, undo, target):
+    live, replayed = Lab(workers=1), Lab(workers=1)
+    for lab in (live, replayed):
+        perform(lab, fault, target, {})
     recorder = recorder_of(live)
-    perform(live, "recover", "worker-1", {})
+    perform(live, undo, target, {})
     (cell,) = recorder.changed()
-    recorder_of(replayed).replay(cell.id, body(cell))
-    by_cell.recover_node("worker-1")
-    assert replayed.cluster.dump_journal() == by_cell.cluster.dump_journal()
+    assert recorder_of(replayed).replay(cell.id, body(cell)) == []
+    assert replayed.cluster.dump_journal() == live.cluster.dump_journal()
 
 
 def test_a_replay_gives_the_same_journal_and_frames_add_no_lines():

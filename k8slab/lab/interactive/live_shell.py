@@ -290,6 +290,7 @@ class LiveShell(Shell):
 
     def ask(self, query: Any) -> Any:
         """Return the answer to a query, which is asked only in the first run that reaches it."""
+        answer: Any
         if isinstance(query, queries.Kubectl):
             if not self.cursor.next("settled", self.owner.console.is_settled):
                 self._wait(lambda: Condition(self.owner.console.is_settled))
