@@ -180,11 +180,12 @@ class Feed:
                 out.at(write.time if write else self._cluster.clock.now)
                 take(out, event)
         self._follow_power(out)
-        self._revision, self._time = store.revision, self._cluster.clock.now
+        self._revision = store.revision
         if len(out.records) > MAX_RECORDS * RECORD.size:
             return self.snapshot()
         if out.empty:
             return None
+        self._time = self._cluster.clock.now
         extra = {**self._words(known), "ev": list(out.events), "missed": out.missed}
         return self._message("d", [out.records, out.marks(), out.nodes, out.columns(), out.strings()], extra)
 

@@ -98,6 +98,18 @@ def test_everything_is_readable_inline_and_docked(live, troubled, scheme):
     assert geometry.faults(live.view) + geometry.accessibility(live.view) == []
 
 
+@pytest.mark.parametrize("scheme", ["light", "dark"])
+def test_the_saved_picture_is_readable(live, troubled, scheme):
+    live.page.emulate_media(color_scheme=scheme)
+    main = live.page.locator("main")
+    main.evaluate("(main, html) => { main.innerHTML = html; }", troubled.picture().html)
+    for width in geometry.WIDTHS:
+        live.resize(width, 768)
+        live.screenshot(f"saved-{width}-{scheme}")
+        assert geometry.faults(main) + geometry.small_text(main, least=9) == []
+    assert geometry.accessibility(main) == []
+
+
 def test_the_measure_notices_hidden_pods(live, troubled):
     live.show(board=ClusterView(troubled, height=120))
     live.resize(390, 768)

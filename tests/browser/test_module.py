@@ -92,7 +92,7 @@ def test_another_schema_is_told_not_blank(page):
     assert "another version" in shown.page.locator(".k8slab-view").inner_text()
     assert shown.page.evaluate("sent") == [{"k": "picture"}]
     shown.send(Message({"k": "picture", "html": board_html(board_model(guestbook()))}, []))
-    assert shown.page.locator(".k8slab-view svg").count() == 1
+    assert shown.page.locator(".k8slab-view svg:visible").count() == 1
 
 
 def test_a_view_that_went_out_of_sight_and_came_back_is_drawn(page):

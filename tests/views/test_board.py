@@ -106,7 +106,7 @@ def test_very_many_nodes_are_summed_up_with_the_troubled_shown():
 
 def test_html_has_picture_and_real_tables_and_fetches_nothing():
     html = board_html(board_model(guestbook()))
-    assert html.count("<svg") == 1 and html.count("<table") == 2
+    assert html.count("<svg") == 2 and html.count("<table") == 2
     assert '<th scope="col">NAMESPACE</th>' in html
     assert "CrashLoopBackOff" in html
     for word in ("http://", "https://", "<script", "<link", "url("):

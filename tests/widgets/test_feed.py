@@ -220,6 +220,7 @@ def test_a_tick_is_only_the_time():
     cluster, feed, _ = start()
     cluster.clock.run_until(3 * SECOND)
     assert feed.behind
+    assert feed.pull() is None and feed.behind, "the time is owed until a message has carried it"
     message = feed.tick()
     assert (message.content["t"], message.buffers) == (3 * SECOND, [])
 

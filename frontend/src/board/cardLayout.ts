@@ -129,7 +129,7 @@ class Arranger {
   private readonly chips = new Map<number, number>();
   private readonly slim: ClusterNode[];
   private readonly full: ClusterNode[];
-  private widths?: Record<"app" | "name" | "full" | "status" | "twoLines", number>;
+  private widths?: Record<"app" | "name" | "full" | "oneLine" | "twoLines", number>;
 
   constructor(private content: Content) {
     const { replica, deleted } = content;
@@ -150,17 +150,18 @@ class Arranger {
     if (this.widths) return this.widths;
     const { replica, measure } = this.content;
     const usual = measure("ContainerCreating", STATUS_SIZE);
-    const widths = { app: 0, name: 0, full: 0, status: 0, twoLines: usual };
+    const widths = { app: 0, name: 0, full: 0, oneLine: 0, twoLines: usual };
     for (const slot of this.order.keys()) {
       const app = measure(replica.apps[slot], NAME_SIZE, 600);
       const suffix = replica.suffix(slot) ? measure(replica.suffix(slot), NAME_SIZE) + 5 : 0;
-      const status = Math.max(usual, measure(replica.reasonOf(slot), STATUS_SIZE));
+      const reason = measure(replica.reasonOf(slot) || "Deleted", STATUS_SIZE);
+      const status = Math.max(usual, reason);
       const rest = measure(replica.names[slot].slice(replica.apps[slot].length), NAME_SIZE);
       const twoLines = Math.min(Math.max(app + suffix, status), Math.max(app, suffix + status));
       widths.app = Math.max(widths.app, app);
       widths.name = Math.max(widths.name, app + suffix);
       widths.full = Math.max(widths.full, app + rest);
-      widths.status = Math.max(widths.status, status);
+      widths.oneLine = Math.max(widths.oneLine, app + suffix + 5 + reason);
       widths.twoLines = Math.max(widths.twoLines, twoLines);
     }
     this.widths = widths;
@@ -182,8 +183,8 @@ class Arranger {
     let columns = columnsOf(least);
     if (style.lod === TILES) return { x: PAD, y, w: h, h, columns, gap: CHIP_GAP };
     // Chips grow to hold the full name (two lines) or the status (one line), if that costs no further row.
-    const { full, name, status } = this.textWidths();
-    const wide = columnsOf(Math.max(least, CHIP_INSET + (h > 30 ? full : name + status + 6)));
+    const { full, oneLine } = this.textWidths();
+    const wide = columnsOf(Math.max(least, CHIP_INSET + (h > 30 ? full : oneLine)));
     if (Math.ceil(cells / wide) <= Math.max(leastRows, Math.ceil(cells / columns))) columns = wide;
     return { x: PAD, y, w: (inner + CHIP_GAP) / columns - CHIP_GAP, h, columns, gap: CHIP_GAP };
   }

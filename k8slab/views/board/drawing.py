@@ -15,6 +15,8 @@ from k8slab.views.theme import Theme
 
 _TITLE = 44
 _NARROW = 170
+#: Taints that repeat what the node's status says.
+_STATUS_TAINTS = tuple(f"node.kubernetes.io/{name}:" for name in ("unreachable", "not-ready", "unschedulable"))
 _BUSY = 0.85  # a bar fuller than this is drawn in a warning colour
 
 
@@ -140,11 +142,14 @@ def _draw_head(svg: Svg, node: NodeBox, layout: Layout, x: float, y: float) -> N
     if side:
         svg.text(right, y + 25, word, 11.5, ink, 600 if ink != "muted" else 400, "end")
     svg.text(x, y + 25, fit(node.name, (inner - side) / 1.12, 14), 14, weight=600)
-    taints = [_short_taint(taint) for taint in node.taints]
+    taints = [_short_taint(taint) for taint in node.taints if not taint.startswith(_STATUS_TAINTS)]
     if narrow and ink != "muted":
         svg.text(x, y + 42, fit(word, inner, 11), 11, ink, 600)
     else:
-        svg.text(x, y + 42, fit(" · ".join([", ".join(node.roles) or "worker", *taints]), inner, 11), 11, "muted")
+        role = ", ".join(node.roles) or "worker"
+        notes = (" · ".join([role, *taints]), " · ".join(taints), f"{role} · tainted" if taints else role)
+        note = next((each for each in notes if each and text_width(each, 11) <= inner), notes[-1])
+        svg.text(x, y + 42, fit(note, inner, 11), 11, "muted")
     _draw_bar(svg, "CPU", node.cpu_requested, node.cpu, _cores, "", x, y + 60, inner)
     _draw_bar(svg, "Mem", node.memory_requested, node.memory, _gib, "Gi", x, y + 77, inner)
     _draw_bar(svg, "Pods", len(node.pods), node.capacity, str, "", x, y + 94, inner)
@@ -191,12 +196,14 @@ def _draw_chip(svg: Svg, pod: PodCell, x: float, y: float, width: float) -> None
     draw_icon(svg, pod.state, x + 5, y + 5, 14)
     left, room = x + 25, width - 31
     name = fit(pod.app, room, 12)
-    # The suffix tells the copies apart, the reason says what is wrong: the latter matters more where both do not fit.
+    # The suffix tells replicas apart, but the status of a Pod in trouble matters more.
     more = pod.reason if pod.state != RUNNING and pod.reason not in ("Running", "Pending") else pod.suffix
     space = room - text_width(name, 12) - 12
     parts = [(name, 12.0, "ink", 500)]
-    if more and name == pod.app and space > 28:
-        parts.append((fit(more, space, 11), 11.0, "muted", 400))
+    forms = (more, more.removesuffix("BackOff").removeprefix("Container"), pod.suffix)
+    shown = next((form for form in forms if form and text_width(form, 11) <= space), "")
+    if shown and name == pod.app:
+        parts.append((shown, 11.0, "muted", 400))
     svg.flow(left, y + 16.5, parts, gap=6)
     svg.close()
 

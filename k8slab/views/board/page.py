@@ -14,6 +14,12 @@ from k8slab.views.theme import Theme
 
 #: More rows than this are not a table that anybody reads, and would blow up a saved notebook.
 MAX_ROWS = 200
+_FEW_NODES, _NARROW, _SWITCH = 6, 430, 800
+_TWO_WIDTHS = (
+    "<style>@container (max-width:{switch}px){{.k8slab-wide{{display:none}}.k8slab-narrow{{display:block!important}}}}"
+    '</style><div style="container-type:inline-size;contain-intrinsic-inline-size:{width}px">'
+    '<div class="k8slab-wide">{wide}</div><div class="k8slab-narrow" style="display:none">{narrow}</div></div>'
+)
 _NODE_HEAD = ("NAME", "STATUS", "ROLES", "PODS", "CPU", "MEMORY", "TAINTS")
 _POD_HEAD = ("NAMESPACE", "NAME", "READY", "STATUS", "RESTARTS", "NODE")
 
@@ -27,6 +33,10 @@ def board_html(board: Board, theme: Theme = "auto", width: float = 960) -> str:
     listed = table(_POD_HEAD, map(_pod_row, pods), _caption("Pods", sum(map(len, board.places))), (4,))
     title = f"As a table: {board.summary()} at {format_duration(board.time)}"
     picture = draw_board(board, theme, width).render(picture_title(board), board.summary(), framed=True)
+    if len(board.nodes) <= _FEW_NODES and width > _SWITCH:
+        # A picture cannot wrap, and its text would be too small if it were scaled down to a narrow column.
+        narrow = draw_board(board, theme, _NARROW).render(picture_title(board), board.summary(), framed=True)
+        picture = _TWO_WIDTHS.format(switch=_SWITCH, width=width, wide=picture, narrow=narrow)
     return frame(picture, details(title, nodes, listed))
 
 
