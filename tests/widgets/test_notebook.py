@@ -63,7 +63,7 @@ def test_no_clock_runs_where_nobody_looks(executed):
 
 def test_a_page_of_a_notebook_without_widget_state_shows_the_picture(executed):
     page = (executed / "clean.html").read_text()
-    assert 'class="k8slab"' in page
+    assert 'class="k8slab ' in page
     assert "Cluster at 5s" in page
 
 
