@@ -203,7 +203,9 @@ export class Cards {
     if (twoLines) [x, y] = [start, y + 15];
     if (twoLines && !named) write(rest, nameInk, NAME_SIZE);
     if (twoLines) status = shorten(status, end - x, (text) => painter.measure(text, STATUS_SIZE));
-    if (twoLines || status !== "Running") write(status, ink, STATUS_SIZE, 400, 6);
+    if ((twoLines || status !== "Running") && !write(status, ink, STATUS_SIZE, 400, 6)) {
+      write(status.replace(/^Container|BackOff$/, ""), ink, STATUS_SIZE, 400, 6);
+    }
     const namespace = replica.spaceOf(slot);
     if (twoLines && namespace !== "default" && !replica.namespace)
       write(`in ${namespace}`, "muted", STATUS_SIZE, 400, 6);

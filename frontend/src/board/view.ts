@@ -27,6 +27,9 @@ const ROOM_AROUND = 200;
 /** The steps by which a full-screen board may shrink before it leaves out details. Names stay above 20 px at 1080p. */
 const SCREEN_SCALES = [1, 0.94, 0.88, 0.82];
 
+/** A board with more Pods than this needs the whole width. */
+const CROWDED = 1000;
+
 /** Where the view is: in a cell's output, in the dock, below a slide, or below a slide in full screen. */
 type Place = "inline" | "dock" | "slide" | "screen";
 
@@ -223,9 +226,9 @@ class View {
   private arrange(isBoard: boolean): Space {
     const place = this.place();
     const inspecting = !this.inspector.element.hidden;
-    const showsEvents = isBoard && (place === "inline" || place === "dock");
+    const eventsBeside = isBoard && (place === "inline" || place === "dock") && this.session.replica.total() <= CROWDED;
     if (this.root.dataset.place !== place) this.root.dataset.place = place;
-    const side = this.root.clientWidth >= SIDE_BY_SIDE && (inspecting || showsEvents);
+    const side = this.root.clientWidth >= SIDE_BY_SIDE && (inspecting || eventsBeside);
     this.root.classList.toggle("is-side", side);
     this.root.classList.toggle("is-inspecting", inspecting);
     const shared = inspecting && !side;

@@ -139,7 +139,7 @@ export class Inspector {
 
   answer(told) {
     if (!told) return el("p", { class: "k8slab-hint" }, "Loading…");
-    const body = told.html ? el("div", { class: "k8slab-told" }) : el("pre", { class: told.what === "logs" ? "" : "is-table" }, told.text || "(no output)");
+    const body = told.html ? el("div", { class: "k8slab-told" }) : el("pre", { class: told.what === "events" ? "is-table" : "" }, told.text || "(no output)");
     if (told.html) body.innerHTML = told.html; // made by the kernel's own views, which escape what people wrote
     return el("div", {}, this.command(told), body);
   }
