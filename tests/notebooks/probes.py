@@ -85,7 +85,7 @@ def a_controller_writes_the_endpoint_slice(lab):
     assert observe.sent_to(lab, "web") == names(lab)
 
 
-def the_service_skips_the_relabelled_pod(lab):
+def the_service_skips_the_relabeled_pod(lab):
     assert observe.sent_to(lab, "web") == names(lab) - names(lab, "app=debug") != names(lab)
 
 
@@ -126,7 +126,7 @@ def the_monitor_can_only_read_pods(lab):
 
 
 def status_codes_of_bad_objects(lab):
-    service = "{apiVersion: v1, kind: Service, metadata: {name: a}, spec: {ports: [{%s}]}}"
+    service = "apiVersion: v1\nkind: Service\nmetadata: {name: a}\nspec: {ports: [{%s}]}"
     assert 'status="400' in kubectl(lab, "create -f - -v=6", service % "port: 80, colour: red")
     assert 'status="422' in kubectl(lab, "create -f - -v=6", service % "port: 99999")
     assert 'status="403' in kubectl(lab, "run a --image=nginx -n locked -v=6")
@@ -211,7 +211,9 @@ def the_disk_survives_its_node(lab):
     kubectl(lab, "exec deployment/guestbook -- touch /opt/entry /scratch/entry")
     node = observe.deployed(lab, "guestbook")[0].spec.nodeName
     lab.fail_node(node)
-    lab.run("15m")
+    lab.run("1m")
+    kubectl(lab, f"taint node {node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute")
+    lab.run("3m")
     (pod,) = observe.deployed(lab, "guestbook")
     assert pod.spec.nodeName != node
     assert kubectl(lab, f"exec {pod.metadata.name} -- find /opt /scratch /data -name entry") == "/data/entry\n"
@@ -276,7 +278,8 @@ def flannel_ignores_network_policies(lab):
 
 
 def a_cloud_releases_the_pod_only_when_the_machine_is_deleted(lab):
-    cloud = Lab(workers=3, cloud=True)
+    # Each of the three zones gets two workers, because the disk cannot leave its zone.
+    cloud = Lab(workers=6, cloud=True)
     for name in ("storageclass disk", "statefulset db"):
         cloud.apply(kubectl(lab, f"apply view-last-applied {name}"), echo=False)
     cloud.run("1m")

@@ -12,7 +12,7 @@ relabel:
   output: 1/1 +Running
   times: 5
 - says: no longer sends it requests
-  probe: the_service_skips_the_relabelled_pod
+  probe: the_service_skips_the_relabeled_pod
 typo:
 - says: the connection is refused
   output: Connection refused

@@ -3,11 +3,11 @@ label-changed:
   choices:
   - text: Four, because a label is only a description
     why: Controllers use labels to decide which Pods are theirs.
-  - text: Three, because the relabelled Pod is deleted
+  - text: Three, because the relabeled Pod is deleted
     why: The ReplicaSet releases the Pod, but nothing deletes it.
   - text: Five
     right: true
-    why: The ReplicaSet is one Pod short and creates another. The relabelled Pod keeps running.
+    why: The ReplicaSet is one Pod short and creates another. The relabeled Pod keeps running.
 
 other-namespace:
   question: Can a Pod in the namespace `default` connect to the Service `db` in the namespace `shop`?
