@@ -63,7 +63,7 @@ class LiveHTML(ipywidgets.HTML):
     def _show(self, shown: Any) -> None:
         """Take over the attributes of a plain counterpart, such as ``text``, ``html`` and ``graph``."""
         self._plain, self._drawn = shown, self._state()
-        vars(self).update(vars(shown))
+        self.__dict__.update(vars(shown))
         if self._wanted:
             self.value = shown.html
 

@@ -18,9 +18,9 @@ from k8slab.views.steps import CSS, steps_html
 from k8slab.widgets.connections import Connections
 from k8slab.widgets.options import BOARD, CONTROL_PLANE, OWNERS, TRAFFIC
 
-#: So many requests or writes fly at once; of more, these are shown.
+#: At most this many requests or writes are animated at once.
 MOST = 60
-#: So many writes stand in the lanes beside the control plane, of at most so many revisions.
+#: The list beside the control plane shows this many writes, from at most this many revisions.
 LANES, LOOK_BACK = 14, 400
 #: How far back the writes of a past moment fly (microseconds).
 ECHO = 3_000_000
@@ -96,7 +96,7 @@ class Stage:
         return _message(self._mode, flights, time - ECHO, time, len(flights), self._lanes(last))
 
     def _lanes(self, until: int | None) -> str:
-        """The last command and what it brought about, or the newest writes, as lanes over time."""
+        """Return the last command and its effects, or else the newest writes, as HTML."""
         import networkx
 
         graph = networkx.DiGraph()

@@ -22,6 +22,8 @@ etcd = Lab(workers=0, control_planes=3).etcd.view()
 row = HBox([etcd, lab.packet("pod/web", "http://web")])
 VBox([HBox([lab.why("pod/web"), lab.explain("pod/web")]), Tab([grid], titles=["Load"]), row])
 """
+RUN_CELL = """async index => { jupyterapp.shell.currentWidget.content.activeCellIndex = index;
+  await jupyterapp.commands.execute('notebook:run-cell'); }"""
 FORMS = "VBox([lab.form(), lab.palette()])"
 ALONE = """display(lab.why("pod/web"), lab.explain("pod/web"), lab.charts(), lab.packet("pod/web", "http://web/$a$"))"""
 
@@ -31,7 +33,12 @@ def notebook(chromium, server, folder):
     write_notebook(folder / "dashboard.ipynb", DASHBOARD, CONTAINERS, FORMS, "chart", ALONE)
     server.dress("Light")
     made = Notebook(chromium, server, "dashboard.ipynb", viewport={"width": 1366, "height": 768})
-    made.run_all()
+    # anywidget gives up on a widget that takes 2 s to start, so the cells are rendered one at a time.
+    for cell, rendered in enumerate(
+        (".k8slab-view", ".k8slab-members", "[aria-label=Replicas]", ".k8s-panel", ".k8s-panel")
+    ):
+        made.page.evaluate(RUN_CELL, cell)
+        output(made, cell).locator(rendered).first.wait_for(state="attached", timeout=60_000)
     yield made
     errors = made.errors
     made.close()

@@ -83,10 +83,10 @@ def test_the_picture_of_a_failure_shows_how_it_came_to_it():
     assert case.picture() == ""
     lab = case.lab(workers=1)
     lab.run("1s")
-    assert "1 of 2 nodes" not in case.picture() and "Copies wanted" not in case.picture()
+    assert "1 of 2 nodes" not in case.picture() and "Desired and ready" not in case.picture()
     lab.kubectl("create deployment web --image=nginx:1.29", echo=False)
     lab.run("10s")
-    assert "2 of 2 nodes Ready" in case.picture() and "Copies wanted and ready" in case.picture()
+    assert "2 of 2 nodes Ready" in case.picture() and "Desired and ready replicas" in case.picture()
 
 
 def test_a_notebook_shows_a_reason_once_and_code_as_code(tmp_path):

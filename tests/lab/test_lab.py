@@ -312,7 +312,7 @@ def test_crashed_components_catch_up(web):
 
 
 def test_explain_is_about_pods(web):
-    with pytest.raises(CommandError, match="decides about Pods"):
+    with pytest.raises(CommandError, match="only places Pods"):
         web.explain("deployment/web")
     assert "Snapshot at 2s" in repr(web.at("2s"))
 
