@@ -1,35 +1,51 @@
-"""The public checks of this exercise: what you can try as often as you like."""
+"""Public checks of the exercise "A DNS name for each replica"."""
 
 from k8slab.course import check, observe
 
-COPIES = ("db-0", "db-1", "db-2")
+
+def started(case):
+    lab = case.applied(workers=3)
+    lab.run("1m")
+    return lab
+
+
+def unreachable(lab):
+    """Return the replicas that do not answer under their own name."""
+    return ", ".join(
+        name for name in ("db-0", "db-1", "db-2") if observe.fetch(lab, f"http://{name}.db").strip() != name
+    )
+
+
+def replace(lab, names):
+    """Delete these Pods and wait for their replacements. Another Pod makes sure that the addresses change."""
+    lab.kubectl(f"delete pod {names}", echo=False)
+    lab.kubectl("run guest --image=nginx:1.29", echo=False)
+    lab.run("1m")
 
 
 @check(
-    "Each copy answers to its own name",
+    "Each replica can be reached by its name, also after it was replaced",
     answers=("manifest",),
-    hint="lab.packet('pod/client', 'http://db-0.db'): for which names does it ask, and what is answered?\n"
-    "db-0.db means: db-0, of those that belong to db. The StatefulSet has to say to which Service its Pods belong: "
-    "kubectl explain statefulset.spec.serviceName\n"
-    "serviceName: db in the spec of the StatefulSet, on the level of replicas.",
+    hint="A StatefulSet's Pods get DNS names under the Service that its `serviceName` names.\n"
+    "Add `serviceName: db` to the StatefulSet's `spec`, next to `replicas`.",
 )
 def by_name(case):
-    lab = case.applied(workers=3)
-    lab.run("1m")
-    for name in COPIES:
-        said = observe.fetch(lab, f"http://{name}.db").strip()
-        case.expect(said == name, f"http://{name}.db was answered by {said or 'nobody'}")
+    lab = case.begin(started)
+    missing = unreachable(lab)
+    case.expect(not missing, f"these replicas cannot be reached by their names: {missing}")
+    replace(lab, "db-0 db-2")
+    missing = unreachable(lab)
+    case.expect(not missing, f"after two Pods were deleted, these replicas cannot be reached by their names: {missing}")
 
 
 @check(
-    "The name db lists all three copies",
+    "A lookup of db returns all three replicas",
     answers=("manifest",),
-    hint="kubectl exec client -- nslookup db.default.svc.cluster.local: whose address is it?\n"
-    "It is the Service's own. One without an address, a headless one, lists its Pods instead.\n"
-    "clusterIP: None in the Service's spec.",
+    hint="An ordinary Service resolves to its own cluster IP. A headless Service resolves to the IP addresses of "
+    "its Pods.\n"
+    "Add `clusterIP: None` to the Service's `spec`.",
 )
 def all_of_them(case):
-    lab = case.applied(workers=3)
-    lab.run("1m")
-    found = observe.listed(lab, "db")
-    case.expect(len(found) == 3, f"it leads to the addresses of {len(found)} copies")
+    lab = case.begin(started)
+    found = len(observe.listed(lab, "db"))
+    case.expect(found == 3, f"a lookup of db returns the IP addresses of {found} of the 3 replicas")

@@ -1,36 +1,55 @@
-"""The public checks of this exercise: what you can try as often as you like."""
+"""Public checks of the exercise "Fit six Pods on two nodes"."""
 
+from k8slab.api.resources import amounts, pod_requests
 from k8slab.course import check, observe
 
-WANTED = {"till": (4, "1"), "oven": (1, "4500m"), "press": (1, "6500m")}
+#: The number of replicas of each Deployment, and the CPU request of each in millicores.
+EXPECTED = {"till": (4, 1000), "oven": (1, 4500), "press": (1, 6500)}
+
+
+def expect_running(case, lab, name):
+    ready, replicas = observe.deployed(lab, name), EXPECTED[name][0]
+    case.expect(len(ready) == replicas, f"the number of running Pods of {name} is {len(ready)}, not {replicas}")
+    for pod in ready:
+        node = pod.spec.nodeName
+        case.expect(node in ("worker-1", "worker-2"), f"{name} runs on {node}, not on one of the two worker nodes")
+
+
+def expect_request(case, lab, name):
+    for pod in observe.deployed(lab, name, ready=False):
+        cpu, expected = amounts(pod_requests(pod)).get("cpu", 0), EXPECTED[name][1]
+        case.expect(cpu == expected, f"{name} requests {cpu}m of CPU, but its request must stay {expected}m")
+
+
+def expect_taint(case, lab):
+    taints = {(one.key, one.effect) for one in lab.get("node/control-plane-1").spec.taints or ()}
+    case.expect(
+        ("node-role.kubernetes.io/control-plane", "NoSchedule") in taints,
+        "the control plane node no longer has its taint",
+        hint="Run `kubectl taint node control-plane-1 node-role.kubernetes.io/control-plane:NoSchedule`.",
+    )
 
 
 @check(
-    "All six Pods run on the two workers",
+    "All six Pods run on the two worker nodes",
     answers=("journal",),
-    hint="lab.explain('pod/press'): how much room has each worker, and who takes it?\n"
-    "The press (6.5) can only stand beside one till, the oven (4.5) beside three. Pods never move; "
-    "a deleted one is made anew, perhaps elsewhere.\n"
-    "kubectl cordon the worker without the oven, delete one till there, wait 10 seconds, and uncordon it.",
+    hint="`press` fits beside one Pod of `till`, and `oven` beside three. The scheduler never moves a running Pod, "
+    "but it places a re-created one again.\n"
+    "Scale `till` to 0 replicas, wait until `press` runs, and scale `till` back to 4.",
 )
 def all_run(case):
     lab = case.replay()
-    for name, (wanted, _) in WANTED.items():
-        ready = observe.deployed(lab, name)
-        case.expect(len(ready) == wanted, f"{len(ready)} of {wanted} Pods of {name} run")
-        above = [pod for pod in ready if not pod.spec.nodeName.startswith("worker-")]
-        case.expect(not above, f"{name} runs on the control plane")
+    for name in EXPECTED:
+        expect_running(case, lab, name)
+    expect_taint(case, lab)
 
 
 @check(
-    "They request what they requested",
+    "Their CPU requests are unchanged",
     answers=("journal",),
-    hint="The programs need what they ask for. Change where they run, not what they get.",
+    hint="The applications need what they request. Change where they run instead.",
 )
 def requests(case):
     lab = case.replay()
-    for name, (_, cpu) in WANTED.items():
-        for pod in observe.deployed(lab, name, ready=False):
-            resources = pod.spec.containers[0].resources
-            asked = ((resources.requests if resources else None) or {}).get("cpu", "nothing")
-            case.expect(asked == cpu, f"{name} requests {asked}, not {cpu}")
+    for name in EXPECTED:
+        expect_request(case, lab, name)

@@ -1,33 +1,53 @@
-"""The public checks of this exercise: what you can try as often as you like."""
+"""Public checks of the exercise "A container that keeps restarting"."""
 
+import re
+
+from k8slab.api.resources import amounts
 from k8slab.course import check, observe
 
 
+def stable(case):
+    """Return the learner's cluster after 4 more minutes, and the Pods of cache, which must not have restarted."""
+    lab = case.replay()
+    lab.run("30s")
+    before = {pod.metadata.uid: observe.restarts(pod) for pod in observe.deployed(lab, "cache", ready=False)}
+    case.expect(before, "the Deployment cache has no Pod")
+    lab.run("4m")
+    pods = observe.deployed(lab, "cache")
+    case.expect(
+        before == {pod.metadata.uid: observe.restarts(pod) for pod in pods},
+        "the cache did not run for 4 minutes without a restart",
+    )
+    return lab, pods
+
+
 @check(
-    "cache runs for five minutes without a restart",
+    "The cache runs without restarts",
     answers=("journal",),
-    hint="kubectl describe pod: what stands under Last State?\n"
-    "OOMKilled: it took more memory than its limit. Who tells it how much to take?\n"
-    "kubectl set env deployment/cache CACHE=150M; with what else the program needs it stays below 200Mi.",
+    hint="`kubectl describe pod` shows why the container ended, under `Last State`.\n"
+    "`OOMKilled` means that it used more memory than its limit. The variable `CACHE` sets how much it uses.\n"
+    "Run `kubectl set env deployment/cache CACHE=150M`.",
 )
 def stays(case):
-    lab = case.replay()
-    lab.run("1m")
-    before = {pod.metadata.uid: observe.restarts(pod) for pod in observe.deployed(lab, "cache", ready=False)}
-    case.expect(before, "no copy of cache is there")
-    lab.run("5m")
-    after = {pod.metadata.uid: observe.restarts(pod) for pod in observe.deployed(lab, "cache")}
-    case.expect(before == after, "it was restarted or replaced within five minutes")
+    case.begin(stable)
 
 
 @check(
-    "Its limit is still 200Mi",
+    "It keeps its memory limit, and caches at least 100 MB",
     answers=("journal",),
-    hint="The machine is shared. Change what the program takes, not what it may take.",
+    hint="Set the variable `CACHE` to at least `100M`, and below the limit of `200Mi`.",
 )
 def limit(case):
-    found = observe.deployed(case.replay(), "cache", ready=False)
-    case.expect(found, "no copy of cache is there")
-    resources = found[0].spec.containers[0].resources
-    allowed = ((resources.limits if resources else None) or {}).get("memory", "unlimited")
-    case.expect(allowed == "200Mi", f"its limit is {allowed}, not 200Mi")
+    lab, pods = case.begin(stable)
+    for pod in pods:
+        cache = next((one for one in pod.spec.containers if "polinux/stress" in one.image), None)
+        case.expect(cache, "the Pod no longer runs the cache's image")
+        limits = (cache.resources.limits if cache.resources else None) or {}
+        case.expect(
+            amounts(limits).get("memory") == 200 * 2**20,
+            f"the memory limit is {limits.get('memory', 'not set')}, but it must stay 200Mi",
+            hint="Restore it with `kubectl set resources deployment cache --limits=memory=200Mi`.",
+        )
+        used = re.search(r"(\d+)Mi", lab.kubectl(f"top pod {pod.metadata.name} --no-headers", echo=False).stdout)
+        # 100 MB is 95Mi.
+        case.expect(used and int(used[1]) >= 95, f"the cache uses {used[0] if used else 'no memory'}, less than 100 MB")

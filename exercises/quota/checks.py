@@ -1,30 +1,45 @@
-"""The public checks of this exercise: what you can try as often as you like."""
+"""Public checks of the exercise "Find the missing replica"."""
 
+from k8slab.api.resources import amounts, pod_requests
 from k8slab.course import check, observe
 
 
+def replicas(case, lab):
+    found = observe.deployed(lab, "shop")
+    case.expect(len(found) == 4, f"the number of ready replicas of shop is {len(found)}, not 4")
+    return found
+
+
+def cpu_requests(pods):
+    """Return each Pod's CPU request in millicores."""
+    return [amounts(pod_requests(pod)).get("cpu", 0) for pod in pods]
+
+
 @check(
-    "All four copies of shop are ready",
+    "All four replicas are ready, and request at least 200m of CPU",
     answers=("journal",),
-    hint="Who makes the Pods of a Deployment? Look at the events of that object: kubectl describe replicaset.\n"
-    "'exceeded quota' says how much may be requested here, how much is, and how much the next Pod asks for.\n"
-    "kubectl set resources deployment shop --requests=cpu=500m, then lab.run('1m').",
+    hint="The ReplicaSet creates the Pods. `kubectl describe replicaset` shows its events.\n"
+    "`exceeded quota` shows what the namespace may request, what it already requests, and what the next Pod "
+    "needs.\n"
+    "Run `kubectl set resources deployment shop --requests=cpu=500m`.",
 )
 def four(case):
     lab = case.replay()
-    ready = len(observe.deployed(lab, "shop"))
-    case.expect(ready == 4, f"{ready} copies are ready, not 4")
+    smallest = min(cpu_requests(replicas(case, lab)))
+    case.expect(smallest >= 200, f"a replica requests only {smallest}m of CPU, but needs at least 200m")
+    lab.kubectl(f"delete pod {replicas(case, lab)[0].metadata.name}", echo=False)
+    lab.run("1m")
+    case.expect(len(observe.deployed(lab, "shop")) == 4, "after one Pod was deleted, its replacement could not start")
 
 
 @check(
-    "The quota is as it was",
+    "The other team's objects are unchanged",
     answers=("journal",),
-    hint="kubectl describe quota kitchen: 3500m were allowed.\n"
-    "Others rely on it. Ask for less instead of allowing more.\n"
-    'kubectl patch quota kitchen -p \'{"spec": {"hard": {"requests.cpu": "3500m"}}}\' sets it back.',
+    hint="Undo your change, or start again with a new cluster. Then lower the shop's requests instead.",
 )
 def kept(case):
-    quota = observe.find(case.replay(), "resourcequotas", "kitchen")
-    case.expect(quota, "the quota called kitchen is gone")
-    allowed = quota.spec.hard["requests.cpu"]
-    case.expect(allowed == "3500m", f"it allows {allowed}, not 3500m")
+    lab = case.replay()
+    quota = observe.find(lab, "resourcequotas", "kitchen")
+    case.expect(quota, "the ResourceQuota kitchen was deleted")
+    is_scoped = quota.spec.scopes or quota.spec.scopeSelector
+    case.expect(quota.spec.hard == {"requests.cpu": "3500m"} and not is_scoped, "the ResourceQuota kitchen was changed")

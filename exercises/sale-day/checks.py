@@ -1,22 +1,53 @@
-"""The public checks of this exercise: what you can try as often as you like."""
+"""Public checks of the exercise "Fix an autoscaler"."""
 
 from k8slab.course import check, observe
 
 
+def autoscalers(lab):
+    found = lab.list("horizontalpodautoscalers", namespace="default")
+    return [one for one in found if one.spec.scaleTargetRef.name == "shop"]
+
+
+def on_sale(case):
+    """Return the learner's cluster after four minutes of sale traffic."""
+    lab = case.replay()
+    case.expect(autoscalers(lab), "shop has no HorizontalPodAutoscaler, so it cannot scale automatically")
+    pods = observe.deployed(lab, "shop", ready=False)
+    case.expect(pods and all(observe.uses(pod, "shop:1.0") for pod in pods), "shop does not run the image shop:1.0")
+    lab.run("30s")
+    lab.traffic("svc/shop", rps=100, duration="4m")
+    return lab
+
+
 @check(
-    "After three minutes of 100 requests a second nobody waits in vain",
+    "The shop scales between 2 and 8 replicas, and keeps up with the sale",
     answers=("journal",),
-    hint="kubectl describe hpa shop: can it measure anything? And how many copies may it start?\n"
-    "`<unknown>`: it compares what Pods use with what they *request*. These request nothing. kubectl top pods, while "
-    "customers buy, shows what one uses at most.\n"
-    "kubectl set resources deployment shop --requests=cpu=200m, and maxReplicas: 8 in the autoscaler.",
+    hint="The autoscaler compares CPU usage with the Pods' CPU request. It does not scale up if the request is "
+    "missing, or far above the usage that `kubectl top pods` shows under load.\n"
+    "Run `kubectl set resources deployment shop --requests=cpu=200m`. A `maxReplicas` of 8 leaves some spare "
+    "capacity.",
 )
 def grows(case):
-    lab = case.replay()
-    lab.run("1m")
-    load = lab.traffic("svc/shop", rps=100)
-    lab.run("3m")
-    load.stop()
-    later = lab.traffic("svc/shop", rps=100, duration="1m")
-    copies = len(observe.deployed(lab, "shop"))
-    case.expect(not later.lost, f"with {copies} copies {later.lost} of {later.requests} requests got lost")
+    lab = case.begin(on_sale)
+    load = lab.traffic("svc/shop", rps=100, duration="1m")
+    replicas = len(observe.deployed(lab, "shop"))
+    case.expect(
+        not load.lost,
+        f"after four minutes, the shop has {replicas} replicas, and {load.lost} of {load.requests} requests fail",
+        hint="The autoscaler has reached its `maxReplicas`."
+        if replicas == autoscalers(lab)[0].spec.maxReplicas
+        else "",
+    )
+    maximum = max(one.spec.maxReplicas for one in autoscalers(lab))
+    case.expect(
+        maximum <= 8,
+        f"under heavier traffic, the autoscaler would start up to {maximum} replicas",
+        hint="`maxReplicas` must not be more than 8.",
+    )
+    lab.run("12m")
+    left = len(observe.deployed(lab, "shop"))
+    case.expect(
+        left == 2,
+        f"12 minutes after the traffic stopped, the number of replicas is {left}, not 2",
+        hint="`minReplicas` must be 2, and an idle Pod must use much less CPU than it requests.",
+    )

@@ -1,107 +1,125 @@
-"""The public checks of this exercise: what you can try as often as you like."""
+"""Public checks of the exercise "Self-healing"."""
 
 from k8slab.course import check, observe
 
-REFERENCE = """
-apiVersion: apps/v1
-kind: Deployment
-metadata: {name: web}
-spec:
-  replicas: 3
-  selector: {matchLabels: {app: web}}
-  template:
-    metadata: {labels: {app: web}}
-    spec: {containers: [{name: web, image: "nginx:1.29"}]}
-"""
+
+def replicas(lab):
+    """Return the ready Pods of the Deployment web that have the required label."""
+    return [pod for pod in observe.deployed(lab, "web") if (pod.metadata.labels or {}).get("app") == "web"]
+
+
+def is_nginx(pod):
+    return any(one.image.split(":")[0].split("/")[-1] == "nginx" for one in pod.spec.containers)
+
+
+def started(case, name, workers):
+    """Return a lab on which the manifest of this name runs three ready replicas."""
+    lab = case.applied(name, workers=workers)
+    case.expect(observe.find(lab, "deployments", "web"), "there is no Deployment named web")
+    lab.run_until(lambda lab: len(replicas(lab)) >= 3, "3m")
+    lab.run("5s")
+    found = replicas(lab)
+    case.expect(len(found) == 3, f"the number of ready replicas with the label app: web is {len(found)}, not 3")
+    case.expect(all(map(is_nginx, found)), "the replicas do not run nginx")
+    return lab
+
+
+def replacement_delay(case, lab):
+    """Cut the power of a replica's node, and return the seconds until a replacement Pod is created."""
+
+    def existing(lab):
+        return {pod.metadata.uid for pod in observe.deployed(lab, "web", ready=False)}
+
+    known, power_cut = existing(lab), lab.now
+    lab.fail_node(replicas(lab)[0].spec.nodeName)
+    replaced = lab.run_until(lambda lab: existing(lab) - known, "10m")
+    case.expect(replaced, "10 minutes after a node failed, its Pod had not been replaced")
+    return lab.now - power_cut
+
+
+def eviction_delays(case):
+    """Measure the delay with the default settings. It depends on how long ago the last heartbeat was."""
+    delays = []
+    for seconds in (31, 39):
+        lab = case.lab(workers=3)
+        lab.kubectl("create deployment web --image=nginx:1.29 --replicas=3", echo=False)
+        lab.run(f"{seconds}s")
+        delays.append(replacement_delay(case, lab))
+    return delays
 
 
 @check(
-    "The manifest is accepted and asks for 3 copies of nginx",
+    "The Deployment web runs 3 replicas of nginx",
+    task=1,
     answers=("manifest",),
-    hint="The kind that keeps a number of copies alive, and can also update them, is Deployment.\n"
-    "spec.replicas is the number; spec.selector.matchLabels and spec.template.metadata.labels must agree.\n"
-    "kubectl create deployment web --image=nginx:1.29 --replicas=3 --dry-run=client -o yaml prints a good start.",
+    hint="`spec.replicas` sets the number. The selector and the Pod template both need the label `app: web`.\n"
+    "`kubectl create deployment web --image=nginx:1.29 --replicas=3 --dry-run=client -o yaml` prints the "
+    "manifest.",
 )
 def accepted(case):
-    lab = case.applied(workers=2)
-    deployments = lab.list("deployments", namespace="default")
-    case.expect(deployments, "it was accepted, but there is no Deployment in it")
-    web = next((one for one in deployments if one.metadata.name == "web"), None)
-    case.expect(web, f"the Deployment should be called web, not {deployments[0].metadata.name}")
-    case.expect(web.spec.replicas == 3, f"spec.replicas should be 3, not {web.spec.replicas}")
-    image = web.spec.template.spec.containers[0].image
-    case.expect(image.split(":")[0] == "nginx", f"the image should be nginx, not {image}")
-    labels = web.spec.template.metadata.labels or {}
-    case.expect(labels.get("app") == "web", "its Pods should have the label app: web")
+    case.begin(started, "manifest", 3)
 
 
 @check(
-    "A deleted Pod comes back",
+    "Lost Pods are replaced",
+    task=1,
     answers=("manifest",),
-    hint="A bare Pod never comes back: something must want it to exist.\n"
-    "Look at lab.why('pod/...') of a Pod that came back: which controller made it?",
+    hint="A Deployment replaces its Pods, as long as they may run on another node.",
 )
 def comes_back(case):
-    lab = case.applied(workers=2)
-    lab.run_until_ready("2m")
-    pods = lab.list("pods", namespace="default")
-    case.expect(pods, "there are no Pods after two minutes")
-    before = len(pods)
-    lab.delete(f"pod/{pods[0].metadata.name}")
-    lab.run("1m")
-    lab.run_until_ready("2m")
-    after = lab.list("pods", namespace="default")
-    case.expect(len(after) == before, f"{before} Pods ran, one was deleted, and {len(after)} are there a minute later")
+    lab = case.begin(started, "manifest", 3)
+    deleted = {pod.metadata.uid for pod in replicas(lab)}
+    lab.kubectl("delete pods -l app=web --wait=false", echo=False)
+    lab.run("45s")
+    new = [pod for pod in replicas(lab) if pod.metadata.uid not in deleted]
+    case.expect(len(new) == 3, f"45 seconds after the Pods were deleted, {len(new)} of 3 replacements are ready")
+    failed = replicas(lab)[0].spec.nodeName
+    lab.fail_node(failed)
+    lab.run("8m")
+    left = [pod for pod in replicas(lab) if pod.spec.nodeName != failed]
+    case.expect(len(left) == 3, f"8 minutes after {failed} failed, {len(left)} of 3 replicas are ready on other nodes")
 
 
 @check(
-    "eviction_seconds is what it takes",
+    "`eviction_seconds` is the time until the replacement",
+    task=2,
     answers=("eviction_seconds",),
-    hint="Fail a worker that runs one of the Pods, and let the lab run for 10 minutes.\n"
-    "lab.why('pod/...') of the replacement shows when it was created; subtract the time of the power cut (lab.now).\n"
-    "Two waits follow each other: 50 s until the node counts as dead, then the 300 s that every Pod tolerates it.",
+    hint="Count from the power cut until the new Pod is created.\n"
+    "The node becomes NotReady after about 50 seconds. Its Pods then tolerate that for 300 seconds.",
 )
 def measured(case):
     seconds = case.answer("eviction_seconds", (int, float))
-    lab = case.lab(workers=3)
-    lab.apply(REFERENCE, echo=False)
-    lab.run_until_ready("3m")
-    known = {pod.metadata.uid for pod in observe.pods(lab)}
-    cut = lab.now
-    lab.fail_node(observe.pods(lab)[0].spec.nodeName)
-    lab.run_until(lambda lab: {pod.metadata.uid for pod in observe.pods(lab)} - known, "10m")
-    # When the last heartbeat came decides over some seconds.
-    near = abs(seconds - (lab.now - cut)) <= 15
-    case.expect(near, f"it is not {seconds:g} s: count from the power cut until the replacement is created")
+    delays = case.measured(eviction_delays)
+    case.expect(
+        min(delays) - 15 <= seconds <= max(delays) + 15,
+        f"with the default settings, it does not take {seconds:g} seconds",
+        hint="That is only the toleration. First the node has to become NotReady." if 285 <= seconds <= 315 else "",
+    )
 
 
 @check(
-    "The impatient manifest is accepted and still asks for 3 copies",
+    "The second manifest recovers within 100 seconds",
+    task=3,
     answers=("fast_manifest",),
-    hint="A Pod tolerates the taints of a dead node for 300 s: kubectl get pod -o yaml shows the two tolerations.\n"
-    "Give spec.template.spec.tolerations your own entries for node.kubernetes.io/unreachable and "
-    "node.kubernetes.io/not-ready, effect NoExecute, with a shorter tolerationSeconds.",
+    hint="A node without power gets the taint `node.kubernetes.io/unreachable`, which a Pod tolerates for 300 "
+    "seconds by default.\n"
+    "Add a toleration for that key to the Pod template, with `operator: Exists`, `effect: NoExecute` and "
+    "`tolerationSeconds: 20`.",
 )
 def impatient(case):
-    lab = case.lab(workers=2)
-    lab.apply(case.answer("fast_manifest", str), echo=False)
-    case.expect(lab.run_until_ready("2m"), "its Pods are not ready after two minutes")
-    web = next((one for one in lab.list("deployments", namespace="default") if one.metadata.name == "web"), None)
-    case.expect(web, "there is no Deployment called web in it")
-    case.expect(web.spec.replicas == 3, f"spec.replicas should be 3, not {web.spec.replicas}")
-    keys = {t.key for t in web.spec.template.spec.tolerations or () if t.tolerationSeconds is not None}
-    case.expect(keys, "its Pods tolerate a dead node as long as before: no toleration has its own tolerationSeconds")
+    delay = replacement_delay(case, started(case, "fast_manifest", 3))
+    case.expect(delay <= 100, f"the replacement was created {delay:.0f} seconds after the power cut")
 
 
 @check(
-    "Your lab runs 5 copies of web, asked for with kubectl",
+    "Your cluster runs 5 replicas of web",
+    task=4,
     answers=("journal",),
-    hint="kubectl scale deployment web --replicas=5, then let some time pass: lab.run('30s').",
+    hint="Run `kubectl scale deployment web --replicas=5`. Running a YAML cell again sets the number back to 3.",
 )
 def scaled(case):
     lab = case.replay()
-    web = next((one for one in lab.list("deployments", namespace="default") if one.metadata.name == "web"), None)
-    case.expect(web, "there is no Deployment called web in your lab")
-    case.expect(web.spec.replicas == 5, f"web should have 5 replicas, but has {web.spec.replicas}")
-    ready = (web.status.readyReplicas or 0) if web.status else 0
-    case.expect(ready == 5, f"5 copies are asked for, {ready} are ready: let some time pass")
+    web = observe.find(lab, "deployments", "web")
+    case.expect(web, "there is no Deployment named web in your cluster")
+    case.expect(web.spec.replicas == 5, f"web ends with {web.spec.replicas} replicas, not 5")
+    case.expect(len(replicas(lab)) == 5, f"{len(replicas(lab))} of 5 replicas of web are ready")

@@ -1,48 +1,69 @@
-"""The public checks of this exercise: what you can try as often as you like."""
+"""Public checks of the exercise "Update a page without a restart"."""
 
 from k8slab.course import check, observe
 
 
-def served(case, lab):
-    """What the pages of all copies say, by the copy's name."""
-    pods = observe.deployed(lab, "page")
-    case.expect(len(pods) == 2, f"{len(pods)} copies of page are ready, not 2")
-    return {name: text[:40] for name, text in observe.pages(lab, pods).items()}
-
-
-def started(case):
-    lab = case.lab(workers=1)
-    lab.kubectl("create configmap menu --from-literal=index.html=Bread", echo=False)
-    lab.apply(case.answer("manifest", str), echo=False)
-    lab.run("20s")
+def started(case, workers):
+    """Apply the manifest to a lab with a menu that the manifest cannot know."""
+    lab = case.lab(workers=workers)
+    lab.kubectl("create configmap menu --from-literal=index.html=Closed", echo=False)
+    case.apply(lab)
+    # The manifest may contain a ConfigMap of its own, so the menu is set afterwards.
+    change_menu(lab, f"Rice {case.seed}")
+    lab.run("45s")
     return lab
 
 
+def change_menu(lab, text):
+    lab.patch("configmap/menu", {"data": {"index.html": text}})
+
+
+def replicas(case, lab):
+    pods = observe.deployed(lab, "page", ready=False)
+    case.expect(pods, "there is no Deployment named page, or it has no Pod")
+    case.expect(all(map(observe.is_ready, pods)), "not all replicas of page are ready")
+    return pods
+
+
+def served(case, lab):
+    """Return the different pages that the replicas serve."""
+    # A sidecar may be a Pod's first container, so the request is sent from the one that runs nginx.
+    commands = (
+        f"exec {pod.metadata.name} -c {container.name} -- curl -s localhost"
+        for pod in replicas(case, lab)
+        for container in pod.spec.containers
+        if "nginx" in container.image
+    )
+    return {lab.kubectl(command, echo=False).stdout.strip() for command in commands}
+
+
 @check(
-    "The page is the text of the ConfigMap",
+    "The page comes from the ConfigMap",
     answers=("manifest",),
-    hint="kubectl describe pod: what do Mounts and Volumes say?\n"
-    "A volume can be a ConfigMap: each of its texts becomes a file. volumeMounts says in which folder.\n"
-    "volumeMounts: [{name: menu, mountPath: /usr/share/nginx/html}] in the container, "
-    "and volumes: [{name: menu, configMap: {name: menu}}] beside containers.",
+    hint="Mount the ConfigMap as a volume. Each of its keys becomes a file in the directory `mountPath`.\n"
+    "Add an item with `name: menu` and a `configMap` named `menu` to the Pod's `volumes`. Add an item with "
+    "`name: menu` and `mountPath: /usr/share/nginx/html` to the container's `volumeMounts`.",
 )
 def shown(case):
-    said = set(served(case, started(case)).values())
-    case.expect(said == {"Bread"}, f"the ConfigMap says 'Bread', the page '{min(said)}'")
+    pages = served(case, case.begin(started, 1))
+    case.expect(pages == {f"Rice {case.seed}"}, "nginx does not serve the text of index.html from the ConfigMap")
 
 
 @check(
-    "It follows a change, in the same Pods",
+    "The page changes without a restart",
     answers=("manifest",),
-    hint="Which way of handing over settings does change while a program runs?\n"
-    "Variables never change, and neither does a single file that is mounted with subPath.\n"
-    "Mount the whole ConfigMap as a folder, without subPath.",
+    hint="The kubelet updates a ConfigMap volume, but not an environment variable or a file that is mounted with "
+    "`subPath`.\n"
+    "Mount the whole ConfigMap as a directory.",
 )
 def follows(case):
-    lab = started(case)
-    before = served(case, lab)
-    lab.kubectl("""patch configmap menu -p '{"data": {"index.html": "Cake"}}'""", echo=False)
-    lab.run("2m")
-    after = served(case, lab)
-    case.expect(set(after.values()) == {"Cake"}, f"two minutes after the change it still says '{min(after.values())}'")
-    case.expect(set(before) == set(after), "the Pods were replaced")
+    lab = case.begin(started, 1)
+    before = {pod.metadata.uid: observe.restarts(pod) for pod in replicas(case, lab)}
+    for meal in ("Cake", "Tea"):
+        change_menu(lab, meal)
+        lab.run("2m")
+        after = {pod.metadata.uid: observe.restarts(pod) for pod in observe.deployed(lab, "page", ready=False)}
+        case.expect(after == before, "a Pod was replaced, or a container was restarted")
+        case.expect(
+            served(case, lab) == {meal}, "two minutes after the ConfigMap changed, the page does not show the new text"
+        )

@@ -1,55 +1,76 @@
-"""The public checks of this exercise: what you can try as often as you like."""
+"""Public checks of the exercise "Probes for a slow application"."""
 
 from k8slab.course import check, observe
 from k8slab.kubelet.program import Program
 
 
 def started(case, ready_after, hangs_after=None):
-    """A lab on which the manifest was applied; its program starts this slowly, and may hang later."""
+    """Apply the manifest to a lab on which stock needs this long to start. Return the lab once its Pods run."""
     stock = Program(ready_after=ready_after, ports=(80,), unhealthy_after=hangs_after)
-    return case.applied(programs={"stock:1.0": stock}, workers=1)
+    lab = case.applied(programs={"stock:1.0": stock}, workers=1)
+    lab.run("2s")
+    case.expect(pods(lab), "there is no Deployment named stock, or it has no Pod")
+    case.expect(
+        all(observe.runs_default_command(pod, "stock:1.0") for pod in pods(lab)),
+        "the Pod does not run the image stock:1.0 with its default command",
+    )
+    lab.run_until(lambda lab: all(pod.status.phase == "Running" for pod in pods(lab)), "3m")
+    return lab
+
+
+def pods(lab):
+    return observe.deployed(lab, "stock", ready=False)
+
+
+def restarts(lab):
+    return max(map(observe.restarts, pods(lab)))
 
 
 @check(
-    "It comes up without a restart, also on a bad day",
+    "It starts without a restart, even when it needs two minutes",
     answers=("manifest",),
-    hint="kubectl describe pod: who kills it, and why?\n"
-    "The liveness probe asks before there is anybody to answer. A startupProbe makes it wait.\n"
-    "startupProbe: {httpGet: {port: 80, path: /}, periodSeconds: 5, failureThreshold: 36}, beside the livenessProbe.",
+    hint="A startup probe holds back the liveness probe until the application has started.\n"
+    "Copy the `livenessProbe`, rename the copy to `startupProbe`, and add `failureThreshold: 36` to it.",
 )
 def comes_up(case):
-    lab = started(case, "115s")
-    lab.run("150s")
-    pod = case.only(observe.pods(lab))
-    case.expect(observe.restarts(pod) == 0, f"it was restarted {observe.restarts(pod)} times")
-    case.expect(observe.is_ready(pod), "after two and a half minutes it is not ready")
+    lab = started(case, "117s")
+    lab.run("3m")
+    case.expect(
+        not restarts(lab),
+        "when the application needs two minutes to start, it is restarted",
+        hint="A probe allows `initialDelaySeconds` plus `periodSeconds` times `failureThreshold`. That must be more "
+        "than 120 seconds.",
+    )
+    case.expect(all(map(observe.is_ready, pods(lab))), "a minute after the application started, its Pod is not ready")
 
 
 @check(
     "It is restarted within a minute when it hangs",
     answers=("manifest",),
-    hint="Which probe leads to a restart once the program runs?\n"
-    "The liveness probe: it must stay. periodSeconds times failureThreshold is how long it takes.\n"
-    "livenessProbe: {httpGet: {port: 80, path: /}, periodSeconds: 5}, as it was.",
+    hint="Keep the liveness probe as it was.",
 )
 def restarted(case):
-    lab = started(case, "50s", hangs_after="150s")
-    lab.run("140s")
-    case.expect(observe.restarts(case.only(observe.pods(lab))) == 0, "it does not even start in peace")
-    lab.run("75s")
-    case.expect(observe.restarts(case.only(observe.pods(lab))), "a minute after it hung nobody had restarted it")
+    lab = started(case, "58s", hangs_after="180s")
+    lab.run("175s")
+    case.expect(not restarts(lab), "the application is restarted before it has hung")
+    lab.run("68s")
+    case.expect(
+        all(map(observe.restarts, pods(lab))),
+        "a minute after the application hung, it had not been restarted",
+        hint="Only a liveness probe restarts a container that has started. It acts after `periodSeconds` times "
+        "`failureThreshold`.",
+    )
 
 
 @check(
-    "It gets no customers before it is up",
+    "Its Pod is not ready until it has started",
     answers=("manifest",),
-    hint="kubectl get pods while it starts: what does the column READY say?\n"
-    "Without a startupProbe or a readinessProbe a container counts as ready at once.\n"
-    "A startupProbe holds customers back, too, until it has succeeded.",
+    hint="Without a startup probe or a readiness probe, a running container is ready at once.",
 )
 def patient(case):
-    lab = started(case, "115s")
-    lab.run("45s")
-    case.expect(
-        not observe.is_ready(case.only(observe.pods(lab))), "it counts as ready 45 s after its start, and needs 115"
-    )
+    lab = started(case, "117s")
+    for _ in range(4):
+        lab.run("28s")
+        case.expect(
+            not any(map(observe.is_ready, pods(lab))), "the Pod is ready while the application is still starting"
+        )

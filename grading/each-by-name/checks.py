@@ -1,8 +1,6 @@
-"""Hidden checks of the exercise "One writes, all read": copies are lost, and come back with other addresses."""
+"""Hidden checks of the exercise "A DNS name for each replica"."""
 
 from k8slab.course import check, observe
-
-COPIES = ("db-0", "db-1", "db-2")
 
 
 def started(case):
@@ -11,48 +9,55 @@ def started(case):
     return lab
 
 
-def mistaken(lab):
-    """Whose name is answered by another, or by nobody."""
-    return [name for name in COPIES if observe.fetch(lab, f"http://{name}.db").strip() != name]
+def unreachable(lab):
+    """Return the replicas that do not answer under their own name."""
+    return ", ".join(
+        name for name in ("db-0", "db-1", "db-2") if observe.fetch(lab, f"http://{name}.db").strip() != name
+    )
+
+
+def replace(lab, names):
+    """Delete these Pods and wait for their replacements. Another Pod makes sure that the addresses change."""
+    lab.kubectl(f"delete pod {names}", echo=False)
+    lab.kubectl("run guest --image=nginx:1.29", echo=False)
+    lab.run("1m")
 
 
 @check(
-    "Each copy answers to its own name",
+    "Each replica can be reached by its name",
     points=2,
     answers=("manifest",),
-    hint="A StatefulSet's Pods have names below the Service that it names: serviceName: db.",
+    hint="A StatefulSet's Pods get DNS names under the Service that it names: `serviceName: db`.",
 )
 def by_name(case):
-    wrong = mistaken(case.begin(started))
-    case.expect(not wrong, f"not reached by name: {', '.join(wrong)}")
+    lab = case.begin(started)
+    missing = unreachable(lab)
+    case.expect(not missing, f"these replicas cannot be reached by their names: {missing}")
 
 
 @check(
-    "Also after copies were lost, and have other addresses",
+    "The names still work after replicas were replaced",
     points=2,
     answers=("manifest",),
-    hint="A StatefulSet gives a new Pod the old name. Nothing else should have to remember an address.",
+    hint="A StatefulSet gives a replacement Pod the name of the old one, and DNS follows its new IP address.",
 )
 def after_loss(case):
     lab = case.begin(started)
-    lab.kubectl("run guest --image=nginx:1.29", echo=False)
-    lab.kubectl("delete pod db-0 db-2", echo=False)
-    lab.run("2m")
-    wrong = mistaken(lab)
-    case.expect(not wrong, f"two copies were replaced, and not reached by name: {', '.join(wrong)}")
+    replace(lab, "db-0 db-2")
+    missing = unreachable(lab)
+    case.expect(not missing, f"after two Pods were deleted, these replicas cannot be reached by their names: {missing}")
 
 
 @check(
-    "The name db lists all three, also after copies were lost",
+    "A lookup of db returns all three replicas, also after one was replaced",
     points=2,
     answers=("manifest",),
-    hint="A Service with an address of its own hides its Pods. A headless one (clusterIP: None) lists them.",
+    hint="An ordinary Service resolves to its cluster IP. A headless one (`clusterIP: None`) resolves to its Pods.",
 )
 def all_three(case):
     lab = case.begin(started)
     found = len(observe.listed(lab, "db"))
-    case.expect(found == 3, f"db leads to the addresses of {found} copies")
-    lab.kubectl("delete pod db-1", echo=False)
-    lab.run("1m")
+    case.expect(found == 3, f"a lookup of db returns the IP addresses of {found} of the 3 replicas")
+    replace(lab, "db-1")
     found = len(observe.listed(lab, "db"))
-    case.expect(found == 3, f"a copy was replaced, and db leads to {found} of 3")
+    case.expect(found == 3, f"after a Pod was deleted, a lookup of db returns {found} of the 3 replicas")

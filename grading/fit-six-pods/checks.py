@@ -1,41 +1,57 @@
-"""Hidden checks of the exercise "Six Pods, two machines"."""
+"""Hidden checks of the exercise "Fit six Pods on two nodes"."""
 
+from k8slab.api.resources import amounts, pod_requests
 from k8slab.course import check, observe
 
-WANTED = {"till": (4, "1"), "oven": (1, "4500m"), "press": (1, "6500m")}
+#: The number of replicas of each Deployment, and the CPU request of each in millicores.
+EXPECTED = {"till": (4, 1000), "oven": (1, 4500), "press": (1, 6500)}
 
 
-def workers_of(case, lab, name):
-    """The machines on which a Deployment's Pods run, as many as were wanted, with what they requested."""
-    wanted, cpu = WANTED[name]
-    ready = observe.deployed(lab, name)
-    case.expect(len(ready) == wanted, f"{len(ready)} of {wanted} Pods of {name} run")
+def expect_running(case, lab, name):
+    ready, replicas = observe.deployed(lab, name), EXPECTED[name][0]
+    case.expect(len(ready) == replicas, f"the number of running Pods of {name} is {len(ready)}, not {replicas}")
     for pod in ready:
-        resources = pod.spec.containers[0].resources
-        asked = ((resources.requests if resources else None) or {}).get("cpu", "nothing")
-        case.expect(asked == cpu, f"{name} requests {asked}, not {cpu}")
-    return {pod.spec.nodeName for pod in ready}
+        node = pod.spec.nodeName
+        case.expect(node in ("worker-1", "worker-2"), f"{name} runs on {node}, not on one of the two worker nodes")
+
+
+def expect_request(case, lab, name):
+    for pod in observe.deployed(lab, name, ready=False):
+        cpu, expected = amounts(pod_requests(pod)).get("cpu", 0), EXPECTED[name][1]
+        case.expect(cpu == expected, f"{name} requests {cpu}m of CPU, but its request must stay {expected}m")
+
+
+def expect_taint(case, lab):
+    taints = {(one.key, one.effect) for one in lab.get("node/control-plane-1").spec.taints or ()}
+    case.expect(
+        ("node-role.kubernetes.io/control-plane", "NoSchedule") in taints,
+        "the control plane node no longer has its taint",
+        hint="Run `kubectl taint node control-plane-1 node-role.kubernetes.io/control-plane:NoSchedule`.",
+    )
 
 
 @check(
-    "The press runs, with all that it requests",
+    "press runs on a worker node, with its CPU request unchanged",
     points=2,
     answers=("journal",),
-    hint="lab.explain('pod/press') says how much room each machine has. Somebody small has to make place.",
+    hint="`kubectl describe node` shows how much CPU is already requested on a node. A small Pod has to make room.",
 )
 def press_runs(case):
-    workers_of(case, case.replay(), "press")
+    lab = case.replay()
+    expect_request(case, lab, "press")
+    expect_running(case, lab, "press")
 
 
 @check(
-    "All six run side by side on the two workers",
+    "All six Pods run on the two worker nodes, with their CPU requests unchanged",
     points=3,
     answers=("journal",),
-    hint="The press can stand beside one till, the oven beside three. A Pod that you delete on a "
-    "cordoned machine is made anew elsewhere.",
+    hint="press fits beside one Pod of till, and oven beside three. The scheduler places a re-created Pod again.",
 )
 def all_run(case):
     lab = case.replay()
-    lab.run("2m")
-    used = set().union(*(workers_of(case, lab, name) for name in WANTED))
-    case.expect(used <= {"worker-1", "worker-2"}, "the control plane was to be left alone")
+    lab.run("1m")
+    for name in EXPECTED:
+        expect_request(case, lab, name)
+        expect_running(case, lab, name)
+    expect_taint(case, lab)

@@ -1,26 +1,51 @@
-# Typical wrong solutions: the points that they get, and words that their learner must be told.
-ask-for-less:
-  thought: The press asks for too much.
+# Wrong solutions, with the points and a part of the feedback that each must get.
+smaller-press:
+  thought: press requests too much.
   cells:
     room: |
-      lab.kubectl("set resources deployment press --requests=cpu=5")
+      kubectl set resources deployment press --requests=cpu=5
   points: 0
-  told: press requests 5, not 6500m
+  told: must stay 6500m
 
-one-till-less:
-  thought: Three tills are enough for today.
+smaller-checkout:
+  thought: The checkout does not need a whole CPU.
   cells:
     room: |
-      lab.kubectl("scale deployment till --replicas=2")
-      lab.run("30s")
-      lab.kubectl("scale deployment till --replicas=3")
+      kubectl set resources deployment till --requests=cpu=500m
   points: 2
-  told: 3 of 4 Pods of till run
+  told: must stay 1000m
+
+fewer-pods:
+  thought: Two Pods are enough for the checkout today.
+  cells:
+    room: |
+      kubectl scale deployment till --replicas=2
+  points: 2
+  told: is 2, not 4
 
 control-plane:
-  thought: There is a third machine, and it is idle.
+  thought: There is a third node, and it is idle.
   cells:
     room: |
-      lab.kubectl("taint node control-plane-1 node-role.kubernetes.io/control-plane:NoSchedule-")
-  points: 0
-  told: Somebody small has to make place
+      kubectl patch deployment till -p '{"spec": {"template": {"spec": {"nodeName": "control-plane-1"}}}}'
+      kubectl scale deployment till --replicas=1
+      lab.run("30s")
+      kubectl scale deployment till --replicas=4
+  points: 2
+  told: runs on control-plane-1
+
+taint-removed:
+  thought: No Pod runs on the control plane node, so its taint does not matter.
+  cells:
+    room: |
+      oven = lab.list("pods", selector="app=oven")[0].spec.nodeName
+      other = "worker-1" if oven == "worker-2" else "worker-2"
+      small = next(pod.metadata.name for pod in lab.list("pods", selector="app=till") if pod.spec.nodeName == other)
+      kubectl cordon {other}
+      kubectl delete pod {small}
+      lab.run("10s")
+      kubectl uncordon {other}
+      lab.run("20s")
+      kubectl taint node control-plane-1 node-role.kubernetes.io/control-plane-
+  points: 2
+  told: no longer has its taint

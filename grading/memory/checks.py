@@ -1,43 +1,53 @@
-"""Hidden checks of the exercise "Killed every minute"."""
+"""Hidden checks of the exercise "A container that keeps restarting"."""
 
 import re
 
+from k8slab.api.resources import amounts
 from k8slab.course import check, observe
 
 
-def lasting(case):
-    """The lab ten minutes later, and the copy of cache that has run all the time."""
+def stable(case):
+    """Return the learner's cluster after 4 more minutes, and the Pods of cache, which must not have restarted."""
     lab = case.replay()
-    lab.run("1m")
+    lab.run("30s")
     before = {pod.metadata.uid: observe.restarts(pod) for pod in observe.deployed(lab, "cache", ready=False)}
-    lab.run("10m")
-    found = observe.deployed(lab, "cache")
-    case.expect(found, "ten minutes later no copy of cache runs")
-    same = before == {pod.metadata.uid: observe.restarts(pod) for pod in found}
-    case.expect(same, "it was restarted or replaced within ten minutes")
-    return lab, found[0]
+    case.expect(before, "the Deployment cache has no Pod")
+    lab.run("4m")
+    pods = observe.deployed(lab, "cache")
+    case.expect(
+        before == {pod.metadata.uid: observe.restarts(pod) for pod in pods},
+        "the cache did not run for 4 minutes without a restart",
+    )
+    return lab, pods
 
 
 @check(
-    "cache runs for ten minutes without a restart",
+    "The cache runs without restarts",
     points=2,
     answers=("journal",),
-    hint="Last State in kubectl describe pod: OOMKilled means that it took more than its own limit.",
+    hint="`kubectl describe pod` shows the Last State. OOMKilled means that the container exceeded its memory limit.",
 )
 def stays(case):
-    lasting(case)
+    case.begin(stable)
 
 
 @check(
-    "It does so within its old limit, and with 100 MB or more",
+    "It keeps its memory limit, and caches at least 100 MB",
     points=3,
     answers=("journal",),
-    hint="The variable CACHE says how much it takes: more than 100M, and less than the limit of 200Mi.",
+    hint="The variable CACHE sets the size of the cache: at least 100M, and less than the limit of 200Mi.",
 )
 def useful(case):
-    lab, pod = lasting(case)
-    resources = pod.spec.containers[0].resources
-    allowed = ((resources.limits if resources else None) or {}).get("memory", "unlimited")
-    case.expect(allowed == "200Mi", f"its limit is {allowed}, not 200Mi")
-    used = re.search(r"(\d+)Mi", lab.kubectl(f"top pod {pod.metadata.name} --no-headers", echo=False).stdout)
-    case.expect(used and int(used[1]) >= 95, f"it uses {used[0] if used else 'no memory'}: that is no useful cache")
+    lab, pods = case.begin(stable)
+    for pod in pods:
+        cache = next((one for one in pod.spec.containers if "polinux/stress" in one.image), None)
+        case.expect(cache, "the Pod no longer runs the cache's image")
+        limits = (cache.resources.limits if cache.resources else None) or {}
+        case.expect(
+            amounts(limits).get("memory") == 200 * 2**20,
+            f"the memory limit is {limits.get('memory', 'not set')}, but it must stay 200Mi",
+            hint="Restore it with `kubectl set resources deployment cache --limits=memory=200Mi`.",
+        )
+        used = re.search(r"(\d+)Mi", lab.kubectl(f"top pod {pod.metadata.name} --no-headers", echo=False).stdout)
+        # 100 MB is 95Mi.
+        case.expect(used and int(used[1]) >= 95, f"the cache uses {used[0] if used else 'no memory'}, less than 100 MB")

@@ -1,24 +1,63 @@
-# Typical wrong solutions: the points that they get, and words that their learner must be told.
-more-limit:
+# Wrong solutions, with the points and a part of the feedback that each must get.
+higher-limit:
   thought: It needs more memory, so it gets more.
   cells:
     repair: |
-      lab.kubectl("set resources deployment cache --limits=memory=400Mi")
+      kubectl set resources deployment cache --limits=memory=512Mi
   points: 2
-  told: its limit is 400Mi, not 200Mi
+  told: must stay 200Mi
 
 tiny:
   thought: The smaller, the safer.
   cells:
     repair: |
-      lab.kubectl("set env deployment/cache CACHE=10M")
+      kubectl set env deployment/cache CACHE=50M
   points: 2
-  told: that is no useful cache
+  told: less than 100 MB
 
-new-pod:
-  thought: A fresh Pod will be fine.
+idle:
+  thought: A container that only sleeps is never killed.
   cells:
     repair: |
-      lab.kubectl("rollout restart deployment cache")
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: cache
+      spec:
+        replicas: 1
+        selector:
+          matchLabels:
+            app: cache
+        template:
+          metadata:
+            labels:
+              app: cache
+          spec:
+            containers:
+            - name: cache
+              image: polinux/stress
+              env:
+              - name: CACHE
+                value: 128M
+              command: [sh, -c, 'sleep infinity']
+              resources:
+                limits:
+                  memory: 200Mi
+  points: 2
+  told: less than 100 MB
+
+as-large-as-the-limit:
+  thought: The cache may use all of its limit.
+  cells:
+    repair: |
+      kubectl set env deployment/cache CACHE=200M
   points: 0
-  told: OOMKilled means
+  told: OOMKilled
+
+scaled-to-zero:
+  thought: No Pod, no restarts.
+  cells:
+    repair: |
+      kubectl scale deployment cache --replicas=0
+  points: 0
+  told: has no Pod

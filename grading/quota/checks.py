@@ -1,48 +1,54 @@
-"""Hidden checks of the exercise "One copy is missing": a Pod is lost."""
+"""Hidden checks of the exercise "Find the missing replica"."""
 
+from k8slab.api.resources import amounts, pod_requests
 from k8slab.course import check, observe
 
 
+def replicas(case, lab):
+    found = observe.deployed(lab, "shop")
+    case.expect(len(found) == 4, f"the number of ready replicas of shop is {len(found)}, not 4")
+    return found
+
+
+def cpu_requests(pods):
+    """Return each Pod's CPU request in millicores."""
+    return [amounts(pod_requests(pod)).get("cpu", 0) for pod in pods]
+
+
 @check(
-    "All four copies of shop are ready, also after one was lost",
+    "All four replicas are ready, also after one was deleted",
     points=3,
     answers=("journal",),
-    hint="kubectl describe replicaset names the quota that is in the way: let each copy request less.",
+    hint="`kubectl describe replicaset` names the quota that blocks the Pod. Lower the CPU request of each replica.",
 )
 def four(case):
     lab = case.replay()
-    found = observe.deployed(lab, "shop")
-    case.expect(len(found) == 4, f"{len(found)} copies are ready, not 4")
-    lab.kubectl(f"delete pod {found[0].metadata.name}", echo=False)
+    lab.kubectl(f"delete pod {replicas(case, lab)[0].metadata.name}", echo=False)
     lab.run("1m")
-    ready = len(observe.deployed(lab, "shop"))
-    case.expect(ready == 4, f"a minute after one was deleted {ready} copies are ready, not 4")
+    case.expect(len(observe.deployed(lab, "shop")) == 4, "after one Pod was deleted, its replacement could not start")
 
 
 @check(
-    "The quota is kept, and all four fit in",
+    "The quota is unchanged, and all four replicas fit in it",
     points=2,
     answers=("journal",),
-    hint="What others have set up stays: ask for less instead of allowing more.",
+    hint="Another team manages the quota. Lower the shop's requests instead.",
 )
 def kept(case):
     lab = case.replay()
     quota = observe.find(lab, "resourcequotas", "kitchen")
-    case.expect(quota, "the quota called kitchen is gone")
-    allowed = quota.spec.hard["requests.cpu"]
-    case.expect(allowed == "3500m", f"it allows {allowed}, not 3500m")
-    ready = len(observe.deployed(lab, "shop"))
-    case.expect(ready == 4, f"{ready} copies are ready, not 4")
+    case.expect(quota, "the ResourceQuota kitchen was deleted")
+    is_scoped = quota.spec.scopes or quota.spec.scopeSelector
+    case.expect(quota.spec.hard == {"requests.cpu": "3500m"} and not is_scoped, "the ResourceQuota kitchen was changed")
+    case.expect(sum(cpu_requests(replicas(case, lab))) <= 3500, "the replicas request more than the quota allows")
 
 
 @check(
-    "Each copy has the fifth of a processor that it needs",
+    "Each replica requests at least 200m of CPU",
     answers=("journal",),
-    hint="A request is a promise that the node keeps: 200m is the least for this program, 500m is plenty.",
+    hint="These web servers need at least 200m of CPU, and never more than 500m.",
 )
 def enough(case):
-    found = observe.deployed(case.replay(), "shop")
-    case.expect(len(found) == 4, f"{len(found)} copies are ready, not 4")
-    asked = [pod.spec.containers[0].resources.requests["cpu"] for pod in found]
-    small = [one for one in asked if one.endswith("m") and int(one[:-1]) < 200]
-    case.expect(not small, f"a copy requests only {small[0] if small else ''}")
+    lab = case.replay()
+    smallest = min(cpu_requests(replicas(case, lab)))
+    case.expect(smallest >= 200, f"a replica requests only {smallest}m of CPU, but needs at least 200m")

@@ -1,25 +1,40 @@
-# Typical wrong solutions: the points that they get, and words that their learner must be told.
-raise-it:
+# Wrong solutions, with the points and a part of the feedback that each must get.
+quota-raised:
   thought: The quota is too small.
   cells:
     repair: |
-      lab.patch("resourcequota/kitchen", {"spec": {"hard": {"requests.cpu": "8"}}})
-      lab.run("10m")
+      kubectl patch quota kitchen -p '{"spec": {"hard": {"requests.cpu": "4"}}}'
+      kubectl rollout restart deployment shop
+      kubectl scale deployment shop --replicas=0
+      lab.run('20s')
+      kubectl scale deployment shop --replicas=4
   points: 4
-  told: instead of allowing more
+  told: was changed
 
-restart:
-  thought: New Pods will sort it out.
+raised-for-a-moment:
+  thought: A quota only applies when a Pod is created.
   cells:
     repair: |
-      lab.kubectl("delete pods --all")
-  points: 0
-  told: names the quota that is in the way
+      kubectl patch quota kitchen -p '{"spec": {"hard": {"requests.cpu": "4"}}}'
+      kubectl scale deployment shop --replicas=3
+      kubectl scale deployment shop --replicas=4
+      lab.run('20s')
+      kubectl patch quota kitchen -p '{"spec": {"hard": {"requests.cpu": "3500m"}}}'
+  points: 1
+  told: its replacement could not start
 
-three-is-enough:
+tiny-request:
+  thought: The smaller the request, the better it fits.
+  cells:
+    repair: |
+      kubectl set resources deployment shop --requests=cpu=100m
+  points: 5
+  told: needs at least 200m
+
+three-replicas:
   thought: If 3 of 3 are ready, all is well.
   cells:
     repair: |
-      lab.kubectl("scale deployment shop --replicas=3")
+      kubectl scale deployment shop --replicas=3
   points: 0
-  told: 3 copies are ready, not 4
+  told: is 3, not 4

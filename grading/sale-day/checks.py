@@ -1,45 +1,60 @@
-"""Hidden checks of the exercise "Sale day": the shop grows with its customers, within its bounds, and shrinks again."""
+"""Hidden checks of the exercise "Fix an autoscaler"."""
 
 from k8slab.course import check, observe
 
 
+def autoscalers(lab):
+    found = lab.list("horizontalpodautoscalers", namespace="default")
+    return [one for one in found if one.spec.scaleTargetRef.name == "shop"]
+
+
 def on_sale(case):
-    """The learner's lab after four minutes with many customers, and how many copies ran at most."""
+    """Return the learner's cluster after four minutes of sale traffic."""
     lab = case.replay()
-    lab.run("1m")
-    most = 0
-    load = lab.traffic("svc/shop", rps=100)
-    for _ in range(8):
-        lab.run("30s")
-        most = max(most, len(observe.deployed(lab, "shop", ready=False)))
-    load.stop()
-    return lab, most
+    case.expect(autoscalers(lab), "shop has no HorizontalPodAutoscaler, so it cannot scale automatically")
+    pods = observe.deployed(lab, "shop", ready=False)
+    case.expect(pods and all(observe.uses(pod, "shop:1.0") for pod in pods), "shop does not run the image shop:1.0")
+    lab.run("30s")
+    lab.traffic("svc/shop", rps=100, duration="4m")
+    return lab
 
 
 @check(
-    "The shop grows until nobody waits in vain",
+    "The shop scales up until no requests fail",
     points=2,
     answers=("journal",),
-    hint="kubectl describe hpa shop: an autoscaler compares what Pods use with what they request. "
-    "Who requests nothing, or far more than a busy Pod uses, never gets more copies.",
+    hint="The autoscaler will not scale up if the CPU request is missing or far above real usage, and it stops at "
+    "maxReplicas. See `kubectl describe hpa shop`.",
 )
 def grows(case):
-    lab, _ = case.begin(on_sale)
+    lab = case.begin(on_sale)
     load = lab.traffic("svc/shop", rps=100, duration="1m")
-    copies = len(observe.deployed(lab, "shop"))
-    case.expect(not load.lost, f"with {copies} copies {load.lost} of {load.requests} requests got lost")
+    replicas = len(observe.deployed(lab, "shop"))
+    case.expect(
+        not load.lost,
+        f"after four minutes, the shop has {replicas} replicas, and {load.lost} of {load.requests} requests fail",
+    )
 
 
 @check(
-    "It never has more than 8 copies, and 2 again when it is quiet",
+    "It never exceeds 8 replicas, and returns to 2",
     points=2,
     answers=("journal",),
-    hint="minReplicas and maxReplicas of the autoscaler are the bounds. Copies that you start by hand stay.",
+    hint="minReplicas and maxReplicas set the autoscaler's bounds.",
 )
 def shrinks(case):
-    lab, most = case.begin(on_sale)
-    case.expect(most > 2, f"the shop did not grow: it had {most} copies")
-    case.expect(most <= 8, f"it had {most} copies")
+    lab = case.begin(on_sale)
+    case.expect(len(observe.deployed(lab, "shop")) > 2, "the shop did not scale up")
+    maximum = max(one.spec.maxReplicas for one in autoscalers(lab))
+    case.expect(
+        maximum <= 8,
+        f"under heavier traffic, the autoscaler would start up to {maximum} replicas",
+        hint="`maxReplicas` must not be more than 8.",
+    )
     lab.run("12m")
     left = len(observe.deployed(lab, "shop"))
-    case.expect(left == 2, f"12 quiet minutes later {left} copies run")
+    case.expect(
+        left == 2,
+        f"12 minutes after the traffic stopped, the number of replicas is {left}, not 2",
+        hint="`minReplicas` must be 2, and an idle Pod must use much less CPU than it requests.",
+    )

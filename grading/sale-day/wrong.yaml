@@ -1,29 +1,65 @@
-# Typical wrong solutions: the points that they get, and words that their learner must be told.
+# Wrong solutions, with the points and a part of the feedback that each must get.
 by-hand:
-  thought: Eight copies, and the autoscaler can go.
+  thought: Eight replicas are enough, so the autoscaler can go.
   cells:
     repair: |
-      lab.kubectl("delete hpa shop")
-      lab.kubectl("scale deployment shop --replicas=8")
-      lab.run("30s")
+      kubectl delete hpa shop
+      kubectl scale deployment shop --replicas=8
+    try: ''
+  points: 0
+  told: no HorizontalPodAutoscaler
+
+low-maximum:
+  thought: Three replicas should be enough.
+  cells:
+    repair: |
+      kubectl set resources deployment shop --requests=cpu=200m
+      kubectl delete hpa shop
+      kubectl autoscale deployment shop --min=2 --max=3 --cpu=60%
+    try: ''
   points: 2
-  told: Copies that you start by hand stay
+  told: it stops at maxReplicas
 
-only-the-bound:
-  thought: It may start too few, so it gets more.
+one-cpu:
+  thought: A shop needs power, so each replica requests a whole CPU.
   cells:
     repair: |
-      lab.patch("hpa/shop", {"spec": {"maxReplicas": 8}})
-      lab.run("30s")
+      kubectl set resources deployment shop --requests=cpu=1
+      kubectl delete hpa shop
+      kubectl autoscale deployment shop --min=2 --max=8 --cpu=60%
+    try: ''
   points: 0
-  told: compares what Pods use with what they request
+  told: far above real usage
 
-a-whole-processor:
-  thought: A shop needs power, so request a whole processor for each.
+high-maximum:
+  thought: The sale needs only 7 replicas, so the maximum does not matter.
   cells:
     repair: |
-      lab.patch("hpa/shop", {"spec": {"maxReplicas": 8}})
-      lab.kubectl("set resources deployment shop --requests=cpu=1")
-      lab.run("1m")
+      kubectl set resources deployment shop --requests=cpu=200m
+      kubectl delete hpa shop
+      kubectl autoscale deployment shop --min=2 --max=20 --cpu=60%
+    try: ''
+  points: 2
+  told: up to 20 replicas
+
+always-eight:
+  thought: A minimum of 8 is the safest.
+  cells:
+    repair: |
+      kubectl delete hpa shop
+      kubectl autoscale deployment shop --min=8 --max=8 --cpu=60%
+    try: ''
+  points: 2
+  told: is 8, not 2
+
+other-image:
+  thought: nginx can handle more requests.
+  cells:
+    repair: |
+      kubectl set resources deployment shop --requests=cpu=200m
+      kubectl delete hpa shop
+      kubectl autoscale deployment shop --min=2 --max=8 --cpu=60%
+      kubectl set image deployment/shop shop=nginx:1.29
+    try: ''
   points: 0
-  told: far more than a busy Pod uses
+  told: does not run the image shop:1.0

@@ -1,50 +1,143 @@
-# Typical wrong solutions: the points that they get, and words that their learner must be told.
-bare-pods:
-  thought: Three Pods are three copies.
+# Wrong solutions, with the points and a part of the feedback that each must get.
+standalone-pods:
+  thought: Three Pods are three replicas.
   cells:
     manifest: |
-      manifest = """
       apiVersion: v1
       kind: Pod
-      metadata: {name: web-1, labels: {app: web}}
-      spec: {containers: [{name: web, image: "nginx:1.29"}]}
+      metadata:
+        name: web-1
+        labels:
+          app: web
+      spec:
+        containers:
+        - name: web-1
+          image: nginx:1.29
       ---
       apiVersion: v1
       kind: Pod
-      metadata: {name: web-2, labels: {app: web}}
-      spec: {containers: [{name: web, image: "nginx:1.29"}]}
+      metadata:
+        name: web-2
+        labels:
+          app: web
+      spec:
+        containers:
+        - name: web-2
+          image: nginx:1.29
       ---
       apiVersion: v1
       kind: Pod
-      metadata: {name: web-3, labels: {app: web}}
-      spec: {containers: [{name: web, image: "nginx:1.29"}]}
-      """
-    eviction: eviction_seconds = 350
-    scale: |
-      lab.apply(manifest)
-      lab.run("1m")
-  points: 3
-  told: Ask for a Deployment called web
+      metadata:
+        name: web-3
+        labels:
+          app: web
+      spec:
+        containers:
+        - name: web-3
+          image: nginx:1.29
+    eviction: |
+      eviction_seconds = 350
+  points: 4
+  told: there is no Deployment named web
+
+other-label:
+  thought: The label is my choice.
+  cells:
+    manifest: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: web
+      spec:
+        replicas: 3
+        selector:
+          matchLabels:
+            app: nginx
+        template:
+          metadata:
+            labels:
+              app: nginx
+          spec:
+            containers:
+            - name: web
+              image: nginx:1.29
+    eviction: |
+      eviction_seconds = 350
+  points: 4
+  told: 'with the label app: web is 0'
+
+tolerates-forever:
+  thought: A Pod that tolerates everything is the most robust.
+  cells:
+    manifest: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: web
+      spec:
+        replicas: 3
+        selector:
+          matchLabels:
+            app: web
+        template:
+          metadata:
+            labels:
+              app: web
+          spec:
+            tolerations:
+            - operator: Exists
+            containers:
+            - name: web
+              image: nginx:1.29
+    eviction: |
+      eviction_seconds = 350
+  points: 8
+  told: replicas are ready on other nodes
 
 toleration-alone:
-  thought: Pods tolerate a dead node for 300 s, so that is how long it takes.
+  thought: Pods tolerate a failed node for 300 seconds, so that is the delay.
   cells:
-    eviction: eviction_seconds = 300
-    scale: |
-      lab.apply(manifest)
-      lab.run("1m")
-      lab.kubectl("scale deployment web --replicas=5")
-      lab.run("1m")
+    eviction: |
+      eviction_seconds = 300
   points: 9
-  told: 50 s until the node counts as dead
+  told: Measure from the power cut
 
-one-toleration:
-  thought: A dead node is not ready, so that is the taint to tolerate for less time.
+other-taint:
+  thought: A failed node is not ready, so that is the taint to tolerate.
   cells:
     fast: |
-      fast_manifest = manifest.replace("    spec:\n", """    spec:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: web
+      spec:
+        replicas: 3
+        selector:
+          matchLabels:
+            app: web
+        template:
+          metadata:
+            labels:
+              app: web
+          spec:
             tolerations:
-            - {key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 20}
-      """)
+            - key: node.kubernetes.io/not-ready
+              operator: Exists
+              effect: NoExecute
+              tolerationSeconds: 20
+            containers:
+            - name: web
+              image: nginx:1.29
+    eviction: |
+      eviction_seconds = 350
   points: 8
   told: node.kubernetes.io/unreachable
+
+not-scaled:
+  thought: The manifest says 3, and that is enough.
+  cells:
+    scale: ''
+    eviction: |
+      eviction_seconds = 350
+  points: 9
+  told: not 5

@@ -1,50 +1,67 @@
-"""Hidden checks of the exercise "Prices that follow": other menus."""
+"""Hidden checks of the exercise "Update a page without a restart"."""
 
 from k8slab.course import check, observe
 
 
-def served(case, lab):
-    """What the pages of all copies say, by the copy's name."""
-    pods = observe.deployed(lab, "page")
-    case.expect(len(pods) == 2, f"{len(pods)} copies of page are ready, not 2")
-    return {name: text[:40] for name, text in observe.pages(lab, pods).items()}
-
-
-def started(case, **setup):
-    lab = case.lab(**setup)
-    lab.kubectl("create configmap menu --from-literal=index.html=Fish", echo=False)
-    lab.apply(case.manifest(), echo=False)
-    # A manifest that brings a menu of its own is no matter: the cook has the last word.
-    lab.kubectl("""patch configmap menu -p '{"data": {"index.html": "Rice"}}'""", echo=False)
-    lab.run("2m")
+def started(case, workers):
+    """Apply the manifest to a lab with a menu that the manifest cannot know."""
+    lab = case.lab(workers=workers)
+    lab.kubectl("create configmap menu --from-literal=index.html=Closed", echo=False)
+    case.apply(lab)
+    # The manifest may contain a ConfigMap of its own, so the menu is set afterwards.
+    change_menu(lab, f"Rice {case.seed}")
+    lab.run("45s")
     return lab
 
 
+def change_menu(lab, text):
+    lab.patch("configmap/menu", {"data": {"index.html": text}})
+
+
+def replicas(case, lab):
+    pods = observe.deployed(lab, "page", ready=False)
+    case.expect(pods, "there is no Deployment named page, or it has no Pod")
+    case.expect(all(map(observe.is_ready, pods)), "not all replicas of page are ready")
+    return pods
+
+
+def served(case, lab):
+    """Return the different pages that the replicas serve."""
+    # A sidecar may be a Pod's first container, so the request is sent from the one that runs nginx.
+    commands = (
+        f"exec {pod.metadata.name} -c {container.name} -- curl -s localhost"
+        for pod in replicas(case, lab)
+        for container in pod.spec.containers
+        if "nginx" in container.image
+    )
+    return {lab.kubectl(command, echo=False).stdout.strip() for command in commands}
+
+
 @check(
-    "The page is the text of the ConfigMap",
+    "The page comes from the ConfigMap",
     points=2,
     answers=("manifest",),
-    hint="Mount the ConfigMap as a volume in the folder that nginx shows, /usr/share/nginx/html.",
+    hint="Mount the ConfigMap as a volume at the directory that nginx serves, /usr/share/nginx/html.",
 )
 def shown(case):
-    said = set(served(case, started(case, workers=1)).values())
-    case.expect(said <= {"Rice", "Fish"}, f"the page says '{min(said)}', which is not in the ConfigMap")
+    pages = served(case, case.begin(started, 2))
+    case.expect(pages == {f"Rice {case.seed}"}, "nginx does not serve the text of index.html from the ConfigMap")
 
 
 @check(
-    "It follows each change, in the same Pods",
+    "The page changes without a restart",
     points=3,
     answers=("manifest",),
-    hint="Variables, and single files mounted with subPath, stay as they were when the container started.",
+    hint="Environment variables, and files that are mounted with subPath, keep their value while the container runs.",
 )
 def follows(case):
-    lab = started(case, workers=2)
-    before = served(case, lab)
+    lab = case.begin(started, 2)
+    before = {pod.metadata.uid: observe.restarts(pod) for pod in replicas(case, lab)}
     for meal in ("Beans", "Plums"):
-        lab.kubectl(f"""patch configmap menu -p '{{"data": {{"index.html": "{meal}"}}}}'""", echo=False)
+        change_menu(lab, meal)
         lab.run("2m")
-        after = served(case, lab)
+        after = {pod.metadata.uid: observe.restarts(pod) for pod in observe.deployed(lab, "page", ready=False)}
+        case.expect(after == before, "a Pod was replaced, or a container was restarted")
         case.expect(
-            set(after.values()) == {meal}, f"two minutes after the change to {meal} it says '{min(after.values())}'"
+            served(case, lab) == {meal}, "two minutes after the ConfigMap changed, the page does not show the new text"
         )
-        case.expect(set(before) == set(after), "the Pods were replaced")

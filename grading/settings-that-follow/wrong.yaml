@@ -1,33 +1,124 @@
-# Typical wrong solutions: the points that they get, and words that their learner must be told.
+# Wrong solutions, with the points and a part of the feedback that each must get.
 sub-path:
-  thought: Only one file is needed, so mount that one.
+  thought: Only one file is needed, so I mount only that file.
   cells:
     manifest: |
-      manifest += """\
-              volumeMounts: [{name: menu, mountPath: /usr/share/nginx/html/index.html, subPath: index.html}]
-            volumes: [{name: menu, configMap: {name: menu}}]
-      """
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: page
+      spec:
+        replicas: 2
+        selector:
+          matchLabels:
+            app: page
+        template:
+          metadata:
+            labels:
+              app: page
+          spec:
+            containers:
+            - name: page
+              image: nginx:1.29
+              volumeMounts:
+              - name: menu
+                mountPath: /usr/share/nginx/html/index.html
+                subPath: index.html
+            volumes:
+            - name: menu
+              configMap:
+                name: menu
   points: 2
-  told: single files mounted with subPath
+  told: mounted with subPath
 
-variable:
-  thought: A variable holds the text, and the page is written at the start.
+restart-on-change:
+  thought: A liveness probe can restart nginx when the menu changes.
   cells:
     manifest: |
-      manifest += """\
-              env: [{name: PAGE, valueFrom: {configMapKeyRef: {name: menu, key: index.html}}}]
-              command: [sh, -c, 'echo "$PAGE" > /usr/share/nginx/html/index.html; exec nginx -g "daemon off;"']
-      """
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: page
+      spec:
+        replicas: 2
+        selector:
+          matchLabels:
+            app: page
+        template:
+          metadata:
+            labels:
+              app: page
+          spec:
+            containers:
+            - name: page
+              image: nginx:1.29
+              volumeMounts:
+              - name: menu
+                mountPath: /menu
+              command: [sh, -c, "cat /menu/index.html > /usr/share/nginx/html/index.html; exec nginx -g 'daemon off;'"]
+              livenessProbe:
+                exec:
+                  command: [cmp, /menu/index.html, /usr/share/nginx/html/index.html]
+                periodSeconds: 5
+            volumes:
+            - name: menu
+              configMap:
+                name: menu
   points: 2
-  told: stay as they were when the container started
+  told: a container was restarted
 
-other-folder:
+other-directory:
   thought: It is mounted, so nginx will find it.
   cells:
     manifest: |
-      manifest += """\
-              volumeMounts: [{name: menu, mountPath: /menu}]
-            volumes: [{name: menu, configMap: {name: menu}}]
-      """
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: page
+      spec:
+        replicas: 2
+        selector:
+          matchLabels:
+            app: page
+        template:
+          metadata:
+            labels:
+              app: page
+          spec:
+            containers:
+            - name: page
+              image: nginx:1.29
+              volumeMounts:
+              - name: menu
+                mountPath: /etc/menu
+            volumes:
+            - name: menu
+              configMap:
+                name: menu
   points: 0
-  told: in the folder that nginx shows
+  told: at the directory that nginx serves
+
+fixed-text:
+  thought: The page only has to show the menu.
+  cells:
+    manifest: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: page
+      spec:
+        replicas: 2
+        selector:
+          matchLabels:
+            app: page
+        template:
+          metadata:
+            labels:
+              app: page
+          spec:
+            containers:
+            - name: page
+              image: nginx:1.29
+              command: [sh, -c, "echo Soup, 5 euros > /usr/share/nginx/html/index.html; exec nginx -g 'daemon off;'"]
+  points: 0
+  told: does not serve the text

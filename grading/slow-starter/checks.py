@@ -1,54 +1,78 @@
-"""Hidden checks of the exercise "It never gets up": other machines, quicker and slower."""
+"""Hidden checks of the exercise "Probes for a slow application"."""
 
 from k8slab.course import check, observe
 from k8slab.kubelet.program import Program
 
 
 def started(case, ready_after, hangs_after=None):
-    """A lab on which the manifest was applied; its program starts this slowly, and may hang later."""
+    """Apply the manifest to a lab on which stock needs this long to start. Return the lab once its Pods run."""
     stock = Program(ready_after=ready_after, ports=(80,), unhealthy_after=hangs_after)
-    return case.applied(programs={"stock:1.0": stock}, workers=1)
+    lab = case.applied(programs={"stock:1.0": stock}, workers=1)
+    lab.run("2s")
+    case.expect(pods(lab), "there is no Deployment named stock, or it has no Pod")
+    case.expect(
+        all(observe.runs_default_command(pod, "stock:1.0") for pod in pods(lab)),
+        "the Pod does not run the image stock:1.0 with its default command",
+    )
+    lab.run_until(lambda lab: all(pod.status.phase == "Running" for pod in pods(lab)), "3m")
+    return lab
+
+
+def pods(lab):
+    return observe.deployed(lab, "stock", ready=False)
+
+
+def restarts(lab):
+    return max(map(observe.restarts, pods(lab)))
 
 
 @check(
-    "It comes up without a restart, on good days and bad",
+    "It starts without a restart, even when it needs two minutes",
     points=2,
     answers=("manifest",),
-    hint="A startupProbe has patience for periodSeconds times failureThreshold; that must be more than two minutes.",
+    hint="A startup probe allows periodSeconds times failureThreshold. That must be more than two minutes.",
 )
 def comes_up(case):
-    for ready_after in ("40s", "118s"):
-        lab = started(case, ready_after)
-        lab.run("160s")
-        pod = case.only(observe.pods(lab))
-        case.expect(observe.restarts(pod) == 0, f"needing {ready_after} it was restarted {observe.restarts(pod)} times")
-        case.expect(observe.is_ready(pod), f"needing {ready_after} to start, it is not ready after 160 s")
+    lab = started(case, "118s")
+    lab.run("3m")
+    case.expect(
+        not restarts(lab),
+        "when the application needs two minutes to start, it is restarted",
+        hint="A probe allows `initialDelaySeconds` plus `periodSeconds` times `failureThreshold`. That must be more "
+        "than 120 seconds.",
+    )
+    case.expect(all(map(observe.is_ready, pods(lab))), "a minute after the application started, its Pod is not ready")
 
 
 @check(
     "It is restarted within a minute when it hangs",
     points=2,
     answers=("manifest",),
-    hint="Without a liveness probe nobody notices that it hangs; with a long delay it is noticed late.",
+    hint="Only a liveness probe notices a hang, and it notices late if its delay or its threshold is large.",
 )
 def restarted(case):
     lab = started(case, "55s", hangs_after="170s")
-    lab.run("160s")
-    case.expect(observe.restarts(case.only(observe.pods(lab))) == 0, "it does not even start in peace")
-    lab.run("75s")
-    case.expect(observe.restarts(case.only(observe.pods(lab))), "a minute after it hung nobody had restarted it")
+    lab.run("165s")
+    case.expect(not restarts(lab), "the application is restarted before it has hung")
+    lab.run("68s")
+    case.expect(
+        all(map(observe.restarts, pods(lab))),
+        "a minute after the application hung, it had not been restarted",
+        hint="Only a liveness probe restarts a container that has started. It acts after `periodSeconds` times "
+        "`failureThreshold`.",
+    )
 
 
 @check(
-    "It gets no customers before it is up",
+    "Its Pod is not ready until it has started",
     answers=("manifest",),
-    hint="A container without a startup or readiness probe counts as ready at once.",
+    hint="Without a startup probe or a readiness probe, a running container is ready at once.",
 )
 def patient(case):
-    lab = started(case, "110s")
-    lab.run("60s")
-    case.expect(
-        not observe.is_ready(case.only(observe.pods(lab))),
-        "it counts as ready a minute after its start, and needs 110 s",
-    )
-    case.expect(observe.restarts(case.only(observe.pods(lab))) == 0, "it is killed before it is up")
+    lab = started(case, "118s")
+    for _ in range(4):
+        lab.run("28s")
+        case.expect(
+            not any(map(observe.is_ready, pods(lab))), "the Pod is ready while the application is still starting"
+        )
+    case.expect(not restarts(lab), "the application is restarted while it is starting")

@@ -1,24 +1,160 @@
-# Typical wrong solutions: the points that they get, and words that their learner must be told.
+# Wrong solutions, with the points and a part of the feedback that each must get.
 no-probe:
-  thought: The probe kills it, so the probe must go.
+  thought: The probe kills it, so I remove the probe.
   cells:
     manifest: |
-      manifest = manifest[:manifest.index("        livenessProbe")]
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: stock
+      spec:
+        replicas: 1
+        selector:
+          matchLabels:
+            app: stock
+        template:
+          metadata:
+            labels:
+              app: stock
+          spec:
+            containers:
+            - name: stock
+              image: stock:1.0
   points: 2
-  told: nobody notices that it hangs
+  told: had not been restarted
 
-long-delay:
-  thought: The probe should begin later.
+slow-liveness:
+  thought: The liveness probe can be as patient as the startup probe.
   cells:
     manifest: |
-      manifest += "          initialDelaySeconds: 130\n"
-  points: 4
-  told: it counts as ready a minute after its start
-
-one-minute:
-  thought: It takes a minute to start, so it gets a minute.
-  cells:
-    manifest: |
-      manifest += "        startupProbe: {httpGet: {port: 80, path: /}, periodSeconds: 5, failureThreshold: 14}\n"
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: stock
+      spec:
+        replicas: 1
+        selector:
+          matchLabels:
+            app: stock
+        template:
+          metadata:
+            labels:
+              app: stock
+          spec:
+            containers:
+            - name: stock
+              image: stock:1.0
+              startupProbe:
+                httpGet:
+                  path: /
+                  port: 80
+                periodSeconds: 5
+                failureThreshold: 36
+              livenessProbe:
+                httpGet:
+                  path: /
+                  port: 80
+                periodSeconds: 5
+                failureThreshold: 36
   points: 3
-  told: that must be more than two minutes
+  told: had not been restarted
+
+delay-only:
+  thought: The liveness probe only has to start later.
+  cells:
+    manifest: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: stock
+      spec:
+        replicas: 1
+        selector:
+          matchLabels:
+            app: stock
+        template:
+          metadata:
+            labels:
+              app: stock
+          spec:
+            containers:
+            - name: stock
+              image: stock:1.0
+              livenessProbe:
+                httpGet:
+                  path: /
+                  port: 80
+                periodSeconds: 5
+                initialDelaySeconds: 130
+  points: 4
+  told: ready while the application is still starting
+
+too-short:
+  thought: It usually needs a minute, so 115 seconds is plenty.
+  cells:
+    manifest: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: stock
+      spec:
+        replicas: 1
+        selector:
+          matchLabels:
+            app: stock
+        template:
+          metadata:
+            labels:
+              app: stock
+          spec:
+            containers:
+            - name: stock
+              image: stock:1.0
+              livenessProbe:
+                httpGet:
+                  path: /
+                  port: 80
+                periodSeconds: 5
+              startupProbe:
+                httpGet:
+                  path: /
+                  port: 80
+                periodSeconds: 5
+                failureThreshold: 23
+  points: 3
+  told: it is restarted
+
+other-image:
+  thought: nginx starts at once.
+  cells:
+    manifest: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: stock
+      spec:
+        replicas: 1
+        selector:
+          matchLabels:
+            app: stock
+        template:
+          metadata:
+            labels:
+              app: stock
+          spec:
+            containers:
+            - name: stock
+              image: nginx:1.29
+              livenessProbe:
+                httpGet:
+                  path: /
+                  port: 80
+                periodSeconds: 5
+              startupProbe:
+                httpGet:
+                  path: /
+                  port: 80
+                periodSeconds: 5
+                failureThreshold: 36
+  points: 0
+  told: does not run the image stock:1.0

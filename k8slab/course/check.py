@@ -20,7 +20,6 @@ from k8slab.course.answers import is_blank, is_manifest_name
 from k8slab.course.prepared import FOREIGN, prepare, since
 from k8slab.course.shortcuts import replay_prepared, without_shortcuts
 from k8slab.errors import K8sLabError
-from k8slab.lab.naming import CommandError
 from k8slab.sim.journal import Journal
 
 if TYPE_CHECKING:
@@ -163,6 +162,8 @@ class Case:
 
     def apply(self, lab: Lab, name: str = "manifest") -> None:
         """Apply the manifest in this answer to a lab. If it is rejected, the error explains the mistake."""
+        from k8slab.lab.naming import CommandError
+
         manifest = self.manifest(name)
         try:
             lab.apply(manifest, echo=False)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import builtins
 import os
 import sys
 from collections.abc import Iterable, Sequence
@@ -258,6 +259,8 @@ def _load(path: Path, text: str | None = None) -> dict[str, Any]:
 def _namespace() -> dict[str, Any]:
     """Return the variables of the running notebook; none outside IPython."""
     shell = sys.modules["IPython"].get_ipython() if "IPython" in sys.modules else None
+    # The grader's shell is not IPython's global instance, but it defines this built-in while a cell runs.
+    shell = shell or getattr(builtins, "get_ipython", lambda: None)()
     return shell.user_ns if shell else {}
 
 

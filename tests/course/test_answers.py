@@ -70,7 +70,6 @@ def notebook(tmp_path, monkeypatch):
     InteractiveShell.clear_instance()
     opened = Notebook(make_shell())
     opened.shell.kernel = opened
-    monkeypatch.setattr("IPython.get_ipython", lambda: opened.shell)
     opened.run("from k8slab.course import Exercise, Lesson\nexercise = Exercise('hello')\nlab = Lab(workers=1)")
     yield opened
     InteractiveShell.clear_instance()

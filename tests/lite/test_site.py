@@ -60,7 +60,7 @@ def test_an_exercise_is_checked_and_its_marks_stay(learner):
     learner.run("from k8slab.course import Exercise; exercise = Exercise('self-healing')")
     assert "✗" in learner.run("exercise.check(manifest='kind: Pod')")
     learner.run(solution(EXERCISE, "manifest"))
-    assert "✗" not in learner.run("exercise.check(manifest=manifest)")
+    assert "✗" not in learner.run("exercise.check(task=1)")
     assert "Restart Kernel and Run All Cells" in learner.run("exercise.rehearse()")
 
     learner.page.goto(learner.address)

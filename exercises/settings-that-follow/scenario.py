@@ -1,0 +1,9 @@
+"""A cluster with the ConfigMap that the page should come from."""
+
+from k8slab import Lab
+
+
+def scenario(seed):
+    lab = Lab(workers=1, seed=seed)
+    lab.kubectl("create configmap menu --from-literal=index.html='Soup, 4 euros'", echo=False)
+    return lab
