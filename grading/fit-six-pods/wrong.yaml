@@ -27,10 +27,14 @@ control-plane:
   thought: There is a third node, and it is idle.
   cells:
     room: |
-      kubectl patch deployment till -p '{"spec": {"template": {"spec": {"nodeName": "control-plane-1"}}}}'
-      kubectl scale deployment till --replicas=1
-      lab.run("30s")
-      kubectl scale deployment till --replicas=4
+      kubectl taint node control-plane-1 node-role.kubernetes.io/control-plane-
+      oven = lab.list("pods", selector="app=oven")[0].spec.nodeName
+      other = "worker-1" if oven == "worker-2" else "worker-2"
+      small = next(pod.metadata.name for pod in lab.list("pods", selector="app=till") if pod.spec.nodeName == other)
+      kubectl cordon worker-1 worker-2
+      kubectl delete pod {small}
+      lab.run("10s")
+      kubectl uncordon worker-1 worker-2
   points: 2
   told: runs on control-plane-1
 

@@ -33,6 +33,6 @@ tested-afterwards:
       kubectl delete hpa shop
       kubectl autoscale deployment shop --min=2 --max=8 --cpu=40% --name=sale
       load = lab.traffic("svc/shop", rps=100)
-      lab.run("3m")
+      lab.run("1m")
       load.stop()
     try: ''

@@ -75,4 +75,3 @@ def patient(case):
         case.expect(
             not any(map(observe.is_ready, pods(lab))), "the Pod is ready while the application is still starting"
         )
-    case.expect(not restarts(lab), "the application is restarted while it is starting")

@@ -161,7 +161,7 @@ class Case:
         return lab
 
     def apply(self, lab: Lab, name: str = "manifest") -> None:
-        """Apply the manifest in this answer to a lab. If it is rejected, the error explains the mistake."""
+        """Apply the manifest in this answer to a lab. Fails the check, with a hint, if it is rejected."""
         from k8slab.lab.naming import CommandError
 
         manifest = self.manifest(name)
@@ -173,7 +173,7 @@ class Case:
                 raise
             # kubectl's advice to install CRDs misleads someone who mistyped a built-in kind.
             message = str(error).replace("\nensure CRDs are installed first", "")
-            raise CommandError(f"The cluster rejected your manifest. {hint} ({message})") from None
+            raise Failed(f"the cluster rejected your manifest: {message.removeprefix('error: ')}", hint) from None
 
     def settle(self, lab: Lab) -> None:
         """Let a lab finish what it has started, so that a paused clock does not fail a correct answer."""

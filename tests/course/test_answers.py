@@ -5,9 +5,8 @@ import pytest
 from k8slab import Lab
 from k8slab.course import hints
 from k8slab.course.answers import objects_in
-from k8slab.course.check import Case
+from k8slab.course.check import Case, Failed
 from k8slab.course.shell import make_shell, plain_answers
-from k8slab.errors import K8sLabError
 from k8slab.grader.run_cache import _read
 
 CHECKS = """
@@ -186,9 +185,9 @@ def lab():
     ],
 )
 def test_a_rejected_manifest_gets_the_hint_for_its_mistake(lab, manifest, hint):
-    with pytest.raises(K8sLabError) as rejected:
+    with pytest.raises(Failed) as rejected:
         Case({"manifest": manifest}).apply(lab)
-    assert hint in str(rejected.value)
+    assert hint in rejected.value.hint
 
 
 def test_the_state_of_a_cluster_gives_hints():
