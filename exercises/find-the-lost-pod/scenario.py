@@ -1,4 +1,4 @@
-"""A shop whose orders ran in a Pod of nobody, on a machine that has lost its power."""
+"""A shop whose orders application ran as a standalone Pod, on a node that has lost power."""
 
 from k8slab import Lab
 

@@ -1,4 +1,4 @@
-"""Small Pods that came first and stand in the way of a large one."""
+"""Small Pods that were scheduled first, and leave no node with room for a large one."""
 
 from k8slab import Lab
 

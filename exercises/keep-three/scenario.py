@@ -1,4 +1,4 @@
-"""Three web servers that were started by hand, and belong to nobody."""
+"""Three web servers that run as standalone Pods."""
 
 from k8slab import Lab
 

@@ -1,4 +1,4 @@
-"""A cache that is told to take more memory than its container may have."""
+"""A cache that is configured to use more memory than its container's limit."""
 
 from k8slab import Lab
 

@@ -1,4 +1,4 @@
-"""A program that ends, run as if it were a server."""
+"""A task that exits, in a Pod that always restarts it."""
 
 from k8slab import Lab
 from k8slab.kubelet.program import Program

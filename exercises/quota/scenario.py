@@ -1,4 +1,4 @@
-"""A namespace whose quota has room for three of four copies."""
+"""A namespace whose quota has room for three of four replicas."""
 
 from k8slab import Lab
 

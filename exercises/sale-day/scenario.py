@@ -1,4 +1,4 @@
-"""A shop with an autoscaler that does nothing. (Who reads on, misses the fun.)"""
+"""A shop with an autoscaler that does nothing. Reading this file gives away the cause."""
 
 from k8slab import Lab
 from k8slab.kubelet.program import Program

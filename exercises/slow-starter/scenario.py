@@ -1,4 +1,4 @@
-"""A program that needs a minute to start, and is killed before."""
+"""An application that needs a minute to start, and a liveness probe that restarts it too early."""
 
 from k8slab import Lab
 from k8slab.kubelet.program import Program

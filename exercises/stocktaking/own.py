@@ -1,4 +1,4 @@
-"""What differs from learner to learner: whose Pods are counted, and how many there are."""
+"""The values that differ for each learner: the team, the port, and the seed for the numbers of Pods."""
 
 TEAMS = ("badgers", "herons", "otters", "voles")
 

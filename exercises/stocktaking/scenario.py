@@ -1,4 +1,4 @@
-"""Three shops in which four teams run programs whose names say nothing."""
+"""Three namespaces in which four teams run applications that only their labels identify."""
 
 from random import Random
 
@@ -11,7 +11,7 @@ apiVersion: apps/v1
 kind: Deployment
 metadata: {{name: program-{number}, namespace: {shop}}}
 spec:
-  replicas: {copies}
+  replicas: {replicas}
   selector: {{matchLabels: {{program: p{number}}}}}
   template:
     metadata: {{labels: {{program: p{number}, team: {team}, part: {part}}}}}
@@ -24,13 +24,13 @@ def scenario(seed, own):
     lab = Lab(workers=3, seed=seed)
     programs = []
     for team in TEAMS:
-        # No two shops have the same number: one is the busiest.
-        for shop, copies in zip(SHOPS, random.sample(range(1, 5), len(SHOPS)), strict=True):
-            programs += [(shop, team, "web", copies), (shop, team, "queue", 1)]
+        # The numbers differ, so that exactly one namespace has the most Pods.
+        for shop, replicas in zip(SHOPS, random.sample(range(1, 5), len(SHOPS)), strict=True):
+            programs += [(shop, team, "web", replicas), (shop, team, "queue", 1)]
     random.shuffle(programs)
     for shop in SHOPS:
         lab.kubectl(f"create namespace {shop}", echo=False)
-    for number, (shop, team, part, copies) in enumerate(programs, 1):
-        lab.apply(MANIFEST.format(number=number, shop=shop, team=team, part=part, copies=copies), echo=False)
+    for number, (shop, team, part, replicas) in enumerate(programs, 1):
+        lab.apply(MANIFEST.format(number=number, shop=shop, team=team, part=part, replicas=replicas), echo=False)
     lab.run("30s")
     return lab

@@ -12,7 +12,7 @@ plain-pod:
         - name: report
           image: report:1.0
   points: 0
-  told: restartPolicy is Always
+  told: is `Always` by default
 
 never:
   thought: 'restartPolicy: Never makes it run once.'
@@ -90,7 +90,7 @@ deployment:
             - name: report
               image: report:1.0
   points: 0
-  told: use a Job
+  told: Use a Job
 
 own-command:
   thought: The example in the docs has a command, so I need one.

@@ -28,7 +28,7 @@ web-stays:
             - name: render
               image: nginx:1.29
   points: 4
-  told: does not move running Pods
+  told: only keeps new Pods away
 
 web-deleted:
   thought: Without web, no Pod of web runs on the node.
@@ -102,7 +102,7 @@ prefer-no-schedule:
             - name: render
               image: nginx:1.29
   points: 4
-  told: only a preference
+  told: '`PreferNoSchedule` is not enough'
 
 left-cordoned:
   thought: drain keeps all Pods away.

@@ -74,7 +74,7 @@ projected:
                     name: menu
 
 copied-by-a-sidecar:
-  thought: A second container copies the file every ten seconds.
+  thought: A second container refreshes the file every ten seconds.
   cells:
     manifest: |
       apiVersion: apps/v1

@@ -93,7 +93,7 @@ no-volume:
               restartPolicy: Always
               command: ["tail", "-n", "+1", "-F", "/var/log/report.log"]
   points: 3
-  told: mount the same volume
+  told: mount the same `emptyDir` volume
 
 prints-its-own-lines:
   thought: The check only looks for five lines.

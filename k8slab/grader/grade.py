@@ -16,6 +16,7 @@ import msgspec
 
 from k8slab.course.own import identity, own_values
 from k8slab.course.prepared import scenario_of
+from k8slab.course.syllabus import read_course
 from k8slab.errors import K8sLabError
 from k8slab.grader import result_cache, run_cache
 from k8slab.grader.backends.papermill_import import load_papermill
@@ -109,10 +110,14 @@ def _write_labs(result: Result, folder: Path) -> None:
 
 @functools.cache
 def _lesson(exercise: Path) -> str:
-    """The lesson that an exercise belongs to, as its notebook says it."""
-    with contextlib.suppress(OSError, Unreadable):
-        return str(read(exercise / "exercise.ipynb")[0]["metadata"]["k8slab"].get("lesson", ""))
-    return ""
+    """Return the lesson that an exercise's notebook names: its title if it is a bundled one, else its name."""
+    name = ""
+    with contextlib.suppress(OSError, K8sLabError):
+        name = str(read(exercise / "exercise.ipynb")[0]["metadata"]["k8slab"].get("lesson", ""))
+        if lesson := read_course().entry(name):
+            # An instructor's course may number the lesson differently.
+            return lesson.title.partition(". ")[2] or name
+    return name
 
 
 class Task(NamedTuple):

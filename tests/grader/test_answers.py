@@ -7,10 +7,10 @@ from tests.grader.submitting import GOOD, grade, notebook
 WRONG = {
     "a bare Pod": (
         "apiVersion: v1\nkind: Pod\nmetadata: {name: web}\nspec: {containers: [{name: w, image: nginx}]}",
-        "there is no Deployment called web",
+        "there is no Deployment named web",
     ),
-    "two replicas": (GOOD.replace("replicas: 3", "replicas: 2"), "after 3 minutes 2 are ready"),
-    "another image": (GOOD.replace("nginx:1.29", "redis:7.4"), "should run nginx"),
+    "two replicas": (GOOD.replace("replicas: 3", "replicas: 2"), "is 2, not 3"),
+    "another image": (GOOD.replace("nginx:1.29", "redis:7.4"), "do not run nginx"),
     "an unknown field": (GOOD.replace("replicas", "replica"), 'unknown field "spec.replica"'),
     "broken YAML": ("apiVersion: [", "yaml"),
     "nothing": ("", "there is no answer yet"),

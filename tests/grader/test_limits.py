@@ -17,7 +17,7 @@ def test_a_crash_costs_only_what_depends_on_it(template, settings):
     assert "cell 4 (crashed)" in result.message
     assert result.score == result.max_score
     page = (settings.out / result.feedback).read_text(encoding="utf-8")
-    assert "ended the process" in page
+    assert "crashed the process" in page
 
 
 def test_an_endless_loop_is_stopped(template, settings):

@@ -5,6 +5,7 @@ import json
 import msgspec
 
 from k8slab import Lab
+from k8slab.course.syllabus import read_course
 from k8slab.grader.reports import feedback, overview
 from k8slab.grader.reports.result import Result
 from k8slab.grader.reports.similarity import alike
@@ -16,7 +17,7 @@ def test_the_cluster_on_which_a_check_failed_can_be_opened(template, settings):
     page = (settings.out / result.feedback).read_text(encoding="utf-8")
     name = "someone-three_copies_run.k8slab"
     assert f'Lab.load("{name}")' in page
-    assert "11-a-worker-dies" in page
+    assert read_course().entry("node-failure").title.partition(". ")[2] in page
     assert len(Lab.load(settings.out / "feedback" / name).list("pods", namespace="default")) == 2
 
 
