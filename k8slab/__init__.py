@@ -3,7 +3,7 @@
 >>> from k8slab import Lab
 >>> lab = Lab(workers=3)
 
-Importing this package is cheap: what draws, serves or grades is imported when first used.
+Importing this package is fast, because the widgets, the server and the grader are imported on first use.
 """
 
 from __future__ import annotations
@@ -15,18 +15,19 @@ from k8slab.errors import K8sLabError
 from k8slab.lazy import lazy_exports
 
 with lazy_exports(globals()):
+    from k8slab.api.object_types import APIObject
     from k8slab.lab import Lab
     from k8slab.runtime.program import Program
 
 __version__ = "0.3.0"
 
-__all__ = ["K8sLabError", "Lab", "Program", "__version__", "load_ipython_extension"]
+__all__ = ["APIObject", "K8sLabError", "Lab", "Program", "__version__", "load_ipython_extension"]
 
 moved.install()
 
 
 def load_ipython_extension(ipython: Any) -> None:
-    """What ``%load_ext k8slab`` does: magics, completion and plain errors for the lab in this notebook."""
+    """Add the magics, kubectl completion and short error messages to a notebook: ``%load_ext k8slab``."""
     from k8slab.kernel.magics import load
 
     load(ipython)

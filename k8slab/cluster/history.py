@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Iterator
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.api.codec import encode_json, to_dict
 from k8slab.api.scheme import SCHEME, Scheme
@@ -15,6 +15,9 @@ from k8slab.etcd.store import CompactedError, Store
 from k8slab.sim.causes import Trace, Write
 from k8slab.sim.clock import SECOND, Clock
 from k8slab.sim.duration import format_duration
+
+if TYPE_CHECKING:
+    from k8slab.api.object_types import APIObject
 
 
 class ForgottenError(CompactedError):
@@ -38,7 +41,7 @@ class Change(NamedTuple):
     after: Any
 
     @property
-    def object(self) -> Any:
+    def object(self) -> APIObject:
         """The object as it was after the change, or before its deletion."""
         return self.after if self.after is not None else self.before
 
@@ -58,14 +61,14 @@ class Snapshot:
         use = ".list('pods'), .get('pods', 'default', name)"
         return f"<Snapshot at {seconds(self.time)}, revision {self.revision}: {use}>"
 
-    def list(self, resource: str, namespace: str | None = None) -> tuple[Any, ...]:
+    def list(self, resource: str, namespace: str | None = None) -> tuple[APIObject, ...]:
         """All objects of a resource (any name that kubectl takes), sorted by namespace and name."""
         prefix = storage_prefix(self._scheme.resource(resource))
         if namespace:
             prefix += namespace + "/"
         return tuple(kv.value for kv in self._store.range(prefix, revision=self.revision))
 
-    def get(self, resource: str, namespace: str | None, name: str) -> Any:
+    def get(self, resource: str, namespace: str | None, name: str) -> APIObject | None:
         """One object, or None where there was none."""
         found = self._scheme.resource(resource)
         key = storage_prefix(found) + (f"{namespace or 'default'}/" if found.namespaced else "") + name

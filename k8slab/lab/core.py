@@ -1,4 +1,4 @@
-"""A cluster, its parts, and the passing of its time."""
+"""The base of `Lab`: access to the cluster's parts, and control of the clock."""
 
 from __future__ import annotations
 
@@ -34,14 +34,14 @@ if TYPE_CHECKING:
     from k8slab.serve.server import Server
 
 Duration = str | float
-"""A text such as ``30s`` or ``1h30m``, or a number of seconds."""
+"""A string such as ``"30s"`` or ``"1h30m"``, or a number of seconds."""
 
 
 class Core(LearnersCode):
-    """A cluster in a notebook: its parts, and time."""
+    """A cluster with its parts and its clock."""
 
     keyboard: Any = None
-    """Who types while a command runs (`kubectl.terminal.Keyboard`); None: nobody can."""
+    """The source of input for interactive commands (`kubectl.terminal.Keyboard`), or None if there is none."""
 
     _recorder: Recorder | None = None
 
@@ -49,9 +49,9 @@ class Core(LearnersCode):
         self.cluster = cluster
         self.namespace = "default"
         self.contexts = own()
-        """What `kubectl config` keeps."""
+        """The contexts of `kubectl config`."""
         self.background: dict[str, Background] = {}
-        """What goes on on machines after the scripts that started it, by their names."""
+        """The background commands of each node, by node name."""
         self.playing = False
         self.speed = 1.0
         self._player: Any = None
@@ -64,7 +64,7 @@ class Core(LearnersCode):
         return lab
 
     def __getstate__(self) -> dict[str, Any]:
-        # A copy is neither played nor served, and nobody is logged in: threads and ports belong to this lab.
+        # A copy has no running clock, server or logins, because threads and ports belong to this lab.
         own = {"playing": False, "keyboard": None, "_player": None, "_server": None, "background": {}, "_terminals": {}}
         return {**self.__dict__, **own, "_recorder": None}
 
@@ -77,7 +77,11 @@ class Core(LearnersCode):
         return self.lock if self._recorder is None else self._recorder.acting(description)
 
     def terminal(self, machine: str) -> Terminal:
-        """Who is logged into a machine."""
+        """Return the state that a node's shell keeps between scripts. To open a terminal, use ``shell``.
+
+        Args:
+            machine: The node's name.
+        """
         from k8slab.lab.terminals import Terminal
 
         # Labs that were pickled by earlier releases have none.
@@ -88,77 +92,118 @@ class Core(LearnersCode):
 
     @property
     def client(self) -> Client:
-        """The administrator's API client."""
+        """An API client with the permissions of the cluster administrator."""
         return self.cluster.client
 
     @property
     def clock(self) -> Clock:
-        """The virtual clock (read it; let time pass with ``run``)."""
+        """The simulation's clock, which counts microseconds. Use ``run`` to advance it."""
         return self.cluster.clock
 
     @property
     def lock(self) -> RLock:
-        """The gate's lock: held while somebody changes the cluster."""
+        """The lock that is held while the cluster changes. Hold it to read a consistent state during ``play``."""
         return self.cluster.gate.lock
 
     @property
     def faults(self) -> Faults:
-        """Things that go wrong: ``lab.faults.crash("kube-scheduler")``, ``lab.faults.heal()``."""
+        """Fault injection: crash components, partition the network, slow down disks, and undo it all.
+
+        Examples:
+            >>> lab = Lab()
+            >>> lab.faults.crash("kube-scheduler")
+            >>> lab.faults.heal()
+        """
         return self.cluster.faults
 
     @property
     def etcd(self) -> Etcd:
-        """What the cluster remembers, and who keeps it: ``lab.etcd``, ``lab.etcd.save("backup.db")``."""
+        """The cluster's etcd: its members, keys and backups.
+
+        Examples:
+            >>> Lab().etcd.leader
+            'control-plane-1'
+        """
         from k8slab.lab.etcd import Etcd
 
         return Etcd(self.cluster, self)
 
     @property
     def cloud(self) -> Console:
-        """The cloud's console, with ``Lab(cloud=True)``: ``lab.cloud.stop("worker-1")``, ``print(lab.cloud)``."""
+        """The cloud provider's console, for a lab that was created with ``Lab(cloud=True)``."""
         return self.cluster.cloud
 
     @property
     def history(self) -> History:
-        """All changes since the boot, with who made them, when and why."""
+        """The history of all changes since the cluster booted, each with its actor, time and cause."""
         return self.cluster.history
 
     @property
     def audit(self) -> AuditLog:
-        """Who asked the API server for what: ``lab.audit.start()``, then ``lab.audit.rows()``."""
+        """The API server's audit log. Call ``lab.audit.start()``, then read ``lab.audit.rows()``."""
         return self.cluster.audit
 
     @property
     def metrics(self) -> Adapter:
-        """Metrics for autoscalers: ``lab.metrics.pods("http_requests", total=300, selector="app=web")``."""
+        """Custom and external metrics for HorizontalPodAutoscalers."""
         return self.cluster.metrics.adapter
 
     @property
     def images(self) -> Registry:
-        """The image registry; ``lab.images["shop:v2"] = Program(...)`` adds one, kept by `save`."""
+        """The image registry. ``lab.images["shop:v2"] = Program(...)`` adds an image."""
         return self.cluster.images
 
     @property
     def now(self) -> float:
-        """Virtual seconds since the lab was ready."""
+        """The lab time, in seconds since the cluster became ready."""
         return self.cluster.clock.now / SECOND
 
     # -- time ----------------------------------------------------------------------------
 
     def run(self, duration: Duration) -> None:
-        """Let virtual time pass: ``lab.run("30s")``. After a second a bar shows how far it has come."""
+        """Advance lab time. A progress bar appears if this takes more than a second of real time.
+
+        Args:
+            duration: A string such as ``"30s"`` or ``"1h30m"``, or a number of seconds.
+
+        Raises:
+            DurationError: The duration is invalid or negative.
+
+        Examples:
+            >>> lab = Lab()
+            >>> lab.run("1m30s")
+            >>> lab.now
+            90.0
+        """
         from k8slab.widgets.progress import watched
 
         self.cluster.advance(parse_duration(duration), watched)
 
     def run_until(self, condition: Callable[[Self], object], timeout: Duration = "10m") -> bool:
-        """Let time pass until ``condition(lab)`` is true, at most ``timeout``; returns whether it became true."""
+        """Advance lab time until a condition is true.
+
+        Args:
+            condition: A function that takes the lab.
+            timeout: The maximum lab time to wait, as a string or in seconds.
+
+        Returns:
+            True if the condition became true, or False after the timeout.
+
+        Raises:
+            CommandError: ``condition`` is not a function.
+
+        Examples:
+            >>> lab = Lab()
+            >>> _ = lab.kubectl("run web --image=nginx", echo=False)
+            >>> lab.run_until(lambda lab: lab.get("pod/web").status.phase == "Running")
+            True
+        """
         if not callable(condition):
             raise CommandError(f"run_until takes a function of the lab, not {condition!r}")
         return self._wait(lambda: condition(self), timeout)
 
     def _wait(self, reached: Callable[[], object], timeout: Duration) -> bool:
-        """Let time pass until ``reached()``; as in `run` a bar shows that it goes on."""
+        """Advance lab time until ``reached()`` is true, with a progress bar as in `run`."""
         from k8slab.widgets.progress import Progress
 
         clock, most = self.cluster.clock, parse_duration(timeout)
@@ -171,27 +216,63 @@ class Core(LearnersCode):
             return self.cluster.run_until(look, most)
 
     def settle(self, quiet: Duration = "10s", timeout: Duration = "10m") -> bool:
-        """Let time pass until nothing has changed for ``quiet`` but heartbeats and events.
+        """Advance lab time until the cluster stops changing. Heartbeats and Events do not count as changes.
 
-        Returns False where something still changed after ``timeout``.
+        Args:
+            quiet: How long nothing may change, as a string or in seconds.
+            timeout: The maximum lab time to wait, as a string or in seconds.
+
+        Returns:
+            True if the cluster settled, or False after the timeout.
+
+        Examples:
+            >>> Lab().settle()
+            True
         """
         watch = Stillness(self.cluster, parse_duration(quiet))
         return self._wait(watch.reached, timeout)
 
     def run_until_ready(self, timeout: Duration = "10m") -> bool:
-        """Let time pass until every Pod is ready (or has completed) and Services lead there, at most ``timeout``."""
+        """Advance lab time until every Pod is ready or has completed, and Services route to the ready Pods.
+
+        Args:
+            timeout: The maximum lab time to wait, as a string or in seconds.
+
+        Returns:
+            True if all Pods became ready, or False after the timeout.
+
+        Examples:
+            >>> lab = Lab()
+            >>> _ = lab.kubectl("create deployment web --image=nginx", echo=False)
+            >>> lab.run_until_ready()
+            True
+        """
         reached = self._wait(Readiness(self.cluster).reached, timeout)
         if reached:
             self.cluster.advance(self.cluster.cni.rulebook.behind)
         return reached
 
     def play(self, speed: float = 1.0) -> None:
-        """Let virtual time pass by itself, ``speed`` virtual seconds a second, until ``pause``; the cell returns."""
+        """Start the clock in the background, and return immediately.
+
+        The clock runs until you call ``pause`` or close the last widget that shows the lab.
+
+        Args:
+            speed: Seconds of lab time per real second.
+
+        Raises:
+            ValueError: The speed is not a positive number.
+
+        Examples:
+            >>> lab = Lab()
+            >>> lab.play(speed=10)
+            >>> lab.pause()
+        """
         from k8slab.widgets.player import player_of
 
         player_of(self).play(speed)
 
     def pause(self) -> None:
-        """Stop what ``play`` began."""
+        """Stop the clock after ``play``."""
         if self._player is not None:
             self._player.pause()

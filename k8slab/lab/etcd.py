@@ -1,4 +1,4 @@
-"""etcd as a notebook sees it: `lab.etcd` shows its members, its keys and its revision, and makes backups."""
+"""`lab.etcd`: the members, keys and backups of the cluster's etcd."""
 
 from __future__ import annotations
 
@@ -19,6 +19,7 @@ from k8slab.views.frame import frame, table
 
 if TYPE_CHECKING:
     from k8slab.cluster.cluster import Cluster
+    from k8slab.widgets.members import MembersView
 
 HEAD = "k8slab etcd backup of revision "
 HEADS = ("MEMBER", "ROLE", "TERM", "INDEX", "APPLIED")
@@ -40,11 +41,14 @@ class Member(Struct, frozen=True):
 
 
 class Etcd:
-    """The cluster's etcd.
+    """The cluster's etcd, available as ``lab.etcd``. A notebook shows it as a table of members.
 
-    Args:
-        cluster: whose it is.
-        lab: the lab around it, which `view` shows.
+    Examples:
+        >>> lab = Lab()
+        >>> lab.etcd.keys("/registry/namespaces/d")
+        ['/registry/namespaces/default']
+        >>> lab.etcd.get("/registry/namespaces/default")
+        <Namespace default>
     """
 
     def __init__(self, cluster: Cluster, lab: Any = None) -> None:
@@ -52,7 +56,7 @@ class Etcd:
 
     @property
     def members(self) -> list[Member]:
-        """All members, by the names of their nodes."""
+        """The members, each named after its control plane node."""
         etcd = self._cluster.etcd
         found = []
         for name in etcd.hosts:
@@ -69,14 +73,18 @@ class Etcd:
 
     @property
     def revision(self) -> int:
-        """The newest revision: each write makes one."""
+        """The current revision. Every write increases it by one."""
         return self._cluster.store.number()
 
     def ring(self, size: int = 0) -> Ring:
-        """Return a standalone Raft group to step through by hand. By default it has etcd's size, and at least 3."""
+        """Return a standalone Raft group to step through by hand. It does not affect the cluster.
+
+        Args:
+            size: The number of members. The default is the size of the lab's etcd, but at least 3.
+        """
         return Ring(size or max(3, len(self.members)), self._cluster.seed)
 
-    def view(self) -> Any:
+    def view(self) -> MembersView:
         """Show the members live (needs ipywidgets): their terms and logs, and the messages in flight.
 
         You can drop messages, cut and restore links, and make members time out or crash. Each action is a fault of the
@@ -87,11 +95,16 @@ class Etcd:
         return MembersView(self._lab, MemberRing(self._cluster))
 
     def keys(self, prefix: str = "/registry/") -> list[str]:
-        """Return the keys with this prefix."""
+        """Return the keys that start with ``prefix``."""
         return [kv.key for kv in self._cluster.store.range(prefix)]
 
     def get(self, key: str, revision: int = 0) -> Any:
-        """What is stored under a key now, or was at a revision; None where nothing is."""
+        """Return the value of a key, or None if the key does not exist.
+
+        Args:
+            key: The whole key, such as ``"/registry/pods/default/web"``.
+            revision: An earlier revision to read. 0 is the current one.
+        """
         found = self._cluster.store.get(key, revision)
         return None if found is None else found.value
 
@@ -114,7 +127,19 @@ class Etcd:
         return shown
 
     def save(self, path: str | Path) -> None:
-        """Write a backup into a file, as `etcdctl snapshot save` does on a machine. Raises BackupError."""
+        """Write a backup to a file, like ``etcdctl snapshot save``.
+
+        Args:
+            path: The file to write, on your own computer.
+
+        Raises:
+            BackupError: The file cannot be written.
+
+        Examples:
+            >>> lab = Lab()
+            >>> lab.etcd.save("backup.db")
+            >>> lab.etcd.restore("backup.db")
+        """
         with self._cluster.gate.lock:
             text = f"{HEAD}{self.revision}\n{take(self._cluster.store)}\n"
         try:
@@ -123,7 +148,14 @@ class Etcd:
             raise BackupError(f"cannot write {path}: {error.strerror}") from None
 
     def restore(self, path: str | Path) -> None:
-        """Restore the cluster from a backup. Objects created since then are lost. Raises BackupError."""
+        """Restore the cluster from a backup. Objects created since the backup are lost.
+
+        Args:
+            path: A file that ``save`` wrote.
+
+        Raises:
+            BackupError: The file cannot be read, is not a backup, or is damaged.
+        """
         try:
             text = textfile.decode(Path(path).read_bytes())
         except OSError as error:

@@ -27,10 +27,25 @@ class Explanation(Networked, Travel):
     """A cluster that explains itself."""
 
     def why(self, target: str, namespace: str | None = None, at: Duration | None = None) -> Display:
-        """Show the writes that led to an object's current state, or to its state at the earlier time ``at``.
+        """Show the chain of writes that led to an object's state.
 
-        ``"pod/hello"`` is the Pod of that name, else the newest Pod of the workload ``hello``, else the newest whose
-        name starts with ``hello``. ``.graph`` is a ``networkx.DiGraph``. Raises CommandError if there is none.
+        Args:
+            target: ``kind/name``. ``"pod/web"`` is the Pod with that name, or else the newest Pod of the workload
+                ``web``, or else the newest Pod whose name starts with ``web``.
+            namespace: The object's namespace. The default is ``lab.namespace``.
+            at: An earlier lab time, as a string or in seconds. The default is now.
+
+        Returns:
+            The explanation. Its ``graph`` is a ``networkx.DiGraph``.
+
+        Raises:
+            CommandError: No such object has ever existed in this lab.
+
+        Examples:
+            >>> lab = Lab()
+            >>> _ = lab.kubectl("create deployment web --image=nginx", echo=False)
+            >>> "replicaset-controller" in lab.why("pod/web").text
+            True
         """
         time = None if at is None else self._past(at) / SECOND
         shown = self._why(target, namespace, at)
@@ -54,10 +69,23 @@ class Explanation(Networked, Travel):
     ) -> Decision:
         """Show how the scheduler placed a Pod: the filter results and scores of every node.
 
-        ``target`` is a Pod, or a name as for ``why``; deleted Pods work too (``uid`` chooses among Pods with the same
-        name). ``attempt`` counts from 1, or back from -1, the last. ``node`` adds what would have to change for the Pod
-        to go there. The result's ``.live()`` has controls for attempts and nodes.
-        Raises CommandError if no scheduler has tried to place the Pod.
+        Args:
+            target: A Pod, or a name as for ``why``. Deleted Pods work too.
+            namespace: The Pod's namespace. The default is ``lab.namespace``.
+            attempt: The scheduling attempt. 1 is the first, and -1 is the last.
+            node: A node's name. The result then says what would have to change for the Pod to be placed there.
+            uid: The Pod's UID, to choose among Pods with the same name.
+
+        Returns:
+            The decision. Its ``live()`` method adds controls for attempts and nodes.
+
+        Raises:
+            CommandError: No scheduler has tried to place the Pod.
+
+        Examples:
+            >>> lab = Lab()
+            >>> _ = lab.kubectl("run web --image=nginx", echo=False)
+            >>> decision = lab.explain("pod/web", node="control-plane-1")
         """
         if not isinstance(target, str):
             namespace, uid = target.metadata.namespace, target.metadata.uid
@@ -92,11 +120,24 @@ class Explanation(Networked, Travel):
         names: tuple[str, str] | None = None,
         timeout: Duration = "10m",
     ) -> Display:
-        """Run the same workload under two scheduler configurations, each in a fresh lab, and show what differs.
+        """Run a workload under two scheduler configurations, each in a new lab, and show the differences.
 
-        ``workload`` is what ``apply`` takes. A profile is what ``Lab(scheduler_config=...)`` takes (None is the
-        default one), or a plugin as ``lab.plugin`` takes it, which joins the default ones. The labs are set up as
-        this one, unless ``workers`` or ``seed`` say otherwise; this one is left alone.
+        The new labs have the same setup as this one, which does not change.
+
+        Args:
+            workload: A manifest, as for ``apply``.
+            profile_a: A value for ``Lab(scheduler_config=...)``, None for the default profile, or a plugin as for
+                ``plugin``, which is added to the default profile.
+            profile_b: The profile to compare it with.
+            workers: The workers of the new labs, as for ``Lab``.
+            seed: The seed of the new labs.
+            names: Labels for the two profiles.
+            timeout: The maximum lab time to wait for each lab to settle, as a string or in seconds.
+
+        Examples:
+            >>> lab = Lab()
+            >>> workload = lab.kubectl("create deployment web --image=nginx --dry-run=client -o yaml", echo=False).text
+            >>> comparison = lab.compare_profiles(workload, "LeastAllocated", "MostAllocated")
         """
         from k8slab.views.comparison import compare, comparison_html, comparison_svg, comparison_text, side
 
@@ -117,7 +158,18 @@ class Explanation(Networked, Travel):
         return composable("PictureView", self, shown)
 
     def recovery(self, target: str, namespace: str | None = None) -> Display:
-        """Show a workload's desired and ready replicas over time, and how long each shortfall lasted."""
+        """Show a workload's desired and ready replicas over time, and how long each shortfall lasted.
+
+        Args:
+            target: A Deployment, ReplicaSet or StatefulSet, such as ``"deployment/web"``.
+            namespace: Its namespace. The default is ``lab.namespace``.
+
+        Raises:
+            CommandError: The object has no replicas.
+
+        Examples:
+            >>> chart = Lab().recovery("deployment/coredns", namespace="kube-system")
+        """
         shown = self._recovery(target, namespace)
         return composable("RecoveryView", self, shown, selected=target, namespace=namespace or "")
 

@@ -1,4 +1,4 @@
-"""Lab: a cluster with everything that a notebook wants on top."""
+"""The `Lab` class: a cluster with the methods that notebooks use."""
 
 from __future__ import annotations
 
@@ -39,28 +39,45 @@ _COMMANDS = {
 
 
 class Lab(Stage):
-    """A Kubernetes cluster to learn on, ready at once.
+    """A simulated Kubernetes cluster, with all nodes Ready at lab time 0.
 
-    ``workers``: how many, or a list of shapes (``{"cpu": "4", "memory": "8Gi", "zone": "a"}``); each has 8 CPU, 16Gi
-    and room for 110 Pods unless ``worker`` says otherwise. ``seed`` feeds all randomness: the same seed and the same
-    actions give the same history. ``components`` runs a subset of the components. ``scheduler_config`` is a
-    KubeSchedulerConfiguration (YAML text or a dict), a strategy such as ``"MostAllocated"``, or weights by plugin such
-    as ``{"ImageLocality": 5}``; ConfigurationError says what kube-scheduler says of a wrong one. ``replicas`` runs
-    several of a component, which elect a leader (``{"kube-scheduler": 2}``). ``cloud=True`` puts the machines into a
-    simulated cloud, with cloud-controller-manager; ``lab.cloud`` is its console. ``epoch`` is what the
-    calendar says when the lab is ready, such as ``"2030-06-01T12:00:00Z"`` (2026-01-01T00:00:00Z if not given).
-    A plain server stands in for images that the lab does not know; with ``images="strict"`` they cannot be pulled.
-    ``history`` is how much of its past the lab remembers, such as ``"2h"`` (a day if not given).
-    ``network`` is how Pods reach each other: ``"routes"`` (kindnet, the default) or ``"vxlan"`` (Flannel, which ignores
-    NetworkPolicies), with kube-proxy and CoreDNS as Pods; ``"none"``: nodes wait for the plugin that you apply;
-    ``"builtin"``: all this is part of the machines and has no Pods, as with a subset of ``components``.
-    ``storage_class`` names the StorageClass that claims get which ask for none (``"standard"``); with ``""`` there is
-    none, as after ``kubeadm``.
+    The clock is paused until you call ``run`` or ``play``. A duration is a string such as ``"30s"`` or ``"1h30m"``, or
+    a number of seconds. k8slab's own errors are subclasses of ``K8sLabError``.
 
-    >>> lab = Lab(workers=3)
-    >>> lab.run("10s")
-    >>> [node.metadata.name for node in lab.list("nodes")]
-    ['control-plane-1', 'worker-1', 'worker-2', 'worker-3']
+    Args:
+        workers: The number of worker nodes, or a list with the settings of each, such as ``[{"cpu": "4", "memory":
+            "8Gi", "zone": "a"}]``.
+        control_planes: The number of control plane nodes: 1, 3, 5 or 7, or 0 for none.
+        seed: The seed of all randomness. The same seed and the same actions give the same history.
+        worker: Settings for all workers. By default each has 8 CPUs, 16Gi of memory and room for 110 Pods.
+        components: The components to run, such as ``["kube-scheduler", "kubelet"]``. By default all of them run.
+        scheduler_config: A KubeSchedulerConfiguration (YAML or a dict), a scoring strategy such as ``"MostAllocated"``,
+            or plugin weights such as ``{"ImageLocality": 5}``.
+        replicas: Replica counts for components that use leader election, such as ``{"kube-scheduler": 2}``.
+        cloud: Whether the nodes run in a simulated cloud with cloud-controller-manager. See ``Lab.cloud``.
+        epoch: The date and time at lab time 0, in RFC 3339 format. The default is ``"2026-01-01T00:00:00Z"``.
+        images: With ``"plausible"``, an unknown image runs as a placeholder server. With ``"strict"``, it cannot be
+            pulled.
+        history: How much history to keep, as a duration. The default is one day.
+        network: The Pod network. ``"routes"`` (kindnet, the default) and ``"vxlan"`` (Flannel, which ignores
+            NetworkPolicies) also run kube-proxy and CoreDNS as Pods. With ``"none"``, nodes wait until you apply a CNI
+            plugin. With ``"builtin"``, networking works without any Pods; this is the default if you set
+            ``components``.
+        storage_class: The name of the default StorageClass, ``"standard"`` by default. Pass ``""`` for none, as in a
+            new kubeadm cluster.
+
+    Attributes:
+        namespace (str): The namespace that commands and methods use by default.
+
+    Raises:
+        TopologyError: The nodes or components are invalid.
+        ConfigurationError: kube-scheduler would reject ``scheduler_config``.
+
+    Examples:
+        >>> lab = Lab(workers=3)
+        >>> lab.run("10s")
+        >>> [node.metadata.name for node in lab.list("nodes")]
+        ['control-plane-1', 'worker-1', 'worker-2', 'worker-3']
     """
 
     def __init__(
@@ -96,13 +113,31 @@ class Lab(Stage):
         data_dir: str | Path | None = None,
         **options: Any,
     ) -> Server:
-        """Serve the API over HTTPS for real clients, in the background; time passes while it is served.
+        """Serve the Kubernetes API over HTTPS in the background, for kubectl and other real clients.
 
-        Returns the server: ``server.url``, ``server.kubeconfig`` (a file), ``server.stop()``. A server that was
-        started before is stopped. ``port`` 0 is any that is free; ``speed`` is virtual seconds in a second. With
-        ``data_dir`` the lab is kept in that directory while it is served: its whole past, then each change before its
-        client hears of it; ``Lab.restore`` and ``k8slab serve --data-dir`` go on from there. The lab's calendar stays
-        what it is (``Lab(epoch=...)``). ``options``: the other arguments of ``serve.server.Server``.
+        Lab time passes while the server runs. If the lab already has a server, that one is stopped first. The lab keeps
+        its own date, which ``Lab(epoch=...)`` sets.
+
+        Args:
+            port: The port to listen on. 0 picks a free one.
+            speed: Seconds of lab time per real second.
+            kubeconfig: Where to write the kubeconfig. By default it goes into a new private directory.
+            data_dir: A directory that stores the lab's history, and then each change before the client gets a response.
+                ``Lab.restore`` and ``k8slab serve --data-dir`` resume from it.
+            **options: Other arguments of ``k8slab.serve.server.Server``.
+
+        Returns:
+            The running server, with ``url``, ``kubeconfig`` (a path) and ``stop()``.
+
+        Raises:
+            CommandError: The ``serve`` extra is not installed, or the lab runs in a browser.
+            ServeError: The address or port cannot be used.
+
+        Examples:
+            >>> server = Lab().serve()
+            >>> server.running
+            True
+            >>> server.stop()
         """
         if sys.platform == "emscripten":
             raise CommandError(SERVES_NOBODY)
@@ -126,30 +161,87 @@ class Lab(Stage):
     # -- faults --------------------------------------------------------------------------
 
     def fail_node(self, name: str) -> None:
-        """Cut a node's power; the cluster finds out by itself (after 50 s without a heartbeat)."""
+        """Cut a node's power. The control plane notices after 50 seconds without a heartbeat.
+
+        Args:
+            name: The node's name.
+
+        Raises:
+            NoSuchTargetError: The node does not exist.
+
+        Examples:
+            >>> lab = Lab()
+            >>> lab.fail_node("worker-1")
+            >>> lab.run("1m")
+            >>> lab.get("node/worker-1").spec.taints[0].key
+            'node.kubernetes.io/unreachable'
+        """
         self.faults.fail_node(name)
 
     def shutdown_node(self, name: str) -> None:
-        """Shut a node down cleanly: its Pods are ended first, the critical ones last. `recover_node` boots it."""
+        """Shut a node down gracefully. Its kubelet terminates the Pods first, critical Pods last.
+
+        Args:
+            name: The node's name.
+
+        Raises:
+            NoSuchTargetError: The node does not exist.
+
+        Examples:
+            >>> Lab().shutdown_node("worker-1")
+        """
         self.faults.shutdown_node(name)
 
     def node(self, name: str) -> Machine:
-        """A machine: its shell (`sh("systemctl status kubelet")`), files, services, static Pods and `reboot()`.
+        """Return a node's machine, which gives access to its shell, files, services and static Pods.
 
-        The static Pods are in `manifests`. Raises NoSuchTargetError for an unknown name.
+        Args:
+            name: The node's name.
+
+        Raises:
+            NoSuchTargetError: The node does not exist.
+
+        Examples:
+            >>> Lab().node("worker-1").services["kubelet"].state
+            'active'
         """
         from k8slab.lab.machine import Machine
 
         return Machine(self, name)
 
     def recover_node(self, name: str) -> None:
-        """Give a failed node its power back."""
+        """Boot a node again after ``fail_node`` or ``shutdown_node``.
+
+        Args:
+            name: The node's name.
+
+        Raises:
+            NoSuchTargetError: The node does not exist.
+
+        Examples:
+            >>> lab = Lab()
+            >>> lab.fail_node("worker-1")
+            >>> lab.recover_node("worker-1")
+        """
         self.faults.recover_node(name)
 
     def submit(self, verb: str, target: str = "", args: dict[str, Any] | None = None) -> str:
-        """Carry out an action from a picture: fail, recover, cordon, uncordon, drain, delete, step.
+        """Perform one of the board's actions.
 
-        Returns what it printed. Raises CommandError for an unknown verb.
+        Args:
+            verb: ``"fail"``, ``"recover"``, ``"cordon"``, ``"uncordon"``, ``"drain"``, ``"delete"`` or ``"step"``.
+            target: A node's name, or ``kind/name`` for ``"delete"``.
+            args: The object's ``namespace``, or the ``duration`` of a step (one second by default).
+
+        Returns:
+            The output of the kubectl command, if the action runs one.
+
+        Raises:
+            CommandError: The verb is unknown, or the command failed.
+
+        Examples:
+            >>> Lab().submit("cordon", "worker-1").strip()
+            'node/worker-1 cordoned'
         """
         if verb == "fail":
             self.fail_node(target)
@@ -180,13 +272,26 @@ class Lab(Stage):
         height: int = 640,
         **options: Any,
     ) -> ClusterView | Display:
-        """The cluster as it lives: a live view where there is a front end, a picture of its board elsewhere.
+        """Show a live view of the cluster.
 
-        ``mode`` is ``"board"`` (nodes and their Pods), ``"traffic"`` (requests between them), ``"owners"`` (who made
-        whom) or ``"control-plane"`` (who writes what, and who is told); the view has a switch for it.
-        ``namespace`` shows its Pods only; ``system=False`` leaves out those of Kubernetes itself; ``theme`` is
-        ``"auto"``, ``"light"`` or ``"dark"``; ``height`` is how many pixels the board may take before it scrolls.
-        Raises OptionError for others.
+        Args:
+            mode: The initial mode: ``"board"`` (nodes and their Pods), ``"traffic"`` (requests between Pods),
+                ``"owners"`` (owner references) or ``"control-plane"`` (writes and watch events).
+            namespace: Show only the Pods of this namespace.
+            system: Whether to show Kubernetes' own Pods.
+            theme: ``"auto"``, ``"light"`` or ``"dark"``.
+            height: The height in pixels above which the board scrolls.
+            **options: Other options of ``ClusterView``.
+
+        Returns:
+            The widget, or a static picture if the ``widgets`` extra is not installed.
+
+        Raises:
+            OptionError: An option is unknown or has an invalid value.
+
+        Examples:
+            >>> view = Lab().view(mode="traffic", system=False)
+            >>> view.close()
         """
         from k8slab.widgets.options import checked
 
@@ -200,11 +305,21 @@ class Lab(Stage):
         return ClusterView(self, **options)
 
     def dock(self, **options: Any) -> Dock | None:
-        """Show the live board beside the notebook, where it stays in sight and follows the variable ``lab``.
+        """Dock the live board beside the notebook, where it stays visible and follows the variable ``lab``.
 
-        ``options`` are those of `view`: ``lab.dock(mode="traffic")``. Where there is no dock (VS Code, Colab, a narrow
-        window) the board appears below the cell. Returns the dock, whose ``view`` is the docked `ClusterView`; None
-        outside a Jupyter kernel. Raises OptionError for an unknown option.
+        In VS Code, Colab or a narrow window, the board appears below the cell instead.
+
+        Args:
+            **options: The options of ``view``.
+
+        Returns:
+            The dock, whose ``view`` is the docked ``ClusterView``. Outside a Jupyter kernel, None.
+
+        Raises:
+            OptionError: An option is unknown or has an invalid value.
+
+        Examples:
+            >>> dock = Lab().dock(mode="traffic")
         """
         from k8slab.widgets.dock import show_docked
         from k8slab.widgets.options import checked
@@ -212,10 +327,23 @@ class Lab(Stage):
         return show_docked(self, checked(options))
 
     def shell(self, node: str | None = None) -> ShellView:
-        """Open a terminal on the control plane node, or on another: ``lab.shell("worker-1")``.
+        """Open a terminal on a node.
 
-        Lab time runs while you type in it, and stops when the next cell runs. Raises NoSuchTargetError for an unknown
-        node, and CommandError if the widgets are not installed.
+        Lab time passes while you use the terminal, and stops when the next cell runs.
+
+        Args:
+            node: The node's name. The default is the control plane node.
+
+        Returns:
+            The terminal widget.
+
+        Raises:
+            NoSuchTargetError: The node does not exist.
+            CommandError: The ``widgets`` extra is not installed.
+
+        Examples:
+            >>> terminal = Lab().shell("worker-1")
+            >>> terminal.close()
         """
         try:
             from k8slab.widgets.shell import ShellView
@@ -231,7 +359,12 @@ class Lab(Stage):
         return ShellSession(self, node)
 
     def picture(self) -> Display:
-        """The board as it is now, as a still picture with a table."""
+        """Show a static picture of the board, which needs no widgets.
+
+        Examples:
+            >>> "worker-1" in Lab().picture().text
+            True
+        """
         from k8slab.views.board import board_html, board_model, board_text
 
         model = board_model(self.cluster.snapshot())

@@ -22,13 +22,27 @@ class Networked(Objects):
     """A cluster whose packets can be followed."""
 
     def packet(self, source: str, target: str, namespace: str | None = None) -> Display:
-        """Show the path of a request, hop by hop: ``lab.packet("pod/client", "http://web:80")``.
+        """Show the path of a request, hop by hop.
 
-        ``source`` is a Pod, a workload's newest Pod (``deployment/web``), a node (``node/worker-1``) or ``"internet"``.
-        DNS, kube-proxy's rules and NetworkPolicies apply as for a real request, but nothing changes. If a Service has
-        an endpoint that does not respond, the path to that one is shown, with advice. ``.graph`` is a
-        ``networkx.DiGraph`` of the places, and ``.graph.graph["journey"]`` is the path as data.
-        Raises CommandError for an unknown sender and AddressError for an invalid target.
+        DNS, kube-proxy's rules and NetworkPolicies apply as for a real request, but the cluster does not change. If one
+        of a Service's endpoints does not respond, the path to that endpoint is shown, with advice.
+
+        Args:
+            source: A Pod (``"pod/client"``), a workload's newest Pod (``"deployment/web"``), a node
+                (``"node/worker-1"``) or ``"internet"``.
+            target: A URL, such as ``"http://web:80"``.
+            namespace: The source's namespace. The default is ``lab.namespace``.
+
+        Returns:
+            The path. Its ``graph`` is a ``networkx.DiGraph`` of the hops, and ``graph.graph["journey"]`` is the path as
+                data.
+
+        Raises:
+            CommandError: The source is not running.
+            AddressError: The target is invalid.
+
+        Examples:
+            >>> path = Lab().packet("node/worker-1", "https://10.96.0.1:443")
         """
         from k8slab.lab.composable import composable
 
@@ -52,13 +66,31 @@ class Networked(Objects):
         timeout: Duration = "1s",
         namespace: str | None = None,
     ) -> Traffic:
-        """Send requests continuously, and return their results: ``load = lab.traffic("svc/web", rps=100)``.
+        """Send requests continuously while lab time passes, until you call ``stop()`` on the result.
 
-        Requests go through DNS, kube-proxy's rules and NetworkPolicies while time passes, until ``load.stop()``. With a
-        ``duration``, that much time passes at once. ``target`` is a Service (``svc/web:8080``) or a URL
-        (``http://web:80/path``). ``source`` is the client, as for ``packet``; by default it is a control plane node
-        that uses the cluster's DNS. ``rps`` is requests per second. A response after ``timeout`` counts as lost.
-        Raises CommandError, or AddressError for an invalid target.
+        The requests go through DNS, kube-proxy's rules and NetworkPolicies.
+
+        Args:
+            target: A Service (``"svc/web"``, ``"svc/web:8080"``) or a URL (``"http://web:80/path"``).
+            rps: Requests per second, at most 100,000.
+            duration: If given, advance lab time by this duration and then stop sending.
+            source: The client, as for ``packet``. The default is a control plane node that uses the cluster's DNS.
+            timeout: A request that takes longer counts as lost. A string, or a number of seconds.
+            namespace: The namespace of the Service and the source. The default is ``lab.namespace``.
+
+        Returns:
+            The load, with its results so far.
+
+        Raises:
+            CommandError: The rate is out of range, the Service does not exist, or the source is not running.
+            AddressError: The target is invalid.
+
+        Examples:
+            >>> lab = Lab()
+            >>> _ = lab.kubectl("run web --image=nginx --port=80 --expose", echo=False)
+            >>> lab.run("30s")
+            >>> lab.traffic("svc/web", rps=100, duration="10s").success
+            1.0
         """
         if isinstance(rps, bool) or not isinstance(rps, int | float) or not 0 < rps <= MOST_REQUESTS:
             raise CommandError(f"rps (requests per second) must be more than 0 and at most {MOST_REQUESTS:,}")

@@ -1,10 +1,11 @@
-"""Asking for objects and changing them, with kubectl and without."""
+"""The methods of `Lab` that read and change API objects."""
 
 from __future__ import annotations
 
+import builtins
 import sys
 from functools import lru_cache
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from k8slab.apiserver.registry.endpoint import storage_prefix
 from k8slab.kubectl.output import Output
@@ -17,21 +18,39 @@ from k8slab.sim.clock import MILLISECOND
 with lazy_imports(globals()):
     from k8slab.lab.session import Session
 
-#: What a kubectl command that changes something takes.
+if TYPE_CHECKING:
+    from k8slab.api.object_types import APIObject, Manifest
+
+#: The lab time that a kubectl command takes if it changes something.
 COMMAND_TIME = 100 * MILLISECOND
 
 
 class Objects(Core):
-    """A cluster whose objects can be asked for and changed."""
+    """A cluster whose objects can be read and changed."""
 
-    def kubectl(self, command: str | list[str], stdin: str = "", echo: bool = True, server: str = "") -> Output:
-        """Run a kubectl command (a line, or its words) and print what it prints; returns text and exit code.
+    def kubectl(
+        self, command: str | builtins.list[str], stdin: str = "", echo: bool = True, server: str = ""
+    ) -> Output:
+        """Run a kubectl command and print its output.
 
-        With several masters ``server="control-plane-2"`` asks the API server of that one, as `--server` does, instead
-        of whichever the balancer finds.
+        A command that changes something takes 0.1 seconds of lab time, so controllers have started to react by the time
+        the next command runs. A failed command does not raise an error: check its ``exit_code``.
 
-        A command that changed something takes a tenth of a second of virtual time, about what a person's does: so the
-        next command meets a cluster that has begun to act on this one.
+        Args:
+            command: The command without ``kubectl``, as a line or a list of arguments.
+            stdin: The command's standard input.
+            echo: Whether to print the output.
+            server: The control plane node whose API server gets the request, such as ``"control-plane-2"``. By default
+                the load balancer chooses one.
+
+        Returns:
+            The output and the exit code.
+
+        Examples:
+            >>> output = Lab().kubectl("create deployment web --image=nginx")
+            deployment.apps/web created
+            >>> output.exit_code
+            0
         """
         from k8slab.kubectl import run
 
@@ -49,16 +68,29 @@ class Objects(Core):
         return output
 
     def _typed(self, line: str, stdin: str) -> Output | None:
-        """What a line prints that needs a shell; None for a plain one."""
+        """Run a line that needs a shell and return its output. Return None for a plain kubectl command."""
         from k8slab.lab.shell_lines import needs_shell, typed
 
         return typed(self, line, stdin) if needs_shell(line, self) else None  # type: ignore[arg-type]
 
-    def apply(self, manifest: Any, echo: bool = True) -> list[Any]:
-        """``kubectl apply`` a path, YAML text, dict, typed object, or a list of these; returns the live objects.
+    def apply(self, manifest: Manifest, echo: bool = True) -> builtins.list[APIObject]:
+        """Apply a manifest, like ``kubectl apply``.
 
-        Raises CommandError with kubectl's own message where something was refused; what came before it in the
-        manifest is applied, as with kubectl.
+        Args:
+            manifest: YAML text, the path of a file or directory, a dict, an API object, or a list of these.
+            echo: Whether to print kubectl's output.
+
+        Returns:
+            The applied objects, as the API server stores them.
+
+        Raises:
+            CommandError: The manifest cannot be read, or an object was rejected. As with kubectl, the objects before
+                the rejected one are still applied.
+
+        Examples:
+            >>> Lab().apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}})
+            namespace/shop created
+            [<Namespace shop>]
         """
         text = stream(manifest, self.session().read_file)
         output = self.kubectl(["apply", "-f", "-"], text, echo=False)
@@ -68,34 +100,93 @@ class Objects(Core):
             raise CommandError(output.stderr.strip())
         return [self._live(*named) for named in _named(text)]
 
-    def get(self, target: str, name: str | None = None, namespace: str | None = None) -> Any:
-        """One object: ``lab.get("deployment/web")``, ``lab.get("pod", "web", namespace="shop")``.
+    def get(self, target: str, name: str | None = None, namespace: str | None = None) -> APIObject:
+        """Return the current state of one object.
 
-        Raises ApiError (NotFound) where it is not there.
+        Args:
+            target: ``kind/name``, such as ``"deployment/web"``, or only the kind if you pass ``name``.
+            name: The object's name.
+            namespace: The object's namespace. The default is ``lab.namespace``.
+
+        Returns:
+            A read-only object with the same field names as in YAML.
+
+        Raises:
+            NotFound: The object does not exist.
+            CommandError: No name was given.
+
+        Examples:
+            >>> Lab().get("deployment/coredns", namespace="kube-system").spec.replicas
+            2
         """
         resource, name = split(target, name)
         return self.cluster.reader.get(resource, name, self._namespace(resource, namespace))
 
-    def list(self, resource: str, namespace: str | None = None, selector: str = "", fields: str = "") -> list[Any]:
-        """All objects of a resource, in all namespaces unless one is named; ``selector="app=web"`` chooses by label.
+    def list(
+        self, resource: str, namespace: str | None = None, selector: str = "", fields: str = ""
+    ) -> builtins.list[APIObject]:
+        """List the objects of one resource type.
 
-        A notebook shows them as ``kubectl get`` does.
+        Args:
+            resource: Any name that kubectl accepts, such as ``"pods"`` or ``"deploy"``.
+            namespace: The namespace. The default is all namespaces.
+            selector: A label selector, such as ``"app=web"``.
+            fields: A field selector, such as ``"spec.nodeName=worker-1"``.
+
+        Returns:
+            A list of read-only objects. A notebook shows it as the table of ``kubectl get``.
+
+        Raises:
+            NoMatch: The resource type does not exist.
+
+        Examples:
+            >>> Lab().list("nodes", selector="node-role.kubernetes.io/control-plane")
+            [<Node control-plane-1>]
         """
         body = self.cluster.reader.list(resource, namespace, label_selector=selector, field_selector=fields)
         return Listing(body.items, self.cluster)
 
-    def patch(self, target: str, patch: dict[str, Any], namespace: str | None = None) -> Any:
-        """Change some fields (a JSON merge patch): ``lab.patch("deployment/web", {"spec": {"replicas": 5}})``."""
+    def patch(self, target: str, patch: dict[str, Any], namespace: str | None = None) -> APIObject:
+        """Change fields of an object with a JSON merge patch.
+
+        Args:
+            target: ``kind/name``, such as ``"deployment/web"``.
+            patch: The fields to change. None removes a field, and a list replaces the whole list.
+            namespace: The object's namespace. The default is ``lab.namespace``.
+
+        Returns:
+            The changed object.
+
+        Raises:
+            ApiError: The object does not exist, a field is unknown, or the result is invalid.
+
+        Examples:
+            >>> Lab().patch("node/worker-1", {"spec": {"unschedulable": True}}).spec.unschedulable
+            True
+        """
         resource, name = split(target, None)
         namespace = self._namespace(resource, namespace)
         return self.client.patch(resource, name, patch, namespace, field_validation="Strict")
 
     def delete(self, target: str, namespace: str | None = None, **options: Any) -> None:
-        """Delete one object: ``lab.delete("pod/web-1")``."""
+        """Delete one object, without waiting for it to terminate.
+
+        Args:
+            target: ``kind/name``, such as ``"pod/web"``.
+            namespace: The object's namespace. The default is ``lab.namespace``.
+            **options: ``grace_period_seconds``, ``propagation_policy``, and the preconditions ``uid`` and
+                ``resource_version``.
+
+        Raises:
+            ApiError: The object does not exist, or a precondition failed.
+
+        Examples:
+            >>> Lab().delete("storageclass/standard")
+        """
         resource, name = split(target, None)
         self.client.delete(resource, name, self._namespace(resource, namespace), **options)
 
-    def _live(self, api_version: str, kind: str, namespace: str | None, name: str) -> Any:
+    def _live(self, api_version: str, kind: str, namespace: str | None, name: str) -> APIObject:
         resource = self.client.scheme.by_kind(api_version, kind)
         return self.client.get(resource.plural, name, (namespace or self.namespace) if resource.namespaced else None)
 
@@ -103,7 +194,7 @@ class Objects(Core):
         return (namespace or self.namespace) if self.client.scheme.resource(resource).namespaced else None
 
     def session(self) -> Session:
-        """What kubectl needs of this lab: client, clock, namespace, files."""
+        """Return the context that kubectl runs in: the client, clock, namespace and files of this lab."""
         return Session(self)
 
     def _key(self, target: str, namespace: str | None) -> str:

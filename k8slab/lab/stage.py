@@ -1,4 +1,4 @@
-"""Showing a lab to others."""
+"""The methods of `Lab` for charts, presentations and forms."""
 
 from __future__ import annotations
 
@@ -23,11 +23,22 @@ class Stage(Explanation):
     """A cluster that can be presented."""
 
     def charts(self, *names: str, theme: Theme = "auto") -> Charts:
-        """Chart the lab's history: ``lab.charts()``, or some charts by name, such as ``lab.charts("replicas")``.
+        """Chart the lab's history, with commands and faults marked on the time axis.
 
-        The charts are desired and ready ``replicas``, ``requests`` (of ``traffic`` and of Pods), CPU requests on
-        ``nodes``, how long Pods were ``pending``, and the scheduler's latest ``scores``. Commands and faults are marked
-        on the time axis. ``.figure`` is a plotly figure. Raises CommandError.
+        Args:
+            *names: The charts to show: ``"replicas"`` (desired and ready), ``"requests"`` (from ``traffic`` and from
+                Pods), ``"nodes"`` (CPU requests), ``"pending"`` (how long Pods were pending) or ``"scores"`` (the
+                scheduler's latest scores).
+            theme: ``"auto"``, ``"light"`` or ``"dark"``.
+
+        Returns:
+            The charts. Their ``figure`` is a Plotly figure.
+
+        Raises:
+            CommandError: A chart or the theme is unknown.
+
+        Examples:
+            >>> charts = Lab().charts("replicas", "nodes")
         """
         from k8slab.lab.composable import composable
 
@@ -48,10 +59,24 @@ class Stage(Explanation):
     def present(self, scenario: str | Path, theme: str = "auto", notes: bool = True) -> Presentation | Performance:
         """Present a scenario in this lab, as slides above the live board.
 
-        ``scenario`` is a built-in name (``"self-healing"``, ``"worker-dies"``, ...) or your own file, in the format
-        that ``k8slab.lab.scenario.script`` describes. → and ← change the slide, and the cluster goes back with it.
-        F enters full screen, R restarts, and N shows the presenter's notes unless ``notes`` is False. Without widgets
-        this returns a ``Performance`` with ``next()`` and ``back()``. Raises ScenarioError for an unknown scenario.
+        The arrow keys change the slide, and the cluster follows in both directions. F enters full screen, R restarts,
+        and N shows the presenter's notes.
+
+        Args:
+            scenario: A built-in scenario, such as ``"self-healing"`` or ``"worker-dies"``, or the path of your own
+                file. ``k8slab.lab.scenario.script`` describes the format.
+            theme: ``"auto"``, ``"light"`` or ``"dark"``.
+            notes: Whether the presenter's notes are available.
+
+        Returns:
+            The presentation widget. Without the ``widgets`` extra, a ``Performance`` with ``next()`` and ``back()``.
+
+        Raises:
+            ScenarioError: The scenario is unknown or invalid.
+
+        Examples:
+            >>> slides = Lab().present("self-healing")
+            >>> slides.close()
         """
         from k8slab.lab.scenario import Performance, find
 
@@ -63,7 +88,17 @@ class Stage(Explanation):
         return Presentation(performance, theme, notes)
 
     def form(self, kind: str = "deployment") -> Form:
-        """Show a form that creates a Deployment, Service or Job, with the matching YAML and kubectl command."""
+        """Show a form that creates an object, with the matching YAML and kubectl command.
+
+        Args:
+            kind: ``"deployment"``, ``"service"`` or ``"job"``.
+
+        Raises:
+            CommandError: There is no form for the kind, or the ``widgets`` extra is not installed.
+
+        Examples:
+            >>> form = Lab().form("service")
+        """
         forms = _forms()
         known = {name.lower(): name for name in forms.FIELDS}
         if kind.lower() not in known:
@@ -71,19 +106,38 @@ class Stage(Explanation):
         return forms.Form(self, known[kind.lower()])
 
     def sliders(self, target: str, namespace: str | None = None) -> Sliders:
-        """Show sliders for a Deployment's replicas and for load on its Service: ``"deployment/web"``."""
+        """Show sliders for a Deployment's replicas and for the load on its Service.
+
+        Args:
+            target: The Deployment, such as ``"deployment/web"``.
+            namespace: Its namespace. The default is ``lab.namespace``.
+
+        Raises:
+            NotFound: The object does not exist.
+            CommandError: It is not a Deployment, or the ``widgets`` extra is not installed.
+
+        Examples:
+            >>> sliders = Lab().sliders("deployment/coredns", namespace="kube-system")
+        """
         found = self.get(target, namespace=namespace)
         if found.kind != "Deployment":
             raise CommandError(f"sliders are for deployments, not for {target!r}")
         return _forms().Sliders(self, found.metadata.name, found.spec.replicas, found.metadata.namespace)
 
     def palette(self) -> Palette:
-        """Show a menu of faults to inject, each with its Python call."""
+        """Show a menu of faults to inject, each with its Python call.
+
+        Raises:
+            CommandError: The ``widgets`` extra is not installed.
+
+        Examples:
+            >>> palette = Lab().palette()
+        """
         return _forms().Palette(self)
 
 
 def _forms() -> Any:
-    """The module of forms. Raises CommandError where there are no widgets."""
+    """Return the `forms` module. Raises CommandError if the widgets are not installed."""
     try:
         from k8slab.widgets import forms
     except ImportError:

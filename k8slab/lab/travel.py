@@ -1,4 +1,4 @@
-"""The past of a lab: looked at, compared, forked, saved and lived through again."""
+"""The methods of `Lab` that read its history, and that fork, save and load it."""
 
 from __future__ import annotations
 
@@ -24,10 +24,28 @@ with lazy_imports(globals()):
 
 
 class Travel(Core):
-    """A cluster whose past is at hand."""
+    """A cluster that can be forked, saved, and inspected at an earlier time."""
 
     def at(self, time: Duration | None = None, revision: int | None = None) -> Snapshot:
-        """The cluster as it was: a board to look at, and ``lab.at("30s").list("pods")``, ``lab.at(revision=120)``."""
+        """Return a read-only snapshot of the cluster at an earlier time or revision.
+
+        Args:
+            time: The lab time, as a string or in seconds. The default is now.
+            revision: An etcd revision, instead of a time.
+
+        Returns:
+            A snapshot with ``list`` and ``get``. A notebook shows it as the board at that time.
+
+        Raises:
+            K8sLabError: The time or revision is in the future, or older than the history that the lab keeps.
+
+        Examples:
+            >>> lab = Lab()
+            >>> lab.run("10s")
+            >>> _ = lab.kubectl("run web --image=nginx", echo=False)
+            >>> lab.at("5s").list("pods", "default")
+            ()
+        """
         return Moment.of(self.cluster.snapshot(None if time is None else self._past(time), revision))
 
     def _past(self, time: Duration) -> int:
@@ -37,9 +55,24 @@ class Travel(Core):
         return moment
 
     def diff(self, before: Duration, after: Duration | None = None) -> Display:
-        """What changed between two times (the second: now, unless given), in words.
+        """Show what changed between two lab times.
 
-        ``.graph`` has every field of the store that differs, as ``History.diff`` returns it.
+        Args:
+            before: The earlier time, as a string or in seconds.
+            after: The later time. The default is now.
+
+        Returns:
+            A summary of the changes. Its ``graph`` lists every changed field, in the format of ``History.diff``.
+
+        Raises:
+            K8sLabError: A time is in the future, or older than the history that the lab keeps.
+
+        Examples:
+            >>> lab = Lab()
+            >>> lab.run("10s")
+            >>> _ = lab.kubectl("create configmap settings", echo=False)
+            >>> "settings" in lab.diff("5s").text
+            True
         """
         from k8slab.lab.composable import composable
         from k8slab.views.changes import changes_html, changes_text, differences
@@ -50,7 +83,21 @@ class Travel(Core):
         return composable("PictureView", self, Display(changes_text(found), changes_html(found, rows), rows))
 
     def fork(self, at: Duration | None = None) -> Self:
-        """A lab of its own with the same past: from now on, or from an earlier time (lived through again)."""
+        """Return an independent copy of the lab.
+
+        Args:
+            at: An earlier lab time, as a string or in seconds. The copy replays the history up to that time.
+
+        Raises:
+            CommandError: The time is in the future, or one of your plugins or controllers holds something that cannot
+                be copied, such as an open file.
+
+        Examples:
+            >>> lab = Lab()
+            >>> lab.run("30s")
+            >>> lab.fork(at="10s").now, lab.now
+            (10.0, 30.0)
+        """
         with self.lock:
             if at is None:
                 try:
@@ -67,9 +114,21 @@ class Travel(Core):
         return self._of(again)
 
     def become(self, other: Core) -> None:
-        """Go on in another lab's place, such as that of a fork which was kept; ``other`` is not to be used any more.
+        """Replace this lab's cluster with that of another lab, usually a fork.
 
-        Raises CommandError while this lab is served: clients would see their cluster go back.
+        Args:
+            other: The lab to take over. Do not use it afterwards.
+
+        Raises:
+            CommandError: This lab is being served, so its clients would see the cluster go back in time.
+
+        Examples:
+            >>> lab = Lab()
+            >>> checkpoint = lab.fork()
+            >>> lab.run("30s")
+            >>> lab.become(checkpoint)
+            >>> lab.now
+            0.0
         """
         if self._server is not None and self._server.running:
             raise CommandError("this lab is served: call lab.serve()'s stop() first")
@@ -77,7 +136,21 @@ class Travel(Core):
             self.cluster, self.namespace = other.cluster, other.namespace
 
     def save(self, path: str | Path) -> None:
-        """Save the lab to a file, which this release and every later one can ``Lab.load``, with its whole history."""
+        """Save the lab and its history to a file, which ``Lab.load`` opens in this and every later release.
+
+        Args:
+            path: The file to write. An existing file is replaced.
+
+        Raises:
+            CommandError: The file cannot be written.
+
+        Examples:
+            >>> lab = Lab()
+            >>> lab.run("10s")
+            >>> lab.save("demo.k8slab")
+            >>> Lab.load("demo.k8slab").now
+            10.0
+        """
         from k8slab.cluster.persistence import savedlab
 
         try:
@@ -94,13 +167,21 @@ class Travel(Core):
         controllers: Any = (),
         webhooks: Any = (),
     ) -> Self:
-        """The lab that ``save`` wrote, in this release or an earlier one; it says so where it was another.
+        """Load a lab from a file that ``save`` wrote. A notice appears if another release wrote the file.
 
-        Raises JournalError where the file is none, FormatError where it is damaged or of a later release.
+        A saved lab contains no Python code, so pass your own plugins, schedulers, controllers and webhooks again.
 
-        ``plugins``, ``schedulers`` and ``controllers`` are the classes and functions that were brought in with
-        ``lab.plugin``, ``lab.scheduler`` and ``lab.controller``, and ``webhooks`` a dict from the names given to
-        ``lab.webhook`` to functions: a file holds data only, and their names.
+        Args:
+            path: The file to read.
+            plugins: The classes and functions that were registered with ``lab.plugin``.
+            schedulers: Those that were registered with ``lab.scheduler``.
+            controllers: Those that were registered with ``lab.controller``.
+            webhooks: A dict from the names given to ``lab.webhook`` to their functions.
+
+        Raises:
+            CommandError: The file does not exist or cannot be read.
+            JournalError: The file is not a saved lab.
+            FormatError: The file is damaged, or a later release wrote it.
         """
         from k8slab.cluster.persistence import savedlab
 
@@ -121,11 +202,24 @@ class Travel(Core):
         controllers: Any = (),
         webhooks: Any = (),
     ) -> Self:
-        """The lab that is kept in a directory, as it was last (``serve(data_dir=...)``, ``k8slab serve --data-dir``).
+        """Load a lab from the data directory of ``serve(data_dir=...)`` or ``k8slab serve --data-dir``.
 
-        It is a copy, for looking and trying: only while it is served (``lab.serve(data_dir=...)``) is it kept. Nothing
-        is written into the directory, which may be read-only. Learners' code is given along as for ``load``. Raises
-        DataDirectoryError where there is none, or another process has the directory open.
+        The directory is only read. Later changes are stored there only while you serve the lab with ``data_dir``.
+
+        Args:
+            data_dir: The data directory.
+            plugins: As for ``load``.
+            schedulers: As for ``load``.
+            controllers: As for ``load``.
+            webhooks: As for ``load``.
+
+        Raises:
+            DataDirectoryError: The directory contains no lab, or another process is using it.
+
+        Examples:
+            >>> Lab().serve(data_dir="data").stop()
+            >>> len(Lab.restore("data").list("nodes"))
+            4
         """
         from k8slab.cluster.persistence import restore
 

@@ -2,16 +2,9 @@
 
 from __future__ import annotations
 
-import doctest
-
 from k8slab import Lab
-from k8slab.client import throttle
 from k8slab.client.throttle import Throttle
 from k8slab.sim.clock import SECOND, Clock
-
-
-def test_example():
-    assert doctest.testmod(throttle).failed == 0
 
 
 def test_the_bucket_fills_up_to_the_burst():

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import doctest
-
 import networkx
 import pytest
 
@@ -11,12 +9,11 @@ from k8slab import Lab
 from k8slab.api.core_v1 import ConfigMap
 from k8slab.api.meta_v1 import ObjectMeta
 from k8slab.api.request import Options, Request
-from k8slab.cluster import Cluster, convergence
+from k8slab.cluster import Cluster
 from k8slab.cluster.causes import cause_graph
 from k8slab.cluster.cluster import replay
 from k8slab.cluster.convergence import Gap, Point, gaps
 from k8slab.cluster.gate import dump_request, load_request
-from k8slab.sim import duration
 from k8slab.sim.clock import MINUTE, SECOND
 from k8slab.sim.journal import Journal, JournalError
 
@@ -28,11 +25,6 @@ def cluster():
 
 def config(name, **data):
     return ConfigMap(metadata=ObjectMeta(name=name, namespace="default"), data=data)
-
-
-@pytest.mark.parametrize("module", [convergence, duration])
-def test_examples(module):
-    assert doctest.testmod(module).failed == 0
 
 
 def test_requests_survive_the_journal():

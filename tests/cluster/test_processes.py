@@ -2,12 +2,9 @@
 
 from __future__ import annotations
 
-import doctest
-
 import pytest
 
 from k8slab import Lab
-from k8slab.cluster.controlplane import processes
 from k8slab.cluster.faults.injection import NoSuchTargetError
 from k8slab.cluster.topology import TopologyError
 
@@ -24,10 +21,6 @@ def leaders(lab: Lab) -> list[str]:
 
 def replicas_ready(lab: Lab) -> int:
     return lab.get("deployment/web").status.readyReplicas or 0
-
-
-def test_examples():
-    assert doctest.testmod(processes).failed == 0
 
 
 def test_components_hold_leases():

@@ -1,15 +1,10 @@
 """Phases and conditions from container states (the table of kubelet's getPhase)."""
 
-import doctest
-
 import pytest
 
 from k8slab.api import core_v1 as core
-from k8slab.containers.images import existence, reference
-from k8slab.kubelet.pod import backoff, status
+from k8slab.kubelet.pod import status
 from k8slab.kubelet.pod.container import APP, INIT, SIDECAR, Container
-from k8slab.network import cni
-from k8slab.runtime import numbers_text
 
 
 def container(kind, state):
@@ -84,10 +79,3 @@ def test_transition_times_stay_while_nothing_changes():
 def test_conditions_of_others_are_kept():
     other = core.PodCondition(type="example.com/gate", status="True")
     assert other in status.merged((other,), [("Ready", True, "", "")], "t", 1)
-
-
-@pytest.mark.parametrize("module", [numbers_text, backoff, existence, reference, cni])
-def test_examples(module):
-    results = doctest.testmod(module)
-    assert results.attempted
-    assert results.failed == 0

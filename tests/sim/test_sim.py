@@ -3,15 +3,11 @@
 from __future__ import annotations
 
 import copy
-import doctest
 import pickle
 
 import pytest
 
-from k8slab.sim import causes as trace_module
 from k8slab.sim import clock as clock_module
-from k8slab.sim import journal as journal_module
-from k8slab.sim import seed as seed_module
 from k8slab.sim.causes import Trace
 from k8slab.sim.clock import SECOND, Clock, ClockStalled
 from k8slab.sim.journal import Journal, JournalError
@@ -31,11 +27,6 @@ class Ticker:
 
     def spin(self) -> None:
         self.clock.call_soon(self.spin)
-
-
-@pytest.mark.parametrize("module", [clock_module, journal_module, seed_module, trace_module])
-def test_examples(module):
-    assert doctest.testmod(module).failed == 0
 
 
 def test_same_time_fires_in_order_of_setting():

@@ -372,7 +372,7 @@ def described(found: KeyValue, bare: bool, vault: Vault) -> dict[str, Any]:
 def written(value: dict[str, Any]) -> bytes:
     """An object in the form of the store.
 
-    >>> written({"apiVersion": "v1", "kind": "Secret", "data": {"a": "Yg=="}})[:19]
+    >>> written({"apiVersion": "v1", "kind": "Secret", "data": {"a": "Yg=="}})[:18]
     b'k8s\\x00\\n\\x0c\\n\\x02v1\\x12\\x06Secret'
     """
     kind = _part(1, str(value.get("apiVersion", "")).encode()) + _part(2, str(value.get("kind", "")).encode())

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import functools
-from collections.abc import Sequence
-from typing import TYPE_CHECKING, Any
+from collections.abc import Callable, Sequence
+from typing import TYPE_CHECKING, Any, TypeVar, overload
 
 from k8slab.lazy import lazy_imports
 from k8slab.sim.duration import parse_duration
@@ -18,65 +18,153 @@ if TYPE_CHECKING:
     from k8slab.controllers.custom import CustomController
 
 Duration = int | float | str
+Code = TypeVar("Code", bound=Callable[..., object])
+"""The decorated function or class, which is returned unchanged."""
 
 
 class LearnersCode:
-    """A part of `Lab`: everything goes through the cluster's `extensions`."""
+    """The decorators of `Lab`, which register code with the cluster's `extensions`."""
 
     cluster: Cluster
 
-    def plugin(self, target: Any = None, *, point: str = "", name: str = "", weight: int = 1) -> Any:
-        """Build a scheduler plugin of your own into kube-scheduler: ``@lab.plugin`` above a class or function.
+    @overload
+    def plugin(
+        self, target: str | None = None, *, point: str = "", name: str = "", weight: int = 1
+    ) -> Callable[[Code], Code]: ...
 
-        A class has methods with the names of the extension points: ``pre_filter``, ``filter``, ``pre_score``,
-        ``score``, ``normalize_score``, ``reserve``, ``unreserve``, ``permit``, ``pre_bind``, ``post_bind``,
-        ``pre_enqueue``. A function needs ``point="score"``. Arguments are asked for by name: ``pod``, ``node`` (or
-        ``nodes``, to judge all at once), ``scores``, ``state``, ``handle``. A filter answers True or the reason as
-        text; a score is 0 to 100, times ``weight``. The same name again replaces the plugin.
+    @overload
+    def plugin(self, target: Code, *, point: str = "", name: str = "", weight: int = 1) -> Code: ...
 
-        Code is not part of what ``save`` writes: ``Lab.load(path, plugins=[...])`` needs it again. A ``fork`` has it.
-        Raises PluginError where it is no plugin.
+    def plugin(
+        self, target: Code | str | None = None, *, point: str = "", name: str = "", weight: int = 1
+    ) -> Code | Callable[[Code], Code]:
+        """Add your own plugin to kube-scheduler. Use it as a decorator on a class or function.
+
+        A class has methods named after extension points: ``pre_enqueue``, ``pre_filter``, ``filter``, ``pre_score``,
+        ``score``, ``normalize_score``, ``reserve``, ``unreserve``, ``permit``, ``pre_bind`` and ``post_bind``.
+        Arguments are passed by name: ``pod``, ``node`` (or ``nodes``, for all at once), ``scores``, ``state`` and
+        ``handle``. A filter returns True, or a string with the reason for rejecting the node. A score is from 0 to 100.
+
+        ``fork`` copies the plugin, but ``save`` does not store code: pass it to ``Lab.load(path, plugins=[...])``.
+
+        Args:
+            target: The class or function.
+            point: The extension point of a function, such as ``"score"``.
+            name: The plugin's name. An existing plugin of yours with this name is replaced.
+            weight: The factor by which its scores are multiplied.
+
+        Raises:
+            PluginError: The class or function is not a valid plugin.
+
+        Examples:
+            >>> lab = Lab()
+            >>> @lab.plugin(point="filter")
+            ... def only_worker_2(pod, node):
+            ...     return node.name == "worker-2" or "not worker-2"
+            >>> _ = lab.kubectl("run web --image=nginx", echo=False)
+            >>> lab.get("pod/web").spec.nodeName
+            'worker-2'
         """
         if target is None or isinstance(target, str):
             return functools.partial(self.plugin, point=target or point, name=name, weight=weight)
         self.cluster.extensions.add_plugin(make_plugin(target, name, weight, point))
         return target
 
-    def scheduler(self, target: Any = None, *, name: str = "") -> Any:
-        """Run a scheduler of your own beside kube-scheduler: ``@lab.scheduler`` above a class or function.
+    @overload
+    def scheduler(self, target: str | None = None, *, name: str = "") -> Callable[[Code], Code]: ...
 
-        It is asked about Pods whose ``schedulerName`` is its name (``name``, else that of the class in small letters):
-        ``def schedule(self, pod, nodes)`` answers a node or its name, or None or the reason why there is none.
-        ``lab.faults.stop("scheduler/<name>")`` stops it. The same name again replaces it.
+    @overload
+    def scheduler(self, target: Code, *, name: str = "") -> Code: ...
+
+    def scheduler(self, target: Code | str | None = None, *, name: str = "") -> Code | Callable[[Code], Code]:
+        """Run your own scheduler alongside kube-scheduler. Use it as a decorator on a class or function.
+
+        It schedules the Pods whose ``schedulerName`` is its name. The function, or the class's ``schedule`` method,
+        takes ``pod`` and ``nodes``. It returns a node or a node's name. If no node fits, it returns None or a string
+        with the reason. ``lab.faults.stop("scheduler/NAME")`` stops the scheduler.
+
+        Args:
+            target: The class or function.
+            name: The scheduler's name, by default the class name in lowercase. An existing scheduler of yours with this
+                name is replaced.
+
+        Examples:
+            >>> lab = Lab()
+            >>> @lab.scheduler(name="first-fit")
+            ... def first_fit(pod, nodes):
+            ...     return nodes[0]
         """
         if target is None or isinstance(target, str):
             return functools.partial(self.scheduler, name=target or name)
         self.cluster.extensions.add_scheduler(target, name)
         return target
 
+    @overload
     def controller(
         self,
-        target: Any = None,
+        target: None = None,
         *,
         watch: str = "",
         owns: str | Sequence[str] = (),
         also: str | Sequence[str] = (),
         name: str = "",
         service_account: str = "",
-    ) -> Any:
-        """Run a controller of your own: ``@lab.controller(watch="websites", owns=["deployments"])``.
+    ) -> Callable[[Code], Code]: ...
 
-        Above a function ``reconcile(client, request)`` or a class with such a method. ``request`` has the ``namespace``
-        and ``name`` of an object of the watched resource that changed, or that controls an owned object that did;
-        ``client`` gets, lists, creates, updates, patches, deletes, and ``client.apply(obj, owner=site)`` applies an
-        object with a controller reference. Answer None, or after how long to look again (``"30s"``). ``log(text)`` and
-        ``event(obj, reason, message)`` may be asked for as arguments. ``also`` names further resources to watch; the
-        class's ``requests_for(obj)`` answers which (namespace, name) to look at for them.
+    @overload
+    def controller(
+        self,
+        target: Code,
+        *,
+        watch: str = "",
+        owns: str | Sequence[str] = (),
+        also: str | Sequence[str] = (),
+        name: str = "",
+        service_account: str = "",
+    ) -> Code: ...
 
-        What goes wrong is retried with back-off, and told in ``lab.controllers[name].logs`` and in an event. It acts
-        as the administrator, or as ``service_account="namespace/name"``. ``lab.faults.pause(name)`` lets it rest,
-        ``lab.faults.stop("controller/<name>")`` stops it; the same name again replaces it. Raises ControllerError
-        where it is no controller.
+    def controller(
+        self,
+        target: Code | None = None,
+        *,
+        watch: str = "",
+        owns: str | Sequence[str] = (),
+        also: str | Sequence[str] = (),
+        name: str = "",
+        service_account: str = "",
+    ) -> Code | Callable[[Code], Code]:
+        """Run your own controller. Use it as a decorator on ``reconcile(client, request)`` or a class with that method.
+
+        ``request`` has the ``namespace`` and ``name`` of the object to reconcile. ``client`` can get, list, create,
+        update, patch and delete objects, and ``client.apply(obj, owner=site)`` sets a controller reference. You can
+        also declare the arguments ``log(text)`` and ``event(obj, reason, message)``. Return None, or a duration such as
+        ``"30s"`` to reconcile again after that time.
+
+        After an exception, the request is retried with backoff, and the error appears in an Event and in
+        ``lab.controllers[name].logs``. ``lab.faults.pause(name)`` pauses the controller, and
+        ``lab.faults.stop("controller/NAME")`` stops it.
+
+        Args:
+            target: The class or function.
+            watch: The resource to reconcile, such as ``"websites"``.
+            owns: Resources whose changes trigger a reconciliation of their owner, such as ``["deployments"]``.
+            also: Other resources to watch. The class's ``requests_for(obj)`` returns the ``(namespace, name)`` pairs to
+                reconcile when one of their objects changes.
+            name: The controller's name. An existing controller of yours with this name is replaced.
+            service_account: The ServiceAccount to act as, as ``"namespace/name"``. By default the controller acts as
+                the cluster administrator.
+
+        Raises:
+            ControllerError: The class or function is not a valid controller.
+
+        Examples:
+            >>> lab = Lab()
+            >>> @lab.controller(watch="configmaps", name="logger")
+            ... def reconcile(client, request, log):
+            ...     log(f"reconciling {request.name}")
+            >>> _ = lab.kubectl("create configmap settings", echo=False)
+            >>> "reconciling settings" in str(lab.controllers["logger"].logs)
+            True
         """
         from k8slab.controllers.custom import watching
 
@@ -93,19 +181,40 @@ class LearnersCode:
         self.cluster.extensions.add_controller(target, name, chosen, service_account)
         return target
 
-    def webhook(self, target: Any = None, *, name: str = "", latency: Duration = 0) -> Any:
-        """Answer for a webhook with a function: ``@lab.webhook("validate.example.com")``.
+    @overload
+    def webhook(
+        self, target: str | None = None, *, name: str = "", latency: Duration = 0
+    ) -> Callable[[Code], Code]: ...
 
-        The name is that of the webhook in its configuration, its URL, or the address of its Service
-        (``guard.default.svc``, also with a path). Arguments are asked for by name: ``request`` (of the
-        AdmissionReview, a dict), ``object``, ``old``, or the whole ``review``. Answer True or False, a text that says
-        why not, or a dict with ``allowed``, ``status``, ``warnings``, and ``patch`` (a JSON patch as a list). For the
-        conversion of custom resources answer the list of converted objects. Of an image policy
-        (plugin ImagePolicyWebhook) ``request`` is the review's spec. ``latency`` is how long it takes to answer: more
-        than ``timeoutSeconds`` is a failure. It must not write to the cluster.
+    @overload
+    def webhook(self, target: Code, *, name: str = "", latency: Duration = 0) -> Code: ...
 
-        Code is not part of what ``save`` writes: ``Lab.load(path, webhooks={name: function})`` needs it again. The
-        same name again replaces it. Raises WebhookError where it is no webhook.
+    def webhook(
+        self, target: Code | str | None = None, *, name: str = "", latency: Duration = 0
+    ) -> Code | Callable[[Code], Code]:
+        """Implement a webhook with a Python function. Use it as a decorator.
+
+        Arguments are passed by name: ``request`` (a dict from the AdmissionReview), ``object``, ``old``, or the whole
+        ``review``. Return True, False, a string with the reason for a denial, or a dict with ``allowed``, ``status``,
+        ``warnings`` and ``patch`` (a JSON patch as a list). A conversion webhook returns the list of converted objects.
+        For ImagePolicyWebhook, ``request`` is the review's spec. The function must not write to the cluster.
+
+        ``save`` does not store code: pass it to ``Lab.load(path, webhooks={name: function})``.
+
+        Args:
+            target: The function, or the value of ``name``.
+            name: The webhook's name in its configuration, its URL, or the DNS name of its Service with an optional path
+                (``guard.default.svc``). An existing function with this name is replaced.
+            latency: The response time, as a string or in seconds. A call fails if this exceeds ``timeoutSeconds``.
+
+        Raises:
+            WebhookError: The name is missing, or the function is not a valid webhook.
+
+        Examples:
+            >>> lab = Lab()
+            >>> @lab.webhook("validate.example.com")
+            ... def require_labels(object):
+            ...     return "labels" in object["metadata"] or "labels are required"
         """
         if target is None or isinstance(target, str):
             return functools.partial(self.webhook, name=target or name, latency=latency)
@@ -116,5 +225,5 @@ class LearnersCode:
 
     @property
     def controllers(self) -> dict[str, CustomController]:
-        """The learners' controllers by name: ``lab.controllers["website"].logs`` is its log."""
+        """Your own controllers by name. ``lab.controllers["website"].logs`` is the log of one."""
         return self.cluster.extensions.controllers()
