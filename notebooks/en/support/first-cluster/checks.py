@@ -23,4 +23,6 @@ def moved(case):
     case.expect(not left, f"worker-1 still runs {', '.join(left)}", hint=DRAIN)
     case.expect(lab.get("node/worker-1").spec.unschedulable, "new Pods can still be scheduled on worker-1", hint=DRAIN)
     ready = len(observe.deployed(lab, "hello"))
-    case.expect(ready == 5, f"{ready} of 5 replicas are ready", hint="Check `kubectl get nodes`: is another worker ready?")
+    case.expect(
+        ready == 5, f"{ready} of 5 replicas are ready", hint="Check `kubectl get nodes`: is another worker ready?"
+    )

@@ -30,6 +30,8 @@ def comes_up(case):
 )
 def restarted(case):
     lab, pod = started(case, hangs_after="200s")
-    case.expect(observe.restarts(pod) == 0, "it was restarted before it hung", hint="Get the startup probe right first.")
+    case.expect(
+        observe.restarts(pod) == 0, "it was restarted before it hung", hint="Get the startup probe right first."
+    )
     lab.run("80s")
     case.expect(observe.restarts(lab.get(f"pod/{pod.metadata.name}")) == 1, "it was still hanging after a minute")

@@ -29,7 +29,8 @@ def shows_the_log(case):
     )
     lab.run("30s")
     case.expect(
-        lab.kubectl(command, echo=False).stdout.count("order") > lines,
-        "the container log prints no new lines",
+        lab.kubectl(command, echo=False).stdout.count("order") > lines
+        and observe.restarts(lab.get(f"pod/{pod.metadata.name}")) == observe.restarts(pod),
+        "the container log does not keep running and printing new lines",
         hint="`tail -F` keeps following the file. `cat` and plain `tail` print it once and exit.",
     )
