@@ -96,6 +96,8 @@ class Workbench:
         self.root = page.locator(".k8slab-workbench:visible")
         self.terminal = Terminal(page, self.root)
         self.wait_until_ready()
+        assert self.root.get_by_role("region", name="Task").bounding_box()["width"] > 300
+        assert self.terminal.root.bounding_box()["width"] > 600
 
     def wait_until_ready(self):
         self.terminal.wait_for(r"\A.*#\Z")

@@ -25,7 +25,7 @@ export class Workbench extends BoxPanel {
   private readonly panes = new SplitPanel({ spacing: 1 });
   private readonly status = element("span", { class: "k8slab-workbench-status", role: "status" });
   private restarted = false;
-  private isArranged = false;
+  private wasDragged = false;
 
   constructor(
     private readonly panel: NotebookPanel,
@@ -56,6 +56,9 @@ export class Workbench extends BoxPanel {
     this.addWidget(new Widget({ node: bar }));
     this.addWidget(this.panes);
     BoxPanel.setStretch(this.panes, 1);
+    this.panes.handleMoved.connect(() => {
+      this.wasDragged = true;
+    });
     this.node.addEventListener("k8slab-ready", () => this.focusTerminal());
     panel.sessionContext.statusChanged.connect(this.onKernelStatus, this);
   }
@@ -77,8 +80,7 @@ export class Workbench extends BoxPanel {
   protected override onResize(): void {
     const width = this.node.clientWidth;
     const orientation = width < SIDE_BY_SIDE_PIXELS ? "vertical" : "horizontal";
-    if (!width || (this.isArranged && orientation === this.panes.orientation)) return;
-    this.isArranged = true;
+    if (!width || (this.wasDragged && orientation === this.panes.orientation)) return;
     this.panes.orientation = orientation;
     this.arrange();
   }

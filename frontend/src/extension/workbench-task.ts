@@ -1,7 +1,7 @@
 // The workbench's task pane: the text of an exercise with its answer fields and Check buttons.
 
 import type { Cell, CodeCell } from "@jupyterlab/cells";
-import { CodeEditorWrapper } from "@jupyterlab/codeeditor";
+import { CodeEditor, CodeEditorWrapper } from "@jupyterlab/codeeditor";
 import { NotebookActions, type NotebookPanel } from "@jupyterlab/notebook";
 import { SimplifiedOutputArea } from "@jupyterlab/outputarea";
 import { Panel, Widget } from "@lumino/widgets";
@@ -83,11 +83,16 @@ export class TaskPane extends Panel {
     else {
       const factory = this.panel.content.contentFactory.editorFactory;
       const editorOptions = { config: { lineNumbers: true, lineWrap: true } };
-      const editor = new CodeEditorWrapper({ model: cell.model, factory, editorOptions });
+      const isYaml = /^(apiVersion:|kind:|#.*YAML)/m.test(sourceOf(cell)) && !/^\w+ *=/.test(sourceOf(cell));
+      const mimeType = isYaml ? "text/x-yaml" : cell.model.mimeType;
+      const model = new CodeEditor.Model({ sharedModel: cell.model.sharedModel, mimeType });
+      this.disposed.connect(() => model.dispose());
+      const editor = new CodeEditorWrapper({ model, factory, editorOptions });
       editor.node.querySelector(".cm-content")?.setAttribute("aria-label", "Your answer");
       editor.addClass("k8slab-workbench-answer");
+      editor.toggleClass("k8slab-yaml-cell", isYaml);
       this.addWidget(editor);
-      this.addButton(/^(kind:|#.*YAML)/m.test(sourceOf(cell)) ? "Apply" : "Run", () => [cell], "");
+      this.addButton(isYaml ? "Apply" : "Run", () => [cell], "");
     }
     this.addOutput(cell).toggleClass("k8slab-errors-only", Boolean(assignment));
   }

@@ -8,8 +8,6 @@ import { firstCharacter, type Line } from "./readline";
 const SCROLLBACK_LINES = 5000;
 /** A hidden browser tab parses output slowly, so only this many characters may wait for it. */
 const MAX_BACKLOG = 500_000;
-/** In a narrower terminal the font is smaller, so that more of kubectl's tables fit on a line. */
-const WIDE_PIXELS = 680;
 const FONT = 'ui-monospace, SFMono-Regular, Menlo, Consolas, "DejaVu Sans Mono", monospace';
 
 /** A position relative to the start of a line that may wrap over several rows. */
@@ -18,6 +16,8 @@ interface Position {
   column: number;
 }
 
+/** A narrow terminal gets a smaller font, so that `kubectl get pods` fits on a line even in the dock. */
+const fontSize = (width: number) => (width < 520 ? 11 : width < 680 ? 12 : 13);
 const up = (rows: number) => (rows > 0 ? `\x1b[${rows}A` : "");
 const toColumn = (column: number) => `\x1b[${column + 1}G`;
 const expandTabs = (text: string) => text.replaceAll("\t", "    ");
@@ -89,7 +89,7 @@ export class Screen {
   fit(): void {
     if (!this.host.clientWidth || !this.host.clientHeight) return;
     if (!this.terminal.element) this.terminal.open(this.host);
-    this.terminal.options.fontSize = this.host.clientWidth < WIDE_PIXELS ? 12 : 13;
+    this.terminal.options.fontSize = fontSize(this.host.clientWidth);
     const size = this.fitter.proposeDimensions();
     if (!size || (size.cols === this.terminal.cols && size.rows === this.terminal.rows)) return;
     this.steps.push(

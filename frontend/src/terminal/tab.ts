@@ -76,7 +76,7 @@ export class Tab {
 
   /** Insert what all candidates have in common, or list them if that adds nothing. */
   complete(word: string, found: string[]): void {
-    const candidates = found.map(plainText);
+    const candidates = found.map(plainText).sort();
     const common = candidates.reduce(commonPrefix, candidates[0] ?? "");
     const { readline } = this;
     if (candidates.length === 1 || common.length > word.length) {
