@@ -50,7 +50,7 @@ def test_the_demo_tells_what_happens_when(capsys, tmp_path):
     links.feed(html)
     assert links.found == []
     assert html.count("<svg") >= 5
-    assert "NotReady" in html and "TIME TO DESIRED STATE" in html and "Why Pod" in html
+    assert "NotReady" in html and "TIME TO DESIRED STATE" in html and "What led to Pod" in html
     assert "Desired and ready replicas" in html and "Time that Pods spent Pending" in html
     assert re.search(r"<span> {3,}\S+  node becomes NotReady", html), "lines keep their columns, and wrap one by one"
 
