@@ -48,7 +48,7 @@ _HOST = """async ([css, sources]) => {
   };
 }"""
 _PAGE = """<!doctype html><html lang=en><meta charset=utf-8><title>Widgets</title>
-<style>:root { color-scheme: light dark } body { margin: 0 }</style><main></main>"""
+<style>:root { color-scheme: light dark } body { margin: 0; background: Canvas }</style><main></main>"""
 
 
 class LivePage:
