@@ -43,7 +43,7 @@ def mismatches(
         expected = [only] if only else _expected(first, submitted, exercises)
         if expected:
             found.expected.update({number: expected[0] for number in numbers if claims[number] not in expected})
-        elif first.system and len(names := sorted({name for _, name in submitted})) > 1:
+        elif len(names := sorted({name for _, name in submitted})) > 1 and (first.system or majority(submitted)):
             found.warnings.append(
                 f"{first.source} has notebooks for {', '.join(names)}, and each was graded as its own exercise. "
                 "If the assignment was one of them, grade again with --exercise NAME."

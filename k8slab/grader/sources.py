@@ -16,7 +16,8 @@ from importlib import metadata
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from k8slab import __version__, textfile
+from k8slab import textfile
+from k8slab.cluster.build import version
 from k8slab.course import release
 from k8slab.course.content import content
 from k8slab.course.exercise import load_checks
@@ -28,7 +29,7 @@ from k8slab.grader.checks.rubric import Rubric, RubricError, load_rubrics
 PACKAGE = "k8slab-solutions"
 NOT_INSTALLED = (
     f"the hidden checks of the bundled exercises are not installed: install the {PACKAGE} wheel of k8slab "
-    f"{__version__} (see course.md in `k8slab docs`)"
+    f"{version()} (see course.md in `k8slab docs`)"
 )
 TABLES = "course.toml"
 
@@ -56,8 +57,8 @@ def installed_solutions() -> Path | None:
         found = metadata.distribution(PACKAGE)
     except metadata.PackageNotFoundError:
         return None
-    if found.version != __version__:
-        raise K8sLabError(f"{PACKAGE} {found.version} does not match k8slab {__version__}: install the same release")
+    if found.version != version():
+        raise K8sLabError(f"{PACKAGE} {found.version} does not match k8slab {version()}: install the same release")
     files = (Path(str(file.locate())).resolve() for file in found.files or () if file.name == TABLES)
     return next((file.parents[1] for file in files if file.is_file()), None)
 

@@ -73,7 +73,7 @@ def test_late_wrong_exercise_same_name_and_points_without_a_submission(room, cap
     assert returned() == ["75", "100", "0", ""]
     page = Path("grades/class.html").read_text(encoding="utf-8")
     assert "Twin (a@example.org)" in page and "Twin (b@example.org)" in page and "Other (" not in page
-    assert "This notebook is for a different exercise." in page
+    assert "Wrong exercise." in page
     with Path("grades/by-hand.csv").open("a") as file:
         file.write(",D@example.org,three,3,By email\n,c@example.org,,1,\n,typo@example.org,,1,\n")
     assert any("typo@example.org has no submission" in line for line in regrade(Path("grades")))
@@ -107,6 +107,16 @@ def test_the_assignment_is_told_by_its_name_or_by_the_majority(tmp_path, downloa
     hand_ins = collect(tmp_path, pack(tmp_path / download, files))
     found = mismatches(hand_ins, [Path(one.notebook.name).stem for one in hand_ins], ["a", "b"], None)
     assert ([hand_ins[number].id for number in found.expected], bool(found.warnings)) == (wrong, is_unclear)
+
+
+def test_a_folder_that_is_named_by_hand_may_mix_exercises_but_gets_a_warning(tmp_path):
+    claims = ["a", "a", "b"]
+    hand_ins = collect(
+        tmp_path, pack(tmp_path / "hw.zip", [(f"{n}.ipynb", solved(one)) for n, one in enumerate(claims)])
+    )
+    found = mismatches(hand_ins, claims, ["a", "b"], None)
+    assert found.expected == {} and "--exercise NAME" in found.warnings[0]
+    assert mismatches(hand_ins, claims, ["a", "b"], "a").expected == {2: "a"}
 
 
 def test_a_deadline_is_never_skipped_in_silence(room, capsys):

@@ -67,6 +67,6 @@ def _feedback(results: Sequence[Result], grades: Path, out: Path, sakai: Path | 
     for system, files in pages.items():
         path = out / f"feedback-{system.lower()}.zip"
         with zipfile.ZipFile(path, "w", zipfile.ZIP_DEFLATED) as archive:
-            for name, file in files.items():
-                archive.writestr(name, file if isinstance(file, str) else file.read_bytes())
+            for name, content in files.items():
+                archive.writestr(name, content if isinstance(content, str) else content.read_bytes())
         yield f"wrote {path} with {len(files)} files"

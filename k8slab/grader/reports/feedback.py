@@ -52,7 +52,7 @@ _PAGE = """<!doctype html>
 <div class="score">{{ "%g" % result.score }} of {{ "%g" % result.max_score }} points</div>
 <div class="bar" role="img" aria-label="{{ percent }} percent"><div style="width:{{ percent }}%"></div></div>
 {% if result.verdict != "graded" %}<p class="note"><b>{{ heading }}</b>
-{{ result.message }}</p>{% endif %}
+{{ sentence(result.message) }}</p>{% endif %}
 {% for flag in result.flags %}<p class="note">{{ flag | marked }}</p>{% endfor %}
 {% for comment in result.comments %}<p class="note"><b>From your instructor:</b> {{ comment }}</p>{% endfor %}
 {% for test in result.tests %}
@@ -88,7 +88,7 @@ HEADINGS = {
     "memory": "A cell needed too much memory and was stopped.",
     "crashed": "A cell crashed the process that ran the notebook.",
     "error": "This notebook could not be graded.",
-    WRONG_EXERCISE: "This notebook is for a different exercise.",
+    WRONG_EXERCISE: "Wrong exercise.",
     NOT_SUBMITTED: "No notebook was submitted; these points were given by hand.",
 }
 
@@ -106,6 +106,13 @@ def _template() -> Template:
 def _marked(text: str) -> Markup:
     """A text with `code` in it, escaped."""
     return Markup(marked(text))
+
+
+def sentence(message: str) -> str:
+    """Return an error message with a capital letter and a period, unless it begins with a file's name."""
+    first = message.partition(" ")[0]
+    start = message[:1].upper() if first.isalpha() else message[:1]
+    return f"{start}{message[1:].rstrip('.')}." if message else ""
 
 
 def name_of(result: Result) -> str:
@@ -128,7 +135,7 @@ def page(result: Result, title: str) -> str:
         "percent": percent_of(result),
         "heading": heading,
     }
-    return _template().render(shown, picture=_picture, style=STYLE)
+    return _template().render(shown, picture=_picture, sentence=sentence, style=STYLE)
 
 
 def _picture(test: dict[str, Any]) -> Markup:

@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 
 from jinja2 import Environment
 
-from k8slab.grader.reports.feedback import HEADINGS, STYLE, name_of, percent_of
+from k8slab.grader.reports.feedback import HEADINGS, STYLE, name_of, percent_of, sentence
 from k8slab.grader.reports.result import Result
 from k8slab.grader.reports.similarity import Alike, alike
 
@@ -51,7 +51,8 @@ on average{% if part.late %}; {{ part.late }} late{% endif %}</div>
 {% if part.odd %}<h3>Needs your attention</h3>
 <table>{% for one in part.odd %}<tr>
 <td class="name"><a href="{{ one.feedback | urlencode }}">{{ name_of(one) }}</a></td>
-<td>{{ headings[one.verdict] }} <span class="soft">{{ one.message }}</span></td></tr>{% endfor %}</table>{% endif %}
+<td>{{ headings[one.verdict] }}
+<span class="soft">{{ sentence(one.message) }}</span></td></tr>{% endfor %}</table>{% endif %}
 <h3>Checks, hardest first</h3>
 <table>{% for title, passed, percent in part.checks %}
 <tr><td>{{ title }}</td><td class="number">{{ passed }} of {{ part.results | length }}</td>
@@ -114,6 +115,7 @@ def page(
     parts = [_part(titles.get(name, name) or "No exercise", found, out, names) for name, found in by_exercise.items()]
     template = Environment(autoescape=True, trim_blocks=True, lstrip_blocks=True).from_string(_PAGE)
     shown = {"parts": parts, "count": len(results), "missing": missing, "headings": HEADINGS, "warnings": warnings}
+    shown["sentence"] = sentence
     return template.render(
         shown, style=STYLE, named=NAMED, name_of=lambda one: names[one.learner], percent_of=percent_of
     )
