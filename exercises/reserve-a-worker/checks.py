@@ -57,18 +57,21 @@ def render_there(case):
         "shows the taint.",
     )
     case.expect(all(observe.uses(pod, "nginx:1.29") for pod in render), "render does not use the image nginx:1.29")
-    with observe.only_schedulable(lab, "worker-1", "worker-3"):
-        lab.kubectl(f"delete pod {render[0].metadata.name} --grace-period=1", echo=False)
-        lab.run("5s")
-        placed = {pod.spec.nodeName for pod in (*render, *observe.deployed(lab, "render", ready=False))}
-        case.expect(
-            placed <= {"worker-2", None},
-            "a replica of render can be scheduled on a node other than worker-2",
-            hint="A toleration allows a Pod on a node, but does not restrict it to that node. Add a `nodeSelector`.",
-        )
+    lab.kubectl(f"delete pod {render[0].metadata.name} --grace-period=1", echo=False)
     lab.run("20s")
     case.expect(
-        len(on_reserved(observe.deployed(lab, "render"))) == 2,
+        len(observe.deployed(lab, "render")) == 2,
         "a new replica of render cannot start on worker-2",
         hint="The Pod template needs a toleration for each taint of the node.",
+    )
+    # Without worker-2, a mere preference for it sends a Pod elsewhere. A cordon would not do: a Pod can tolerate it.
+    lab.fail_node("worker-2")
+    lab.kubectl("delete node worker-2", echo=False)
+    lab.kubectl("scale deployment render --replicas=3", echo=False)
+    lab.run("5s")
+    placed = {pod.spec.nodeName for pod in (*render, *observe.deployed(lab, "render", ready=False))}
+    case.expect(
+        placed <= {"worker-2", None},
+        "a replica of render can be scheduled on a node other than worker-2",
+        hint="A toleration allows a Pod on a node, but does not restrict it to that node. Add a `nodeSelector`.",
     )

@@ -107,8 +107,11 @@ def measured(case):
     "`tolerationSeconds: 20`.",
 )
 def impatient(case):
-    delay = replacement_delay(case, started(case, "fast_manifest", 3))
+    lab = started(case, "fast_manifest", 4)
+    delay = replacement_delay(case, lab)
     case.expect(delay <= 100, f"the replacement was created {delay:.0f} seconds after the power cut")
+    lab.run("45s")
+    case.expect(len(replicas(lab)) == 3, "a replacement Pod was created, but it does not become ready on another node")
 
 
 @check(

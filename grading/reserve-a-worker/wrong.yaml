@@ -160,10 +160,7 @@ preferred-affinity:
               app: render
           spec:
             tolerations:
-            - key: dedicated
-              operator: Equal
-              value: render
-              effect: NoExecute
+            - operator: Exists
             affinity:
               nodeAffinity:
                 preferredDuringSchedulingIgnoredDuringExecution:

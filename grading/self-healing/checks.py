@@ -110,8 +110,11 @@ def measured(case):
     hint="The toleration for node.kubernetes.io/unreachable decides how long a Pod waits on a node without power.",
 )
 def replaced_quickly(case):
-    delay = replacement_delay(case, started(case, "fast_manifest", 4))
+    lab = started(case, "fast_manifest", 4)
+    delay = replacement_delay(case, lab)
     case.expect(delay <= 100, f"the replacement was created {delay:.0f} seconds after the power cut")
+    lab.run("45s")
+    case.expect(len(replicas(lab)) == 3, "a replacement Pod was created, but it does not become ready on another node")
 
 
 @check(

@@ -133,6 +133,43 @@ other-taint:
   points: 8
   told: node.kubernetes.io/unreachable
 
+pinned:
+  thought: The Pods should stay on the fastest node.
+  cells:
+    fast: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: web
+      spec:
+        replicas: 3
+        selector:
+          matchLabels:
+            app: web
+        template:
+          metadata:
+            labels:
+              app: web
+          spec:
+            tolerations:
+            - key: node.kubernetes.io/unreachable
+              operator: Exists
+              effect: NoExecute
+              tolerationSeconds: 20
+            - key: node.kubernetes.io/not-ready
+              operator: Exists
+              effect: NoExecute
+              tolerationSeconds: 20
+            nodeSelector:
+              kubernetes.io/hostname: worker-1
+            containers:
+            - name: web
+              image: nginx:1.29
+    eviction: |
+      eviction_seconds = 350
+  points: 8
+  told: does not become ready on another node
+
 not-scaled:
   thought: The manifest says 3, and that is enough.
   cells:

@@ -70,6 +70,41 @@ ttl:
             - name: logs
               emptyDir: {}
 
+watches-for-the-last-line:
+  thought: A regular container can exit by itself when the report is done.
+  cells:
+    manifest: |
+      apiVersion: batch/v1
+      kind: Job
+      metadata:
+        name: report
+      spec:
+        template:
+          spec:
+            restartPolicy: Never
+            containers:
+            - name: report
+              image: busybox:1.37
+              command:
+              - sh
+              - -c
+              - for n in 1 2 3 4 5; do echo "hat $n" >> /var/log/report.log; sleep 5; done
+              volumeMounts:
+              - name: logs
+                mountPath: /var/log
+            - name: log
+              image: busybox:1.37
+              command:
+              - sh
+              - -c
+              - tail -n +1 -F /var/log/report.log & until grep -q "hat 5" /var/log/report.log; do sleep 1; done; sleep 3
+              volumeMounts:
+              - name: logs
+                mountPath: /var/log
+            volumes:
+            - name: logs
+              emptyDir: {}
+
 create-the-file-first:
   thought: An init container creates the file, in a volume in memory.
   cells:

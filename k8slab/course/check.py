@@ -12,6 +12,7 @@ sizes and faults). A check only ever sees answers as plain data; it makes its ow
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, TypeVar
 
@@ -29,6 +30,8 @@ Value = TypeVar("Value")
 
 NO_CODE = "`lab` has no controller or plugin of yours: register one with @lab.controller(...) or @lab.plugin(...)"
 NO_MANIFEST = "there is no answer yet: write your YAML in the answer cell and run that cell"
+#: The parts of kubectl's errors that do not help a learner. CRDs are not the cause of a mistyped built-in kind.
+_NOISE = re.compile(r'^error: |resource mapping not found .*?"STDIN": |\nensure CRDs are installed first')
 #: A cluster has settled when nothing has changed for QUIET, which outlasts an image pull. A check waits at most
 #: SETTLING for that.
 QUIET, SETTLING = "20s", "90s"
@@ -96,7 +99,7 @@ class Case:
             raise Failed(NO_MANIFEST if is_manifest_name(name) else f"there is no answer yet: `{name}` is empty")
         if not isinstance(value, kind) or (isinstance(value, bool) and kind is not bool):
             kinds = kind if isinstance(kind, tuple) else (kind,)
-            wanted = " or ".join(_TYPE_NAMES.get(one, one.__name__) for one in kinds)
+            wanted = " or ".join(dict.fromkeys(_TYPE_NAMES.get(one, one.__name__) for one in kinds))
             raise Failed(f"`{name}` should be {wanted}, but is {_TYPE_NAMES.get(type(value), type(value).__name__)}")
         return value
 
@@ -171,9 +174,7 @@ class Case:
             hint = hints.for_rejection(str(error), manifest, lab)
             if not hint:
                 raise
-            # kubectl's advice to install CRDs misleads someone who mistyped a built-in kind.
-            message = str(error).replace("\nensure CRDs are installed first", "")
-            raise Failed(f"the cluster rejected your manifest: {message.removeprefix('error: ')}", hint) from None
+            raise Failed(f"the cluster rejected your manifest: {_NOISE.sub('', str(error))}", hint) from None
 
     def settle(self, lab: Lab) -> None:
         """Let a lab finish what it has started, so that a paused clock does not fail a correct answer."""

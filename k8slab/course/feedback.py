@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from html import escape
 from typing import NamedTuple
@@ -12,6 +13,7 @@ from k8slab.course.predict import marked
 START_AGAIN = "To start again with a new cluster, run the first code cell of this notebook."
 
 _GREEN, _RED = "#009E73", "#D55E00"
+_ENGLISH = re.compile(r"(?:an?|another|after|it|its|no|not|nothing|the|there|these|when|while|with|two|expected) ")
 _INDENT = "margin:.15rem 0 .15rem 1.6em"
 
 
@@ -64,7 +66,9 @@ class Feedback:
         for verdict in self.verdicts:
             hints = [line.strip() for line in self._hints.get(verdict.name, "").splitlines() if line.strip()]
             is_repeated = verdict.reason in seen
-            rows.append((verdict, "as above" if is_repeated else verdict.reason, [] if is_repeated else hints))
+            rows.append(
+                (verdict, "Same reason as above." if is_repeated else verdict.reason, [] if is_repeated else hints)
+            )
             seen.add(verdict.reason)
         return rows
 
@@ -100,11 +104,16 @@ class Feedback:
         )
 
 
+def _capitalized(reason: str) -> str:
+    """Start a reason with a capital letter, unless it may begin with a name such as ``worker-2``."""
+    return reason[0].upper() + reason[1:] if _ENGLISH.match(reason) else reason
+
+
 def _row(verdict: Verdict, reason: str, hints: list[str]) -> str:
     mark, colour = ("✓", _GREEN) if verdict.passed else ("✗", _RED)
     more = ""
     if not verdict.passed:
-        more = f'<div style="{_INDENT}">{marked(reason)}</div>'
+        more = f'<div style="{_INDENT}">{marked(_capitalized(reason))}</div>'
         more += "".join(f'<div style="{_INDENT}"><b>Hint:</b> {marked(hint)}</div>' for hint in hints[:1])
         folded = ""
         for hint in reversed(hints[1:]):

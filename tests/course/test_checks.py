@@ -95,5 +95,5 @@ def test_a_notebook_shows_a_reason_once_and_code_as_code(tmp_path):
         CHECKS.replace("case.expect(False", "case.answer('number', int); case.expect(False")
     )
     shown = Exercise("count", tmp_path).check(number="")._repr_html_()
-    assert shown.count("there is no answer yet: <code>number</code> is empty") == 1
+    assert shown.count("There is no answer yet: <code>number</code> is empty") == 1
     assert shown.count("as above") == 1
