@@ -1,4 +1,4 @@
-"""What was, when, and by whom: every revision of every object, readable at any time."""
+"""The history of a cluster: every revision of every object, with its actor and time."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
 
 class ForgottenError(CompactedError):
-    """What is asked for was too long ago; the message says from when on the lab knows."""
+    """The requested time or revision has been compacted. The message says where the history begins."""
 
     def __init__(self, revision: int, compacted: int, begins: str) -> None:
         super().__init__(revision, compacted)
@@ -33,7 +33,14 @@ class ForgottenError(CompactedError):
 
 
 class Change(NamedTuple):
-    """One entry of the history: the write, and the object before and after it (None: was not there)."""
+    """One change in the history.
+
+    Attributes:
+        write: The ``revision``, ``time`` (microseconds), ``actor``, ``causes``, ``verb`` and ``key`` of the write.
+        type: The type of the etcd event.
+        before: The object before the change, or None if it was created.
+        after: The object after the change, or None if it was deleted.
+    """
 
     write: Write
     type: str
@@ -47,9 +54,15 @@ class Change(NamedTuple):
 
 
 class Snapshot:
-    """The cluster as it was at one revision; cheap, since it reads the store's history.
+    """A read-only view of the cluster at one revision, as ``lab.at()`` returns it.
 
-    ``time`` is lab time in microseconds, ``revision`` the store's.
+    Attributes:
+        time (int): The lab time in microseconds.
+        revision (int): The etcd revision.
+
+    Examples:
+        >>> Lab().at().get("services", "default", "kubernetes")
+        <Service default/kubernetes>
     """
 
     def __init__(self, store: Store, scheme: Scheme, time: int, revision: int) -> None:
@@ -62,14 +75,25 @@ class Snapshot:
         return f"<Snapshot at {seconds(self.time)}, revision {self.revision}: {use}>"
 
     def list(self, resource: str, namespace: str | None = None) -> tuple[APIObject, ...]:
-        """All objects of a resource (any name that kubectl takes), sorted by namespace and name."""
+        """List the objects of one resource type, sorted by namespace and name.
+
+        Args:
+            resource: Any name that kubectl accepts, such as ``"pods"``.
+            namespace: The namespace. The default is all namespaces.
+        """
         prefix = storage_prefix(self._scheme.resource(resource))
         if namespace:
             prefix += namespace + "/"
         return tuple(kv.value for kv in self._store.range(prefix, revision=self.revision))
 
     def get(self, resource: str, namespace: str | None, name: str) -> APIObject | None:
-        """One object, or None where there was none."""
+        """Return one object, or None if it did not exist.
+
+        Args:
+            resource: Any name that kubectl accepts, such as ``"pods"``.
+            namespace: The namespace, or None for ``default`` and for cluster-scoped objects.
+            name: The object's name.
+        """
         found = self._scheme.resource(resource)
         key = storage_prefix(found) + (f"{namespace or 'default'}/" if found.namespaced else "") + name
         kv = self._store.get(key, revision=self.revision)
@@ -77,7 +101,15 @@ class Snapshot:
 
 
 class History:
-    """All changes of a cluster, from its boot on."""
+    """The changes to a cluster since it booted, available as ``lab.history``. Iterate over it to get each ``Change``.
+
+    Examples:
+        >>> lab = Lab()
+        >>> start = lab.history.revision
+        >>> _ = lab.kubectl("create configmap settings", echo=False)
+        >>> next(lab.history.changes(since=start)).object
+        <ConfigMap default/settings>
+    """
 
     def __init__(self, clock: Clock, store: Store, trace: Trace, scheme: Scheme = SCHEME) -> None:
         self._clock, self._store, self._trace, self._scheme = clock, store, trace, scheme
@@ -98,11 +130,16 @@ class History:
         return self.changes()
 
     def known(self, key: str) -> bool:
-        """Whether there was ever an object under a key of the store, as far as it remembers."""
+        """Return whether the retained history has a write to this etcd key."""
         return any(write.key == key for write in self._trace.writes.values())
 
     def changes(self, since: int = 0, until: int | None = None) -> Iterator[Change]:
-        """The changes after revision ``since``, up to and including ``until``."""
+        """Iterate over changes, oldest first.
+
+        Args:
+            since: Start after this revision.
+            until: The last revision to include. The default is the newest.
+        """
         for event in self._store.events(max(since, self._store.compacted, 1) + 1):
             revision = event.kv.mod_revision
             if until is not None and revision > until:
@@ -114,11 +151,19 @@ class History:
         return self._trace.write(revision) or Write(revision, self._clock.now, "", (), "", key, "")
 
     def revision_at(self, time: int) -> int:
-        """The newest revision that existed at lab time ``time`` (microseconds)."""
+        """Return the newest revision at a lab time, given in microseconds."""
         return revision_at(self._store, self._trace, time)
 
     def snapshot(self, time: int | None = None, revision: int | None = None) -> Snapshot:
-        """The cluster at a lab time, at a revision, or now. Raises K8sLabError where that is not known (any more)."""
+        """Return the cluster's state at a lab time, at a revision, or now.
+
+        Args:
+            time: The lab time in microseconds.
+            revision: An etcd revision, instead of a time.
+
+        Raises:
+            K8sLabError: The revision is in the future or has been compacted.
+        """
         if time is not None:
             revision = self.revision_at(time)
         if revision is None:
@@ -134,7 +179,12 @@ class History:
         return Snapshot(self._store, self._scheme, time, revision)
 
     def diff(self, before: Snapshot, after: Snapshot) -> list[tuple[str, str, list[str]]]:
-        """What differs: ``(key, "added"|"removed"|"changed", lines)``, lines as ``path: old -> new``, sorted by key."""
+        """Compare two snapshots field by field.
+
+        Returns:
+            A ``(key, change, lines)`` tuple for each object that differs, sorted by key. ``change`` is ``"added"``,
+                ``"removed"`` or ``"changed"``, and each line has the form ``path: old -> new``.
+        """
         rows: list[tuple[str, str, list[str]]] = []
         for key, old, new in self.differing(before, after):
             if new is None or old is None:
@@ -144,7 +194,7 @@ class History:
         return rows
 
     def differing(self, before: Snapshot, after: Snapshot) -> list[tuple[str, Any, Any]]:
-        """The objects that differ, by key, as they were and as they are (None: not there)."""
+        """Return ``(key, before, after)`` for each object that differs. An absent object is None."""
         old = {kv.key: kv for kv in self._store.range("/registry/", revision=before.revision)}
         new = {kv.key: kv for kv in self._store.range("/registry/", revision=after.revision)}
         found = []
@@ -155,7 +205,7 @@ class History:
         return found
 
     def digest(self) -> str:
-        """SHA-256 over every change with its time, actor and causes: equal histories, equal digests."""
+        """Return a SHA-256 digest of all changes with their times, actors and causes, to compare two histories."""
         total = hashlib.sha256()
         for change in self.changes():
             write = change.write
@@ -169,7 +219,7 @@ class History:
 
 
 def seconds(time: int) -> str:
-    """A lab time for people: ``12.5s``."""
+    """Format a lab time in seconds: ``12.5s``."""
     return f"{time / SECOND:g}s"
 
 

@@ -1,4 +1,4 @@
-"""A machine of the cluster as who logs into it finds it: its folder of static Pods, its kubelet's log, its usage."""
+"""A node's machine: its files, static Pod manifests, services, kubelet log and resource usage."""
 
 from __future__ import annotations
 
@@ -16,16 +16,20 @@ SUFFIXES = (".yaml", ".yml", ".json")
 
 
 class Furnished(System, Protocol):
-    """A cluster whose machines one can log into."""
+    """A cluster whose nodes can be accessed."""
 
     followed: dict[str, dict[str, None]]
     metrics: Any
 
 
 class ManifestFolder(MutableMapping[str, str]):
-    """`/etc/kubernetes/manifests` of a machine: file names to YAML. Each change is an input to the lab, journalled.
+    """The directory ``/etc/kubernetes/manifests`` of a node, as a mapping from file names to YAML.
 
-    ``lab.node("worker-1").manifests["web.yaml"] = text``, and ``del ...["web.yaml"]``.
+    Assign to a name to create or change a static Pod, and use ``del`` to remove it.
+
+    Examples:
+        >>> "kube-scheduler.yaml" in Lab().node("control-plane-1").manifests
+        True
     """
 
     def __init__(self, cluster: Furnished, node: str) -> None:
@@ -60,9 +64,15 @@ class ManifestFolder(MutableMapping[str, str]):
         return self._cluster.kubelets[self._node].manifests
 
     def follow(self, folder: str | Path) -> list[str]:
-        """Make this folder hold what a real one holds now; returns the names of the files that changed.
+        """Copy the manifests from a directory on your computer. Call it again after you edit or delete files there.
 
-        Call it again when files were edited. Manifests that came from elsewhere stay.
+        Manifests from other sources are kept.
+
+        Args:
+            folder: The directory to copy from.
+
+        Returns:
+            The names of the files that changed.
         """
         found = {path.name: path for path in sorted(Path(folder).iterdir()) if path.suffix in SUFFIXES}
         known = self._cluster.followed.setdefault(self._node, {})
@@ -80,9 +90,12 @@ class ManifestFolder(MutableMapping[str, str]):
 
 
 class MachineFiles(MutableMapping[str, str]):
-    """The text files of a machine: paths to text. Each change is an input to the lab, journalled.
+    """The text files of a node, as a mapping from absolute paths to contents.
 
-    ``lab.node("worker-1").files["/var/lib/kubelet/config.yaml"] = text``; the kubelet reads that one when it starts.
+    Assign to a path to write a file. The kubelet reads ``/var/lib/kubelet/config.yaml`` only when it starts.
+
+    Examples:
+        >>> Lab().node("worker-1").files["/etc/motd"] = "Welcome"
     """
 
     def __init__(self, cluster: Furnished, node: str) -> None:
@@ -118,7 +131,7 @@ class MachineFiles(MutableMapping[str, str]):
 
 
 class MachineService:
-    """One service of a machine, as `systemctl` steers it; what it does is an input to the lab, journalled."""
+    """A systemd service of a node."""
 
     def __init__(self, cluster: Furnished, node: str, service: Service) -> None:
         self.name, self.about = service.name, service.about
@@ -130,34 +143,37 @@ class MachineService:
 
     @property
     def state(self) -> str:
-        """`active`, `activating`, `inactive` or `failed`."""
+        """The service's state: ``"active"``, ``"activating"``, ``"inactive"`` or ``"failed"``."""
         return self._service.state
 
     @property
     def since(self) -> int:
-        """Lab time of its last start or end, in microseconds."""
+        """The lab time at which the service last started or stopped, in microseconds."""
         return self._service.since
 
     def start(self) -> None:
-        """Start it."""
+        """Start the service."""
         self._cluster.faults.start(self._component)
 
     def stop(self) -> None:
-        """Stop it; it stays down."""
+        """Stop the service. systemd does not restart it."""
         self._cluster.faults.stop(self._component)
 
     def restart(self) -> None:
-        """Stop it, and start it again."""
+        """Stop the service and start it again."""
         self.stop()
         self.start()
 
 
 class MachineHandle:
-    """One machine.
+    """A node's machine, without a shell.
 
     Args:
-        cluster: whose it is.
-        name: its node's name. Raises NoSuchTargetError for an unknown one.
+        cluster: The cluster that the node belongs to.
+        name: The node's name.
+
+    Raises:
+        NoSuchTargetError: The node does not exist.
     """
 
     def __init__(self, cluster: Furnished, name: str) -> None:
@@ -173,7 +189,7 @@ class MachineHandle:
 
     @property
     def manifests(self) -> ManifestFolder:
-        """The folder from which its kubelet runs static Pods."""
+        """The static Pod manifests, by file name. Assign to a name to write one."""
         return ManifestFolder(self._cluster, self.name)
 
     @manifests.setter
@@ -182,41 +198,45 @@ class MachineHandle:
 
     @property
     def files(self) -> MachineFiles:
-        """Its text files, by their whole paths."""
+        """The text files, by absolute path. Assign to a path to write one."""
         return MachineFiles(self._cluster, self.name)
 
     @property
     def services(self) -> dict[str, MachineService]:
-        """What systemd runs on it, by name: `kubelet` and `containerd`."""
+        """The systemd services by name: ``"kubelet"`` and ``"containerd"``."""
         return {name: MachineService(self._cluster, self.name, each) for name, each in self._kubelet.services.items()}
 
     def journal(self, tail: int | None = None) -> str:
-        """The kubelet's own log (`journalctl -u kubelet`), all of it or its last lines."""
+        """Return the kubelet's log, like ``journalctl -u kubelet``.
+
+        Args:
+            tail: The number of lines to return from the end. The default is all lines.
+        """
         return self._kubelet.journal.text(tail)
 
     def stats(self) -> dict[str, Any]:
-        """What the kubelet's `/stats/summary` says of the node and its Pods."""
+        """Return the resource usage of the node and its Pods, in the format of the kubelet's ``/stats/summary``."""
         loads = self._cluster.metrics.loads.at(self._cluster.clock.now)
         return summary(self._kubelet, loads)
 
     @property
     def images(self) -> list[str]:
-        """Names of the images on its disk."""
+        """The names of the images on the node's disk."""
         return sorted(self._kubelet.images.images)
 
     def shut_down(self) -> None:
-        """Shut it down cleanly."""
+        """Shut the node down gracefully."""
         self._cluster.faults.shutdown_node(self.name)
 
     def fail(self) -> None:
-        """Cut its power."""
+        """Cut the node's power."""
         self._cluster.faults.fail_node(self.name)
 
     def recover(self) -> None:
-        """Switch it on again."""
+        """Boot the node after ``fail`` or ``shut_down``."""
         self._cluster.faults.recover_node(self.name)
 
     def reboot(self) -> None:
-        """Shut it down cleanly, and switch it on again."""
+        """Shut the node down gracefully and boot it again."""
         self._cluster.faults.shutdown_node(self.name)
         self._cluster.faults.recover_node(self.name)

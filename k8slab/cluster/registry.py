@@ -1,6 +1,6 @@
-"""The images that learners bring to a lab: inputs like any other, journalled as data.
+"""The images that users add to a lab.
 
-So a lab that is loaded, forked at an earlier time or graded pulls the same images with the same behaviour.
+They are journalled as data, so a lab that is loaded, forked or graded pulls the same images with the same behaviour.
 """
 
 from __future__ import annotations
@@ -24,13 +24,17 @@ PUSH, DELETE, PROTECT = "push", "delete", "protect"
 
 
 class Registry(ImageRegistry):
-    """A lab's registries of images: what changes them passes the gate.
+    """The images that a lab's nodes can pull, available as ``lab.images``.
 
-    Args:
-        gate: notes what comes in.
-        rule: `plausible`: every image can be pulled that may exist in reality; `strict`: only those that are described.
+    Assign a ``Program`` to a name to add an image, and use ``del`` to make further pulls fail. Forks and saved labs
+    include these changes.
 
-    Raises ProgramError for another rule.
+    Examples:
+        >>> from k8slab import Program
+        >>> lab = Lab(images="strict")
+        >>> lab.images["shop:v2"] = Program(ready_after="3s")
+        >>> "shop:v2" in lab.images, "shop:v3" in lab.images
+        (True, False)
     """
 
     def __init__(self, gate: Gate, rule: str = PLAUSIBLE) -> None:
@@ -40,7 +44,7 @@ class Registry(ImageRegistry):
         self._gate = gate
 
     def __setitem__(self, name: str, program: Program | Image) -> None:
-        """Bring an image. Raises InvalidReference, and ProgramError for what is no data."""
+        """Add an image. Raises InvalidReference for an invalid name, and ProgramError for an invalid program."""
         image = self.made(name, program)
         self._enter({"verb": PUSH, "name": parse_reference(name).canonical, "image": dump_image(name, image)})
 
@@ -49,14 +53,27 @@ class Registry(ImageRegistry):
         self._enter({"verb": DELETE, "name": parse_reference(name).canonical})
 
     def protect(self, repositories: str, username: str, password: str) -> None:
-        """As `ImageRegistry.protect`."""
+        """Make a registry or a path in it private, so that Pods need ``imagePullSecrets`` to pull from it.
+
+        Args:
+            repositories: A registry such as ``"registry.example.com"``, optionally with a path.
+            username: The user name that the registry accepts.
+            password: The password that it accepts.
+        """
         self._enter({"verb": PROTECT, "name": repositories, "username": str(username), "password": str(password)})
 
     def bring(self, text: str) -> None:
-        """Bring the images that a text (YAML or JSON) describes by name; `null` takes one away.
+        """Add the images that a YAML or JSON document describes. If one is invalid, none is added.
 
-        The form is that of the catalogue: `{"shop:v2": {"size": "90M", "program": {"ready_after": "3s"}}}`. Raises
-        DocumentError and ProgramError; then nothing was brought.
+        Args:
+            text: A mapping from image names to descriptions. ``null`` removes an image.
+
+        Raises:
+            DocumentError: The text is not valid YAML or JSON.
+            ProgramError: A name or description is invalid.
+
+        Examples:
+            >>> Lab().images.bring('{"shop:v2": {"size": "90M", "program": {"ready_after": "3s"}}}')
         """
         found: dict[str, Image | None] = {}
         for described in load_all(text):
@@ -81,11 +98,11 @@ class Registry(ImageRegistry):
         return image if image.entrypoint or image.cmd or image.binaries else replace(image, any_command=True)
 
     def described(self) -> dict[str, Any]:
-        """The images that were brought, as `bring` takes them."""
+        """Return the images that were added to this lab, in the format of ``bring``."""
         return {name: dump_image(name, image) for name, image in self.own.items() if name not in self.removed}
 
     def apply(self, data: dict[str, Any]) -> None:
-        """Do again what a journal tells. Raises JournalError for what cannot be."""
+        """Replay a journal entry. Raises JournalError if it is invalid."""
         if data.get("verb") not in (PUSH, DELETE, PROTECT):
             raise JournalError(f"there is no way to {data.get('verb')!r} an image")
         self._enter(data)

@@ -1,12 +1,22 @@
-"""What a kubectl command printed."""
+"""The result of a kubectl or shell command."""
 
 from __future__ import annotations
 
 
 class Output:
-    """What a command printed: ``text`` (standard output and error) and ``exit_code``.
+    """The output and exit code of a command.
 
-    It has been printed already when you get it, so a notebook shows nothing more for it.
+    A notebook does not display this object, because ``Lab.kubectl`` and ``Machine.sh`` print the output themselves.
+
+    Attributes:
+        stdout (str): The standard output.
+        stderr (str): The standard error.
+        exit_code (int): The exit code, which is 0 on success.
+
+    Examples:
+        >>> output = Lab().kubectl("get pod web", echo=False)
+        >>> output.exit_code, output.stderr.strip()
+        (1, 'Error from server (NotFound): pods "web" not found')
     """
 
     def __init__(self, stdout: str, stderr: str, exit_code: int) -> None:
@@ -14,7 +24,7 @@ class Output:
 
     @property
     def text(self) -> str:
-        """Standard output, then standard error."""
+        """The standard output, followed by the standard error."""
         return self.stdout + self.stderr
 
     def __str__(self) -> str:

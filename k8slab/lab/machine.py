@@ -40,11 +40,15 @@ MOMENT = SECOND // 10
 
 
 class Machine(MachineHandle):
-    """One machine, and who is logged into it as root.
+    """A node's machine with a root shell, as ``lab.node(name)`` returns it.
 
-    Args:
-        lab: whose it is.
-        name: its node's name. Raises NoSuchTargetError for an unknown one.
+    Changes to the machine are part of the lab's history, so forks and saved labs include them.
+
+    Examples:
+        >>> node = Lab().node("worker-1")
+        >>> node.services["kubelet"].stop()
+        >>> node.run("systemctl is-active kubelet").stdout.strip()
+        'inactive'
     """
 
     def __init__(self, lab: Lab, name: str) -> None:
@@ -52,12 +56,19 @@ class Machine(MachineHandle):
         self._lab = lab
 
     def sh(self, script: str, stdin: str = "", echo: bool = True) -> Output:
-        """Run commands on the machine, as root; time passes until they have ended.
+        """Run shell commands as root and print their output. Lab time passes until they finish.
 
         Args:
-            script: one command, or a script for bash.
-            stdin: what the commands read.
-            echo: print what they say.
+            script: A command or a bash script.
+            stdin: The standard input.
+            echo: Whether to print the output.
+
+        Returns:
+            The output and the exit code, which is 255 if the node is powered off.
+
+        Examples:
+            >>> output = Lab().node("worker-1").sh("hostname")
+            worker-1
         """
         output = self.run(script, stdin)
         if echo:
@@ -66,7 +77,7 @@ class Machine(MachineHandle):
         return output
 
     def run(self, script: str, stdin: str = "", session: type[MachineSession] | None = None) -> Output:
-        """The same without printing; `session`: what kubectl sees."""
+        """Run shell commands like ``sh``, without printing their output. ``session`` is for internal use."""
         if error := login_error(self._lab, self.name):
             return Output("", error, UNREACHABLE)
         return _Login(self, self._lab, session or MachineSession).run(with_logins(script), stdin)

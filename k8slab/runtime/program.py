@@ -21,50 +21,72 @@ EVERY_LIBRARY = "/usr/local/lib/libraries-of-the-application"
 
 @dataclass(frozen=True)
 class Program:
-    """The behaviour of a container's main process. Durations: seconds, or text such as `500ms`; sizes: `64Mi`.
+    """The behaviour of a container's main process. Assign it to ``lab.images[name]`` to create an image.
+
+    A duration is a string such as ``"500ms"``, or a number of seconds. A size is a string such as ``"64Mi"``, or a
+    number of bytes. The attributes store them as microseconds and bytes.
 
     Args:
-        ready_after: from its start until it listens and answers.
-        ports: what it listens on; None: on every port that its container declares or is asked on.
-        runs_for: it ends by itself after this time; None: never.
-        exit_code: with this code.
-        stop_after: from SIGTERM to its end.
-        stop_code: exit code after SIGTERM; None: it ignores SIGTERM, and only SIGKILL ends it.
-        memory: working set after the start.
-        memory_growth: bytes more every second (a leak), up to `memory_limit` if given.
-        cpu: millicores in use while idle.
-        startup_cpu: millicores from the start until it is ready; None: as while idle.
-        cpu_per_request: processor time that a request costs.
-        sends: `(URL, requests per second)`: what it asks for all the time.
-        disk, disk_growth: bytes that it writes at its start, and more every second, below `disk_path`.
-        pids: how many processes and threads it has.
-        latency, capacity: of one request, and requests per second that one replica can serve (0: any number).
-        paths: HTTP status by path; a path that ends in `*` stands for all that begin so.
-        status: HTTP status of every other path; 0: it speaks no HTTP.
-        body: what it answers to a GET.
-        pages: what it answers at some paths, where `{hostname}`, `{suffix}`, `{address}`, `{tag}`, `{version}` and
-            `{major}` become the Pod's name, its last five letters, its address, the tag and the version of its image,
-            and `{$COLOR}` the variable of that name.
-        root: directory whose files it serves (`/` is its index.html) at paths that `paths` does not name.
-        grpc: it answers the gRPC health check.
-        unhealthy_after: from this time on it answers 500 and fails its checks, for `unhealthy_for` if given.
-        checks: commands in the image that succeed when the program is ready (`pg_isready`).
-        logs: lines with their time after the start; `{day}`, `{date}`, `{time}`, `{iso}`, `{micro}`, `{klog}`,
-            `{redis}` and `{javascript}` become the time of the line, `{hostname}` the Pod's name.
-        log_every: `(period, line)`, repeated.
-        needs_env: it exits with 1 unless one of these variables is set; `needs_env_log` is what it says then.
-        refuses_env: it exits with 1 where a variable has this value (`*`: any); `refuses_env_log` is what it says then.
-        needs_root_log: what it says when it is started as another user than root, and exits with 1.
-        needs_writable_log: the same for a read-only root file system.
-        writes_to: directories that must be writable; volumes there help.
-        tls: it speaks HTTPS only.
-        files: what the image has on its disk.
-        stand_in: it stands in for a program that is not simulated. Its container declares on which ports it listens,
-            and whatever else is asked of it succeeds: its probes, its commands, its work in an init container or a Job,
-            and what it admits as a webhook.
-        server: what answers requests in place of `paths`, `status` and `body`: the name of a server in
-            a plug-in's manifest, or an `exchange.Server`.
-        client: the name of a client in a plug-in's manifest: it works with the API server as its Pod's ServiceAccount.
+        ready_after: The time from its start until it accepts connections.
+        ports: The ports that it listens on. With None, it listens on every declared or requested port.
+        runs_for: The time after which it exits. With None, it keeps running.
+        exit_code: The exit code after ``runs_for``.
+        stop_after: The time from SIGTERM until it exits.
+        stop_code: The exit code after SIGTERM. With None, it ignores SIGTERM and runs until SIGKILL.
+        memory: The size of its working set after the start.
+        memory_growth: The size by which the working set grows each second, to simulate a leak.
+        memory_limit: The size at which that growth stops.
+        cpu: Its CPU usage while idle, in millicores.
+        startup_cpu: Its CPU usage until it is ready, in millicores. The default is ``cpu``.
+        cpu_per_request: The CPU time that one request takes.
+        sends: ``(URL, requests per second)`` for requests that it sends continuously.
+        disk: The size of the data that it writes at its start.
+        disk_growth: The size of the data that it adds each second.
+        disk_path: The directory for that data.
+        pids: The number of its processes and threads.
+        latency: The response time of one request.
+        capacity: The requests per second that one replica can serve. 0 is unlimited.
+        paths: HTTP status codes by path. A path that ends in ``*`` matches by prefix.
+        status: The HTTP status code for all other paths. With 0, it does not serve HTTP.
+        body: The response body for a GET request.
+        pages: Response bodies by path. They can contain ``{hostname}`` (the Pod's name), ``{suffix}`` (its last five
+            characters), ``{address}`` (the Pod's IP address), the image's ``{tag}``, ``{version}`` and ``{major}``
+            version, and environment variables such as ``{$COLOR}``.
+        root: A directory whose files it serves for paths that are not in ``paths``. ``/`` serves ``index.html``.
+        grpc: Whether it responds to the gRPC health check.
+        unhealthy_after: The time after which it responds with status 500 and fails its checks.
+        unhealthy_for: How long it stays unhealthy. With None, it never recovers.
+        checks: Commands in the image that succeed when it is ready, such as ``pg_isready``.
+        logs: ``(time after the start, line)`` pairs. A line can contain ``{hostname}``, and a timestamp as ``{day}``,
+            ``{date}``, ``{time}``, ``{iso}``, ``{micro}``, ``{klog}``, ``{redis}`` or ``{javascript}``.
+        log_every: ``(period, line)`` for a line that it logs repeatedly.
+        needs_env: Environment variables of which at least one must be set. Otherwise it exits with code 1.
+        needs_env_log: The message that it logs in that case.
+        refuses_env: Values of environment variables that make it exit with code 1. ``*`` matches any value.
+        refuses_env_log: The message that it logs in that case.
+        needs_root_log: If set, it logs this message and exits with code 1 unless it runs as root.
+        needs_writable_log: If set, it logs this message and exits with code 1 on a read-only root file system.
+        writes_to: Directories that must be writable, for example because a volume is mounted there.
+        tls: Whether it accepts only HTTPS.
+        files: The image's files, as a mapping from paths to contents.
+        stand_in: Whether it is a placeholder for a program that is not simulated. A placeholder listens on the
+            container's declared ports. Its probes and commands succeed, it completes as an init container or a Job, and
+            as a webhook it allows every request.
+        server: A request handler that replaces ``paths``, ``status`` and ``body``: the name of a server in a plug-in's
+            manifest, or an ``exchange.Server``.
+        client: The name of a client in a plug-in's manifest, which calls the API server as the Pod's ServiceAccount.
+
+    Raises:
+        ProgramError: A value is invalid.
+
+    Examples:
+        >>> from k8slab import Program
+        >>> lab = Lab()
+        >>> lab.images["report:v1"] = Program(runs_for="5s", exit_code=1)
+        >>> _ = lab.kubectl("run report --image=report:v1 --restart=Never", echo=False)
+        >>> lab.run("30s")
+        >>> lab.get("pod/report").status.phase
+        'Failed'
     """
 
     ready_after: Duration = "500ms"
@@ -132,7 +154,7 @@ class Program:
         return written(self, said)
 
     def but(self, **changes: Any) -> Program:
-        """The same program with other values, in the units in which it keeps them: microseconds and bytes."""
+        """Return a copy with some values changed. Give durations in microseconds and sizes in bytes."""
         made = copy(self)
         for name, value in changes.items():
             object.__setattr__(made, name, value)

@@ -1,4 +1,4 @@
-"""Something to show: a picture or table in a notebook, text elsewhere."""
+"""A result that is shown as HTML in a notebook and as text elsewhere."""
 
 from __future__ import annotations
 
@@ -7,9 +7,12 @@ from typing import Any
 
 
 class Display:
-    """Something to show: HTML in a notebook, plain text elsewhere.
+    """A picture or table, shown as HTML in a notebook and as plain text elsewhere.
 
-    ``graph`` carries the data behind the picture, where there is such data; ``draw`` makes an SVG of it.
+    Attributes:
+        text (str): The plain text version.
+        html (str): The HTML version.
+        graph: The data behind the picture, or None. The method that returns the display describes its type.
     """
 
     def __init__(self, text: str, html: str, graph: Any = None, draw: Callable[[Any], str] | None = None) -> None:
@@ -18,7 +21,7 @@ class Display:
 
     @property
     def svg(self) -> str:
-        """The picture alone, as SVG; "" where there is none."""
+        """The picture as a standalone SVG image, or ``""`` if there is none."""
         return self._draw(self.graph) if self._draw is not None else ""
 
     def __str__(self) -> str:

@@ -15,10 +15,18 @@ from k8slab.views.load import load_html, load_text
 
 
 class Traffic:
-    """A running or finished load. It is shown as text or as a picture of its results so far.
+    """A running or finished load, as ``lab.traffic()`` returns it. A notebook shows a chart of its results so far.
 
     ``answered`` counts responses by Pod, ``losses`` says which requests failed, where and when, and ``seconds`` has
     both over time. Lab times are in microseconds.
+
+    Examples:
+        >>> lab = Lab()
+        >>> _ = lab.kubectl("create service clusterip web --tcp=80", echo=False)
+        >>> load = lab.traffic("svc/web", rps=10)
+        >>> lab.run("5s")
+        >>> load.stop().success  # The Service has no Pods.
+        0.0
     """
 
     def __init__(self, cluster: Cluster, load: Load) -> None:
@@ -27,7 +35,7 @@ class Traffic:
         self._title = f"{load.target.geturl()} from {where}, {load.rate:g} requests per second"
 
     def stop(self) -> Traffic:
-        """Stop sending requests."""
+        """Stop sending requests, and return this load."""
         self._cluster.senders.stop(self._load)
         return self
 
@@ -59,16 +67,20 @@ class Traffic:
 
     @property
     def losses(self) -> tuple[Loss, ...]:
-        """What was lost, by reason and place."""
+        """The lost requests, grouped by reason and location."""
         return self._tally.losses
 
     @property
     def seconds(self) -> tuple[Second, ...]:
-        """Answered and lost requests second by second."""
+        """The answered and lost requests for each second."""
         return self._tally.seconds
 
     def percentile(self, percent: float) -> float:
-        """Return a percentile of the response time in milliseconds: ``load.percentile(99)``."""
+        """Return a percentile of the response time, in milliseconds.
+
+        Args:
+            percent: The percentile, from 0 to 100.
+        """
         return self._tally.percentiles(percent)[0] / MILLISECOND
 
     @property

@@ -1,4 +1,4 @@
-"""The audit log of a lab, in memory: who asked the API server for what, and whether it was allowed."""
+"""A lab's in-memory audit log: the requests to the API server, their users and the authorization decisions."""
 
 from __future__ import annotations
 
@@ -20,13 +20,23 @@ LIMIT = 50_000
 
 
 class Audited(Surroundings, Protocol):
-    """A server that has its requests noted."""
+    """A server whose requests can be audited."""
 
     auditor: Auditor | None
 
 
 class Row(NamedTuple):
-    """One event in short."""
+    """A summary of one audit event.
+
+    Attributes:
+        time: The timestamp, in RFC 3339 format.
+        user: The user, followed by ``as NAME`` for impersonation.
+        verb: The API verb, such as ``"list"``.
+        target: The resource, name and namespace, or the request URI.
+        code: The HTTP status code.
+        decision: The authorization decision: ``"allow"`` or ``"forbid"``.
+        agent: The client's user agent.
+    """
 
     time: str
     user: str
@@ -38,14 +48,16 @@ class Row(NamedTuple):
 
 
 class AuditLog:
-    """What the API server is asked for, from `start` to `stop`. Noting changes nothing in the lab's history.
+    """The API server's audit log, available as ``lab.audit``.
 
-    >>> from k8slab import Lab
-    >>> lab = Lab(workers=1)
-    >>> lab.audit.start()
-    >>> _ = lab.kubectl("get pods --as=alice", echo=False)
-    >>> lab.audit.rows()[-1][1:6]
-    ('kubernetes-admin as alice', 'list', 'pods in default', 403, 'forbid')
+    It keeps the latest 50,000 events. Auditing does not change the lab's history.
+
+    Examples:
+        >>> lab = Lab()
+        >>> lab.audit.start()
+        >>> _ = lab.kubectl("get pods --as=alice", echo=False)
+        >>> lab.audit.rows()[-1][1:6]
+        ('kubernetes-admin as alice', 'list', 'pods in default', 403, 'forbid')
     """
 
     def __init__(self, server: Audited) -> None:
@@ -61,32 +73,40 @@ class AuditLog:
         return list(self._events)
 
     def start(self, policy: Any = None) -> None:
-        """Note requests from now on.
+        """Start recording requests.
 
         Args:
-            policy: an audit Policy as YAML text, path or dict; None notes everything at level Metadata.
+            policy: An audit Policy as YAML text, a path or a dict. By default all requests are recorded at the
+                ``Metadata`` level.
 
-        Raises PolicyError where it is none.
+        Raises:
+            PolicyError: The policy is invalid.
         """
         server = self._server
         server.auditor = Auditor(server, Policy(EVERYTHING if policy is None else load(policy)), self.append)
 
     def stop(self) -> None:
-        """Note no more; what was noted stays."""
+        """Stop recording requests. The recorded events are kept."""
         auditor = self._server.auditor
         if auditor is not None and auditor.sink == self.append:
             self._server.auditor = None
 
     def clear(self) -> None:
-        """Forget what was noted."""
+        """Delete the recorded events."""
         self._events.clear()
 
     def append(self, event: dict[str, Any]) -> None:
-        """Take an event."""
+        """Add an event."""
         self._events.append(event)
 
     def rows(self, user: str = "", verb: str = "", resource: str = "") -> list[Row]:
-        """The events in short: time, user, verb, what, code, decision, agent; of one user, verb or resource only."""
+        """Return a summary of each event, oldest first.
+
+        Args:
+            user: Include only this user's requests.
+            verb: Include only this verb, such as ``"create"``.
+            resource: Include only this resource, such as ``"pods"``.
+        """
         return [
             row_of(event)
             for event in self._events
@@ -102,7 +122,7 @@ class AuditLog:
 
 
 def row_of(event: dict[str, Any]) -> Row:
-    """An event in short."""
+    """Summarize an event."""
     about = event.get("objectRef", {})
     what = "/".join(part for part in (about.get("resource"), about.get("name"), about.get("subresource")) if part)
     where = f" in {about['namespace']}" if about.get("namespace") else ""

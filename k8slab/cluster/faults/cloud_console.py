@@ -9,10 +9,16 @@ from k8slab.errors import K8sLabError
 
 
 class Console:
-    """The cloud that a cluster runs in (``Lab(cloud=True)``).
+    """The cloud provider's console, available as ``lab.cloud`` in a ``Lab(cloud=True)``.
 
-    What changes something is a fault like any other: journalled, repeated in a replay. ``print(lab.cloud)`` lists
-    everything.
+    ``print(lab.cloud)`` lists all cloud resources. Changes are recorded as faults, so forks and saved labs include
+    them. Methods raise ``NoSuchTargetError`` for an unknown name.
+
+    Examples:
+        >>> lab = Lab(cloud=True)
+        >>> lab.cloud.stop("worker-1")
+        >>> [machine.name for machine in lab.cloud.machines if machine.state == "stopped"]
+        ['worker-1']
     """
 
     def __init__(self, cluster: System) -> None:
@@ -26,41 +32,51 @@ class Console:
 
     @property
     def machines(self) -> list[Machine]:
-        """All machines, also deleted ones."""
+        """The cloud instances, including deleted ones."""
         return list(self._cloud.machines.values())
 
     @property
     def load_balancers(self) -> list[Balancer]:
-        """All load balancers."""
+        """The load balancers."""
         return list(self._cloud.balancers.values())
 
     @property
     def routes(self) -> list[Route]:
-        """All routes."""
+        """The routes to the nodes' Pod CIDRs."""
         return list(self._cloud.routes.values())
 
     def stop(self, machine: str) -> None:
-        """Switch a machine off, as at the console: the cloud knows that it is."""
+        """Stop a node's instance. The cloud reports it as stopped."""
         self._cluster.faults.stop_machine(machine)
 
     def start(self, machine: str) -> None:
-        """Switch a machine on again."""
+        """Start a stopped instance."""
         self._cluster.faults.start_machine(machine)
 
     def delete(self, machine: str) -> None:
-        """Delete a machine for good."""
+        """Delete a node's instance permanently."""
         self._cluster.faults.delete_machine(machine)
 
     def fail(self, api: str, message: str = "") -> None:
-        """Let a part of the cloud's API (instances, loadbalancers, routes) refuse every request."""
+        """Make a cloud API reject every request.
+
+        Args:
+            api: ``"instances"``, ``"loadbalancers"`` or ``"routes"``.
+            message: The error message that the API returns.
+        """
         self._cluster.faults.fail_cloud(api, message)
 
     def recover(self, api: str) -> None:
-        """Let that part of the API work again."""
+        """Make a cloud API work again after ``fail``."""
         self._cluster.faults.recover_cloud(api)
 
     def quota(self, api: str, limit: int | None) -> None:
-        """Allow no more than so many load balancers or routes; None: as many as one likes."""
+        """Set a quota.
+
+        Args:
+            api: ``"loadbalancers"`` or ``"routes"``.
+            limit: The maximum number, or None for no limit.
+        """
         self._cluster.faults.limit_cloud(api, "" if limit is None else str(limit))
 
     def __repr__(self) -> str:

@@ -32,7 +32,7 @@ with lazy_imports(globals()):
 
 
 class Breakable(System, Protocol):
-    """A cluster whose control plane can be mended."""
+    """A cluster whose control plane can be broken and repaired."""
 
     control_plane: Any
     etcd: Any
@@ -57,9 +57,21 @@ VERBS = frozenset(
 
 
 class Faults(ConnectionFaults, Outages):
-    """Faults by name; each is an input to the lab, journalled and repeated in a replay.
+    """Fault injection, available as ``lab.faults``.
 
-    ``cluster.faults.crash("kube-scheduler")``, ``cluster.faults.fail_node("worker-1")``, ``cluster.faults.heal()``.
+    A fault takes effect immediately and is part of the lab's history, so forks and saved labs include it. Every method
+    raises ``NoSuchTargetError`` if its target does not exist. ``targets`` lists the valid names.
+
+    Examples:
+        >>> lab = Lab()
+        >>> lab.faults.crash("kube-scheduler")
+        >>> _ = lab.kubectl("run web --image=nginx", echo=False)
+        >>> lab.run("30s")
+        >>> lab.get("pod/web").status.phase
+        'Pending'
+        >>> lab.faults.heal()
+        >>> lab.run_until_ready()
+        True
     """
 
     def __init__(self, cluster: Breakable) -> None:
@@ -69,47 +81,51 @@ class Faults(ConnectionFaults, Outages):
         self.paused: dict[str, None] = {}
 
     def fail_node(self, name: str) -> None:
-        """Cut a machine's power: its kubelet and containers stop at once, without a goodbye."""
+        """Cut a node's power. Its kubelet and containers stop immediately."""
         self._enter("fail_node", self._node(name))
 
     def recover_node(self, name: str) -> None:
-        """Give a failed machine its power back: it boots, and its kubelet looks what is left for it to run."""
+        """Boot a node that failed or was shut down. Its kubelet starts the Pods that are still bound to it."""
         self._enter("recover_node", self._node(name))
 
     def shutdown_node(self, name: str) -> None:
-        """Shut a machine down cleanly: its kubelet ends the Pods first, the critical ones last; then it is off."""
+        """Shut a node down gracefully. Its kubelet terminates the Pods first, critical Pods last."""
         self._enter("shutdown_node", self._node(name))
 
     def write_manifest(self, node: str, file: str, text: str) -> None:
-        """Put a file into a machine's `/etc/kubernetes/manifests`."""
+        """Write a static Pod manifest to ``/etc/kubernetes/manifests`` on a node."""
         self._enter("write_manifest", self._node(node), file, text)
 
     def remove_manifest(self, node: str, file: str) -> None:
-        """Remove a file from a machine's `/etc/kubernetes/manifests`."""
+        """Remove a static Pod manifest from ``/etc/kubernetes/manifests`` on a node."""
         self._enter("remove_manifest", self._node(node), file)
 
     def write_file(self, node: str, path: str, text: str) -> None:
-        """Write a file of a machine, such as `/var/lib/kubelet/config.yaml`."""
+        """Write a file on a node, such as ``/var/lib/kubelet/config.yaml``."""
         self._enter("write_file", self._node(node), path, text)
 
     def remove_file(self, node: str, path: str) -> None:
-        """Remove a file of a machine."""
+        """Remove a file from a node."""
         self._enter("remove_file", self._node(node), path)
 
     def order_runtime(self, node: str, verb: str, target: str) -> None:
-        """Have a machine's container runtime do something behind the kubelet's back, as `crictl stop` and `pull` do."""
+        """Send a command directly to a node's container runtime, as ``crictl stop`` and ``crictl pull`` do."""
         self._enter("order_runtime", self._node(node), verb, target)
 
     def known_node(self, name: str) -> str:
-        """The name, if there is such a machine. Raises NoSuchTargetError."""
+        """Return ``name`` if that node exists. Raises NoSuchTargetError otherwise."""
         return self._node(name)
 
     def crash(self, component: str) -> None:
-        """Kill a component's process (``kube-scheduler``, ``kubelet/worker-1``, ...); it stays down until ``start``."""
+        """Kill a component's process. It stays down until ``start`` or ``heal``.
+
+        Args:
+            component: A name such as ``"kube-scheduler"`` or ``"kubelet/worker-1"``.
+        """
         self._enter("crash", self._component(component))
 
     def stop(self, component: str) -> None:
-        """Stop a component cleanly."""
+        """Stop a component gracefully. It stays down until ``start`` or ``heal``."""
         self._enter("stop", self._component(component))
 
     def start(self, component: str) -> None:
@@ -117,63 +133,89 @@ class Faults(ConnectionFaults, Outages):
         self._enter("start", self._component(component))
 
     def pause(self, controller: str) -> None:
-        """Let one controller rest (``replicaset-controller``); all others go on. What happens meanwhile waits."""
+        """Pause one controller while the others keep running.
+
+        Args:
+            controller: A name such as ``"replicaset-controller"``, or just ``"replicaset"``.
+        """
         self._enter("pause", self._controller(controller))
 
     def resume(self, controller: str) -> None:
-        """Let a paused controller catch up with what happened."""
+        """Resume a paused controller, which then processes the changes that it missed."""
         self._enter("resume", self._controller(controller))
 
     def stop_machine(self, machine: str) -> None:
-        """Switch a machine off in the cloud, which knows that it is off."""
+        """Stop a node's cloud instance. The cloud reports it as stopped."""
         self._enter("stop_machine", self._machine(machine))
 
     def start_machine(self, machine: str) -> None:
-        """Switch a machine on again in the cloud."""
+        """Start a stopped cloud instance."""
         self._enter("start_machine", self._machine(machine))
 
     def delete_machine(self, machine: str) -> None:
-        """Delete a machine in the cloud, for good; ``heal`` does not bring it back."""
+        """Delete a node's cloud instance permanently. ``heal`` does not restore it."""
         self._enter("delete_machine", self._machine(machine))
 
     def fail_cloud(self, api: str, message: str = "") -> None:
-        """Let a part of the cloud's API (``instances``, ``loadbalancers``, ``routes``) refuse every request."""
+        """Make a cloud API reject every request.
+
+        Args:
+            api: ``"instances"``, ``"loadbalancers"`` or ``"routes"``.
+            message: The error message that the API returns.
+        """
         self._enter("fail_cloud", _known("part of the cloud's API", api, dict.fromkeys(APIS)), message or UNAVAILABLE)
 
     def recover_cloud(self, api: str) -> None:
-        """Let that part of the cloud's API work again."""
+        """Make a cloud API work again after ``fail_cloud``."""
         self._enter("recover_cloud", _known("part of the cloud's API", api, dict.fromkeys(APIS)))
 
     def limit_cloud(self, api: str, limit: str) -> None:
-        """Allow so many ``loadbalancers`` or ``routes``; "" takes the limit away."""
+        """Set a cloud quota.
+
+        Args:
+            api: ``"loadbalancers"`` or ``"routes"``.
+            limit: The maximum number, as a string. ``""`` removes the quota.
+        """
         if limit and not limit.isdecimal():
             raise NoSuchTargetError(f"a quota is a number, not {limit!r}")
         self._enter("limit_cloud", _known("quota", api, dict.fromkeys(APIS[1:])), limit)
 
     def fail_probe(self, pod: str, kind: str = "readiness") -> None:
-        """Have a Pod's containers fail a probe from now on, until they are started again.
+        """Make a probe of a Pod's containers fail until they restart.
 
-        ``pod`` is its name, with its namespace before a slash unless that is default; ``kind`` is readiness, liveness
-        or startup. Raises NoSuchTargetError where the Pod does not run or has no such probe.
+        Args:
+            pod: The Pod's name, or ``"namespace/name"`` outside the default namespace.
+            kind: ``"readiness"``, ``"liveness"`` or ``"startup"``.
+
+        Raises:
+            NoSuchTargetError: The Pod is not running or has no such probe.
         """
         self._enter("fail_probe", *self._probed(pod, kind))
 
     def pass_probe(self, pod: str, kind: str = "readiness") -> None:
-        """Have a probe find again what there is."""
+        """Undo ``fail_probe``, so that the probe reports the container's real state again."""
         self._enter("pass_probe", *self._probed(pod, kind))
 
     def heal(self) -> None:
-        """Undo all faults: machines get power, the control plane its manifests, components run, the cloud answers."""
+        """Undo all faults: boot nodes, restore control plane manifests, start components and repair the network."""
         self._enter("heal")
 
     def apply(self, verb: str, *targets: str) -> None:
-        """Do a fault by its name, as a journal holds it. Raises NoSuchTargetError for an unknown one."""
+        """Inject a fault by its method name, as a replay does. Raises NoSuchTargetError for an unknown name."""
         if verb not in VERBS:
             raise NoSuchTargetError(f"there is no fault {verb!r}")
         getattr(self, verb)(*targets)
 
     def targets(self, verb: str) -> list[str]:
-        """What a fault can hit: nodes, components or controllers; nothing for ``heal``, which mends everything."""
+        """List the nodes, components or controllers that a fault can target.
+
+        Args:
+            verb: The name of a fault method, such as ``"crash"``.
+
+        Examples:
+            >>> Lab(workers=1).faults.targets("fail_node")
+            ['control-plane-1', 'worker-1']
+        """
         if verb in NODE_VERBS:
             return list(self._cluster.kubelets)
         if verb in ("pause", "resume"):

@@ -1,7 +1,7 @@
 """Faults of links between nodes, and of the disks of control plane nodes.
 
-A machine that is cut off from all masters is not heard of any more. Masters that are cut off from each other go on
-where a majority of them is together.
+A node that is cut off from all control plane nodes stops reporting its status. If control plane nodes are cut off from
+each other, the side with a quorum keeps working.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ with lazy_imports(globals()):
 
 
 class NoSuchTargetError(K8sLabError):
-    """A fault was asked for something that is not there; the message lists what is."""
+    """A fault's target does not exist, or an argument is invalid. The message lists the valid values."""
 
 
 LINK_VERBS = ("partition", "cut_link", "slow_link", "lossy_link", "mend_link")
@@ -38,60 +38,87 @@ DISK_VERBS = ("slow_disk", "fill_disk", "wipe_disk", "mend_disk")
 
 
 class ConnectionFaults:
-    """Faults of links and disks; ``Faults`` has them with all others."""
+    """The link and disk faults of ``Faults``."""
 
     _cluster: Any
     _answer: Any = None
 
     def partition(self, *machines: str) -> None:
-        """Split the network: the machines named are on one side, all others on the other."""
+        """Partition the network between the named nodes and all others.
+
+        Args:
+            *machines: The names of the nodes on one side.
+
+        Examples:
+            >>> Lab().faults.partition("worker-1", "worker-2")
+        """
         if not machines:
             raise NoSuchTargetError("name the machines on one side of the partition, such as 'control-plane-1'")
         self._enter("partition", *(self._end(name) for name in machines))
 
     def cut_link(self, one: str, other: str) -> None:
-        """Let nothing pass between two machines."""
+        """Drop all traffic between two nodes."""
         self._enter("cut_link", *self._ends(one, other))
 
     def slow_link(self, one: str, other: str, delay: str = "200ms") -> None:
-        """Let whatever passes between two masters take so long each way."""
+        """Delay the traffic between two control plane nodes.
+
+        Args:
+            one: The first node's name.
+            other: The second node's name.
+            delay: The delay in each direction, at least ``"1ms"``.
+        """
         self._enter("slow_link", *self._pair(one, other), _delay(delay))
 
     def lossy_link(self, one: str, other: str, loss: str = "30%") -> None:
-        """Let so many of the messages between two masters get lost."""
+        """Drop some of the messages between two control plane nodes.
+
+        Args:
+            one: The first node's name.
+            other: The second node's name.
+            loss: The percentage to drop, such as ``"30%"``.
+        """
         if not re.fullmatch(r"(100|\d?\d)%", str(loss)):
             raise NoSuchTargetError(f"a loss is a percentage such as '30%', not {loss!r}")
         self._enter("lossy_link", *self._pair(one, other), loss)
 
     def mend_link(self, one: str, other: str) -> None:
-        """Let two machines talk as they should."""
+        """Repair the link between two nodes."""
         self._enter("mend_link", *self._ends(one, other))
 
     def slow_disk(self, machine: str, delay: str = "500ms") -> None:
-        """Let each write to a master's disk take so long."""
+        """Slow down the disk of a control plane node.
+
+        Args:
+            machine: The node's name.
+            delay: The time that each write takes, at least ``"1ms"``.
+        """
         self._enter("slow_disk", self._master(machine), _delay(delay))
 
     def fill_disk(self, machine: str) -> None:
-        """Let the database of a master's etcd reach its quota: an alarm goes off, and nobody can write."""
+        """Fill an etcd member's database to its quota. etcd raises an alarm and rejects writes."""
         self._enter("fill_disk", self._master(machine))
 
     def wipe_disk(self, machine: str) -> None:
-        """Destroy the data of a master's etcd; it does not come back until it is made a new member."""
+        """Destroy an etcd member's data. The member stays down until it is added to the cluster again."""
         self._several()
         self._enter("wipe_disk", self._master(machine))
 
     def mend_disk(self, machine: str) -> None:
-        """Give a master a disk as it should be; its etcd joins anew where its data are lost."""
+        """Repair the disk of a control plane node. If its etcd member lost its data, the member rejoins."""
         self._enter("mend_disk", self._master(machine))
 
     def time_out(self, machine: str) -> None:
-        """Have an etcd member's patience with its leader end: it stands for election."""
+        """Expire an etcd member's election timeout, so that it starts an election."""
         self._enter("time_out", self._master(machine))
 
     def drop_message(self, source: str, to: str, kind: str) -> None:
-        """Let a message from one etcd member to another get lost that is on its way now.
+        """Drop a Raft message that is in flight between two etcd members. ``lab.etcd.view()`` shows these messages.
 
-        ``kind`` is Raft's word for it, such as `MsgHeartbeat`; `lab.etcd.view()` shows what there is.
+        Args:
+            source: The sender's node.
+            to: The receiver's node.
+            kind: The Raft message type, such as ``"MsgHeartbeat"``.
         """
         ends = self._pair(source, to)
         etcd = self._cluster.etcd
@@ -104,12 +131,12 @@ class ConnectionFaults:
             self._enter("drop_message", *ends, kind)
 
     def restore_etcd(self, backup: str) -> None:
-        """Have etcd go back to a backup (the text that `cluster.backup.take` made). Raises FormatError for none."""
+        """Restore etcd from a backup's contents, for ``lab.etcd.restore``. Raises FormatError if they are invalid."""
         check(backup)
         self._enter(BACKUP_VERB, backup)
 
     def tell_etcd(self, machine: str, address: str, port: str, body: str, tls: str) -> Any:
-        """What `etcdctl` on a machine changes, as an input to the lab; returns the answer that it gets."""
+        """Send and record a write request from ``etcdctl`` on a node, and return the response."""
         self._enter(ETCDCTL_VERB, machine, address, port, body, tls)
         return self._answer
 

@@ -10,11 +10,11 @@ MOST_PORT = 65_535
 
 
 class NoSuchPortError(K8sLabError):
-    """A port is a number from 1 to 65535."""
+    """A port is not a number from 1 to 65535."""
 
 
 class Outages:
-    """Faults of the network; a part of `Faults`, which names and journals them."""
+    """The route, CNI plugin and firewall faults of ``Faults``."""
 
     _cluster: Any
 
@@ -25,38 +25,47 @@ class Outages:
         raise NotImplementedError
 
     def take_route(self, machine: str, other: str) -> None:
-        """Take away a machine's route to the Pods of another, and keep its network plugin from putting it back.
+        """Remove a node's route to another node's Pods, and keep the CNI plugin from restoring it.
 
-        Requests between the Pods of both get lost, in either direction, as answers need a way, too.
+        Requests between the two nodes' Pods fail in both directions, because responses need the route too.
+
+        Args:
+            machine: The node that loses the route.
+            other: The node that the route leads to.
         """
         self._enter("take_route", self._node(machine), self._node(other))
 
     def restore_route(self, machine: str, other: str) -> None:
-        """Put a machine's route to the Pods of another back."""
+        """Restore a route that ``take_route`` removed."""
         self._enter("restore_route", self._node(machine), self._node(other))
 
     def remove_plugin(self, machine: str) -> None:
-        """Remove what the network plugin has set up on a machine.
+        """Remove the CNI plugin's configuration from a node.
 
-        Its Pods are cut off, the node becomes NotReady, and no new Pod starts there. The plugin sets all up again when
-        its own Pod on that machine starts anew.
+        The node's Pods lose their network, the node becomes NotReady, and no new Pod starts there. The plugin restores
+        the configuration when its own Pod on that node restarts.
         """
         self._enter("remove_plugin", self._node(machine))
 
     def restore_plugin(self, machine: str) -> None:
-        """Have the network plugin set up on a machine as it was."""
+        """Restore the CNI plugin's configuration on a node."""
         self._enter("restore_plugin", self._node(machine))
 
     def close_port(self, machine: str, port: int | str) -> None:
-        """Let a machine's firewall refuse connections from other machines to a port.
+        """Make a node's firewall refuse connections from other nodes to a port. Local connections still work.
 
-        6443 on the control plane: kubelets and kubectl do not reach the API server; 10250: no logs, exec and metrics of
-        that node; a NodePort: not by this node. Programs on the machine itself go on.
+        Args:
+            machine: The node's name.
+            port: The port. 6443 on a control plane node cuts kubelets and kubectl off from the API server. 10250 breaks
+                logs, exec and metrics for the node. A NodePort stops working on this node only.
+
+        Raises:
+            NoSuchPortError: The port is not a number from 1 to 65535.
         """
         self._enter("close_port", self._node(machine), _port(port))
 
     def open_port(self, machine: str, port: int | str) -> None:
-        """Let connections to a port through again."""
+        """Open a port that ``close_port`` closed."""
         self._enter("open_port", self._node(machine), _port(port))
 
     def _take_route(self, machine: str, other: str) -> None:

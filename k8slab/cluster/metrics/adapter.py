@@ -76,13 +76,15 @@ class Group:
 
 
 class Adapter:
-    """The metrics of a lab that come from elsewhere; what changes them passes the gate.
+    """Custom and external metrics for HorizontalPodAutoscalers, available as ``lab.metrics``.
 
-    >>> from k8slab import Lab
-    >>> lab = Lab(workers=1)
-    >>> lab.metrics.external("queue_depth", 30, labels={"queue": "orders"})
-    >>> lab.metrics
-    external queue_depth{queue=orders} 30
+    A value is a number or a quantity such as ``"500m"``. Setting a metric again replaces its value.
+
+    Examples:
+        >>> lab = Lab()
+        >>> lab.metrics.external("queue_depth", 30, labels={"queue": "orders"})
+        >>> lab.metrics
+        external queue_depth{queue=orders} 30
     """
 
     def __init__(self, cluster: System) -> None:
@@ -95,14 +97,20 @@ class Adapter:
     def pods(
         self, name: str, value: Any = None, *, total: Any = None, selector: str = "", namespace: str = "default"
     ) -> None:
-        """Let Pods have a metric: each of them ``value``, or all together ``total``, shared evenly by those that run.
+        """Set a metric of type ``Pods``. Pass either ``value`` or ``total``.
 
         Args:
-            name: of the metric, such as ``http_requests_per_second``.
-            value, total: a number or a quantity (``"500m"``); exactly one of them.
-            selector: which Pods of the namespace; "" is all.
+            name: The metric's name, such as ``"http_requests_per_second"``.
+            value: The value for each Pod.
+            total: A total that is divided evenly among the running Pods.
+            selector: A label selector. The default is all Pods in the namespace.
+            namespace: The Pods' namespace.
 
-        The same name, selector and namespace again replaces it. Raises K8sLabError for what is no metric.
+        Raises:
+            K8sLabError: The value or selector is invalid.
+
+        Examples:
+            >>> Lab().metrics.pods("http_requests", total=300, selector="app=web")
         """
         if (value is None) == (total is None):
             raise K8sLabError("a metric of Pods has a value for each of them or a total for all, not both")
@@ -112,9 +120,16 @@ class Adapter:
         self._enter(type=PODS, name=name, value=amount, shared=shared, selector=selector, namespace=namespace)
 
     def object(self, name: str, value: Any, about: str, namespace: str = "default") -> None:
-        """Let an object have a metric: ``about`` is such as ``service/web`` or ``ingress/shop``.
+        """Set a metric of type ``Object``.
 
-        Raises K8sLabError for what is no metric, or a kind that is not served.
+        Args:
+            name: The metric's name.
+            value: Its value.
+            about: The object that it describes, such as ``"service/web"`` or ``"ingress/shop"``.
+            namespace: The object's namespace.
+
+        Raises:
+            K8sLabError: The value is invalid, or the kind does not exist.
         """
         kind, slash, target = about.partition("/")
         try:
@@ -129,19 +144,29 @@ class Adapter:
     def external(
         self, name: str, value: Any, labels: Mapping[str, str] | None = None, namespace: str = "default"
     ) -> None:
-        """A metric from outside of the cluster, such as the length of a queue; ``labels`` tell several apart."""
+        """Set a metric of type ``External``, such as the length of a queue.
+
+        Args:
+            name: The metric's name.
+            value: Its value.
+            labels: Labels that distinguish several series with the same name.
+            namespace: The namespace in which the metric is served.
+
+        Raises:
+            K8sLabError: The value is invalid.
+        """
         own = {str(key): str(text) for key, text in sorted((labels or {}).items())}
         self._enter(type=OUTSIDE, name=name, value=_amount(value), labels=own, namespace=namespace)
 
     def remove(self, name: str) -> None:
-        """Forget all metrics of that name. Raises K8sLabError where there is none."""
+        """Remove all metrics with this name. Raises K8sLabError if there are none."""
         if not any(one["name"] == name for one in self._known.values()):
             names = ", ".join(dict.fromkeys(one["name"] for one in self._known.values())) or "none"
             raise K8sLabError(f"there is no metric {name!r}: there are {names}")
         self._enter(type="remove", name=name)
 
     def apply(self, data: dict[str, Any]) -> None:
-        """Do again what a journal tells."""
+        """Replay a journal entry."""
         self._enter(**data)
 
     def _enter(self, **data: Any) -> None:
@@ -168,7 +193,7 @@ class Adapter:
         server.aggregator.refresh()
 
     def metrics(self, *types: str) -> list[dict[str, Any]]:
-        """What learners have said, of these types."""
+        """Return the metrics of the given types."""
         return [one for one in self._known.values() if one["type"] in types]
 
     def __repr__(self) -> str:

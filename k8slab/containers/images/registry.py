@@ -106,9 +106,20 @@ class ImageRegistry:
         yield from self.repositories
 
     def add(self, name: str, program: Program | None = None, image_size: int | str = "30M", **behaviour: Any) -> None:
-        """Register an image: `images.add("shop:v2", ready_after="3s", memory="80Mi", image_size="120M")`.
+        """Add an image with a given download size.
 
-        Raises InvalidReference for a name that cannot be an image's, ProgramError for behaviour that cannot be.
+        Args:
+            name: The image's name, such as ``"shop:v2"``.
+            program: The behaviour of its main process.
+            image_size: The download size, as a string such as ``"120M"`` or in bytes.
+            **behaviour: The arguments of ``Program``, instead of ``program``.
+
+        Raises:
+            InvalidReference: The name is invalid.
+            ProgramError: The behaviour is invalid.
+
+        Examples:
+            >>> Lab().images.add("shop:v2", image_size="120M", ready_after="3s", memory="80Mi")
         """
         known = tuple(each.name for each in fields(Program))
         for field_name in behaviour:
