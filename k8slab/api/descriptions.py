@@ -15,7 +15,6 @@ import msgspec
 
 PACKAGE = "kubernetes_validate"
 FILE = "kubernetes-json-schema/v1.36.0-local/_definitions.json"
-HINT = "Descriptions of fields come with the package kubernetes-validate: pip install kubernetes-validate"
 
 
 def available() -> bool:

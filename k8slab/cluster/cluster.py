@@ -401,7 +401,7 @@ class Cluster:
         found = self.snapshot().get("pods", namespace, pod)
         kubelet = self.kubelets.get(found.spec.nodeName) if found is not None else None
         if kubelet is None:
-            raise K8sLabError(f"no kubelet runs {namespace}/{pod}")
+            raise K8sLabError(f"Pod {namespace}/{pod} is not running on any node")
         if why := self.uplinks.refuses(kubelet):
             place = f"https://{kubelet.address}:{KUBELET_PORT}/containerLogs/{namespace}/{pod}/{container}"
             raise K8sLabError(f'Get "{place}": {why}')
@@ -448,7 +448,7 @@ def replay(journal: Journal, until: int | None = None, library: Library | None =
     """
     entries = list(journal)
     if not entries or entries[0].kind not in ("setup", "state"):
-        raise JournalError("a journal begins with the set-up of its cluster")
+        raise JournalError("a journal must start with the setup of its cluster")
     cluster = begin(entries[0], library or Library(), until)
     for number, entry in enumerate(entries[1:], 2):
         if until is not None and entry.time > until:
@@ -491,7 +491,7 @@ def from_setup(setup: dict[str, Any]) -> Cluster:
     try:
         return new_cluster(**setup)
     except TypeError as error:
-        raise JournalError(f"journal: the set-up is not one of a cluster: {error}") from None
+        raise JournalError(f"journal: the cluster setup is invalid: {error}") from None
 
 
 def play(cluster: Cluster, number: int, entry: Any, until: int | None = None) -> None:
@@ -507,8 +507,8 @@ def check_time(cluster: Cluster, number: int, entry: Entry) -> None:
     """Raises JournalError where an entry is not of the time that the clock reads."""
     if entry.time != cluster.clock.now:
         raise JournalError(
-            f"journal entry {number} is of lab time {entry.time}, but the clock reads {cluster.clock.now}: "
-            "the journal is not of this set-up"
+            f"journal entry {number} has lab time {entry.time}, but the clock reads {cluster.clock.now}: the "
+            "journal does not match this setup"
         )
 
 

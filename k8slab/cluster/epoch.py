@@ -37,7 +37,7 @@ def set_calendar(cluster: System, now: str) -> None:
     with cluster.gate.lock:
         epoch = unix_seconds(now) * SECOND - cluster.clock.now // SECOND * SECOND
         if epoch < cluster.clock.epoch:
-            raise EpochError(f"the cluster's clock reads {cluster.clock.rfc3339()} and is not set back to {now}")
+            raise EpochError(f"the cluster's clock reads {cluster.clock.rfc3339()} and cannot be set back to {now}")
         cluster.gate.record("calendar", {"now": now})
         cluster.clock.set_epoch(epoch)
 

@@ -285,13 +285,13 @@ def _copied(value: Any, path: str) -> Any:
         return int(value)
     if isinstance(value, float) and math.isfinite(value):
         return float(value)
-    shown = "such number" if isinstance(value, (int, float)) else kind.__name__
-    raise NotJSONError(f"{path.lstrip('.') or 'the request'}: JSON has no {shown}: write it as text")
+    shown = "number" if isinstance(value, (int, float)) else kind.__name__
+    raise NotJSONError(f"{path.lstrip('.') or 'the request'}: this {shown} cannot be represented in JSON: use a string")
 
 
 def _key(key: Any, path: str) -> str:
     if not isinstance(key, str):
-        raise NotJSONError(f"{path.lstrip('.') or 'the request'}: keys are texts in JSON, not {key!r}")
+        raise NotJSONError(f"{path.lstrip('.') or 'the request'}: JSON keys must be strings, not {key!r}")
     return key
 
 

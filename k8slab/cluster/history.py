@@ -29,7 +29,7 @@ class ForgottenError(CompactedError):
         self.begins = begins
 
     def __str__(self) -> str:
-        return f"this lab knows its past from {self.begins} on; Lab(history=...) says how much of it stays"
+        return f"this lab's history starts at {self.begins}; use Lab(history=...) to keep more of it"
 
 
 class Change(NamedTuple):

@@ -40,9 +40,9 @@ class ManifestFolder(MutableMapping[str, str]):
 
     def __setitem__(self, name: str, text: str) -> None:
         if not isinstance(name, str) or not name or "/" in name:
-            raise K8sLabError(f"a manifest's name is that of a file such as 'web.yaml', not {name!r}")
+            raise K8sLabError(f"a manifest's name must be a file name such as 'web.yaml', not {name!r}")
         if not isinstance(text, str):
-            raise K8sLabError(f"a manifest is YAML text, not {type(text).__name__}")
+            raise K8sLabError(f"a manifest must be YAML text, not {type(text).__name__}")
         self._cluster.faults.write_manifest(self._node, name, text)
 
     def __delitem__(self, name: str) -> None:
@@ -106,9 +106,9 @@ class MachineFiles(MutableMapping[str, str]):
 
     def __setitem__(self, path: str, text: str) -> None:
         if not isinstance(path, str) or not path.startswith("/") or path.endswith("/"):
-            raise K8sLabError(f"a file is named by its whole path such as '/etc/hosts', not {path!r}")
+            raise K8sLabError(f"a file's path must be absolute, such as '/etc/hosts', not {path!r}")
         if not isinstance(text, str):
-            raise K8sLabError(f"a file is text, not {type(text).__name__}")
+            raise K8sLabError(f"a file's contents must be a string, not {type(text).__name__}")
         self._cluster.faults.write_file(self._node, path, text)
 
     def __delitem__(self, path: str) -> None:
@@ -194,7 +194,7 @@ class MachineHandle:
 
     @manifests.setter
     def manifests(self, value: object) -> None:
-        raise K8sLabError('write single files: lab.node("worker-1").manifests["web.yaml"] = text')
+        raise K8sLabError('assign one file at a time: lab.node("worker-1").manifests["web.yaml"] = text')
 
     @property
     def files(self) -> MachineFiles:

@@ -39,7 +39,7 @@ class Registry(ImageRegistry):
 
     def __init__(self, gate: Gate, rule: str = PLAUSIBLE) -> None:
         if rule not in (PLAUSIBLE, STRICT):
-            raise ProgramError(f"images is {rule!r}: write {STRICT!r} or {PLAUSIBLE!r}, which is the default")
+            raise ProgramError(f"images must be {STRICT!r} or {PLAUSIBLE!r} (the default), not {rule!r}")
         super().__init__(strict=rule == STRICT)
         self._gate = gate
 
@@ -78,7 +78,9 @@ class Registry(ImageRegistry):
         found: dict[str, Image | None] = {}
         for described in load_all(text):
             if not isinstance(described, dict) or not described:
-                raise ProgramError(f"images are described by name, such as {EXAMPLE}, not {described!r}")
+                raise ProgramError(
+                    f"expected a mapping from image names to descriptions, such as {EXAMPLE}, not {described!r}"
+                )
             for name, data in described.items():
                 found[_canonical(name)] = None if data is None else self._described(name, data)
         for name, image in found.items():
@@ -92,7 +94,7 @@ class Registry(ImageRegistry):
         if isinstance(data, dict) and "like" in data:
             other = str(data["like"])
             if other not in self:
-                raise ProgramError(f"images[{name!r}] is to be like {other!r}: there is no such image")
+                raise ProgramError(f"images[{name!r}].like: there is no image {other!r}")
             data = merged(dump_image(other, self[other]), data)
         image = load_image(name, data)
         return image if image.entrypoint or image.cmd or image.binaries else replace(image, any_command=True)
@@ -104,7 +106,7 @@ class Registry(ImageRegistry):
     def apply(self, data: dict[str, Any]) -> None:
         """Replay a journal entry. Raises JournalError if it is invalid."""
         if data.get("verb") not in (PUSH, DELETE, PROTECT):
-            raise JournalError(f"there is no way to {data.get('verb')!r} an image")
+            raise JournalError(f"unknown image operation {data.get('verb')!r}")
         self._enter(data)
 
     def _enter(self, data: dict[str, Any]) -> None:
@@ -125,4 +127,4 @@ def _canonical(name: Any) -> str:
     try:
         return parse_reference(str(name)).canonical
     except InvalidReference as error:
-        raise ProgramError(f"no image can be called {name!r}: {error}") from None
+        raise ProgramError(f"{name!r} is not a valid image name: {error}") from None

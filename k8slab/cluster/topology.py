@@ -62,7 +62,11 @@ def machines(
     ['control-plane-1', 'worker-1', 'worker-2']
     """
     if isinstance(control_planes, bool) or control_planes not in MASTERS:
-        why = "; an even number survives no more failures than one less" if control_planes in (2, 4, 6) else ""
+        why = (
+            "; an even number tolerates no more failures than the odd number below it"
+            if control_planes in (2, 4, 6)
+            else ""
+        )
         raise TopologyError(f"control_planes must be 1, 3, 5 or 7 (or 0 for none), not {control_planes!r}{why}")
     shapes = _shapes(workers, worker)
     specs = [_control_plane(number) for number in range(1, control_planes + 1)]
@@ -70,14 +74,14 @@ def machines(
     names = [spec.name for spec in specs]
     doubles = sorted({name for name in names if names.count(name) > 1}) if len(set(names)) < len(names) else []
     if doubles:
-        raise TopologyError(f"two machines have the same name: {', '.join(doubles)}")
+        raise TopologyError(f"two nodes have the same name: {', '.join(doubles)}")
     return specs
 
 
 def _shapes(workers: int | Sequence[NodeShape], worker: NodeShape | None) -> list[NodeShape]:
     if isinstance(workers, bool) or not isinstance(workers, int):
         if isinstance(workers, (str, bytes)) or not isinstance(workers, Sequence):
-            raise TopologyError(f"workers must be a number or a list of shapes, not {workers!r}")
+            raise TopologyError(f"workers must be a number or a list of dicts, not {workers!r}")
         _check_number(len(workers))
         return list(workers)
     _check_number(workers)
@@ -88,7 +92,7 @@ def _check_number(workers: int) -> None:
     if workers < 0:
         raise TopologyError(f"workers must not be negative, but is {workers}")
     if workers > MAX_NODES:
-        raise TopologyError(f"{workers} workers are more than this lab simulates ({MAX_NODES})")
+        raise TopologyError(f"a lab can simulate at most {MAX_NODES} workers, not {workers}")
 
 
 def _control_plane(number: int) -> NodeSpec:
@@ -98,10 +102,10 @@ def _control_plane(number: int) -> NodeSpec:
 def _worker(number: int, shape: NodeShape) -> NodeSpec:
     where = f"worker {number}"
     if not isinstance(shape, Mapping):
-        raise TopologyError(f"{where}: a shape is a dict with any of {', '.join(SHAPE_FIELDS)}, not {shape!r}")
+        raise TopologyError(f"{where}: expected a dict with any of {', '.join(SHAPE_FIELDS)}, not {shape!r}")
     unknown = [name for name in shape if name not in SHAPE_FIELDS]
     if unknown:
-        raise TopologyError(f"{where}: unknown field {unknown[0]!r}: a shape has {', '.join(SHAPE_FIELDS)}")
+        raise TopologyError(f"{where}: unknown field {unknown[0]!r}: choose from {', '.join(SHAPE_FIELDS)}")
     fields = dict(shape)
     for name in ("cpu", "memory", "ephemeral_storage"):
         if name in fields:
@@ -117,14 +121,16 @@ def _check_kubelet(where: str, fields: Mapping[str, Any]) -> None:
     for name in TABLES:
         table = fields.get(name, {})
         if not isinstance(table, Mapping) or not all(isinstance(each, str) for each in table.values()):
-            raise TopologyError(f"{where}: {name} is a dict such as {TABLES[name]}, not {table!r}")
+            raise TopologyError(f"{where}: {name} must be a dict such as {TABLES[name]}, not {table!r}")
     nameless = next((name for name in fields.get("resources", {}) if "/" not in name), None)
     if nameless is not None:
-        raise TopologyError(f"{where}: resources has {nameless!r}: device plugins' resources are called vendor/device")
+        raise TopologyError(
+            f"{where}: resources has {nameless!r}: an extended resource's name has the form vendor/device"
+        )
     for name, (low, high) in NUMBERS.items():
         value = fields.get(name, low)
         if isinstance(value, bool) or not isinstance(value, int) or not low <= value <= high:
-            raise TopologyError(f"{where}: {name} is a number from {low} to {high}, not {value!r}")
+            raise TopologyError(f"{where}: {name} must be a number from {low} to {high}, not {value!r}")
     try:
         for name in ("resources", "system_reserved", "kube_reserved"):
             for amount in fields.get(name, {}).values():

@@ -205,9 +205,9 @@ def calls_of(name: str, target: Any, watching: Watching) -> tuple[Call, Call | N
     where = f'controller "{name}"'
     if not isinstance(target, type):
         if not callable(target):
-            raise ControllerError(f"{where} must be a function or a class with a method reconcile")
+            raise ControllerError(f"{where} must be a function, or a class with a reconcile method")
         if watching.also:
-            raise ControllerError(f"{where}: watching more needs a class with requests_for(self, obj)")
+            raise ControllerError(f"{where}: also= needs a class with a method requests_for(self, obj)")
         return Call(target, where, ARGUMENTS, ControllerError), None
     for method in ("reconcile", *(["requests_for"] if watching.also else [])):
         if not callable(getattr(target, method, None)):
@@ -254,7 +254,9 @@ def watching(target: Any, watch: Any, owns: Any, also: Any) -> Watching:
     name = getattr(target, "__name__", "controller")
     watch = watch or getattr(target, "watch", "")
     if not isinstance(watch, str) or not watch:
-        raise ControllerError(f'controller "{name}": say what it watches, as in @lab.controller(watch="deployments")')
+        raise ControllerError(
+            f'controller "{name}": name the resource to watch, as in @lab.controller(watch="deployments")'
+        )
     return Watching(watch, *(_resources(name, what, target) for what in (("owns", owns), ("also", also))))
 
 
@@ -265,6 +267,6 @@ def _resources(name: str, what: tuple[str, Any], target: Any) -> tuple[str, ...]
     wrong = [one for one in listed if not isinstance(one, str) or not one]
     if wrong:
         raise ControllerError(
-            f'controller "{name}": {attribute} names resources, such as "deployments", not {wrong[0]!r}'
+            f'controller "{name}": {attribute} must name resources, such as "deployments", not {wrong[0]!r}'
         )
     return tuple(listed)

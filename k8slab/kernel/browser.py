@@ -9,8 +9,8 @@ from collections.abc import Callable
 from typing import Any
 
 NO_PROGRAMS = (
-    "a browser starts no programs, so !{} cannot run here. kubectl works without the exclamation mark; "
-    "for k8slab serve and k8slab grade, install k8slab on a machine"
+    "!{} cannot run here, because a browser cannot start programs. kubectl works without the exclamation mark. "
+    "For k8slab serve and k8slab grade, install k8slab on your computer"
 )
 
 

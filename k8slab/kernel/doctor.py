@@ -128,4 +128,6 @@ def _folder() -> Finding:
         good = True
     except OSError:
         good = False
-    return Finding(good, f"your work can be saved in {here}", "" if good else "go to a folder that you may write to")
+    return Finding(
+        good, f"your work can be saved in {here}", "" if good else "change to a directory that you can write to"
+    )

@@ -30,7 +30,7 @@ class MachineMagics:
             lab = current_lab(self.shell.user_ns)
             if not name or not script.strip():
                 names = ", ".join(sorted(lab.cluster.kubelets))
-                raise UsageError(f"write the machine's name and a command: %node NAME COMMAND, with one of {names}")
+                raise UsageError(f"usage: %node NAME COMMAND, where NAME is one of {names}")
             return lab.node(name).sh(script)
         except K8sLabError as error:
             raise UsageError(str(error)) from None

@@ -36,9 +36,11 @@ def current_lab(namespace: dict[str, Any]) -> Lab:
         return found
     labs = _labs(namespace)
     if labs:
-        raise K8sLabError(f"which lab? there are {', '.join(sorted(labs))}; call the one that you mean `lab`")
+        raise K8sLabError(
+            f"there are several labs ({', '.join(sorted(labs))}): assign the one to use to the variable `lab`"
+        )
     if namespace.get("lab") is not None:
-        raise K8sLabError("the name `lab` is taken by something else: create a lab with `lab = Lab()`")
+        raise K8sLabError("the variable `lab` is not a Lab: create one with `lab = Lab()`")
     namespace["lab"] = Lab()
     return namespace["lab"]
 

@@ -73,6 +73,6 @@ def check(pipe: Sequence[list[str]]) -> None:
             continue
         what = stray or (words[0] if words else "an empty command")
         raise CommandError(
-            f"{what}: not understood behind kubectl, for there is no shell here, only the filters "
-            f"{', '.join(sorted(FILTERS))}; in Python, lab.kubectl(..., echo=False).text is the output"
+            f"{what}: not supported after kubectl, because there is no shell here. The available filters are "
+            f"{', '.join(sorted(FILTERS))}. In Python, lab.kubectl(..., echo=False).text returns the output"
         )

@@ -74,7 +74,7 @@ class GoTemplate:
         """Count a step and the text that it produces, and return the value. Raises TemplateError."""
         self.steps, self.size = self.steps + 1, self.size + (len(value) if isinstance(value, str) else 0)
         if self.steps > MAX_STEPS or self.size > MAX_TEXT:
-            raise TemplateError("k8slab: this template computes more than a lab simulates; look for nested ranges")
+            raise TemplateError("k8slab: this template exceeds the lab's computation limit; look for nested ranges")
         return value
 
     def _run(self, body: list[Any], dot: Any, names: dict[str, Any], out: list[str]) -> None:

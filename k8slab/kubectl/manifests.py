@@ -91,7 +91,7 @@ class Manifests:
                 self._stream(source, text)
             return
         if path.startswith(("http://", "https://")):
-            raise CommandError(f'unable to read URL "{path}": the lab has no way to the network')
+            raise CommandError(f'unable to read URL "{path}": the lab has no internet access')
         for name in files_of(path, self.inv.flags.get("recursive", False), self.inv.disk):
             self._stream(name, self._read(name, path))
 

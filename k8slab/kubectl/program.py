@@ -48,7 +48,7 @@ def run(command: str | list[str], session: Any, stdin: str = "") -> Result:
     except CommandError as error:
         return Result("", f"error: {error.text}\n", 1)
     except TypeError:
-        return Result("", f"error: a command is a text such as 'get pods', not {type(command).__name__}\n", 1)
+        return Result("", f"error: a command must be a string such as 'get pods', not {type(command).__name__}\n", 1)
     argv = argv[1:] if argv[:1] == ["kubectl"] else argv
     out: list[str] = []
     err: list[str] = []

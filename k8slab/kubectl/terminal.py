@@ -18,12 +18,12 @@ SCREENFUL = 1000
 INTERACTIVE = frozenset("sh bash ash dash python python3 node irb sqlite3 vi vim nano top".split())
 """Commands that are of no use where nobody types."""
 NOBODY_TYPES = (
-    "nobody can type here, so {0} ended at once. Name a command (kubectl exec POD -- {0} ...), or write lines for it "
-    "below %%kubectl exec -i POD -- {0}"
+    "interactive input is not available here, so {0} exited immediately. Pass a command (kubectl exec POD -- {0} "
+    "...), or put its input in a cell that starts with %%kubectl exec -i POD -- {0}"
 )
 OWN_PROMPT = (
-    "nobody can type here, where a prompt of the image's own program ends at once. Name a command behind --, such as "
-    "`-- sh -c 'ls /'`"
+    "interactive input is not available here, so the image's own prompt exits immediately. Pass a command after "
+    "--, such as `-- sh -c 'ls /'`"
 )
 
 

@@ -199,7 +199,9 @@ class Core(LearnersCode):
             True
         """
         if not callable(condition):
-            raise CommandError(f"run_until takes a function of the lab, not {condition!r}")
+            raise CommandError(
+                f"run_until needs a function that takes the lab, such as lambda lab: lab.now > 30, not {condition!r}"
+            )
         return self._wait(lambda: condition(self), timeout)
 
     def _wait(self, reached: Callable[[], object], timeout: Duration) -> bool:

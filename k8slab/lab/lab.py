@@ -12,7 +12,7 @@ from k8slab.cluster.addons import default_storage_class
 from k8slab.cluster.cluster import new_cluster
 from k8slab.cluster.topology import NodeShape
 from k8slab.lab.core import Duration
-from k8slab.lab.naming import CommandError
+from k8slab.lab.naming import CommandError, missing_extra
 from k8slab.lab.stage import Stage
 from k8slab.network.plugins import default_network
 from k8slab.scheduler.shorthand import Source
@@ -27,8 +27,8 @@ if TYPE_CHECKING:
     from k8slab.widgets.view import ClusterView
 
 SERVES_NOBODY = (
-    "a page in a browser cannot be a server. Install k8slab on a machine, save this lab with lab.save('mine.k8slab'), "
-    "download the file, and serve it there: Lab.load('mine.k8slab').serve()"
+    "a lab cannot be served from a browser. Save it with lab.save('mine.k8slab'), download the file, install "
+    "k8slab on your computer, and run Lab.load('mine.k8slab').serve() there"
 )
 _COMMANDS = {
     "cordon": "cordon {}",
@@ -145,7 +145,7 @@ class Lab(Stage):
             from k8slab.serve.kept import keep_lab
             from k8slab.serve.server import Server
         except ImportError as error:
-            raise CommandError(f"serving needs more than is installed ({error}): pip install 'k8slab[serve]'") from None
+            raise missing_extra("lab.serve()", "serve") from error
         if self._server is not None:
             self._server.stop()
         keeper = keep_lab(self.cluster, data_dir) if data_dir is not None else None
@@ -348,7 +348,7 @@ class Lab(Stage):
         try:
             from k8slab.widgets.shell import ShellView
         except ImportError:
-            raise CommandError("the terminal needs widgets: pip install 'k8slab[widgets]'") from None
+            raise missing_extra("the terminal", "widgets") from None
 
         return ShellView(self, node)
 

@@ -42,7 +42,7 @@ def _workloads(obj: Any) -> list[str]:
 
 
 def _nothing(resource: Resource, name: str, others: list[str]) -> str:
-    text = f"nothing is known of {resource.singular}/{name}: it never existed in this lab"
+    text = f"{resource.singular}/{name} has never existed in this lab"
     if not others:
         return text
     newest = ", ".join(others[: -_SHOWN - 1 : -1])

@@ -219,11 +219,11 @@ class _Login(NodeAccess):
             self.background.keep(held, next((job.pid for job in self.shell.jobs if self._is(job, held)), 0))
         if outcome.exit_at is None and going_on:
             word = going_on[-1].command.split()[1]
-            texts["err"] += f"k8slab: this command does not end by itself: it goes on until `pkill -f {word}`\n"
+            texts["err"] += f"k8slab: this command keeps running in the background. To stop it, run `pkill -f {word}`\n"
         elif outcome.stopped_at is not None:
             return Output(texts["out"], texts["err"], 137)
         elif outcome.exit_at is None:
-            texts["err"] += "k8slab: this command does not end by itself: it was stopped here\n"
+            texts["err"] += "k8slab: this command would run forever, so it was stopped\n"
         return Output(texts["out"], texts["err"], outcome.code if outcome.exit_at is not None else 130)
 
     def fresh(self) -> str:
@@ -352,8 +352,8 @@ class _Login(NodeAccess):
         if reached.exit_code:
             return reached
         if keyboard is None:
-            advice = f'write `ssh {other.name} COMMAND`, or begin a cell with "%%node {other.name}"'
-            return Output("", f"k8slab: nobody can type here: {advice}\n", UNREACHABLE)
+            advice = f'run `ssh {other.name} COMMAND`, or start a cell with "%%node {other.name}"'
+            return Output("", f"k8slab: interactive input is not available here: {advice}\n", UNREACHABLE)
 
         def run(command: str, place: str) -> tuple[str, str]:
             login = _Login(other, self.lab, MachineSession)

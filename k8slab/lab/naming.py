@@ -1,4 +1,4 @@
-"""How objects and files are named in notebooks, and what is said where a name leads nowhere."""
+"""Parsing of the object names and manifests that users pass to `Lab`, and the errors for invalid ones."""
 
 from __future__ import annotations
 
@@ -18,15 +18,22 @@ class CommandError(K8sLabError):
     """A command failed; the message is what it wrote to standard error."""
 
 
+def missing_extra(feature: str, extra: str) -> CommandError:
+    """Return the error for a feature whose optional dependencies are not installed."""
+    from k8slab.installer import install_command
+
+    return CommandError(f"{feature} needs the {extra} extra: {install_command(f'k8slab[{extra}]')}")
+
+
 def split(target: str, name: str | None) -> tuple[str, str]:
     """Resource and name of `deployment/web`, or of both given apart. Raises CommandError."""
     if name is not None:
         return target, name
     if not isinstance(target, str):
-        raise CommandError(f"{target!r} names no object: write kind/name, for example 'deployment/web'")
+        raise CommandError(f"{target!r} is not an object name: use kind/name, such as 'deployment/web'")
     resource, slash, name = target.partition("/")
     if not slash or not name:
-        raise CommandError(f"{target!r} names no object: write kind/name, for example 'deployment/web'")
+        raise CommandError(f"{target!r} is not an object name: use kind/name, such as 'deployment/web'")
     return resource, name
 
 
@@ -57,7 +64,7 @@ def _parts(manifest: Any, opened: Callable[[str], str]) -> Iterable[tuple[str, s
         for part in manifest:
             yield from _parts(part, opened)
     else:
-        raise CommandError(f"cannot apply {type(manifest).__name__}: give a path, YAML text, dict or API object")
+        raise CommandError(f"cannot apply {type(manifest).__name__}: pass a path, YAML text, a dict or an API object")
 
 
 def _as_large_json(manifest: Any) -> str:

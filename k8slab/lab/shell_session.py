@@ -63,7 +63,7 @@ class ShellSession:
 
     def __init__(self, lab: Lab, node: str | None = None) -> None:
         if node is None and not lab.cluster.kubelets:
-            raise CommandError("this lab has no nodes, so it has no shell: create it with the component kubelet")
+            raise CommandError('this lab has no nodes, so it has no shell: add "kubelet" to Lab(components=...)')
         self.lab, self.node = lab, lab.node(node or next(iter(lab.cluster.kubelets))).name
         self._screen = Screen()
         self._queue: deque[str] = deque()

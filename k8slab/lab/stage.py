@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from k8slab.lab.explanation import Explanation
-from k8slab.lab.naming import CommandError
+from k8slab.lab.naming import CommandError, missing_extra
 from k8slab.lazy import lazy_imports
 
 with lazy_imports(globals()):
@@ -121,7 +121,7 @@ class Stage(Explanation):
         """
         found = self.get(target, namespace=namespace)
         if found.kind != "Deployment":
-            raise CommandError(f"sliders are for deployments, not for {target!r}")
+            raise CommandError(f"sliders need a Deployment, not {target!r}")
         return _forms().Sliders(self, found.metadata.name, found.spec.replicas, found.metadata.namespace)
 
     def palette(self) -> Palette:
@@ -141,5 +141,5 @@ def _forms() -> Any:
     try:
         from k8slab.widgets import forms
     except ImportError:
-        raise CommandError("this needs widgets: pip install 'k8slab[widgets]'") from None
+        raise missing_extra("this widget", "widgets") from None
     return forms

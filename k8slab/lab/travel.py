@@ -51,7 +51,7 @@ class Travel(Core):
     def _past(self, time: Duration) -> int:
         moment, now = parse_duration(time), self.cluster.clock.now
         if moment > now:
-            raise CommandError(f"{time} has not come yet: this lab is {format_duration(now)} old")
+            raise CommandError(f"{time} is in the future: the lab time is {format_duration(now)}")
         return moment
 
     def diff(self, before: Duration, after: Duration | None = None) -> Display:
@@ -103,7 +103,7 @@ class Travel(Core):
                 try:
                     return twin(self)
                 except (TypeError, pickle.PicklingError) as error:
-                    text = "code that you brought in may keep plain data only (no files, locks or generators)"
+                    text = "your plugins and controllers may hold only plain data (no files, locks or generators)"
                     raise CommandError(f"this lab cannot be copied: {error}: {text}") from None
             until = self._past(at)
             journal = Journal.loads(self.cluster.dump_journal())
@@ -131,7 +131,7 @@ class Travel(Core):
             0.0
         """
         if self._server is not None and self._server.running:
-            raise CommandError("this lab is served: call lab.serve()'s stop() first")
+            raise CommandError("this lab is being served: first call stop() on the server that lab.serve() returned")
         with self.lock:
             self.cluster, self.namespace = other.cluster, other.namespace
 

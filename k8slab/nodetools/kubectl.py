@@ -26,8 +26,8 @@ SO_FAR = (
     "in the background without a pipe."
 )
 KREW = (
-    "k8slab: krew fetches plugins, which a lab cannot. `kubectl ctx` and `kubectl ns` are there, and so is any\n"
-    "program named kubectl-NAME that you put into a folder of PATH."
+    "k8slab: krew cannot download plugins in a lab. `kubectl ctx` and `kubectl ns` are built in,\nand any "
+    "program named kubectl-NAME on your PATH works as a plugin."
 )
 TOOK = 100 * MILLISECOND
 """What a command takes to start and to find out what the server serves."""

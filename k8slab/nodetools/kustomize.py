@@ -79,7 +79,7 @@ def _edit(shell: Context, words: list[str]) -> int:
         pairs = dict(pair.split(":", 1) for value in values for pair in value.split(",") if ":" in pair)
         found.setdefault("commonLabels" if what == "label" else "commonAnnotations", {}).update(pairs)
     else:
-        shell.complain(f"Error: k8slab: this kustomize does not know `edit {' '.join(words)}`: write {file} yourself")
+        shell.complain(f"Error: k8slab: `kustomize edit {' '.join(words)}` is not simulated: edit {file} by hand")
         return 1
     _write(shell, file, found)
     return 0

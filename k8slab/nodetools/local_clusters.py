@@ -30,13 +30,16 @@ def chosen(shell: Context, name: str) -> None:
 
 def stays(shell: Context, what: str) -> int:
     """Say that the cluster goes on."""
-    shell.complain(f"k8slab: `{what}` leaves the lab's cluster as it is: a new Lab() is a new cluster")
+    shell.complain(f"k8slab: `{what}` does not change the lab's cluster: create a new Lab() to get a new cluster")
     return 0
 
 
 def loaded(shell: Context, what: str) -> int:
     """Say why an image that nobody has built can be used."""
-    shell.complain(f"k8slab: `{what}` makes no image here: Pods can use its name, and a stand-in answers for it")
+    shell.complain(
+        f"k8slab: `{what}` does not build an image here. Pods can still use the image name, and run a placeholder "
+        "server"
+    )
     return 0
 
 
@@ -46,8 +49,8 @@ def docker(shell: Context, argv: Argv) -> int:
     if verb in MAKING or argv[1:3] in (["image", "build"], ["image", "push"], ["image", "pull"]):
         return loaded(shell, f"docker {verb}")
     shell.complain(
-        f"k8slab: there is no docker here, for the machines run containerd: `kubectl run` starts a container,\n"
-        f"and `crictl ps` lists them (instead of `{' '.join(argv[:2])}`)"
+        f"k8slab: `{' '.join(argv[:2])}` is not available, because the nodes run containerd.\nUse `kubectl run` "
+        "to start a container, and `crictl ps` to list containers"
     )
     return 1
 

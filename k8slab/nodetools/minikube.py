@@ -89,10 +89,10 @@ def minikube(shell: Context, argv: Argv) -> int:
         "docker-env": "export MINIKUBE_ACTIVE_DOCKERD=\"minikube\"\n", "config": "", "update-context": "",
     }.get(verb)  # fmt: skip
     if verb == "dashboard":
-        shell.complain("k8slab: there is no dashboard here: lab.view() in a notebook shows the cluster")
+        shell.complain("k8slab: the dashboard is not simulated: use lab.view() in a notebook to see the cluster")
         return 1
     if said is None:
-        shell.complain(f"k8slab: this lab's minikube has no '{verb}': kubectl and lab.faults change the cluster")
+        shell.complain(f"k8slab: `minikube {verb}` is not simulated: use kubectl or lab.faults to change the cluster")
         return 1
     shell.write(said)
     return 0
@@ -186,7 +186,7 @@ def _addons(shell: Context, argv: Argv, rest: Argv) -> int:
         shell.write(framed(["ADDON NAME", "PROFILE", "STATUS"], rows))
         return 0
     if rest[:1] != ["enable"] or len(rest) != 2 or rest[1] not in ADDONS:
-        shell.complain(f"k8slab: this lab has the addons {', '.join(ADDONS)}")
+        shell.complain(f"k8slab: the available addons are {', '.join(ADDONS)}")
         return 1
     if rest[1] == "ingress":
         node = _nodes(shell)[0][0]
@@ -227,7 +227,7 @@ def _profile(shell: Context, argv: Argv, rest: Argv) -> int:
 
 def _node(shell: Context, argv: Argv, rest: Argv) -> int:
     if rest[:1] != ["list"]:
-        shell.complain("k8slab: this lab keeps the machines that it began with: Lab(workers=3) has three workers")
+        shell.complain("k8slab: minikube cannot change a lab's nodes: set their number with Lab(workers=3)")
         return 1
     shell.write("".join(f"{name}\t{address}\n" for name, address in _nodes(shell)))
     return 0

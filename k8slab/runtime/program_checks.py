@@ -34,7 +34,7 @@ class ProgramError(K8sLabError, ValueError):
 def check(program: Any) -> None:
     """Refuse values that no program can have. Raises ProgramError."""
     for name in DURATIONS:
-        _measured(program, name, duration, "a time such as 0.5, '500ms' or '2m'")
+        _measured(program, name, duration, "a duration such as 0.5, '500ms' or '2m'")
     for name in SIZES:
         _measured(program, name, size, "a size such as '64Mi' or '1Gi'")
     for name, (low, high) in (*NUMBERS.items(), *CODES.items()):
@@ -42,7 +42,7 @@ def check(program: Any) -> None:
         if value is None and name in CODES:
             continue
         if isinstance(value, bool) or not isinstance(value, int) or not low <= value <= high:
-            raise ProgramError(f"Program({name}={value!r}): write a whole number from {low} to {high}")
+            raise ProgramError(f"Program({name}={value!r}): expected a whole number from {low} to {high}")
     _ports(program.ports)
     _paths(program.paths)
     _lines(program)
@@ -59,19 +59,19 @@ def _measured(program: Any, name: str, read: Any, what: str) -> None:
             return
     except (TypeError, ValueError):
         pass
-    raise ProgramError(f"Program({name}={value!r}): write {what}")
+    raise ProgramError(f"Program({name}={value!r}): expected {what}")
 
 
 def _ports(ports: Any) -> None:
     fits = ports is None or (isinstance(ports, (tuple, list)) and all(isinstance(p, int) for p in ports))
     if not fits or not all(0 < port < 65536 for port in ports or ()):
-        raise ProgramError(f"Program(ports={ports!r}): write a tuple of port numbers such as (8080,)")
+        raise ProgramError(f"Program(ports={ports!r}): expected a tuple of port numbers such as (8080,)")
 
 
 def _server(name: str) -> None:
     if name not in plugins().servers:
         names = tuple(sorted(plugins().servers))
-        raise ProgramError(f"Program(server={name!r}){suggestion(name, names)}: there are {', '.join(names)}")
+        raise ProgramError(f"Program(server={name!r}){suggestion(name, names)}: choose from {', '.join(names)}")
 
 
 def _paths(paths: Any) -> None:
@@ -79,7 +79,9 @@ def _paths(paths: Any) -> None:
         isinstance(path, str) and path.startswith("/") and isinstance(status, int) and 100 <= status < 600
         for path, status in paths.items()
     ):
-        raise ProgramError(f"Program(paths={paths!r}): write statuses by path such as {{'/healthz': 200, '/*': 404}}")
+        raise ProgramError(
+            f"Program(paths={paths!r}): expected status codes by path, such as {{'/healthz': 200, '/*': 404}}"
+        )
 
 
 def _lines(program: Any) -> None:
@@ -93,7 +95,7 @@ def _lines(program: Any) -> None:
                 raise ValueError
     except (TypeError, ValueError):
         raise ProgramError(
-            "Program(logs=..., log_every=...): write lines with their times, logs=(('1s', 'started'),) "
+            "Program(logs=..., log_every=...): expected (time, line) pairs, such as logs=(('1s', 'started'),) "
             "and log_every=('10s', 'tick')"
         ) from None
 

@@ -63,7 +63,7 @@ class CustomScheduler:
         where = f'scheduler "{self.name}"'
         if not isinstance(self.target, type):
             if not callable(self.target):
-                raise PluginError(f"{where} must be a class with a method schedule, or a function")
+                raise PluginError(f"{where} must be a function, or a class with a schedule method")
             return Call(self.target, where, ARGUMENTS, PluginError)
         if not callable(getattr(self.target, "schedule", None)):
             raise PluginError(f"{where}: the class {self.target.__name__} has no method schedule(self, pod, nodes)")
@@ -241,7 +241,9 @@ class CustomScheduler:
         if not found:
             raise LookupError(f"this scheduler has not tried to schedule {namespace}/{name}")
         if attempt == 0 or attempt > len(found) or -attempt > len(found):
-            raise LookupError(f"there were {len(found)} attempts to schedule {namespace}/{name}, not {abs(attempt)}")
+            raise LookupError(
+                f"{namespace}/{name} has no scheduling attempt {abs(attempt)}: the number of attempts is {len(found)}"
+            )
         return found[attempt - 1 if attempt > 0 else attempt]
 
 

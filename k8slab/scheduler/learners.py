@@ -133,8 +133,8 @@ def methods_of(target: Any, name: str, point: str) -> list[str]:
         method = _method_of(point or name)
         if not method:
             raise PluginError(
-                f'plugin "{name}" is a function: say for which extension point, '
-                f'as in @lab.plugin(point="score"); there are {", ".join(POINTS)}'
+                f'plugin "{name}" is a function: name its extension point, as in @lab.plugin(point="score"); '
+                f"choose from {', '.join(POINTS)}"
             )
         return [method]
     refused = [method for method in NOT_OFFERED if hasattr(target, method)]
@@ -142,7 +142,7 @@ def methods_of(target: Any, name: str, point: str) -> list[str]:
         raise PluginError(f'plugin "{name}": for {refused[0]}, derive the class from k8slab.scheduler.Plugin')
     offered = [method for method in POINTS if callable(getattr(target, method, None))]
     if not offered:
-        raise PluginError(f'plugin "{name}" takes part in no extension point: write one of {", ".join(POINTS)}')
+        raise PluginError(f'plugin "{name}" implements no extension point: define one of {", ".join(POINTS)}')
     if "normalize_score" in offered and "score" not in offered:
         raise PluginError(f'plugin "{name}" has normalize_score, but no score')
     return offered

@@ -366,12 +366,14 @@ class Scheduler(Candidate):
         """
         found = self.attempts(namespace, name, uid)
         if attempt == 0 or attempt > len(found) or -attempt > len(found):
-            raise LookupError(f"there were {len(found)} attempts to schedule {namespace}/{name}, not {abs(attempt)}")
+            raise LookupError(
+                f"{namespace}/{name} has no scheduling attempt {abs(attempt)}: the number of attempts is {len(found)}"
+            )
         chosen = found[attempt - 1 if attempt > 0 else attempt]
         return explain(self, chosen, len(found))
 
     def _why_not(self, namespace: str, name: str) -> str:
         queued = self.queue.pods.get((namespace, name))
         if queued is not None and queued.gated_by:
-            return f"{namespace}/{name} was not tried: {queued.gated_text}"
+            return f"{namespace}/{name} has not been considered for scheduling: {queued.gated_text}"
         return f"this scheduler has not tried to schedule {namespace}/{name}"

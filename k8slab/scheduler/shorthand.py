@@ -31,7 +31,7 @@ def expand(source: Source) -> str | dict[str, Any] | None:
     if isinstance(source, str):
         return _strategy(source) if source in validation.STRATEGIES else source
     if not isinstance(source, Mapping):
-        raise ConfigurationError(f"a scheduler configuration is YAML text or a dict, not {type(source).__name__}")
+        raise ConfigurationError(f"a scheduler configuration must be YAML text or a dict, not {type(source).__name__}")
     if not source or any(key in source for key in ("apiVersion", "kind", "profiles")):
         return dict(source)
     return _weights(source)
@@ -44,7 +44,9 @@ def plain(source: Source) -> Any:
     try:
         return json.loads(json.dumps(source))
     except (TypeError, ValueError, RecursionError) as error:
-        raise ConfigurationError(f"a scheduler configuration is YAML text or a dict of plain data: {error}") from None
+        raise ConfigurationError(
+            f"a scheduler configuration must be YAML text or a dict of plain data: {error}"
+        ) from None
 
 
 def title(source: Source) -> str:

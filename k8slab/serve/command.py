@@ -34,7 +34,7 @@ def serve(cluster: Cluster, say: Callable[[str], None], **options: Any) -> int:
             say("In another terminal:\n")
             say(f"    export KUBECONFIG={server.kubeconfig}")
             say("    kubectl get nodes\n")
-            say("Ctrl-C ends it.")
+            say("Press Ctrl-C to stop the server.")
             ending.wait()
     finally:
         for number, handler in before.items():

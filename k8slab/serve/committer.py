@@ -64,7 +64,7 @@ class Committer:
         self._stopping = False
         self._looked = self._look_again = time.monotonic()
         self._thread = threading.Thread(target=self._run, name="k8slab-commit", daemon=True)
-        about = "Seconds that a commit to disk took."
+        about = "Duration of commits to disk, in seconds."
         self.fsyncs = Histogram("etcd_disk_wal_fsync_duration_seconds", about, FSYNC)
         keeper.directory.reserve()
 
@@ -161,7 +161,7 @@ class Committer:
             return False
         self._done(taken, revision)
         if self.alarm and self.keeper.directory.reserve():
-            LOG.warning("there is room again: writes are accepted")
+            LOG.warning("disk space is available again: writes are accepted")
             self.alarm = ""
         return not self.alarm
 
@@ -186,7 +186,7 @@ class Committer:
 
     def _sound(self, error: DataDirectoryError) -> None:
         if not self.alarm:
-            LOG.error("%s: writes are refused and time stands still", error)
+            LOG.error("%s: writes are refused and the clock is paused", error)
         full = isinstance(error, DiskFullError)
         self.alarm = "etcdserver: mvcc: database space exceeded" if full else "etcdserver: no leader"
 

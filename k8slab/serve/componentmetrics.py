@@ -47,11 +47,11 @@ def families_of_scheduler(cluster: Cluster) -> Iterable[Family | Histogram]:
     scheduler = cluster.scheduler
     if scheduler is None:
         return
-    pending = Family("scheduler_pending_pods", "Pods that wait, by part of the queue.", "gauge", ("queue",))
+    pending = Family("scheduler_pending_pods", "Pending Pods, by queue.", "gauge", ("queue",))
     for queue, pods in scheduler.queue.waiting().items():
         pending.set(len(pods), queue)
     yield pending
-    about = "What the scheduler's cache holds."
+    about = "Objects in the scheduler's cache."
     size = Family("scheduler_cache_size", about, "gauge", ("type",))
     size.set(len(scheduler.cache.nodes), "nodes")
     yield size
@@ -61,14 +61,14 @@ def families_of_scheduler(cluster: Cluster) -> Iterable[Family | Histogram]:
 def _attempts(scheduler: Scheduler) -> Iterable[Family | Histogram]:
     about = "Attempts to schedule Pods, by profile and result."
     attempts = Family("scheduler_schedule_attempts_total", about, "counter", ("profile", "result"))
-    about = "Attempts that a Pod took until it had a node."
+    about = "Attempts needed to schedule a Pod."
     tried = Histogram("scheduler_pod_scheduling_attempts", about, TRIED)
-    about = "Seconds of virtual time from a Pod's creation until it had a node."
+    about = "Lab time from a Pod's creation until it was scheduled, in seconds."
     waited = Histogram("scheduler_pod_scheduling_sli_duration_seconds", about, WAITED, ("attempts",))
-    about = "Attempts to make room by deleting Pods."
+    about = "Preemption attempts."
     preemptions = Family("scheduler_preemption_attempts_total", about, "counter")
     preemptions.set(0)
-    victims = Histogram("scheduler_preemption_victims", "Pods chosen to make room, for each attempt.", VICTIMS)
+    victims = Histogram("scheduler_preemption_victims", "Victims selected per preemption attempt.", VICTIMS)
     for made in scheduler.decisions.attempts.values():
         for attempt in made:
             attempts.add(1, attempt.profile, "unschedulable" if attempt.outcome == "preempting" else attempt.outcome)
@@ -86,10 +86,10 @@ def _attempts(scheduler: Scheduler) -> Iterable[Family | Histogram]:
 
 def families_of_manager(cluster: Cluster) -> Iterable[Family | Histogram]:
     """What kube-controller-manager tells of its work queues (`component-base/metrics/prometheus/workqueue`)."""
-    depth = Family("workqueue_depth", "Keys that wait in a controller's queue.", "gauge", ("name",))
-    adds = Family("workqueue_adds_total", "Keys that were put into a controller's queue.", "counter", ("name",))
-    retries = Family("workqueue_retries_total", "Keys that were put back after a failure.", "counter", ("name",))
-    about = "1 for who holds the Lease of that name, 0 for a stand-by."
+    depth = Family("workqueue_depth", "Keys waiting in a controller's work queue.", "gauge", ("name",))
+    adds = Family("workqueue_adds_total", "Keys added to a controller's work queue.", "counter", ("name",))
+    retries = Family("workqueue_retries_total", "Keys requeued after a failure.", "counter", ("name",))
+    about = "1 for the holder of the named Lease, 0 for a standby."
     master = Family("leader_election_master_status", about, "gauge", ("name",))
     for manager in cluster.managers:
         master.set(max(int(manager.leading), master.values.get((manager.name,), 0)), manager.name)

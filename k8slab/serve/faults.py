@@ -59,11 +59,11 @@ def _wish(body: bytes) -> tuple[str, list[str]]:
     try:
         wish = json.loads(body)
     except ValueError as error:
-        raise bad_request(f"the body is no JSON: {error}") from None
+        raise bad_request(f"the body is not valid JSON: {error}") from None
     verb = wish.get("verb") if isinstance(wish, dict) else None
     if not isinstance(verb, str) or verb not in VERBS:
         raise bad_request(f"there is no fault {verb!r}: choose one of {', '.join(sorted(VERBS))}")
     targets = wish.get("targets") or []
     if not isinstance(targets, list) or not all(isinstance(each, str) for each in targets):
-        raise bad_request("targets is a list of names")
+        raise bad_request("targets must be a list of names")
     return verb, targets

@@ -85,4 +85,4 @@ def _check(directory: DataDirectory, wanted: dict[str, Any]) -> None:
         kept = directory.setup.get(name, _BEFORE.get(name))
         if value != kept:
             has = "all components" if name == "components" and kept is None else f"{name} {kept or False}"
-            raise DataDirectoryError(f"{directory.path} holds a cluster with {has}, not {value}: leave the option out")
+            raise DataDirectoryError(f"{directory.path} holds a cluster with {has}, not {value}: omit the option")

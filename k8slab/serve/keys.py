@@ -39,7 +39,9 @@ def kept_keys(directory: DataDirectory) -> Keys:
         return _write(directory, new_keys())
     key, token, signs = directory.read_file(KEY), directory.read_file(ADMIN_TOKEN), signer(directory)
     if key is None or token is None or signs is None:
-        raise DataDirectoryError(f"{directory.path}/pki lacks some of its files: put them back, or remove all of it")
+        raise DataDirectoryError(
+            f"{directory.path}/pki is missing some files: restore them, or remove the whole directory"
+        )
     try:
         return Keys(Authority.load(Pair(certificate, key)), signs, token.decode().strip())
     except ValueError as error:

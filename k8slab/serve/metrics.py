@@ -62,17 +62,17 @@ class Metrics:
         self._cluster, self._committer = cluster, committer
         self._started = time.time()
         labels = ("verb", "dry_run", *WHAT)
-        about = "Requests answered, by verb, dry run, what they were about, and HTTP code."
+        about = "Completed requests, by verb, dry run, resource and HTTP status code."
         self.requests = Family("apiserver_request_total", about, "counter", (*labels, "code"))
-        about = "Seconds from a request's arrival to the end of its answer; long-running requests are left out."
+        about = "Request latency in seconds, excluding long-running requests."
         self.durations = Histogram("apiserver_request_duration_seconds", about, SECONDS, labels)
-        about = "Requests under way that are not long-running, by kind."
+        about = "Requests in flight, by kind, excluding long-running requests."
         self.inflight = Family("apiserver_current_inflight_requests", about, "gauge", ("request_kind",))
-        about = "Watches, sessions and followed logs under way."
+        about = "Active watches, sessions and log streams."
         self.long = Family("apiserver_longrunning_requests", about, "gauge", ("verb", *WHAT))
         about = "Events sent to watching clients."
         self.events = Family("apiserver_watch_events_total", about, "counter", ("group", "version", "resource"))
-        about = "Requests refused because too many were under way."
+        about = "Requests rejected because too many were in flight."
         self.terminated = Family("apiserver_request_terminations_total", about, "counter", ("verb", *WHAT, "code"))
         for kind in ("mutating", "readOnly"):
             self.inflight.set(0, kind)
@@ -118,7 +118,7 @@ class Metrics:
         return text(families(self._cluster))
 
     def _storage(self) -> Iterable[Family]:
-        about = "Bytes of the database on disk, 0 where the cluster is not kept."
+        about = "Size of the database on disk in bytes, or 0 without a data directory."
         size = Family("apiserver_storage_size_bytes", about, "gauge", ("storage_cluster_id",))
         size.set(self._size(), "etcd-0")
         return *stored(self._cluster.server), size
@@ -134,24 +134,22 @@ class Metrics:
     def etcd(self) -> Iterable[Family | Histogram]:
         """What etcd tells."""
         store = self._cluster.store
-        yield gauge("etcd_server_has_leader", "1 where there is a leader.", 1)
+        yield gauge("etcd_server_has_leader", "1 if there is a leader.", 1)
         yield gauge("etcd_debugging_mvcc_current_revision", "The store's revision.", store.revision)
-        yield gauge(
-            "etcd_debugging_mvcc_compact_revision", "Up to which revision the store was compacted.", store.compacted
-        )
+        yield gauge("etcd_debugging_mvcc_compact_revision", "The revision of the last compaction.", store.compacted)
         yield gauge("etcd_debugging_mvcc_keys_total", "Keys in the store.", store.count("/"))
-        about = "Bytes of the database on disk."
+        about = "Size of the database on disk in bytes."
         yield gauge("etcd_mvcc_db_total_size_in_bytes", about, self._size())
         if self._committer is not None:
             yield self._committer.fsyncs
 
     def _process(self) -> Iterable[Family]:
-        about = "Seconds of processor time, of the process and its kernel calls."
+        about = "User and system CPU time, in seconds."
         yield gauge("process_cpu_seconds_total", about, round(time.process_time(), 2), "counter")
         yield gauge("process_start_time_seconds", "When the server started, in Unix seconds.", self._started)
-        yield gauge("process_max_fds", "So many files may be open.", most_files())
+        yield gauge("process_max_fds", "Maximum number of open file descriptors.", most_files())
         if os.path.isdir("/proc/self/fd"):
-            yield gauge("process_open_fds", "So many files are open.", len(os.listdir("/proc/self/fd")))
+            yield gauge("process_open_fds", "Number of open file descriptors.", len(os.listdir("/proc/self/fd")))
             virtual, resident = _memory()
             yield gauge("process_virtual_memory_bytes", "Bytes of address space.", virtual)
             yield gauge("process_resident_memory_bytes", "Bytes in memory.", resident)
@@ -217,7 +215,7 @@ def _build() -> Family:
         "go_version": VERSION["goVersion"], "major": VERSION["major"], "minor": VERSION["minor"],
         "platform": VERSION["platform"],
     }  # fmt: skip
-    made = Family("kubernetes_build_info", "Always 1; the labels say which Kubernetes this is.", "gauge", tuple(fields))
+    made = Family("kubernetes_build_info", "Always 1; the labels give the Kubernetes version.", "gauge", tuple(fields))
     made.set(1, *fields.values())
     return made
 

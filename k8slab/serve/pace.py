@@ -49,7 +49,7 @@ class Pace:
         self, cluster: Cluster, speed: float = 1.0, committer: Committer | None = None, present: bool = False
     ) -> None:
         if not speed > 0:
-            raise PaceError(f"speed must be a positive number of virtual seconds in a second, not {speed!r}")
+            raise PaceError(f"speed must be a positive number (lab seconds per real second), not {speed!r}")
         self._cluster, self._committer, self._present = cluster, committer, present
         self.speed = float(speed)
         self.error: Exception | None = None
@@ -82,7 +82,7 @@ class Pace:
                 LOG.exception("a component failed at lab time %s", self._cluster.clock.rfc3339())
             owed = min(owed, MAX_STEP * self.speed * SECOND)
         if failures:
-            LOG.error("the clock has stopped: nothing but failures")
+            LOG.error("the clock has stopped because components keep failing")
 
     def _advance(self, delay: int) -> int:
         """Let at most `delay` microseconds pass, for a slice of real time; returns how many have."""

@@ -265,7 +265,7 @@ def _check_bind(bind: str, expose: bool) -> None:
     except ValueError:
         raise ServeError(f"{bind!r} is not an address to listen on") from None
     if not is_loopback and not expose:
-        raise ServeError(f"{bind} can be reached from other machines: ask for that explicitly (--expose)")
+        raise ServeError(f"{bind} can be reached from other machines: pass --expose to allow this")
 
 
 def _host(bind: str) -> str:

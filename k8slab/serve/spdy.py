@@ -290,7 +290,7 @@ class Connection:
 
     def _controlled(self, first: int, flags: int, payload: bytes) -> list[Event]:
         if first >> 16 & 0x7FFF != VERSION:
-            raise SpdyError(f"version {first >> 16 & 0x7FFF} of SPDY is not spoken here")
+            raise SpdyError(f"SPDY version {first >> 16 & 0x7FFF} is not supported")
         handler = {
             SYN_STREAM: self._syn_stream,
             SYN_REPLY: self._syn_reply,

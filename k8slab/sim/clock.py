@@ -136,7 +136,8 @@ class Clock:
                 at, limit = timer[0], self.fired + STALL_LIMIT
             elif self.fired >= limit:
                 raise ClockStalled(
-                    f"time stands still at {self.rfc3339()}: {callback!r} and others keep each other busy"
+                    f"the clock cannot advance past {self.rfc3339()}: {callback!r} and other callbacks keep "
+                    "triggering each other"
                 )
             self.now = at
             timer[2] = None

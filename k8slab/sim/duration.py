@@ -22,17 +22,19 @@ def parse_duration(value: str | float) -> int:
     (90000000, 2000000, 5400000000)
     """
     if isinstance(value, bool) or not isinstance(value, (str, int, float)):
-        raise DurationError(f"a duration is a text such as '30s' or '1h30m', or a number of seconds, not {value!r}")
+        raise DurationError(
+            f"a duration must be a string such as '30s' or '1h30m', or a number of seconds, not {value!r}"
+        )
     if isinstance(value, (int, float)):
         if not 0 <= value < 1e12:
-            raise DurationError(f"a duration is a number of seconds from 0 on, not {value!r}")
+            raise DurationError(f"a duration must be at least 0 and less than 1e12 seconds, not {value!r}")
         return round(value * SECOND)
     text = value.strip()
     if text == "0":
         return 0
     parts = _PART.findall(text)
     if not parts or "".join(number + unit for number, unit in parts) != text or len(text) > 40:
-        raise DurationError(f"{value[:40]!r} is not a duration: write for example '30s', '5m' or '1h30m'")
+        raise DurationError(f"{value[:40]!r} is not a duration: use a value such as '30s', '5m' or '1h30m'")
     return round(sum(float(number) * _UNITS[unit] for number, unit in parts))
 
 

@@ -48,7 +48,7 @@ class Source:
                 if (self.namespace, self.name) in scheduler.explanations:
                     return scheduler.explain(self.namespace, self.name, attempt)
             if self.cluster.scheduler is None:
-                raise LookupError("this lab runs no kube-scheduler")
+                raise LookupError("this lab has no kube-scheduler")
             return self.cluster.scheduler.explain(self.namespace, self.name, attempt, self.uid)
 
     def headlines(self) -> list[str]:

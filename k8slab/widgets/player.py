@@ -66,7 +66,7 @@ class Player:
         Raises ValueError if the speed is not a positive number.
         """
         if not speed > 0:
-            raise ValueError(f"speed must be a positive number of virtual seconds in a second, not {speed!r}")
+            raise ValueError(f"speed must be a positive number (lab seconds per real second), not {speed!r}")
         self._lab.speed = min(max(float(speed), MIN_SPEED), MAX_SPEED)
         self._lab.playing, self.held, self._used = True, False, None
         self._last = time.monotonic()

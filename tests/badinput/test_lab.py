@@ -34,8 +34,8 @@ def deep() -> dict[str, Any]:
 
 
 MISTAKES: list[tuple[str, Callable[[Lab], object], str]] = [
-    ("get of nothing", lambda lab: lab.get(None), "None names no object"),
-    ("get without a name", lambda lab: lab.get("web"), "write kind/name"),
+    ("get of nothing", lambda lab: lab.get(None), "None is not an object name"),
+    ("get without a name", lambda lab: lab.get("web"), "use kind/name"),
     ("get of an unknown kind", lambda lab: lab.get("nope/x"), 'the server doesn\'t have a resource type "nope"'),
     ("get of what is not there", lambda lab: lab.get("pod/x"), 'pods "x" not found'),
     ("a file that is not there", lambda lab: lab.apply("nope.yaml"), 'the path "nope.yaml" does not exist'),
@@ -45,10 +45,10 @@ MISTAKES: list[tuple[str, Callable[[Lab], object], str]] = [
     ("no manifest", lambda lab: lab.apply(5), "cannot apply int"),
     ("an unknown field", lambda lab: lab.patch("deployment/web", {"spec": {"foo": 1}}), 'unknown field "spec.foo"'),
     ("a negative number", lambda lab: lab.patch("deployment/web", {"spec": {"replicas": -1}}), "spec.replicas"),
-    ("the future", lambda lab: lab.at("1000h"), "1000h has not come yet"),
-    ("a fork from the future", lambda lab: lab.fork(at="1000h"), "1000h has not come yet"),
+    ("the future", lambda lab: lab.at("1000h"), "1000h is in the future"),
+    ("a fork from the future", lambda lab: lab.fork(at="1000h"), "1000h is in the future"),
     ("a revision to come", lambda lab: lab.at(revision=10**9), "has not happened yet"),
-    ("time backwards", lambda lab: lab.run(-5), "a duration is a number of seconds from 0 on"),
+    ("time backwards", lambda lab: lab.run(-5), "a duration must be at least 0"),
     ("no duration", lambda lab: lab.run("soon"), "'soon' is not a duration"),
     ("a lab from nowhere", lambda _: Lab.load("/nope"), 'the path "/nope" does not exist'),
     ("a lab from a folder", lambda _: Lab.load("/"), 'the path "/" cannot be read'),

@@ -49,10 +49,10 @@ def test_bringing_the_same_again_is_no_input(lab):
     ("text", "message"),
     [
         ("shop:v2: {program: {redy_after: 3s}}", r"has no 'redy_after' \(did you mean ready_after\?\)"),
-        ("shop:v2: {ready_after: 3s}", "has no 'ready_after': write it below"),
-        ("Shop: {}", "no image can be called 'Shop': .* must be lowercase"),
-        ("shop:v2: {like: ngnix}", "is to be like 'ngnix': there is no such image"),
-        ("[shop:v2]", "images are described by name, such as"),
+        ("shop:v2: {ready_after: 3s}", "has no 'ready_after': move it under"),
+        ("Shop: {}", "'Shop' is not a valid image name: .* must be lowercase"),
+        ("shop:v2: {like: ngnix}", "like: there is no image 'ngnix'"),
+        ("[shop:v2]", "expected a mapping from image names to descriptions, such as"),
         ("a: b: c", "yaml: mapping values are not allowed"),
     ],
 )

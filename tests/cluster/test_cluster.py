@@ -77,12 +77,12 @@ def test_a_journal_of_another_set_up_is_refused(cluster):
     cluster.advance(SECOND)
     cluster.client.create(config("a"))
     text = cluster.dump_journal()
-    with pytest.raises(JournalError, match="begins with the set-up"):
+    with pytest.raises(JournalError, match="must start with the setup"):
         replay(Journal.loads("".join(text.splitlines(keepends=True)[1:])))
     shifted = text.replace(f'"time":{SECOND}', '"time":5')
-    with pytest.raises(JournalError, match="not of this set-up"):
+    with pytest.raises(JournalError, match="does not match this setup"):
         replay(Journal.loads(shifted))
-    with pytest.raises(JournalError, match="set-up is not one"):
+    with pytest.raises(JournalError, match="setup is invalid"):
         replay(Journal.loads('{"time":0,"kind":"setup","planets":9}\n'))
 
 

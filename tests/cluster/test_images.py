@@ -85,9 +85,9 @@ class Clever(Program):
 
 def test_code_cannot_be_kept(lab):
     before = lab.cluster.dump_journal()
-    with pytest.raises(ProgramError, match="is a Clever: only what a Program"):
+    with pytest.raises(ProgramError, match="is a Clever: only a plain Program"):
         lab.images["clever:v1"] = Clever()
-    with pytest.raises(ProgramError, match=r"images\['code:v1'\] has something in it that is no data"):
+    with pytest.raises(ProgramError, match=r"images\['code:v1'\] contains a value that is not plain data"):
         lab.images["code:v1"] = Program(body=print)
     with pytest.raises(ProgramError, match=r"Expected `str`, got `int` - at `\$.program.body`"):
         lab.images["number:v1"] = Program(body=5)
@@ -95,5 +95,5 @@ def test_code_cannot_be_kept(lab):
 
 
 def test_what_a_journal_cannot_mean(lab):
-    with pytest.raises(JournalError, match="there is no way to 'burn' an image"):
+    with pytest.raises(JournalError, match="unknown image operation 'burn'"):
         lab.images.apply({"verb": "burn", "name": "x"})

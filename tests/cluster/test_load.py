@@ -77,7 +77,7 @@ def test_a_load_generator_that_is_attached_to_goes_on_when_it_was_seen():
     assert lab.run_until_ready("1m")
     loop = "while sleep 0.01; do wget -q -O- http://web; done"
     shown = lab.kubectl(f"run load -i --rm --restart=Never --image=busybox:1.28 -- /bin/sh -c '{loop}'", echo=False)
-    assert shown.stdout.count("Welcome") > 100 and "until `kubectl delete pod load`" in shown.stderr
+    assert shown.stdout.count("Welcome") > 100 and "run `kubectl delete pod load`" in shown.stderr
     assert lab.now < 60 * 10**6 and lab.get("pod/load").status.phase == "Running"
 
 

@@ -52,5 +52,5 @@ def test_files_are_one_tree(cluster):
     assert machine.files["/root/note"] == "remember"
     del machine.files["/root/note"]
     assert "/root/note" not in machine.files
-    with pytest.raises(K8sLabError, match="whole path"):
+    with pytest.raises(K8sLabError, match="must be absolute"):
         machine.files["note"] = "x"

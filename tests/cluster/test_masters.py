@@ -158,12 +158,12 @@ def test_a_full_database_refuses_writes_until_it_is_put_right(lab):
 @pytest.mark.parametrize(
     ("verb", "targets", "message"),
     [
-        ("partition", (), "name the machines"),
-        ("partition", ("worker-9",), "there is no machine 'worker-9'"),
-        ("wipe_disk", ("worker-1",), "there is no master 'worker-1'"),
-        ("cut_link", ("etcd", "control-plane-1"), "no link to itself"),
-        ("slow_link", ("etcd", "etcd-2", "soon"), "a delay is a time"),
-        ("lossy_link", ("etcd", "etcd-2", "2"), "a loss is a percentage"),
+        ("partition", (), "name the nodes"),
+        ("partition", ("worker-9",), "there is no node 'worker-9'"),
+        ("wipe_disk", ("worker-1",), "there is no control plane node 'worker-1'"),
+        ("cut_link", ("etcd", "control-plane-1"), "two different nodes"),
+        ("slow_link", ("etcd", "etcd-2", "soon"), "delay must be a duration"),
+        ("lossy_link", ("etcd", "etcd-2", "2"), "loss must be a percentage"),
     ],
 )
 def test_a_fault_that_cannot_be_says_why(lab, verb, targets, message):

@@ -140,7 +140,7 @@ def test_a_fault_is_lived_through_again(lab, tmp_path):
 
 @pytest.mark.parametrize("port", ["http", 0, 70000, -1, True, "", 80.5])
 def test_ports_are_numbers(origin, port):
-    with pytest.raises(NoSuchPortError, match="is no port: choose a number from 1 to 65535"):
+    with pytest.raises(NoSuchPortError, match="is not a valid port: choose a number from 1 to 65535"):
         origin.faults.close_port("worker-1", port)
     with pytest.raises(NoSuchTargetError):
         origin.faults.close_port("worker-9", 80)

@@ -118,7 +118,7 @@ def test_one_controller_rests_while_all_others_go_on(tmp_path):
 
 
 def test_slips_are_told():
-    with pytest.raises(TopologyError, match="replicas: 'kubelet' does not elect a leader: choose from kube-contr"):
+    with pytest.raises(TopologyError, match="replicas: 'kubelet' does not use leader election: choose from kube-contr"):
         Lab(workers=1, replicas={"kubelet": 2})
     with pytest.raises(TopologyError, match="replicas: this cluster has no cloud-controller-manager"):
         Lab(workers=1, replicas={"cloud-controller-manager": 2})

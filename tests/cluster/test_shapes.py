@@ -26,7 +26,7 @@ def test_a_kubelets_configuration():
             "worker 1: eviction threshold memory.available: inv",
         ),
         ({"eviction_soft": {"memory.available": "1Gi"}}, "worker 1: grace period must be specified for the soft"),
-        ({"system_reserved": "200m"}, "worker 1: system_reserved is a dict such as"),
+        ({"system_reserved": "200m"}, "worker 1: system_reserved must be a dict such as"),
         ({"kube_reserved": {"cpu": "many"}}, "worker 1: "),
         ({"pids": "many"}, "worker 1: pids is a number from 100 to"),
         ({"ephemeral_storage": "big"}, "worker 1: ephemeral_storage 'big'"),

@@ -116,5 +116,5 @@ def test_a_restart_cures_a_program_that_failed_its_liveness_probe():
 
 
 def test_a_probe_that_is_not_there_cannot_fail(lab):
-    with pytest.raises(K8sLabError, match="no Pod 'default/nobody' runs that has a readiness probe"):
+    with pytest.raises(K8sLabError, match="Pod 'default/nobody' is not running or has no readiness probe"):
         lab.faults.fail_probe("nobody")

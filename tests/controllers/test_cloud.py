@@ -211,7 +211,7 @@ def test_without_a_cloud_load_balancers_stay_pending():
     lab.apply(SERVICE, echo=False)
     lab.run("30s")
     assert "<pending>" in lab.kubectl("get service web", echo=False).text
-    with pytest.raises(K8sLabError, match=r"this lab runs in no cloud: make one with Lab\(cloud=True\)"):
+    with pytest.raises(K8sLabError, match=r"this lab has no cloud provider: create one with Lab\(cloud=True\)"):
         lab.cloud.stop("worker-1")
 
 

@@ -135,12 +135,12 @@ def test_metrics_are_repeated_in_a_replay(lab, tmp_path: Path):
 @pytest.mark.parametrize(
     ("call", "why"),
     [
-        (lambda m: m.pods("x"), "a value for each of them or a total"),
+        (lambda m: m.pods("x"), "pass either value"),
         (lambda m: m.pods("x", 1, selector="a in b"), "unable to parse"),
         (lambda m: m.external("x", "many"), "a number or a quantity"),
         (lambda m: m.object("x", 1, "boat/a"), 'doesn\'t have a resource type "boat"'),
         (lambda m: m.object("x", 1, "service"), "such as service/web"),
-        (lambda m: m.remove("x"), "there is no metric 'x': there are none"),
+        (lambda m: m.remove("x"), "there is no metric 'x' .existing metrics: none."),
     ],
 )
 def test_what_is_no_metric(lab, call, why):

@@ -20,7 +20,7 @@ def test_a_folder_is_converted_and_stays(tmp_path, capsys, caplog):
     assert main(["convert", str(old), str(new)]) == 1
     lines = capsys.readouterr().out.splitlines()
     assert lines[0] == f"{old / 'faults.k8slab'} -> {new / 'faults.k8slab'}"
-    assert lines[1].startswith(f"{old / 'learners.k8slab'}: not converted: this lab uses the learner's controller")
+    assert lines[1].startswith(f"{old / 'learners.k8slab'}: not converted: this lab uses the custom controller")
     assert "is empty" in lines[2]
     caplog.clear()
     assert Lab.load(new / "faults.k8slab").get("configmap/notes").data == {"work": "an hour of it"}
@@ -43,7 +43,7 @@ def test_what_cannot_be_converted_says_why(tmp_path, capsys):
     (tmp_path / "there").mkdir()
     for arguments, words in (
         ((tmp_path / "nope", tmp_path / "new"), "does not exist"),
-        ((STORED / "fork.k8slab", tmp_path / "there"), "is there already"),
+        ((STORED / "fork.k8slab", tmp_path / "there"), "already exists"),
         ((tmp_path / "there", tmp_path / "new"), "has no saved labs"),
     ):
         assert main(["convert", *map(str, arguments)]) == 1

@@ -79,7 +79,7 @@ def test_another_default_object_changes_no_older_file(tmp_path, monkeypatch, cap
     )
     again = Lab.load(tmp_path / "lab")
     assert again.cluster.store.range("/") == lab.cluster.store.range("/")
-    assert caplog.text.count("it is opened as it was") == 1
+    assert caplog.text.count("its saved state is restored") == 1
 
 
 def test_a_probe_that_was_made_to_fail_goes_on_failing(tmp_path):
@@ -108,9 +108,9 @@ def saved(tmp_path_factory):
 def test_damage_is_found_out(saved, tmp_path):
     content, path = saved.read_bytes(), tmp_path / "lab.k8slab"
     for spoilt, words in (
-        (b"\n".join(content.split(b"\n")[:2]), "cut off after 1 of 2 lines"),
-        (content[:-500], "it is not what was written"),
-        (content[:2000] + b"x" + content[2001:], "it is not what was written"),
+        (b"\n".join(content.split(b"\n")[:2]), "truncated after 1 of 2 lines"),
+        (content[:-500], "its contents do not match its checksum"),
+        (content[:2000] + b"x" + content[2001:], "its contents do not match its checksum"),
     ):
         path.write_bytes(spoilt)
         with pytest.raises(FormatError, match=words) as error:

@@ -152,7 +152,7 @@ def test_a_data_directory_is_restored_and_left_alone(killed):
 def test_a_data_directory_is_served_on(killed, caplog):
     token = (killed / "pki/admin.token").read_text()
     found = find(killed)
-    assert "was kept by an earlier release (format 1): it goes on as it was" in caplog.text
+    assert "was written by an earlier release (format 1) and has been upgraded" in caplog.text
     with Server(found.cluster, port=0, keeper=found.keeper, present=found.present) as server:
         assert server.token == token.strip()
     wanted = expected(STORED / "13e72d4/killed")

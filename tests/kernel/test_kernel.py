@@ -124,7 +124,7 @@ def test_which_lab():
     assert current_lab({"mine": two}) is two
     namespace: dict = {}
     assert current_lab(namespace) is namespace["lab"]
-    with pytest.raises(K8sLabError, match="which lab"):
+    with pytest.raises(K8sLabError, match="there are several labs"):
         current_lab({"a": one, "b": two})
     with pytest.raises(K8sLabError, match="taken"):
         current_lab({"lab": 5})

@@ -52,10 +52,10 @@ def test_a_pipe_of_a_command(kubectl) -> None:
     assert kubectl("get namespaces -o name | grep -Q x").stderr.startswith("grep: ")
     refused = kubectl("get pods | kill 1")
     assert (refused.exit_code, refused.stdout) == (1, "")
-    assert refused.stderr.startswith("error: kill: not understood behind kubectl, for there is no shell here")
+    assert refused.stderr.startswith("error: kill: not supported after kubectl, because there is no shell here")
     assert "redirection" in kubectl("get pods | sort > file").stderr
     assert kubectl("get nosuch | wc -l").stderr == 'error: the server doesn\'t have a resource type "nosuch"\n'
 
 
 def test_a_command_is_a_text(kubectl) -> None:
-    assert kubectl(None).stderr == "error: a command is a text such as 'get pods', not NoneType\n"
+    assert kubectl(None).stderr == "error: a command must be a string such as 'get pods', not NoneType\n"

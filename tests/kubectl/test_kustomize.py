@@ -54,9 +54,9 @@ def test_outdated_fields_are_named(lab):
         ("configMapGenerator: [{name: x, literals: [a=1, a=2]}]", "configmap x illegally repeats the key `a`"),
         (
             "resources: ['https://a.example/a.yaml']",
-            "accumulating resources from 'https://a.example/a.yaml': the lab has no way to the network, save it first",
+            "accumulating resources from 'https://a.example/a.yaml': the lab has no internet access, so download the file first",
         ),
-        ("vars: [{name: A}]", "vars in a kustomization is not part of this lab: use replacements"),
+        ("vars: [{name: A}]", "vars in a kustomization is not simulated: use replacements"),
     ],
 )
 def test_what_is_wrong(lab, tmp_path, content, problem):

@@ -67,7 +67,7 @@ def test_exec_reads_the_cell(kubectl: Notebook) -> None:
 def test_exec_gives_up_what_never_ends(kubectl: Notebook) -> None:
     done = kubectl("exec web -c side -- sleep infinity")
     assert done.exit_code == 130
-    assert done.stderr.startswith("interrupted: the command goes on")
+    assert done.stderr.startswith("interrupted: the command keeps running")
 
 
 @pytest.mark.parametrize(

@@ -76,7 +76,7 @@ def test_sizes_times_and_ranges_are_written_as_people_write_them():
         ({"program": {"port": [1]}}, r"images\['x'\].program has no 'port' \(did you mean ports\?\)"),
         ({"program": {"ready_after": "soon"}}, r"ready_after='soon'\): write a time"),
         ({"size": "big"}, 'invalid size "big": write for example "64Mi"'),
-        ("nginx", r"images\['x'\] is 'nginx': write its fields"),
+        ("nginx", r"images\['x'\] must be a mapping with fields .* not 'nginx'"),
     ],
 )
 def test_wrong_descriptions_are_explained(data, message):

@@ -14,7 +14,7 @@ def lab():
 
 
 def test_no_such_pod_to_explain(lab):
-    with pytest.raises(CommandError, match=r"^nothing is known of pod/nope: it never existed in this lab$"):
+    with pytest.raises(CommandError, match=r"^pod/nope has never existed in this lab$"):
         lab.explain("pod/nope")
 
 
@@ -36,7 +36,7 @@ def test_a_short_name_means_the_newest_pod_of_that_workload():
         CommandError, match=rf"nothing is known of pod/shop: .* \(there are {second}, web-db-\S+, {first}\)$"
     ):
         lab.why("pod/shop")
-    with pytest.raises(CommandError, match="nothing is known of deployment/shop: it never existed"):
+    with pytest.raises(CommandError, match="deployment/shop has never existed"):
         lab.why("deployment/shop")
 
 
@@ -49,7 +49,7 @@ def test_a_pod_that_nobody_has_scheduled():
 
 
 def test_run_until_wants_a_function(lab):
-    with pytest.raises(CommandError, match="run_until takes a function of the lab, not 'ready'"):
+    with pytest.raises(CommandError, match="run_until needs a function that takes the lab, .* not 'ready'"):
         lab.run_until("ready")
 
 

@@ -263,11 +263,11 @@ class NoMapping:
 @pytest.mark.parametrize(
     ("target", "options", "message"),
     [
-        (website, {}, "say what it watches"),
-        (website, {"watch": 5}, "say what it watches"),
+        (website, {}, "name the resource to watch"),
+        (website, {"watch": 5}, "name the resource to watch"),
         (website, {"watch": "pods", "owns": [3]}, "owns names resources"),
         (website, {"watch": "pods", "also": "nodes"}, "requests_for"),
-        (5, {"watch": "pods"}, "must be a function or a class"),
+        (5, {"watch": "pods"}, "must be a function, or a class"),
         (NoReconcile, {}, "no method reconcile"),
         (NoMapping, {}, "no method requests_for"),
         (lambda client, name: None, {"watch": "pods"}, "there is no argument 'name': choose from client, request"),

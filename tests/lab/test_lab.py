@@ -82,7 +82,7 @@ def test_shapes():
         ({"workers": [{"name": "a"}, {"name": "a"}]}, "same name"),
         ({"control_planes": 2}, "control_planes"),
         ({"components": ["kube-magic"]}, "no component 'kube-magic'"),
-        ({"workers": 10**9}, "more than this lab simulates"),
+        ({"workers": 10**9}, "can simulate at most"),
     ],
 )
 def test_impossible_setups_are_refused_with_a_reason(setup, message):
@@ -247,7 +247,7 @@ def test_why_leads_back_to_the_user(web):
     assert any("replicaset" in actor for actor in actors)
     assert any("scheduler" in actor for actor in actors)
     assert "<svg" in answer.html
-    with pytest.raises(CommandError, match="nothing is known"):
+    with pytest.raises(CommandError, match="has never existed"):
         web.why("pod/never-was")
 
 
@@ -273,7 +273,7 @@ def test_errors_are_one_line(lab):
     assert caught.value._render_traceback_() == ['Error from server (NotFound): pods "nothing" not found']
     with pytest.raises(DurationError, match="'soon' is not a duration"):
         lab.run("soon")
-    with pytest.raises(CommandError, match="names no object"):
+    with pytest.raises(CommandError, match="is not an object name"):
         lab.get("web")
     with pytest.raises(K8sLabError, match="there is no node 'worker-9': choose one of"):
         lab.fail_node("worker-9")

@@ -81,7 +81,7 @@ def test_a_machine_without_power_cannot_be_reached():
 
 def test_a_command_without_end_is_stopped(lab):
     output = sh(lab, "echo a; sleep infinity")
-    assert (output.exit_code, output.stdout) == (130, "a\n") and "does not end by itself" in output.stderr
+    assert (output.exit_code, output.stdout) == (130, "a\n") and "would run forever" in output.stderr
 
 
 def test_what_goes_on_for_ever_is_watched_for_a_while(lab):
@@ -90,7 +90,7 @@ def test_what_goes_on_for_ever_is_watched_for_a_while(lab):
     watched = sh(lab, "watch -n 1 kubectl get nodes --no-headers")
     assert watched.stdout.startswith("Every 1.0s: kubectl get nodes --no-headers\n\ncontrol-plane-1   Ready ")
     assert watched.stdout.count("Every 1.0s") == 1  # nothing but ages has changed
-    assert "does not end by itself" in watched.stderr and lab.now - before < 90
+    assert "would run forever" in watched.stderr and lab.now - before < 90
     assert sh(lab, "timeout 3 watch -n 1 date").exit_code == 124
     assert sh(lab, "n=0; while true; do n=$((n+1)); sleep 1; [ $n = 40 ] && break; done; echo $n").stdout == "40\n"
 
@@ -309,7 +309,7 @@ def test_forwarded_ports_are_open_until_their_command_ends(lab):
     assert sh(lab, script).stdout.rstrip() == "HTTP/1.1 200 OK"
     sh(lab, "pkill kubectl")
     assert "port 8080 after" in sh(lab, f"{script}; kill %1; curl -sS localhost:8080").stderr
-    assert "does not end by itself" in sh(lab, "kubectl port-forward pod/web 8080:80").stderr
+    assert "would run forever" in sh(lab, "kubectl port-forward pod/web 8080:80").stderr
     # What was started there goes on for the commands that follow, as in another terminal.
     assert sh(lab, "curl -sI localhost:8080 | head -1").stdout.rstrip() == "HTTP/1.1 200 OK"
     assert "port 8080 after" in sh(lab, "pkill -f port-forward; curl -sS localhost:8080").stderr

@@ -82,9 +82,9 @@ def test_manifests_are_inputs(lab):
 def test_refusals(lab):
     with pytest.raises(NoSuchTargetError, match="there is no node 'worker-9'"):
         lab.node("worker-9")
-    with pytest.raises(K8sLabError, match="a manifest's name is that of a file"):
+    with pytest.raises(K8sLabError, match="a manifest's name must be a file name"):
         lab.node("worker-1").manifests["a/b.yaml"] = WEB
-    with pytest.raises(K8sLabError, match="a manifest is YAML text, not dict"):
+    with pytest.raises(K8sLabError, match="a manifest must be YAML text, not dict"):
         lab.node("worker-1").manifests["b.yaml"] = {}
 
 

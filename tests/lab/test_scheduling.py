@@ -84,7 +84,7 @@ def test_past_attempts_of_a_pod_that_is_gone_are_explained():
     assert last.attempt == last.attempts > 1
     with pytest.raises(CommandError, match="attempts to schedule default/web, not 99"):
         lab.explain("web", attempt=99)
-    with pytest.raises(CommandError, match="nothing is known of pod/nobody: it never existed"):
+    with pytest.raises(CommandError, match="pod/nobody has never existed"):
         lab.explain("nobody")
 
 
@@ -446,7 +446,7 @@ def test_a_lab_with_code_is_copied_pickled_and_lived_through_again(tmp_path):
     assert fork.history.digest() == lab.history.digest()
     assert node_of(lab.fork(at="10s"), "own") == node_of(lab, "own")
     lab.save(tmp_path / "x.k8slab")
-    with pytest.raises(JournalError, match=r"uses the learner's plugin 'Quiet'.*Lab.load\(path, plugins=\[Quiet\]\)"):
+    with pytest.raises(JournalError, match=r"uses the custom plugin 'Quiet'.*Lab.load\(path, plugins=\[Quiet\]\)"):
         Lab.load(tmp_path / "x.k8slab")
     again = Lab.load(tmp_path / "x.k8slab", plugins=[Quiet], schedulers={"mine": First})
     assert again.history.digest() == lab.history.digest()
@@ -469,9 +469,9 @@ def test_code_that_cannot_be_copied_is_told_of():
 
 def test_code_needs_something_to_run_it():
     lab = Lab(workers=1, components=["kube-apiserver"])
-    with pytest.raises(K8sLabError, match="runs no kube-scheduler"):
+    with pytest.raises(K8sLabError, match="has no kube-scheduler"):
         lab.plugin(Quiet)
-    with pytest.raises(CommandError, match="runs no kube-scheduler"):
+    with pytest.raises(CommandError, match="has no kube-scheduler"):
         lab.explain("web")
 
 
@@ -523,7 +523,7 @@ def test_it_can_be_stopped_started_and_replaced():
     lab.apply(pod("later", scheduler="first"), echo=False)
     lab.run("5s")
     assert node_of(lab, "later") == "worker-2"
-    with pytest.raises(K8sLabError, match="'default-scheduler' is served by kube-scheduler"):
+    with pytest.raises(K8sLabError, match="'default-scheduler' is already used by kube-scheduler"):
         lab.scheduler(First, name="default-scheduler")
     with pytest.raises(PluginError, match=r"has no method schedule\(self, pod, nodes\)"):
         lab.scheduler(Quiet)

@@ -131,7 +131,7 @@ def test_strace_follows_a_process(lab):
 def test_trivy_says_that_nothing_is_known(lab):
     seen = sh(lab, "trivy image --severity HIGH,CRITICAL nginx:1.27")
     assert "│ nginx:1.27 │ debian │        -        │" in seen.stdout
-    assert "no list of vulnerabilities" in seen.stderr
+    assert "no vulnerability database" in seen.stderr
     assert seen.exit_code == 0
     assert sh(lab, "trivy image ngnix").exit_code == 1
     assert json.loads(sh(lab, "trivy image -q -f json nginx").stdout)["Results"] == []

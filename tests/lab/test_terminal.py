@@ -125,7 +125,7 @@ def test_a_new_pod_gives_a_prompt_and_goes(lab):
 
 def test_where_nobody_can_type_it_says_what_to_do(lab):
     output = lab.kubectl("exec -it web -- sh", echo=False)
-    assert "nobody can type here" in output.stderr and output.exit_code == 0
+    assert "interactive input is not available here" in output.stderr and output.exit_code == 0
     assert lab.kubectl("exec -it web -- hostname", echo=False).text == "web\n"
 
 

@@ -46,7 +46,7 @@ def test_a_port_closes_with_its_job(lab):
 
 
 def test_what_waits_in_the_foreground_goes_on_in_the_background(lab):
-    assert "it goes on until" in sh(lab, "kubectl port-forward web 8082:80").stderr
+    assert "keeps running in the background" in sh(lab, "kubectl port-forward web 8082:80").stderr
     assert sh(lab, "curl -sI localhost:8082 | head -1; pkill kubectl").stdout.strip() == "HTTP/1.1 200 OK"
 
 
@@ -63,7 +63,7 @@ def test_the_proxy_is_the_api_server(lab):
 
 
 def test_what_a_notebook_opens_is_open_on_the_first_machine(lab):
-    assert "On control-plane-1 it stays open" in lab.kubectl("port-forward web 8083:80", echo=False).stderr
+    assert "also stays open on control-plane-1" in lab.kubectl("port-forward web 8083:80", echo=False).stderr
     assert sh(lab, "curl -sI localhost:8083 | head -1; pkill kubectl").stdout.strip() == "HTTP/1.1 200 OK"
 
 

@@ -296,7 +296,7 @@ def test_labs_with_webhooks_are_copied_saved_and_loaded(lab: Lab, tmp_path: Any)
         assert "at most one key" in refusal(other, config_map("d", a="1", b="2")).message
     path = tmp_path / "lab.k8slab"
     lab.save(path)
-    with pytest.raises(JournalError, match="whose code is not kept in files"):
+    with pytest.raises(JournalError, match="saved labs do not contain code"):
         Lab.load(path)
     again = Lab.load(path, webhooks={NAME: only_small})
     assert again.get("configmap/c").metadata.uid == lab.get("configmap/c").metadata.uid

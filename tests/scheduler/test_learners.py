@@ -84,7 +84,7 @@ class BadInit:
 @pytest.mark.parametrize(
     ("target", "message"),
     [
-        (Nothing, 'plugin "Nothing" takes part in no extension point'),
+        (Nothing, 'plugin "Nothing" implements no extension point'),
         (
             Typo,
             "running Filter plugin \"Typo\": there is no argument 'nod': choose from pod, node, nodes, state, handle",
@@ -92,7 +92,7 @@ class BadInit:
         (NoScore, 'plugin "NoScore" has normalize_score, but no score'),
         (Binds, 'plugin "Binds": for bind, derive the class from k8slab.scheduler.Plugin'),
         (BadInit, "initializing plugin \"BadInit\": KeyError: 'no such file' (__init__, line"),
-        (rank, 'plugin "rank" is a function: say for which extension point'),
+        (rank, 'plugin "rank" is a function: name its extension point'),
         (7, 'plugin "int" must be a class or a function, not int 7'),
     ],
 )

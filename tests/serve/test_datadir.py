@@ -172,7 +172,7 @@ def test_files_of_others_and_of_other_versions(kept: Kept) -> None:
     path.write_bytes(b"not a database at all, but long enough to be looked at" * 50)
     assert "file is not a database" in refused(kept.folder)
     path.write_bytes(whole)
-    for pragma, words in (("user_version = 99", "has format 99, and"), ("application_id = 5", "is not a file of")):
+    for pragma, words in (("user_version = 99", "has format 99, and"), ("application_id = 5", "is not a k8slab file")):
         with sqlite3.connect(path) as database:
             database.execute(f"PRAGMA {pragma}")
         database.close()
@@ -187,7 +187,7 @@ def test_a_changed_entry_is_found_out(kept: Kept) -> None:
     with sqlite3.connect(kept.folder / FILE) as database:
         database.execute("UPDATE history SET record = replace(record, 'shop', 'shup')")
     database.close()
-    assert refused(kept.folder).endswith("of its history is not what was written")
+    assert refused(kept.folder).endswith("of its history does not match its checksum")
 
 
 def test_a_missing_record_is_found_out(kept: Kept) -> None:
@@ -204,7 +204,7 @@ def test_an_empty_file_and_one_without_its_log_are_no_new_clusters(kept: Kept, t
     copy = tmp_path / "copy"
     copy.mkdir(mode=0o700)
     shutil.copy(kept.folder / FILE, copy)
-    assert refused(copy).endswith("did not end cleanly, and its log, cluster.db-wal, is missing")
+    assert refused(copy).endswith("did not shut down cleanly, and its log, cluster.db-wal, is missing")
     shutil.copy(kept.folder / f"{FILE}-wal", copy)
     assert "shop" in [each.metadata.name for each in Lab.restore(copy).list("namespaces")]
     (copy / f"{FILE}-wal").unlink()
@@ -243,7 +243,7 @@ def test_options_that_do_not_fit_what_is_kept(tmp_path: Path) -> None:
     found = find(tmp_path / "data", workers=1)
     found.keeper.directory.close()
     for option, value in (("workers", 5), ("seed", 9), ("components", ["kubelet"]), ("epoch", "2030-01-01T00:00:00Z")):
-        with pytest.raises(DataDirectoryError, match="leave the option out"):
+        with pytest.raises(DataDirectoryError, match="omit the option"):
             find(tmp_path / "data", **{option: value})
     with pytest.raises(DataDirectoryError, match="a cluster with cloud False, not True"):
         find(tmp_path / "data", cloud=True)

@@ -50,10 +50,10 @@ def test_a_machine_fails_and_comes_back(lab, server):
         ({"verb": "fail_node", "targets": ["worker-9"]}, "there is no node 'worker-9'"),
         ({"verb": "fail_node"}, "fail_node takes 1 targets (name), not 0"),
         ({"verb": "apply", "targets": ["heal"]}, "there is no fault 'apply'"),
-        ({"verb": "stop_machine", "targets": ["worker-1"]}, "this lab runs in no cloud"),
-        ({"verb": "crash", "targets": "kube-scheduler"}, "targets is a list of names"),
+        ({"verb": "stop_machine", "targets": ["worker-1"]}, "this lab has no cloud provider"),
+        ({"verb": "crash", "targets": "kube-scheduler"}, "targets must be a list of names"),
         (["heal"], "there is no fault None"),
-        ("nonsense", "the body is no JSON"),
+        ("nonsense", "the body is not valid JSON"),
     ],
 )
 def test_nonsense_is_refused(server, body, text):

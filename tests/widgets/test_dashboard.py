@@ -128,7 +128,7 @@ def test_why_and_explain_follow_the_selection_of_the_board(lab):
     board.selected = "node/worker-1"
     assert "What led to Node worker-1" in why.html and "only places Pods" in explain.text
     why.selected = "pod/<b>"
-    assert "pod/&lt;b&gt;: it never existed" in why.html
+    assert "pod/&lt;b&gt; has never existed" in why.html
     board.close()
 
 

@@ -46,7 +46,7 @@ def test_heartbeats_are_on_their_way_and_one_is_dropped(view):
     click(view, "step")
     assert acts(view, "drop_message") == ["control-plane-3 control-plane-1 MsgHeartbeatResp"]
     click(view, f"drop_message {one}")
-    assert "no MsgHeartbeat is on its way from control-plane-1 to control-plane-2" in view.said
+    assert "no MsgHeartbeat is in flight from control-plane-1 to control-plane-2" in view.said
 
 
 def test_a_link_is_cut_and_mended(view):

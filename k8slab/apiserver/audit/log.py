@@ -117,7 +117,7 @@ class AuditLog:
         ]
 
     def __repr__(self) -> str:
-        state = "noting" if self._server.auditor is not None else "not noting: start() it"
+        state = "recording" if self._server.auditor is not None else "stopped: call start() to record"
         return f"<AuditLog of {len(self)} events, {state}>"
 
 

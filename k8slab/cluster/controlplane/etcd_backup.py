@@ -58,7 +58,7 @@ def check(text: str) -> None:
     from k8slab.cluster.persistence.packing import unpack
 
     if not all(record.keys() >= {"key", "object"} for record in unpack(text)):
-        raise FormatError("it holds no objects of etcd")
+        raise FormatError("it contains no etcd data")
 
 
 def put_back(cluster: Restorable, text: str) -> dict[int, int]:

@@ -33,7 +33,7 @@ with lazy_imports(globals()):
     from k8slab.pki.serving import serving
 
 FOLDER = "/etc/kubernetes/pki/etcd/"
-READ_ONLY = "k8slab: this etcd is the lab's own store: change its objects with kubectl"
+READ_ONLY = "k8slab: this etcd stores the lab's objects: use kubectl to change them"
 CHANGING = frozenset(
     "put del txn compact defrag disarm move_leader account "
     "member_add member_remove member_update member_promote".split()
@@ -124,7 +124,7 @@ class Datastore:
         return member_id(f"https://{self.addresses[name]}:2380")
 
     def _unknown(self, asked: Mapping[str, Any]) -> dict[str, Any]:
-        return {"refused": f"Error: k8slab: this etcd does not do {asked['argv'][0]!r}"}
+        return {"refused": f"Error: k8slab: {asked['argv'][0]!r} is not simulated for this etcd"}
 
     def _get(self, asked: Mapping[str, Any]) -> dict[str, Any]:
         cluster, revision = self.cluster, self._meant(asked.get("rev"))

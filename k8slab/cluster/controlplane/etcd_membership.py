@@ -15,7 +15,7 @@ from k8slab.raft.quorum import majority
 NO_MEMBER = "Error: etcdserver: member not found"
 TOO_FEW = "Error: etcdserver: re-configuration failed due to not enough started members"
 UNHEALTHY = "Error: etcdserver: unhealthy cluster"
-ELSEWHERE = "Error: k8slab: no master of this lab that is not a member already has the address {}"
+ELSEWHERE = "Error: k8slab: {} is not the address of a control plane node that can be added as a member"
 
 
 class Served(Protocol):

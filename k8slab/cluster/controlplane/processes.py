@@ -41,7 +41,7 @@ def checked_replicas(replicas: Mapping[str, int] | None, parts: Sequence[str], m
     """
     for name, count in (replicas or {}).items():
         if name not in REPLICATED:
-            raise TopologyError(f"replicas: {name!r} does not elect a leader: choose from {', '.join(REPLICATED)}")
+            raise TopologyError(f"replicas: {name!r} does not use leader election: choose from {', '.join(REPLICATED)}")
         if name not in parts:
             raise TopologyError(f"replicas: this cluster has no {name}")
         if isinstance(count, bool) or not isinstance(count, int) or not 1 <= count <= MAX_REPLICAS:

@@ -92,8 +92,8 @@ class Library:
             return self.by_name[(kind, name)]
         except KeyError:
             raise JournalError(
-                f"this lab uses the learner's {kind} {name!r}, whose code is not kept in files: "
-                f"define it, then give it along, as in Lab.load(path, {kind}s=[{name}])"
+                f"this lab uses the custom {kind} {name!r}, and saved labs do not contain code: define it, then "
+                f"pass it as in Lab.load(path, {kind}s=[{name}])"
             ) from None
 
 
@@ -112,7 +112,7 @@ class Extensions:
         """
         schedulers = self._cluster.schedulers
         if not schedulers:
-            raise ExtensionError("this lab runs no kube-scheduler")
+            raise ExtensionError("this lab has no kube-scheduler")
         plugin = make_plugin(target)
         if weight is not None and plugin.weight != weight:
             plugin = _weighted(plugin, weight)
@@ -130,7 +130,7 @@ class Extensions:
         cluster = self._cluster
         known = cluster.scheduler
         if known is not None and name in known.frameworks:
-            raise ExtensionError(f"schedulerName {name!r} is served by kube-scheduler: choose another")
+            raise ExtensionError(f"schedulerName {name!r} is already used by kube-scheduler: choose another name")
         made = CustomScheduler(
             cluster.component_client("kube-scheduler", name), cluster.clock, cluster.trace, name, target
         )

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import functools
 from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, Any, TypeVar, overload
 
@@ -66,7 +65,7 @@ class LearnersCode:
             'worker-2'
         """
         if target is None or isinstance(target, str):
-            return functools.partial(self.plugin, point=target or point, name=name, weight=weight)
+            return lambda code: self.plugin(code, point=target or point, name=name, weight=weight)
         self.cluster.extensions.add_plugin(make_plugin(target, name, weight, point))
         return target
 
@@ -95,7 +94,7 @@ class LearnersCode:
             ...     return nodes[0]
         """
         if target is None or isinstance(target, str):
-            return functools.partial(self.scheduler, name=target or name)
+            return lambda code: self.scheduler(code, name=target or name)
         self.cluster.extensions.add_scheduler(target, name)
         return target
 
@@ -176,7 +175,7 @@ class LearnersCode:
             "service_account": service_account,
         }
         if target is None:
-            return functools.partial(self.controller, **arguments)
+            return lambda code: self.controller(code, **arguments)
         chosen = watching(target, watch, owns, also)
         self.cluster.extensions.add_controller(target, name, chosen, service_account)
         return target
@@ -217,9 +216,9 @@ class LearnersCode:
             ...     return "labels" in object["metadata"] or "labels are required"
         """
         if target is None or isinstance(target, str):
-            return functools.partial(self.webhook, name=target or name, latency=latency)
+            return lambda code: self.webhook(code, name=target or name, latency=latency)
         if not name:
-            raise WebhookError("a webhook has to say what it answers for, as in @lab.webhook('validate.example.com')")
+            raise WebhookError("a webhook needs a name, as in @lab.webhook('validate.example.com')")
         self.cluster.extensions.add_webhook(target, name, parse_duration(latency) if latency else 0)
         return target
 

@@ -27,7 +27,7 @@ class Console:
     @property
     def _cloud(self) -> Cloud:
         if self._cluster.provider is None:
-            raise K8sLabError("this lab runs in no cloud: make one with Lab(cloud=True)")
+            raise K8sLabError("this lab has no cloud provider: create one with Lab(cloud=True)")
         return self._cluster.provider
 
     @property

@@ -163,11 +163,11 @@ class Faults(ConnectionFaults, Outages):
             api: ``"instances"``, ``"loadbalancers"`` or ``"routes"``.
             message: The error message that the API returns.
         """
-        self._enter("fail_cloud", _known("part of the cloud's API", api, dict.fromkeys(APIS)), message or UNAVAILABLE)
+        self._enter("fail_cloud", _known("cloud API", api, dict.fromkeys(APIS)), message or UNAVAILABLE)
 
     def recover_cloud(self, api: str) -> None:
         """Make a cloud API work again after ``fail_cloud``."""
-        self._enter("recover_cloud", _known("part of the cloud's API", api, dict.fromkeys(APIS)))
+        self._enter("recover_cloud", _known("cloud API", api, dict.fromkeys(APIS)))
 
     def limit_cloud(self, api: str, limit: str) -> None:
         """Set a cloud quota.
@@ -177,7 +177,7 @@ class Faults(ConnectionFaults, Outages):
             limit: The maximum number, as a string. ``""`` removes the quota.
         """
         if limit and not limit.isdecimal():
-            raise NoSuchTargetError(f"a quota is a number, not {limit!r}")
+            raise NoSuchTargetError(f"a quota must be a whole number, not {limit!r}")
         self._enter("limit_cloud", _known("quota", api, dict.fromkeys(APIS[1:])), limit)
 
     def fail_probe(self, pod: str, kind: str = "readiness") -> None:
@@ -321,7 +321,7 @@ class Faults(ConnectionFaults, Outages):
     def _probed(self, pod: str, kind: str) -> tuple[str, str]:
         name, kind = pod if "/" in pod else f"default/{pod}", kind.lower()
         if not self._probes(name, kind):
-            raise NoSuchTargetError(f"no Pod {name!r} runs that has a {kind} probe")
+            raise NoSuchTargetError(f"Pod {name!r} is not running or has no {kind} probe")
         return name, kind
 
     def _heal(self) -> None:
@@ -408,7 +408,7 @@ class Faults(ConnectionFaults, Outages):
 
     def _machine(self, name: str) -> str:
         if self._cluster.provider is None:
-            raise NoSuchTargetError("this lab runs in no cloud: make one with Lab(cloud=True)")
+            raise NoSuchTargetError("this lab has no cloud provider: create one with Lab(cloud=True)")
         return _known("machine", name, self._cluster.provider.machines)
 
     def _node(self, name: str) -> str:

@@ -53,7 +53,7 @@ class ConnectionFaults:
             >>> Lab().faults.partition("worker-1", "worker-2")
         """
         if not machines:
-            raise NoSuchTargetError("name the machines on one side of the partition, such as 'control-plane-1'")
+            raise NoSuchTargetError("name the nodes on one side of the partition, such as 'control-plane-1'")
         self._enter("partition", *(self._end(name) for name in machines))
 
     def cut_link(self, one: str, other: str) -> None:
@@ -79,7 +79,7 @@ class ConnectionFaults:
             loss: The percentage to drop, such as ``"30%"``.
         """
         if not re.fullmatch(r"(100|\d?\d)%", str(loss)):
-            raise NoSuchTargetError(f"a loss is a percentage such as '30%', not {loss!r}")
+            raise NoSuchTargetError(f"loss must be a percentage such as '30%', not {loss!r}")
         self._enter("lossy_link", *self._pair(one, other), loss)
 
     def mend_link(self, one: str, other: str) -> None:
@@ -127,7 +127,9 @@ class ConnectionFaults:
             flying = [each.message for each in etcd.post.flights]
             if (*ends, kind) not in [(each.source, each.to, each.type) for each in flying]:
                 there = ", ".join(f"{each.type} from {each.source} to {each.to}" for each in flying) or "none"
-                raise NoSuchTargetError(f"no {kind} is on its way from {ends[0]} to {ends[1]}; on their way: {there}")
+                raise NoSuchTargetError(
+                    f"no {kind} is in flight from {ends[0]} to {ends[1]}; messages in flight: {there}"
+                )
             self._enter("drop_message", *ends, kind)
 
     def restore_etcd(self, backup: str) -> None:
@@ -151,12 +153,16 @@ class ConnectionFaults:
         """A master by its own name or that of a program on it, such as `etcd-2`."""
         host, _ = self._cluster.places.get(name, (name, ""))
         if host not in self._masters():
-            raise NoSuchTargetError(f"there is no master {name!r}: choose one of {', '.join(self._masters())}")
+            raise NoSuchTargetError(
+                f"there is no control plane node {name!r}: choose one of {', '.join(self._masters())}"
+            )
         return str(host)
 
     def _several(self) -> None:
         if len(self._masters()) == 1:
-            raise NoSuchTargetError("this lab has one master alone: make one with Lab(control_planes=3)")
+            raise NoSuchTargetError(
+                "this fault needs several control plane nodes: create a lab with Lab(control_planes=3)"
+            )
 
     def _pair(self, one: str, other: str) -> tuple[str, str]:
         """Two masters."""
@@ -170,13 +176,13 @@ class ConnectionFaults:
         """A machine by its own name or that of a program on it."""
         host, _ = self._cluster.places.get(name, (name, ""))
         if host not in self._machines():
-            raise NoSuchTargetError(f"there is no machine {name!r}: choose one of {', '.join(self._machines())}")
+            raise NoSuchTargetError(f"there is no node {name!r}: choose one of {', '.join(self._machines())}")
         return str(host)
 
     def _ends(self, one: str, other: str) -> tuple[str, str]:
         found = self._end(one), self._end(other)
         if found[0] == found[1]:
-            raise NoSuchTargetError(f"{found[0]} needs no link to itself")
+            raise NoSuchTargetError(f"a link needs two different nodes, but both are {found[0]}")
         return found
 
     # -- what they do -----------------------------------------------------------------------------------------------
@@ -268,4 +274,4 @@ def _delay(text: str) -> str:
             return str(text)
     except (ValueError, TypeError):
         pass
-    raise NoSuchTargetError(f"a delay is a time of at least a millisecond, such as '200ms', not {text!r}")
+    raise NoSuchTargetError(f"delay must be a duration of at least 1ms, such as '200ms', not {text!r}")

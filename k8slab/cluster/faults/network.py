@@ -101,5 +101,5 @@ def _port(port: int | str) -> str:
     """A port's number as text. Raises NoSuchPortError."""
     text = str(port)
     if isinstance(port, bool) or not text.isascii() or not text.isdigit() or not 1 <= int(text) <= MOST_PORT:
-        raise NoSuchPortError(f"{port!r} is no port: choose a number from 1 to {MOST_PORT}")
+        raise NoSuchPortError(f"{port!r} is not a valid port: choose a number from 1 to {MOST_PORT}")
     return str(int(text))

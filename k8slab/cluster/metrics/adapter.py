@@ -113,7 +113,7 @@ class Adapter:
             >>> Lab().metrics.pods("http_requests", total=300, selector="app=web")
         """
         if (value is None) == (total is None):
-            raise K8sLabError("a metric of Pods has a value for each of them or a total for all, not both")
+            raise K8sLabError("pass either value (for each Pod) or total (for all Pods together)")
         shared = total is not None
         amount = _amount(total if shared else value)
         _selector(selector)
@@ -137,7 +137,7 @@ class Adapter:
         except NoMatch as error:
             raise K8sLabError(str(error)) from None
         if not slash or not target:
-            raise K8sLabError(f"a metric is of an object such as service/web, not of {about!r}")
+            raise K8sLabError(f"about must name an object such as service/web, not {about!r}")
         plural = resource.group_resource
         self._enter(type=OBJECT, name=name, value=_amount(value), plural=plural, object=target, namespace=namespace)
 
@@ -162,7 +162,7 @@ class Adapter:
         """Remove all metrics with this name. Raises K8sLabError if there are none."""
         if not any(one["name"] == name for one in self._known.values()):
             names = ", ".join(dict.fromkeys(one["name"] for one in self._known.values())) or "none"
-            raise K8sLabError(f"there is no metric {name!r}: there are {names}")
+            raise K8sLabError(f"there is no metric {name!r} (existing metrics: {names})")
         self._enter(type="remove", name=name)
 
     def apply(self, data: dict[str, Any]) -> None:
@@ -197,7 +197,7 @@ class Adapter:
         return [one for one in self._known.values() if one["type"] in types]
 
     def __repr__(self) -> str:
-        return "\n".join(_line(one) for one in self._known.values()) or "no metrics but those of metrics-server"
+        return "\n".join(_line(one) for one in self._known.values()) or "no custom or external metrics"
 
     # -- what is served
 
@@ -298,7 +298,7 @@ def _amount(value: Any) -> int:
     try:
         return milli(str(value))
     except (ValueError, ApiError):
-        raise K8sLabError(f"a metric's value is a number or a quantity such as '500m', not {value!r}") from None
+        raise K8sLabError(f"a metric's value must be a number or a quantity such as '500m', not {value!r}") from None
 
 
 def _selector(text: str) -> Selector:

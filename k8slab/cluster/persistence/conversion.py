@@ -33,7 +33,7 @@ def convert(old: Path, new: Path, code: Path | None, say: Callable[[str], None])
     if not old.exists():
         raise ConversionError(f'the path "{old}" does not exist')
     if new.exists():
-        raise ConversionError(f'"{new}" is there already: choose a new path, or remove it')
+        raise ConversionError(f'"{new}" already exists: choose a new path, or remove it')
     library = _library(code)
     if old.is_file() or (old / FILE).exists():
         _convert(old, new, library)
@@ -71,7 +71,7 @@ def _library(code: Path | None) -> Library:
         return Library()
     spec = importlib.util.spec_from_file_location(code.stem, code)
     if spec is None or spec.loader is None or not code.is_file():
-        raise ConversionError(f'"{code}" is no Python file')
+        raise ConversionError(f'"{code}" is not a Python file')
     module = importlib.util.module_from_spec(spec)
     spec.loader.exec_module(module)
     return Library(**{name: getattr(module, name, ()) for name in PARTS})

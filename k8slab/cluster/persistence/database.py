@@ -80,7 +80,7 @@ class Database:
         if application != APPLICATION:
             if application == 0 and not has_log:
                 raise self.damaged(f"it is empty: its log, {FILE}-wal, is missing")
-            raise DataDirectoryError(f"{self.path} is not a file of k8slab")
+            raise DataDirectoryError(f"{self.path} is not a k8slab file")
         try:
             check_format(self.format, str(self.path))
         except FormatError as error:
@@ -89,7 +89,7 @@ class Database:
         if found != "ok":
             raise self.damaged(" ".join(str(found).split()))
         if self.meta(OPEN) and not has_log:
-            raise self.damaged(f"the process that kept it did not end cleanly, and its log, {FILE}-wal, is missing")
+            raise self.damaged(f"the last server did not shut down cleanly, and its log, {FILE}-wal, is missing")
         # In WAL mode a commit is one append and one sync; FULL: it is on the disk when COMMIT returns. On macOS that
         # takes more than fsync.
         for setting in ("journal_mode = WAL", "synchronous = FULL", "fullfsync = ON", "checkpoint_fullfsync = ON"):
@@ -123,7 +123,7 @@ class Database:
                 for number, (record, checksum) in enumerate(found, 1):
                     content = record.encode()
                     if zlib.crc32(content) != checksum:
-                        raise self.damaged(f"record {number} of its {table} is not what was written")
+                        raise self.damaged(f"record {number} of its {table} does not match its checksum")
                     yield content
 
     def write_at(self, revision: int) -> bytes:

@@ -40,7 +40,7 @@ def read_header(text: str, name: str) -> dict[str, Any]:
     """
     first = text.partition("\n")[0]
     if not text.strip():
-        raise FormatError(f"{name} is empty: no lab was saved there, or it was cut off")
+        raise FormatError(f"{name} is empty: no lab was saved there, or the file was truncated")
     try:
         found = json.loads(first)
     except (ValueError, RecursionError):
@@ -55,5 +55,5 @@ def check_format(found: Any, name: str) -> None:
     """Raises FormatError unless `found` is the number of a format that this version reads."""
     if not isinstance(found, int) or not 1 <= found <= FORMAT:
         raise FormatError(
-            f"{name} has format {found}, and this version of k8slab reads formats 1 to {FORMAT}: install a later one"
+            f"{name} has format {found}, and this version of k8slab reads formats 1 to {FORMAT}: upgrade k8slab"
         )

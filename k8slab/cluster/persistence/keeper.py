@@ -208,4 +208,4 @@ def _check_past(cluster: Cluster, directory: DataDirectory, revision: int) -> No
         known = [each for each in dump.history(cluster, 0) if each["kind"] == "write" and each["revision"] <= revision]
         same = bool(known) and encode_record(known[-1]) == last
     if not same:
-        raise DataDirectoryError(f"{directory.path} holds another cluster: choose a directory of its own for this one")
+        raise DataDirectoryError(f"{directory.path} holds another cluster: choose a different directory")

@@ -75,7 +75,7 @@ class Past:
                 self._others.setdefault(record["kind"], []).append(record)
         heads = self._of("cluster")
         if len(heads) != 1 or len(self._of("keys")) != 1:
-            raise FormatError("it says nothing of the cluster itself")
+            raise FormatError("its cluster record is missing")
         self.head, (self.keys,) = heads[0], self._of("keys")
 
     def _of(self, kind: str) -> list[Record]:

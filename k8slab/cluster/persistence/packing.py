@@ -33,7 +33,7 @@ def unpack(text: str) -> Iterator[dict[str, Any]]:
     try:
         lines = unpacker.decompress(base64.b64decode(text, validate=True), MOST)
         if not unpacker.eof:
-            raise FormatError("its state is cut off")
+            raise FormatError("its state is truncated")
         for line in lines.splitlines():
             yield json.loads(line)
     except (binascii.Error, zlib.error, ValueError, TypeError) as error:

@@ -43,7 +43,9 @@ def reason(error: Exception) -> str:
 def own_directory(path: Path) -> Path:
     """The directory, made if it is not there. Raises DataDirectoryError where it is not the user's alone."""
     if not hasattr(os, "geteuid"):
-        raise DataDirectoryError("a data directory needs Linux or macOS; a lab can be kept in a file: lab.save(FILE)")
+        raise DataDirectoryError(
+            "a data directory needs Linux or macOS; use lab.save(FILE) to save the lab to a file instead"
+        )
     try:
         path = path.resolve()
         path.mkdir(mode=0o700, parents=True, exist_ok=True)

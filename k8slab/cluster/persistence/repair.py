@@ -39,7 +39,7 @@ def repair(database: Database) -> None:
     if fillers:
         database.append([Batch(database.meta("clock").encode(), tuple(reversed(fillers)))])
         LOG.warning(
-            "%s lacks %d revisions that release 0.2.0 failed to write: it is opened with all acknowledged writes",
+            "%s is missing %d revisions that release 0.2.0 failed to write; all acknowledged writes are restored",
             database.path,
             len(fillers),
         )

@@ -83,8 +83,8 @@ def read(path: Path, library: Library) -> Cluster:
     try:
         if found["format"] == 1:
             if _is_endless(Journal.loads(text)):
-                raise FormatError(f"more than {MAX_YEARS} years of lab time pass in it")
-            LOG.warning("%s was saved by an earlier release (format 1): it is opened as it was", name)
+                raise FormatError(f"it covers more than {MAX_YEARS} years of lab time")
+            LOG.warning("%s was saved by an earlier release (format 1); its saved state is restored", name)
             return load(format1.records(text, library), library)
         return _current(found, text.partition("\n")[2], library, name)
     except FormatError as error:
@@ -97,9 +97,9 @@ def read(path: Path, library: Library) -> Cluster:
 def _current(found: dict[str, Any], body: str, library: Library, name: str) -> Cluster:
     lines = body.splitlines()
     if len(lines) < found["lines"]:
-        raise FormatError(f"it is cut off after {len(lines)} of {found['lines']} lines")
+        raise FormatError(f"it is truncated after {len(lines)} of {found['lines']} lines")
     if _checksum(body) != found["sha256"]:
-        raise FormatError("it is not what was written")
+        raise FormatError("its contents do not match its checksum")
     state = json.loads(lines[-1])
     if found["simulation"] == SIMULATION:
         cluster = _repeated("\n".join(lines[:-1]), library, state["digest"])
@@ -109,7 +109,7 @@ def _current(found: dict[str, Any], body: str, library: Library, name: str) -> C
             if state["records"] and _has_logs(cluster):
                 audit_log.resume(cluster, logs_of(unpack(state["records"])))
             return cluster
-    LOG.warning("%s was saved by another version of the simulation: it is opened as it was", name)
+    LOG.warning("%s was saved by another version of the simulation; its saved state is restored", name)
     return load_packed(state["records"] or json.loads(lines[0])["records"], library)
 
 
@@ -153,7 +153,7 @@ def decode(content: bytes) -> str:
     try:
         return textfile.decode(content)
     except textfile.EncodingError:
-        raise JournalError("this file is no saved lab: it is not text") from None
+        raise JournalError("this file is not a saved lab: it is not a text file") from None
 
 
 def _checksum(body: str) -> str:

@@ -67,7 +67,7 @@ def _revisions(record: Record, until: int) -> Iterator[int]:
 
 def _clock(record: Record, until: int, revision: int) -> Record:
     if revision < record["compacted"]:
-        raise FormatError(f"what was at {format_duration(until)} is not known any more")
+        raise FormatError(f"the state at {format_duration(until)} is no longer in the lab's history")
     calendar = [each for each in record["calendar"] if each[0] < until]
     epoch = next((epoch for end, epoch in record["calendar"] if end >= until), record["epoch"])
     cut = {"now": until, "revision": revision, "calendar": calendar, "epoch": epoch}

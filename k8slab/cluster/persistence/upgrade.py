@@ -48,7 +48,7 @@ def upgrade(folder: Path, library: Library) -> None:
     except (OSError, sqlite3.Error) as error:
         raise failure("write", file, error) from None
     LOG.warning(
-        "%s was kept by an earlier release (format 1): it goes on as it was, and %s has the old file", file, OLD
+        "%s was written by an earlier release (format 1) and has been upgraded; the old file is in %s", file, OLD
     )
 
 

@@ -33,13 +33,13 @@ def dump_image(name: str, image: Image) -> dict[str, Any]:
     for part in (image, image.program):
         if type(part) not in (Image, Program):
             raise ProgramError(
-                f"images[{name!r}] is a {type(part).__name__}: only what a Program(...) or Image(...) says can be kept"
+                f"images[{name!r}] is a {type(part).__name__}: only a plain Program(...) or Image(...) can be saved"
             )
     try:
         plain = _plain(image)
     except TypeError as error:
         raise ProgramError(
-            f"images[{name!r}] has something in it that is no data and cannot be kept: {error}"
+            f"images[{name!r}] contains a value that is not plain data and cannot be saved: {error}"
         ) from None
     plain_image, plain_program = _defaults()
     return {**_changed(plain, plain_image), "program": _changed(_seconds(plain["program"]), plain_program)}
@@ -90,13 +90,13 @@ def merged(base: dict[str, Any], own: dict[str, Any]) -> dict[str, Any]:
 def _check(where: str, data: Any, cls: type) -> None:
     known = tuple(each.name for each in fields(cls))
     if not isinstance(data, dict):
-        raise ProgramError(f"{where} is {data!r}: write its fields and their values, such as {known[0]} and {known[1]}")
+        raise ProgramError(f"{where} must be a mapping with fields such as {known[0]} and {known[1]}, not {data!r}")
     for key in data:
         if key in known:
             continue
         hint = suggestion(str(key), known)
         if cls is Image and key in (each.name for each in fields(Program)):
-            hint = f": write it below {where}.program"
+            hint = f": move it under {where}.program"
         raise ProgramError(f"{where} has no {key!r}{hint}" + ("" if hint else f": it has {', '.join(known)}"))
 
 

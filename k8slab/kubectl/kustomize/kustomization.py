@@ -254,4 +254,4 @@ def _check_kind(given: dict[str, Any], folder: str) -> None:
 def _refuse_absent(given: dict[str, Any]) -> None:
     for name, instead in _ABSENT.items():
         if given.get(name):
-            raise CommandError(f"{name} in a kustomization is not part of this lab: {instead}")
+            raise CommandError(f"{name} in a kustomization is not simulated: {instead}")

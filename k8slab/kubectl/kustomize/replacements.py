@@ -109,7 +109,7 @@ def _parts(path: str) -> list[str]:
     r"""The parts of `a.b\.c.[name=web].0`."""
     found = _PART.findall(path)
     if not found:
-        raise CommandError(f"{path!r} is no field path")
+        raise CommandError(f"{path!r} is not a valid field path")
     return [part if part.startswith("[") else re.sub(r"\\(.)", r"\1", part) for part in found]
 
 

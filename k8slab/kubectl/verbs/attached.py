@@ -47,7 +47,7 @@ def stay(inv: Any, pod: Pod) -> Steps[None]:
     finally:
         if goes_on:
             name = metadata["name"]
-            inv.complain(f"k8slab: this does not end by itself: it goes on until `kubectl delete pod {name}`")
+            inv.complain(f"k8slab: the Pod keeps running. To stop it, run `kubectl delete pod {name}`")
         elif inv.flags["rm"]:
             inv.access.delete(inv.access.scheme.resource("pods"), metadata["name"], metadata["namespace"])
             inv.print(f'pod "{metadata["name"]}" deleted from {metadata["namespace"]} namespace')

@@ -148,7 +148,7 @@ def _tar(inv: Any, place: Place, command: list[str], data: bytes) -> Steps[dict[
     inv.stdin = data.decode("utf-8", "surrogateescape")
     status = yield from open_session(inv, "exec", pod, options).to_end()
     if status is None:
-        raise CommandError("the copy did not end")
+        raise CommandError("the copy did not finish")
     return status
 
 

@@ -34,8 +34,8 @@ _LOOKS = 5
 """So often a text is edited again: a program that changes it each time would never come to an end."""
 _PASSED_ON = ("as", "field-manager", "output", "output-patch", "record", "save-config", "subresource", "validate")
 _HEAD = (
-    "# Change what you want to have changed, then save and leave. Lines that begin with '#' do not count.\n"
-    "# What the server refuses comes back to this editor, with the reason.\n#\n"
+    "# Edit the object below, then save and exit. Lines that begin with '#' are ignored.\n# If the server "
+    "rejects your changes, the editor reopens and shows the reason.\n#\n"
 )
 
 
@@ -105,7 +105,7 @@ def _objects(inv: Any, info: Info, body: str) -> list[Object]:
     if len(found) == 1 and isinstance(found[0], dict) and found[0].get("kind") == "List":
         found = found[0].get("items") or []
     if not found or not isinstance(found, list) or not all(map(_is_object, found)):
-        _refuse(inv, info, "it is no object any more")
+        _refuse(inv, info, "the edited text is not a Kubernetes object")
     return found
 
 

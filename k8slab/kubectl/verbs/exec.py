@@ -33,7 +33,7 @@ def run(inv: Any) -> Steps[None]:
         way = Silence
     status = yield from open_session(inv, "exec", pod, options, way).to_end()
     if status is None:
-        inv.complain("interrupted: the command goes on, but nobody waits for it any longer")
+        inv.complain("interrupted: the command keeps running in the container")
         raise CommandError(f"command terminated with exit code {INTERRUPTED}", INTERRUPTED, plain=True)
     check(status)
 

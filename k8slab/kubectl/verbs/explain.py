@@ -44,7 +44,11 @@ def run(inv: Any) -> None:
     page = _Page(Document(inv.access, resource), inv.flags["recursive"])
     inv.write(page.explained(path))
     if not descriptions.available():
-        inv.complain(descriptions.HINT)
+        from k8slab.installer import install_command
+
+        inv.complain(
+            f"Field descriptions need the package kubernetes-validate: {install_command('kubernetes-validate')}"
+        )
 
 
 def _find(inv: Any, text: str) -> tuple[Resource, list[str]]:

@@ -19,8 +19,8 @@ Ports = list[tuple[int, int]]
 FREE = 40000
 """Where ports begin that are chosen for who names none."""
 _NOTE = (
-    "a notebook cell cannot keep a port open: each was tried with one request. "
-    "lab.serve() and kubectl in a terminal keep it open"
+    "a notebook cell cannot keep a port open, so each port was tested with one request. To keep it open, use "
+    "lab.serve() and kubectl in a terminal"
 )
 
 
@@ -45,7 +45,7 @@ def run(inv: Any) -> None:
     for local, remote in ports:
         _try(inv, forward, local, remote)
     keep = getattr(inv.session, "keep_open", None)
-    inv.complain(_NOTE if keep is None else f"{_NOTE}. On {keep(ends, inv.args)} it stays open, too")
+    inv.complain(_NOTE if keep is None else f"{_NOTE}. The port also stays open on {keep(ends, inv.args)}")
 
 
 def _addresses(given: list[str]) -> list[str]:
@@ -83,7 +83,7 @@ def _try(inv: Any, forward: Any, local: int, remote: int) -> None:
     answer = forward.pass_on(HTTPRequest(headers=(("Host", f"localhost:{local}"),), port=remote))
     status, body = answer.status, answer.body
     if status <= 0:
-        inv.print(f"GET http://127.0.0.1:{local}/ was not answered: the program speaks no HTTP")
+        inv.print(f"GET http://127.0.0.1:{local}/ got no response: the application does not serve HTTP")
         return
     inv.print(f"GET http://127.0.0.1:{local}/ answered {status} {responses.get(status, '')}")
     inv.write(body if not body or body.endswith("\n") else body + "\n")

@@ -26,8 +26,9 @@ FILTERS = {
 """Flags that say which requests are answered, and what holds without them."""
 NOT_HERE = ("www", "unix-socket")
 NO_PORTS = (
-    "a notebook has no ports to listen on: ask a Service with lab.traffic(...), or serve the API with lab.serve(). "
-    'On a machine it works: lab.node("control-plane-1").sh("kubectl proxy & sleep 1; curl localhost:8001/api")'
+    "a notebook cannot listen on a port: use lab.traffic(...) to send requests to a Service, or lab.serve() to "
+    'serve the API. kubectl proxy works on a node: lab.node("control-plane-1").sh("kubectl proxy & sleep 1; '
+    'curl localhost:8001/api")'
 )
 
 
@@ -115,7 +116,7 @@ def run(inv: Any) -> None:
         raise CommandError(NO_PORTS)
     for name in NOT_HERE:
         if inv.flags[name]:
-            raise CommandError(f"--{name} is not available in a lab: it offers the API alone, at a port")
+            raise CommandError(f"--{name} is not available in a lab: the proxy serves only the API, on a TCP port")
     port = inv.flags["port"] or FREE
     if not 0 < port <= LAST:
         raise CommandError(f"listen tcp: address {port}: invalid port")

@@ -22,7 +22,7 @@ RUNC = "1.3.3"
 KUBERNETES = "k8s.io"
 SPACES = "/var/lib/containerd/namespaces"
 """A file for each further namespace with images: a line of JSON for each."""
-ALONE = "k8slab: containers run in Pods here: kubectl run NAME --image={}"
+ALONE = "k8slab: containers can run only in Pods here: use kubectl run NAME --image={}"
 
 
 def containerd(shell: Context, argv: Argv) -> int:

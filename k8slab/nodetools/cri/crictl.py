@@ -266,7 +266,9 @@ def _start(shell: Context, words: Argv, options: Options) -> int:
 
 def _own(shell: Context, words: Argv, options: Options) -> int:
     """`runp`, `create` and `run`: what the kubelet has not asked for, it removes again."""
-    return list_commands.fatal(shell, "k8slab: containers run in Pods here: kubectl run NAME --image=IMAGE")
+    return list_commands.fatal(
+        shell, "k8slab: containers can run only in Pods here: use kubectl run NAME --image=IMAGE"
+    )
 
 
 ACTIONS: dict[str, Callable[[TerminalContext, Argv, Options], int]] = {

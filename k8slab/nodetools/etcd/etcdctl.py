@@ -88,7 +88,7 @@ def _unready(client: Client, verb: str) -> tuple[int, str] | None:
     if client.form == "table" and verb not in (*TABLES, *PLAIN):
         return 4, "Error: table not supported as output format"
     if client.form == "protobuf" and verb not in PLAIN:
-        return 4, "Error: k8slab: protobuf is not printed here: take json"
+        return 4, "Error: k8slab: protobuf output is not simulated: use -w json"
     lost = client.missing()
     return (5, f"Error: open {lost}: no such file or directory") if lost else None
 

@@ -48,7 +48,7 @@ def _own(data: dict[str, Any], verb: str, asked: dict[str, Any]) -> dict[str, An
         text = json.dumps([data["keys"], data["revision"]], sort_keys=True)
         reply = {"hash": int(hashlib.sha256(text.encode()).hexdigest()[:8], 16), "at": data["revision"]}
     elif verb.startswith("member_") and verb != "member_list":
-        reply = {"refused": "Error: k8slab: this etcd is a store of its own: masters have members that come and go"}
+        reply = {"refused": "Error: k8slab: membership changes are simulated only for the control plane's etcd"}
     elif verb == "move_leader":
         reply = {"refused": "Error: etcdserver: bad leader transferee"}
     elif verb == "account":

@@ -73,15 +73,15 @@ def init(shell: JobContext, words: Argv, flags: dict[str, str]) -> int:
         return 1
     given = shell.ask(node_queries.InitObjects())
     if not given:
-        shell.complain("k8slab: a lab has one cluster: let this machine join it (kubeadm join), or make another Lab()")
+        shell.complain("k8slab: a lab has only one cluster: add this node with kubeadm join, or create another Lab()")
         return 1
     if words or "--dry-run" in flags:
         return 0
     if flags.get("--pod-network-cidr", given["pods"]) != given["pods"]:
-        shell.complain(f"k8slab: the Pods of this lab keep their addresses in {given['pods']}")
+        shell.complain(f"k8slab: the Pod CIDR of this lab cannot be changed and stays {given['pods']}")
     if unheeded := [flag for flag in UNHEEDED if flag in flags]:
         shell.complain(
-            f"k8slab: the new control plane is set up as the lab's first one was, whatever {unheeded[0]} says"
+            f"k8slab: {unheeded[0]} is ignored: the new control plane has the same settings as the original one"
         )
     return int(not (_bring_up(shell) and _furnish(shell, given)))
 

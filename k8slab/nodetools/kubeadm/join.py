@@ -264,7 +264,9 @@ def reset(shell: JobContext, words: Argv, flags: dict[str, str]) -> int:
     etcd = Etcd(shell, "127.0.0.1") if has_data and founding == {} else None
     members = etcd.member_count() if etcd is not None else 0
     if members == 1:
-        shell.complain("k8slab: resetting the last of several control plane nodes is not simulated: make another Lab()")
+        shell.complain(
+            "k8slab: resetting the last of several control plane nodes is not simulated: create another Lab()"
+        )
         return 1
     shell.write(READING.format("reset") if KUBECONFIG in shell.files else "")
     if not {"-f", "--force"} & flags.keys():

@@ -196,7 +196,7 @@ def fuser(shell: Context, argv: Argv) -> int:
     """`fuser PORT/tcp`: who has a port open; -k ends them."""
     ports = [word.removesuffix("/tcp") for word in argv[1:] if re.fullmatch(r"\d+(/tcp)?", word)]
     if not ports:
-        shell.complain("k8slab: fuser tells of ports here: fuser 6443/tcp")
+        shell.complain("k8slab: fuser supports only ports here, as in fuser 6443/tcp")
         return 1
     found = {pid: port for _, port, _, pid in shell.ask(queries.Ports()) if str(port) in ports}
     for pid, port in found.items():

@@ -78,7 +78,7 @@ def change(shell: Context, table: str, verb: str, words: Argv, family: str = "")
         shell.complain(MISSING)
         return code
     if shell.is_machine and verb in ("-A", "-I") and chain != "INPUT" and {"DROP", "REJECT"} & {*rest}:
-        shell.complain("k8slab: the rule is listed, but only those for a port in INPUT stop packets here")
+        shell.complain("k8slab: the rule is listed but has no effect: only INPUT rules for a port block packets here")
     if verb != "-C":
         shell.store(KEPT + family, json.dumps(kept))
         _close(shell, before, [*own["first"], *own["last"]])

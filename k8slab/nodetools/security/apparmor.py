@@ -93,8 +93,8 @@ def mode(shell: Context, argv: Argv) -> int:
 def learn(shell: Context, argv: Argv) -> int:
     """`aa-genprof` and `aa-logprof`, which ask about what a program did."""
     shell.complain(
-        f"k8slab: {argv[0].rpartition('/')[2]} has nothing to ask about, for nobody notes here what programs do:\n"
-        "write the profile into /etc/apparmor.d, and load it with apparmor_parser"
+        f"k8slab: {argv[0].rpartition('/')[2]} is not simulated, because the lab does not log what programs "
+        "do.\nWrite the profile in /etc/apparmor.d, and load it with apparmor_parser"
     )
     return 1
 

@@ -43,7 +43,7 @@ def kube_bench(shell: Context, argv: Argv) -> int:
     named = options.get("--targets") or ",".join(word for word in words if word != "run")
     wanted = named.split(",") if named else [name for name, each in TARGETS.items() if each.programs[0] in running]
     if unknown := [name for name in wanted if name not in TARGETS]:
-        shell.complain(f"k8slab: kube-bench knows the targets {', '.join(TARGETS)} here, not {', '.join(unknown)}")
+        shell.complain(f"k8slab: kube-bench supports the targets {', '.join(TARGETS)} here, not {', '.join(unknown)}")
         return 1
     found = []
     for name in wanted:

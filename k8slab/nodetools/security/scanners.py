@@ -14,14 +14,15 @@ if TYPE_CHECKING:
 
 Argv = list[str]
 TRIVY = "0.67.2"
-UNKNOWN = "k8slab has no list of vulnerabilities: nothing was looked for, and the image may have some"
+UNKNOWN = "k8slab has no vulnerability database: the image was not scanned and may have vulnerabilities"
 LEGEND = "Legend:\n- '-': Not scanned\n- '0': Clean (no security findings detected)\n"
 SWITCHES = frozenset(
     "--no-progress --ignore-unfixed --quiet -q --debug -d --insecure --list-all-pkgs --help -h --version".split()
 )
 HELM = (
-    "k8slab: helm does not run on simulated machines. Serve the cluster with `k8slab serve`, and use your own helm\n"
-    "with the kubeconfig that it writes; or print a chart with `helm template`, and give that to `kubectl apply -f -`."
+    "k8slab: helm does not run on simulated nodes. Run `k8slab serve` and use your own helm with the "
+    "kubeconfig\nthat it writes, or render the chart with `helm template` and apply the result with `kubectl "
+    "apply -f -`."
 )
 
 
@@ -47,7 +48,7 @@ def trivy(shell: Context, argv: Argv) -> int:
     if words[:1] == ["sbom"] and len(words) == 2:
         return _bill(shell, words[1], options)
     if words[:1] not in (["image"], ["i"]):
-        shell.complain(f"k8slab: of trivy only `trivy image NAME` and `trivy sbom FILE` are there, not `{words[0]}`")
+        shell.complain(f"k8slab: only `trivy image NAME` and `trivy sbom FILE` are simulated, not `{words[0]}`")
         return 1
     if len(words) != 2:
         _log(shell, "FATAL", "Fatal error\trun error: image scan error: no image is named, or more than one")
@@ -111,8 +112,8 @@ def _boxed(heads: Argv, row: Argv) -> str:
 
 
 UNSEEN = (
-    "k8slab: {} does not run on simulated machines, for it reads the system calls of all processes.\n"
-    "`strace -p PID` follows one process, and the API server's audit log tells who did what."
+    "k8slab: {} does not run on simulated nodes, because it reads the system calls of all processes.\nUse "
+    "`strace -p PID` to trace one process, or the API server's audit log to see who did what."
 )
 
 

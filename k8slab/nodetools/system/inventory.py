@@ -102,7 +102,7 @@ def fdisk(shell: Context, argv: Argv) -> int:
     """`fdisk -l`: the disk and its partition; nobody changes them here."""
     names = [word for word in argv[1:] if not word.startswith("-")]
     if "-l" not in argv:
-        shell.complain("k8slab: fdisk only lists here: fdisk -l")
+        shell.complain("k8slab: only `fdisk -l` is simulated")
         return 1
     for name in names:
         if name not in ("/dev/sda", "/dev/sda1"):

@@ -253,7 +253,9 @@ def _revert(shell: Context, name: str, found: dict[str, Any], options: Options) 
 
 def _edit(shell: Context, name: str, found: dict[str, Any], options: Options) -> int:
     place = f"{units.OWN}/{name}.service.d/override.conf"
-    shell.complain(f"k8slab: nobody can type here: write {place}, then run `systemctl daemon-reload`")
+    shell.complain(
+        f"k8slab: `systemctl edit` cannot open an editor here: write {place}, then run `systemctl daemon-reload`"
+    )
     return 1
 
 

@@ -37,7 +37,7 @@ DIALOGUE = [
     ("lock door echo in", 0, "in\n"),
     ("user list", 0, ""),
     ("endpoint hashkv | grep -c ' '", 0, "1\n"),
-    ("member remove 8e9e05c52164694d", 1, "this etcd is a store of its own"),
+    ("member remove 8e9e05c52164694d", 1, "membership changes are simulated only"),
     ("nonsense", 1, 'unknown command "nonsense" for "etcdctl"'),
     ("get foo --prefx", 1, "Error: unknown flag: --prefx"),
     ("get foo --rev=x", 1, 'invalid argument "x" for "--rev" flag: strconv.ParseInt: parsing "x": invalid syntax'),
