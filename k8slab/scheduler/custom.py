@@ -242,7 +242,7 @@ class CustomScheduler:
             raise LookupError(f"this scheduler has not tried to schedule {namespace}/{name}")
         if attempt == 0 or attempt > len(found) or -attempt > len(found):
             raise LookupError(
-                f"{namespace}/{name} has no scheduling attempt {abs(attempt)}: the number of attempts is {len(found)}"
+                f"{namespace}/{name} has no scheduling attempt {abs(attempt)} (attempts so far: {len(found)})"
             )
         return found[attempt - 1 if attempt > 0 else attempt]
 

@@ -367,7 +367,7 @@ class Scheduler(Candidate):
         found = self.attempts(namespace, name, uid)
         if attempt == 0 or attempt > len(found) or -attempt > len(found):
             raise LookupError(
-                f"{namespace}/{name} has no scheduling attempt {abs(attempt)}: the number of attempts is {len(found)}"
+                f"{namespace}/{name} has no scheduling attempt {abs(attempt)} (attempts so far: {len(found)})"
             )
         chosen = found[attempt - 1 if attempt > 0 else attempt]
         return explain(self, chosen, len(found))

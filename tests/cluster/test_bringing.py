@@ -64,7 +64,7 @@ def test_one_mistake_and_nothing_is_brought(lab, text, message):
 
 
 def test_the_rule_is_one_of_two():
-    with pytest.raises(ProgramError, match="images is 'lenient': write 'strict' or 'plausible'"):
+    with pytest.raises(ProgramError, match=r"images must be 'strict' or 'plausible' .* not 'lenient'"):
         Lab(images="lenient")
 
 

@@ -28,7 +28,7 @@ def test_a_kubelets_configuration():
         ({"eviction_soft": {"memory.available": "1Gi"}}, "worker 1: grace period must be specified for the soft"),
         ({"system_reserved": "200m"}, "worker 1: system_reserved must be a dict such as"),
         ({"kube_reserved": {"cpu": "many"}}, "worker 1: "),
-        ({"pids": "many"}, "worker 1: pids is a number from 100 to"),
+        ({"pids": "many"}, "worker 1: pids must be a number from 100 to"),
         ({"ephemeral_storage": "big"}, "worker 1: ephemeral_storage 'big'"),
         ({"shutdown_grace_period": "soon"}, "worker 1: invalid duration"),
     ],

@@ -20,7 +20,7 @@ def test_a_folder_is_converted_and_stays(tmp_path, capsys, caplog):
     assert main(["convert", str(old), str(new)]) == 1
     lines = capsys.readouterr().out.splitlines()
     assert lines[0] == f"{old / 'faults.k8slab'} -> {new / 'faults.k8slab'}"
-    assert lines[1].startswith(f"{old / 'learners.k8slab'}: not converted: this lab uses the custom controller")
+    assert lines[1].startswith(f"{old / 'learners.k8slab'}: not converted: this lab uses the learner's controller")
     assert "is empty" in lines[2]
     caplog.clear()
     assert Lab.load(new / "faults.k8slab").get("configmap/notes").data == {"work": "an hour of it"}

@@ -126,7 +126,7 @@ def test_which_lab():
     assert current_lab(namespace) is namespace["lab"]
     with pytest.raises(K8sLabError, match="there are several labs"):
         current_lab({"a": one, "b": two})
-    with pytest.raises(K8sLabError, match="taken"):
+    with pytest.raises(K8sLabError, match="is not a Lab"):
         current_lab({"lab": 5})
 
 

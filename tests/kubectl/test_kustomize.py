@@ -54,7 +54,7 @@ def test_outdated_fields_are_named(lab):
         ("configMapGenerator: [{name: x, literals: [a=1, a=2]}]", "configmap x illegally repeats the key `a`"),
         (
             "resources: ['https://a.example/a.yaml']",
-            "accumulating resources from 'https://a.example/a.yaml': the lab has no internet access, so download the file first",
+            "accumulating resources from 'https://a.example/a.yaml': the lab has no internet access, so download it",
         ),
         ("vars: [{name: A}]", "vars in a kustomization is not simulated: use replacements"),
     ],

@@ -72,9 +72,9 @@ def test_sizes_times_and_ranges_are_written_as_people_write_them():
     ("data", "message"),
     [
         ({"siez": "1M"}, r"images\['x'\] has no 'siez' \(did you mean size\?\)"),
-        ({"ready_after": "1s"}, r"images\['x'\] has no 'ready_after': write it below images\['x'\].program"),
+        ({"ready_after": "1s"}, r"images\['x'\] has no 'ready_after': move it under images\['x'\].program"),
         ({"program": {"port": [1]}}, r"images\['x'\].program has no 'port' \(did you mean ports\?\)"),
-        ({"program": {"ready_after": "soon"}}, r"ready_after='soon'\): write a time"),
+        ({"program": {"ready_after": "soon"}}, r"ready_after='soon'\): expected a duration"),
         ({"size": "big"}, 'invalid size "big": write for example "64Mi"'),
         ("nginx", r"images\['x'\] must be a mapping with fields .* not 'nginx'"),
     ],

@@ -177,7 +177,7 @@ def test_files_in_etc(bench):
     ("values", "message"),
     [
         ({"ready_after": "soon"}, r"Program\(ready_after='soon'\): expected a duration such as 0.5, '500ms' or '2m'"),
-        ({"memory": "much"}, r"Program\(memory='much'\): write a size such as '64Mi' or '1Gi'"),
+        ({"memory": "much"}, r"Program\(memory='much'\): expected a size such as '64Mi' or '1Gi'"),
         ({"exit_code": 300}, r"Program\(exit_code=300\): expected a whole number from 0 to 255"),
         ({"ports": 80}, r"Program\(ports=80\): expected a tuple of port numbers such as \(8080,\)"),
         ({"paths": {"health": 200}}, r"expected status codes by path, such as"),

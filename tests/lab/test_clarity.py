@@ -32,9 +32,7 @@ def test_a_short_name_means_the_newest_pod_of_that_workload():
     assert f"Pod/{second}" in str(lab.why("pod/web"))
     assert second in str(lab.explain("web"))
     assert f"Pod/{first}" in str(lab.why(f"pod/{first[:-2]}"))
-    with pytest.raises(
-        CommandError, match=rf"nothing is known of pod/shop: .* \(there are {second}, web-db-\S+, {first}\)$"
-    ):
+    with pytest.raises(CommandError, match=rf"pod/shop has never .* \(there are {second}, web-db-\S+, {first}\)$"):
         lab.why("pod/shop")
     with pytest.raises(CommandError, match="deployment/shop has never existed"):
         lab.why("deployment/shop")
@@ -49,7 +47,7 @@ def test_a_pod_that_nobody_has_scheduled():
 
 
 def test_run_until_wants_a_function(lab):
-    with pytest.raises(CommandError, match="run_until needs a function that takes the lab, .* not 'ready'"):
+    with pytest.raises(CommandError, match=r"run_until needs a function that takes the lab, .* not 'ready'"):
         lab.run_until("ready")
 
 

@@ -265,7 +265,7 @@ class NoMapping:
     [
         (website, {}, "name the resource to watch"),
         (website, {"watch": 5}, "name the resource to watch"),
-        (website, {"watch": "pods", "owns": [3]}, "owns names resources"),
+        (website, {"watch": "pods", "owns": [3]}, "owns must name resources"),
         (website, {"watch": "pods", "also": "nodes"}, "requests_for"),
         (5, {"watch": "pods"}, "must be a function, or a class"),
         (NoReconcile, {}, "no method reconcile"),

@@ -309,7 +309,7 @@ def test_forwarded_ports_are_open_until_their_command_ends(lab):
     assert sh(lab, script).stdout.rstrip() == "HTTP/1.1 200 OK"
     sh(lab, "pkill kubectl")
     assert "port 8080 after" in sh(lab, f"{script}; kill %1; curl -sS localhost:8080").stderr
-    assert "would run forever" in sh(lab, "kubectl port-forward pod/web 8080:80").stderr
+    assert "keeps running in the background" in sh(lab, "kubectl port-forward pod/web 8080:80").stderr
     # What was started there goes on for the commands that follow, as in another terminal.
     assert sh(lab, "curl -sI localhost:8080 | head -1").stdout.rstrip() == "HTTP/1.1 200 OK"
     assert "port 8080 after" in sh(lab, "pkill -f port-forward; curl -sS localhost:8080").stderr

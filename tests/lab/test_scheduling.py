@@ -82,7 +82,7 @@ def test_past_attempts_of_a_pod_that_is_gone_are_explained():
     assert first.of("worker-1").advice == "kubectl uncordon worker-1"
     assert (last.outcome, last.node) == ("scheduled", "worker-2")
     assert last.attempt == last.attempts > 1
-    with pytest.raises(CommandError, match="attempts to schedule default/web, not 99"):
+    with pytest.raises(CommandError, match="default/web has no scheduling attempt 99"):
         lab.explain("web", attempt=99)
     with pytest.raises(CommandError, match="pod/nobody has never existed"):
         lab.explain("nobody")
@@ -463,7 +463,7 @@ def test_code_that_cannot_be_copied_is_told_of():
         def score(self, pod, node):
             return next(self.numbers)
 
-    with pytest.raises(CommandError, match="this lab cannot be copied: cannot pickle 'generator' object: code that"):
+    with pytest.raises(CommandError, match="this lab cannot be copied: cannot pickle 'generator' object: your plugins"):
         lab.fork()
 
 

@@ -205,5 +205,5 @@ def _refuse_remote(path: str) -> None:
     """Bases and files of other machines: `https://...`, `git@...`, `github.com/...?ref=v1`."""
     if "://" in path or path.startswith(("git@", "github.com/", "git::")) or "?ref=" in path:
         raise CommandError(
-            f"accumulating resources from '{path}': the lab has no internet access, so download the file first"
+            f"accumulating resources from '{path}': the lab has no internet access, so download it"
         )
