@@ -12,7 +12,7 @@ import traitlets
 from k8slab.sim.clock import SECOND
 from k8slab.sim.duration import parse_duration
 from k8slab.views.theme import theme_css
-from k8slab.widgets.module import bundle
+from k8slab.widgets.module import STATIC, bundle
 from k8slab.widgets.panel import Panel
 from k8slab.widgets.player import FRAME, player_of
 from k8slab.widgets.view import ClusterView
@@ -25,7 +25,7 @@ class Slides(anywidget.AnyWidget):
     """The current slide. ``page`` is plain data, and ``chosen`` is the audience's answer (0 for none)."""
 
     _esm = bundle("present")
-    _css = theme_css(".k8slab-stage:fullscreen")
+    _css = theme_css(".k8slab-stage:fullscreen") + (STATIC / "host.css").read_text(encoding="utf-8")
 
     page = traitlets.Dict().tag(sync=True)
     chosen = traitlets.Int(0).tag(sync=True)

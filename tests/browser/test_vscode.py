@@ -2,9 +2,14 @@
 
 from __future__ import annotations
 
+from pathlib import Path
+
 import pytest
 
 from k8slab.widgets.module import styles
+from k8slab.widgets.present import Slides
+
+SLIDES = Path(__file__).parents[2] / "frontend/src/presenter/slides.css"
 
 HOST = """<!doctype html><meta charset=utf-8><style>
 :root { --jp-ui-font-color1: rgba(0, 0, 0, 0.8); --jp-widgets-color: black;
@@ -17,9 +22,10 @@ body { background: var(--vscode-editor-background); color: var(--vscode-editor-f
 
 @pytest.mark.parametrize("name", ["question", "present", "members"])
 def test_texts_have_the_editors_colours(chromium, name):
+    css = Slides._css + SLIDES.read_text(encoding="utf-8") if name == "present" else styles(f"{name}.css")
     page = chromium.new_page()
     page.set_content(
-        f"{HOST}<style>{styles(name + '.css')}</style><body class=vscode-dark>"
+        f"{HOST}<style>{css}</style><body class=vscode-dark>"
         "<div class=cell-output-ipywidget-background>"
         f"<div class=jupyter-widgets><div class='jupyter-widgets k8slab-{name}'><p>text</p></div></div></div>"
     )

@@ -87,7 +87,7 @@ def test_the_demo_sees_to_all_of_that(tmp_path, capsys):
         "namespace/tools created",
         "storageclass",
         "widgets.acme.io serverside-applied",
-        "Left out",
+        "Skipped these kinds",
         "widget.acme.io/one created",
     ]
     places = [told.index(words) for words in [*steps, "pod/shop created", "Helm's tests", "pod/test created"]]
