@@ -31,14 +31,14 @@ _GENERIC = {
 
 
 class K8sLabError(Exception):
-    """Base of all errors which k8slab raises on purpose: one line for the user, no traceback."""
+    """The base class of k8slab's own errors. A notebook shows them as a short message, without a traceback."""
 
     def _render_traceback_(self) -> list[str]:
         """What IPython shows in place of a traceback."""
         return [self.line()]
 
     def line(self) -> str:
-        """The text for a user, as a command line would print it."""
+        """Return the message as a command line tool would print it."""
         text = str(self)
         # kubectl's own messages begin with what they are.
         return text if text.startswith(("error:", "Error from server", "The ")) else f"error: {text}"

@@ -16,16 +16,22 @@ STRATEGIC_PATCH = "application/strategic-merge-patch+json"
 
 
 class Client:
-    """Requests of one user agent, sent through `handle` (the API server's, or a gate's).
+    """An API client for one user and user agent. ``lab.client`` is one, and your own controllers receive one.
+
+    Failed requests raise a subclass of ``ApiError``, such as ``NotFound`` or ``Conflict``.
 
     Args:
-        handle: takes a `Request`, returns a `Response`.
-        clock: the lab's clock.
-        trace: who acts and why; left to the caller to set.
-        user: the identity that the API server sees.
-        user_agent: the component's name; also the field manager of its writes.
-        scheme: knows the resources by any of their names.
-        renewals: takes standing requests (`apiserver.renewals`), where the API server is in the same process.
+        handle: The function that takes a ``Request`` and returns a ``Response``.
+        clock: The lab's clock.
+        trace: The record of actors and causes, which the caller sets.
+        user: The identity that the API server sees.
+        user_agent: The component's name, which is also the field manager of its writes.
+        scheme: Looks up resources by any of their names.
+        renewals: Handles periodic renewals (``apiserver.renewals``) if the API server is in the same process.
+
+    Examples:
+        >>> Lab().client.get("services", "kubernetes", "default")
+        <Service default/kubernetes>
     """
 
     def __init__(
@@ -47,7 +53,7 @@ class Client:
         self.scheme = scheme
 
     def get(self, resource: str, name: str, namespace: str | None = None, subresource: str = "") -> Any:
-        """The object of that name. Raises ApiError (NotFound)."""
+        """Return the object with this name. Raises NotFound if it does not exist."""
         return self._send("get", resource, name, namespace, subresource)
 
     def list(
@@ -58,7 +64,7 @@ class Client:
         field_selector: str = "",
         **options: Any,
     ) -> ListBody:
-        """All objects that match; `namespace=None` means every namespace. Options as in `api.request.Options`."""
+        """List the matching objects, in all namespaces if `namespace` is None. See `api.request.Options` for options."""
         chosen = Options(label_selector=label_selector, field_selector=field_selector, **options)
         return self._send("list", resource, None, namespace, options=chosen)
 
@@ -79,7 +85,7 @@ class Client:
         return self._write("update", request, "approval", None, {})
 
     def create_token(self, account: str, namespace: str, request: Any, **options: Any) -> Any:
-        """A token of a service account (POST serviceaccounts/token)."""
+        """Request a token for a ServiceAccount (POST serviceaccounts/token)."""
         chosen = Options(**options) if options else NO_OPTIONS
         return self._send("create", "serviceaccounts", account, namespace, "token", request, chosen).status.token
 
@@ -158,7 +164,7 @@ class Client:
         return self._write("update", namespace, "finalize", None, {})
 
     def get_scale(self, resource: str, name: str, namespace: str | None = None) -> Any:
-        """The autoscaling/v1 Scale of a scalable object."""
+        """Return the autoscaling/v1 Scale of a scalable object."""
         return self._send("get", resource, name, namespace, "scale")
 
     def update_scale(self, resource: str, scale: Any) -> Any:

@@ -60,19 +60,19 @@ class LogLine(Struct, frozen=True):
 
 
 class CustomController:
-    """A learner's controller at work.
+    """A running custom controller, as listed in ``lab.controllers``.
 
     Args:
-        client: talks to the API server, as whom the controller acts.
-        clock, streams, trace: the lab's.
-        name: the actor of its writes, and its field manager.
-        target: a function `reconcile(client, request)`, or a class with such a method (and `requests_for(obj)`, which
-            answers (namespace, name) pairs, where `watching.also` names resources). `log(text)` and
-            `event(obj, reason, message, type="Normal")` may be asked for as well. The answer is None, or after how
-            long to look again: seconds, a text such as "30s", or a `Result`.
-        watching: the resources.
+        client: The API client, with the identity that the controller acts as.
+        clock: The lab's clock.
+        streams: The lab's random streams.
+        trace: The lab's record of causes.
+        name: The actor and field manager of its writes.
+        target: The function or class, as ``Lab.controller`` describes it. It may also return a ``Result``.
+        watching: The resources to watch.
 
-    Raises ControllerError where `target` is no such thing.
+    Raises:
+        ControllerError: ``target`` is not a valid controller.
     """
 
     def __init__(
@@ -102,13 +102,13 @@ class CustomController:
 
     @property
     def logs(self) -> str:
-        """What the controller logged, with lab times: the last 500 lines."""
+        """The last 500 lines of the controller's log, with lab times."""
         return "".join(f"{line}\n" for line in self.lines)
 
     # -- life
 
     def start(self) -> None:
-        """List and watch, then reconcile what is there, with the learner's object made anew."""
+        """Create a new instance of the user's class, list and watch the resources, and reconcile every object."""
         if self.running:
             return
         self._make()
@@ -131,21 +131,21 @@ class CustomController:
         self.informers.of(resource).add_handler(handler, _New(handler), handler)
 
     def stop(self) -> None:
-        """End."""
+        """Stop the controller."""
         self.crash()
 
     def crash(self) -> None:
-        """End at once."""
+        """Stop the controller immediately."""
         self.running = False
         self.loop.stop()
         self.informers.stop()
 
     def pause(self) -> None:
-        """Do nothing until `resume`; what happens meanwhile is queued."""
+        """Stop reconciling until ``resume``. Changes are queued in the meantime."""
         self.loop.pause()
 
     def resume(self) -> None:
-        """Catch up with what happened, and go on."""
+        """Process the queued changes and continue."""
         self.loop.resume()
 
     # -- what happens in the cluster
@@ -187,13 +187,13 @@ class CustomController:
             raise
 
     def log(self, text: object) -> None:
-        """Write a line into the controller's log; it is also why the next writes are made, for `lab.why`."""
+        """Write a line to the controller's log. ``lab.why`` shows it as the reason for the next writes."""
         line = " ".join(str(text).split())
         self.lines.append(LogLine(self.clock.now, line))
         self.trace.note = line
 
     def event(self, obj: Any, reason: str, message: str, type: str = "Normal") -> None:
-        """Write an event about an object."""
+        """Record an Event about an object."""
         self.recorder.event(obj, type, reason, message)
 
 

@@ -19,16 +19,18 @@ class RingError(K8sLabError):
 
 
 class Ring:
-    """A Raft group whose messages wait until they are delivered.
+    """A Raft group that you step through by hand, as ``lab.etcd.ring()`` returns it.
 
-    Create one with ``ring = lab.etcd.ring()``. ``tick()`` advances time by one tick; ``run(20)`` advances it and
-    delivers messages. ``deliver()`` delivers all messages, ``deliver(2)`` delivers one, and ``drop(2)`` drops it.
-    ``write("x")`` asks the leader to write, and ``time_out("b")`` makes a member start an election. ``cut("a", "b")``
-    and ``heal()`` change links; ``crash("a")`` and ``start("a")`` change members. Each returns the ring for display.
+    Messages stay in flight until you deliver or drop them. Each action returns the ring, so a notebook shows the result
+    and calls can be chained.
 
     Args:
-        size: how many members.
-        seed: of the election timeouts.
+        size: The number of members. They are named ``a``, ``b``, ``c`` and so on.
+        seed: The seed of the election timeouts.
+
+    Examples:
+        >>> Lab().etcd.ring().time_out("b").settle().leader
+        'b'
     """
 
     def __init__(self, size: int = 3, seed: int = 7) -> None:
@@ -50,7 +52,7 @@ class Ring:
         return self
 
     def run(self, ticks: int = 20) -> Self:
-        """Let time pass as it does in reality: messages arrive before the next tick."""
+        """Advance by ``ticks`` heartbeat intervals, and deliver all messages before each next tick."""
         for _ in range(ticks):
             self.tick().settle()
         return self
@@ -76,7 +78,7 @@ class Ring:
         return self
 
     def write(self, value: object) -> Self:
-        """Ask the leader to write something. Raises RingError if there is no leader."""
+        """Ask the leader to append a value to the log. Raises RingError if there is no leader."""
         leader = self._group.leader
         try:
             if leader is None:
@@ -106,12 +108,12 @@ class Ring:
     mend = heal
 
     def crash(self, name: str) -> Self:
-        """Stop a member; its disk stays."""
+        """Stop a member. It keeps the data on its disk."""
         self._group.crash(self._known(name))
         return self
 
     def start(self, name: str) -> Self:
-        """Start a member with what is on its disk."""
+        """Start a member from the data on its disk."""
         if self._known(name) not in self._group.nodes:
             self._group.start(name)
         return self
@@ -142,7 +144,7 @@ class Ring:
 
     @property
     def svg(self) -> str:
-        """The picture alone."""
+        """The picture as a standalone SVG image."""
         return ring_svg(self.members, self.messages, self.links)
 
     def __repr__(self) -> str:
@@ -152,7 +154,7 @@ class Ring:
         return {"text/plain": repr(self), "text/html": ring_html(self.members, self.messages, self.links)}
 
     def controls(self) -> Any:
-        """The same with buttons (needs ipywidgets): deliver or drop a message, cut a link, time a member out."""
+        """Show the ring with buttons to deliver or drop a message, cut a link, or time out a member (needs ipywidgets)."""
         from k8slab.widgets.ring import RingPanel
 
         return RingPanel(self)

@@ -52,24 +52,29 @@ class ServeError(K8sLabError):
 
 
 class Server:
-    """Serves one cluster on a background thread.
+    """An HTTPS server for one cluster, running on a background thread. ``lab.serve()`` returns one.
 
     Args:
-        cluster: what is served.
-        bind: address to listen on; one that other machines reach must be asked for with `expose`.
-        port: port to listen on, 0 for any that is free.
-        kubeconfig: where to write the kubeconfig; a file in a new private folder if not given.
-        speed: virtual seconds in a second.
-        expose: allow an address that is not a loopback address.
-        anonymous: let the cluster's rules decide about requests without a credential, instead of refusing them.
-        keeper: keeps the cluster in a data directory, which the server closes; its keys and kubeconfig are there too.
-        present: set the cluster's calendar forward where it falls behind the real one.
-        audit_log_path: file for the audit log, `-` for standard output; needs a policy.
-        audit_policy_file: an audit Policy, as YAML.
-        limits: how much is served at a time.
+        cluster: The cluster to serve.
+        bind: The IP address to listen on. Any but a loopback address needs ``expose``.
+        port: The port to listen on. 0 picks a free one.
+        kubeconfig: Where to write the kubeconfig. By default it goes into a new private directory.
+        speed: Seconds of lab time per real second.
+        expose: Whether to allow an address that other machines can reach.
+        anonymous: Whether requests without credentials go on to authorization instead of being rejected.
+        keeper: Stores the cluster, its keys and its kubeconfig in a data directory, which the server closes.
+        present: Whether to move the cluster's date forward when it falls behind the real date.
+        audit_log_path: The file for the audit log, or ``-`` for standard output. It needs a policy.
+        audit_policy_file: A YAML file with an audit Policy.
+        limits: The limits on concurrent requests.
 
-    Attributes: `url`, `kubeconfig` (path of the file), `token` (the administrator's bearer token).
-    Raises ServeError where the address cannot be used.
+    Attributes:
+        url (str): The server's URL.
+        kubeconfig (Path): The path of the kubeconfig file.
+        token (str): The administrator's bearer token.
+
+    Raises:
+        ServeError: The address cannot be used.
     """
 
     def __init__(
@@ -114,11 +119,11 @@ class Server:
         )
 
     def client_certificate(self, user: str, groups: tuple[str, ...] = ()) -> Pair:
-        """A certificate with which a client is `user`, a member of `groups`."""
+        """Issue a client certificate for a user who is a member of the given groups."""
         return self.authority.client(user, groups)
 
     def start(self) -> Server:
-        """Begin to serve, and let time pass. Returns itself when requests are answered."""
+        """Start the server and the clock. Return the server once it accepts requests."""
         self._thread.start()
         self._server.ready.wait()
         if self.committer is not None:
@@ -127,7 +132,7 @@ class Server:
         return self
 
     def stop(self) -> None:
-        """End it: time stands still again, connections are closed. Stopping twice is harmless."""
+        """Stop the clock and close all connections. Calling this again has no effect."""
         self.pace.stop()
         self._server.drain(self.app.drain)
         if self._thread.ident is not None:
@@ -143,7 +148,7 @@ class Server:
 
     @property
     def running(self) -> bool:
-        """Whether it serves: it was started, and not stopped since."""
+        """Whether the server has been started and not yet stopped."""
         return self._thread.is_alive()
 
     def __enter__(self) -> Server:

@@ -15,9 +15,9 @@ ALL_NODES = "all nodes"
 
 
 class Decision(Display):
-    """An attempt to schedule a Pod, explained; `graph` is the scheduler's Explanation, `asked` the what-if of a node.
+    """The explanation of one attempt to schedule a Pod, as ``lab.explain()`` returns it.
 
-    Shown as text, or as picture and tables; `live()` is the same with controls.
+    ``graph`` is the scheduler's ``Explanation``, and ``asked`` is the analysis of the node that you asked about.
     """
 
     def __init__(self, source: Source, explanation: Any, asked: Counterfactual | None = None) -> None:
@@ -27,7 +27,7 @@ class Decision(Display):
         self.source, self.asked = source, asked
 
     def live(self) -> Any:
-        """Controls to step through attempts and nodes; this still picture where there are no widgets."""
+        """Show controls to step through attempts and nodes. Without widgets, return this static picture."""
         try:
             from k8slab.widgets.stepper import Stepper
         except ImportError:

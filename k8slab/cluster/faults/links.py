@@ -57,7 +57,17 @@ class ConnectionFaults:
         self._enter("partition", *(self._end(name) for name in machines))
 
     def cut_link(self, one: str, other: str) -> None:
-        """Drop all traffic between two nodes."""
+        """Drop all traffic between two nodes.
+
+        Args:
+            one: The first node's name.
+            other: The second node's name.
+
+        Examples:
+            >>> lab = Lab()
+            >>> lab.faults.cut_link("worker-1", "control-plane-1")
+            >>> lab.faults.mend_link("worker-1", "control-plane-1")
+        """
         self._enter("cut_link", *self._ends(one, other))
 
     def slow_link(self, one: str, other: str, delay: str = "200ms") -> None:

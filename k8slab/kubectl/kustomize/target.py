@@ -204,6 +204,4 @@ def _missing(path: str, disk: Disk) -> str:
 def _refuse_remote(path: str) -> None:
     """Bases and files of other machines: `https://...`, `git@...`, `github.com/...?ref=v1`."""
     if "://" in path or path.startswith(("git@", "github.com/", "git::")) or "?ref=" in path:
-        raise CommandError(
-            f"accumulating resources from '{path}': the lab has no internet access, so download it"
-        )
+        raise CommandError(f"accumulating resources from '{path}': the lab has no internet access, so download it")

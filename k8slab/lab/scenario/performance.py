@@ -49,11 +49,12 @@ class Page(NamedTuple):
 
 
 class Performance:
-    """A scenario in a lab. ``next()`` plays on, ``back()`` undoes a page in the cluster too, ``reset()`` everything.
+    """A scenario that is being presented in a lab, one slide at a time.
 
-    ``page`` is the one that is shown; ``wait`` lets virtual time pass (default: at once).
+    ``wait`` is the function that advances lab time. By default, time passes without any delay.
 
-    Raises ScenarioError where the lab is not the one that the scenario is made for.
+    Raises:
+        ScenarioError: The lab does not have the settings that the scenario needs.
     """
 
     def __init__(self, lab: Explanation, scenario: Scenario, wait: Callable[[str], object] | None = None) -> None:
@@ -70,23 +71,23 @@ class Performance:
 
     @property
     def page(self) -> Page:
-        """The page that is shown."""
+        """The current slide."""
         return self._shown[-1]
 
     @property
     def ended(self) -> bool:
-        """Whether the last page is shown."""
+        """Whether the current slide is the last one."""
         return self.page.number == self.page.last
 
     def text(self) -> str:
-        """All pages as text, for where nobody can turn them."""
+        """Return all slides as plain text."""
         lines = [self.scenario.title, self.scenario.about.strip()]
         for number, step in enumerate(self.scenario.steps, 1):
             lines.append(f"{number}. {step.predict.question if step.predict else ' '.join(step.say.split())}")
         return "\n".join(filter(None, lines))
 
     def next(self) -> Page:
-        """Play the next page; at the end, stay there."""
+        """Play the next slide. On the last slide, do nothing."""
         if not self.ended:
             step, asks = self._beats[self.page.number]
             kept = self.lab.fork()
@@ -100,7 +101,7 @@ class Performance:
         return self.page
 
     def back(self) -> Page:
-        """Have the cluster as it was before this page, and show the one before."""
+        """Go back one slide, and undo the current slide's changes to the cluster."""
         if self._before:
             self.lab.become(self._before[-1])
             self._before.pop()
@@ -108,7 +109,7 @@ class Performance:
         return self.page
 
     def reset(self) -> Page:
-        """Have the cluster as it was before the first page, at once."""
+        """Restore the cluster to its state before the first slide."""
         del self._before[1:], self._shown[2:]
         return self.back()
 
