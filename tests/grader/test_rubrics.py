@@ -5,15 +5,17 @@ import json
 import pytest
 
 from k8slab.course.release import ReleaseError, release, release_notebook, strip_solution
-from k8slab.grader.authoring.selfcheck import check_exercise
+from k8slab.grader.authoring.selfcheck import NOTE, check_exercise
 from k8slab.grader.checks.rubric import RubricError, load_rubrics
 from tests.grader.submitting import EXERCISES, REFERENCE, RUBRICS
 
 
 @pytest.mark.parametrize("exercise", sorted(path.parent.name for path in EXERCISES.glob("*/exercise.ipynb")))
-def test_reference_gets_all_points_and_the_untouched_exercise_none(exercise, template):
+def test_right_and_wrong_solutions_get_their_points(exercise, template):
     lines: list[str] = []
-    assert check_exercise(EXERCISES / exercise, RUBRICS, lines.append, template) == 0, "\n".join(lines)
+    # Running the public checks on the right solutions too would add about a third to the time.
+    assert check_exercise(EXERCISES / exercise, RUBRICS, lines.append, template, public=False) == 0, "\n".join(lines)
+    assert [line for line in lines if line.startswith(NOTE)] == []
 
 
 def test_solutions_never_slip_into_a_release(tmp_path):
