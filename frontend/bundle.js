@@ -91,6 +91,13 @@ rspack([widgets, extension], (error, stats) => {
     console.error(error ?? stats?.toString("errors-warnings"));
     process.exit(1);
   }
+  const copied = [...(stats.stats[1]?.compilation.fileDependencies ?? [])].find((file) =>
+    /node_modules.@(jupyterlab|lumino).*\.js$/.test(file),
+  );
+  if (copied) {
+    console.error(`The extension contains a copy of ${copied}. List its package in package.json.`);
+    process.exit(1);
+  }
   describeExtension();
   collectLicences(stats.stats[0]);
 });

@@ -33,7 +33,7 @@ function markCommands(text: Text): DecorationSet {
 
 const commandLines = EditorView.decorations.compute(["doc"], ({ doc }) => markCommands(doc));
 
-async function extensionsFor(language: Language, languages: IEditorLanguageRegistry): Promise<Extension> {
+export async function extensionsFor(language: Language, languages: IEditorLanguageRegistry): Promise<Extension> {
   if (language === "python") return commandLines;
   const support = (await languages.getLanguage(language === "yaml" ? "text/x-yaml" : "text/x-sh"))?.support ?? [];
   // The first language wins, so this one takes the place of the kernel's without changing the cell's model.

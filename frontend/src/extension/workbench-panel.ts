@@ -3,6 +3,7 @@
 
 import { Dialog, showDialog } from "@jupyterlab/apputils";
 import type { Cell, ICodeCellModel } from "@jupyterlab/cells";
+import type { IEditorLanguageRegistry } from "@jupyterlab/codemirror";
 import { PathExt } from "@jupyterlab/coreutils";
 import type { NotebookPanel } from "@jupyterlab/notebook";
 import type { Kernel } from "@jupyterlab/services";
@@ -30,12 +31,13 @@ export class Workbench extends BoxPanel {
   constructor(
     private readonly panel: NotebookPanel,
     dock: NotebookDock,
+    languages: IEditorLanguageRegistry,
     leave: () => void,
   ) {
     super({ spacing: 0 });
     this.addClass("k8slab-workbench");
     this.parts = partsOf(panel);
-    this.task = new TaskPane(panel, this.parts, () => this.afterRun());
+    this.task = new TaskPane(panel, this.parts, languages, () => this.afterRun());
     const { board, terminal } = dock.lend();
     this.terminal = terminal;
     const hasTask = this.parts.some(({ role }) => role !== "setup");

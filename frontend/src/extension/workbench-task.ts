@@ -1,11 +1,13 @@
 // The workbench's task pane: the text of an exercise with its answer fields and Check buttons.
 
 import type { Cell, CodeCell } from "@jupyterlab/cells";
-import { CodeEditor, CodeEditorWrapper } from "@jupyterlab/codeeditor";
+import type { IEditorLanguageRegistry } from "@jupyterlab/codemirror";
 import { NotebookActions, type NotebookPanel } from "@jupyterlab/notebook";
 import { SimplifiedOutputArea } from "@jupyterlab/outputarea";
 import { Panel, Widget } from "@lumino/widgets";
 import { button, element } from "../terminal/dom";
+import { languageOf } from "./cell-language";
+import { extensionsFor } from "./highlighting";
 import { ASSIGNMENT, type Part, sourceOf } from "./workbench-cells";
 
 export class TaskPane extends Panel {
@@ -17,6 +19,7 @@ export class TaskPane extends Panel {
   constructor(
     private readonly panel: NotebookPanel,
     private readonly parts: Part[],
+    private readonly languages: IEditorLanguageRegistry,
     private readonly afterRun: () => void,
   ) {
     super();
@@ -81,17 +84,14 @@ export class TaskPane extends Panel {
     const assignment = ASSIGNMENT.exec(sourceOf(cell));
     if (assignment) this.addNode(answerField(cell, assignment[1], assignment[2]));
     else {
-      const factory = this.panel.content.contentFactory.editorFactory;
-      const editorOptions = { config: { lineNumbers: true, lineWrap: true } };
-      const isYaml = /^(apiVersion:|kind:|#.*YAML)/m.test(sourceOf(cell)) && !/^\w+ *=/.test(sourceOf(cell));
-      const mimeType = isYaml ? "text/x-yaml" : cell.model.mimeType;
-      const model = new CodeEditor.Model({ sharedModel: cell.model.sharedModel, mimeType });
-      this.disposed.connect(() => model.dispose());
-      const editor = new CodeEditorWrapper({ model, factory, editorOptions });
-      editor.node.querySelector(".cm-content")?.setAttribute("aria-label", "Your answer");
-      editor.addClass("k8slab-workbench-answer");
-      editor.toggleClass("k8slab-yaml-cell", isYaml);
-      this.addWidget(editor);
+      const isYaml = languageOf(sourceOf(cell)) === "yaml" || /^#.*YAML/.test(sourceOf(cell));
+      const host = element("div", { class: "k8slab-workbench-answer" });
+      const config = { lineNumbers: !isYaml, lineWrap: true };
+      const editor = this.panel.content.contentFactory.editorFactory({ host, model: cell.model, config });
+      host.querySelector(".cm-content")?.setAttribute("aria-label", "Your answer");
+      void extensionsFor(isYaml ? "yaml" : "python", this.languages).then((found) => editor.injectExtension(found));
+      this.disposed.connect(() => editor.dispose());
+      this.addNode(host);
       this.addButton(isYaml ? "Apply" : "Run", () => [cell], "");
     }
     this.addOutput(cell).toggleClass("k8slab-errors-only", Boolean(assignment));

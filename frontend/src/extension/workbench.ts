@@ -2,6 +2,7 @@
 
 import type { JupyterFrontEndPlugin } from "@jupyterlab/application";
 import type { Cell } from "@jupyterlab/cells";
+import { IEditorLanguageRegistry } from "@jupyterlab/codemirror";
 import { INotebookTracker, NotebookActions, type NotebookPanel } from "@jupyterlab/notebook";
 import { BoxLayout, Widget } from "@lumino/widgets";
 import { addStyle } from "../bundles";
@@ -13,13 +14,13 @@ import { createsLab, setSkipped } from "./workbench-cells";
 import { Workbench } from "./workbench-panel";
 
 /** Add the button that opens the workbench. It opens at once if it was open before a page reload. */
-function offerWorkbench(panel: NotebookPanel, dock: Dock, opensFirst: boolean): void {
+function offerWorkbench(panel: NotebookPanel, dock: Dock, languages: IEditorLanguageRegistry): void {
   const key = () => `k8slab:workbench:${panel.context.path}`;
   const notebookParts = [panel.toolbar, panel.contentHeader, panel.content];
 
   const open = () => {
     sessionStorage.setItem(key(), "open");
-    const workbench: Workbench = new Workbench(panel, dock.of(panel), () => leave(workbench));
+    const workbench: Workbench = new Workbench(panel, dock.of(panel), languages, () => leave(workbench));
     for (const part of notebookParts) part.hide();
     BoxLayout.setStretch(workbench, 1);
     (panel.layout as BoxLayout).addWidget(workbench);
@@ -49,20 +50,20 @@ function offerWorkbench(panel: NotebookPanel, dock: Dock, opensFirst: boolean): 
   };
   NotebookActions.executed.connect(unskip, panel);
   const remembered = sessionStorage.getItem(key());
-  if (remembered ? remembered === "open" : opensFirst) open();
+  if (remembered ? remembered === "open" : courseMetadata(panel).workbench) open();
 }
 
 export const workbenchPlugin: JupyterFrontEndPlugin<void> = {
   id: "k8slab:workbench",
   description: "Shows an exercise as task, terminal and live board side by side.",
   autoStart: true,
-  requires: [INotebookTracker, IDock],
-  activate(_app, tracker: INotebookTracker, dock: Dock) {
+  requires: [INotebookTracker, IDock, IEditorLanguageRegistry],
+  activate(_app, tracker: INotebookTracker, dock: Dock, languages: IEditorLanguageRegistry) {
     addStyle(css);
     forEachNotebook(tracker, async (panel) => {
       await panel.context.ready;
-      const { exercise, workbench = false } = courseMetadata(panel);
-      if ((exercise || workbench) && createsLab(panel)) offerWorkbench(panel, dock, workbench);
+      const { exercise, workbench } = courseMetadata(panel);
+      if ((exercise || workbench) && createsLab(panel)) offerWorkbench(panel, dock, languages);
     });
   },
 };
