@@ -64,7 +64,7 @@ class Client:
         field_selector: str = "",
         **options: Any,
     ) -> ListBody:
-        """List the matching objects, in all namespaces if `namespace` is None. See `api.request.Options` for options."""
+        """List the matching objects, in all namespaces if `namespace` is None. `options`: `api.request.Options`."""
         chosen = Options(label_selector=label_selector, field_selector=field_selector, **options)
         return self._send("list", resource, None, namespace, options=chosen)
 

@@ -154,7 +154,7 @@ class Ring:
         return {"text/plain": repr(self), "text/html": ring_html(self.members, self.messages, self.links)}
 
     def controls(self) -> Any:
-        """Show the ring with buttons to deliver or drop a message, cut a link, or time out a member (needs ipywidgets)."""
+        """Show the ring with buttons for messages, links and election timeouts (needs ipywidgets)."""
         from k8slab.widgets.ring import RingPanel
 
         return RingPanel(self)

@@ -227,7 +227,7 @@ def _auditing(cluster: Cluster, path: str | Path | None, policy: str | Path | No
         return None
     if path is None or policy is None:
         # kube-apiserver audits nothing then, and says so in its log only: easily overlooked.
-        raise ServeError("--audit-log-path and --audit-policy-file belong together")
+        raise ServeError("--audit-log-path and --audit-policy-file must be used together")
     return Auditing(cluster.server, path, policy)
 
 

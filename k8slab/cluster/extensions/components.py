@@ -235,7 +235,7 @@ def identity(service_account: str) -> UserInfo:
         return ADMIN
     namespace, slash, name = service_account.partition("/")
     if not (namespace and slash and name):
-        raise ControllerError(f"service_account is namespace/name, not {service_account!r}")
+        raise ControllerError(f"service_account must have the form namespace/name, not {service_account!r}")
     groups = ("system:serviceaccounts", f"system:serviceaccounts:{namespace}", "system:authenticated")
     return UserInfo(name=f"system:serviceaccount:{namespace}:{name}", groups=groups)
 
