@@ -39,7 +39,7 @@ def test_test_cells_judge_the_answers_in_the_notebook(monkeypatch):
     exec(cells["once"], namespace)
     exec(cells["again"], namespace)
     namespace["manifest"] = namespace["manifest"].replace("  template:", "  backoffLimit: 0\n  template:")
-    with pytest.raises(NotMet, match="What to look at: A standalone Pod") as caught:
+    with pytest.raises(NotMet, match="Hint: A standalone Pod") as caught:
         exec(cells["again"], namespace)
     assert caught.value._render_traceback_()[0] == "the report failed, and it was not retried"
 

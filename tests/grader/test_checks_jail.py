@@ -161,7 +161,7 @@ def test_checks_reach_nothing_in_a_batch_and_in_a_regrade(course, canaries, warm
     ada = course.grade()["ada"]
     assert (lost(ada), ada.score, ada.isolation in jail.TIERS[:2]) == ({}, 3, True)
     (course.rubrics / "probe/checks.py").write_text(CHECKS + "# changed")
-    assert list(regrade(course.out)) == ["nobody has other points"]
+    assert list(regrade(course.out)) == ["no grades changed"]
     canaries.assert_untouched()
 
 
