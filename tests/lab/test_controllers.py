@@ -136,7 +136,7 @@ def test_the_same_in_a_fork_in_the_past_and_from_a_file(tmp_path):
         one.run(20 + lab.now - one.now)
     lab.run("20s")
     assert {states(one) for one in (loaded, early, late)} == {states(lab)}
-    with pytest.raises(JournalError, match=r"learner's controller 'website'.*controllers=\[website\]"):
+    with pytest.raises(JournalError, match=r"custom controller 'website'.*controllers=\[website\]"):
         Lab.load(tmp_path / "lab.k8slab")
 
 
