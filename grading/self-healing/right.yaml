@@ -3,7 +3,7 @@ from-the-defaults:
   thought: 50 s until NotReady plus 300 s. A power cut only causes the unreachable taint.
   cells:
     eviction: |
-      eviction_seconds = 350
+      eviction_seconds = 50 + 300
     fast: |
       apiVersion: apps/v1
       kind: Deployment
