@@ -39,7 +39,7 @@ def check_exercise(
     exercise = exercise.resolve()
     notebook = read_exercise(exercise)
     right, wrong = load_right(rubrics / exercise.name), load_wrong(rubrics / exercise.name)
-    names = Counter(["reference", "untouched", *(one.name for one in (*right, *wrong))])
+    names = Counter(["reference", "untouched", *(one.name for one in right), *(one.name for one in wrong)])
     if repeated := [name for name, count in names.items() if count > 1]:
         raise K8sLabError(f"{rubrics / exercise.name}: give each solution its own name: {', '.join(repeated)}")
     rubric = load_rubrics(rubrics, exercise.parent).get(exercise.name)
