@@ -9,7 +9,7 @@ from k8slab.course.folder import fingerprint, prepare
 from k8slab.course.path import DONE, CoursePath
 from tests.notebooks.lessons import COURSE, load
 
-#: The code cells of each lesson of that release, except those that raise on purpose.
+#: The cells of each lesson of that release that use its support files: set-up, questions, challenge and check.
 EARLIER = load(Path(__file__).parent / "earlier_lessons.json")
 
 
@@ -24,7 +24,7 @@ def test_updating_an_earlier_course_folder_keeps_work_and_progress(tmp_path):
     cells = [{"cell_type": "code", "source": source} for source in EARLIER[name]]
     handed_out = json.dumps({"cells": cells, "metadata": {}})
     files = {
-        f"en/{name}.ipynb": handed_out.replace("lab.view()", "lab.view()  # my note"),
+        f"en/{name}.ipynb": handed_out.replace("seed=7)", "seed=7)  # my note"),
         f"en/{name}/checks.py": (COURSE.entry(name).support / "checks.py").read_text(encoding="utf-8"),
         ".k8slab/progress.json": json.dumps({name: checks}),
     }

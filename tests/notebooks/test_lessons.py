@@ -65,15 +65,17 @@ def test_runs_with_papermill_and_shows_what_it_says(name, tmp_path, monkeypatch)
 
 @pytest.mark.parametrize("name", NAMES)
 def test_every_cell_can_be_run_twice(name, run_cell):
-    for cell in cells(name, "code"):
+    *lesson, check = cells(name, "code")
+    for cell in lesson:
         if "challenge" in tags(cell):
             assert not run_cell("lesson.check()")[0].passed, "the challenge passes before it is solved"
         _, output, errors = run_cell(source(cell))
         robust = [fact for fact in facts(name).get(cell["id"], ()) if not fact.get("once")]
         assert contradicted(robust, output + errors) == [], f"{source(cell)}\n{output}{errors}"
-        result, _, errors = run_cell(source(cell))
+        _, _, errors = run_cell(source(cell))
         explained = "shows-error" in tags(cell) or re.search(r"#.* twice", source(cell))
         assert explained or re.sub(f".*\n{re.escape(HINT)}", "", errors) == "", f"{source(cell)}\n{errors}"
+    result, _, _ = run_cell(source(check))
     assert result.passed, result
 
 

@@ -10,7 +10,7 @@ same-address:
     why: The new Pod has a new IP address, and the shop still uses the old one.
 
 night:
-  question: "`worker-3` loses power. Where are its Pods running 15 minutes later?"
+  question: "`worker-3` loses power. Where are its Pods running seven minutes later?"
   choices:
   - text: On another node
     why: Only a controller creates replacement Pods, and these Pods do not have one.

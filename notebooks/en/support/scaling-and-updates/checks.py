@@ -11,10 +11,13 @@ def without_loss(case):
     case.expect(len(before) >= 3, f"{len(before)} of 3 replicas of shop are ready", hint="Keep `replicas: 3`.")
     load = lab.traffic("svc/shop", rps=100)
     lab.kubectl("set image deployment shop shop=shop:1.9", echo=False)
-    lab.run("3m")
+
+    def updated(lab):
+        return not before & {pod.metadata.name for pod in lab.list("pods", namespace="default")}
+
+    case.expect(lab.run_until(updated, "5m"), "the next update had not finished after five minutes")
+    lab.run("5s")
     load.stop()
-    left = before & {pod.metadata.name for pod in observe.deployed(lab, "shop")}
-    case.expect(not left, "the next update had not finished after three minutes")
     case.expect(
         not load.lost,
         f"the next update lost {load.lost} of {load.requests} requests",
