@@ -4,13 +4,14 @@ VENV := .venv
 BIN := $(VENV)/bin
 STAMP := $(VENV)/.installed
 LEARNER := $(VENV)/.learner
+DOCS := $(VENV)/.docs
 PIP := $(BIN)/python -m pip install --disable-pip-version-check --constraint constraints.txt
 WORKERS ?= 2
 FRONTEND := $(BIN)/python frontend/build.py --install-node
 # Installing builds the front end and copies the JupyterLab extension, so a change to it installs again.
 SOURCES := pyproject.toml constraints.txt frontend/package-lock.json $(wildcard frontend/src/*.* frontend/src/*/*.* k8slab/widgets/static/*)
 
-.PHONY: lab demo lite lite-serve test quick oldest bench lint format clean
+.PHONY: lab demo docs pictures lite lite-serve test quick oldest bench lint format clean
 
 lab: $(LEARNER)  ## JupyterLab on a fresh copy of the course
 	$(BIN)/k8slab lab
@@ -18,7 +19,14 @@ lab: $(LEARNER)  ## JupyterLab on a fresh copy of the course
 demo: $(LEARNER)  ## the main job, headless: apply, fail a worker, watch it heal
 	$(BIN)/k8slab demo
 
-lite:  ## the whole course as a site that runs in a browser alone: dist/lite
+docs: $(DOCS)  ## the manual as a site: dist/docs
+	rm -rf dist/docs
+	$(BIN)/python -m sphinx --quiet --fail-on-warning --fresh-env --doctree-dir dist/doctrees docs dist/docs
+
+pictures: $(STAMP)  ## the manual's pictures, from JupyterLab in Chromium
+	$(BIN)/python -m tools.make_pictures
+
+lite: docs  ## the whole course as a site that runs in a browser alone: dist/lite
 	lite/build dist/lite $(PYTHON)
 
 lite-serve: lite  ## look at it
@@ -56,17 +64,21 @@ format: $(STAMP)
 	$(FRONTEND) --format
 
 clean:
-	rm -rf $(VENV) .venv-oldest .venv-lite dist/lite frontend/node_modules .mypy_cache .ruff_cache .pytest_cache .import_linter_cache
+	rm -rf $(VENV) .venv-oldest .venv-lite dist/lite dist/docs dist/doctrees frontend/node_modules .mypy_cache .ruff_cache .pytest_cache .import_linter_cache
 
 $(BIN)/python:
 	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11) and "k8slab needs Python 3.11 or later; say which with: make PYTHON=python3.12 ...")'
 	$(PYTHON) -m venv $(VENV)
 
-# Learners get JupyterLab and the command for real clients, without the tests' tools. pip shows that it goes on.
+# Users get JupyterLab, the server and the grader, without the tests' tools. pip is not quiet, to show progress.
 $(LEARNER): $(SOURCES) | $(BIN)/python
 	@echo "Installing JupyterLab and k8slab into $(VENV): a few minutes, once."
-	@$(PIP) --editable '.[lab,serve]'
+	@$(PIP) --editable '.[lab,serve,grading]'
 	@touch $@
+
+$(DOCS): $(SOURCES) | $(BIN)/python
+	$(PIP) --quiet --editable '.[docs]'
+	touch $@
 
 $(STAMP): $(SOURCES) | $(BIN)/python
 	$(PIP) --quiet --editable '.[dev]'

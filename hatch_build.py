@@ -61,8 +61,9 @@ class CourseHook(BuildHookInterface):
                 ):
                     _copy(release, path, out / path.relative_to(root))
             build_data["force_include"][str(out / part)] = prefix + part
-        for page in _PAGES:
-            build_data["force_include"][str(root / page)] = prefix + page
+        # Only the manual's text is packed, because its pictures would make every download larger.
+        for page in (root / "CHANGELOG.md", *(root / "docs").rglob("*.md")):
+            build_data["force_include"][str(page)] = prefix + page.relative_to(root).as_posix()
 
     def finalize(self, version: str, build_data: dict[str, Any], artifact_path: str) -> None:
         """Remove the temporary folder."""

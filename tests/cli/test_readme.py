@@ -36,4 +36,4 @@ def test_its_links_lead_somewhere(text):
 def test_the_pages_that_it_names_are_told_by_k8slab_docs(text, capsys):
     assert main(["docs"]) == 0
     found = {Path(line).name for line in capsys.readouterr().out.splitlines()}
-    assert set(re.findall(r"`docs/([\w.]+)`", text)) == found
+    assert {"index.md", "tutorial.md"} <= set(re.findall(r"`docs/([\w.]+)`", text)) <= found

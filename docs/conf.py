@@ -1,0 +1,29 @@
+"""Sphinx configuration for the manual; `make docs` builds it into dist/docs."""
+
+import sys
+from pathlib import Path
+
+from k8slab import __version__
+
+sys.path.insert(0, str(Path(__file__).parent.parent / "tools"))
+
+project = "k8slab"
+release = __version__
+extensions = ["myst_parser", "sphinx.ext.autodoc", "sphinx.ext.napoleon", "sphinx_reference"]
+myst_heading_anchors = 3
+smartquotes = False  # it would turn the "--" of a flag into a dash
+
+default_role = "literal"
+add_module_names = False
+autodoc_default_options = {"members": True, "inherited-members": "object, tuple, str, dict, list, Struct, Widget"}
+autodoc_preserve_defaults = True
+autodoc_typehints = "signature"
+autodoc_class_signature = "mixed"
+napoleon_use_ivar = True
+python_maximum_signature_line_length = 100
+
+html_theme = "furo"
+html_title = f"k8slab {release}"
+html_copy_source = False
+html_show_copyright = False
+html_domain_indices = False

@@ -1,0 +1,67 @@
+"""The manual builds without warnings, and has no dead links and nothing from another host."""
+
+import re
+import subprocess
+import sys
+from pathlib import Path
+from urllib.parse import unquote, urlsplit
+
+import pytest
+
+ROOT = Path(__file__).parents[2]
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture(scope="module")
+def pages(tmp_path_factory):
+    out = tmp_path_factory.mktemp("manual")
+    command = [sys.executable, "-m", "sphinx", "--quiet", "--fail-on-warning", "docs", out]
+    built = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
+    assert built.returncode == 0, built.stderr
+    return {page: page.read_text("utf-8") for page in out.resolve().rglob("*.html")}
+
+
+def test_links_and_anchors_exist(pages):
+    for page, html in pages.items():
+        for link in set(re.findall(r'<[^>]* (?:href|src)="([^"]*)"', html)):
+            url = urlsplit(link)
+            if not url.netloc:
+                target = (page.parent / unquote(url.path)).resolve() if url.path else page
+                assert target.is_file(), f"{page.name}: {link}"
+                assert not url.fragment or f'id="{unquote(url.fragment)}"' in pages[target], f"{page.name}: {link}"
+
+
+def test_nothing_is_loaded_from_another_host(pages):
+    for page, html in pages.items():
+        assert not re.findall(r'<(?:script|link|img|iframe)[^>]* (?:href|src)="(?:https?:)?//[^"]*', html), page.name
+
+
+@pytest.mark.parametrize(
+    ("name", "expected"),
+    [
+        ("python", 'id="k8slab.Lab.fail_node"'),
+        ("python", 'id="k8slab.widgets.ClusterView"'),
+        ("exercises", 'id="k8slab.course.Case.expect"'),
+        ("exercises", 'id="k8slab.course.observe.eventually"'),
+        ("cli", "--one-notebook"),
+        ("magics", "%%node"),
+        ("kubectl", "port-forward"),
+        ("images", "memcached"),
+    ],
+)
+def test_reference_is_generated(pages, name, expected):
+    (html,) = (html for page, html in pages.items() if page.match(f"reference/{name}.html"))
+    assert expected in html
+
+
+def test_links_of_the_repository_pages_exist():
+    for page in ROOT.glob("*.md"):
+        for path, anchor in re.findall(r"\]\((?!\w+:)([^)#]+)#?([^)]*)\)", page.read_text("utf-8")):
+            assert (ROOT / path).exists(), f"{page.name}: {path}"
+            if anchor:
+                titles = re.findall(r"^#+ (.*)", (ROOT / path).read_text("utf-8"), re.M)
+                assert anchor in {re.sub(r"[^\w -]", "", title.lower()).replace(" ", "-") for title in titles}
+
+
+def test_pictures_stay_small():
+    assert sum(picture.stat().st_size for picture in ROOT.glob("docs/images/*")) < 3_000_000

@@ -1,0 +1,162 @@
+"""Take the pictures in docs/images/ by running the manual's own examples in JupyterLab and Chromium.
+
+Usage: python -m tools.make_pictures [gallery] [dock] [animation]
+"""
+
+from __future__ import annotations
+
+import io
+import re
+import sys
+import tempfile
+from pathlib import Path
+from typing import Any
+
+from PIL import Image
+from playwright.sync_api import sync_playwright
+
+from tests.browser.jupyter import CHROMIUM, FLAGS, Notebook, Server, write_notebook
+
+DOCS = Path(__file__).parent.parent / "docs"
+IMAGES = DOCS / "images"
+#: A code example, and the name of the picture that directly follows it, if any.
+EXAMPLE = re.compile(r"^```(?:python|yaml)\n(.*?)\n```\n(?:\n!\[[^\]]*\]\(images/([\w-]+)\.png\))?", re.S | re.M)
+RUN_CELL = """async index => { jupyterapp.shell.currentWidget.content.activeCellIndex = index;
+  await jupyterapp.commands.execute('notebook:run-cell'); }"""
+#: JupyterLab draws these over the outputs.
+HIDDEN = ".jp-cell-toolbar, .jp-OutputArea-promptOverlay { display: none !important }"
+
+ANIMATED = """
+from ipywidgets import HTML, VBox
+from k8slab import Lab
+lab = Lab(workers=3)
+lab.kubectl("create deployment web --image=nginx:1.29 --replicas=6", echo=False)
+lab.run("20s")
+caption = HTML()
+VBox([caption, lab.view(system=False)])
+"""
+#: The animation's frames: code to run, the caption, and milliseconds to show the result.
+FRAMES = (
+    ("", "Six replicas run on three workers.", 2000),
+    ("lab.fail_node('worker-1'); lab.run('1s')", "worker-1 loses power.", 1800),
+    ("lab.run('20s')", "worker-1 sends no more heartbeats.", 500),
+    ("lab.run('20s')", "worker-1 sends no more heartbeats.", 500),
+    ("lab.run('20s')", "The control plane marks the node NotReady.", 2000),
+    *[("lab.run('55s')", "Its Pods tolerate that for five minutes.", 400)] * 5,
+    ("lab.run_until(lambda lab: len(lab.list('pods', namespace='default')) == 8); lab.run('100ms')",
+     "The Pods are evicted, and the ReplicaSet creates new ones.", 2000),
+    ("lab.run('10s')", "Six replicas are ready again.", 3000),
+)  # fmt: skip
+
+
+class Studio:
+    """A JupyterLab server and a browser in which to take the pictures."""
+
+    def __init__(self, browser: Any, server: Server, folder: Path) -> None:
+        self.browser, self.server, self.folder = browser, server, folder
+
+    def gallery(self) -> None:
+        """Save the output of each example in the gallery."""
+        examples = _examples("gallery.md")
+        notebook = self._open("gallery", [code for code, _ in examples], 1000, 1500)
+        for index, (_, name) in enumerate(examples):
+            output = _run(notebook, index)
+            if name == "terminal":
+                output.locator(".xterm").click()
+                notebook.page.keyboard.type("kubectl get pods\n")
+                output.get_by_text("RESTARTS").wait_for()
+            if name:
+                _save(output.screenshot(), name)
+                # A live view that stays open would be redrawn after every later cell.
+                notebook.page.evaluate("jupyterapp.commands.execute('notebook:clear-cell-output')")
+        _close(notebook)
+
+    def dock(self) -> None:
+        """Save the whole window after the tutorial's first cells."""
+        cells = [code for code, _ in _examples("tutorial.md")[:4]]
+        notebook = self._open("tutorial", cells, 1280, 760)
+        notebook.run_cells(len(cells))
+        notebook.page.locator(".k8slab-docked canvas").first.wait_for()
+        notebook.page.wait_for_timeout(4000)
+        _save(notebook.page.screenshot(), "dock")
+        _close(notebook)
+
+    def animation(self) -> None:
+        """Save the README's animation of a node failure."""
+        notebook = self._open("animation", [ANIMATED], 1000, 1100)
+        output = _run(notebook, 0)
+        # The list of events is cut off, so that the README's commands fit on its first screen.
+        area = output.bounding_box()
+        area["height"] = output.get_by_text("Events", exact=True).bounding_box()["y"] - area["y"] - 7
+        frames = []
+        for code, caption, _ in FRAMES:
+            notebook.run(f"{code}\ncaption.value = '<b style=\"font-size: 18px\">{caption}</b>'")
+            output.get_by_text(caption).wait_for()
+            notebook.page.wait_for_timeout(2000)
+            frames.append(_image(notebook.page.screenshot(clip=area)))
+        first, *rest = _with_one_palette(frames)
+        durations = [duration for *_, duration in FRAMES]
+        first.save(IMAGES / "node-failure.gif", save_all=True, append_images=rest, duration=durations, loop=0)
+        _close(notebook)
+
+    def _open(self, name: str, cells: list[str], width: int, height: int) -> Notebook:
+        write_notebook(self.folder / f"{name}.ipynb", *cells)
+        notebook = Notebook(self.browser, self.server, f"{name}.ipynb", viewport={"width": width, "height": height})
+        notebook.page.set_default_timeout(90_000)
+        notebook.page.add_style_tag(content=HIDDEN)
+        return notebook
+
+
+def _examples(page: str) -> list[tuple[str, str]]:
+    return EXAMPLE.findall((DOCS / page).read_text(encoding="utf-8"))
+
+
+def _run(notebook: Notebook, index: int) -> Any:
+    """Run a cell, and return its last output once the widgets have had time to draw."""
+    notebook.page.evaluate(RUN_CELL, index)
+    output = notebook.page.locator(".jp-CodeCell").nth(index).locator(".jp-OutputArea-output").last
+    output.scroll_into_view_if_needed()
+    notebook.page.wait_for_timeout(4000)
+    return output
+
+
+def _with_one_palette(frames: list[Image.Image]) -> list[Image.Image]:
+    """Reduce all frames to the same 256 colours, because a palette for each frame makes a GIF flicker."""
+    width, height = frames[0].size
+    strip = Image.new("RGB", (width, height * len(frames)))
+    for index, frame in enumerate(frames):
+        strip.paste(frame, (0, index * height))
+    strip = strip.quantize(256, Image.Quantize.MAXCOVERAGE, kmeans=1, dither=Image.Dither.NONE)
+    return [strip.crop((0, top, width, top + height)) for top in range(0, strip.height, height)]
+
+
+def _image(screenshot: bytes) -> Image.Image:
+    return Image.open(io.BytesIO(screenshot)).convert("RGB")
+
+
+def _save(screenshot: bytes, name: str) -> None:
+    _image(screenshot).save(IMAGES / f"{name}.png", optimize=True)
+    print(name, flush=True)
+
+
+def _close(notebook: Notebook) -> None:
+    if tracebacks := [error for error in notebook.errors if error not in notebook.console]:
+        raise RuntimeError("\n".join(tracebacks))
+    notebook.close()
+
+
+def main() -> None:
+    """Take the pictures of the groups that the command line names, or of all groups."""
+    IMAGES.mkdir(exist_ok=True)
+    with tempfile.TemporaryDirectory() as folder, sync_playwright() as playwright:
+        server = Server(Path(folder))
+        try:
+            studio = Studio(playwright.chromium.launch(executable_path=CHROMIUM, args=FLAGS), server, Path(folder))
+            for group in sys.argv[1:] or ("animation", "dock", "gallery"):
+                getattr(studio, group)()
+        finally:
+            server.close()
+
+
+if __name__ == "__main__":
+    main()
