@@ -120,7 +120,10 @@ class Course(NamedTuple):
     @property
     def entries(self) -> list[Entry]:
         """All steps in order: each lesson, followed by its exercises."""
-        return [entry for lesson in self.lessons for entry in (lesson, *lesson.exercises)]
+        entries: list[Entry] = []
+        for lesson in self.lessons:
+            entries += [lesson, *lesson.exercises]
+        return entries
 
     def entry(self, name: str) -> Entry | None:
         """Return the lesson or exercise with this current or former name, or None."""
