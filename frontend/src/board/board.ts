@@ -5,7 +5,7 @@ import { blocks, CHIPS, detail, hit, TILES } from "../../../k8slab/widgets/stati
 import { Mirror, nodeText, podText } from "../../../k8slab/widgets/static/mirror.js";
 import { Painter } from "../../../k8slab/widgets/static/paint.js";
 import type { Session } from "../../../k8slab/widgets/static/session.js";
-import { type CardPlan, layoutCards } from "./cardLayout";
+import { type CardPlan, layoutCards } from "./card-layout";
 import { Cards } from "./cards";
 import type { Changes, Cluster, Rect, Thing } from "./types";
 

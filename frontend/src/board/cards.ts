@@ -2,8 +2,8 @@
 
 import type { Painter } from "../../../k8slab/widgets/static/paint.js";
 import { POWERED_OFF, READY } from "../../../k8slab/widgets/static/replica.js";
-import { PAD, shorten } from "./cardHeader";
-import { type Card, type CardPlan, CHIP_INSET, NAME_SIZE, NOT_SCHEDULED, STATUS_SIZE, statusText } from "./cardLayout";
+import { PAD, shorten } from "./card-header";
+import { type Card, type CardPlan, CHIP_INSET, NAME_SIZE, NOT_SCHEDULED, STATUS_SIZE, statusText } from "./card-layout";
 import type { Cluster, Look, Rect } from "./types";
 
 declare const LOOK: Look;

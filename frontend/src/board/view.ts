@@ -14,7 +14,7 @@ import { Session } from "../../../k8slab/widgets/static/session.js";
 import { Tip } from "../../../k8slab/widgets/static/tip.js";
 import { Stage } from "../diagram/stage";
 import { Board, type Space } from "./board";
-import { CatchUp } from "./catchUp";
+import { CatchUp } from "./catch-up";
 import { Toolbar } from "./toolbar";
 import type { ClusterNode, Thing } from "./types";
 

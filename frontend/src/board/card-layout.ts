@@ -2,7 +2,7 @@
 
 import { CHIPS, TILES } from "../../../k8slab/widgets/static/layout.js";
 import { CONTROL_PLANE, NO_NODE } from "../../../k8slab/widgets/static/replica.js";
-import { CardHeader, type Grid, type HeaderForm, PAD } from "./cardHeader";
+import { CardHeader, type Grid, type HeaderForm, PAD } from "./card-header";
 import type { Cluster, ClusterNode, Measure, Rect } from "./types";
 
 const MARGIN = 10;
