@@ -92,7 +92,7 @@ def test_the_machines_own_kubectl_is_not_asked_by_accident(shell, line):
     error = shell.run_cell(line).error_in_exec
     assert type(error).__name__ == "UsageError"
     assert str(error).startswith("!kubectl would talk to the cluster")
-    assert "without the exclamation mark: kubectl get pods." in str(error)
+    assert "leave out the exclamation mark: kubectl get pods." in str(error)
 
 
 def test_another_cluster_that_is_named_is_asked():

@@ -16,7 +16,7 @@ def test_a_cluster_is_made_anew():
     assert "was refused" in lab.kubectl("get nodes", echo=False).stderr
 
     made = master.sh("kubeadm init --service-cidr 10.0.0.0/16", echo=False)
-    assert "whatever --service-cidr says" in made.stderr
+    assert "--service-cidr is ignored" in made.stderr
     assert made.exit_code == 0 and "Your Kubernetes control-plane has initialized successfully!" in made.stdout
     assert "localhost:8080 was refused" in master.sh("kubectl get nodes", echo=False).stderr
     assert worker.sh(made.stdout.splitlines()[-1], echo=False).exit_code == 0
