@@ -10,6 +10,7 @@
 
 import json
 import re
+from functools import cache
 from pathlib import Path
 
 import yaml
@@ -37,6 +38,7 @@ def tags(cell):
     return cell["metadata"].get("tags", ())
 
 
+@cache
 def facts(name):
     return yaml.safe_load((Path(__file__).parent / "facts" / f"{name}.yaml").read_text(encoding="utf-8"))
 
