@@ -26,7 +26,7 @@ def orders(lab):
     "`machine` is the node on which orders ran",
     task=1,
     answers=("machine", "journal"),
-    hint="`kubectl get pods -o wide` has a column `NODE`, also for a Pod that is Terminating.\n"
+    hint="`kubectl get pods -o wide` shows the `NODE` column, even for a Pod that is Terminating.\n"
     'Find the row of `orders`, and write its node like this: `machine = "worker-9"`.',
 )
 def right_machine(case):
@@ -55,7 +55,7 @@ def reached(case):
     case.expect(
         observe.connects(lab, "orders", 6379),
         "nothing answers at orders on port 6379",
-        hint="The Service needs the port 6379 and the labels of your Pods. `kubectl describe service orders` shows "
+        hint="The Service needs port 6379 and a selector for your Pods. `kubectl describe service orders` shows "
         "both. To replace it, run `kubectl delete service orders` first.",
     )
 

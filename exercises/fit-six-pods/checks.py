@@ -34,7 +34,7 @@ def expect_taint(case, lab):
     "All six Pods run on the two worker nodes",
     answers=("journal",),
     hint="`press` fits beside one Pod of `till`, and `oven` beside three. The scheduler never moves a running Pod, "
-    "but it places a re-created one again.\n"
+    "but it does schedule its replacement.\n"
     "Scale `till` to 0 replicas, wait until `press` runs, and scale `till` back to 4.",
 )
 def all_run(case):
@@ -47,7 +47,7 @@ def all_run(case):
 @check(
     "Their CPU requests are unchanged",
     answers=("journal",),
-    hint="The applications need what they request. Change where they run instead.",
+    hint="The applications need that much CPU. Change where they run instead.",
 )
 def requests(case):
     lab = case.replay()

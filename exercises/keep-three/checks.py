@@ -62,8 +62,8 @@ def not_more(case):
     "`maker` names the controller that created the Pod",
     task=3,
     answers=("maker",),
-    hint="Run `kubectl describe replicaset shop`, and find the event `Created pod` at the end.\n"
-    'The column `From` has the name: `maker = "replicaset-controller"`.',
+    hint="Run `kubectl describe replicaset shop`, and find the `Created pod` event at the end.\n"
+    'The `From` column shows the name: `maker = "replicaset-controller"`.',
 )
 def created(case):
     answer = case.answer("maker", str).strip()

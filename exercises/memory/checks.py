@@ -24,7 +24,7 @@ def stable(case):
 @check(
     "The cache runs without restarts",
     answers=("journal",),
-    hint="`kubectl describe pod` shows why the container ended, under `Last State`.\n"
+    hint="`kubectl describe pod` shows why the container exited, under `Last State`.\n"
     "`OOMKilled` means that it used more memory than its limit. The variable `CACHE` sets how much it uses.\n"
     "Run `kubectl set env deployment/cache CACHE=150M`.",
 )

@@ -19,7 +19,7 @@ def cpu_requests(pods):
     "All four replicas are ready, and request at least 200m of CPU",
     answers=("journal",),
     hint="The ReplicaSet creates the Pods. `kubectl describe replicaset` shows its events.\n"
-    "`exceeded quota` shows what the namespace may request, what it already requests, and what the next Pod "
+    "`exceeded quota` shows the namespace's quota, how much of it is already used, and what the next Pod "
     "needs.\n"
     "Run `kubectl set resources deployment shop --requests=cpu=500m`.",
 )

@@ -26,7 +26,7 @@ def accepted(case):
 @check(
     "Three replicas run, with LIMIT set to 100",
     answers=("manifest",),
-    hint="Look at the column `STATUS` of `kubectl get pods`. `kubectl describe pod NAME` shows the reason.\n"
+    hint="Look at the `STATUS` column of `kubectl get pods`. `kubectl describe pod NAME` shows the reason.\n"
     "Two digits of the image tag are swapped. It must be `nginx:1.29`.",
 )
 def runs(case):

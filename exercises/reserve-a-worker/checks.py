@@ -43,7 +43,7 @@ def web_elsewhere(case):
     task=2,
     answers=("journal",),
     hint="`tolerations` and `nodeSelector` belong in `spec.template.spec`, next to `containers`.\n"
-    "`tolerations` is a list whose item has `key`, `value` and `effect` as in your taint. Below "
+    "`tolerations` is a list. Add one item with the `key`, `value` and `effect` of your taint. Under "
     "`nodeSelector`, write `kubernetes.io/hostname: worker-2`.",
 )
 def render_there(case):
@@ -62,7 +62,7 @@ def render_there(case):
     case.expect(
         len(observe.deployed(lab, "render")) == 2,
         "a new replica of render cannot start on worker-2",
-        hint="The Pod template needs a toleration for each taint of the node.",
+        hint="The Pod template needs a toleration for each taint on the node.",
     )
     # Without worker-2, a mere preference for it sends a Pod elsewhere. A cordon would not do: a Pod can tolerate it.
     lab.fail_node("worker-2")

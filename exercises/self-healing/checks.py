@@ -64,7 +64,7 @@ def accepted(case):
     "Lost Pods are replaced",
     task=1,
     answers=("manifest",),
-    hint="A Deployment replaces its Pods, as long as they may run on another node.",
+    hint="A Deployment replaces its Pods, as long as they can be scheduled on another node.",
 )
 def comes_back(case):
     lab = case.begin(started, "manifest", 3)

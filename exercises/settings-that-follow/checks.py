@@ -40,7 +40,7 @@ def served(case, lab):
 @check(
     "The page comes from the ConfigMap",
     answers=("manifest",),
-    hint="Mount the ConfigMap as a volume. Each of its keys becomes a file in the directory `mountPath`.\n"
+    hint="Mount the ConfigMap as a volume. Each of its keys becomes a file in the `mountPath` directory.\n"
     "Add an item with `name: menu` and a `configMap` named `menu` to the Pod's `volumes`. Add an item with "
     "`name: menu` and `mountPath: /usr/share/nginx/html` to the container's `volumeMounts`.",
 )

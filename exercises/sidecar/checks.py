@@ -65,7 +65,7 @@ def shown(case):
     "The Job completes when the report finishes",
     answers=("manifest",),
     hint="The kubelet stops a sidecar container when the regular containers have exited.\n"
-    "A sidecar is an entry of `initContainers` with `restartPolicy: Always`.",
+    "A sidecar is an item in `initContainers` with `restartPolicy: Always`.",
 )
 def complete(case):
     lab = started(case, workers=1)

@@ -29,7 +29,7 @@ def restarts(lab):
 @check(
     "It starts without a restart, even when it needs two minutes",
     answers=("manifest",),
-    hint="A startup probe holds back the liveness probe until the application has started.\n"
+    hint="A startup probe delays the liveness probe until the application has started.\n"
     "Copy the `livenessProbe`, rename the copy to `startupProbe`, and add `failureThreshold: 36` to it.",
 )
 def comes_up(case):
@@ -57,7 +57,7 @@ def restarted(case):
     case.expect(
         all(map(observe.restarts, pods(lab))),
         "a minute after the application hung, it had not been restarted",
-        hint="Only a liveness probe restarts a container that has started. It acts after `periodSeconds` times "
+        hint="After startup, only the liveness probe can trigger a restart. It acts after `periodSeconds` times "
         "`failureThreshold`.",
     )
 

@@ -27,7 +27,7 @@ def replace(lab, names):
     "Each replica can be reached by its name",
     points=2,
     answers=("manifest",),
-    hint="A StatefulSet's Pods get DNS names under the Service that it names: `serviceName: db`.",
+    hint="A StatefulSet's Pods get DNS names under the Service named in its spec: `serviceName: db`.",
 )
 def by_name(case):
     lab = case.begin(started)
@@ -39,7 +39,7 @@ def by_name(case):
     "The names still work after replicas were replaced",
     points=2,
     answers=("manifest",),
-    hint="A StatefulSet gives a replacement Pod the name of the old one, and DNS follows its new IP address.",
+    hint="A StatefulSet gives a replacement Pod the name of the old one, and that name resolves to its new IP address.",
 )
 def after_loss(case):
     lab = case.begin(started)

@@ -25,7 +25,7 @@ def orders(lab):
 @check(
     "machine is the node on which orders ran",
     answers=("machine", "journal"),
-    hint="`kubectl get pods -o wide` shows the node of each Pod, also of one that is Terminating.",
+    hint="`kubectl get pods -o wide` shows the node of each Pod, even one that is Terminating.",
 )
 def right_machine(case):
     machine, failed = case.answer("machine", str).strip().lower(), failed_nodes(case)
@@ -51,7 +51,7 @@ def reached(case):
     case.expect(
         observe.connects(lab, "orders", 6379),
         "nothing answers at orders on port 6379",
-        hint="The Service needs the port 6379 and the labels of your Pods. `kubectl describe service orders` shows "
+        hint="The Service needs port 6379 and a selector for your Pods. `kubectl describe service orders` shows "
         "both. To replace it, run `kubectl delete service orders` first.",
     )
 

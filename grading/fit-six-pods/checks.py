@@ -46,7 +46,7 @@ def press_runs(case):
     "All six Pods run on the two worker nodes, with their CPU requests unchanged",
     points=3,
     answers=("journal",),
-    hint="press fits beside one Pod of till, and oven beside three. The scheduler places a re-created Pod again.",
+    hint="press fits beside one Pod of till, and oven beside three. Replacement Pods are scheduled from scratch.",
 )
 def all_run(case):
     lab = case.replay()

@@ -44,7 +44,7 @@ def comes_back(case):
     "The Deployment shop replaces Pods that are lost with their node",
     points=2,
     answers=("journal",),
-    hint="A Deployment replaces the Pods of a failed node after about six minutes, if they may run on another node.",
+    hint="A Deployment replaces the Pods of a failed node after about six minutes, if another node can run them.",
 )
 def survives(case):
     lab = restored(case)

@@ -70,7 +70,7 @@ def render_there(case):
     case.expect(
         len(observe.deployed(lab, "render")) == 2,
         "a new replica of render cannot start on worker-2",
-        hint="The Pod template needs a toleration for each taint of the node.",
+        hint="The Pod template needs a toleration for each taint on the node.",
     )
     # Without worker-2, a mere preference for it sends a Pod elsewhere. A cordon would not do: a Pod can tolerate it.
     lab.fail_node("worker-2")

@@ -48,7 +48,7 @@ def comes_up(case):
     "It is restarted within a minute when it hangs",
     points=2,
     answers=("manifest",),
-    hint="Only a liveness probe notices a hang, and it notices late if its delay or its threshold is large.",
+    hint="Only a liveness probe notices a hang, and a long period or a high threshold makes it react slowly.",
 )
 def restarted(case):
     lab = started(case, "55s", hangs_after="170s")
@@ -58,7 +58,7 @@ def restarted(case):
     case.expect(
         all(map(observe.restarts, pods(lab))),
         "a minute after the application hung, it had not been restarted",
-        hint="Only a liveness probe restarts a container that has started. It acts after `periodSeconds` times "
+        hint="After startup, only the liveness probe can trigger a restart. It acts after `periodSeconds` times "
         "`failureThreshold`.",
     )
 

@@ -58,7 +58,7 @@ def reached(case):
     case.expect(any(one.metadata.name == team for one in lab.list("services")), f"there is no Service named {team}")
     case.expect(
         observe.find(lab, "services", team, namespace),
-        "the Service is not in the namespace that has the most Pods of your team",
+        "the Service is not in the namespace where your team has the most Pods",
         hint="A Service selects Pods only in its own namespace. Set `metadata.namespace`.",
     )
     wanted = {pod.metadata.name for pod in team_pods(case, lab, ",part=web") if pod.metadata.namespace == namespace}
