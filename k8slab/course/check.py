@@ -1,13 +1,7 @@
-"""Checks: functions that look at a learner's answers and at clusters made from them.
+"""Checks: functions that examine a learner's answers and the clusters built from them.
 
-The same kind of check serves learners (with hints, on public cases) and graders (hidden, on clusters with other seeds,
-sizes and faults). A check only ever sees answers as plain data; it makes its own labs.
-
-    @check("Three replicas run", points=2, answers=("manifest",), hint="spec.replicas sets the number of Pods.")
-    def three_replicas(case):
-        lab = case.lab(workers=3)
-        lab.apply(case.answer("manifest"), echo=False)
-        case.expect(lab.run_until(ready(3), "2m"), "fewer than 3 Pods are ready")
+Public checks give learners hints. Hidden checks grade the same requirements on clusters with other seeds, sizes and
+faults. A check sees answers only as plain data, and creates its own labs.
 """
 
 from __future__ import annotations
@@ -46,7 +40,18 @@ class Failed(K8sLabError):
 
 
 class Verdict:
-    """What a check found: ``passed``, ``points`` of ``max_points``, why not, what to look at, and a picture (HTML)."""
+    """The result of one check.
+
+    Attributes:
+        name (str): The name of the check function.
+        title (str): The check's title.
+        passed (bool): Whether the check passed.
+        points (float): The points earned.
+        max_points (float): The points available.
+        reason (str): Why the check failed.
+        hint (str): What the learner can do about it.
+        picture (str): The board of the failed check's last lab, as HTML.
+    """
 
     def __init__(self, check: Check, passed: bool, reason: str = "", picture: str = "", hint: str = "") -> None:
         self.name, self.title, self.max_points = check.name, check.title, check.points
@@ -57,7 +62,7 @@ class Verdict:
         self.picture = picture
 
     def as_dict(self) -> dict[str, Any]:
-        """The verdict as plain data (the picture apart)."""
+        """Return the verdict as plain data, without the picture."""
         return {
             "name": self.name,
             "title": self.title,
@@ -70,11 +75,26 @@ class Verdict:
 
 
 class Case:
-    """What a check works with: the answers, labs of its own, and the learner's journal.
+    r"""The argument of a check function: it provides the learner's answers and creates labs to test them on.
 
-    ``seed`` makes the labs: a grader uses other seeds than the learner saw. ``scenario`` is the text of the file that
-    prepares the exercise's lab, where it has one: then only what was done on such a lab counts. ``own`` has the
-    learner's own values, where the exercise gives each learner others (``own.py``).
+    A method that "fails the check" raises ``Failed``, which ends the check with a message for the learner. k8slab
+    creates the case, so you need the constructor only to test a check.
+
+    Args:
+        answers: The learner's answers by name.
+        seed: The seed of the case's labs. Grading uses other seeds than the learner saw.
+        journal: The actions that the learner performed on ``lab``.
+        done_on: That lab itself, if it is in this process.
+        scenario: The source of the exercise's ``scenario.py``. If there is one, only work on its lab counts.
+        own: This learner's values, if the exercise has per-learner variants.
+
+    Attributes:
+        own (dict): This learner's values.
+
+    Examples:
+        >>> case = Case({"manifest": "apiVersion: v1\nkind: Namespace\nmetadata: {name: shop}"})
+        >>> case.applied().get("namespace/shop")
+        <Namespace shop>
     """
 
     def __init__(
@@ -93,7 +113,19 @@ class Case:
         self.shortcuts = ""
 
     def answer(self, name: str, kind: type | tuple[type, ...] = object) -> Any:
-        """The answer of this name. Fails the check where there is none, or where it is not of type ``kind``."""
+        """Return one of the learner's answers.
+
+        Args:
+            name: The name of the notebook variable.
+            kind: The expected type, or a tuple of types.
+
+        Raises:
+            Failed: The answer is missing, empty or of another type.
+
+        Examples:
+            >>> Case({"replicas": 3}).answer("replicas", int)
+            3
+        """
         value = self._answers.get(name)
         if is_blank(value):
             raise Failed(NO_MANIFEST if is_manifest_name(name) else f"there is no answer yet: `{name}` is empty")
@@ -104,15 +136,25 @@ class Case:
         return value
 
     def manifest(self, name: str = "manifest") -> str:
-        """The text in this answer, for ``lab.apply`` alone; a check that reads the text itself asks ``answer``.
+        """Return a manifest answer, only to pass it to ``lab.apply``. To examine its text, use ``answer``.
 
-        A grader judges manifests once that differ only in how they are written: comments, quotes, indentation.
+        The grader reuses the verdict for manifests that differ only in comments, quotes or indentation.
+
+        Args:
+            name: The answer's name.
+
+        Raises:
+            Failed: The answer is missing or is not a string.
         """
         text: str = self.answer(name, str)
         return text
 
     def lab(self, **setup: Any) -> Lab:
-        """A fresh lab for this check; its last state becomes the picture of a failed one."""
+        """Create a lab for this check. If the check fails, the learner sees the final state of its last lab.
+
+        Args:
+            **setup: The arguments of ``Lab``. The seed defaults to that of the case.
+        """
         from k8slab.lab import Lab
 
         setup.setdefault("seed", self.seed)
@@ -121,16 +163,22 @@ class Case:
         return lab
 
     def extended(self, **setup: Any) -> Lab:
-        """A fresh lab on which the controllers and scheduler plugins work that the learner brought into `lab`.
+        """Create a lab that runs the controllers and scheduler plugins that the learner registered on ``lab``.
 
-        A grader calls them where they are, in the learner's own process. Fails the check where there are none.
+        During grading, the learner's code stays in the learner's own process.
+
+        Args:
+            **setup: The arguments of ``Lab``.
+
+        Raises:
+            Failed: The learner has registered no code.
         """
         lab = self.lab(**setup)
         self._join(lab)
         return lab
 
     def _join(self, lab: Lab) -> None:
-        """Let the learner's code work in a lab."""
+        """Register the learner's code with a lab."""
         extensions = self._done_on.cluster.extensions if self._done_on is not None else None
         if extensions is None or not extensions.brought:
             raise Failed(NO_CODE)
@@ -144,18 +192,21 @@ class Case:
                 lab.cluster.extensions.add_controller(target, name, controllers[name].watching)
 
     def prepared(self) -> Lab:
-        """A fresh lab as the exercise prepares it for this learner; nothing has been done on it yet."""
+        """Create the lab that the exercise's scenario prepares for this learner, without the learner's changes."""
         lab = prepare(self._scenario, self.seed)
         self.labs.append(lab)
         return lab
 
     def applied(self, name: str = "manifest", programs: Mapping[str, Any] | None = None, **setup: Any) -> Lab:
-        """A fresh lab on which the manifest in this answer was applied; nothing has had time to start.
+        """Create a lab and apply the learner's manifest. Advance lab time afterwards, so that its Pods can start.
 
         Args:
-            name: the answer's name.
-            programs: what images do that no registry has, by image (`k8slab.kubelet.program.Program`).
-            setup: as for `lab`.
+            name: The answer's name.
+            programs: Custom images to add first, as a mapping from image names to ``k8slab.Program``.
+            **setup: The arguments of ``Lab``.
+
+        Raises:
+            K8sLabError: The manifest is missing or was rejected. This fails the check.
         """
         lab = self.lab(**setup)
         for image, program in (programs or {}).items():
@@ -164,7 +215,15 @@ class Case:
         return lab
 
     def apply(self, lab: Lab, name: str = "manifest") -> None:
-        """Apply the manifest in this answer to a lab. Fails the check, with a hint, if it is rejected."""
+        """Apply the learner's manifest to a lab.
+
+        Args:
+            lab: The lab.
+            name: The answer's name.
+
+        Raises:
+            K8sLabError: The manifest is missing or was rejected. This fails the check, with a hint if there is one.
+        """
         from k8slab.lab.naming import CommandError
 
         manifest = self.manifest(name)
@@ -177,21 +236,32 @@ class Case:
             raise Failed(f"the cluster rejected your manifest: {_NOISE.sub('', str(error))}", hint) from None
 
     def settle(self, lab: Lab) -> None:
-        """Let a lab finish what it has started, so that a paused clock does not fail a correct answer."""
+        """Advance lab time until nothing has changed for 20 seconds, but for at most 90 seconds."""
         lab.settle(QUIET, SETTLING)
 
     def begin(self, prepare: Callable[..., Value], *arguments: Any, **setup: Any) -> Value:
-        """What ``prepare(case, *arguments, **setup)`` returns: a lab, as a rule, from which several checks begin.
+        """Return ``prepare(case, *arguments, **setup)``: a starting point, usually a lab, that several checks share.
 
-        A grader makes it once for all of them; what a check does to it then happens to that check's alone.
+        The grader calls ``prepare`` only once. Each check gets its own copy, so checks do not affect each other.
+
+        Examples:
+            >>> def started(case, workers):
+            ...     lab = case.lab(workers=workers)
+            ...     lab.run("30s")
+            ...     return lab
+            >>> Case({}).begin(started, 3).now
+            30.0
         """
         return prepare(self, *arguments, **setup)
 
     def replay(self) -> Lab:
-        """Return the lab as the learner left it, once it has settled. Fails the check if it is missing or another lab.
+        """Return the lab as the learner left it, once it has settled.
 
-        In the learner's own session it is a copy, with the plugins and controllers that they wrote; a grader replays
-        the journal.
+        In the learner's own session this is a copy, with their plugins and controllers. The grader replays the journal
+        instead. List ``"journal"`` in the check's ``answers``.
+
+        Raises:
+            Failed: The learner has no ``lab``, or it is not the one that the exercise prepared.
         """
         if self._scenario and self.journal and since(self._scenario, self.journal) is None:
             raise Failed(FOREIGN)
@@ -213,24 +283,48 @@ class Case:
         return lab
 
     def measured(self, measure: Callable[[Case], Any]) -> Any:
-        """What ``measure(case)`` returns, plain data: for what is the same whatever the answers are.
+        """Return ``measure(case)`` for a value that does not depend on the answers, such as a baseline.
 
-        It gets a case without answers, with this one's seed. A grader works it out once for a whole class.
+        Args:
+            measure: A function that returns plain data. It gets a case with the same seed and no answers. The grader
+                calls it once for the whole class.
         """
         return measure(Case({}, self.seed))
 
     def only(self, found: Sequence[Any], kind: str = "Pod") -> Any:
-        """The one that was found. Fails the check where there is none, or more than one."""
+        """Return the only item of a list.
+
+        Args:
+            found: The list.
+            kind: What to call the items in the failure message.
+
+        Raises:
+            Failed: The list is empty or has several items.
+        """
         self.expect(len(found) == 1, f"expected one {kind}, found {len(found)}")
         return found[0]
 
     def expect(self, condition: object, reason: str, hint: str = "") -> None:
-        """Fail the check with this reason, and the hint for this mistake, unless the condition is true."""
+        """Fail the check unless a condition is true.
+
+        Args:
+            condition: The value that must be true.
+            reason: What is wrong, in words for the learner.
+            hint: How to fix this particular mistake.
+
+        Raises:
+            Failed: The condition is false.
+
+        Examples:
+            >>> Case({}).expect(2 >= 3, "only 2 of 3 Pods are ready")
+            Traceback (most recent call last):
+            k8slab.course.check.Failed: only 2 of 3 Pods are ready
+        """
         if not condition:
             raise Failed(f"{reason}. {self.shortcuts}") if self.shortcuts else Failed(reason, hint)
 
     def picture(self) -> str:
-        """The last lab's board as HTML, with charts of how it came to that; nothing where no lab was used."""
+        """Return the last lab's board and charts as HTML, or ``""`` if no lab has run."""
         if not self.labs or not self.labs[-1].cluster.clock.now:
             return ""
         lab = self.labs[-1]
@@ -240,10 +334,7 @@ class Case:
 
 
 class Check:
-    """One thing that is checked: ``title`` for people, ``points``, the ``answers`` needed, a general ``hint``.
-
-    ``task`` is the exercise's task that it belongs to, if it has several on one lab.
-    """
+    """A check function with its title, points, answers, hint and task. The ``check`` decorator creates one."""
 
     def __init__(
         self,
@@ -260,7 +351,7 @@ class Check:
         self.__doc__ = function.__doc__
 
     def run(self, case: Case) -> Verdict:
-        """The verdict on a case. What the cluster refuses (a wrong manifest) fails the check with its message."""
+        """Run the check and return its verdict. Any ``K8sLabError``, such as a rejected manifest, fails the check."""
         try:
             self.function(case)
         except K8sLabError as error:
@@ -274,7 +365,24 @@ class Check:
 def check(
     title: str, *, points: float = 1, answers: Sequence[str] = (), hint: str = "", task: int | None = None
 ) -> Callable[[Callable[[Case], object]], Check]:
-    """Make a function of a Case a Check (see the module's example)."""
+    r"""Turn a function that takes a ``Case`` into a check. The check passes if the function returns.
+
+    Args:
+        title: The requirement, as the learner sees it.
+        points: The points for passing. There is no partial credit within a check.
+        answers: The names of the answers that the check reads. ``"journal"`` is the learner's work on ``lab``.
+        hint: Advice that is shown when the check fails.
+        task: The number of the task that the check belongs to, if the exercise has several.
+
+    Examples:
+        >>> @check("The namespace shop exists", points=2, answers=("manifest",))
+        ... def has_namespace(case):
+        ...     names = [one.metadata.name for one in case.applied().list("namespaces")]
+        ...     case.expect("shop" in names, "there is no namespace shop")
+        >>> manifest = "apiVersion: v1\nkind: Namespace\nmetadata: {name: shop}"
+        >>> has_namespace.run(Case({"manifest": manifest})).points
+        2
+    """
 
     def wrap(function: Callable[[Case], object]) -> Check:
         return Check(function, title, points, answers, hint, task)
@@ -283,7 +391,7 @@ def check(
 
 
 def checks_of(namespace: dict[str, Any]) -> list[Check]:
-    """The checks that a module defines, in order."""
+    """Return the checks that a module defines, in order."""
     return [value for value in namespace.values() if isinstance(value, Check)]
 
 
@@ -296,7 +404,7 @@ def run_checks(
     scenario: str = "",
     own: Mapping[str, Any] | None = None,
 ) -> list[Verdict]:
-    """All verdicts; each check gets a case, and so labs, of its own. `done_on`: the lab that the learner worked on."""
+    """Run each check on a case of its own, and return the verdicts. `done_on` is the learner's lab."""
     return [one.run(Case(answers, seed, journal, done_on, scenario, own)) for one in checks]
 
 

@@ -1,4 +1,4 @@
-"""An exercise as a learner has it: checks of one's own work, with hints."""
+"""`Exercise` and `Lesson`: the objects with which a notebook checks a learner's work."""
 
 from __future__ import annotations
 
@@ -52,13 +52,25 @@ class ExerciseError(K8sLabError):
 
 
 class Exercise:
-    """An exercise by its name; its checks are read from ``checks.py`` beside the notebook.
+    """An exercise, whose public checks come from ``checks.py`` next to its notebook.
 
-    >>> exercise = Exercise("self-healing")        # doctest: +SKIP
-    >>> exercise.check()                           # doctest: +SKIP
+    Args:
+        name: The name of the exercise's directory.
+        folder: The directory in which the search for the exercise starts. The default is the current directory.
+        learner: The learner's login or email address, which selects the values of an exercise with per-learner
+            variants. On JupyterHub it defaults to the user name.
 
-    ``learner`` is a login or an e-mail address: some exercises have other numbers and names for each learner (``own``).
-    JupyterHub tells it by itself. Raises ExerciseError where there is no such exercise.
+    Attributes:
+        own (dict): This learner's values.
+
+    Raises:
+        ExerciseError: The exercise does not exist, or its checks cannot be loaded.
+
+    Examples:
+        >>> exercise = Exercise("repair-a-manifest")
+        >>> verdict = exercise.judge({"manifest": ""}, lab=None)[0]
+        >>> verdict.title, verdict.passed
+        ('The cluster accepts the manifest', False)
     """
 
     footer = "These are the public checks. Grading checks the same requirements on other clusters."
@@ -85,9 +97,19 @@ class Exercise:
     def check(self, lab: Any = None, task: int | None = None, yaml: str = "", **answers: Any) -> Feedback:
         """Check your answers: your YAML, your variables and what you did on ``lab``.
 
-        ``task`` runs only the checks of that task. ``yaml`` ties the current YAML to the answer of that name, in a
-        notebook that asks for several manifests. If you pass answers by name (``manifest=text``, ``lab=lab``), only
-        those are checked. Raises ExerciseError for an unknown answer.
+        By default the answers come from the notebook. If you pass ``lab`` or answers by name, only those are checked.
+
+        Args:
+            lab: The lab that you worked on.
+            task: Run only the checks of this task.
+            yaml: The name of the answer that the current YAML is for, if the notebook asks for several manifests.
+            **answers: Answers by name, such as ``manifest=text``.
+
+        Returns:
+            The results, with a hint for each failed check.
+
+        Raises:
+            ExerciseError: No check uses the given answers or belongs to the task.
         """
         namespace = _namespace()
         if yaml:
@@ -115,9 +137,13 @@ class Exercise:
         return self._feedback(verdicts, self.footer, notes)
 
     def lab(self, seed: int = 1) -> Lab:
-        """The lab that this exercise has prepared, with what has gone wrong in it.
+        """Create the lab that this exercise prepares, including any faults to repair.
 
-        ``seed``: with another one it went wrong elsewhere. Raises ExerciseError where the exercise prepares none.
+        Args:
+            seed: The lab's seed. Another seed may put the faults elsewhere.
+
+        Raises:
+            ExerciseError: The exercise has no prepared lab.
         """
         source = self._scenario()
         if not source:
@@ -127,7 +153,11 @@ class Exercise:
         return lab
 
     def task(self) -> Task:
-        """What is to be done, with the learner's own values in it. Raises ExerciseError where the notebook says it."""
+        """Show the task with this learner's values filled in.
+
+        Raises:
+            ExerciseError: The exercise has no per-learner task.
+        """
         path = self.folder / "task.md"
         if not path.is_file():
             raise ExerciseError(f"{self.name} has the same task for all learners: read it in the notebook")
@@ -137,9 +167,9 @@ class Exercise:
         return scenario_of(self.folder, self.own)
 
     def rehearse(self) -> Feedback:
-        """Check your saved notebook as grading begins: all of it run from the top, in a process of its own.
+        """Run your saved notebook from the top in a separate process, as grading does, and check the result.
 
-        Save it first. A browser cannot start a process, so there it checks the current session.
+        Save the notebook first. A browser cannot start a process, so there the current session is checked instead.
         """
         if _runs_for_answers():
             return Feedback([], {}, LATER)
@@ -161,9 +191,12 @@ class Exercise:
         return self._feedback(verdicts, SAVED, notes)
 
     def judge(self, answers: dict[str, Any], lab: Lab | None, replay: bool = False) -> list[Verdict]:
-        """The verdicts of all public checks on answers by name, and on the lab that was worked on.
+        """Run all public checks and return their verdicts, without recording progress.
 
-        With ``replay`` they get only its journal, as in grading.
+        Args:
+            answers: The answers by name.
+            lab: The lab that the learner worked on, or None.
+            replay: Whether the checks get only the lab's journal, as in grading.
         """
         journal = Journal.loads(lab.cluster.dump_journal()) if lab is not None else None
         return self._run(self._checks, answers, journal, None if replay else lab)
@@ -171,7 +204,7 @@ class Exercise:
     def _run(
         self, checks: list[Check], answers: dict[str, Any], journal: Journal | None, lab: Lab | None = None
     ) -> list[Verdict]:
-        """The verdicts on clusters that are the same each time."""
+        """Run checks with a fixed seed, so that the verdicts are repeatable."""
         return run_checks(checks, answers, 11, journal, lab, self._scenario(), self.own)
 
     def _feedback(self, verdicts: list[Verdict], footer: str, notes: Sequence[str] = ()) -> Feedback:
@@ -209,11 +242,13 @@ class Exercise:
 
 
 class Lesson(Exercise):
-    """A lesson by its name: its predictions, and its challenge, which is checked like an exercise but not graded.
+    """A lesson, with its prediction questions and its challenge. The challenge is checked but not graded.
 
-    >>> lesson = Lesson("pods")                    # doctest: +SKIP
-    >>> guess = lesson.predict("done-or-not")      # doctest: +SKIP
-    >>> guess.reveal()                             # doctest: +SKIP
+    It takes the same arguments as ``Exercise``.
+
+    Examples:
+        >>> lesson = Lesson("pods")
+        >>> guess = lesson.predict("done-or-not")
     """
 
     footer = ""
@@ -227,7 +262,17 @@ class Lesson(Exercise):
         return run_checks(checks, answers, 11, journal, lab, scenario, self.own)
 
     def predict(self, name: str) -> Prediction:
-        """The question of this name from the lesson's `questions.yaml`. Raises ExerciseError where there is none."""
+        """Ask a prediction question.
+
+        Args:
+            name: The question's name in the lesson's ``questions.yaml``.
+
+        Returns:
+            The question. Call its ``reveal()`` to show the right answer.
+
+        Raises:
+            ExerciseError: The lesson has no such question.
+        """
         questions = load_questions(self.folder / "questions.yaml")
         if name not in questions:
             raise ExerciseError(f"{self.name} has no question {name!r}: it has {', '.join(questions) or 'none'}")
@@ -235,7 +280,7 @@ class Lesson(Exercise):
 
 
 def load_checks(path: Path, text: str | None = None) -> list[Check]:
-    """The checks that a Python file (or ``text`` in its place) defines. Raises ExerciseError where it does not load."""
+    """Load the checks from a Python file, or from ``text`` if given. Raises ExerciseError if that fails."""
     found = checks_of(_load(path, text))
     if not found:
         raise ExerciseError(f"{path} defines no check")
@@ -243,7 +288,7 @@ def load_checks(path: Path, text: str | None = None) -> list[Check]:
 
 
 def _load(path: Path, text: str | None = None) -> dict[str, Any]:
-    """What a Python file of the course defines."""
+    """Run a Python file of the course and return its globals."""
     module = ModuleType(f"k8slab_{path.stem}_{path.parent.name.replace('-', '_')}")
     module.__file__ = str(path)
     try:
@@ -272,7 +317,7 @@ def _checked_objects(manifests: Iterable[str]) -> list[str]:
 
 
 def _differences(answers: dict[str, Any], namespace: dict[str, Any]) -> list[str]:
-    """A note on each answer that is another in this session than after a run from the top."""
+    """Return a note for each answer that differs between this session and a run from the top."""
     here, _ = plain_answers(namespace, answers)
     return [
         f"{'Your YAML' if name not in namespace else f'`{name}`'} is different in this session. Save the notebook and "

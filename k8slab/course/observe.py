@@ -1,7 +1,16 @@
-"""Helpers for checks: find Pods, send requests, list permissions and connections, put scheduling under pressure.
+"""Helpers for checks: find Pods, send requests, list permissions and connections, and put scheduling under pressure.
 
->>> from k8slab.course import observe
->>> observe.pods(lab, selector="app=web", ready=True)          # doctest: +SKIP
+Examples:
+    >>> from k8slab.course import observe
+    >>> lab = Lab()
+    >>> _ = lab.kubectl("create deployment web --image=nginx --replicas=2", echo=False)
+    >>> _ = lab.kubectl("expose deployment web --port=80", echo=False)
+    >>> observe.eventually(lab, lambda: observe.rolled_out(lab, "web"))
+    True
+    >>> len(observe.pods(lab, selector="app=web", ready=True))
+    2
+    >>> "Welcome to nginx" in observe.fetch(lab, "http://web")
+    True
 """
 
 from __future__ import annotations
@@ -27,7 +36,14 @@ _TAG = re.compile(r"<head>.*?</head>|<[^>]*>", re.DOTALL)
 
 
 def pods(lab: Lab, selector: str = "", namespace: str = "default", ready: bool = False) -> list[Any]:
-    """List the Pods that are neither terminating nor finished; with ``ready``, only the ready ones."""
+    """List the Pods that are neither terminating nor finished.
+
+    Args:
+        lab: The lab.
+        selector: A label selector, such as ``"app=web"``.
+        namespace: The namespace.
+        ready: Whether to list only ready Pods.
+    """
     found: list[Any] = lab.list("pods", namespace=namespace, selector=selector)
     if ready:
         found = [pod for pod in found if is_ready(pod)]
@@ -35,7 +51,14 @@ def pods(lab: Lab, selector: str = "", namespace: str = "default", ready: bool =
 
 
 def deployed(lab: Lab, name: str, namespace: str = "default", ready: bool = True) -> list[Any]:
-    """List the Pods that a Deployment owns through its ReplicaSets, filtered as by ``pods``."""
+    """List the Pods that a Deployment owns through its ReplicaSets, except terminating and finished ones.
+
+    Args:
+        lab: The lab.
+        name: The Deployment's name.
+        namespace: Its namespace.
+        ready: Whether to list only ready Pods.
+    """
     found = pods(lab, namespace=namespace, ready=ready)
     if not found:
         return []
@@ -44,22 +67,29 @@ def deployed(lab: Lab, name: str, namespace: str = "default", ready: bool = True
 
 
 def find(lab: Lab, resource: str, name: str, namespace: str | None = "default") -> Any:
-    """Return the object of this name, or None. Pass ``namespace=None`` for a cluster-scoped resource."""
+    """Return an object, or None if it does not exist.
+
+    Args:
+        lab: The lab.
+        resource: The resource type, such as ``"deployments"``.
+        name: The object's name.
+        namespace: Its namespace, or None for a cluster-scoped resource.
+    """
     return next((one for one in lab.list(resource, namespace=namespace) if one.metadata.name == name), None)
 
 
 def has_ended(pod: Any) -> bool:
-    """Whether a Pod has succeeded or failed."""
+    """Return whether a Pod has succeeded or failed."""
     return is_terminal(pod)
 
 
 def uses(pod: Any, image: str) -> bool:
-    """Whether a container of a Pod uses this image, with or without Docker Hub's prefix."""
+    """Return whether a container of a Pod uses this image, with or without Docker Hub's prefix."""
     return bool(_containers_with(pod, image))
 
 
 def runs_default_command(pod: Any, image: str) -> bool:
-    """Whether a container of a Pod uses this image without replacing its command or its arguments."""
+    """Return whether a container of a Pod uses this image without replacing its command or its arguments."""
     return any(not one.command and not one.args for one in _containers_with(pod, image))
 
 
@@ -74,7 +104,16 @@ def restarts(pod: Any) -> int:
 
 
 def spread(lab: Lab, pods: Iterable[Any], label: str = "topology.kubernetes.io/zone") -> dict[str, int]:
-    """Count these Pods by topology domain, which is the value of a node label."""
+    """Count Pods by topology domain.
+
+    Args:
+        lab: The lab.
+        pods: The Pods to count.
+        label: The node label that defines the domains.
+
+    Returns:
+        The number of Pods for each value of the label, including values with no Pods.
+    """
     places = {node.metadata.name: (node.metadata.labels or {}).get(label) for node in lab.list("nodes", namespace=None)}
     counts = dict.fromkeys((place for place in places.values() if place), 0)
     for pod in pods:
@@ -112,7 +151,16 @@ def sent_to(lab: Lab, service: str, namespace: str = "default") -> set[str]:
 
 
 def fetch(lab: Lab, url: str, namespace: str = "default") -> str:
-    """GET ``url`` from a temporary Pod and return the body; "" on an error or after 3 seconds without a response."""
+    """Send an HTTP GET request from a temporary Pod. Lab time passes while it runs.
+
+    Args:
+        lab: The lab.
+        url: The URL, such as ``"http://web"``.
+        namespace: The namespace of the temporary Pod.
+
+    Returns:
+        The response body, or ``""`` after an error or 3 seconds without a response.
+    """
     answer = _visit(lab, namespace, f"wget -T 3 -qO- {url}")
     # `kubectl run --rm` reports the Pod's deletion on the same stream.
     said = str(answer.stdout).removesuffix(f'pod "visitor" deleted from {namespace} namespace\n')
@@ -120,15 +168,23 @@ def fetch(lab: Lab, url: str, namespace: str = "default") -> str:
 
 
 def connects(lab: Lab, host: str, port: int, namespace: str = "default") -> bool:
-    """Whether a temporary Pod can open a TCP connection to a port."""
+    """Return whether a temporary Pod in ``namespace`` can open a TCP connection within 3 seconds."""
     return _visit(lab, namespace, f"nc -z -w 3 {host} {port}").exit_code == 0
 
 
 def eventually(lab: Lab, condition: Callable[[], object], seconds: int = 360) -> bool:
-    """Let time pass until ``condition()`` is true, for at most ``seconds``, and return whether it became true.
+    """Advance lab time until a condition is true.
 
-    Unlike ``lab.run_until``, it looks only every 10 seconds, so the condition may run kubectl commands. The default
-    outlasts the kubelet's longest restart back-off, which a correct repair may have to wait for.
+    Unlike ``lab.run_until``, it tests the condition only every 10 seconds, so the condition may run kubectl commands.
+
+    Args:
+        lab: The lab.
+        condition: A function without arguments.
+        seconds: The maximum lab time to wait. The default outlasts the kubelet's longest restart backoff, which a
+            correct repair may have to wait for.
+
+    Returns:
+        True if the condition became true, or False after the timeout.
     """
     deadline = lab.now + seconds
     while not condition():
@@ -139,7 +195,7 @@ def eventually(lab: Lab, condition: Callable[[], object], seconds: int = 360) ->
 
 
 def rolled_out(lab: Lab, name: str, namespace: str = "default") -> bool:
-    """Whether a Deployment exists and has exactly its desired replicas, all of them up to date and available."""
+    """Return whether a Deployment exists and has exactly its desired replicas, all up to date and available."""
     found = find(lab, "deployments", name, namespace)
     if found is None or found.status.observedGeneration != found.metadata.generation:
         return False
