@@ -15,9 +15,9 @@ class MachineMagics:
         self.shell = shell
 
     def node(self, line: str, cell: str | None = None) -> Output | None:
-        """``%node worker-1 systemctl status kubelet``; ``%%node worker-1`` runs the rest of the cell there, as root.
+        """Run a command as root on a node: ``%node worker-1 systemctl status kubelet``.
 
-        Raises UsageError, which IPython shows as one line.
+        As a cell magic, ``%%node worker-1`` runs the rest of the cell as a script. Errors are shown as one line.
         """
         from IPython.core.error import UsageError
 

@@ -67,7 +67,10 @@ class LabMagics:
             shell.k8slab_paused_clock = PausedClock(shell)
 
     def kubectl(self, line: str, cell: str | None = None) -> Output:
-        """``%kubectl get pods``; ``%%kubectl apply -f -`` takes the rest of the cell as standard input."""
+        """Run a kubectl command on ``lab``: ``%kubectl get pods``.
+
+        As a cell magic, such as ``%%kubectl apply -f -``, it passes the rest of the cell as standard input.
+        """
         lab = self._lab()
         command = self._expanded(line)
         with typing_into(lab, self.shell):
@@ -80,11 +83,11 @@ class LabMagics:
         return _shown(output)
 
     def apply(self, line: str, cell: str) -> Output:
-        """``%%apply``: the cell is a manifest; options of ``kubectl apply`` may follow, such as ``-n shop``."""
+        """Apply the rest of the cell as a manifest. It takes the flags of ``kubectl apply``: ``%%apply -n shop``."""
         return self._apply(line, cell, first_line=2)
 
     def manifest(self, line: str, cell: str) -> Output:
-        """What a cell of plain YAML becomes: the whole cell is applied."""
+        """Apply a cell of plain YAML. The kernel calls this for such cells."""
         return self._apply(line, cell, first_line=1)
 
     def _apply(self, line: str, cell: str, first_line: int) -> Output:

@@ -22,9 +22,10 @@ class RecordedMagics:
         self.shell = shell
 
     def recorded(self, line: str, cell: str) -> None:
-        """``%%recorded ID``: repeat the changes in the cell, unless the lab has them already.
+        """Replay the terminal and board actions that k8slab recorded in a ``%%recorded ID`` cell.
 
-        The cell is data, and none of it is run as code. Raises UsageError, which IPython shows as one line.
+        Actions that the lab already has are skipped. The cell is data and is never run as code. Errors are shown as one
+        line.
         """
         from IPython.core.error import UsageError
 

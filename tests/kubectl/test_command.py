@@ -144,5 +144,5 @@ def test_help_tells_what_each_flag_and_command_is_for(kubectl):
     assert re.search(r"^    -w, --watch=true:\n\t\w.*\.$", told, re.MULTILINE)
     assert re.search(r"^  kubectl rollout status deployment/web", told, re.MULTILINE)
     # A column for all groups, as wide as the longest name needs.
-    assert re.search(r"^  run             Start an image in a Pod$", kubectl("--help").stdout, re.MULTILINE)
+    assert re.search(r"^  run             Run an image in a Pod$", kubectl("--help").stdout, re.MULTILINE)
     assert "--user='':\n\tThe user in the kubeconfig to act as." in kubectl("options").stdout
