@@ -11,19 +11,22 @@ project = "k8slab"
 release = __version__
 extensions = ["myst_parser", "sphinx.ext.autodoc", "sphinx.ext.napoleon", "sphinx_reference"]
 myst_heading_anchors = 3
-smartquotes = False  # it would turn the "--" of a flag into a dash
 
 default_role = "literal"
 add_module_names = False
-autodoc_default_options = {"members": True, "inherited-members": "object, tuple, str, dict, list, Struct, Widget"}
+autodoc_default_options = {
+    "inherited-members": "object, tuple, str, dict, list, Struct, Widget",
+    # Other packages of k8slab call these members, and users have no need for them.
+    "exclude-members": "become, keyboard, lock, known_node, order_runtime, tell_etcd, report, roster, prepared_inputs",
+}
 autodoc_preserve_defaults = True
-autodoc_typehints = "signature"
-autodoc_class_signature = "mixed"
 napoleon_use_ivar = True
 python_maximum_signature_line_length = 100
 
 html_theme = "furo"
 html_title = f"k8slab {release}"
+html_static_path = ["_static"]
+html_css_files = ["manual.css"]
 html_copy_source = False
 html_show_copyright = False
 html_domain_indices = False

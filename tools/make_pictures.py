@@ -1,6 +1,6 @@
 """Take the pictures in docs/images/ by running the manual's own examples in JupyterLab and Chromium.
 
-Usage: python -m tools.make_pictures [gallery] [dock] [animation]
+Usage: python -m tools.make_pictures [animation] [dock] [dashboard] [workbench] [gallery]
 """
 
 from __future__ import annotations
@@ -15,6 +15,7 @@ from typing import Any
 from PIL import Image
 from playwright.sync_api import sync_playwright
 
+from k8slab.course.folder import prepare
 from tests.browser.jupyter import CHROMIUM, FLAGS, Notebook, Server, write_notebook
 
 DOCS = Path(__file__).parent.parent / "docs"
@@ -62,9 +63,7 @@ class Studio:
         for index, (_, name) in enumerate(examples):
             output = _run(notebook, index)
             if name == "terminal":
-                output.locator(".xterm").click()
-                notebook.page.keyboard.type("kubectl get pods\n")
-                output.get_by_text("RESTARTS").wait_for()
+                _type_command(output)
             if name:
                 _save(output.screenshot(), name)
                 # A live view that stays open would be redrawn after every later cell.
@@ -79,6 +78,28 @@ class Studio:
         notebook.page.locator(".k8slab-docked canvas").first.wait_for()
         notebook.page.wait_for_timeout(4000)
         _save(notebook.page.screenshot(), "dock")
+        _close(notebook)
+
+    def dashboard(self) -> None:
+        """Save the dashboard of widgets.md after its slider has moved."""
+        scale = "sliders = _.children[1].children[0]; lab.run('20s'); sliders.replicas = 5; lab.run('20s')"
+        notebook = self._open("dashboard", [_examples("widgets.md")[0][0]], 1300, 1100)
+        output = _run(notebook, 0)
+        notebook.run(scale)
+        notebook.page.wait_for_timeout(4000)
+        _save(output.screenshot(), "dashboard")
+        _close(notebook)
+
+    def workbench(self) -> None:
+        """Save the whole window with an exercise in the workbench."""
+        prepare(self.folder / "course")
+        path = "course/exercises/dead-scheduler/exercise.ipynb"
+        notebook = Notebook(self.browser, self.server, path, viewport={"width": 1366, "height": 768})
+        notebook.page.set_default_timeout(90_000)
+        notebook.page.get_by_text("Open in workbench").first.click()
+        _type_command(notebook.page.locator("body"))
+        notebook.page.wait_for_timeout(4000)
+        _save(notebook.page.screenshot(), "workbench")
         _close(notebook)
 
     def animation(self) -> None:
@@ -120,6 +141,14 @@ def _run(notebook: Notebook, index: int) -> Any:
     return output
 
 
+def _type_command(area: Any) -> None:
+    """Run a command in the terminal inside this part of the page."""
+    terminal = area.locator(".xterm:visible")
+    terminal.get_by_text("root@").click(force=True)
+    area.page.keyboard.type("kubectl get pods\n")
+    terminal.get_by_text("RESTARTS").wait_for()
+
+
 def _with_one_palette(frames: list[Image.Image]) -> list[Image.Image]:
     """Reduce all frames to the same 256 colours, because a palette for each frame makes a GIF flicker."""
     width, height = frames[0].size
@@ -152,7 +181,7 @@ def main() -> None:
         server = Server(Path(folder))
         try:
             studio = Studio(playwright.chromium.launch(executable_path=CHROMIUM, args=FLAGS), server, Path(folder))
-            for group in sys.argv[1:] or ("animation", "dock", "gallery"):
+            for group in sys.argv[1:] or ("animation", "dock", "dashboard", "workbench", "gallery"):
                 getattr(studio, group)()
         finally:
             server.close()

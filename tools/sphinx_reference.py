@@ -1,4 +1,4 @@
-"""Sphinx extension that generates the manual's navigation and reference lists, so that the pages stay plain Markdown."""
+"""Sphinx extension that generates the manual's navigation and reference, so that the pages stay plain Markdown."""
 
 from __future__ import annotations
 
@@ -74,8 +74,7 @@ def images() -> Iterator[str]:
         registry, _, name = image.partition("/")
         registries[registry].append(name.removeprefix("library/"))
     yield "## Catalogue\n\nThe lab has a description of these images. Some only start, log and answer probes.\n"
-    yield "| Registry | Images |\n|---|---|"
-    yield from (f"| {registry} | {_code(names)} |" for registry, names in sorted(registries.items()))
+    yield from (f"- **{registry}:** {_code(names)}" for registry, names in sorted(registries.items()))
     packages = defaultdict(set, {name: set(words.split()) for name, words in PACKAGES.items()})
     for name, found in plugins().packages.items():
         packages[name].update(found)
@@ -107,10 +106,20 @@ def _expand(_app: Any, page: str, source: list[str]) -> None:
 
 
 def _as_rst(directive: re.Match[str]) -> str:
-    options = "".join(f"   {line}\n" for line in directive[3].splitlines())
+    lines = directive[3].splitlines()
+    if directive[1] != "autofunction" and not any(line.startswith((":members:", ":no-members:")) for line in lines):
+        lines.append(":members:")
+    options = "".join(f"   {line}\n" for line in lines if line != ":no-members:")
     return f"```{{eval-rst}}\n.. {directive[1]}:: {directive[2]}\n{options}```"
+
+
+def _keep_summary(_app: Any, kind: str, _name: str, _object: Any, _options: Any, lines: list[str]) -> None:
+    """Give a property an empty type, because napoleon takes the text before its first colon for one."""
+    if kind in ("property", "attribute") and lines and ": " in lines[0]:
+        lines[0] = f": {lines[0]}"
 
 
 def setup(app: Any) -> None:
     """Register the extension with Sphinx."""
     app.connect("source-read", _expand)
+    app.connect("autodoc-process-docstring", _keep_summary, priority=400)

@@ -17,7 +17,8 @@ PAGES = [page for page in (ROOT / "README.md", *sorted(ROOT.glob("docs/*.md"))) 
 WORKSHEET = (
     "Identifier,Full name,Email address,Status,Grade,Maximum Grade,Grade can be changed,Last modified (submission),"
     "Last modified (grade),Feedback comments\n"
-    'Participant 11,Learner One,one@example.org,Submitted for grading,,10.00,Yes,"Monday, 9 February 2026, 10:00 AM",-,\n'
+    "Participant 11,Learner One,one@example.org,Submitted for grading,,10.00,Yes,"
+    '"Monday, 9 February 2026, 10:00 AM",-,\n'
 )
 
 

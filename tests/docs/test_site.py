@@ -43,6 +43,7 @@ def test_nothing_is_loaded_from_another_host(pages):
         ("python", 'id="k8slab.widgets.ClusterView"'),
         ("exercises", 'id="k8slab.course.Case.expect"'),
         ("exercises", 'id="k8slab.course.observe.eventually"'),
+        ("exercises", 'id="k8slab.course.observe.permissions"'),
         ("cli", "--one-notebook"),
         ("magics", "%%node"),
         ("kubectl", "port-forward"),
