@@ -20,6 +20,7 @@ autodoc_default_options = {
     "exclude-members": "become, keyboard, lock, known_node, order_runtime, tell_etcd, report, roster, prepared_inputs",
 }
 autodoc_preserve_defaults = True
+napoleon_numpy_docstring = False
 napoleon_use_ivar = True
 python_maximum_signature_line_length = 100
 
