@@ -30,7 +30,7 @@ quota:
 - says: Five of eight replicas are ready
   output: web +5/8
 events:
-- says: read the events of *its* object
+- says: read the ReplicaSet's events
   output: 'exceeded quota: small'
 retry:
 - says: the next retry succeeds

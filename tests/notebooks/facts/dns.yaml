@@ -27,7 +27,7 @@ lookups:
 - says: '`db` resolves to both Pods'
   output: 'Name:\s+db\.default\S+\s+Address: 10\.244'
   times: 2
-- says: '`db-0.db` always resolves to the first one'
+- says: '`db-0.db` resolves only to `db-0`'
   output: 'Name:\s+db-0\.db\.\S+\s+Address: 10\.244'
   times: 1
 challenge-setup:

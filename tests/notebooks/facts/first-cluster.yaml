@@ -2,7 +2,7 @@ setup:
 - says: three workers
   probe: three_workers
 pods:
-- says: each worker has one
+- says: each worker runs one of them
   output: 1/1 +Running.* worker-1 |1/1 +Running.* worker-2 |1/1 +Running.* worker-3
   times: 3
 delete:

@@ -10,7 +10,7 @@ three:
 - says: The member on `control-plane-1` is the *leader*
   output: control-plane-1 +leader
 leases:
-- says: the instance that holds a Lease object
+- says: the instance that holds a lock, called a Lease
   output: (?m)^kube-(scheduler|controller-manager) +control-plane-\d_
   times: 2
 first-failure:

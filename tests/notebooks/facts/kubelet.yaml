@@ -24,7 +24,7 @@ oom:
 - says: It is killed and restarted, over and over
   output: '(?s)OOMKilled.*137.*Restart Count: +[2-9]'
 eviction:
-- says: It evicted `hog`
+- says: The kubelet evicted `hog`
   output: (?s)modest +1/1 +Running.*Evicted +pod/hog
 - says: '| `Guaranteed` |'
   probe: qos_classes

@@ -40,5 +40,5 @@ scale-down:
 - says: before it scales down
   output: shop +Deployment/shop .* 3 +10 +3
 budget:
-- says: makes a drain wait
+- says: the drain has to wait
   output: shop +N/A +1 +1

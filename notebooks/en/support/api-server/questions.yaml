@@ -8,7 +8,7 @@ no-controllers:
     right: true
     why: The Deployment is stored, but no controller is running to act on it.
   - text: The Pods start as usual
-    why: Controllers create the Pods, and they all run in the controller manager.
+    why: The controllers that create the Pods run in the controller manager.
 
 which-permission:
   formerly: which-repair

@@ -7,7 +7,7 @@ changed-settings:
     why: The variable is unchanged, but the kubelet has updated the mounted file.
   - text: The page shows 5, and the variable is still 4
     right: true
-    why: Mounted files follow the ConfigMap. Environment variables are set when the container starts.
+    why: The kubelet updates mounted files. Environment variables are set when the container starts.
 
 what-stays:
   question: The container restarts, and then the Pod is replaced. Which of the three files are left at the end?

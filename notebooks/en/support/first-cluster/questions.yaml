@@ -13,7 +13,7 @@ dead-node:
   question: A node loses power. When does Kubernetes replace the Pods that ran on it?
   choices:
   - text: Within seconds
-    why: A silent node may only be unreachable for a moment, so Kubernetes waits.
+    why: The node might be unreachable for only a moment, so Kubernetes waits.
   - text: After about a minute
     why: By then the node is `NotReady`, but its Pods have not been replaced yet.
   - text: After about six minutes

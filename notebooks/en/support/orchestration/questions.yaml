@@ -15,7 +15,7 @@ night:
   - text: On another node
     why: Only a controller creates replacement Pods, and these Pods do not have one.
   - text: On `worker-3`, after a restart
-    why: The node has no power. By the time it returns, its Pods have been marked for deletion.
+    why: The node has no power. By the time it comes back, its Pods have been marked for deletion.
   - text: Nowhere
     right: true
     why: They are marked `Terminating`, and nothing replaces them.

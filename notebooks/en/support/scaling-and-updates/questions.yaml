@@ -13,7 +13,7 @@ wrong-image:
   formerly: typing-error
   question: You update to `shop:2.1`, an image that does not exist. What do you find 12 minutes later?
   choices:
-  - text: No shop, because all Pods are waiting for the new image
+  - text: The shop is down, because all Pods are waiting for the new image
     why: With three replicas, an old Pod is removed only after a new one is ready.
   - text: Three old Pods, because the Deployment rolled back
     why: The three old Pods are still there, but a Deployment never rolls back by itself.
