@@ -99,14 +99,14 @@ class Player:
                 self._used = None
 
     def attach(self, listener: Listener) -> None:
-        """Begin to tell a listener; more than once is fine."""
+        """Refresh a listener in every frame. Attaching it twice changes nothing."""
         if listener not in self._listeners:
             self._listeners.append(listener)
             self._alone = False
         self._start()
 
     def detach(self, listener: Listener) -> None:
-        """Stop telling a listener; the clock stops with the last one."""
+        """Stop refreshing a listener. The clock stops with the last one."""
         if listener in self._listeners:
             self._listeners.remove(listener)
         self._wake.set()
@@ -136,7 +136,7 @@ class Player:
             threading.Thread(target=_loop, args=(ref(self), self._wake), name="k8slab-player", daemon=True).start()
 
     def turn(self) -> float | None:
-        """One frame; returns the seconds until the next, None where nobody needs one."""
+        """Run one frame. Returns the seconds until the next, or None if no more are needed."""
         if not self._goes_on():
             return None
         began = time.monotonic()
@@ -152,7 +152,7 @@ class Player:
             return self._running
 
     def frame(self, now: float) -> None:
-        """One round: do what was asked for, let time pass up to the real time ``now`` (seconds), tell the listeners."""
+        """Run the queued jobs, advance lab time up to the real time ``now`` (seconds), and refresh the listeners."""
         while self._jobs:
             self._do(*self._jobs.popleft())
         if self._used is not None and now - self._used > TERMINAL_TIMEOUT:
@@ -163,7 +163,7 @@ class Player:
         self.tell()
 
     def tell(self) -> None:
-        """Tell all listeners what has changed; a long job does it in between."""
+        """Refresh all listeners. A long job calls this between its steps."""
         for listener in tuple(self._listeners):
             self._do(listener, listener.refresh, ())
 
@@ -181,7 +181,7 @@ class Player:
                 self._tell(error)
 
     def _do(self, listener: Listener, job: Callable[..., object], args: tuple[Any, ...]) -> None:
-        # A failure here must not end the thread that everybody waits for: the one who asked is told.
+        # A failure here must not end the thread that all widgets share, so it goes to the listener that asked.
         try:
             job(*args)
         except Exception as error:
@@ -228,7 +228,7 @@ def _turn(player: ref[Player]) -> float | None:
 
 
 def player_of(lab: Any) -> Player:
-    """The lab's player; made when first asked for."""
+    """Return the lab's player, creating it on first use."""
     if lab._player is None:
         lab._player = Player(lab)
     return lab._player
