@@ -31,7 +31,7 @@ def node_in(case, lab, answer):
     "`etcd` names the node of the etcd leader",
     task=1,
     answers=("etcd", "journal"),
-    hint="Look at the column ROLE of `lab.etcd`, or at IS LEADER in the output of `etcdctl`.",
+    hint="Look at the ROLE column of `lab.etcd`, or at IS LEADER in the output of `etcdctl`.",
 )
 def leads(case):
     lab = as_received(case)

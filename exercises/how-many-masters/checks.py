@@ -31,7 +31,7 @@ def enough(case):
     points=2,
     task=2,
     answers=("rooms",),
-    hint="Suppose that the fullest room fails. How many of the five members are left?\n"
+    hint="Suppose that the room with the most nodes fails. How many of the five members are left?\n"
     "Three members must be left, so no room can hold more than two.",
 )
 def spread(case):

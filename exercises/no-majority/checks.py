@@ -51,7 +51,7 @@ def expect_tolerates_failure(case, lab):
     "`needed` is the number of members that are missing for a quorum",
     task=1,
     answers=("needed",),
-    hint="A quorum is more than half of all members. How many of three is that, and how many are running?",
+    hint="A quorum is more than half of all members. How many is that out of three, and how many are running?",
 )
 def counted(case):
     expect_needed(case)

@@ -76,7 +76,7 @@ def expect_deleted_with_owner(case, lab):
     "Each Deployment with the label has a working Service, which is re-created if it is deleted",
     points=3,
     answers=("journal",),
-    hint='`print(lab.controllers["doors"].logs)` shows the errors of your function.\n'
+    hint='`print(lab.controllers["doors"].logs)` shows the errors that your function raised.\n'
     "Apply a Service whose name is `request.name`, with the Deployment's selector and port 80.",
 )
 def reached(case):

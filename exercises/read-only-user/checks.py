@@ -46,7 +46,7 @@ def looks(case):
     found = granted(case)
     for verb, resource in NEEDED:
         needed = observe.Permission(verb, resource, "shop")
-        hint = f"Your Role needs the verb `{verb}` for the resource `{resource}`, for all names."
+        hint = f"Your Role needs the verb `{verb}` for the resource `{resource}`, without `resourceNames`."
         case.expect(needed in found, f"`anna` lacks the permission {needed}", hint)
 
 

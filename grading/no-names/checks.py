@@ -28,7 +28,7 @@ def advice(allowed):
         return "Keep the rule that allows `prices`, and add a separate rule. A `ports` field restricts its whole rule."
     if dns == {"TCP"}:
         return "DNS queries use UDP, but a port without a `protocol` means TCP."
-    return "" if dns else "The Pod first looks up the name at CoreDNS, in `kube-system`. The policy blocks that query."
+    return "" if dns else "The Pod first sends a DNS query to CoreDNS, in `kube-system`. The policy blocks that query."
 
 
 def is_dns_pod(connection):

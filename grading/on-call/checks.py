@@ -78,7 +78,7 @@ def expect_replaced(case, lab):
     lab.run("10s")
     observe.eventually(lab, lambda: all(observe.rolled_out(lab, name) for name in WANTED), 120)
     lab.run("2s")
-    hint = "Fix the cause, so that new Pods work too. Check for cordoned nodes, quotas and the Pod template."
+    hint = "Fix the cause, so that new Pods work too. Check for cordoned nodes and quotas, and read the Pod template."
     expect_responses(case, lab, "after the Pods were deleted, ", hint)
 
 

@@ -13,7 +13,7 @@ def expect_even(case, lab, when):
         len(ready) == shop.spec.replicas > 0,
         f"{when}, {len(ready)} of {shop.spec.replicas} replicas are running",
         "Your rule leaves some Pods without a node. Spread over zones, not nodes, and use a topology spread "
-        "constraint: anti-affinity allows only one Pod in each zone.",
+        "constraint: required anti-affinity allows only one Pod per zone.",
     )
     counts = observe.spread(lab, ready)
     found = ", ".join(f"{count} in `{zone}`" for zone, count in counts.items())
