@@ -1,4 +1,4 @@
-"""The lab in a browser tab: how long until the first board is drawn, and how much is fetched for it.
+"""The lab in a browser tab: the time until the first page and the first lesson show a board, and the download size.
 
 Kernel and page share the cores with everything else: on busy ones only the size says something.
 """
@@ -20,6 +20,10 @@ SITE = ROOT / "dist/lite"
 LESSON = "notebooks/index.html?path=lessons/01-first-cluster.ipynb"
 TALL = {"width": 1240, "height": 2000}
 """A board is drawn when it can be seen."""
+LAPTOP = {"width": 1366, "height": 768}
+#: The board sets `data-time` when it has painted. The time counts from the start of the navigation.
+_WATCH_PICTURE = """new MutationObserver(() => (window.paintedAt ??= performance.now()))
+  .observe(document, { subtree: true, attributeFilter: ["data-time"] })"""
 _KERNEL = """() => window.jupyterapp?.shell.currentWidget?.sessionContext?.session?.kernel?.status === "idle" """
 _FIRST_BOARD = """() => { const { commands, shell } = window.jupyterapp;
   const { content } = shell.currentWidget;
@@ -39,7 +43,7 @@ class Counting(Handler):
 
 
 def figures() -> list[Figure]:
-    """Open the first lesson twice with the same browser, the first time with nothing in its cache."""
+    """Open the first lesson with an empty cache and again. Then open the first page with an empty cache."""
     from playwright.sync_api import sync_playwright
 
     from tests.browser.jupyter import CHROMIUM, FLAGS
@@ -48,7 +52,8 @@ def figures() -> list[Figure]:
     found: list[Figure] = []
     with server(SITE, handler=Counting) as serving, sync_playwright() as playwright:
         threading.Thread(target=serving.serve_forever, daemon=True).start()
-        context = playwright.chromium.launch(executable_path=CHROMIUM, args=FLAGS).new_context(viewport=TALL)
+        browser = playwright.chromium.launch(executable_path=CHROMIUM, args=FLAGS)
+        context = browser.new_context(viewport=TALL)
         for name, target in (("cold", "< 9"), ("warm", "< 7")):
             Counting.sent.clear()
             kernel, board = _opened(context.new_page(), f"http://127.0.0.1:{serving.server_port}/{LESSON}")
@@ -57,8 +62,26 @@ def figures() -> list[Figure]:
             size = sum(path.stat().st_size for path in Counting.sent)
             found.append(Figure(f"fetched, {name}", size / 1e6, "MB", "< 20"))
             found.append(Figure(f"the same from a server that compresses, {name}", _compressed() / 1e6, "MB"))
+        found += _first_page(browser.new_page(viewport=LAPTOP), f"http://127.0.0.1:{serving.server_port}/")
         serving.shutdown()
     return found
+
+
+def _first_page(page: Any, address: str) -> list[Figure]:
+    """Measure the first page's picture, its live board, and the node failure."""
+    page.set_default_timeout(120_000)
+    page.add_init_script(_WATCH_PICTURE)
+    began = time.monotonic()
+    page.goto(address)
+    page.wait_for_function("document.querySelector('#demo').dataset.state === 'live'")
+    live = time.monotonic()
+    page.click("#demo-button")
+    page.wait_for_function("document.querySelector('#demo-title').textContent.includes('ready again')")
+    return [
+        Figure("first page: picture, cold", page.evaluate("window.paintedAt") / 1000, "s", "< 1"),
+        Figure("first page: live board, cold", live - began, "s"),
+        Figure("first page: from the click to the healed cluster", time.monotonic() - live, "s"),
+    ]
 
 
 def _compressed() -> int:

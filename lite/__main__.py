@@ -11,13 +11,13 @@ from hashlib import sha256
 from pathlib import Path
 
 from k8slab.kernel.launch import SETTINGS
-from lite import course, packages, runtime, stamp, start, tree
+from k8slab.widgets.module import BUNDLES
+from lite import branding, course, packages, runtime, stamp, start
 
 HERE = Path(__file__).parent
 KERNEL = "@jupyterlite/pyodide-kernel-extension:kernel"
-#: The site's folder with Python, and what every notebook loads from there.
+#: The site's folder with Python.
 PYTHON = "static/pyodide"
-FETCHED = ("core.mjs", "pyodide.asm.mjs.bin", "pyodide.asm.wasm.bin", *tree.FIRST)
 #: JupyterLite's pages, and the scripts that each begins with: those with notebooks start a kernel before all else.
 PAGES = {"lab": ("fresh", "early"), "notebooks": ("fresh", "early"), "tree": ("fresh",)}
 #: What the kernel need not install.
@@ -33,11 +33,12 @@ def main() -> None:
     parser.add_argument("out", type=Path, help="folder for the site; what is in it is replaced")
     parser.add_argument("--cache", type=Path, default=Path(sys.prefix, "lite"), help="folder for downloads")
     parser.add_argument("--course", type=Path, help="a course folder (default: the bundled course)")
+    parser.add_argument("--url", default="", help="the public address of the site, for link previews")
     arguments = parser.parse_args()
-    build(arguments.out.resolve(), arguments.cache.resolve(), arguments.course)
+    build(arguments.out.resolve(), arguments.cache.resolve(), arguments.course, arguments.url)
 
 
-def build(out: Path, cache: Path, source: Path | None = None) -> None:
+def build(out: Path, cache: Path, source: Path | None = None, url: str = "") -> None:
     """Build the site of the course in `source` (by default the bundled one) into a folder."""
     work = cache / "work"
     shutil.rmtree(work, ignore_errors=True)
@@ -53,12 +54,14 @@ def build(out: Path, cache: Path, source: Path | None = None) -> None:
     (work / "overrides.json").write_text(json.dumps(PREFERENCES), encoding="utf-8")
     shutil.rmtree(out, ignore_errors=True)
     subprocess.run([sys.executable, "-m", "jupyterlite_core", "build"], cwd=work, check=True, stdout=subprocess.DEVNULL)
-    shutil.copytree(HERE / "embed", out / "static/embed")
+    shutil.copytree(HERE / "embed", out / "static/embed", ignore=shutil.ignore_patterns("__pycache__"))
+    shutil.copy(BUNDLES / "site-embed.js", out / "static/embed/stage.js")
     shutil.move(out / "static/embed/k8slab.js", out)
     shutil.copytree(python, out / PYTHON)
     add_scripts(out)
+    branding.write(out, PAGES)
     runtime.finish(out / PYTHON, worker(out))
-    start.write(work / "course", out, [f"{PYTHON}/{name}?v={stamp.MARK}" for name in FETCHED])
+    start.write(work / "course", out, url)
     stamp.write(out)
 
 
@@ -116,7 +119,8 @@ def settings() -> dict[str, object]:
         "loadPyodideOptions": {"packages": THERE},
     }
     page = {
-        "appName": "K8s Lab",
+        "appName": branding.NAME,
+        "disabledExtensions": branding.DISABLED_PLUGINS,
         "defaultKernelName": "k8slab",
         "exposeAppInBrowser": "true",
         "litePluginSettings": {KERNEL: kernel},

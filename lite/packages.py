@@ -18,7 +18,14 @@ COMPILED_ELSEWHERE = ("pyyaml",)
 #: Languages that cells and their errors are in.
 LEXERS = {"__init__", "_mapping", "python", "special", "shell", "data", "javascript"}
 #: Of k8slab: the course lies beside the notebooks; servers and graders cannot work here; nobody has old labs here.
-NOT_NEEDED = ("k8slab/content/", "k8slab/serve/", "k8slab/grader/", "k8slab/cluster/persistence/frozen/13e72d4.tar.gz")
+#: The site's own scripts are served as files.
+NOT_NEEDED = (
+    "k8slab/content/",
+    "k8slab/serve/",
+    "k8slab/grader/",
+    "k8slab/cluster/persistence/frozen/13e72d4.tar.gz",
+    "k8slab/widgets/bundles/site-",
+)
 #: Fetched when something imports them, not when a kernel starts (`profile/later.py`).
 LATER = {"networkx", "prompt-toolkit", "wcwidth"}
 #: JupyterLite's installer, and what stands in its place until somebody installs something.

@@ -23,6 +23,7 @@ def add(commands: Commands) -> None:
     site = commands.add_parser("site", help="build a course as a static site that runs in the browser")
     site.add_argument("out", type=Path, metavar="DIR", help="folder for the site; an earlier site is replaced")
     site.add_argument("--course", type=Path, metavar="DIR", help=_COURSE)
+    site.add_argument("--url", default="", help="public address of the site, for the picture in link previews")
     site.set_defaults(run=_site)
 
     hub = commands.add_parser("hub", help="set up JupyterHub for a class")
@@ -52,7 +53,7 @@ def _lab(arguments: argparse.Namespace) -> int:
 def _site(arguments: argparse.Namespace) -> int:
     from k8slab.kernel.browser_site import build_site
 
-    build_site(arguments.out, arguments.course, say)
+    build_site(arguments.out, arguments.course, say, arguments.url)
     say(f"Wrote the site to {arguments.out}. Copy it to a web server with HTTPS, or try it with:")
     say(f"python -m http.server --bind 127.0.0.1 --directory {arguments.out}")
     return 0

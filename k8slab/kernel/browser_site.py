@@ -22,8 +22,13 @@ from k8slab.course.syllabus import read_course
 from k8slab.errors import K8sLabError
 
 
-def build_site(out: Path, course: Path | None, say: Callable[[str], object]) -> None:
-    """Build the site of a course (by default the bundled one), replacing an earlier site. Raises K8sLabError."""
+def build_site(out: Path, course: Path | None, say: Callable[[str], object], url: str = "") -> None:
+    """Build the site of a course (by default the bundled one), replacing an earlier site. Raises K8sLabError.
+
+    ``url`` is the site's public address, which link previews need for their picture.
+    """
+    if url and not url.startswith(("https://", "http://")):
+        raise K8sLabError(f"--url must begin with https:// or http://, not {url!r}")
     # A mistake in the course is reported before the downloads begin.
     list(released_files(read_course(course)))
     if any(out.glob("*")) and not (out / "jupyter-lite.json").is_file():
@@ -38,7 +43,7 @@ def build_site(out: Path, course: Path | None, say: Callable[[str], object]) -> 
             # The builder must import this k8slab, but none of the packages that are installed next to it.
             shutil.copytree(content().parent, Path(folder, "k8slab"), ignore=shutil.ignore_patterns("__pycache__"))
             paths = [Path(folder), Path(folder, "k8slab/content")]
-        command = [python, "-P", "-m", "lite", str(out), *(["--course", str(course)] if course else [])]
+        command = [python, "-P", "-m", "lite", str(out), "--url", url, *(["--course", str(course)] if course else [])]
         _run(command, "building the site", os.pathsep.join(map(str, paths)))
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from inspect import isawaitable
 from typing import Any
 
 import comm
@@ -26,7 +27,10 @@ class Line(BaseComm):
 comm.create_comm = Line
 comm.get_comm_manager = lambda: _MANAGER
 
-from k8slab import Lab  # noqa: E402  (widgets ask for the connection above when they are imported)
+# Widgets look up the connection above when they are imported. `worker.js` provides `start.py` under this name.
+from k8slab_start import CALLS  # noqa: E402
+
+from k8slab import Lab  # noqa: E402
 
 _PLAYING: list[Any] = []
 
@@ -37,6 +41,12 @@ def play(scenario: str, theme: str) -> str:
     _PLAYING.append(shown)
     identity: str = shown.comm.comm_id
     return identity
+
+
+async def call(name: str, arguments: str) -> str:
+    """Call a function for the page. Its list of arguments and its result are JSON."""
+    result = {"play": play, **CALLS}[name](*json.loads(arguments))
+    return json.dumps(await result if isawaitable(result) else result)
 
 
 def hear(identity: str, data: str) -> None:

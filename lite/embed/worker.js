@@ -2,26 +2,30 @@
 
 import { load } from "../pyodide/python.mjs?v=@version@";
 
+/** The ticket of the start itself, as in frontend/src/site/kernel.ts. */
+const READY = 0;
+
 const answer = (id, data, error) => postMessage({ kind: "answer", id, data, error });
 
 /** What Python says last of an error: the line that is meant for people. */
 const last = (error) => String(error.message || error).trim().split("\n").pop().replace(/^[\w.]+(?:Error|Exception): /, "");
 
 async function start() {
-  const python = await load();
-  const source = await (await fetch(new URL("stage.py?v=@version@", import.meta.url))).text();
-  await python.runPythonAsync(source);
+  const read = async (name) => (await fetch(new URL(`${name}?v=@version@`, import.meta.url))).text();
+  const [python, stage, startPage] = await Promise.all([load(), read("stage.py"), read("start.py")]);
+  python.FS.writeFile("k8slab_start.py", startPage);
+  await python.runPythonAsync(stage);
   return python;
 }
 
 const started = start();
-started.then(() => answer("ready", true), (error) => answer("ready", null, last(error)));
+started.then(() => answer(READY, true), (error) => answer(READY, null, last(error)));
 
 onmessage = async ({ data }) => {
   const python = await started;
   if (data.ticket === undefined) return python.globals.get("hear")(data.id, data.data);
   try {
-    answer(data.ticket, python.globals.get("play")(data.play, data.theme));
+    answer(data.ticket, JSON.parse(await python.globals.get("call")(data.name, data.args)));
   } catch (error) {
     answer(data.ticket, null, last(error));
   }

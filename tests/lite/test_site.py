@@ -30,9 +30,11 @@ def solution(notebook: str, cell: str) -> str:
 def test_the_first_lesson_from_start_to_end(learner, shot):
     page = learner.page
     page.goto(learner.address)
-    shot(page, "lite-start")
     page.get_by_role("link", name="Begin").click()
     learner.wait_for_kernel()
+    page.wait_for_function("document.title === '1. Your first cluster · k8slab'")
+    assert page.get_by_role("link", name="k8slab", exact=True).evaluate("a => a.href") == f"{learner.address}index.html"
+    assert page.get_by_text("Not Trusted").count() == 0
     learner.run_all()
     said = learner.outputs()
     assert [text for kind, text in said if kind in ("error", "streamstderr")] == []
@@ -65,6 +67,7 @@ def test_an_exercise_is_checked_and_its_marks_stay(learner):
 
     learner.page.goto(learner.address)
     learner.page.locator('[data-name="self-healing"] .mark').get_by_text("◐").wait_for()
+    learner.page.get_by_role("link", name="Continue: 1. Your first cluster").wait_for()
 
 
 def test_a_newer_version_is_laid_beside_what_was_changed(learner):

@@ -7,6 +7,7 @@ import { fallbackPlugin } from "./fallback";
 import { highlightingPlugin } from "./highlighting";
 import { launcherPlugin } from "./launcher";
 import { recordedPlugin } from "./recorded";
+import { siteBrandingPlugin } from "./site-branding";
 import css from "./style.css";
 import { titlesPlugin } from "./titles";
 import { workbenchPlugin } from "./workbench";
@@ -26,4 +27,5 @@ export default [
   recordedPlugin,
   workbenchPlugin,
   launcherPlugin,
+  siteBrandingPlugin,
 ];

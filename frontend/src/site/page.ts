@@ -1,0 +1,19 @@
+// Helpers for the elements of the site's first page.
+
+export function part<Kind extends HTMLElement = HTMLElement>(selector: string): Kind {
+  const found = document.querySelector<Kind>(selector);
+  if (!found) throw new Error(`the page has no ${selector}`);
+  return found;
+}
+
+/** Return the message for a cluster that has failed. */
+export function describe(error: unknown): string {
+  return `The cluster is not running: ${error instanceof Error ? error.message : error}. Reload the page to try again.`;
+}
+
+/** Resolve when the board in `host` has its data and, if it is in the window, has been painted. */
+export async function boardShown(host: HTMLElement): Promise<void> {
+  while (!host.querySelector(".k8slab-view:not([hidden])")) await new Promise((resume) => setTimeout(resume, 20));
+  // A tab in the background gets no frames.
+  for (let frame = 0; frame < 3 && !document.hidden; frame++) await new Promise(requestAnimationFrame);
+}

@@ -1,0 +1,182 @@
+"""The clusters of the site's first page: the node failure at its top, and the playground.
+
+The page (`frontend/src/site/`) uses `CALLS`. The site builder records `demo_view` as the still picture.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import AsyncIterator, Callable
+from functools import cache
+from typing import Any
+
+from k8slab import Lab
+from k8slab.errors import K8sLabError
+from k8slab.widgets.player import player_of
+from k8slab.widgets.view import ClusterView
+
+NODE, REPLICAS = "worker-1", 6
+MANIFEST = f"""
+apiVersion: apps/v1
+kind: Deployment
+metadata: {{name: web}}
+spec:
+  replicas: {REPLICAS}
+  selector: {{matchLabels: {{app: web}}}}
+  template:
+    metadata: {{labels: {{app: web}}}}
+    spec:
+      containers:
+      - {{name: web, image: "nginx:1.29", resources: {{requests: {{cpu: "1", memory: 1Gi}}}}}}
+"""
+
+#: What the page shows: a title, a text, and whether the failure has run to its end.
+Step = dict[str, Any]
+
+
+def demo_view() -> ClusterView:
+    """Return a board with a healthy Deployment."""
+    return ClusterView(_demo_lab(), system=False)
+
+
+def _demo_lab() -> Lab:
+    lab = Lab()
+    lab.apply(MANIFEST, echo=False)
+    lab.run("30s")
+    return lab
+
+
+class _InterruptedError(Exception):
+    """The visitor changed the cluster, so that an expected event did not occur."""
+
+
+class Demo:
+    """A node failure that runs fast between its events. Each step waits for a real change in the cluster."""
+
+    def __init__(self) -> None:
+        self.view = demo_view()
+        self._begin(self.view.lab)
+
+    def reset(self) -> None:
+        """Return to the healthy cluster."""
+        lab = self.view.lab
+        if (lab, lab.now, len(lab.cluster.journal)) != self._start:
+            lab = _demo_lab()
+            self.view.follow(lab)
+        self._begin(lab)
+
+    def _begin(self, lab: Lab) -> None:
+        self._start = (lab, lab.now, len(lab.cluster.journal))
+        self.steps = self._run(lab)
+
+    async def _run(self, lab: Lab) -> AsyncIterator[Step]:
+
+        def pods() -> list[Any]:
+            return lab.list("pods", "default", "app=web")
+
+        def is_not_ready() -> bool:
+            return any(node.metadata.name == NODE and not _is_ready(node) for node in lab.list("nodes"))
+
+        def is_evicted() -> bool:
+            return any(pod.spec.nodeName == NODE and pod.metadata.deletionTimestamp for pod in pods())
+
+        def is_healed() -> bool:
+            return sum(pod.spec.nodeName != NODE and _is_ready(pod) for pod in pods()) == REPLICAS
+
+        # The board switches to a new lab in its next frame.
+        await asyncio.sleep(0.05)
+        began = lab.now
+        lab.fail_node(NODE)
+        yield _step(f"{NODE} has lost power", "Its Pods have stopped, but the control plane has not noticed yet.")
+        try:
+            await self._play(lab, is_not_ready, speed=15, limit=90)
+            yield _step(
+                "The node is NotReady",
+                "Kubernetes waits five minutes for it to return. The clock now runs at 60×.",
+            )
+            # The clock slows down before the five minutes end, so that the eviction can be seen.
+            soon = lab.now + 285
+            await self._play(lab, lambda: lab.now >= soon, speed=60, limit=360)
+            await self._play(lab, is_evicted, speed=10, limit=60)
+            yield _step("Its Pods are evicted", "The ReplicaSet creates replacements on the healthy nodes.")
+            read = lab.now + 2.5
+            await self._play(lab, lambda: lab.now >= read and is_healed(), speed=1, limit=60)
+            title = f"{REPLICAS} of {REPLICAS} replicas are ready again"
+            minutes = round((lab.now - began) / 60)
+            text = (
+                f"That took about {minutes} minutes of lab time. The old Pods stay Terminating until the node returns."
+            )
+        except _InterruptedError:
+            title, text = "You have changed the cluster", "Keep exploring, or reset it to see the whole node failure."
+        lab.pause()
+        lab.speed = 1.0
+        yield _step(title, text, last=True)
+
+    async def _play(self, lab: Lab, reached: Callable[[], bool], speed: float, limit: float) -> None:
+        """Run the clock until `reached` is true. Raises _InterruptedError after `limit` seconds of lab time."""
+        deadline = lab.now + limit
+        lab.play(speed)
+        while self.view.lab is lab and lab.now < deadline:
+            await asyncio.sleep(0.03)
+            try:
+                if reached():
+                    return
+            except K8sLabError:  # The visitor has stopped the API server.
+                break
+        raise _InterruptedError
+
+
+def _is_ready(target: Any) -> bool:
+    return any(each.type == "Ready" and each.status == "True" for each in target.status.conditions or ())
+
+
+def _step(title: str, text: str, last: bool = False) -> Step:
+    return {"title": title, "text": text, "last": last}
+
+
+class Playground:
+    """An empty cluster with a board and a terminal."""
+
+    def __init__(self) -> None:
+        lab = Lab()
+        self.view = ClusterView(lab, system=False)
+        self.terminal = lab.shell()
+
+    def open(self) -> list[str]:
+        """Return the model IDs of the board and the terminal."""
+        self.view.observe(self._follow_board, "branch")
+        return [self.view.model_id, self.terminal.model_id]
+
+    def _follow_board(self, _change: object) -> None:
+        self.terminal.lab = self.view.lab
+
+    def apply(self, text: str) -> dict[str, str]:
+        """Apply a manifest and start the clock. Errors point to their line, as in a notebook."""
+        from k8slab.kernel.pointing import pointed
+
+        lab = self.view.lab
+        output = lab.kubectl("apply -f -", stdin=text, echo=False)
+        if output.stdout:
+            player = player_of(lab)
+            player.held = False
+            player.use()
+        errors = pointed(output.stderr, text, lab) if output.exit_code else output.stderr
+        return {"stdout": output.stdout, "stderr": errors}
+
+    def reset(self) -> dict[str, str]:
+        """Replace the cluster with an empty one."""
+        self.terminal.lab = lab = Lab()
+        self.view.follow(lab)
+        return {"stdout": "You have a new, empty cluster."}
+
+
+#: The page's clusters, each made on first use.
+_demo, _playground = cache(Demo), cache(Playground)
+CALLS: dict[str, Callable[..., Any]] = {
+    "open_demo": lambda: _demo().view.model_id,
+    "reset_demo": lambda: _demo().reset(),
+    "next_demo_step": lambda: anext(_demo().steps),
+    "open_playground": lambda: _playground().open(),
+    "apply_manifest": lambda text: _playground().apply(text),
+    "reset_playground": lambda: _playground().reset(),
+}

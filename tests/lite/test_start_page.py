@@ -1,0 +1,97 @@
+"""The site's first page. Its tests share one page, because Python takes seconds to start."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.browser.geometry import WIDTHS, accessibility, faults
+from tests.lite.learner import PATIENCE, Learner
+
+POD = "apiVersion: v1\nkind: Pod\nmetadata: {name: mine}\nspec:\n  containers: [{name: a, image: 'nginx:1.29'}]\n"
+
+
+@pytest.fixture(scope="module")
+def page(chromium, address):
+    visitor = Learner(chromium, address)
+    visitor.page.set_viewport_size({"width": 1366, "height": 768})
+    yield visitor.page
+    visitor.close()
+    assert (visitor.strangers, visitor.errors) == ([], [])
+
+
+def wait_for_text(page, selector, text):
+    expect(page.locator(selector)).to_contain_text(text, timeout=PATIENCE)
+
+
+def test_the_picture_needs_no_python_and_an_early_click_fails_the_node(page, address, shot):
+    held = []
+    page.context.route("**/static/embed/worker.js*", lambda route: held.append(route))  # noqa: PLW0108
+    page.goto(address)
+    wait_for_text(page, "#picture .k8slab-legend", "6 Running")
+    shot(page, "start-picture")
+    page.get_by_role("button", name="Fail worker-1").click()
+    wait_for_text(page, "#demo-title", "Starting the cluster")
+    while not held:
+        page.wait_for_timeout(50)
+    held[0].continue_()
+
+    wait_for_text(page, "#demo-title", "NotReady")
+    assert page.locator("#picture").count() == 0
+    wait_for_text(page, "#demo-title", "6 of 6 replicas are ready again")
+    for text in ("3 of 4 nodes Ready", "6 Running", "2 Terminating"):
+        wait_for_text(page, "#board .k8slab-legend", text)
+    # Kubernetes' defaults: up to 50 s until the node is NotReady, and then a toleration of 300 s.
+    assert "about 6 minutes" in page.locator("#demo-text").inner_text()
+    shot(page, "start-healed")
+
+    page.get_by_role("button", name="Reset the cluster").click()
+    wait_for_text(page, "#board .k8slab-legend", "4 of 4 nodes Ready")
+    wait_for_text(page, "#demo-title", "6 replicas run on 3 workers")
+
+
+def test_the_playground_applies_yaml_and_shares_its_cluster_with_the_terminal(page, address, shot):
+    if page.url == "about:blank":
+        page.goto(address)
+    page.get_by_role("link", name="Playground").click()
+    apply, editor = page.get_by_role("button", name="Apply"), page.get_by_label("Manifest in YAML")
+    apply.click()
+    wait_for_text(page, "#output", "deployment.apps/web created\nservice/web created")
+    wait_for_text(page, "#playground-board .k8slab-legend", "3 Running")
+
+    page.get_by_label("Sample").select_option("A manifest with a mistake")
+    apply.click()
+    wait_for_text(page, "#output .is-error", re.compile(r"line 10.*prots.*ports", re.S))
+    page.locator("#playground-terminal .xterm").click()
+    page.keyboard.type("kubectl scale deployment/web --replicas=4\n")
+    wait_for_text(page, "#playground-board .k8slab-legend", "4 Running")
+    shot(page, "start-playground")
+
+    editor.fill(POD.replace("kind: Pod", "kind: <b>Pod</b>"))
+    editor.press("Shift+Enter")
+    wait_for_text(page, "#output .is-error", "<b>Pod</b>")
+
+    page.get_by_role("button", name="Reset", exact=True).click()
+    wait_for_text(page, "#output", "new, empty cluster")
+    editor.fill(POD)
+    apply.click()
+    wait_for_text(page, "#playground-board .k8slab-legend", "1 Running")
+    page.locator("#playground-terminal .xterm").click()
+    page.keyboard.type("kubectl delete pod mine\n")
+    wait_for_text(page, "#playground-terminal", 'pod "mine" deleted')
+    page.locator("#playground-board").get_by_role("button", name="Pause").click()
+
+
+@pytest.mark.parametrize("scheme", ["light", "dark"])
+def test_the_page_is_readable_at_every_width(page, address, shot, scheme):
+    if page.url == "about:blank":
+        page.goto(address)
+    page.emulate_media(color_scheme=scheme, reduced_motion="reduce")
+    for width in WIDTHS:
+        page.set_viewport_size({"width": width, "height": 768})
+        page.evaluate("scrollTo(0, 0)")
+        page.wait_for_timeout(300)
+        assert faults(page.locator("body")) == [], width
+    assert accessibility(page.locator("html")) == []
