@@ -20,7 +20,7 @@ class Learner:
         self.context.set_default_timeout(PATIENCE)
         self.context.on("request", self._note)
         self.page = self.context.new_page()
-        self.page.on("pageerror", lambda error: self.errors.append(str(error)))
+        self.page.on("pageerror", lambda error: self.errors.append(error.stack or str(error)))
 
     def _note(self, request: Any) -> None:
         if urlsplit(request.url).netloc not in ("", urlsplit(self.address).netloc):

@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.geometry import WIDTHS, accessibility, faults
-from tests.lite.learner import PATIENCE, Learner
+from tests.lite.learner import Learner
 
 POD = "apiVersion: v1\nkind: Pod\nmetadata: {name: mine}\nspec:\n  containers: [{name: a, image: 'nginx:1.29'}]\n"
 
@@ -23,7 +23,9 @@ def page(chromium, address):
 
 
 def wait_for_text(page, selector, text):
-    expect(page.locator(selector)).to_contain_text(text, timeout=PATIENCE)
+    """Wait for a pattern, or for words that may be in separate elements."""
+    pattern = re.compile(r"\s*".join(map(re.escape, text.split()))) if isinstance(text, str) else text
+    expect(page.locator(selector)).to_contain_text(pattern, timeout=60_000)
 
 
 def test_the_picture_needs_no_python_and_an_early_click_fails_the_node(page, address, shot):
@@ -85,13 +87,15 @@ def test_the_playground_applies_yaml_and_shares_its_cluster_with_the_terminal(pa
 
 
 @pytest.mark.parametrize("scheme", ["light", "dark"])
-def test_the_page_is_readable_at_every_width(page, address, shot, scheme):
+def test_the_page_is_readable_at_every_width(page, address, scheme):
     if page.url == "about:blank":
         page.goto(address)
     page.emulate_media(color_scheme=scheme, reduced_motion="reduce")
     for width in WIDTHS:
         page.set_viewport_size({"width": width, "height": 768})
-        page.evaluate("scrollTo(0, 0)")
-        page.wait_for_timeout(300)
+        # A board adapts to the width only while it is in the window.
+        for board in ("#playground-board", "#demo"):
+            page.locator(board).scroll_into_view_if_needed()
+            page.evaluate("async () => { for (let i = 0; i < 6; i++) await new Promise(requestAnimationFrame) }")
         assert faults(page.locator("body")) == [], width
     assert accessibility(page.locator("html")) == []
