@@ -25,7 +25,6 @@ def test_actions_are_stored_replayed_after_a_restart_and_discarded_on_request(ch
     notebook.run_cells(1)
     page.locator(".k8slab-dock-toggle").click()
     page.locator(".k8slab-terminal .xterm-rows", has_text="root@").wait_for()
-    page.locator(".k8slab-terminal .xterm").click()
     for name in ("one", "two"):
         page.keyboard.type(f"k create namespace {name}\n")
         wait_until_recorded(page, f"namespace {name}")

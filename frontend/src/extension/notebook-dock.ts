@@ -27,7 +27,12 @@ export class NotebookDock extends SplitPanel {
     this.terminal.addClass("k8slab-dock-terminal");
     this.toggle.className = "k8slab-dock-toggle";
     this.toggle.textContent = "Terminal";
-    this.toggle.addEventListener("click", () => this.showTerminal(!this.terminalOpen));
+    this.toggle.addEventListener("click", () => {
+      this.showTerminal(!this.terminalOpen);
+      this.focusTerminal();
+    });
+    // On first use the terminal arrives later, and takes the keyboard unless the user has moved on.
+    this.node.addEventListener("k8slab-ready", () => document.activeElement === this.toggle && this.focusTerminal());
     this.lower.addWidget(new Widget({ node: this.toggle }));
     this.addWidget(this.lower);
     BoxPanel.setStretch(this.terminal, 1);
@@ -66,6 +71,11 @@ export class NotebookDock extends SplitPanel {
     this.handles[0]?.classList.toggle("k8slab-fixed", !open);
     this.setRelativeSizes(open ? [0.58, 0.42] : [1, 0]);
     this.refresh();
+  }
+
+  private focusTerminal(): void {
+    if (this.terminalOpen)
+      this.terminal.node.querySelector(".k8slab-terminal")?.dispatchEvent(new Event("k8slab-focus"));
   }
 
   private refresh(): void {

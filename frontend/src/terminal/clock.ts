@@ -11,7 +11,7 @@ export class Clock {
   private playing = false;
 
   constructor(send: (message: ViewMessage) => void) {
-    this.toggle = button("Run", () => send({ k: this.playing ? "pause" : "play" }), { class: "is-toggle" });
+    this.toggle = button("Play", () => send({ k: this.playing ? "pause" : "play" }), { class: "is-toggle" });
     const skip = (label: string, seconds: number, words: string) =>
       button(label, () => send({ k: "skip", seconds }), { title: `Skip ahead ${words}` });
     this.node.append(this.time, this.toggle, skip("+10s", 10, "10 seconds"), skip("+1m", 60, "1 minute"));
@@ -21,7 +21,7 @@ export class Clock {
     this.playing = playing;
     this.time.textContent = clockText(time).replace(/\.\d/, "");
     this.node.dataset.state = playing ? "running" : held ? "paused" : "idle";
-    this.toggle.textContent = playing ? "Pause" : held ? "Resume" : "Run";
+    this.toggle.textContent = playing ? "Pause" : held ? "Resume" : "Play";
     if (playing) this.toggle.title = "Pause lab time";
     else this.toggle.title = held ? "Lab time is paused" : "Lab time starts when you type in the terminal";
   }
