@@ -18,7 +18,7 @@ def repaired(case):
     "`program` names the component that is down",
     task=1,
     answers=("program",),
-    hint="Run `kubectl describe pod` on a Pending Pod. Which component should have reported an event?\n"
+    hint="Run `kubectl describe pod NAME` on a Pending Pod. Which component should have reported an event?\n"
     "There are no events at all, so nothing has tried to find a node for the Pod.\n"
     'The scheduler assigns Pods to nodes: `program = "kube-scheduler"`.',
 )

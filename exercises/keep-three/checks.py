@@ -62,7 +62,7 @@ def not_more(case):
     "`maker` names the controller that created the Pod",
     task=3,
     answers=("maker",),
-    hint="Run `kubectl describe replicaset shop`, and find the `Created pod` event at the end.\n"
+    hint="Run `kubectl describe replicaset shop --show-events`, and find the `Created pod` event at the end.\n"
     'The `From` column shows the name: `maker = "replicaset-controller"`.',
 )
 def created(case):

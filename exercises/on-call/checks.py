@@ -18,7 +18,7 @@ def advice(lab, name):
     if not pods:
         return f"`{name}` has no Pods. Check the replicas of its Deployment, and the events of its ReplicaSet."
     if not any(map(observe.is_ready, pods)):
-        return f"No Pod of `{name}` is ready. `kubectl describe pod` shows why."
+        return f"No Pod of `{name}` is ready. `kubectl describe pod NAME` shows why."
     if not observe.sent_to(lab, name):
         return "The Service has no endpoints. Compare its selector with `kubectl get pods --show-labels`."
     return "The Service has endpoints. Compare its `port` and `targetPort` with the port of the application."

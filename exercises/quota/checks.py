@@ -18,7 +18,7 @@ def cpu_requests(pods):
 @check(
     "All four replicas are ready, and request at least 200m of CPU",
     answers=("journal",),
-    hint="The ReplicaSet creates the Pods. `kubectl describe replicaset` shows its events.\n"
+    hint="The ReplicaSet creates the Pods. `kubectl describe replicaset --show-events` shows its events.\n"
     "`exceeded quota` shows the namespace's quota, how much of it is already used, and what the next Pod "
     "needs.\n"
     "Run `kubectl set resources deployment shop --requests=cpu=500m`.",

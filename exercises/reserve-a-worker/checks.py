@@ -43,7 +43,7 @@ def web_elsewhere(case):
     task=2,
     answers=("journal",),
     hint="`tolerations` and `nodeSelector` belong in `spec.template.spec`, next to `containers`.\n"
-    "`tolerations` is a list. Add one item with the `key`, `value` and `effect` of your taint. Under "
+    "`tolerations` is a list. Add an item with the `key`, `value` and `effect` of each taint. Under "
     "`nodeSelector`, write `kubernetes.io/hostname: worker-2`.",
 )
 def render_there(case):
@@ -53,8 +53,8 @@ def render_there(case):
     case.expect(
         len(render) == 2,
         f"the number of ready replicas of render is {len(render)}, not 2",
-        hint="The toleration must match the key, value and effect of your taint. `kubectl describe node worker-2` "
-        "shows the taint.",
+        hint="The Pod template needs a toleration for each taint on the node, with the same key, value and effect. "
+        "`kubectl describe node worker-2` lists the taints.",
     )
     case.expect(all(observe.uses(pod, "nginx:1.29") for pod in render), "render does not use the image nginx:1.29")
     lab.kubectl(f"delete pod {render[0].metadata.name} --grace-period=1", echo=False)

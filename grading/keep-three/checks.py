@@ -74,7 +74,7 @@ def not_more(case):
 @check(
     "maker names the controller that created the Pod",
     answers=("maker",),
-    hint="`kubectl describe replicaset shop` shows the event `Created pod`, and which controller reported it.",
+    hint="`kubectl describe replicaset shop --show-events` shows which controller reported `Created pod`.",
 )
 def created(case):
     answer = case.answer("maker", str).strip()

@@ -19,7 +19,8 @@ def cpu_requests(pods):
     "All four replicas are ready, also after one was deleted",
     points=3,
     answers=("journal",),
-    hint="`kubectl describe replicaset` names the quota that blocks the Pod. Lower the CPU request of each replica.",
+    hint="`kubectl describe replicaset --show-events` names the quota that blocks the Pod. "
+    "Lower the CPU request of each replica.",
 )
 def four(case):
     lab = case.replay()

@@ -17,7 +17,7 @@ def servers(lab):
     "Three replicas run",
     points=2,
     answers=("manifest",),
-    hint="`kubectl get pods` and `kubectl describe pod` show what a Pod is waiting for.",
+    hint="`kubectl get pods` and `kubectl describe pod NAME` show what a Pod is waiting for.",
 )
 def runs(case):
     lab = case.begin(started, 3)

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from difflib import get_close_matches
 from typing import TYPE_CHECKING, Any
 
+from k8slab.api import taints
 from k8slab.course import observe
 from k8slab.course.answers import field, objects_in
 from k8slab.errors import K8sLabError
@@ -129,12 +130,13 @@ def for_cluster(lab: Lab, own: str = "") -> str:
     try:
         pods = [pod for pod in lab.list("pods") if _is_learners(pod) and pod.metadata.deletionTimestamp is None]
         services = [one for one in lab.list("services") if _is_learners(one) and one.spec.selector]
+        nodes = lab.list("nodes")
     except K8sLabError:
         return own
     found = (
         next(_stuck_containers(pods), ""),
         own,
-        next(_pending(pods), "") or next(_empty_services(services, pods), ""),
+        next(_pending(pods, nodes), "") or next(_empty_services(services, pods), ""),
     )
     return "\n".join(filter(None, found))
 
@@ -153,12 +155,31 @@ def _stuck_containers(pods: list[Any]) -> Iterator[str]:
                 yield _WAITING[waiting.reason].format(image=status.image, name=status.name, message=waiting.message)
 
 
-def _pending(pods: list[Any]) -> Iterator[str]:
+def _pending(pods: list[Any], nodes: list[Any]) -> Iterator[str]:
     for pod in pods:
         for condition in (pod.status.conditions if pod.status else None) or ():
             if condition.reason == "Unschedulable":
                 reasons = re.split(r"\. (?:no new claims|preemption)", condition.message or "")[0].rstrip(".")
-                yield f"The Pod `{pod.metadata.name}` is Pending. The scheduler reports: {reasons}."
+                report = f"The Pod `{pod.metadata.name}` is Pending. The scheduler reports: {reasons}."
+                yield " ".join([report, *_untolerated(pod, nodes)])
+
+
+def _untolerated(pod: Any, nodes: list[Any]) -> Iterator[str]:
+    """Name the taints that keep a Pod off the nodes that it selects, because the scheduler's message omits them."""
+    selector = (pod.spec.nodeSelector or {}).items()
+    for node in nodes:
+        labels = node.metadata.labels or {}
+        # Tolerating the control plane's taint is rarely the fix, unless the Pod selects that node.
+        if not selector <= labels.items() or (not selector and "node-role.kubernetes.io/control-plane" in labels):
+            continue
+        names = [
+            f"`{taint.key}{f'={taint.value}' if taint.value else ''}:{taint.effect}`"
+            for taint in node.spec.taints or ()
+            if taints.untolerated([taint], pod.spec.tolerations)
+        ]
+        if names:
+            noun = "taint" if len(names) == 1 else "taints"
+            yield f"It does not tolerate the {noun} {' and '.join(names)} on `{node.metadata.name}`."
 
 
 def _empty_services(services: list[Any], pods: list[Any]) -> Iterator[str]:

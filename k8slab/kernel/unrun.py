@@ -1,18 +1,22 @@
 """Cells that were run before the ones they need: after a restart, or when somebody begins in the middle.
 
 Python then says that a name is not defined. Where a cell of the notebook gives it a value, one line says what to do.
+The same error for an answer without quotes, such as `busiest = north`, also gets one line.
 """
 
 from __future__ import annotations
 
 import json
 import re
+import traceback
 from types import TracebackType
 from typing import Any
 
 from k8slab.errors import K8sLabError
 
 ABOVE = "run the cells above this one first (in JupyterLab: menu Run, Run All Above Selected Cell)"
+#: An assignment of a bare name such as `worker-2`, or of a list of such names.
+_UNQUOTED = re.compile(r"(?P<variable>\w+) *= *(?P<value>[\w./-]+|\[[\w./, -]+\]) *(?:#.*)?")
 
 
 class NotYetRun(K8sLabError):
@@ -34,9 +38,19 @@ def teach(shell: Any) -> None:
 
 def _tell(shell: Any, kind: type, error: Any, trace: TracebackType | None, tb_offset: int | None = None) -> None:
     name = getattr(error, "name", None)
-    if name and _is_of_a_cell(shell, trace) and any(_gives(name, source) for source in _cells(shell)[0]):
-        error._render_traceback_ = NotYetRun(f"`{name}` has no value yet: {ABOVE}")._render_traceback_
+    if name and _is_of_a_cell(shell, trace):
+        if any(_gives(name, source) for source in _cells(shell)[0]):
+            error._render_traceback_ = NotYetRun(f"`{name}` has no value yet: {ABOVE}")._render_traceback_
+        elif quoted := _with_quotes(traceback.extract_tb(trace)[-1].line or ""):
+            message = f"`{name}` is not a variable. Put text in quotes: {quoted}"
+            error._render_traceback_ = K8sLabError(message)._render_traceback_
     shell.showtraceback((kind, error, trace), tb_offset=tb_offset)
+
+
+def _with_quotes(line: str) -> str:
+    """Return an assignment of bare words with the words in quotes; empty for any other line."""
+    found = _UNQUOTED.fullmatch(line)
+    return found["variable"] + " = " + re.sub(r"[\w./-]+", r'"\g<0>"', found["value"]) if found else ""
 
 
 def _is_of_a_cell(shell: Any, trace: TracebackType | None) -> bool:

@@ -199,6 +199,15 @@ def test_the_state_of_a_cluster_gives_hints():
     assert "`picky` is Pending" in hints.for_cluster(lab)
 
 
+def test_the_hint_names_each_taint_that_a_pending_pod_does_not_tolerate():
+    lab = Lab(workers=1)
+    lab.kubectl("taint node worker-1 a=b:NoSchedule a=b:NoExecute c:NoSchedule d:PreferNoSchedule", echo=False)
+    tolerations = "  tolerations:\n  - {key: a, value: b, effect: NoExecute}\n"
+    lab.apply(POD.format("render", "nginx:1.29") + tolerations, echo=False)
+    lab.run("5s")
+    assert hints.for_cluster(lab).endswith("the taints `a=b:NoSchedule` and `c:NoSchedule` on `worker-1`.")
+
+
 def test_a_check_lets_a_copy_of_the_lab_settle():
     lab = Lab(workers=1)
     lab.kubectl("run web --image=nginx:1.29", echo=False)

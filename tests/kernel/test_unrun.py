@@ -49,6 +49,19 @@ def test_a_name_from_a_cell_above_is_told_in_one_line(shell):
         assert line.startswith(f"error: `{name}` has no value yet: run the cells above")
 
 
+@pytest.mark.parametrize(
+    ("written", "fixed"),
+    [
+        ("maker = replicaset-controller", 'maker = "replicaset-controller"'),
+        ("# My answer\nbusiest=north  # most Pods", 'busiest = "north"'),
+        ("nodes = [worker-1, worker-2]", 'nodes = ["worker-1", "worker-2"]'),
+    ],
+)
+def test_text_without_quotes_gets_one_line(shell, written, fixed):
+    (line,) = run(shell, written, "third")._render_traceback_()
+    assert line.endswith(f"Put text in quotes: {fixed}")
+
+
 def test_other_names_keep_their_traceback(shell):
     assert not hasattr(run(shell, "labb.run()", "second"), "_render_traceback_")
     assert not hasattr(run(shell, "import json.tool\nexec('lab', {})", "second"), "_render_traceback_")

@@ -6,6 +6,7 @@ import shutil
 
 import pytest
 
+from k8slab import Lab
 from k8slab.course.questions import load_questions
 from k8slab.kernel.cells import is_manifest
 from k8slab.kernel.repeated import HINT
@@ -29,6 +30,24 @@ def with_probes(name):
         extended += [cell, *(nbformat.v4.new_code_cell(f"_probes.{call}") for call in dict.fromkeys(calls))]
     notebook.cells = extended
     return notebook
+
+
+@pytest.fixture
+def silent_greps(monkeypatch):
+    """Collect the command lines with `| grep` that print nothing."""
+    silent = []
+
+    def watched(method):
+        def run(lab, command, *args, **options):
+            output = method(lab, command, *args, **options)
+            if "| grep" in command and not (output.stdout or output.stderr):
+                silent.append(command)
+            return output
+
+        return run
+
+    monkeypatch.setattr(Lab, "kubectl", watched(Lab.kubectl))
+    return silent
 
 
 def text_of(outputs):
@@ -64,12 +83,14 @@ def test_runs_with_papermill_and_shows_what_it_says(name, tmp_path, monkeypatch)
 
 
 @pytest.mark.parametrize("name", NAMES)
-def test_every_cell_can_be_run_twice(name, run_cell):
+def test_every_cell_can_be_run_twice(name, run_cell, silent_greps):
     *lesson, check = cells(name, "code")
     for cell in lesson:
         if "challenge" in tags(cell):
             assert not run_cell("lesson.check()")[0].passed, "the challenge passes before it is solved"
+        silent_greps.clear()
         _, output, errors = run_cell(source(cell))
+        assert silent_greps == []
         robust = [fact for fact in facts(name).get(cell["id"], ()) if not fact.get("once")]
         assert contradicted(robust, output + errors) == [], f"{source(cell)}\n{output}{errors}"
         _, _, errors = run_cell(source(cell))

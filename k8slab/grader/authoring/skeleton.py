@@ -67,7 +67,7 @@ def accepted(case):
 HIDDEN_CHECKS = """from k8slab.course import check
 
 
-@check("Exactly one Pod runs", points=2, answers=("manifest",), hint="`kubectl describe pod` shows why a Pod waits.")
+@check("Exactly one Pod runs", points=2, answers=("manifest",), hint="`kubectl get events` shows why a Pod waits.")
 def runs(case):
     lab = case.applied(workers=3)
     lab.run("1m")
