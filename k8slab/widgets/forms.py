@@ -17,6 +17,7 @@ from k8slab.views.state import roles
 from k8slab.views.theme import theme_css
 from k8slab.widgets.module import bundle, styles
 from k8slab.widgets.panel import Panel
+from k8slab.widgets.player import player_of
 
 DEPLOYMENT, SERVICE, JOB = "Deployment", "Service", "Job"
 FIELDS = {
@@ -151,6 +152,34 @@ class Sliders(Commands):
         traitlets.link((self.load, "value"), (self, "rate"))
         self.copies.observe(self._scaled, "value")
         self.load.observe(self._loaded, "value")
+        self._namespace = namespace
+        self._seen = self._desired()
+        self._view_count = 0
+        self.observe(self._on_views, "_view_count")
+
+    def _on_views(self, change: Any) -> None:
+        player = player_of(self._lab)
+        (player.attach if change["new"] else player.detach)(self)
+
+    def _desired(self) -> int | None:
+        """Return the Deployment's desired replicas; None if it was deleted."""
+        try:
+            return int(self._lab.cluster.reader.get("deployments", self._name, self._namespace).spec.replicas)
+        except K8sLabError:
+            return None
+
+    def refresh(self) -> None:
+        """Move the slider if a command or an autoscaler has scaled the Deployment. The lab's player calls this."""
+        if self._lab.lock.acquire(blocking=False):
+            try:
+                seen, self._seen = self._seen, self._desired()
+                if self._seen not in (seen, None):
+                    self.replicas = self._seen
+            finally:
+                self._lab.lock.release()
+
+    def report(self, error: BaseException) -> None:
+        """Ignore an error of the player: the board shows it."""
 
     def _widen(self, change: Any) -> None:
         # A slider would silently clamp a value beyond its range.
@@ -163,7 +192,10 @@ class Sliders(Commands):
         return f"kubectl scale deployment {self._name} --replicas={self.copies.value}{self._space}"
 
     def _scaled(self, _change: Any) -> None:
-        self._run(self.command)
+        if self.copies.value != self._desired():
+            self._run(self.command)
+        else:
+            self.line.value = _code(self.command)
 
     def _loaded(self, _change: Any) -> None:
         """Scale the load generator, whose Pods each send `RATE` requests per second."""

@@ -65,6 +65,18 @@ def test_sliders_scale_copies_and_load(lab):
     assert lab.get("deployment/web-load").spec.replicas == 0
 
 
+def test_sliders_follow_other_commands_without_repeating_them(lab):
+    lab.kubectl("create deployment web --image=nginx:1.29", echo=False)
+    sliders = lab.sliders("deployment/web")
+    lab.kubectl("scale deployment web --replicas=25", echo=False)
+    inputs = len(lab.cluster.journal)
+    sliders.refresh()
+    assert (sliders.copies.value, sliders.replicas, len(lab.cluster.journal)) == (25, 25, inputs)
+    lab.kubectl("delete deployment web", echo=False)
+    sliders.refresh()
+    assert sliders.replicas == 25
+
+
 def test_a_palette_of_faults(lab):
     palette = lab.palette()
     assert palette.target.options == ("control-plane-1", "worker-1", "worker-2")
