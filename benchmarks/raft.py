@@ -1,4 +1,4 @@
-"""Raft with three members in memory, and what three masters cost an idle cluster."""
+"""Raft with three members in memory, and what three control plane nodes cost an idle cluster."""
 
 from __future__ import annotations
 
@@ -52,11 +52,13 @@ def _in_turn(*works: Callable[[], object]) -> list[float]:
 
 
 def figures() -> list[Figure]:
-    """Writes per second, and the price of idle masters."""
+    """Writes per second, and the price of idle control plane nodes."""
     many, single = WRITES / cpu(_Writes(CLIENTS).run, 3), WRITES / cpu(_Writes(1).run, 2)
     one, three = _in_turn(_Idle(1).run, _Idle(3).run)
     return [
         Figure(f"raft: committed writes of {CLIENTS} clients", many, "writes/s", "> 20,000/s"),
         Figure("raft: the same, one client alone", single, "writes/s"),
-        Figure("an idle hour of three masters", three, "s CPU", "< 1.05 times one", f"one master: {one:.3g} s CPU"),
+        Figure(
+            "an idle hour of three control plane nodes", three, "s CPU", "< 1.05 times one", f"one: {one:.3g} s CPU"
+        ),
     ]

@@ -70,5 +70,6 @@ class Task:
             return f"{self._text}\n\n*These are the values for {name}. Other learners get different values.*"
         return (
             f"{self._text}\n\n*These are the default values. If your work is graded, enter your login in "
-            'the first code cell, as `learner="..."`, and run the cells again.*'
+            'the first code cell, as `learner="..."`, and run the cells again. In the workbench, use the field '
+            '"Your login".*'
         )

@@ -89,10 +89,11 @@ class Terminal:
 class Workbench:
     """The workbench of the notebook that is open in a page."""
 
-    def __init__(self, page):
+    def __init__(self, page, is_open=False):
         self.page = page
         page.set_viewport_size(LAPTOP)
-        page.get_by_role("button", name="Open in workbench").click(timeout=PATIENCE)
+        if not is_open:
+            page.get_by_role("button", name="Open in workbench").click(timeout=PATIENCE)
         self.root = page.locator(".k8slab-workbench:visible")
         self.terminal = Terminal(page, self.root)
         self.wait_until_ready()

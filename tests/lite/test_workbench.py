@@ -15,9 +15,11 @@ def test_two_exercises_are_solved_in_the_workbench(chromium, address, tmp_path, 
     learner = Learner(chromium, address)
     submissions = tmp_path / "submissions"
     submissions.mkdir()
+    # After a reload, the workbench opens while the kernel is still starting.
+    learner.page.add_init_script("sessionStorage.setItem('k8slab:workbench:exercises/quota/exercise.ipynb', 'open')")
     for name, solve in (("dead-scheduler", solve_dead_scheduler), ("quota", solve_quota)):
         learner.open(f"exercises/{name}/exercise.ipynb")
-        workbench = Workbench(learner.page)
+        workbench = Workbench(learner.page, is_open=name == "quota")
         solve(workbench)
         shot(learner.page, f"site-workbench-{name}")
         workbench.download(submissions / f"{name}.ipynb")

@@ -82,7 +82,10 @@ export class Connection {
   }
 
   private onExecuted(_: unknown, { notebook }: { notebook: unknown }): void {
-    if (notebook === this.panel.content && this.refused) this.reset();
+    // The browser site's kernel can miss a comm that is opened while it starts, and does not close it.
+    if (notebook !== this.panel.content || !this.wanted || this.models.board) return;
+    if (this.comm && !this.refused && !this.comm.isDisposed) this.comm.close();
+    this.reset();
   }
 
   private onStatus(_: unknown, status: Kernel.Status): void {

@@ -37,7 +37,13 @@ export class Workbench extends BoxPanel {
     super({ spacing: 0 });
     this.addClass("k8slab-workbench");
     this.parts = partsOf(panel);
-    this.task = new TaskPane(panel, this.parts, languages, () => this.afterRun());
+    this.task = new TaskPane(
+      panel,
+      this.parts,
+      languages,
+      () => this.afterRun(),
+      (change) => this.startAgain(change),
+    );
     const { board, terminal } = dock.lend();
     this.terminal = terminal;
     const hasTask = this.parts.some(({ role }) => role !== "setup");
@@ -132,7 +138,8 @@ export class Workbench extends BoxPanel {
     }
   }
 
-  private async startAgain(): Promise<void> {
+  /** Ask, and then discard the cluster. `change` alters the set-up before it runs again. */
+  private async startAgain(change?: () => void): Promise<void> {
     const answer = await showDialog({
       title: "Start again?",
       body: "You get a new cluster. Everything that you did in the terminal and on the board is discarded.",
@@ -143,6 +150,7 @@ export class Workbench extends BoxPanel {
     // Running code ends the current recording, which would otherwise be stored again after it has been deleted.
     await this.panel.sessionContext.session?.kernel?.requestExecute({ code: "pass", store_history: false }).done;
     clearRecorded(this.panel);
+    change?.();
     for (const cell of this.panel.content.widgets) (cell.model as Partial<ICodeCellModel>).clearExecution?.();
     await this.setUp(true);
   }

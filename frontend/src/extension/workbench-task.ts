@@ -10,17 +10,21 @@ import { languageOf } from "./cell-language";
 import { extensionsFor } from "./highlighting";
 import { ASSIGNMENT, type Part, sourceOf } from "./workbench-cells";
 
+/** The argument by which an exercise gives each learner different values. */
+const LOGIN = /\blearner="([^"\\\n]*)"/;
+
 export class TaskPane extends Panel {
   /** The text with which each answer cell last ran without an error. */
   private readonly lastRun = new Map<Cell, string>();
   private readonly controls: HTMLButtonElement[] = [];
 
-  /** `afterRun` is called when cells have run at the learner's request. */
+  /** `afterRun` is called when cells have run at the learner's request, and `startAgain` when a new lab is needed. */
   constructor(
     private readonly panel: NotebookPanel,
     private readonly parts: Part[],
     private readonly languages: IEditorLanguageRegistry,
     private readonly afterRun: () => void,
+    private readonly startAgain: (change: () => void) => Promise<void>,
   ) {
     super();
     this.addClass("k8slab-workbench-task");
@@ -36,6 +40,7 @@ export class TaskPane extends Panel {
       else if (part.role === "answer") this.addAnswer(part.cell);
       else if (part.role === "check") this.addCheck(part.cell);
       else this.addOutput(part.cell).toggleClass("k8slab-errors-only", part.role === "setup");
+      if (part.role === "setup" && LOGIN.test(sourceOf(part.cell))) this.addLogin(part.cell);
     }
   }
 
@@ -78,6 +83,17 @@ export class TaskPane extends Panel {
     const control = button(label, () => this.run(cells(), control), { class: className });
     this.controls.push(control);
     this.addNode(element("div", {}, control));
+  }
+
+  private addLogin(cell: CodeCell): void {
+    const input = element("input", { type: "text", spellcheck: "false", value: LOGIN.exec(sourceOf(cell))?.[1] ?? "" });
+    const use = button("Use this login", async () => {
+      const argument = `learner="${input.value.trim().replace(/["\\]/g, "")}"`;
+      await this.startAgain(() => cell.model.sharedModel.setSource(sourceOf(cell).replace(LOGIN, () => argument)));
+    });
+    this.controls.push(use);
+    this.addNode(element("label", { class: "k8slab-workbench-field" }, "Your login", input));
+    this.addNode(element("div", {}, use));
   }
 
   private addAnswer(cell: CodeCell): void {
