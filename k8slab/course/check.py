@@ -25,7 +25,11 @@ Value = TypeVar("Value")
 NO_CODE = "`lab` has no controller or plugin of yours: register one with @lab.controller(...) or @lab.plugin(...)"
 NO_MANIFEST = "there is no answer yet: write your YAML in the answer cell and run that cell"
 #: The parts of kubectl's errors that do not help a learner. CRDs are not the cause of a mistyped built-in kind.
-_NOISE = re.compile(r'^error: |resource mapping not found .*?"STDIN": |\nensure CRDs are installed first')
+_NOISE = re.compile(
+    r'^error: |resource mapping not found .*?"STDIN": |\nensure CRDs are installed first|strict decoding error: '
+    r'|Error from server(?: \(\w+\))?: error when \w+ "STDIN": |\w+ in version "[^"]*" cannot be handled as a \w+: '
+)
+_WRONG_TYPE = re.compile(r"json: cannot unmarshal \w+ into Go struct field \w+\.(\S+) of type \S+")
 #: A cluster has settled when nothing has changed for QUIET, which outlasts an image pull. A check waits at most
 #: SETTLING for that.
 QUIET, SETTLING = "20s", "90s"
@@ -233,7 +237,8 @@ class Case:
             hint = hints.for_rejection(str(error), manifest, lab)
             if not hint:
                 raise
-            raise Failed(f"the cluster rejected your manifest: {_NOISE.sub('', str(error))}", hint) from None
+            problem = _WRONG_TYPE.sub(r"the value of `\1` has the wrong type", _NOISE.sub("", str(error)))
+            raise Failed(f"the cluster rejected your manifest: {problem}", hint) from None
 
     def settle(self, lab: Lab) -> None:
         """Advance lab time until nothing has changed for 20 seconds, but for at most 90 seconds."""

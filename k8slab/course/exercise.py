@@ -32,7 +32,10 @@ if TYPE_CHECKING:
     from k8slab.lab import Lab
 
 SAVED = "This is the result of your saved notebook, run from the top. Grading does the same on other clusters."
-ONLY_CELLS = "If the checks passed earlier, save the notebook and make sure that it contains every command you used."
+UNSAVED = (
+    "Save the notebook (File > Save Notebook), then run this cell again: your session passes checks that the saved "
+    "notebook fails. If this message remains, make sure that the cells contain every command you used, in order."
+)
 IN_BROWSER = (
     "These checks used your current session. To make sure that the notebook also works from the top, as it must for "
     "grading, choose Kernel > Restart Kernel and Run All Cells."
@@ -186,9 +189,14 @@ class Exercise:
         for one in self._checks:
             passed, reason = found.verdicts.get(one.name, (False, "it was not checked"))
             verdicts.append(Verdict(one, passed, reason, hint=found.hints.get(one.name, "")))
-        if not all(one.passed for one in verdicts) and "journal" in self._names():
-            notes.append(ONLY_CELLS)
-        return self._feedback(verdicts, SAVED, notes)
+        failed = {one.name for one in verdicts if not one.passed}
+        unsaved = {one.name for one in self.check().verdicts if one.passed} & failed if failed else set()
+        feedback = self._feedback(verdicts, SAVED, notes)
+        if not unsaved:
+            return feedback
+        # Hints about the task would mislead a learner who has already solved it.
+        hints = {one.name: one.hint for one in verdicts if one.name not in unsaved}
+        return Feedback(verdicts, hints, SAVED, notes, warning=UNSAVED)
 
     def judge(self, answers: dict[str, Any], lab: Lab | None, replay: bool = False) -> list[Verdict]:
         """Run all public checks and return their verdicts, without recording progress.

@@ -27,7 +27,7 @@ class NextStep(NamedTuple):
 class Feedback:
     """Verdicts with hints by check name, notes and a footer: a panel in a notebook, lines of text elsewhere.
 
-    The first line of a hint is shown at once, and further lines on request.
+    The first line of a hint is shown at once, and further lines on request. A warning comes before the results.
     """
 
     def __init__(
@@ -37,9 +37,10 @@ class Feedback:
         footer: str,
         notes: Sequence[str] = (),
         next_step: NextStep | None = None,
+        warning: str = "",
     ) -> None:
         self.verdicts, self._hints, self._footer, self.notes = verdicts, hints, footer, tuple(notes)
-        self.next_step = next_step
+        self.next_step, self.warning = next_step, warning
 
     @property
     def passed(self) -> bool:
@@ -61,19 +62,21 @@ class Feedback:
         return f"Correct: {score}" if self.passed else f"Not correct yet: {score}"
 
     def _details(self) -> list[tuple[Verdict, str, list[str]]]:
-        """Each verdict with its reason and hints. A reason that an earlier check gave is not repeated."""
+        """Each verdict with its reason and hints. A reason or hint that an earlier check gave is not repeated."""
         rows, seen = [], set()
         for verdict in self.verdicts:
             hints = [line.strip() for line in self._hints.get(verdict.name, "").splitlines() if line.strip()]
+            hints = [hint for hint in hints if hint not in seen]
             is_repeated = verdict.reason in seen
             rows.append(
                 (verdict, "Same reason as above." if is_repeated else verdict.reason, [] if is_repeated else hints)
             )
-            seen.add(verdict.reason)
+            seen.update([verdict.reason], () if verdict.passed else rows[-1][2][:1])
         return rows
 
     def __repr__(self) -> str:
         lines = [self._headline()] if self.verdicts else []
+        lines[:0] = [f"! {self.warning}"] if self.warning else []
         for verdict, reason, hints in self._details():
             lines.append(f"{'✓' if verdict.passed else '✗'} {verdict.title}")
             if not verdict.passed:
@@ -85,6 +88,8 @@ class Feedback:
     def _repr_html_(self) -> str:
         colour = _GREEN if self.passed else _RED if self.verdicts else "#888888"
         parts = [f'<div style="font-size:1.15em;font-weight:600">{self._headline()}</div>'] if self.verdicts else []
+        if self.warning:
+            parts.insert(0, f'<div style="margin:0 0 .5rem;font-weight:600">{marked(self.warning)}</div>')
         parts += [_row(*row) for row in self._details()]
         parts += [f'<div style="margin:.35rem 0">{marked(note)}</div>' for note in self.notes]
         if self.next_step:

@@ -52,6 +52,10 @@ _REJECTIONS = (
         "`{0}` must be a string. Put the value in quotes.",
     ),
     (
+        r"cannot unmarshal string into Go struct field \S*\.(\w+) of type map",
+        "Write each entry of `{0}` on its own line as `key: value`, with a colon and a space.",
+    ),
+    (
         r"cannot unmarshal string into Go struct field \S*\.(\w+) of type int",
         "`{0}` must be a number, written in digits and without quotes.",
     ),

@@ -8,6 +8,7 @@ from typing import Any
 from k8slab.errors import K8sLabError
 from k8slab.kernel import unrun
 from k8slab.kernel.cells import bare_kubectl, speak_kubernetes
+from k8slab.kernel.command_hints import command_hint, with_timeout
 from k8slab.kernel.expansion import expand
 from k8slab.kernel.machines import MachineMagics
 from k8slab.kernel.paused_clock import PausedClock
@@ -65,6 +66,8 @@ class LabMagics:
         self.shell = shell
         if not hasattr(shell, "k8slab_paused_clock"):
             shell.k8slab_paused_clock = PausedClock(shell)
+            # IPython prints advice about %reload_ext if a set-up cell runs twice and the extension counts as loaded.
+            shell.events.register("pre_run_cell", lambda info=None: shell.extension_manager.loaded.discard("k8slab"))
 
     def kubectl(self, line: str, cell: str | None = None) -> Output:
         """Run a kubectl command on ``lab``: ``%kubectl get pods``.
@@ -73,14 +76,25 @@ class LabMagics:
         """
         lab = self._lab()
         command = self._expanded(line)
+        if self._is_course():
+            command = with_timeout(command)
         with typing_into(lab, self.shell):
             output = lab.kubectl(command, stdin=cell or "", echo=False)
         if hint := repeat_hint(lab, command, output):
             output.stderr += hint
         elif output.exit_code:
-            output.stderr = suggested(output.stderr, command, lab)
+            output.stderr = suggested(output.stderr, command, lab) + command_hint(command, output)
         self.shell.k8slab_paused_clock.note(lab, output.stdout)
-        return _shown(output)
+        _shown(output)
+        if not output.exit_code:
+            # The hint is only printed, so that code which reads the result gets kubectl's own output.
+            sys.stdout.write(command_hint(command, output))
+        return output
+
+    def _is_course(self) -> bool:
+        """Tell whether the notebook has opened a lesson or an exercise, without importing the course."""
+        module = sys.modules.get("k8slab.course.exercise")
+        return module is not None and any(isinstance(one, module.Exercise) for one in list(self.shell.user_ns.values()))
 
     def apply(self, line: str, cell: str) -> Output:
         """Apply the rest of the cell as a manifest. It takes the flags of ``kubectl apply``: ``%%apply -n shop``."""

@@ -15,7 +15,7 @@ from k8slab.api import codec, quantity
 from k8slab.errors import K8sLabError
 from k8slab.kernel.fields import Fields, nearest, resource_of, versions_of
 from k8slab.kernel.nodes import find, scalar, scalars, steps, values
-from k8slab.kernel.syntax import glued, lacking
+from k8slab.kernel.syntax import glued, lacking, with_colon
 from k8slab.kubectl.access import Access
 
 _LOADER: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
@@ -35,7 +35,7 @@ _NAMELESS = "resource name may not be empty"
 _PATTERN = re.compile(r",? +regex used for validation is '.*?'(?=\))")
 _INVALID = re.compile(r'^The (?P<kind>\S*) "(?P<name>[^"]*)" is invalid: ?(?P<faults>.*)$', re.DOTALL)
 _FAULT = re.compile(r"^(?:\* )?(?P<path>[a-zA-Z][\w.\[\]/-]*): (?P<problem>.*)$")
-_FOUND = {"string": "a string", "number": "a number", "bool": "true or false", "object": "a map", "array": "a list"}
+_FOUND = {"string": "a string", "number": "a number", "bool": "a boolean", "object": "a map", "array": "a list"}
 _WANTED = {"string": "a string", "bool": "true or false", "int32": "a whole number", "int64": "a whole number"}
 _TAGS = {"string": "str", "number": "int", "bool": "bool", "object": "map", "array": "seq"}
 
@@ -125,7 +125,9 @@ class _Pointer:
             for path, value in values(document, found["path"].split(".")):
                 if value.tag.endswith(_TAGS.get(found["found"], "?")):
                     hint = ": put it in quotes" if wanted == "a string" and isinstance(value, yaml.ScalarNode) else ""
-                    yield self._at(value, f'"{path}" is {_FOUND[found["found"]]} and has to be {wanted}{hint}')
+                    if wanted == "a map" and isinstance(value, yaml.ScalarNode):
+                        hint = with_colon(value.value)
+                    yield self._at(value, f'"{path}" must be {wanted}, not {_FOUND[found["found"]]}{hint}')
                     return
 
     def _unreadable(self) -> str:

@@ -14,6 +14,14 @@ _GLUED = re.compile(_KEY + r":(?=[^\s/])")
 #: `replicas 3`
 _NO_COLON = re.compile(_KEY + r"[ ]+[^\s:#][^:]*$")
 _WITH_VALUE = re.compile(_KEY + r":[ ]+[^\s#|>&]")
+#: `part=page`, as a label is written on the command line.
+_EQUALS = re.compile(r" *(?P<key>[A-Za-z][\w./-]*) *= *(?P<value>[\w.-]+)")
+
+
+def with_colon(text: str) -> str:
+    """Return the fix for ``key=value`` in YAML, to be appended to an error message; empty for other text."""
+    found = _EQUALS.match(text)
+    return f': write "{found["key"]}: {found["value"]}", with a colon instead of "="' if found else ""
 
 
 def lacking(text: str, error: yaml.MarkedYAMLError, first_line: int) -> str:
@@ -27,6 +35,8 @@ def lacking(text: str, error: yaml.MarkedYAMLError, first_line: int) -> str:
     line = error.problem_mark.line if error.problem_mark else len(lines)
     above = next((number for number in range(min(line, len(lines)) - 1, -1, -1) if lines[number].strip()), None)
     for number in (above, line):
+        if number is not None and number < len(lines) and (fix := with_colon(lines[number])):
+            return fix
         if number is not None and number < len(lines) and _GLUED.match(lines[number]):
             while number and _GLUED.match(lines[number - 1]):
                 number -= 1  # the parser reads adjacent lines with this mistake as one value

@@ -42,7 +42,7 @@ def _tell(shell: Any, kind: type, error: Any, trace: TracebackType | None, tb_of
         if any(_gives(name, source) for source in _cells(shell)[0]):
             error._render_traceback_ = NotYetRun(f"`{name}` has no value yet: {ABOVE}")._render_traceback_
         elif quoted := _with_quotes(traceback.extract_tb(trace)[-1].line or ""):
-            message = f"`{name}` is not a variable. Put text in quotes: {quoted}"
+            message = f"there is no variable named {name}. Put text in quotes: {quoted}"
             error._render_traceback_ = K8sLabError(message)._render_traceback_
     shell.showtraceback((kind, error, trace), tb_offset=tb_offset)
 

@@ -7,6 +7,7 @@ from typing import Any
 
 from k8slab.course import hints
 from k8slab.course.answers import YamlCell, field, objects_in, opened, yaml_cells
+from k8slab.kernel.command_hints import without_backticks
 from k8slab.kernel.pointing import pointed
 from k8slab.lab import Lab, Output
 
@@ -42,7 +43,9 @@ def apply_cell(shell: Any, lab: Lab, text: str, options: str, first_line: int) -
         advice = [f"This field is immutable. Run `kubectl delete {one}`, then run this cell again." for one in stuck]
         advice = advice or [hints.for_rejection(output.stderr, text, lab)]
         output.stderr = pointed(output.stderr, text, lab, first_line)
-        output.stderr += "".join(f"Hint: {line}\n" for line in advice if line and (exercise is not None or stuck))
+        output.stderr += "".join(
+            f"Hint: {without_backticks(line)}\n" for line in advice if line and (exercise is not None or stuck)
+        )
     if not options.strip():
         cells.forget(request.get("deletedCells") or ())
         cells.add(YamlCell(request.get("cellId"), text, lab, output.stderr if output.exit_code else ""))

@@ -145,7 +145,7 @@ def test_an_immutable_field_is_not_a_dead_end(notebook, capsys):
 
 def test_an_object_that_no_yaml_cell_created_is_never_deleted(notebook):
     notebook.run("kubectl create job hello --image=nginx:1.29")
-    assert "Run `kubectl delete job hello`, then run this cell again" in notebook.run(JOB).stderr
+    assert 'Run "kubectl delete job hello", then run this cell again' in notebook.run(JOB).stderr
 
 
 def test_hints_do_not_depend_on_the_number_of_attempts(notebook):
@@ -157,7 +157,7 @@ def test_hints_do_not_depend_on_the_number_of_attempts(notebook):
 
 
 def test_a_missing_space_gets_a_yaml_error(notebook):
-    assert "Put a space after `apiVersion:`" in notebook.run(JOB.replace("apiVersion: ", "apiVersion:")).stderr
+    assert 'Put a space after "apiVersion:"' in notebook.run(JOB.replace("apiVersion: ", "apiVersion:")).stderr
 
 
 @pytest.fixture(scope="module")
@@ -188,6 +188,7 @@ def test_a_rejected_manifest_gets_the_hint_for_its_mistake(lab, manifest, hint):
     with pytest.raises(Failed) as rejected:
         Case({"manifest": manifest}).apply(lab)
     assert hint in rejected.value.hint
+    assert not any(noise in str(rejected.value) for noise in ("BadRequest", "strict decoding", "Go struct"))
 
 
 def test_the_state_of_a_cluster_gives_hints():

@@ -76,6 +76,8 @@ def test_what_only_lives_in_the_session_is_found(exercise, monkeypatch):
     assert "Code cell 2 ended with NameError" in found.notes[0]
     assert "`number` is different in this session" in found.notes[1]
     assert found.notes[1] in repr(found)
+    assert repr(found).startswith("! Save the notebook")
+    assert "Hint" not in repr(found)
 
 
 def test_a_notebook_saved_under_another_name_is_the_one_that_counts(exercise, monkeypatch):

@@ -53,10 +53,15 @@ def lab():
             'line 1, column 1: apiVersion not set, but "apiversion": did you mean apiVersion?',
         ),
         (POD.replace("apiVersion: v1\n", ""), "line 1, column 1: apiVersion not set: did you mean apiVersion: v1?"),
-        (POD + "    env: {a: b}\n", 'line 9, column 10: "spec.containers[0].env" is a map and has to be a list'),
+        (
+            POD + "  nodeSelector:\n    disk=ssd\n",
+            'line 10, column 5: "spec.nodeSelector" must be a map, not a string: write "disk: ssd", with a colon '
+            'instead of "="',
+        ),
+        (POD + "    env: {a: b}\n", 'line 9, column 10: "spec.containers[0].env" must be a list, not a map'),
         (
             POD + "    env: [{name: a, value: 1}]\n",
-            'line 9, column 28: "spec.containers[0].env[0].value" is a number and has to be a string: put it in quotes',
+            'line 9, column 28: "spec.containers[0].env[0].value" must be a string, not a number: put it in quotes',
         ),
         (POD.replace("- name: web\n    ", "- "), "line 7, column 5: spec.containers[0].name: Required value"),
         (
@@ -107,7 +112,7 @@ def test_a_change_that_does_not_fit_names_its_field_too(lab):
     errors = lab.kubectl("apply -f -", wrong, echo=False).stderr
     assert (
         pointed(errors, wrong, lab)
-        == 'error: line 7, column 13: "spec.replicas" is a string and has to be a whole number\n'
+        == 'error: line 7, column 13: "spec.replicas" must be a whole number, not a string\n'
     )
 
 

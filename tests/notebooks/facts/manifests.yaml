@@ -14,7 +14,7 @@ unknown-field:
   output: unknown field "spec.containers\[0\].imgae"
 wrong-type:
 - says: must be a string
-  output: is a number and has to be a string
+  output: must be a string, not a number
 indentation:
 - says: not valid YAML
   output: mapping values are not allowed
