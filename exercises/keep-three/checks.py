@@ -15,7 +15,7 @@ def replicas(case, lab):
     """Return the three ready Pods of the Deployment."""
     case.expect(observe.find(lab, "deployments", "shop"), "there is no Deployment named shop")
     found = observe.deployed(lab, "shop")
-    case.expect(len(found) == 3, f"the number of ready replicas of shop is {len(found)}, not 3")
+    case.expect(len(found) == 3, f"`shop` needs 3 ready replicas, but has {len(found)}")
     return found
 
 
@@ -55,7 +55,7 @@ def not_more(case):
         f"standalone Pods are still running: {', '.join(alone)}",
         hint=f"A Deployment does not delete Pods that it does not own. Run `kubectl delete pod {' '.join(alone)}`.",
     )
-    case.expect(len(servers) == 3, f"the number of web server Pods is {len(servers)}, not 3")
+    case.expect(len(servers) == 3, f"expected 3 web server Pods, but found {len(servers)}")
 
 
 @check(

@@ -32,7 +32,7 @@ def accepted(case):
 def runs(case):
     lab = case.begin(started, 1)
     ready = [pod for pod in servers(lab) if pod.metadata.ownerReferences]
-    case.expect(len(ready) == 3, f"after 45 seconds, the number of ready nginx replicas is {len(ready)}, not 3")
+    case.expect(len(ready) == 3, f"expected 3 ready nginx replicas after 45 seconds, but found {len(ready)}")
     for pod in servers(lab):
         value = lab.kubectl(f"exec {pod.metadata.name} -- printenv LIMIT", echo=False).stdout.strip()
         case.expect(

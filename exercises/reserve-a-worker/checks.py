@@ -17,10 +17,10 @@ def on_reserved(pods):
 def web_elsewhere(case):
     lab = case.replay()
     web = observe.deployed(lab, "web")
-    case.expect(len(web) == 6, f"the number of ready replicas of web is {len(web)}, not 6")
+    case.expect(len(web) == 6, f"`web` needs 6 ready replicas, but has {len(web)}")
     case.expect(
         not on_reserved(web),
-        f"worker-2 still runs {len(on_reserved(web))} of the Pods of web",
+        f"`web` still has {len(on_reserved(web))} of its 6 replicas on worker-2",
         hint="The effect `NoSchedule` only keeps new Pods away. `NoExecute` also evicts the Pods that are running.",
     )
     case.expect(
@@ -52,7 +52,7 @@ def render_there(case):
     render = observe.deployed(lab, "render")
     case.expect(
         len(render) == 2,
-        f"the number of ready replicas of render is {len(render)}, not 2",
+        f"`render` needs 2 ready replicas, but has {len(render)}",
         hint="The Pod template needs a toleration for each taint on the node, with the same key, value and effect. "
         "`kubectl describe node worker-2` lists the taints.",
     )

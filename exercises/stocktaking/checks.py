@@ -31,12 +31,14 @@ def counted(case):
     hints = {str(count): "That is the number in one namespace. `-A` lists all namespaces." for count in counts.values()}
     hints[str(counts.total() + 1)] = "Do not count the header line."
     case.expect(
-        given == str(counts.total()), f"the team {case.own['team']} does not have {given} Pods", hints.get(given, "")
+        given == str(counts.total()),
+        f"{given} is not the number of Pods with `team={case.own['team']}`",
+        hints.get(given, ""),
     )
 
 
 @check(
-    "`busiest` is the namespace with the most of them",
+    "`busiest` is the namespace with the most of your team's Pods",
     task=2,
     answers=("busiest",),
     hint="The first column of `kubectl get pods -A -l team=TEAM` is the namespace. Which one appears most often?",

@@ -6,7 +6,7 @@ from k8slab.course import check, observe
 
 def replicas(case, lab):
     found = observe.deployed(lab, "shop")
-    case.expect(len(found) == 4, f"the number of ready replicas of shop is {len(found)}, not 4")
+    case.expect(len(found) == 4, f"`shop` needs 4 ready replicas, but has {len(found)}")
     return found
 
 

@@ -19,7 +19,7 @@ def started(case, name, workers):
     lab.run_until(lambda lab: len(replicas(lab)) >= 3, "3m")
     lab.run("5s")
     found = replicas(lab)
-    case.expect(len(found) == 3, f"the number of ready replicas with the label app: web is {len(found)}, not 3")
+    case.expect(len(found) == 3, f"expected 3 ready replicas with the label `app: web`, but found {len(found)}")
     case.expect(all(map(is_nginx, found)), "the replicas do not run nginx")
     return lab
 

@@ -27,11 +27,11 @@ def counted(case):
     given = str(case.answer("pods", (int, float, str))).strip().removesuffix(".0")
     case.expect(given != "0", "there is no answer yet: `pods` is still 0")
     counts = by_namespace(case, case.begin(prepared))
-    case.expect(given == str(counts.total()), f"the team {case.own['team']} does not have {given} Pods")
+    case.expect(given == str(counts.total()), f"{given} is not the number of Pods with `team={case.own['team']}`")
 
 
 @check(
-    "busiest is the namespace with the most of them",
+    "busiest is the namespace with the most of your team's Pods",
     answers=("busiest",),
     hint="The first column of `kubectl get pods -A -l team=TEAM` is the namespace.",
 )

@@ -21,7 +21,7 @@ from k8slab.sim.nesting import MAX_DEPTH, is_deep
 if TYPE_CHECKING:
     from k8slab.lab.core import Core
 
-HEADER = "# Your actions in the terminal and on the board (#), and the changes that this cell repeats, by lab time."
+HEADER = "# This cell replays your changes from the terminal and the board. The comments show what you did."
 JOURNALLED = ("request", "fault", "stream", "traffic", "metric", "image", "note")
 """The kinds of journal entries that a cell may hold."""
 START, WAIT, END, FILE, CLIENT, NAMESPACE, COMMENT = "start", "wait", "end", "file", "client", "namespace", "#"

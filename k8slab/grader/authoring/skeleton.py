@@ -54,7 +54,9 @@ spec:
 
 SUBMIT = """## Before you submit
 
-Save this notebook and run the last cell. It runs the saved notebook from the top, as the grader does."""
+Save this notebook and run the last cell. It runs the saved notebook from the top, as the grader does.
+To submit, right-click the notebook in the file browser, choose **Download**, and upload that file where your
+instructor asks for it."""
 
 PUBLIC_CHECKS = """from k8slab.course import check
 
