@@ -54,6 +54,7 @@ export class Cards {
   private pods = new Map<number, ShownPod>();
   private fading: [slot: number, pod: ShownPod, since: number][] = [];
   private restsAt = 0;
+  private snapshot = -1;
 
   constructor(private painter: Painter) {}
 
@@ -77,7 +78,10 @@ export class Cards {
       pods.set(slot, pod);
       this.pods.delete(slot);
     }
-    const moves = animate && changes + this.pods.size <= MAX_MOVING;
+    // A new snapshot numbers its Pods afresh, so the earlier ones have no names to fade out with.
+    const isSameCluster = this.snapshot === replica.snapshot;
+    this.snapshot = replica.snapshot;
+    const moves = animate && isSameCluster && changes + this.pods.size <= MAX_MOVING;
     const boxes = plan.cards.map((card) => {
       const before = moves ? this.boxes.get(card.node.slot) : undefined;
       return [card.node.slot, redirect(before, card, now)] as const;
