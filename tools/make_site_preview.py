@@ -15,11 +15,10 @@ ROOT = Path(__file__).parents[1]
 #: The picture has no use for links and buttons, and must fit the size that `index.html` declares.
 STYLE = """
 .top nav, .start, #demo-button, #demo-status, #course, #playground { display: none !important; }
-.top { position: absolute; top: 90px; zoom: 1.4; }
+.top { position: absolute; top: 46px; zoom: 1.4; }
 .hero { padding-top: 44px; }
 .pitch { grid-row: 1 / 3; align-self: center; }
 .boards { height: 452px; }
-.k8slab-feed li:nth-child(n + 3) { display: none; }
 """
 
 
