@@ -69,7 +69,14 @@ def shown(case):
 )
 def complete(case):
     lab = started(case, workers=1)
-    report = next(one for one in lab.get("job/report").spec.template.spec.containers if one.name == "report")
+    spec = lab.get("job/report").spec
+    deadline = spec.activeDeadlineSeconds or spec.template.spec.activeDeadlineSeconds
+    case.expect(
+        not deadline,
+        f"a report that takes more than {deadline} seconds would be terminated",
+        hint="The Job must complete however long the report takes. Remove `activeDeadlineSeconds`.",
+    )
+    report = next(one for one in spec.template.spec.containers if one.name == "report")
     words = " ".join((*(report.command or ()), *(report.args or ()))).split()
     case.expect(words[1:] == ["-c", *SCRIPT.split()], "the command of the container report was changed")
     lab.run("15s")

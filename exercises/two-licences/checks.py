@@ -6,7 +6,7 @@ from k8slab.course import check, observe
 RENDER = """
 apiVersion: apps/v1
 kind: Deployment
-metadata: {{name: {name}}}
+metadata: {{name: {name}, namespace: {name}}}
 spec:
   replicas: {replicas}
   selector: {{matchLabels: {{app: render, job: {name}}}}}
@@ -25,21 +25,23 @@ spec:
 
 
 def rendering(case, workers, **replicas):
-    """Return a lab with the learner's plugin, and one Deployment of `render` for each keyword."""
+    """Return a lab with the learner's plugin, and a namespace with a Deployment of `render` for each keyword."""
     lab = case.extended(workers=workers)
     for name, count in replicas.items():
+        lab.kubectl(f"create namespace {name}", echo=False)
         lab.apply(RENDER.format(name=name, replicas=count), echo=False)
     lab.run("15s")
     return lab
 
 
 def expect_two_full_nodes(case, lab, when, hint=""):
-    pods = observe.pods(lab, selector="app=render", ready=True)
+    pods = observe.pods(lab, selector="app=render", namespace=None, ready=True)
     nodes = {pod.spec.nodeName for pod in pods}
     case.expect(
         len(nodes) <= 2,
         f"{when}, Pods with the label `app: render` run on {len(nodes)} nodes",
-        "Identify the Pods by their label, and reject a third node in a `filter`. A `score` is only a preference.",
+        "Identify the Pods by their label, in any namespace, and reject a third node in a `filter`. "
+        "A `score` is only a preference.",
     )
     case.expect(len(pods) == 4, f"{when}, two nodes have room for 4 Pods, but {len(pods)} are running", hint)
     return nodes

@@ -6,6 +6,11 @@ from k8slab.course import check, observe
 
 #: The scenario creates its objects in the lab's first minute, so a later object is a re-created one.
 FIRST_MINUTE = "2026-01-01T00:01"
+#: Pods, Events and Leases are not in this list, because they come and go in a healthy cluster.
+LASTING = (
+    "namespaces nodes deployments daemonsets services configmaps secrets serviceaccounts "
+    "roles rolebindings clusterroles clusterrolebindings"
+)
 
 
 def writable(case):
@@ -39,6 +44,24 @@ def expect_original(case, lab):
     is_original = shop and shop.metadata.creationTimestamp < FIRST_MINUTE
     hint = "You do not need to delete anything. Compaction discards only old revisions."
     case.expect(is_original, "the original Deployment `shop` is gone", hint)
+    lost = set(case.measured(original_objects)) - set(objects(lab))
+    case.expect(not lost, f"objects were lost, such as {min(lost, default=None)}", hint)
+
+
+def original_objects(case):
+    """List the objects of a new cluster like the scenario's."""
+    lab = case.lab(workers=2)
+    found = objects(lab)
+    case.labs.pop()
+    return found
+
+
+def objects(lab):
+    return [
+        f"`{resource}/{one.metadata.name}`" + (f" in `{one.metadata.namespace}`" if one.metadata.namespace else "")
+        for resource in LASTING.split()
+        for one in lab.list(resource)
+    ]
 
 
 @check("The cluster accepts writes again", points=2, answers=("journal",))
@@ -49,6 +72,6 @@ def writes(case):
     case.expect(runs, "a new Deployment gets no running Pod", "All control plane components must be running.")
 
 
-@check("The original Deployment `shop` still exists", answers=("journal",))
+@check("The original Deployment `shop` and all other objects still exist", answers=("journal",))
 def shop(case):
     expect_original(case, case.begin(writable))

@@ -37,12 +37,13 @@ def is_dns_pod(connection):
 
 def is_needed(connection):
     is_query = connection.port == 53 and connection.protocol != "SCTP"
-    return is_query or is_dns_pod(connection) or connection.has_labels({"app": "prices"})
+    return is_query or connection.has_labels({"app": "prices"})
 
 
 def expect_closed(case, lab):
-    for namespace in ("default", "kube-system", "kube-public"):
-        lab.kubectl(f"-n {namespace} run created-later --image=nginx:1.29", echo=False)
+    # A Pod in another namespace is not a replica of `prices`, even if it has the same label.
+    for namespace, app in (("default", "other"), ("kube-system", "other"), ("kube-public", "prices")):
+        lab.kubectl(f"-n {namespace} run created-later --image=nginx:1.29 --labels=app={app}", echo=False)
     lab.run("10s")
     for till in observe.deployed(lab, "till"):
         extra = [one for one in observe.connections(lab, till) if not is_needed(one)]
@@ -50,7 +51,7 @@ def expect_closed(case, lab):
             not extra,
             f"a `till` Pod can reach {next(iter(extra), None)}",
             "Keep the policy, and limit your new rule to port 53. A rule without `ports` allows all ports, and a "
-            "rule without `to` allows all destinations.",
+            "rule without `to` allows all destinations. The rule for `prices` needs no `namespaceSelector`.",
         )
 
 

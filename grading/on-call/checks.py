@@ -1,5 +1,7 @@
 """Hidden checks: the repair lasts, and nothing else was changed."""
 
+import json
+
 from k8slab.course import check, observe
 
 WANTED = {"web": (3, "nginx:1.29", 80), "cart": (2, "nginx:1.29", 80), "db": (1, "redis:8.2", 6379)}
@@ -45,30 +47,41 @@ def expect_table(case, lab):
 
 
 def expect_others_unchanged(case, lab):
-    """Expect every Deployment and Service that was correct in the prepared lab to be correct still."""
+    """Expect every Deployment and Service that was correct in the prepared lab to have the same spec still."""
     case.seed = case.journal.entries[0].data["seed"]
-    before = changed(case.prepared())
+    prepared = case.prepared()
+    before, broken = specs(prepared), faulty(prepared)
     case.labs.pop()
-    for one in changed(lab):
+    after = specs(lab)
+    for one, spec in before.items():
         case.expect(
-            one in before, f"`{one}` was not faulty, but you changed it", "Start again, and fix only the fault."
+            one in broken or after.get(one) == spec,
+            f"`{one}` was not faulty, but you changed it",
+            "Start again, and fix only the fault.",
         )
 
 
-def changed(lab):
-    """List the Deployments and Services that differ from their fault-free definition."""
+def specs(lab):
+    """Return the specs of all Deployments and Services, without the fields that a restart or a re-creation changes."""
+    found = {}
+    for one in json.loads(lab.kubectl("get deployments,services -o json", echo=False).stdout)["items"]:
+        spec = {field: value for field, value in one["spec"].items() if field not in ("clusterIP", "clusterIPs")}
+        if "template" in spec:
+            spec["template"]["metadata"].pop("annotations", None)
+        found[f"{one['kind'].lower()}/{one['metadata']['name']}"] = spec
+    return found
+
+
+def faulty(lab):
+    """List the Deployments and Services of a prepared lab that contain its fault."""
     found = []
     for name, (replicas, image, port) in WANTED.items():
         deployment, service = lab.get("deployment", name).spec, lab.get("service", name).spec
-        pod = deployment.template.spec
-        container, *more = pod.containers
-        probe = container.readinessProbe and container.readinessProbe.tcpSocket
-        facts = deployment.replicas, container.image, probe and probe.port, container.resources.requests
-        additions = more, container.command, container.resources.limits, pod.nodeName, pod.nodeSelector, pod.tolerations
-        if facts != (replicas, image, port, {"cpu": "100m"}) or any(additions):
+        container = deployment.template.spec.containers[0]
+        facts = deployment.replicas, container.image, container.readinessProbe.tcpSocket.port
+        if facts != (replicas, image, port) or container.resources.requests != {"cpu": "100m"}:
             found.append(f"deployment/{name}")
-        ports = [(one.port, one.targetPort) for one in service.ports]
-        if (service.type, service.selector, ports) != ("ClusterIP", {"app": name}, [(port, port)]):
+        if (service.selector, service.ports[0].targetPort) != ({"app": name}, port):
             found.append(f"service/{name}")
     return found
 

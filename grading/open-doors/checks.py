@@ -2,25 +2,32 @@
 
 from k8slab.course import check, observe
 
-#: The labels of the Pods differ from the name and the labels of their Deployment.
+#: The labels of the Pods differ from the name and the labels of their Deployment. The Pods of `bakery` share each of
+#: their labels with other Pods, so only the whole selector identifies them.
 SHOP = """
 apiVersion: apps/v1
 kind: Deployment
 metadata: {{name: {name}, namespace: {namespace}, labels: {labels}}}
 spec:
-  selector: {{matchLabels: {{sells: {name}-goods}}}}
+  selector: {{matchLabels: {pods}}}
   template:
-    metadata: {{labels: {{sells: {name}-goods}}}}
+    metadata: {{labels: {pods}}}
     spec: {{containers: [{{name: web, image: "nginx:1.29"}}]}}
 """
-SHOPS = (("fish", "harbour", "{door: open}"), ("bakery", "default", "{door: open}"), ("vault", "default", "null"))
+SHOPS = (
+    ("fish", "harbour", "{door: open}", "{sells: herring}"),
+    ("bakery", "default", "{door: open}", "{sells: bread, street: high}"),
+    ("vault", "default", "null", "{sells: gold, street: high}"),
+    ("mill", "default", "null", "{sells: bread, street: low}"),
+)
 
 
 def started(case):
-    """Return a lab with the learner's controller and three Deployments, of which two have the label."""
+    """Return a lab with the learner's controller and four Deployments, of which two have the label."""
     lab = case.extended(workers=1)
     lab.kubectl("create namespace harbour", echo=False)
-    lab.apply("---".join(SHOP.format(name=one, namespace=at, labels=labels) for one, at, labels in SHOPS), echo=False)
+    for name, namespace, labels, pods in SHOPS:
+        lab.apply(SHOP.format(name=name, namespace=namespace, labels=labels, pods=pods), echo=False)
     lab.run("15s")
     case.expect(service(lab, "bakery"), "the Deployment `bakery` has the label, but gets no Service")
     return lab
@@ -36,11 +43,11 @@ def expect_reachable(case, lab):
         "a Deployment in another namespace gets no Service",
         "`request.namespace` is the namespace of the Deployment.",
     )
-    for name, namespace, _ in SHOPS[:2]:
+    for name, namespace, *_ in SHOPS[:2]:
         own = {pod.metadata.name for pod in observe.deployed(lab, name, namespace)}
         case.expect(
             observe.sent_to(lab, name, namespace) == own,
-            f"the Service `{name}` does not select the Pods of its Deployment",
+            f"the Service `{name}` does not select exactly the Pods of its Deployment",
             "Copy the selector from the Deployment: `shop.spec.selector.matchLabels`.",
         )
     case.expect("nginx" in observe.fetch(lab, "http://fish.harbour"), "the Service does not respond on port 80")

@@ -33,8 +33,8 @@ def cleared(case):
 def kept_free(case):
     lab = case.replay()
     case.expect(
-        not lab.get("node/worker-2").spec.unschedulable or on_reserved(observe.deployed(lab, "render")),
-        "worker-2 is cordoned, which keeps render out too",
+        not lab.get("node/worker-2").spec.unschedulable,
+        "worker-2 is cordoned, but only your taint should keep Pods away",
         hint="Taint the node, then run `kubectl uncordon worker-2`.",
     )
     with observe.only_schedulable(lab, "worker-2"):
