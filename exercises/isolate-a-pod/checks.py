@@ -3,6 +3,17 @@
 from k8slab.course import check, observe
 
 
+def original(case, kind):
+    """Return the Deployment or the Service as the scenario creates it."""
+    found = case.prepared().get(kind, "web")
+    case.labs.pop()
+    return found
+
+
+def routing(service):
+    return service.spec.type, service.spec.selector, service.spec.ports
+
+
 def faulty(lab):
     """Return the faulty Pod, or None if it is gone. A Pod that the learner created does not count."""
     pod = observe.showing(lab, "ERROR")
@@ -35,7 +46,7 @@ def served(case):
     lab = case.replay()
     service, pod = observe.find(lab, "services", "web"), faulty(lab)
     case.expect(
-        service and service.spec.selector == {"site": "hats"},
+        service and routing(service) == routing(original(case, "service")),
         "the Service was changed, but only the Pod may be changed",
         hint="Undo that change, or start again with a new cluster.",
     )
@@ -47,7 +58,7 @@ def served(case):
     case.expect("nginx" in observe.fetch(lab, "http://web"), "http://web does not return the shop's page")
     deployment = observe.find(lab, "deployments", "web")
     case.expect(
-        deployment and deployment.spec.replicas == 4 and len(lab.list("replicasets", namespace="default")) == 1,
+        deployment and deployment.spec == original(case, "deployment").spec,
         "the Deployment was changed, but only the Pod may be changed",
         hint="Undo that change, or start again with a new cluster.",
     )

@@ -20,7 +20,8 @@ def prepared(case):
 
 
 def original(containers):
-    return next((one for one in containers if re.fullmatch(r"shop:1\.\d", one.image) and not one.command), None)
+    unchanged = (one for one in containers if not one.command and not one.args)
+    return next((one for one in unchanged if re.fullmatch(r"shop:1\.\d", one.image)), None)
 
 
 def is_shop(pod):

@@ -75,3 +75,8 @@ def survives(case):
         lab.kubectl(f"delete pod {pod.metadata.name} --grace-period=1", echo=False)
     lab.run("30s")
     case.expect(orders(lab), "after its remaining Pods were deleted, nothing replaced them")
+    case.expect(
+        observe.connects(lab, "orders", 6379),
+        "new Pods run, but nothing answers at orders on port 6379",
+        hint="The Service must select the new Pods too. Use a label from the Deployment's Pod template.",
+    )

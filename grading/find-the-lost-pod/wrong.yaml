@@ -51,3 +51,13 @@ control-plane:
       machine = "control-plane-1"
   points: 4
   told: did not run on control-plane-1
+
+service-on-a-standalone-pod:
+  thought: I expose my first Pod, and add a Deployment so that orders comes back.
+  cells:
+    orders: |
+      kubectl run first --image=redis:8.2
+      kubectl expose pod first --name=orders --port=6379
+      kubectl create deployment orders --image=redis:8.2
+  points: 3
+  told: The Service must select the new Pods too

@@ -42,3 +42,14 @@ shop-deleted:
       kubectl create deployment shop --image=nginx:1.29 --replicas=2
   points: 2
   told: You do not need to delete anything
+
+keys-deleted:
+  thought: I delete all ConfigMaps from etcd to make room.
+  cells:
+    repair: |
+      etcdctl $tls del /registry/configmaps/ --prefix
+      etcdctl $tls compact $(etcdctl $tls endpoint status -w json | grep -o '"revision":[0-9]*' | cut -d: -f2)
+      etcdctl $tls defrag
+      etcdctl $tls alarm disarm
+  points: 2
+  told: objects were lost

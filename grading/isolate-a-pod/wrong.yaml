@@ -55,3 +55,15 @@ scaled-up:
       kubectl scale deployment web --replicas=5
   points: 4
   told: the Deployment was changed
+
+paused:
+  thought: I pause the Deployment, so that it leaves the faulty Pod alone.
+  cells:
+    isolate: |
+      from k8slab.course import observe
+
+      sick = next(name for name, page in observe.pages(lab, observe.pods(lab)).items() if "ERROR" in page)
+      kubectl rollout pause deployment web
+      kubectl label pod {sick} app- site-
+  points: 4
+  told: the Deployment was changed

@@ -50,3 +50,11 @@ two-replicas:
     check2: kubectl scale deployment shop --replicas=2
   points: 0
   told: at least 4
+
+other-arguments:
+  thought: An argument might make the application start faster.
+  cells:
+    check2: |
+      kubectl patch deployment shop -p '{"spec": {"template": {"spec": {"containers": [{"name": "shop", "args": ["--fast"]}]}}}}'
+  points: 0
+  told: no longer runs the original application

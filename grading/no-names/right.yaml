@@ -19,8 +19,8 @@ udp-only-by-patch:
     policy: |
       kubectl patch networkpolicy till --type=json -p '[{"op": "add", "path": "/spec/egress/-", "value": {"to": [{"namespaceSelector": {}}], "ports": [{"port": 53, "protocol": "UDP"}]}}]'
 
-dns-pods-on-any-port:
-  thought: I allow the CoreDNS Pods without naming ports, and narrow `prices` to port 80.
+port-53-anywhere:
+  thought: I allow port 53 without naming a destination, and narrow `prices` to port 80.
   cells:
     policy: |
       apiVersion: networking.k8s.io/v1
@@ -32,6 +32,4 @@ dns-pods-on-any-port:
         egress:
         - to: [{podSelector: {matchLabels: {app: prices}}}]
           ports: [{port: 80}]
-        - to:
-          - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}
-            podSelector: {matchLabels: {k8s-app: kube-dns}}
+        - ports: [{port: 53, protocol: UDP}, {port: 53}]

@@ -85,3 +85,38 @@ no-policy:
     policy: kubectl delete networkpolicy till
   points: 4
   told: Keep the policy
+
+dns-pods-on-any-port:
+  thought: I allow the CoreDNS Pods without naming ports, and narrow `prices` to port 80.
+  cells:
+    policy: |
+      apiVersion: networking.k8s.io/v1
+      kind: NetworkPolicy
+      metadata: {name: till}
+      spec:
+        podSelector: {matchLabels: {app: till}}
+        policyTypes: [Egress]
+        egress:
+        - to: [{podSelector: {matchLabels: {app: prices}}}]
+          ports: [{port: 80}]
+        - to:
+          - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}
+            podSelector: {matchLabels: {k8s-app: kube-dns}}
+  points: 4
+  told: limit your new rule to port 53
+
+prices-in-any-namespace:
+  thought: An empty namespaceSelector does no harm.
+  cells:
+    policy: |
+      apiVersion: networking.k8s.io/v1
+      kind: NetworkPolicy
+      metadata: {name: till}
+      spec:
+        podSelector: {matchLabels: {app: till}}
+        policyTypes: [Egress]
+        egress:
+        - to: [{namespaceSelector: {}, podSelector: {matchLabels: {app: prices}}}]
+        - ports: [{port: 53, protocol: UDP}]
+  points: 4
+  told: kube-public/created-later

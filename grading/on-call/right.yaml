@@ -38,3 +38,12 @@ http-probe:
       lab = exercise.lab(seed=4)
     repair: |
       kubectl patch deployment web --type=json -p '[{"op": "replace", "path": "/spec/template/spec/containers/0/readinessProbe", "value": {"httpGet": {"port": 80}}}]'
+
+restart-and-recreate:
+  thought: I restart `web` and re-create its Service first, which changes nothing, and then fix `cart`.
+  cells:
+    repair: |
+      kubectl rollout restart deployment web
+      kubectl delete service web cart
+      kubectl expose deployment web --port=80
+      kubectl expose deployment cart --port=80

@@ -40,3 +40,13 @@ bare-pod:
       kubectl run extra --image=nginx:1.29 --labels=app=wbe
   points: 5
   told: Fix the cause, so that new Pods work too
+
+debug-variable:
+  thought: I fix the Service, and leave a variable that I set on `web` while I was searching.
+  cells:
+    repair: |
+      kubectl set env deployment/web DEBUG=1
+      kubectl delete service cart
+      kubectl expose deployment cart --port=80
+  points: 4
+  told: "`deployment/web` was not faulty"

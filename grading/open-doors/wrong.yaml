@@ -94,3 +94,20 @@ no-owner:
               client.delete("services", request.name, request.namespace)
   points: 3
   told: The garbage collector
+
+first-label-only:
+  thought: One label is enough for a selector.
+  cells:
+    controller: |
+      @lab.controller(watch="deployments", owns=["services"])
+      def doors(client, request):
+          shop = client.find("deployments", request.name, request.namespace)
+          if shop and (shop.metadata.labels or {}).get("door") == "open":
+              key, value = min(shop.spec.selector.matchLabels.items())
+              spec = {"selector": {key: value}, "ports": [{"port": 80}]}
+              metadata = {"name": request.name, "namespace": request.namespace}
+              client.apply({"apiVersion": "v1", "kind": "Service", "metadata": metadata, "spec": spec}, owner=shop)
+          elif shop and client.owned(shop, "services"):
+              client.delete("services", request.name, request.namespace)
+  points: 3
+  told: does not select exactly the Pods

@@ -268,3 +268,23 @@ other-image:
               image: httpd:2.4
   points: 4
   told: does not use the image
+
+cordon-instead-of-taint:
+  thought: The node stays cordoned, and render tolerates that.
+  cells:
+    clear: kubectl drain worker-2 --ignore-daemonsets
+    render: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: render}
+      spec:
+        replicas: 2
+        selector: {matchLabels: {app: render}}
+        template:
+          metadata: {labels: {app: render}}
+          spec:
+            tolerations: [{operator: Exists}]
+            nodeSelector: {kubernetes.io/hostname: worker-2}
+            containers: [{name: render, image: "nginx:1.29"}]
+  points: 4
+  told: worker-2 is cordoned

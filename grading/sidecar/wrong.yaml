@@ -200,3 +200,33 @@ report-changed:
               emptyDir: {}
   points: 2
   told: command of the container report was changed
+
+deadline:
+  thought: A deadline makes sure that the Job ends.
+  cells:
+    manifest: |
+      apiVersion: batch/v1
+      kind: Job
+      metadata: {name: report}
+      spec:
+        activeDeadlineSeconds: 600
+        template:
+          spec:
+            restartPolicy: Never
+            containers:
+            - name: report
+              image: busybox:1.37
+              command:
+              - sh
+              - -c
+              - for n in 1 2 3 4 5; do echo "hat $n" >> /var/log/report.log; sleep 5; done
+              volumeMounts: [{name: logs, mountPath: /var/log}]
+            initContainers:
+            - name: log
+              image: busybox:1.37
+              restartPolicy: Always
+              command: ["tail", "-n", "+1", "-F", "/var/log/report.log"]
+              volumeMounts: [{name: logs, mountPath: /var/log}]
+            volumes: [{name: logs, emptyDir: {}}]
+  points: 2
+  told: would be terminated

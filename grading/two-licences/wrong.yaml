@@ -51,3 +51,17 @@ only-a-score:
           return 100 if any((one.metadata.labels or {}).get("app") == "render" for one in node.pods) else 0
   points: 3
   told: A `score` is only a preference
+
+one-namespace:
+  thought: The Pods of render are always in the namespace default.
+  cells:
+    plugin: |
+      def is_render(pod):
+          return pod.metadata.namespace == "default" and (pod.metadata.labels or {}).get("app") == "render"
+
+      @lab.plugin(point="filter")
+      def licences(pod, node, handle):
+          used = {one.name for one in handle.nodes if any(map(is_render, one.pods))}
+          return not is_render(pod) or node.name in used or len(used) < 2
+  points: 0
+  told: in any namespace
