@@ -47,6 +47,8 @@ def expect_closed(case, lab):
     lab.run("10s")
     for till in observe.deployed(lab, "till"):
         extra = [one for one in observe.connections(lab, till) if not is_needed(one)]
+        # The message names the first connection, and an ordinary Pod and protocol make the clearest example.
+        extra.sort(key=lambda one: (one.protocol == "SCTP", is_dns_pod(one)))
         case.expect(
             not extra,
             f"a `till` Pod can reach {next(iter(extra), None)}",
