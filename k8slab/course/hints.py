@@ -129,7 +129,8 @@ def _wrong_types(manifest: str, lab: Lab) -> Iterator[str]:
 def for_cluster(lab: Lab, own: str = "") -> str:
     """Return a failed check's ``own`` hint and the hints that the cluster's state suggests, one on each line.
 
-    A container that cannot start comes first, because the check's finding is usually a result of that.
+    A container that cannot start, or a taint on the node that a Pod selects, comes first, because the check's finding
+    is usually a result of that.
     """
     try:
         pods = [pod for pod in lab.list("pods") if _is_learners(pod) and pod.metadata.deletionTimestamp is None]
@@ -138,7 +139,7 @@ def for_cluster(lab: Lab, own: str = "") -> str:
     except K8sLabError:
         return own
     found = (
-        next(_stuck_containers(pods), ""),
+        next(_stuck_containers(pods), "") or next(_kept_off(pods, nodes), ""),
         own,
         next(_pending(pods, nodes), "") or next(_empty_services(services, pods), ""),
     )
@@ -168,6 +169,12 @@ def _pending(pods: list[Any], nodes: list[Any]) -> Iterator[str]:
                 yield " ".join([report, *_untolerated(pod, nodes)])
 
 
+def _kept_off(pods: list[Any], nodes: list[Any]) -> Iterator[str]:
+    for pod in pods:
+        if pod.spec.nodeSelector and not pod.spec.nodeName and (blocking := " ".join(_untolerated(pod, nodes))):
+            yield f"The Pod `{pod.metadata.name}` is Pending. {blocking} It needs a toleration for each taint."
+
+
 def _untolerated(pod: Any, nodes: list[Any]) -> Iterator[str]:
     """Name the taints that keep a Pod off the nodes that it selects, because the scheduler's message omits them."""
     selector = (pod.spec.nodeSelector or {}).items()
@@ -179,7 +186,8 @@ def _untolerated(pod: Any, nodes: list[Any]) -> Iterator[str]:
         names = [
             f"`{taint.key}{f'={taint.value}' if taint.value else ''}:{taint.effect}`"
             for taint in node.spec.taints or ()
-            if taints.untolerated([taint], pod.spec.tolerations)
+            # Kubernetes' own taints mark a failed or cordoned node, which a toleration does not fix.
+            if not taint.key.startswith("node.kubernetes.io/") and taints.untolerated([taint], pod.spec.tolerations)
         ]
         if names:
             noun = "taint" if len(names) == 1 else "taints"

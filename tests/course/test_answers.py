@@ -207,6 +207,9 @@ def test_the_hint_names_each_taint_that_a_pending_pod_does_not_tolerate():
     lab.apply(POD.format("render", "nginx:1.29") + tolerations, echo=False)
     lab.run("5s")
     assert hints.for_cluster(lab).endswith("the taints `a=b:NoSchedule` and `c:NoSchedule` on `worker-1`.")
+    selector = "  nodeSelector:\n    kubernetes.io/hostname: worker-1\n"
+    lab.apply(POD.format("pinned", "nginx:1.29") + tolerations + selector, echo=False)
+    assert "`a=b:NoSchedule`" in hints.for_cluster(lab, "The check's own hint.").splitlines()[0]
 
 
 def test_a_check_lets_a_copy_of_the_lab_settle():

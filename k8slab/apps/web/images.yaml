@@ -294,9 +294,9 @@ docker.io/library/nginx:
         <p>The nginx web server is successfully installed and working.
         It still needs a configuration and pages of your own.</p>
 
-        <p>Its pages are the files in /usr/share/nginx/html. What it does with each
-        request is written in /etc/nginx/conf.d: change some file there, and then
-        let nginx read it again with <code>nginx -s reload</code>.</p>
+        <p>nginx serves the files in /usr/share/nginx/html. The configuration is in
+        the /etc/nginx/conf.d directory. Once you change any of its files, reload
+        the configuration by running <code>nginx -s reload</code>.</p>
 
         <p><em>Thank you for using nginx.</em></p>
         </body>
