@@ -63,7 +63,8 @@ class Feedback:
 
     def _details(self) -> list[tuple[Verdict, str, list[str]]]:
         """Each verdict with its reason and hints. A reason or hint that an earlier check gave is not repeated."""
-        rows, seen = [], set()
+        rows = []
+        seen: set[str] = set()
         for verdict in self.verdicts:
             hints = [line.strip() for line in self._hints.get(verdict.name, "").splitlines() if line.strip()]
             hints = [hint for hint in hints if hint not in seen]
