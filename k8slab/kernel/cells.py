@@ -12,7 +12,9 @@ _BARE = re.compile(r"^kubectl(?:[ \t]+(?!(?:in|is|and|or|if|not|for)\b)-{0,2}\w.
 _WORDS = re.compile(
     r"^(?P<name>k|\w{5,9})[ \t]+(?P<rest>(?!(?:in|is|and|or|if|not|for|as|import)\b)[a-z]+\b(?![ \t]*[=.(\[]).*)$"
 )
-#: The same given to the machine's shell, which would find the machine's own kubectl.
+#: A command for another node, between lines of Python.
+_SSH = re.compile(r"ssh[ \t]+(?!(?:in|is|and|or|if|not|for)\b)-?\w")
+#: kubectl given to the machine's shell, which would find the machine's own kubectl.
 _SHELL = re.compile(r"^[ \t]*(?:[\w, \t]+=[ \t]*)?!{1,2}[ \t]*(?:sudo[ \t]+)?kubectl\b(?P<rest>.*)$", re.DOTALL)
 #: Flags with which somebody says which cluster is meant.
 _CHOSEN = re.compile(r"--(?:kubeconfig|context|cluster|server)\b|[ \t]-s[ \t=]")
@@ -138,6 +140,9 @@ def bare_kubectl(lines: list[str]) -> list[str]:
     for line in lines:
         if not quote and _BARE.match(line.removeprefix("$ ").rstrip("\n")):
             out.append("%" + line.removeprefix("$ "))
+            continue
+        if not quote and _SSH.match(line):
+            out.append(f"get_ipython().run_cell_magic('terminal', '', {line!r})\n")
             continue
         misspelt = None if quote else _WORDS.match(line.rstrip("\n"))
         if misspelt and _is_nearly_kubectl(misspelt["name"]):

@@ -68,3 +68,7 @@ def test_an_error_is_called_harmless_only_when_the_same_command_has_succeeded(ru
     assert "harmless" not in run("kubectl run a --image=nginx")
     assert "harmless" in run("kubectl run a --image=nginx")
     assert "harmless" not in run("kubectl run a --image=redis")
+
+
+def test_an_ssh_line_runs_between_lines_of_python(run):
+    assert run('lab.run("1s")\nssh worker-1 hostname\nprint("done")') == "worker-1\ndone\n"
