@@ -44,7 +44,7 @@ def tell_then(lab: Any, selected: str, what: str, time: int) -> Told:
         ]
         text = columns([_HEAD, *rows]) if rows else "No events found."
         return {"command": "", "call": f'lab.at({at}).list("events")', "text": text}
-    raise K8sLabError(f"{what} are known of now only: press Live")
+    raise K8sLabError(f'{what} are available only for the present: press "To now"')
 
 
 def _decision(lab: Any, target: str, namespace: str, where: str, time: int) -> Told:

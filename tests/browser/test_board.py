@@ -88,7 +88,7 @@ def test_the_past_before_the_view_can_be_looked_at(notebook, view):
     bar.focus()
     notebook.page.keyboard.press("Home")
     wait_for_counts(notebook, Running=0)
-    view.get_by_role("button", name="Live").click()
+    view.get_by_role("button", name="To now").click()
     wait_for_counts(notebook, Running=6)
 
 
@@ -137,7 +137,7 @@ def test_looking_back_changes_nothing_and_says_so(notebook, view, shot):
     assert "in a branch" in view.get_by_role("button", name="Cordon").get_attribute("title")
     notebook.page.wait_for_timeout(600)
     shot(view, f"past-{notebook.theme}")
-    view.get_by_role("button", name="Live").click()
+    view.get_by_role("button", name="To now").click()
     view.locator(".k8slab-past").wait_for(state="hidden")
     assert notebook.ask("lab.history.revision") == revision
     assert notebook.ask("list(lab.faults.failed_nodes)") == []

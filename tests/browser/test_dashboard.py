@@ -67,6 +67,13 @@ def test_an_instructor_builds_a_dashboard_in_ten_lines(notebook, shot):
     expect(chart.locator("tr", has_text="web ready").last.locator("td").last).to_have_text("3", timeout=30_000)
     board.get_by_role("button", name="Pause", exact=True).click()
     shot(dashboard, "dashboard")
+    notebook.page.set_viewport_size({"width": 1000, "height": 768})
+    notebook.page.wait_for_function(
+        """chart => chart.getBoundingClientRect().right <= chart.closest('.widget-vbox').getBoundingClientRect().right
+            && chart.offsetWidth < 456""",
+        arg=chart.element_handle(),
+    )
+    notebook.page.set_viewport_size({"width": 1366, "height": 768})
     # The same chart, shown alone, is a plain output of its moment.
     assert output(notebook, 3).get_attribute("data-mime-type") == "text/html"
     assert "scale deployments/web" not in output(notebook, 3).inner_text()

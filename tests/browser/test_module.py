@@ -145,7 +145,7 @@ def test_back_and_forth_in_time_shows_the_same_pictures(page):
     shown.page.evaluate("document.activeElement.blur()")
     shown.settle(150)
     assert shown.digest() == pictures[0]
-    shown.page.get_by_role("button", name="Live").click()
+    shown.page.get_by_role("button", name="To now").click()
     shown.settle(400)
     assert "late" in shown.page.locator(".k8slab-mirror").inner_text()
 

@@ -69,7 +69,7 @@ export class Toolbar {
     this.play.classList.add("k8slab-play");
     this.step = iconButton("Step", "Step: advance one second (s)", actions.step, "step");
     this.step.classList.add("k8slab-step");
-    this.live = button("Live", "Return to the present (l)", actions.live, "live");
+    this.live = button("To now", "Return to the present (l)", actions.live, "live");
     this.live.classList.add("k8slab-live");
     this.speed = select("Speed", (speed) => actions.set("speed", Number(speed)));
     this.speed.classList.add("k8slab-speed");
