@@ -29,7 +29,7 @@ export class Kernel {
     this.worker.onmessage = ({ data }) => this.receive(data);
     this.ready = new Promise((resolve, reject) => {
       this.waiting.set(READY, { resolve, reject });
-      this.worker.onerror = (event) => reject(new Error(event.message || "its worker could not be loaded"));
+      this.worker.onerror = (event) => reject(new Error(event.message || "Python could not be loaded"));
     });
   }
 

@@ -77,7 +77,7 @@ export class Playground {
   }
 
   private async run(name: string, ...args: string[]): Promise<void> {
-    this.show({ stdout: "Waiting for the cluster…" });
+    this.show({ stdout: "Waiting for the cluster." });
     try {
       this.show(await ((await this.live) as Kernel).call<Output>(name, ...args));
     } catch (error) {
