@@ -133,7 +133,7 @@ def test_the_course_is_copied_and_the_installation_examined(tmp_path):
     pytest.importorskip("IPython")
     said = run(COURSE, tmp_path)
     assert "start.ipynb True" in said
-    assert "Next: 0. The whole game" in said
+    assert "Next: 1. Your first cluster" in said
     assert f"your work can be kept in {tmp_path}" in said
 
 
