@@ -64,7 +64,10 @@ def requests_chart(cluster: Cluster, namespace: str = "") -> Chart:
     flights = [one for one in found if not one.probe and one.way[0].startswith(client)]
     # What was found is thinned evenly, probes and requests alike.
     rate = total * len(flights) / max(1, len(found)) * SECOND / max(SECOND, now - lately)
-    before = list(_earlier(cluster, flights, lately, rate / max(1, len(flights))))
+    past = _Past(cluster)
+    before = list(_earlier(past, flights, lately, rate / max(1, len(flights))))
+    # A loop's requests follow from its rate for the whole period, so those before its Pod started are dropped.
+    flights = [one for one in flights if one.time >= past.running_since(one.way[0])]
     first = min((one.time for one in before), default=lately)
     room = max(1, round(POINTS * (now - lately) / max(1, now - first)))
     newest = [Asked(one.time, one.took, one.good) for one in flights]
@@ -78,12 +81,11 @@ def requests_chart(cluster: Cluster, namespace: str = "") -> Chart:
     )
 
 
-def _earlier(cluster: Cluster, flights: list[Flight], until: int, share: float) -> Iterator[Asked]:
+def _earlier(past: _Past, flights: list[Flight], until: int, share: float) -> Iterator[Asked]:
     """What the same clients asked the same Services before; ``share`` is how many a second each flight stands for."""
-    past = _Past(cluster)
     pairs = sorted((one.way[:2], one.took) for one in flights if one.way[1:2] and one.way[1].startswith("service/"))
     groups = [(way, [took for _, took in each]) for way, each in groupby(pairs, key=lambda pair: pair[0])]
-    begins = {client: past.running_since(client) for (client, _), _ in groups}
+    begins = {client: min(until, past.running_since(client)) for (client, _), _ in groups}
     whole = sum((until - begins[client]) / SECOND * share * len(each) for (client, _), each in groups)
     step = max(1.0, whole / POINTS)
     for (client, service), each in groups:
