@@ -7,10 +7,12 @@ import tempfile
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor, as_completed
+from contextlib import suppress
 from pathlib import Path
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from k8slab.course.check import Verdict
+from k8slab.course.release import ReleaseError, read_exercise, release_notebook
 from k8slab.errors import K8sLabError
 from k8slab.grader import gradebook, intake
 from k8slab.grader import order as orders
@@ -156,15 +158,26 @@ def grade_all(
         ordered = [results[one.learner] for one in found]
         ordered = best(ordered) if order.best_attempt else ordered
         ordered += _only_by_hand(ordered, enrolment.missing, settings, warnings)
+        handouts = _handouts(sources.exercises, {result.exercise for result in ordered} & rubrics.keys())
     warnings += [*wrong.warnings, *enrolment.warnings, *enrolment.bad_dates]
     warnings = clean_all([*warnings, *unknown_times(ordered, order.late), *by_hand.warnings()])
     missing = clean_all(list(enrolment.missing))
     write_all(ordered, out)
     titles = {name: rubric.title for name, rubric in rubrics.items()}
-    (out / overview.FILE).write_text(overview.page(ordered, out, titles, missing, warnings), encoding="utf-8")
+    page = overview.page(ordered, out, titles, missing, warnings, handouts)
+    (out / overview.FILE).write_text(page, encoding="utf-8")
     orders.save(order, out)
     absent = [f"not submitted: {', '.join(missing)}"] if missing else []
     return Graded(ordered, [f"warning: {line}" for line in warnings] + absent)
+
+
+def _handouts(exercises: Path, names: Iterable[str]) -> dict[str, dict[str, Any]]:
+    """Return the released notebook of each exercise that has one."""
+    found = {}
+    for name in names:
+        with suppress(ReleaseError):
+            found[name] = release_notebook(read_exercise(exercises / name))
+    return found
 
 
 def _rubrics(order: Order, sources: Sources, needed: Collection[str], grades: list[Path]) -> dict[str, Rubric]:

@@ -61,3 +61,11 @@ def test_only_lines_that_few_others_have_are_likeness(tmp_path):
         (tmp_path / name).write_text(json.dumps(notebook("\n".join(usual), "\n".join(lines))), encoding="utf-8")
     (pair,) = alike({name: tmp_path / name for name in own} | {"gone": tmp_path / "gone"})
     assert (pair.first, pair.second, len(pair.lines)) == ("ben", "eva", 5)
+
+
+def test_lines_of_the_handout_are_not_similarity(tmp_path):
+    handout = notebook("\n".join(f"given_{number} = 1" for number in range(7)))
+    paths = {name: tmp_path / name for name in ("ada", "ben")}
+    for path in paths.values():
+        path.write_text(json.dumps(handout), encoding="utf-8")
+    assert alike(paths) and not alike(paths, handout)

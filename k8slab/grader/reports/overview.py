@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -106,13 +106,20 @@ def page(
     titles: dict[str, str],
     missing: Sequence[str] = (),
     warnings: Sequence[str] = (),
+    handouts: Mapping[str, dict[str, Any]] | None = None,
 ) -> str:
-    """Return the page of a batch whose files are in ``out``; ``missing`` has the learners without a submission."""
+    """Return the page of a batch whose files are in ``out``; ``missing`` has the learners without a submission.
+
+    ``handouts`` has the released notebook of each exercise, whose lines do not make submissions similar.
+    """
     names = _names(results)
     by_exercise: dict[str, list[Result]] = defaultdict(list)
     for result in results:
         by_exercise[result.exercise].append(result)
-    parts = [_part(titles.get(name, name) or "No exercise", found, out, names) for name, found in by_exercise.items()]
+    parts = [
+        _part(titles.get(name, name) or "No exercise", found, out, names, (handouts or {}).get(name))
+        for name, found in by_exercise.items()
+    ]
     template = Environment(autoescape=True, trim_blocks=True, lstrip_blocks=True).from_string(_PAGE)
     shown = {"parts": parts, "count": len(results), "missing": missing, "headings": HEADINGS, "warnings": warnings}
     shown["sentence"] = sentence
@@ -133,7 +140,7 @@ def _names(results: Sequence[Result]) -> dict[str, str]:
     }
 
 
-def _part(title: str, results: list[Result], out: Path, names: dict[str, str]) -> _Part:
+def _part(title: str, results: list[Result], out: Path, names: dict[str, str], handout: dict[str, Any] | None) -> _Part:
     maximum = max(result.max_score for result in results)
     steps = max(min(round(maximum), 10), 1)
     spread = Counter(min(max(round(steps * result.score / (maximum or 1)), 0), steps) for result in results)
@@ -161,7 +168,7 @@ def _part(title: str, results: list[Result], out: Path, names: dict[str, str]) -
         everybody,
         notes,
         names,
-        alike(executed),
+        alike(executed, handout),
     )
 
 

@@ -8,7 +8,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping
 from itertools import combinations
 from pathlib import Path
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 #: A line that more learners have is the exercise's, or the usual way to write it.
 RARE = 3
@@ -25,9 +25,10 @@ class Alike(NamedTuple):
     lines: list[str]
 
 
-def alike(notebooks: Mapping[str, Path]) -> list[Alike]:
-    """Pairs of learners whose notebooks are worth a look, those with most in common first."""
-    written = {learner: _lines(path) for learner, path in notebooks.items()}
+def alike(notebooks: Mapping[str, Path], handout: dict[str, Any] | None = None) -> list[Alike]:
+    """Return pairs of learners with similar notebooks, most similar first. Lines of the ``handout`` do not count."""
+    given = set(_code_lines(handout["cells"])) if handout else set()
+    written = {learner: [one for one in _lines(path) if one not in given] for learner, path in notebooks.items()}
     owners: dict[str, list[str]] = defaultdict(list)
     for learner, lines in written.items():
         for line in lines:
@@ -52,6 +53,10 @@ def _lines(path: Path) -> Iterable[str]:
         cells = json.loads(path.read_text(encoding="utf-8"))["cells"]
     except (OSError, ValueError, KeyError):
         return ()
+    return _code_lines(cells)
+
+
+def _code_lines(cells: list[dict[str, Any]]) -> Iterable[str]:
     text = "\n".join("".join(cell["source"]) for cell in cells if cell["cell_type"] == "code")
     lines = (" ".join(_COMMENT.sub("", line).split()) for line in text.splitlines())
     return dict.fromkeys(line for line in lines if len(line) > 5 and not line.startswith("#"))
