@@ -8,7 +8,7 @@ import tempfile
 from difflib import get_close_matches
 from pathlib import Path
 
-from k8slab.course.release import ReleaseError, copy_extras, inline_checks
+from k8slab.course.release import ReleaseError, copy_extras, inline_checks, read_exercise
 from k8slab.errors import K8sLabError
 
 
@@ -46,13 +46,30 @@ def find(name: str, start: Path) -> Path | None:
 
 
 def _find(name: str, start: Path) -> Path | None:
+    found = _search(name, [start, *start.parents[:3]])
+    if found is None and _is_renamed(start, name):
+        # The copy has the original name, because per-learner values depend on the folder's name.
+        found = _expanded(start, name)
+    return found or _search(name, _handed_out())
+
+
+def _is_renamed(folder: Path, name: str) -> bool:
+    """Return whether a folder holds the notebook and the checks of this exercise, whatever the folder's name."""
+    try:
+        about = read_exercise(folder).get("metadata", {}).get("k8slab", {})
+    except ReleaseError:
+        return False
+    return about.get("exercise") == name and ((folder / "checks.py").is_file() or _has_inline_checks(folder))
+
+
+def _search(name: str, bases: list[Path]) -> Path | None:
     parts = ("", "exercises", "support", "lessons/support", "en", "notebooks/en/support")
-    for base in (start, *start.parents[:3], *_handed_out()):
+    for base in bases:
         for folder in (*(base / part / name for part in parts), base):
             if folder.name == name and any((folder / file).is_file() for file in ("checks.py", "questions.yaml")):
                 return folder
             if folder.name == name and _has_inline_checks(folder):
-                return _expanded(folder)
+                return _expanded(folder, name)
     return None
 
 
@@ -63,9 +80,9 @@ def _has_inline_checks(folder: Path) -> bool:
         return False  # A learner's damaged notebook must not hide the bundled checks.
 
 
-def _expanded(exercise: Path) -> Path:
-    """Copy a one-notebook exercise, as last saved, to a temporary folder in which its public checks are a file."""
-    folder = Path(tempfile.mkdtemp(prefix="k8slab-"), exercise.name)
+def _expanded(exercise: Path, name: str) -> Path:
+    """Copy an exercise, as last saved, to a temporary folder of this name, in which its public checks are a file."""
+    folder = Path(tempfile.mkdtemp(prefix="k8slab-"), name)
     atexit.register(shutil.rmtree, folder.parent, ignore_errors=True)
     folder.mkdir()
     copy_extras(exercise, folder)
