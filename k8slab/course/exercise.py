@@ -31,7 +31,7 @@ from k8slab.sim.journal import Journal
 if TYPE_CHECKING:
     from k8slab.lab import Lab
 
-SAVED = "This is the result of your saved notebook, run from the top. Grading does the same on other clusters."
+SAVED = "This is the result of your saved notebook, run from the top. Grading may use further checks."
 UNSAVED = (
     "Save the notebook (File > Save Notebook), then run this cell again: your session passes checks that the saved "
     "notebook fails. If this message remains, make sure that the cells contain every command you used, in order."
@@ -76,7 +76,7 @@ class Exercise:
         ('The cluster accepts the manifest', False)
     """
 
-    footer = "These are the public checks. Grading checks the same requirements on other clusters."
+    footer = "These are the public checks. Grading may use further checks and other clusters."
     is_graded = True
 
     def __init__(self, name: str, folder: str | Path | None = None, learner: str = "") -> None:
@@ -224,8 +224,8 @@ class Exercise:
             restart = START_AGAIN if self.is_graded and footer == self.footer else footer
             return Feedback(verdicts, hints, restart, notes)
         if any(one.name not in self._passed for one in self._checks):
-            return Feedback(verdicts, hints, "Continue with the remaining tasks.", notes)
-        return Feedback(verdicts, hints, footer, notes, self._next_step())
+            return Feedback(verdicts, hints, "Continue with the remaining tasks.", notes, graded=self.is_graded)
+        return Feedback(verdicts, hints, footer, notes, self._next_step(), graded=self.is_graded)
 
     def _next_step(self) -> NextStep | None:
         """Return the step after this one in the course around the notebook; None outside a course."""
@@ -346,7 +346,8 @@ def _find(name: str, start: Path) -> Path:
         todo = (
             f"did you mean {meant!r}?"
             if meant
-            else "open the notebook in the folder that `k8slab lab` creates (k8slab-course by default)"
+            else f"keep the notebook next to its checks.py in a folder named {name!r}, or open it in the folder that "
+            "`k8slab lab` creates (k8slab-course by default)"
         )
         raise ExerciseError(f"there is no lesson or exercise {name!r} in {start} or above, nor in this release: {todo}")
     return found

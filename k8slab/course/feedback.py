@@ -28,6 +28,7 @@ class Feedback:
     """Verdicts with hints by check name, notes and a footer: a panel in a notebook, lines of text elsewhere.
 
     The first line of a hint is shown at once, and further lines on request. A warning comes before the results.
+    If the work is ``graded`` later, the headline names the public checks, so that it does not promise a grade.
     """
 
     def __init__(
@@ -38,9 +39,10 @@ class Feedback:
         notes: Sequence[str] = (),
         next_step: NextStep | None = None,
         warning: str = "",
+        graded: bool = False,
     ) -> None:
         self.verdicts, self._hints, self._footer, self.notes = verdicts, hints, footer, tuple(notes)
-        self.next_step, self.warning = next_step, warning
+        self.next_step, self.warning, self._graded = next_step, warning, graded
 
     @property
     def passed(self) -> bool:
@@ -59,7 +61,8 @@ class Feedback:
 
     def _headline(self) -> str:
         score = f"{self.points:g} of {self.max_points:g} point{'' if self.max_points == 1 else 's'}"
-        return f"Correct: {score}" if self.passed else f"Not correct yet: {score}"
+        success = "Correct on the public checks" if self._graded else "Correct"
+        return f"{success}: {score}" if self.passed else f"Not correct yet: {score}"
 
     def _details(self) -> list[tuple[Verdict, str, list[str]]]:
         """Each verdict with its reason and hints. A reason or hint that an earlier check gave is not repeated."""

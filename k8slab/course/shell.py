@@ -46,7 +46,7 @@ def plain_answers(namespace: dict[str, Any], names: Iterable[str]) -> tuple[dict
     for name in names:
         written = manifest_in(namespace, name) if is_manifest_name(name) and is_blank(namespace.get(name)) else ""
         if not written and name not in namespace:
-            problems[name] = "it has no value"
+            problems[name] = "the notebook does not define this answer"
             continue
         try:
             text = json.dumps(written or namespace[name], allow_nan=False)

@@ -62,7 +62,7 @@ def check_exercise(
         for name, result in publicly.items()
         for test in _failed(result)
     ]
-    say("as it should be" if not problems else "NOT as it should be: " + "; ".join(problems))
+    say("No problems found." if not problems else "Problems found: " + "; ".join(problems))
     return 1 if problems else 0
 
 

@@ -64,12 +64,21 @@ PUBLIC_CHECKS = """from k8slab.course import check
 @check("The API server accepts the manifest", answers=("manifest",), hint="Read the error below your YAML cell.")
 def accepted(case):
     case.applied(workers=1)
+
+
+@check("Exactly one Pod runs", points=2, answers=("manifest",), hint="`kubectl get events` shows why a Pod waits.")
+def runs(case):
+    lab = case.applied(workers=2)
+    lab.run("1m")
+    running = [pod for pod in lab.list("pods", namespace="default") if pod.status.phase == "Running"]
+    case.expect(len(running) == 1, f"expected 1 running Pod, found {len(running)}")
 """
 
 HIDDEN_CHECKS = """from k8slab.course import check
 
 
-@check("Exactly one Pod runs", points=2, answers=("manifest",), hint="`kubectl get events` shows why a Pod waits.")
+# This check tests the same requirement as the public one, on a cluster of another size.
+@check("Exactly one Pod runs", points=3, answers=("manifest",), hint="`kubectl get events` shows why a Pod waits.")
 def runs(case):
     lab = case.applied(workers=3)
     lab.run("1m")
@@ -105,7 +114,11 @@ def new_exercise(name: str, exercises: Path, rubrics: Path, one_notebook: bool =
     if (exercises / name).exists() or (rubrics / name).exists():
         raise K8sLabError(f"there is an exercise {name} already")
     title = name.replace("-", " ").capitalize()
-    files = {exercises / name / "exercise.ipynb": _exercise(name, title, one_notebook)}
+    files = {
+        exercises / name / "exercise.ipynb": _exercise(name, title, one_notebook),
+        rubrics / name / "wrong.yaml": _wrong_solutions(),
+        rubrics / name / "right.yaml": _right_solutions(),
+    }
     if not one_notebook:
         tables = rubrics / "course.toml"
         known = tables.read_text(encoding="utf-8") if tables.exists() else "# What is graded in each exercise.\n"
@@ -114,8 +127,6 @@ def new_exercise(name: str, exercises: Path, rubrics: Path, one_notebook: bool =
             / name
             / "checks.py": f'"""Public checks: learners run them and can read them."""\n\n{PUBLIC_CHECKS}',
             rubrics / name / "checks.py": f'"""Hidden checks: they give the points."""\n\n{HIDDEN_CHECKS}',
-            rubrics / name / "wrong.yaml": _wrong_solutions(),
-            rubrics / name / "right.yaml": _right_solutions(),
             tables: known.rstrip("\n") + "\n" + TABLE.format(name=name, title=title),
         }
     return _write(files)
