@@ -24,7 +24,7 @@ def replace(lab, names):
 
 
 @check(
-    "Each replica can be reached by its name, also after it was replaced",
+    "Each replica can be reached by its name, even after it was replaced",
     answers=("manifest",),
     hint="A StatefulSet's Pods get DNS names under the Service named in its `serviceName`.\n"
     "Add `serviceName: db` to the StatefulSet's `spec`, next to `replicas`.",

@@ -48,7 +48,7 @@ def expect_tolerates_failure(case, lab):
 
 
 @check(
-    "`needed` is the number of members that are missing for a quorum",
+    "`needed` is the number of additional members that a quorum requires",
     task=1,
     answers=("needed",),
     hint="A quorum is more than half of all members. How many is that out of three, and how many are running?",

@@ -49,7 +49,7 @@ def after_loss(case):
 
 
 @check(
-    "A lookup of db returns all three replicas, also after one was replaced",
+    "A lookup of db returns all three replicas, even after one was replaced",
     points=2,
     answers=("manifest",),
     hint="An ordinary Service resolves to its cluster IP. A headless one (`clusterIP: None`) resolves to its Pods.",

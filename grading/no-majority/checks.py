@@ -48,7 +48,7 @@ def expect_tolerates_failure(case, lab):
 
 
 @check(
-    "`needed` is the number of members that are missing for a quorum",
+    "`needed` is the number of additional members that a quorum requires",
     answers=("needed",),
     hint="A quorum is more than half of all members: two of three.",
 )

@@ -16,7 +16,7 @@ def cpu_requests(pods):
 
 
 @check(
-    "All four replicas are ready, also after one was deleted",
+    "All four replicas are ready, even after one was deleted",
     points=3,
     answers=("journal",),
     hint="`kubectl describe replicaset --show-events` names the quota that blocks the Pod. "

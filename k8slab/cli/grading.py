@@ -82,7 +82,7 @@ def _add_inputs(command: argparse.ArgumentParser) -> None:
         help="how to read a date such as 03/02/2026 in the roster",
     )
     command.add_argument(
-        "--unlimited-points", action="store_true", help="allow points by hand above the maximum and below zero"
+        "--unlimited-points", action="store_true", help="allow manual points above the maximum and below zero"
     )
     command.add_argument("--workers", type=int, default=1, metavar="N", help="submissions to grade at the same time")
 
