@@ -72,7 +72,9 @@ def secrets_in(place):
 def test_only_the_solutions_wheel_has_solutions(built):
     source, wheel, solutions = built
     assert secrets_in(source) == secrets_in(wheel) == []
-    assert {"k8slab/content/exercises/quota/exercise.ipynb", "k8slab/content/lite/start/index.html"} <= set(files_in(wheel))
+    assert {"k8slab/content/exercises/quota/exercise.ipynb", "k8slab/content/lite/start/index.html"} <= set(
+        files_in(wheel)
+    )
     found = {name.partition("k8slab-solutions/")[2] for name in secrets_in(solutions)}
     assert {"exercises/quota/exercise.ipynb", "grading/quota/checks.py", "grading/quota/wrong.yaml"} <= found
 
