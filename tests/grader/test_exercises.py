@@ -20,7 +20,7 @@ def test_a_new_exercise_is_as_it_should_be(made, template):
     lines = []
     exercise = made / "exercises/slow-starter"
     assert check_exercise(exercise, made / "grading", lines.append, template) == 0, "\n".join(lines)
-    assert {"reference: 2 of 2 (graded)", "untouched: 0 of 2 (graded)", "no-such-image: 0 of 2 (graded)"} <= set(lines)
+    assert {"reference: 3 of 3 (graded)", "untouched: 0 of 3 (graded)", "no-such-image: 0 of 3 (graded)"} <= set(lines)
 
 
 def test_a_wrong_solution_that_gets_other_points_or_words_is_told(made, template):
@@ -64,7 +64,7 @@ two-cells:
 empty: {cells: {manifest: manifest = ""}}
 """)
     assert check_exercise(exercise, made / "grading", lines.append, template) == 1
-    assert "two-cells: 2 of 2 (graded)" in lines
+    assert "two-cells: 3 of 3 (graded)" in lines
     assert "empty must get all points" in lines[-1] and "empty fails the public check" in lines[-1]
     assert "two-cells" not in lines[-1]
     assert any(line.startswith("note: right.yaml has 2 of at least 3") for line in lines)
