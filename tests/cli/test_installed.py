@@ -140,5 +140,5 @@ def test_a_course_is_made_released_solved_graded_and_returned(built, tmp_path):
         "100",
     ]
     feedback = files_in(work / "back/feedback-moodle.zip")
-    assert b"2 of 2 points" in feedback["Learner_1_assignsubmission_file/my-exercise.html"]
+    assert b"3 of 3 points" in feedback["Learner_1_assignsubmission_file/my-exercise.html"]
     assert b"PermissionError" in feedback["Learner_2_assignsubmission_file/my-exercise.html"]

@@ -66,7 +66,7 @@ def accepted(case):
     case.applied(workers=1)
 
 
-@check("Exactly one Pod runs", points=2, answers=("manifest",), hint="`kubectl get events` shows why a Pod waits.")
+@check("A single Pod runs", points=2, answers=("manifest",), hint="`kubectl get events` shows why a Pod waits.")
 def runs(case):
     lab = case.applied(workers=2)
     lab.run("1m")
