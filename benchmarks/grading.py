@@ -19,10 +19,17 @@ import tempfile
 import time
 from collections.abc import Sequence
 from pathlib import Path
+from statistics import mean
 from typing import Any
 
 from benchmarks.homework import EXERCISES, NAME, hand_in, notebook
 from benchmarks.measure import Figure
+from k8slab.course.release import read_exercise
+from k8slab.grader.authoring.wrong_solutions import load_right
+from k8slab.grader.checks.rubric import load_rubrics
+from k8slab.grader.grade import Settings, grade_one
+from k8slab.grader.sandbox.session import Template
+from k8slab.grader.submission import Submission
 
 COUNT, LARGE = 20, 200
 ROOT = EXERCISES.parent
@@ -44,7 +51,31 @@ def figures() -> list[Figure]:
             cpu, _ = _class(Path(folder, what), COUNT, 1, **options)
             found.append(Figure(f"a graded notebook, all with {what}: CPU", cpu / COUNT, "s", ""))
         _, wall = _class(Path(folder, "large"), LARGE, 2)
-        return [*found, Figure(f"{LARGE} graded notebooks, 2 at a time: wall", wall, "s", "< 30 s")]
+        found.append(Figure(f"{LARGE} graded notebooks, 2 at a time: wall", wall, "s"))
+        seconds, name = _slowest_exercise(Path(folder, "all"))
+        peer = f"nbgrader {theirs[1] / COUNT:.3g} s" if theirs else "nbgrader is not on the PATH"
+        return [*found, Figure(f"a notebook of the slowest exercise ({name}): wall", seconds, "s", "< nbgrader", peer)]
+
+
+def _slowest_exercise(out: Path) -> tuple[float, str]:
+    """Return the largest mean time for grading the right solutions of a bundled exercise, and its name."""
+    for part in ("feedback", "executed"):
+        (out / part).mkdir(parents=True)
+    rubrics = load_rubrics(ROOT / "grading", EXERCISES)
+    means = []
+    with Template() as template:
+        for name in rubrics:
+            reference, times = read_exercise(EXERCISES / name), []
+            solutions = [one.notebook(reference) for one in load_right(ROOT / "grading" / name)]
+            for number, solved in enumerate([reference, *solutions]):
+                path = out / f"{name}-{number}.ipynb"
+                path.write_text(json.dumps(solved), encoding="utf-8")
+                began = time.perf_counter()
+                grade_one(Submission(path.stem, path), Settings(EXERCISES, out, rubrics, name, many=True), template)
+                times.append(time.perf_counter() - began)
+            # The first notebook also pays for what a batch prepares once.
+            means.append((mean(times[1:]), name))
+    return max(means)
 
 
 def _class(folder: Path, count: int, workers: int, **options: Any) -> tuple[float, float]:
