@@ -21,7 +21,7 @@ one-replica:
     deployment: |
       kubectl create deployment shop --image=nginx:1.29 --replicas=1
   points: 1
-  told: is 1, not 3
+  told: needs 3 ready replicas, but has 1
 
 other-image:
   thought: Any web server will do.

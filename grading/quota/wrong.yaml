@@ -37,4 +37,4 @@ three-replicas:
     repair: |
       kubectl scale deployment shop --replicas=3
   points: 0
-  told: is 3, not 4
+  told: needs 4 ready replicas, but has 3

@@ -105,7 +105,7 @@ one-replica:
         ports:
         - port: 80
   points: 3
-  told: is 1, not 3
+  told: 3 ready nginx replicas after 45 seconds, but found 1
 
 no-more-errors:
   thought: There are no more error messages, so it works.

@@ -60,7 +60,7 @@ web-deleted:
             - name: render
               image: nginx:1.29
   points: 4
-  told: is 0, not 6
+  told: needs 6 ready replicas, but has 0
 
 no-taint:
   thought: drain empties the node, and uncordon opens it for render.
@@ -236,7 +236,7 @@ one-replica:
             - name: render
               image: nginx:1.29
   points: 4
-  told: is 1, not 2
+  told: needs 2 ready replicas, but has 1
 
 other-image:
   thought: The image is only a placeholder.

@@ -64,7 +64,7 @@ other-label:
     eviction: |
       eviction_seconds = 350
   points: 4
-  told: 'with the label app: web is 0'
+  told: 'with the label `app: web`, but found 0'
 
 tolerates-forever:
   thought: A Pod that tolerates everything is the most robust.
