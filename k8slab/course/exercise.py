@@ -34,7 +34,8 @@ if TYPE_CHECKING:
 SAVED = "This is the result of your saved notebook, run from the top. Grading may use further checks."
 UNSAVED = (
     "Save the notebook (File > Save Notebook), then run this cell again: your session passes checks that the saved "
-    "notebook fails. If this message remains, make sure that the cells contain every command you used, in order."
+    "notebook fails. If this message remains, make sure that the cells contain every command you used, in order. "
+    "What you did in the terminal and on the board is replayed too, including mistakes."
 )
 IN_BROWSER = (
     "These checks used your current session. To make sure that the notebook also works from the top, as it must for "

@@ -1,5 +1,6 @@
 // The comm between a notebook and the dock in its kernel (`k8slab/widgets/dock.py`).
 
+import { Notification } from "@jupyterlab/apputils";
 import { NotebookActions, type NotebookPanel } from "@jupyterlab/notebook";
 import type { Kernel } from "@jupyterlab/services";
 import { Signal } from "@lumino/signaling";
@@ -66,6 +67,12 @@ export class Connection {
   private connect(): void {
     const kernel = this.panel.sessionContext.session?.kernel;
     if (!this.wanted || this.comm || !kernel || !["idle", "busy"].includes(kernel.status)) return;
+    // JupyterLab gives comms only to the first connection to a kernel, which a tab that was closed early can keep.
+    if (!kernel.handleComms) {
+      this.wanted = false;
+      Notification.warning("This notebook cannot show widgets. Save it and reload the page.", { autoClose: false });
+      return;
+    }
     const comm = kernel.createComm(TARGET);
     this.comm = comm;
     comm.onMsg = ({ content }) => {
