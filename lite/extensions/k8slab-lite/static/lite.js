@@ -15,12 +15,14 @@ async function load(name) {
   async get() {
     const [{ IKernelSpecs }, { INotebookTracker }, { Notification }, { PageConfig }] = await Promise.all(
       ["@jupyterlite/services", "@jupyterlab/notebook", "@jupyterlab/apputils", "@jupyterlab/coreutils"].map(load));
+    const { IServiceWorkerManager } = await load("@jupyterlite/apputils");
     const site = PageConfig.getBaseUrl();
     const kernel = {
       id: "k8slab-lite:kernel",
       autoStart: true,
       requires: [IKernelSpecs],
-      activate: (app, specs) => offerKernel(specs, `${site}icon.svg`),
+      optional: [IServiceWorkerManager],
+      activate: (app, specs, worker) => offerKernel(specs, `${site}icon.svg`, worker),
     };
     const newer = {
       id: "k8slab-lite:newer",
@@ -42,14 +44,18 @@ async function load(name) {
 };
 
 // Notebooks name the kernel "k8slab", here as on a machine: so one that is downloaded opens there as it was.
-function offerKernel(specs, logo) {
+function offerKernel(specs, logo, worker) {
   const offer = () => {
     const create = specs.factories.get("python");
     if (!create || specs.factories.has("k8slab")) return;
     const resources = { "logo-svg": logo, "logo-64x64": logo, "logo-32x32": logo };
     specs.register({
       spec: { name: "k8slab", display_name: "K8s Lab", language: "python", argv: [], resources },
-      create,
+      // A kernel that starts before the service worker is ready never sees the course's files.
+      create: async options => {
+        await Promise.race([worker?.ready.catch(() => {}), new Promise(resolve => setTimeout(resolve, 10_000))]);
+        return create(options);
+      },
     });
   };
   specs.changed.connect(offer);
