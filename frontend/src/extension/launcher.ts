@@ -8,7 +8,7 @@ import { terminalIcon } from "@jupyterlab/ui-components";
 const COMMAND = "k8slab:open-terminal";
 const FILE = "K8s Terminal.ipynb";
 
-/** The terminal needs a kernel, so a notebook that opens in the workbench stands behind it. */
+/** The terminal needs a kernel, so it is a notebook that opens in the workbench. */
 const NOTEBOOK = {
   nbformat: 4,
   nbformat_minor: 5,
@@ -33,7 +33,7 @@ export const launcherPlugin: JupyterFrontEndPlugin<void> = {
   description: "Adds K8s Terminal to the launcher.",
   autoStart: true,
   optional: [ILauncher],
-  activate({ commands, serviceManager: { contents } }, launcher: ILauncher | null) {
+  activate({ commands, serviceManager: { contents, kernelspecs } }, launcher: ILauncher | null) {
     commands.addCommand(COMMAND, {
       label: "K8s Terminal",
       caption: "Open a terminal on a simulated cluster",
@@ -45,10 +45,13 @@ export const launcherPlugin: JupyterFrontEndPlugin<void> = {
         if (!folder.content.some(({ name }: { name: string }) => name === FILE)) {
           await contents.save(path, { type: "notebook", format: "json", content: NOTEBOOK });
         }
-        return commands.execute("docmanager:open", { path });
+        // Only `k8slab lab` installs the K8s Lab kernel, and the notebook works with the default one too.
+        const { specs } = kernelspecs;
+        const kernel = { name: specs?.kernelspecs.k8slab ? "k8slab" : specs?.default };
+        return commands.execute("docmanager:open", { path, kernel });
       },
     });
-    // The entry stands before JupyterLab's own Terminal, which runs the computer's kubectl.
+    // The entry comes before JupyterLab's own Terminal, which runs the computer's kubectl.
     launcher?.add({ command: COMMAND, category: "Other", rank: -1 });
   },
 };
