@@ -6,9 +6,12 @@ import json
 
 import pytest
 
+from k8slab.course.folder import prepare
+from tests.browser.canvas import RECORDER, Drawing
 from tests.browser.jupyter import Notebook, write_notebook
 
 LAPTOP = {"width": 1366, "height": 768}
+PODS = "[pod.metadata.name for pod in lab.list('pods', 'default')]"
 CELLS = (
     "from k8slab import Lab\nlab = Lab(workers=2)\nlab.dock()",
     "%load_ext k8slab",
@@ -123,3 +126,27 @@ def test_a_reopened_notebook_shows_what_was_saved_and_no_error(notebook):
     page.get_by_text("Run this cell again").nth(1).wait_for()
     text = page.locator(".jp-Notebook").inner_text()
     assert "Error displaying widget" not in text and "Predict. How many Pods?" in text
+
+
+@pytest.mark.parametrize("theme", ["Dark", "Light"])
+def test_the_first_lesson_shows_the_deleted_pod_and_its_replacement(chromium, server, folder, shot, theme):
+    prepare(folder / theme)
+    path = folder / theme / "lessons/01-first-cluster.ipynb"
+    lesson = json.loads(path.read_text(encoding="utf-8"))
+    lesson["metadata"]["kernelspec"]["name"] = "python3"  # only `k8slab lab` installs the K8s Lab kernel
+    path.write_text(json.dumps(lesson), encoding="utf-8")
+    deleting = next(n for n, cell in enumerate(lesson["cells"]) if "kubectl delete pod" in "".join(cell["source"]))
+    server.dress(theme)
+    made = Notebook(chromium, server, path.relative_to(folder).as_posix(), viewport=LAPTOP)
+    made.page.evaluate(RECORDER)
+    made.run_cells(deleting)
+    wait_for_dock(made, "3 Running")
+    before = set(made.ask(PODS))
+    made.page.evaluate("() => jupyterapp.commands.execute('notebook:run-cell-and-select-next')")
+    after = set(made.ask(PODS))
+    made.page.locator(f'#k8slab-dock .k8slab-view[data-time="{made.ask("lab.clock.now")}"]').wait_for()
+    drawing = Drawing(made.page.locator("#k8slab-dock canvas"))
+    shot(made.page, f"first-lesson-{theme}")
+    assert drawing.faults() == []
+    assert [drawing.chip(name)[-1].text for name in (*before - after, *after - before)] == ["Deleted", "new"]
+    made.close()

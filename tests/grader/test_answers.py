@@ -9,7 +9,7 @@ WRONG = {
         "apiVersion: v1\nkind: Pod\nmetadata: {name: web}\nspec: {containers: [{name: w, image: nginx}]}",
         "there is no Deployment named web",
     ),
-    "two replicas": (GOOD.replace("replicas: 3", "replicas: 2"), "is 2, not 3"),
+    "two replicas": (GOOD.replace("replicas: 3", "replicas: 2"), "but found 2"),
     "another image": (GOOD.replace("nginx:1.29", "redis:7.4"), "do not run nginx"),
     "an unknown field": (GOOD.replace("replicas", "replica"), 'unknown field "spec.replica"'),
     "broken YAML": ("apiVersion: [", "yaml"),

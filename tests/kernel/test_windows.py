@@ -134,7 +134,7 @@ def test_the_course_is_copied_and_the_installation_examined(tmp_path):
     said = run(COURSE, tmp_path)
     assert "start.ipynb True" in said
     assert "Next: 1. Your first cluster" in said
-    assert f"your work can be kept in {tmp_path}" in said
+    assert f"your work can be saved in {tmp_path}" in said
 
 
 def test_ctrl_c_is_heard_while_jupyterlab_runs():
