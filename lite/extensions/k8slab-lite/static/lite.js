@@ -53,7 +53,9 @@ function offerKernel(specs, logo, worker) {
       spec: { name: "k8slab", display_name: "K8s Lab", language: "python", argv: [], resources },
       // A kernel that starts before the service worker is ready never sees the course's files.
       create: async options => {
-        await Promise.race([worker?.ready.catch(() => {}), new Promise(resolve => setTimeout(resolve, 10_000))]);
+        // One that controls the page already works, although JupyterLite first spends seconds looking for an update.
+        if (worker && navigator.serviceWorker?.controller) Object.defineProperty(worker, "enabled", { value: true });
+        else await Promise.race([worker?.ready.catch(() => {}), new Promise(resolve => setTimeout(resolve, 10_000))]);
         return create(options);
       },
     });
