@@ -12,10 +12,6 @@ const FILE = "K8s Terminal.ipynb";
 const NOTEBOOK = {
   nbformat: 4,
   nbformat_minor: 5,
-  metadata: {
-    k8slab: { workbench: true },
-    kernelspec: { name: "k8slab", display_name: "K8s Lab", language: "python" },
-  },
   cells: [
     {
       id: "setup",
@@ -43,12 +39,13 @@ export const launcherPlugin: JupyterFrontEndPlugin<void> = {
         const folder = await contents.get(String(cwd));
         const path = PathExt.join(String(cwd), FILE);
         if (!folder.content.some(({ name }: { name: string }) => name === FILE)) {
-          await contents.save(path, { type: "notebook", format: "json", content: NOTEBOOK });
+          // Only `k8slab lab` installs the K8s Lab kernel, and the notebook works with the default one too.
+          const { specs } = kernelspecs;
+          const { name, display_name } = specs?.kernelspecs.k8slab ?? specs?.kernelspecs[specs.default] ?? {};
+          const metadata = { k8slab: { workbench: true }, kernelspec: { name, display_name } };
+          await contents.save(path, { type: "notebook", format: "json", content: { ...NOTEBOOK, metadata } });
         }
-        // Only `k8slab lab` installs the K8s Lab kernel, and the notebook works with the default one too.
-        const { specs } = kernelspecs;
-        const kernel = { name: specs?.kernelspecs.k8slab ? "k8slab" : specs?.default };
-        return commands.execute("docmanager:open", { path, kernel });
+        return commands.execute("docmanager:open", { path });
       },
     });
     // The entry comes before JupyterLab's own Terminal, which runs the computer's kubectl.
