@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 import os
 
 import pytest
@@ -18,3 +19,8 @@ def playwright():
 
     with sync_playwright() as started:
         yield started
+
+
+def pytest_unconfigure():
+    # Each IPython shell of the tests runs a full garbage collection at exit, which took minutes in all.
+    gc.freeze()
