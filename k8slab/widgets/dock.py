@@ -1,7 +1,7 @@
 """The dock: the live board and the terminal beside a notebook, which follow its variable ``lab``.
 
-The JupyterLab extension opens a comm to the kernel and is told which widgets to show. No widget exists before that, so
-a kernel that runs under papermill or in another editor pays nothing.
+The JupyterLab extension opens a comm to the kernel and is told which widgets to show. The docked widgets are created
+only then, so under papermill or in another editor there is only the inline board of ``lab.dock()``.
 """
 
 from __future__ import annotations
