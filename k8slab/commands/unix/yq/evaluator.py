@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import operator
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from fnmatch import fnmatchcase
 from typing import Any
@@ -27,7 +27,14 @@ from k8slab.commands.unix.yq.parser import Tree, operands
 from k8slab.runtime.budget import Budget
 
 _COMPARISONS = {"<": operator.lt, "<=": operator.le, ">": operator.gt, ">=": operator.ge}
-_ARITHMETIC = {"+": operator.add, "-": operator.sub, "*": operator.mul, "/": operator.truediv}
+_ARITHMETIC: dict[str, Callable[[Any, Any], Any]] = {
+    "+": operator.add,
+    "-": operator.sub,
+    "*": operator.mul,
+    "/": operator.truediv,
+    # Go's remainder has the sign of the dividend.
+    "%": lambda one, two: abs(one) % abs(two) * (-1 if one < 0 else 1),
+}
 
 
 def is_true(node: Node) -> bool:
@@ -212,7 +219,7 @@ class Evaluator:
             target.add(item)
 
     def _binary(self, sign: str, left: Tree, right: Tree, node: Node) -> Iterator[Node]:
-        if sign in (";", ":", "as", "%"):
+        if sign in (";", ":", "as"):
             raise Unsimulated(f"`{sign}` at this place")
         evaluate = self.run if sign in ("//", "==", *_COMPARISONS) else self.read
         for one in evaluate(left, node) or [scalar(None)]:
@@ -243,7 +250,7 @@ class Evaluator:
             )
         if sign in "+*" and NULL in tags and not (sign == "+" and one.tag == SEQ):
             return (two if one.tag == NULL else one).copy(budget)
-        if tags <= {INT, FLOAT} and (sign != "/" or two.plain(budget)):
+        if tags <= {INT, FLOAT} and (sign not in "/%" or two.plain(budget)):
             return scalar(_ARITHMETIC[sign](one.plain(budget), two.plain(budget)))
         result = one.copy(budget)
         result.style = result.style if result.items or result.value else ""

@@ -6,12 +6,29 @@ import base64
 import re
 from collections.abc import Callable
 from typing import Any
+from urllib.parse import quote_plus
 
 from k8slab.commands.unix.jq.regex import matches as regex_matches
 from k8slab.commands.unix.yq.evaluator import Evaluator, is_true
-from k8slab.commands.unix.yq.nodes import FLOAT, INT, MAP, NULL, SEQ, STR, Node, Unsimulated, YqError, scalar, tag_of
+from k8slab.commands.unix.yq.nodes import (
+    FLOAT,
+    INT,
+    MAP,
+    NULL,
+    SEQ,
+    STR,
+    Node,
+    Unsimulated,
+    YqError,
+    read,
+    scalar,
+    tag_of,
+)
 from k8slab.commands.unix.yq.parser import SELF, Tree, parse
-from k8slab.commands.unix.yq.printer import as_json
+from k8slab.commands.unix.yq.printer import as_json, as_table
+
+#: `@sh` quotes a text from its first character that is special in a shell.
+_UNSAFE = re.compile(r"[^\w@%+=:,./-].*", re.ASCII | re.DOTALL)
 
 
 def _items(node: Node) -> list[Node]:
@@ -126,8 +143,59 @@ def _contains(one: Any, two: Any) -> bool:
     return two in one if isinstance(one, str) and isinstance(two, str) else bool(one == two)
 
 
-def _flattened(node: Node) -> list[Node]:
-    return [each for item in node.items for each in _flattened(item)] if node.tag == SEQ else [node]
+def _flatten(yq: Evaluator, node: Node, depth: Tree = ("literal", "-1")) -> Node:
+    def flat(items: list[Node], levels: int) -> list[Node]:
+        nested = (flat(item.items, levels - 1) if item.tag == SEQ and levels else [item] for item in items)
+        return [each for part in nested for each in part]
+
+    return _like(yq, node, flat(_items(node), int(yq.first(depth, node).value)))
+
+
+def _path(steps: Node) -> Tree:
+    """Return the expression for a path that is given as a sequence of keys."""
+    tree = SELF
+    for step in _items(steps):
+        tree = "index", tree, ("literal" if step.tag == INT else "string", step.value)
+    return tree
+
+
+def _delete_paths(yq: Evaluator, node: Node, paths: Tree) -> Node:
+    for steps in _items(yq.first(paths, node)):
+        _delete(yq, node, _path(steps))
+    return node
+
+
+def _from_plain(yq: Evaluator, value: Any) -> Node:
+    if not isinstance(value, dict):
+        return yq.sequence([_from_plain(yq, item) for item in value]) if isinstance(value, list) else scalar(value)
+    result = Node(MAP)
+    for key, item in value.items():
+        result.add(_from_plain(yq, item), scalar(key))
+    return result
+
+
+def _hits(yq: Evaluator, node: Node, pattern: Tree, flags: Tree = ("string",)) -> list[dict[str, Any]]:
+    text, options = _string(node), yq.first(flags, node).value
+    if options.strip("g"):
+        raise YqError(f"unrecognised match params '{options}'")
+    return regex_matches(text, yq.first(pattern, node).value, options)
+
+
+def _match(yq: Evaluator, node: Node, *arguments: Tree) -> list[Node]:
+    def described(hit: dict[str, Any]) -> dict[str, Any]:
+        # Go counts bytes, and gives a group that took no part the offset -1.
+        start = len(node.value[: hit["offset"]].encode()) if hit["offset"] >= 0 else -1
+        fields = {"string": hit["string"], "offset": start, "length": len((hit["string"] or "").encode())}
+        if "captures" in hit:
+            return fields | {"captures": [described(group) for group in hit["captures"]]}
+        return fields | ({"name": hit["name"]} if hit["name"] else {})
+
+    return [_from_plain(yq, described(hit)) for hit in _hits(yq, node, *arguments)]
+
+
+def _capture(yq: Evaluator, node: Node, *arguments: Tree) -> list[Node]:
+    groups = (hit["captures"] for hit in _hits(yq, node, *arguments))
+    return [_from_plain(yq, {one["name"] or "": one["string"] for one in each}) for each in groups]
 
 
 def _number(yq: Evaluator, node: Node) -> Node:
@@ -208,7 +276,11 @@ FUNCTIONS: dict[tuple[str, int], Callable[..., Any]] = {
     ("min", 0): lambda yq, node: sorted(_items(node), key=_order(yq, SELF))[:1],
     ("max", 0): lambda yq, node: sorted(_items(node), key=_order(yq, SELF))[-1:],
     ("reverse", 0): lambda yq, node: _like(yq, node, _items(node)[::-1]),
-    ("flatten", 0): lambda yq, node: _like(yq, node, [each for item in _items(node) for each in _flattened(item)]),
+    **dict.fromkeys([("flatten", 0), ("flatten", 1)], _flatten),
+    **dict.fromkeys([("match", 1), ("match", 2)], _match),
+    **dict.fromkeys([("capture", 1), ("capture", 2)], _capture),
+    ("setpath", 2): lambda yq, node, steps, value: yq.run(("=", _path(yq.first(steps, node)), value), node),
+    ("delpaths", 1): _delete_paths,
     ("unique", 0): lambda yq, node: _like(yq, node, [group[0] for group in _groups(yq, node)]),
     ("unique_by", 1): lambda yq, node, key: _like(yq, node, [group[0] for group in _groups(yq, node, key)]),
     ("group_by", 1): lambda yq, node, key: yq.sequence([Node(SEQ, items=group) for group in _groups(yq, node, key)]),
@@ -219,6 +291,11 @@ FUNCTIONS: dict[tuple[str, int], Callable[..., Any]] = {
     ("trim", 0): lambda yq, node: _string(node).strip(),
     ("@base64", 0): lambda yq, node: base64.b64encode(_string(node).encode()).decode(),
     ("@base64d", 0): lambda yq, node: base64.b64decode(node.value + "==").decode(errors="surrogateescape"),
+    ("@csv", 0): lambda yq, node: as_table(node, ",", yq.budget),
+    ("@tsv", 0): lambda yq, node: as_table(node, "\t", yq.budget),
+    ("@sh", 0): lambda yq, node: "\\'".join(_UNSAFE.sub(r"'\g<0>'", part) for part in _string(node).split("'")),
+    ("@uri", 0): lambda yq, node: quote_plus(_string(node), errors="surrogateescape"),
+    **dict.fromkeys([("from_json", 0), ("fromjson", 0)], lambda yq, node: read(node.value, yq.budget)[:1]),
     ("@json", 0): lambda yq, node: as_json(node, 0, yq.budget).removesuffix("\n"),
     **dict.fromkeys([("to_json", 0), ("tojson", 0)], lambda yq, node: as_json(node, 2, yq.budget)),
     **dict.fromkeys([("to_string", 0), ("tostring", 0)], lambda yq, node: Node(STR, yq.text(node), node.style)),

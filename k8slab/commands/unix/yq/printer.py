@@ -1,4 +1,4 @@
-"""yq's YAML and JSON output."""
+"""yq's YAML, JSON and CSV output."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ import json
 import re
 from collections.abc import Iterator
 
-from k8slab.commands.unix.yq.nodes import FLOW, MAP, NULL, SEQ, STR, Node, tag_of
+from k8slab.commands.unix.yq.nodes import FLOW, MAP, NULL, SEQ, STR, Node, YqError, tag_of
 from k8slab.runtime.budget import Budget
 
 _NOT_PLAIN = re.compile(r"""^([#,\[\]{}&*!|>'"%@`\s]|[-?:](\s|$)|---|\.\.\.)|:(\s|$)|\s#|\s$""")
@@ -102,3 +102,28 @@ def _scalar(node: Node, in_flow: bool) -> list[str]:
     if style == "'" or _NOT_PLAIN.search(text) or (in_flow and re.search(r"[,\[\]{}:?]", text)):
         return ["'" + text.replace("'", "''") + "'"]
     return [text]
+
+
+def as_table(node: Node, separator: str, budget: Budget) -> str:
+    """Return a sequence of scalars, of sequences or of mappings as CSV with this separator. Raises YqError."""
+    if node.tag == MAP:
+        raise YqError(f"csv encoding only works for arrays, got: {MAP}")
+    if not node.items:
+        return node.value
+    first = node.items[0]
+    if first.tag in (MAP, SEQ) and any(item.tag != first.tag for item in node.items):
+        raise YqError(f"csv encoding needs an array in which every child is a {first.tag}")
+    rows = [item.items for item in node.items] if first.tag == SEQ else [node.items]
+    if first.tag == MAP:
+        budget.spend(len(first.keys) * len(node.items))
+        entries = (dict(zip((key.value for key in item.keys), item.items, strict=True)) for item in node.items)
+        rows = [first.keys, *([each.get(key.value, Node(STR)) for key in first.keys] for each in entries)]
+
+    def field(cell: Node) -> str:
+        if cell.tag in (MAP, SEQ) or cell.alias:
+            raise YqError("csv encoding only works for arrays of scalars (string/numbers/booleans)")
+        budget.spend(1 + len(cell.value) // 50)
+        needs_quotes = re.search(rf'^\s|["\r\n{separator}]', cell.value)
+        return '"' + cell.value.replace('"', '""') + '"' if needs_quotes else cell.value
+
+    return "\n".join(separator.join(map(field, row)) for row in rows)
