@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from contextlib import suppress
+import json
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import NamedTuple
@@ -63,13 +63,16 @@ class Schedule:
         except ImportError:
             raise K8sLabError(_("the review needs the package fsrs: pip install 'k8slab[widgets]'")) from None
 
-        card, now = fsrs.Card(card_id=0), self.now.astimezone(UTC)
-        # A missing or damaged card starts again as a new one.
-        with suppress(KeyError, TypeError, ValueError):
-            card = fsrs.Card.from_dict(self._records.cards()[name].state)  # type: ignore[arg-type]
+        now, rating = self.now.astimezone(UTC), fsrs.Rating.Good if correct else fsrs.Rating.Again
         # Without learning steps, every interval is a whole number of days.
         scheduler = fsrs.Scheduler(learning_steps=(), relearning_steps=(), enable_fuzzing=False)
-        card, _log = scheduler.review_card(card, fsrs.Rating.Good if correct else fsrs.Rating.Again, now)
+        try:
+            stored = fsrs.Card.from_dict(self._records.cards()[name].state)  # type: ignore[arg-type]
+            card, _log = scheduler.review_card(stored, rating, now)
+            json.dumps(card.to_dict(), allow_nan=False)  # The home page cannot read a file with NaN in it.
+        except Exception:
+            # A missing or damaged card starts again as a new one. fsrs raises errors of many types for such a card.
+            card, _log = scheduler.review_card(fsrs.Card(card_id=0), rating, now)
         # An item is due from midnight, so that the time of day of a review does not matter.
         due = card.due.astimezone(self.now.tzinfo).replace(hour=0, minute=0, second=0, microsecond=0)
         self._records.note_card(name, dict(card.to_dict()), due, correct)

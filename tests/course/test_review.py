@@ -43,6 +43,19 @@ def test_finished_lessons_are_reviewed_and_wrong_answers_come_back_sooner(copy):
     assert Schedule(copy, EVENING + timedelta(days=right)).note(POD, True) > 2 * right
 
 
+@pytest.mark.parametrize("field", ["stability", "difficulty", "last_review", "due", "state", "step"])
+def test_a_damaged_card_can_be_answered_and_is_then_whole(tmp_path, field):
+    (tmp_path / ".k8slab").mkdir()
+    records, later = Records(tmp_path), Schedule(tmp_path, EVENING + timedelta(days=3))
+    Schedule(tmp_path, EVENING).note(POD, True)
+    whole = records.cards()[POD]
+    for value in (None, 0, -1, 1e308, float("nan"), "2026-01-01", "9999-12-31T23:59:59+00:00", "text", [1], {}):
+        records.note_card(POD, whole.state | {field: value}, whole.due)
+        assert later.note(POD, True) >= 1, value
+        assert records.cards()[POD].due > later.now
+        assert "NaN" not in (tmp_path / ".k8slab/records.json").read_text()
+
+
 def test_a_variant_replaces_whole_words_consistently():
     review = Replay(vary={"web": "name", "5": ("7",)})
     text = review.varying("monday")(r"web web-0 \bweb website 把web扩到5个 =5. worker-5 1.5 5m x{5}")
