@@ -9,8 +9,9 @@
     zh/                          the same again for each language into which the course is translated
 
 `released.json` has a fingerprint of each file as it was handed out. An unchanged file is replaced by its newer version.
-If the learner has edited the file, the newer version is saved next to it, as `04-pods.new.ipynb`. Earlier releases put
-the lessons in `en/`. That folder is left as it is, so its notebooks keep running and their links keep working.
+If the learner has edited the file, the newer version is saved next to it, as `04-pods.new.ipynb`. A lesson whose
+number has changed is renamed first. Earlier releases put the lessons in `en/`. That folder is left as it is, so its
+notebooks keep running and their links keep working.
 """
 
 from __future__ import annotations
@@ -23,10 +24,11 @@ from pathlib import Path
 from typing import Any
 
 from k8slab.course import assessment
+from k8slab.course.atomic_write import write_atomically
 from k8slab.course.content import CourseError, content
 from k8slab.course.links import GLOSSARY, START, linked
 from k8slab.course.outline import write_outline
-from k8slab.course.path import CoursePath
+from k8slab.course.path import CoursePath, former_notebooks
 from k8slab.course.progress import FOLDER
 from k8slab.course.release import ReleaseError, inline_checks, release_notebook, released_bytes
 from k8slab.course.syllabus import COURSE_FILE, LESSONS, SUPPORT, Course, Entry, LessonEntry, read_course
@@ -65,7 +67,7 @@ def prepare(folder: Path, source: Path | None = None) -> list[Path]:
             # Each start page links to all editions.
             for code, (_root, name) in found.items():
                 (folder / code / FOLDER).mkdir(parents=True, exist_ok=True)
-                (folder / code / FOLDER / LANGUAGE).write_text(f"{name}\n", encoding="utf-8")
+                write_atomically(folder / code / FOLDER / LANGUAGE, f"{name}\n".encode())
             newer = _copy(folder, course, files)
             for code, (root, _name) in found.items():
                 with using(code):
@@ -80,10 +82,11 @@ def prepare(folder: Path, source: Path | None = None) -> list[Path]:
 def _copy(folder: Path, course: Course, files: dict[str, bytes]) -> list[Path]:
     record = folder / FOLDER / RELEASED
     known = _known(record)
-    newer = _remove_renumbered(folder, files, known) + _update(folder, files, known)
-    (folder / FOLDER / COURSE_FILE).write_bytes(course.file.read_bytes())
+    _renumber(folder, course, known)
+    newer = _update(folder, files, known)
+    write_atomically(folder / FOLDER / COURSE_FILE, course.file.read_bytes())
     _write_start(folder, course, known)
-    record.write_text(json.dumps(known, indent=1, sort_keys=True) + "\n", encoding="utf-8")
+    write_atomically(record, (json.dumps(known, indent=1, sort_keys=True) + "\n").encode())
     return newer
 
 
@@ -128,7 +131,7 @@ def _review_notebook() -> bytes:
     ]
     kernel = {"display_name": "K8s Lab", "language": "python", "name": "k8slab"}
     notebook = {"cells": cells, "metadata": {"kernelspec": kernel}, "nbformat": 4, "nbformat_minor": 5}
-    return (json.dumps(notebook, indent=1, ensure_ascii=False) + "\n").encode()
+    return _encoded(notebook)
 
 
 def notebook_bytes(path: Path, entry: Entry | None = None, course: Course | None = None) -> bytes:
@@ -147,7 +150,7 @@ def notebook_bytes(path: Path, entry: Entry | None = None, course: Course | None
         raise CourseError(f"{path}: {error}") from None
     if entry is not None and course is not None:
         notebook = linked(notebook, entry, course)
-    return (json.dumps(notebook, indent=1, ensure_ascii=False) + "\n").encode()
+    return _encoded(notebook)
 
 
 def fingerprint(data: bytes, suffix: str) -> str:
@@ -170,21 +173,25 @@ def _known(record: Path) -> dict[str, str]:
     return known if isinstance(known, dict) else {}
 
 
-def _remove_renumbered(folder: Path, files: dict[str, bytes], known: dict[str, str]) -> list[Path]:
-    """Delete unedited lesson notebooks whose number has changed.
-
-    Edited ones are kept, and the paths of their new versions are returned.
-    """
-    current = {name.partition("-")[2]: name for name in files if Path(name).parent == Path(LESSONS) and "-" in name}
-    newer = []
-    for path in sorted((folder / LESSONS).glob("*-*.ipynb")):
-        name, successor = f"{LESSONS}/{path.name}", current.get(path.name.partition("-")[2])
-        if name in known and name not in files and successor:
-            if _fingerprint_of(path) == known.pop(name):
-                path.unlink()
+def _renumber(folder: Path, course: Course, known: dict[str, str]) -> None:
+    """Give edited lessons their current number and name, so that links lead to them. Delete unedited former ones."""
+    for lesson in course.lessons:
+        for path in former_notebooks(folder, course, lesson):
+            name, target = f"{LESSONS}/{path.name}", folder / lesson.place
+            is_edited = _fingerprint_of(path) != known.get(name)
+            # The learner's own copy stays, and so does work under both names. The start page links to them.
+            if name not in known or (is_edited and _fingerprint_of(target) not in (None, known.get(lesson.place))):
+                continue
+            for version in sorted(path.parent.glob(f"{path.stem}.*.ipynb")):
+                moved = target.with_name(target.stem + version.name.removeprefix(path.stem))
+                if not moved.exists():
+                    version.rename(moved)
+            if is_edited:
+                path.replace(target)
+                known[lesson.place] = known[name]
             else:
-                newer.append(folder / successor)
-    return newer
+                path.unlink()
+            del known[name]
 
 
 def _update(folder: Path, files: dict[str, bytes], known: dict[str, str]) -> list[Path]:
@@ -192,27 +199,34 @@ def _update(folder: Path, files: dict[str, bytes], known: dict[str, str]) -> lis
     for name, data in files.items():
         target = folder / name
         released, found = fingerprint(data, target.suffix), _fingerprint_of(target)
-        if found not in (None, known.get(name), released):
+        if found not in (None, known.get(name), released) and not _is_cut_off(target, data):
             if known.get(name) == released:
                 continue
             # The learner has edited the file, and there is a newer version.
-            target = _free_name(target, known.get(name))
+            target = _free_name(target, known.get(name), released)
             if target.suffix == ".ipynb":
                 newer.append(target)
         known[name] = released
         if found != released:
             target.parent.mkdir(parents=True, exist_ok=True)
-            target.write_bytes(data)
+            write_atomically(target, data)
     return newer
 
 
-def _free_name(target: Path, handed_out: str | None) -> Path:
+def _is_cut_off(path: Path, data: bytes) -> bool:
+    """Return whether a file holds only the beginning of `data`, as a full disk could leave it in release 0.4.0."""
+    found = path.read_bytes()
+    # A learner may delete the end of a text file, but a disk cuts it at the end of a block.
+    return data.startswith(found) and (path.suffix == ".ipynb" or len(found) % 1024 == 0)
+
+
+def _free_name(target: Path, *unedited: str | None) -> Path:
     """Return a path for an edited file's new version, such as `04-pods.new.ipynb`.
 
     If the learner has edited that file too, the path is `04-pods.new2.ipynb`, and so on.
     """
     names = (target.with_suffix(f".new{number}{target.suffix}") for number in ("", *range(2, 1000)))
-    return next(place for place in names if _fingerprint_of(place) in (None, handed_out))
+    return next(place for place in names if _fingerprint_of(place) in (None, *unedited))
 
 
 def _fingerprint_of(path: Path) -> str | None:
@@ -247,4 +261,8 @@ def _write_start(folder: Path, course: Course, known: dict[str, str]) -> None:
             cell["execution_count"] = 1
     if not is_edited:
         known[START] = fingerprint(json.dumps(released).encode(), target.suffix)
-    target.write_text(json.dumps(notebook, indent=1, ensure_ascii=False) + "\n", encoding="utf-8")
+    write_atomically(target, _encoded(notebook))
+
+
+def _encoded(notebook: dict[str, Any]) -> bytes:
+    return (json.dumps(notebook, indent=1, ensure_ascii=False) + "\n").encode()

@@ -10,6 +10,7 @@ from itertools import groupby
 from pathlib import Path
 from typing import Any
 
+from k8slab.course.atomic_write import write_atomically
 from k8slab.course.exams.paper import DOMAINS
 from k8slab.course.path import CoursePath
 from k8slab.course.review_items import review_items
@@ -32,7 +33,7 @@ def write_outline(overview: CoursePath) -> None:
         "newer": [{"title": entry.title, "path": _relative(path, root)} for entry, path in overview.newer()],
         "earlier": overview.earlier_notice(),
     }
-    (root / FOLDER / OUTLINE).write_text(json.dumps(outline, ensure_ascii=False) + "\n", encoding="utf-8")
+    write_atomically(root / FOLDER / OUTLINE, (json.dumps(outline, ensure_ascii=False) + "\n").encode())
 
 
 def _relative(path: Path, root: Path) -> str:

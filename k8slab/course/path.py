@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 from pathlib import Path
 from typing import NamedTuple
 from urllib.parse import quote
@@ -11,12 +12,15 @@ from k8slab.course.check import Check
 from k8slab.course.exercise import load_checks
 from k8slab.course.links import START
 from k8slab.course.progress import Progress, course_root
-from k8slab.course.syllabus import Entry, ExerciseEntry, LessonEntry, read_course
+from k8slab.course.syllabus import LESSONS, Course, Entry, ExerciseEntry, LessonEntry, read_course
 from k8slab.i18n import ENGLISH, N_, _, using
 from k8slab.i18n.editions import editions, english_root, language_of
 
 DONE, BEGUN, OPEN = "✓", "◐", "○"
 MARKS = N_("✓ complete &nbsp; ◐ some checks passed &nbsp; ○ no checks passed yet")
+RENUMBERED = N_(
+    "These notebooks of yours have a lesson's former number or name. Delete them when you no longer need them."
+)
 #: The folder in which earlier releases put the lessons.
 EARLIER = "en"
 
@@ -146,7 +150,7 @@ class CoursePath:
         return _("You have {earned:g} of {available:g} points.").format(earned=earned, available=available)
 
     def _notices(self) -> list[str]:
-        """Return a paragraph about newer versions and one about lessons from an earlier release, if there are any."""
+        """Return the paragraphs about newer versions and about lessons from an earlier release, if there are any."""
         notices = []
         if newer := [self._to(path, entry.title) for entry, path in self.newer()]:
             notices.append(
@@ -155,6 +159,9 @@ class CoursePath:
                     "unchanged. Delete the one that you no longer need."
                 ).format(links=", ".join(newer))
             )
+        former = [path for lesson in self.lessons for path in former_notebooks(self.root, self.course, lesson)]
+        if former:
+            notices.append(f"{_(RENUMBERED)} {', '.join(self._to(path, path.name) for path in former)}")
         return [*notices, *filter(None, [self.earlier_notice()])]
 
     def earlier_notice(self) -> str:
@@ -166,6 +173,13 @@ class CoursePath:
             "The lessons have been rewritten. Your earlier notebooks are still in the folder `{folder}`, "
             "and your progress has carried over. Delete that folder when you no longer need it."
         ).format(folder=EARLIER)
+
+
+def former_notebooks(root: Path, course: Course, lesson: LessonEntry) -> list[Path]:
+    """Return a lesson's notebooks in a learner's copy that have a former number or name."""
+    names = "|".join(map(re.escape, course.names(lesson.name)))
+    found = (path for path in (root / LESSONS).glob("*-*.ipynb") if re.fullmatch(rf"\d+-({names})", path.stem))
+    return sorted(path for path in found if path != root / lesson.place)
 
 
 def _cell(text: str) -> str:

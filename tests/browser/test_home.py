@@ -90,6 +90,8 @@ def test_a_learner_goes_from_home_through_a_lesson_and_back(chromium, server, fo
     records.write("task/two", {"domains": {"cka": "storage"}, "score": 0.5})
     records.write("exam/cka-7", {"percent": 71})
     records.write("incident/incident-5-level-2", {"score": 1, "hints": 2})
+    (root / "lessons/09-first-cluster.ipynb").write_bytes((root / "lessons/01-first-cluster.ipynb").read_bytes())
+    expect(home.locator(".is-notice a")).to_have_text(["09-first-cluster.ipynb"])
     for text in ("Solved with 2 hints", "Passed: 71 %", "Milestone reached", "next review is on May 1"):
         expect(home).to_contain_text(text, timeout=PATIENCE)
     # Two tasks with a weight of 3 each are 4.5 of the 9 that a domain needs.

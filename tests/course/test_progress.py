@@ -1,6 +1,9 @@
 """Progress, the path through the course, and a learner's copy that is brought up to date."""
 
+import errno
 import json
+import shutil
+from pathlib import Path
 
 import pytest
 
@@ -133,6 +136,53 @@ def test_the_start_page_names_newer_versions_until_one_is_deleted(source, tmp_pa
     assert f"(lessons/{newer.name})" in CoursePath(mine, mine)._repr_markdown_()
     newer.unlink()
     assert "newer" not in CoursePath(mine, mine)._repr_markdown_()
+
+
+def files_of(folder):
+    return {path.relative_to(folder): path.read_bytes() for path in folder.rglob("*") if path.is_file()}
+
+
+def test_a_disk_that_fills_at_any_write_damages_nothing(source, tmp_path, monkeypatch):
+    before, whole = tmp_path / "before", tmp_path / "whole"
+    prepare(before)
+    work_in(before / "start.ipynb", "my notes")
+    work_in(before / "lessons/02-two.ipynb", "my work")
+    for name in ("one", "two"):
+        (source / f"notebooks/en/{name}.ipynb").write_text(notebook(f"Better {name}", lesson=name))
+    prepare(shutil.copytree(before, whole))
+    open_file, room = Path.open, [0]
+
+    def open_until_full(path, mode="r", *arguments, **options):
+        file = open_file(path, mode, *arguments, **options)
+        room[0] -= "w" in mode
+        if "w" in mode and room[0] == -1:
+            with file:
+                file.write(b"{?" if "b" in mode else "{?")
+            raise OSError(errno.ENOSPC, "No space left on device")
+        return file
+
+    monkeypatch.setattr(Path, "open", open_until_full)
+    # The update writes two lessons, the course file, the outline, the start page and the fingerprints.
+    for writes in range(6):
+        mine, room[0] = shutil.copytree(before, tmp_path / str(writes)), writes
+        with pytest.raises(CourseError, match="No space left on device"):
+            prepare(mine)
+        assert b"{?" not in files_of(mine).values()
+        prepare(mine)
+        assert files_of(mine) == files_of(whole)
+
+
+def test_files_that_a_full_disk_cut_off_are_completed_but_shortened_ones_stay(source, tmp_path):
+    mine = tmp_path / "mine"
+    prepare(mine)
+    lesson, empty, edited = mine / "lessons/01-one.ipynb", *sorted(mine.glob("lessons/support/*/checks.py"))
+    whole = files_of(mine)
+    lesson.write_bytes(lesson.read_bytes()[:50])
+    empty.write_bytes(b"")
+    edited.write_bytes(shortened := edited.read_bytes().rstrip())
+    assert prepare(mine) == []
+    assert all(path.read_bytes() == whole[path.relative_to(mine)] for path in (lesson, empty))
+    assert edited.read_bytes() == shortened
 
 
 def test_notes_on_the_start_page_stay(source, tmp_path):

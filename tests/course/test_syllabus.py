@@ -74,11 +74,43 @@ def test_inserting_a_lesson_renumbers_the_others_and_keeps_edited_notebooks(own,
     edited = copy / "lessons/02-mine.ipynb"
     edited.write_text(edited.read_text().replace("See ", "My notes. See "))
     (own / "course.yaml").write_text(OWN.replace("- mine", "- etcd\n- mine"))
-    assert prepare(copy, own) == [copy / "lessons/03-mine.ipynb"]
-    names = sorted(path.stem for path in copy.glob("lessons/*.ipynb"))
-    assert names == ["01-pods", "02-etcd", "02-mine", "03-mine", "04-nodes"]
-    assert "My notes" in text(edited)
+    assert prepare(copy, own) == [copy / "lessons/03-mine.new.ipynb"]
+    assert stems(copy) == ["01-pods", "02-etcd", "03-mine", "03-mine.new", "04-nodes"]
+    assert "My notes" in text(read_course(copy).entry("mine").path)
+    assert text(copy / "lessons/03-mine.new.ipynb").startswith("# 3. My lesson")
+    assert text(copy / "lessons/04-nodes.ipynb").startswith("# 4. ")
     assert prepare(copy, own) == []
+
+    # The learner also works in the newer version, and then the lesson gets another number and another name.
+    newer = copy / "lessons/03-mine.new.ipynb"
+    newer.write_text(newer.read_text().replace("See ", "More notes. See "))
+    (own / "lessons/mine.ipynb").rename(own / "lessons/ours.ipynb")
+    (own / "course.yaml").write_text(OWN.replace("- mine", "- ours") + "\nrenamed: {mine: ours}\n")
+    prepare(copy, own)
+    assert stems(copy) == ["01-pods", "02-etcd", "02-ours", "02-ours.new", "02-ours.new2", "03-nodes"]
+    assert "My notes" in text(read_course(copy).entry("ours").path)
+    assert "More notes" in text(copy / "lessons/02-ours.new.ipynb")
+
+
+@pytest.mark.parametrize("was_handed_out", [False, True])
+def test_work_under_two_numbers_is_kept_and_linked(own, tmp_path, was_handed_out):
+    copy = tmp_path / "copy"
+    prepare(copy, own)
+    current, former = copy / "lessons/02-mine.ipynb", copy / "lessons/07-mine.ipynb"
+    former.write_text(current.read_text().replace("See ", "Earlier notes. See "))
+    current.write_text(current.read_text().replace("See ", "Later notes. See "))
+    record = copy / ".k8slab/released.json"
+    if was_handed_out:
+        record.write_text(json.dumps(json.loads(record.read_text()) | {"lessons/07-mine.ipynb": "0"}))
+    prepare(copy, own)
+    assert "Earlier notes" in text(former) and "Later notes" in text(current)
+    assert "(lessons/07-mine.ipynb)" in (copy / "start.ipynb").read_text()
+    former.unlink()
+    assert "former number" not in CoursePath(copy, copy)._repr_markdown_()
+
+
+def stems(copy):
+    return sorted(path.stem for path in copy.glob("lessons/*.ipynb"))
 
 
 def test_a_deleted_notebook_does_not_change_the_numbers(own, tmp_path):

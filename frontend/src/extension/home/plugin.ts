@@ -133,9 +133,21 @@ class Home extends Widget {
         _("Newer versions are saved next to these notebooks of yours. Delete the version that you no longer need."),
         ...newer,
       ]);
+    const former = (await list(this.contents, course.root, "lessons")).filter(({ name }) => isFormer(course, name));
+    if (former.length)
+      notices.push([
+        _("These notebooks of yours have a lesson's former number or name. Delete them when you no longer need them."),
+        ...former.flatMap(({ name }) => [" ", link(course, `lessons/${name}`, "", name)]),
+      ]);
     if (course.earlier && (await exists("en"))) notices.push([course.earlier.replaceAll("`", "")]);
     return notices.map((children) => element("p", { class: "is-notice", role: "status" }, ...children));
   }
+}
+
+/** Tell whether a file is a lesson under a former number or name, as the browser site and an import leave it. */
+function isFormer({ parts }: Course, file: string): boolean {
+  const name = /^\d+-(.+)\.ipynb$/.exec(file)?.[1] ?? "";
+  return parts.some(({ lessons }) => lessons.some((one) => one.names.includes(name) && one.path !== `lessons/${file}`));
 }
 
 /** Return the links to the other editions. `language.ts` recognizes them by their titles. */
