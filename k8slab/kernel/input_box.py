@@ -30,7 +30,11 @@ def can_type(shell: Any) -> bool:
     kernel = getattr(shell, "kernel", None)
     if kernel is None:
         return bool(getattr(sys.stdin, "isatty", bool)())
-    return bool(getattr(kernel, "_allow_stdin", False))
+    try:
+        # The browser site's kernel has no `raw_input`, because it cannot wait for a line.
+        return hasattr(kernel, "raw_input") and bool(kernel.get_parent()["content"]["allow_stdin"])
+    except (AttributeError, KeyError, TypeError):
+        return False
 
 
 @contextmanager

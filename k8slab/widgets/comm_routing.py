@@ -2,11 +2,12 @@
 
 ipykernel routes a comm's messages to the subshell that was active when the comm last sent one. For the player's thread
 that is the subshell of any tab. JupyterLab deletes a tab's subshells with the notebook, and ipykernel then drops every
-message for the comm.
+message for the comm. The method that decides this is private, so an ipykernel that differs keeps its own routing.
 """
 
 from __future__ import annotations
 
+import inspect
 import sys
 from typing import Any
 
@@ -14,14 +15,19 @@ from typing import Any
 def fix_comm_routing() -> None:
     """Route each comm message to the sender's own subshell or to the main shell, never to another tab's subshell."""
     module = sys.modules.get("ipykernel.comm.comm")
-    if module is None or not hasattr(getattr(module, "BaseComm", None), "_reply_subshell_for"):
+    original = getattr(getattr(module, "BaseComm", None), "_reply_subshell_for", None)
+    if not inspect.isfunction(original):
         return
-    original = module.BaseComm._reply_subshell_for
 
-    def route(comm: Any, data: Any, sender: str | None) -> str | None:
-        if original(comm, data, sender) is None:
-            return None
-        # JupyterLab can delete a subshell that another comm of the same tab still uses.
-        return sender if sender in module.Kernel.instance().shell_channel_thread.manager.list_subshell() else None
+    def route(*arguments: Any, **options: Any) -> Any:
+        chosen = original(*arguments, **options)
+        try:
+            _comm, _data, sender = arguments
+            subshells = module.Kernel.instance().shell_channel_thread.manager.list_subshell()
+            # JupyterLab can delete a subshell that another comm of the same tab still uses.
+            is_usable = sender in subshells
+        except Exception:
+            return chosen
+        return (sender if is_usable else None) if isinstance(chosen, str) else chosen
 
     module.BaseComm._reply_subshell_for = route

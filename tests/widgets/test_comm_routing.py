@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+import sys
 import time
+from types import SimpleNamespace
 
 import pytest
 
+from k8slab.widgets.comm_routing import fix_comm_routing
 from k8slab.widgets.dock import COMM_TARGET
 
 pytest.importorskip("ipykernel", minversion="7")
@@ -78,3 +81,36 @@ def test_the_terminal_and_the_dock_answer_after_another_tab_has_closed(kernel):
 
     kernel.control("delete_subshell_request", subshell_id=second)
     assert kernel.ask_terminal(second, terminal, "update", k="line", text="echo again")["output"] == "again\n"
+
+
+def kernel_with(**manager):
+    return SimpleNamespace(instance=lambda: SimpleNamespace(shell_channel_thread=SimpleNamespace(**manager)))
+
+
+WHOLE = kernel_with(manager=SimpleNamespace(list_subshell=lambda: ["own"]))
+
+
+@pytest.mark.parametrize(
+    ("kernel_class", "arguments", "options", "expected"),
+    [
+        (WHOLE, ({}, "own"), {}, "own"),
+        (WHOLE, ({}, "own", "further"), {}, "chosen"),
+        (WHOLE, ({},), {"default": "own"}, "chosen"),
+        (kernel_with(), ({}, "own"), {}, "chosen"),
+        (kernel_with(manager=SimpleNamespace(list_subshell=lambda: None)), ({}, "own"), {}, "chosen"),
+    ],
+)
+def test_a_changed_ipykernel_keeps_its_own_routing(monkeypatch, kernel_class, arguments, options, expected):
+    comm_class = type("BaseComm", (), {"_reply_subshell_for": lambda *_, **__: "chosen"})
+    monkeypatch.setitem(sys.modules, "ipykernel.comm.comm", SimpleNamespace(BaseComm=comm_class, Kernel=kernel_class))
+    fix_comm_routing()
+    assert comm_class()._reply_subshell_for(*arguments, **options) == expected
+
+
+@pytest.mark.parametrize("members", [{}, {"_reply_subshell_for": None}, {"_reply_subshell_for": property(bool)}])
+def test_an_ipykernel_without_the_method_is_left_alone(monkeypatch, members):
+    comm_class = type("BaseComm", (), members)
+    before = dict(vars(comm_class))
+    monkeypatch.setitem(sys.modules, "ipykernel.comm.comm", SimpleNamespace(BaseComm=comm_class))
+    fix_comm_routing()
+    assert dict(vars(comm_class)) == before
