@@ -17,7 +17,7 @@ _HERE_ONLY = re.compile(r"<!-- only in the repository: -->\n.*?<!-- everywhere: 
 _PICTURE = re.compile(r"^!\[.*\n+", re.MULTILINE)
 _LINK = re.compile(r"\[(?P<text>[^\]]+)\]\((?P<path>(?!\w+:)[^)]+)\)")
 #: What an installation has beside the package's modules.
-_PAGES = ("CHANGELOG.md", "docs")
+_PAGES = ("CHANGELOG.md", "SECURITY.md", "docs")
 
 
 class ReadmeHook(MetadataHookInterface):
@@ -67,7 +67,7 @@ class CourseHook(BuildHookInterface):
                     _copy(release, path, out / path.relative_to(root))
             build_data["force_include"][str(out / part)] = prefix + part
         # Only the manual's text is packed, because its pictures would make every download larger.
-        for page in (root / "CHANGELOG.md", *(root / "docs").rglob("*.md")):
+        for page in (root / "CHANGELOG.md", root / "SECURITY.md", *(root / "docs").rglob("*.md")):
             build_data["force_include"][str(page)] = prefix + page.relative_to(root).as_posix()
 
     def finalize(self, version: str, build_data: dict[str, Any], artifact_path: str) -> None:

@@ -20,7 +20,7 @@ with lazy_exports(globals()):
     from k8slab.lab import Lab
     from k8slab.runtime.program import Program
 
-__version__ = "0.3.0"
+__version__ = "0.5.0.dev0"
 
 __all__ = ["APIObject", "Client", "K8sLabError", "Lab", "Program", "__version__", "load_ipython_extension"]
 

@@ -76,6 +76,8 @@ def test_only_the_solutions_wheel_has_solutions(built):
     assert {"k8slab/content/exercises/quota/exercise.ipynb", "k8slab/content/lite/start/index.html"} <= set(
         files_in(wheel)
     )
+    assert "SECURITY.md" in {name.rpartition("/")[2] for name in files_in(source)}
+    assert "k8slab/content/SECURITY.md" in files_in(wheel)
     found = {name.partition("k8slab-solutions/")[2] for name in secrets_in(solutions)}
     assert {"exercises/quota/exercise.ipynb", "grading/quota/checks.py", "grading/quota/wrong.yaml"} <= found
 
