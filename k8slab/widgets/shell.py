@@ -150,27 +150,32 @@ class ShellView(KeptWidget):
             self._lab.cluster.advance(min(max(int(message["seconds"]), 0), MAX_SKIP_SECONDS) * SECOND)
 
     def _handle_in_tab(self, tab: ShellTab, message: dict[str, Any], view: str) -> None:
-        kind, text = message.get("k"), str(message.get("text", ""))
+        kind, text, request = message.get("k"), str(message.get("text", "")), int(message.get("request", 0))
         if kind == "resize":
             tab.resize(int(message["columns"]), int(message["rows"]))
         elif kind == "draft":
             tab.draft = text
-        elif kind == "save":
-            self.send({"k": "saved", "tab": tab.number, "view": view, "error": tab.save(text)})
-        elif kind == "write":
-            error = tab.session.save_edit_as(str(message["name"]), text, bool(message.get("force")))
-            self.send({"k": "saved", "tab": tab.number, "view": view, "error": error})
-        elif kind == "read":
-            error, text = tab.session.read_in_editor(str(message["name"]))
-            self.send({"k": "saved", "tab": tab.number, "view": view, "error": error, "text": text})
+        elif kind in ("save", "write", "read"):
+            if not request or request > tab.file_replies.get(view, {}).get("request", 0):
+                tab.file_replies[view] = {**self._transfer(tab, message), "request": request}
+            self.send({"k": "saved", "tab": tab.number, "view": view, **tab.file_replies[view]})
         else:
-            request = int(message.get("request", 0))
             try:
                 if tab.accept(view, request):
                     self._type(tab, message, view)
             finally:
                 # The front end buffers further keys until it receives this response.
                 self._send_update(tab, view, request)
+
+    def _transfer(self, tab: ShellTab, message: dict[str, Any]) -> dict[str, str]:
+        """Write or read a file for the editor, and return the fields of the reply."""
+        kind, text = message.get("k"), str(message.get("text", ""))
+        if kind == "save":
+            return {"error": tab.save(text)}
+        if kind == "write":
+            return {"error": tab.session.save_edit_as(str(message["name"]), text, bool(message.get("force")))}
+        error, text = tab.session.read_in_editor(str(message["name"]))
+        return {"error": error, "text": text}
 
     def _type(self, tab: ShellTab, message: dict[str, Any], view: str) -> None:
         kind, text = message.get("k"), str(message.get("text", ""))

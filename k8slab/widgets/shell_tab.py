@@ -32,6 +32,8 @@ class ShellTab:
         self._message = ""  # output of the tab itself
         self.title, self.mode, self.prompt, self.scrollback = "shell", "busy", "", ""
         self.draft: str | None = None  # the editor's unsaved text
+        # The reply to each front end's last file request. A request that is sent again gets it again.
+        self.file_replies: dict[str, dict[str, Any]] = {}
         self._command = command
         self._echo = ""  # typed text that only the front end in which it was typed has shown
         self._edit: Any = None

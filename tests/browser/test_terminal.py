@@ -193,6 +193,15 @@ def test_a_lost_line_is_sent_again(terminal):
     terminal.run("echo again", r"\A.* echo again\nagain\n.*#\Z")
 
 
+def test_a_lost_save_is_sent_again_before_the_editor_ends(terminal):
+    terminal.edit("vim /tmp/lost")
+    lose_message(terminal.page, '"k":"save"')
+    terminal.keyboard.type("ikept")
+    terminal.press("Escape")
+    terminal.leave_editor(":w\n:q!\n")
+    terminal.run("cat /tmp/lost", "^kept$")
+
+
 def test_pasted_lines_run_in_order_and_the_last_stays_editable(terminal):
     terminal.press("Control+l")
     terminal.paste("cat > /tmp/p <<EOF\r\na\tb\r\nEOF\r\nwc -c < /tmp/p\r\necho last")

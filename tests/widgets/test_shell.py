@@ -66,6 +66,18 @@ def test_a_repeated_request_is_answered_again_and_runs_once(lab):
     assert page.enter("cat /tmp/runs")["output"] == "x\nx\n"
 
 
+def test_a_repeated_file_request_gets_the_same_reply_and_runs_once(lab):
+    page = Page(lab)
+    page.enter("vim /tmp/a")
+    for _ in range(2):
+        page.send("write", name="/tmp/b", text="b\n", request=1)  # a second write would fail, because the file exists
+        assert (page.last("saved")["request"], page.last("saved")["error"]) == (1, "")
+    for request, text in ((2, "old\n"), (3, "new\n"), (2, "old\n")):
+        page.send("save", text=text, request=request)
+    page.send("finish", request=4)
+    assert page.enter("cat /tmp/a /tmp/b")["output"] == "new\nb\n"
+
+
 def test_the_clock_stops_when_nobody_types(lab):
     page = Page(lab)
     page.enter("true")

@@ -50,7 +50,7 @@ export type KernelMessage =
   | ({ k: "update" } & TabUpdate)
   | ({ k: "clock" } & ClockState)
   | { k: "completion"; tab: number; view: string; word: string; candidates: string[] }
-  | ({ k: "saved"; tab: number; view: string } & FileReply)
+  | ({ k: "saved"; tab: number; view: string; request: number } & FileReply)
   | { k: "error"; text: string };
 
 export type TabMessage =

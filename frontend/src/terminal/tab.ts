@@ -44,7 +44,8 @@ export class Tab {
   /** Lines that were typed while a command ran. They run after it. */
   private typedAhead: string[] = [];
   private editing: { number: number; editor?: Editor } | null = null;
-  private saves: ((reply: FileReply) => void)[] = [];
+  /** The editor's file request that the kernel has not answered. */
+  private transferring: { request: number; resolve(reply: FileReply): void } | null = null;
 
   constructor(private readonly host: TabHost) {
     this.readline = new Readline(host.history);
@@ -68,6 +69,7 @@ export class Tab {
   dispose(): void {
     this.awaiting = 0;
     this.editing?.editor?.close();
+    this.editing = null;
     this.screen.terminal.dispose();
     this.node.remove();
   }
@@ -97,8 +99,10 @@ export class Tab {
     }
   }
 
-  saved(reply: FileReply): void {
-    this.saves.shift()?.(reply);
+  saved(reply: FileReply & { request: number }): void {
+    if (reply.request !== this.transferring?.request) return;
+    this.transferring.resolve(reply);
+    this.transferring = null;
   }
 
   private sendSize(): void {
@@ -199,14 +203,34 @@ export class Tab {
     this.request(message);
   }
 
-  /** Send a message until the kernel answers, because a broken connection can lose it. Further input waits. */
-  private request(message: TabMessage): void {
+  /**
+   * Send a message until the kernel answers, because a broken connection can lose it. Further input waits.
+   * With `after`, the message is first sent when that promise has resolved.
+   */
+  private request(message: TabMessage, after?: Promise<unknown>): void {
     const request = ++lastRequest;
     this.awaiting = request;
-    retry(
-      () => this.host.send({ ...message, request }),
-      () => this.awaiting !== request,
-    );
+    const send = () =>
+      retry(
+        () => this.host.send({ ...message, request }),
+        () => this.awaiting !== request,
+      );
+    if (after) void after.then(send);
+    else send();
+  }
+
+  /** Send an editor's file request until the kernel answers. It ends with its editor, so no other file gets the text. */
+  private transfer(message: TabMessage, editing: Tab["editing"]): Promise<FileReply> {
+    const request = ++lastRequest;
+    const closed = { request, error: "the editor has been closed" };
+    return new Promise((resolve) => {
+      this.transferring?.resolve(closed);
+      this.transferring = { request, resolve };
+      retry(
+        () => (this.editing === editing ? this.host.send({ ...message, request }) : this.saved(closed)),
+        () => this.transferring?.request !== request,
+      );
+    });
   }
 
   private async showEditor(request: EditRequest | null): Promise<void> {
@@ -221,11 +245,12 @@ export class Tab {
     const { openEditor } = await this.host.loadEditor();
     if (this.editing !== editing) return;
     const takesFocus = containsFocus(this.node);
-    const transfer = (message: TabMessage) =>
-      new Promise<FileReply>((resolve) => {
-        this.saves.push(resolve);
-        this.host.send(message);
-      });
+    // Each file request waits for the one before it, so that a lost save is not overtaken.
+    let last = Promise.resolve<FileReply>({ error: "" });
+    const transfer = (message: TabMessage) => {
+      last = last.then(() => this.transfer(message, editing));
+      return last;
+    };
     editing.editor = openEditor({
       ...request,
       parent: this.node,
@@ -237,7 +262,7 @@ export class Tab {
       transfer,
       quit: () => {
         // The keys that follow `:wq` belong to the shell, even before the kernel has answered.
-        this.request({ k: "finish" });
+        this.request({ k: "finish" }, last);
         editing.editor?.close();
         editing.editor = undefined;
         this.screenNode.inert = false;
