@@ -109,6 +109,10 @@ class Recorder:
             self._last = name
             return recorded_cell.replay(self._lab, steps)
 
+    def has(self, name: str) -> bool:
+        """Tell whether the lab has the actions of the cell with this ID, because it recorded or replayed them."""
+        return name in self._applied
+
     def cell_started(self) -> None:
         """End the current recording, because a cell begins to run."""
         with self._lab.lock:

@@ -8,7 +8,10 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Mapping
+from functools import partial
 from typing import TYPE_CHECKING, Any
+
+from k8slab.widgets.cell_versions import Cell, CellVersions
 
 if TYPE_CHECKING:
     from k8slab.widgets.practice import Panel, PracticeFeed
@@ -33,6 +36,9 @@ class Dock:
         self.practice: PracticeFeed | None = None
         self._shell = shell
         self._comms: list[Any] = []
+        # For each page that stores recorded cells, by its comm's ID: whether its notebook has newer work.
+        self._has_newer: dict[str, bool] = {}
+        self._versions = CellVersions()
         self._options: Mapping[str, Any] = {}
         self._labs = 0
         self._records = False
@@ -67,8 +73,10 @@ class Dock:
         self._announce()
 
     def store(self, name: str, text: str) -> None:
-        """Write a ``%%recorded`` cell with this ID into the notebook, or replace its text."""
-        self._send({"recorded": [{"id": name, "source": f"%%recorded {name}\n{text}", "after": "", "previous": ""}]})
+        """Write or replace a ``%%recorded`` cell in the notebook. No other kernel may use its ID."""
+        cell = {"id": name, "source": f"%%recorded {name}\n{text}", "after": "", "previous": ""}
+        for comm in tuple(self._comms):
+            comm.send({"recorded": [cell]})
 
     def _follow_practice(self, lab: Any) -> None:
         self._variable = self._shell.user_ns["lab"] = lab
@@ -117,14 +125,17 @@ class Dock:
 
     def _connect(self, comm: Any, _message: Any) -> None:
         self._comms.append(comm)
-        comm.on_msg(self._on_message)
+        comm.on_msg(partial(self._on_message, comm))
         comm.on_close(lambda _message: self._comms.remove(comm))
         if self.practice is not None:
             self.practice.update(again=True)
         self._announce()
 
-    def _on_message(self, message: Any) -> None:
+    def _on_message(self, comm: Any, message: Any) -> None:
         data = message["content"]["data"]
+        if "verb" in data and self._has_newer.get(comm.comm_id):
+            # The page ends an exam whose time is up, which would record the result of the older work.
+            return
         if "verb" in data and self.practice is not None:
             self.practice.act(str(data["verb"]), data.get("value"))
             return
@@ -132,12 +143,30 @@ class Dock:
         if wanted == "terminal" and self.lab is not None and self.terminal is None:
             self.terminal = self.lab.shell()
         elif wanted == "recording":
-            self._records = True
-            if self._feed is not None:
-                self._feed.resend()
-            if self.practice is not None:
-                self.practice.update(again=True)
+            self._start_recording(comm, data.get("cells", []))
         self._announce()
+
+    def _start_recording(self, comm: Any, cells: list[Cell]) -> None:
+        """Send a page the recorded cells from now on, unless its notebook's ``cells`` hold newer work."""
+        if not self._records or (self.lab is None and self.practice is None):
+            self._versions.add(cells)
+        self._records = True
+        conflict = self._versions.conflict(cells, self._is_applied)
+        self._has_newer[comm.comm_id] = conflict is not None
+        if conflict is not None:
+            comm.send({"conflict": conflict})
+            return
+        if self._feed is not None:
+            self._feed.resend()
+        if self.practice is not None:
+            self.practice.update(again=True)
+
+    def _is_applied(self, name: str) -> bool:
+        """Tell whether the current lab, exam or incident includes the ``%%recorded`` cell with this ID."""
+        if self.practice is not None and self.practice.has_stored(name):
+            return True
+        recorder = getattr(self.lab, "_recorder", None)
+        return recorder is not None and recorder.has(name)
 
     def _announce(self) -> None:
         """Create the widgets that the browser requested, and send it their model IDs."""
@@ -159,8 +188,12 @@ class Dock:
         self._send({**models, "labs": self._labs})
 
     def _send(self, data: dict[str, Any]) -> None:
+        self._versions.add(data.get("recorded", ()))
+        changes_notebook = "recorded" in data or "discarded" in data
         for comm in tuple(self._comms):
-            comm.send(data)
+            # A page that has not yet sent its notebook's cells may have newer work too.
+            if not (changes_notebook and self._has_newer.get(comm.comm_id, True)):
+                comm.send(data)
 
     def _ipython_display_(self, **_: Any) -> None:
         """Show nothing more: ``lab.dock()`` has already written its output."""

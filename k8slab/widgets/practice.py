@@ -117,6 +117,12 @@ class PracticeFeed:
             self._send_page()
             self._send_cell()
 
+    def has_stored(self, name: str) -> bool:
+        """Tell whether the exam or incident has something to store in the `%%recorded` cell with this ID."""
+        with self._guard:
+            cell = self.panel.stored()
+        return cell.id == name and bool(cell.text)
+
     def listen(self) -> None:
         """Subscribe to the lab's update loop, so that the panel is updated as lab time passes."""
         if self._lab is not None:

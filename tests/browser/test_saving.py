@@ -7,6 +7,7 @@ import time
 
 import pytest
 
+from k8slab.course import Exam
 from tests.browser.jupyter import Notebook, write_notebook
 
 expect = pytest.importorskip("playwright.sync_api").expect
@@ -72,6 +73,34 @@ def test_an_exercise_saves_itself_and_its_widgets_survive_a_slow_reload(chromium
     expect(page.locator(".k8slab-workbench .k8slab-view")).to_be_visible()
     expect(page.locator(".k8slab-loading:visible")).to_have_count(0)
     wait_for_file(page, path, lambda text: "create namespace kept" in text)
+    notebook.close()
+
+
+def test_an_exam_with_newer_work_than_its_kernel_keeps_both_versions(chromium, server, folder, shot):
+    setup = "%load_ext k8slab\nfrom k8slab.course import Exam\nExam('cka', seed=7)"
+    path = course_notebook(folder / "newer.ipynb", {"practice": True, "workbench": True}, setup)
+    notebook = Notebook(chromium, server, path.name)
+    exam = Practice(page := notebook.page)
+    exam.press("Start the exam")
+    exam.type("k create configmap in-the-kernel")
+    wait_for_file(page, path, lambda text: "in-the-kernel" in text)
+    page.goto("about:blank")
+    other, content = Exam("cka", seed=7), json.loads(path.read_text())
+    other.lab.kubectl("create configmap in-the-file", echo=False)
+    content["cells"][1]["source"] = f"%%recorded {other.cell_id}\n{other.dumps()}"
+    path.write_text(json.dumps(content))
+
+    notebook.open(path.name)
+    page.get_by_text("is kept as newer-Copy1.ipynb").wait_for()
+    expect(exam.root).to_have_count(0)
+    shot(page, "newer-work")
+    copy = folder / "newer-Copy1.ipynb"
+    assert "in-the-kernel" in copy.read_text()
+    page.get_by_role("button", name="Use the notebook's version").click()
+    exam.shows("Finish")
+    exam.terminal.focus()
+    exam.terminal.run("k get configmaps", "^in-the-file ")
+    assert "in-the-file" in path.read_text() and "in-the-kernel" in copy.read_text()
     notebook.close()
 
 

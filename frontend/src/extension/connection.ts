@@ -27,6 +27,12 @@ export interface RecordedCell {
   initial?: boolean;
 }
 
+/** The kernel's answer to a notebook with newer work: the IDs of the cells that it does not know, and its own cells. */
+export interface Conflict {
+  unknown: string[];
+  cells: RecordedCell[];
+}
+
 /** What the panel of an incident or an exam shows (`k8slab/widgets/practice.py`). */
 export interface PracticePage {
   blocks: Block[];
@@ -47,10 +53,12 @@ export class Connection {
   readonly recorded = new Signal<this, RecordedCell>(this);
   /** Emitted with the ID of the cell whose exam the learner has discarded. */
   readonly discarded = new Signal<this, string>(this);
+  /** Emitted when the notebook has newer work than the kernel, and with null when that comm has ended. */
+  readonly conflicted = new Signal<this, Conflict | null>(this);
   practice: PracticePage | null = null;
   readonly practiceChanged = new Signal<this, void>(this);
   readonly progressed = new Signal<this, Progress>(this);
-  private records = false;
+  private storedCells: (() => RecordedCell[]) | null = null;
   private comm: Kernel.IComm | null = null;
   private wanted = false;
   /** Whether the kernel closed the comm because it does not know the target. */
@@ -75,10 +83,18 @@ export class Connection {
     this.connect();
   }
 
-  /** Ask the kernel to send the learner's terminal and board actions. */
-  startRecording(): void {
-    this.records = true;
-    this.comm?.send({ open: "recording" });
+  /** Ask the kernel to send the learner's terminal and board actions, if it knows all cells that the notebook has. */
+  startRecording(storedCells = this.storedCells): void {
+    this.storedCells = storedCells;
+    if (storedCells) this.comm?.send({ open: "recording", cells: storedCells() as never });
+  }
+
+  /** Replace the comm. The messages that are still on their way through the old one are ignored. */
+  reopen(): void {
+    const old = this.refused ? null : this.comm;
+    this.reset();
+    // Both comms share a subshell. If the old one closed first, JupyterLab would delete it under the new one.
+    setTimeout(() => old && !old.isDisposed && old.close());
   }
 
   /** Ask the kernel for the terminal widget. */
@@ -109,9 +125,11 @@ export class Connection {
         | Progress
         | { recorded: RecordedCell[] }
         | { discarded: string }
+        | { conflict: Conflict }
         | { practice: PracticePage | null };
       if ("recorded" in data) for (const cell of data.recorded) this.recorded.emit(cell);
       else if ("discarded" in data) this.discarded.emit(data.discarded);
+      else if ("conflict" in data) this.conflicted.emit(data.conflict);
       else if ("practice" in data) this.showPractice(data.practice);
       else if ("board" in data) this.update(data);
       else this.progressed.emit(data);
@@ -120,16 +138,13 @@ export class Connection {
       if (this.comm === comm) this.refused = true;
     };
     comm.open({});
-    if (this.records) this.startRecording();
+    this.startRecording();
   }
 
   private onExecuted(_: unknown, { notebook }: { notebook: unknown }): void {
     // The browser site's kernel can miss a comm that is opened while it starts, and does not close it.
     if (notebook !== this.panel.content || !this.wanted || this.models.board || this.practice) return;
-    const old = this.refused ? null : this.comm;
-    this.reset();
-    // Both comms share a subshell. If the old one closed first, JupyterLab would delete it under the new one.
-    setTimeout(() => old && !old.isDisposed && old.close());
+    this.reopen();
   }
 
   private onStatus(_: unknown, status: Kernel.Status): void {
@@ -140,13 +155,14 @@ export class Connection {
   /** Ask for the recorded cells and the panel again, and unblock the panel: a broken websocket loses messages. */
   private onConnectionStatus(_: unknown, status: Kernel.ConnectionStatus): void {
     if (status !== "connected" || !this.comm || this.comm.isDisposed) return;
-    if (this.records) this.startRecording();
+    this.startRecording();
     this.progressed.emit({ done: "" });
   }
 
   private reset(): void {
     this.comm = null;
     this.refused = false;
+    this.conflicted.emit(null);
     this.update(NONE);
     this.showPractice(null);
     this.connect();

@@ -57,7 +57,7 @@ export async function whenMetadata(panel: NotebookPanel, test: (about: CourseMet
 }
 
 /** Tell whether a cell's output is an incident or an exam. */
-export function showsPractice(cell: Cell): boolean {
+export function showsPractice(cell: Pick<Cell, "model">): boolean {
   if (cell.model.type !== "code") return false;
   const { outputs } = (cell as CodeCell).model;
   return Array.from({ length: outputs.length }, (_, index) => outputs.get(index)).some(({ data }) => PRACTICE in data);

@@ -1,15 +1,17 @@
 // Keeps an exercise's terminal and board actions in the notebook as `%%recorded` cells, so that they are graded.
 
-import type { JupyterFrontEndPlugin } from "@jupyterlab/application";
+import type { JupyterFrontEnd, JupyterFrontEndPlugin } from "@jupyterlab/application";
 import { Dialog, showDialog } from "@jupyterlab/apputils";
-import type { Cell, CodeCell } from "@jupyterlab/cells";
-import { INotebookTracker, NotebookActions, type NotebookPanel } from "@jupyterlab/notebook";
+import type { Cell, CodeCell, ICellModel } from "@jupyterlab/cells";
+import { type INotebookModel, INotebookTracker, NotebookActions, type NotebookPanel } from "@jupyterlab/notebook";
 import { Signal } from "@lumino/signaling";
 import { _ } from "../i18n";
-import type { Connection, RecordedCell } from "./connection";
+import type { Conflict, RecordedCell } from "./connection";
 import { type Dock, IDock } from "./dock";
+import type { NotebookDock } from "./notebook-dock";
 import { forEachNotebook, showsPractice, whenMetadata } from "./notebooks";
 import { whenWritable } from "./saving";
+import { VersionQuestion } from "./version-question";
 
 const MAGIC = "%%recorded ";
 const PRACTICE_ID = /^(exam|incident|help)-/;
@@ -31,51 +33,95 @@ export function clearRecorded(panel: NotebookPanel, from = 0): void {
   }
 }
 
+/** Return the ID in the first line of a recorded cell, or "" for another cell. */
+function idOf({ type, sharedModel: { source } }: ICellModel): string {
+  return type === "code" && source.startsWith(MAGIC) ? source.split("\n", 1)[0].slice(MAGIC.length) : "";
+}
+
+const indexOf = (model: INotebookModel, id: string) => (id ? [...model.cells].map(idOf).indexOf(id) : -1);
+
+function remove(model: INotebookModel, id: string): void {
+  if (indexOf(model, id) >= 0) model.sharedModel.deleteCell(indexOf(model, id));
+}
+
+function store(model: INotebookModel, { id, source, after, previous, initial }: RecordedCell): void {
+  const cells = [...model.cells];
+  const existing = cells[indexOf(model, id)]?.sharedModel;
+  if (existing) {
+    if (!initial && existing.source !== source) existing.setSource(source);
+    return;
+  }
+  // The cell goes below both, so that running an upper cell again cannot reorder the actions.
+  const above = PRACTICE_ID.test(id)
+    ? cells.findIndex((model) => showsPractice({ model }))
+    : Math.max(
+        cells.findIndex((cell) => cell.id === after),
+        indexOf(model, previous),
+      );
+  let index = above < 0 ? cells.length : above + 1;
+  // An incident's cell can replace the lab, so the actions must follow it.
+  while (index < cells.length && PRACTICE_ID.test(idOf(cells[index]))) index++;
+  const metadata = { editable: false, trusted: true, jupyter: { source_hidden: true } };
+  model.sharedModel.insertCell(index, { cell_type: "code", source, metadata });
+}
+
+/** Return the recorded cells with their places. Logs of help are left out, because each kernel has its own. */
+function storedCells(model: INotebookModel): RecordedCell[] {
+  const found: RecordedCell[] = [];
+  let after = "";
+  for (const cell of model.cells) {
+    const [id, previous] = [idOf(cell), found.at(-1)?.id ?? ""];
+    if (!id) after = cell.id;
+    else if (!id.startsWith("help-")) found.push({ id, source: cell.sharedModel.source, after, previous });
+  }
+  return found;
+}
+
 class Recording {
   /** The cell that ran last. The browser site's kernel is not told the IDs of cells. */
   private lastRun = "";
   private labsSeen = 0;
+  private question: VersionQuestion | null = null;
 
   constructor(
+    private readonly app: JupyterFrontEnd,
     private readonly panel: NotebookPanel,
-    private readonly connection: Connection,
+    private readonly dock: NotebookDock,
   ) {
+    const [{ connection }, { context }] = [dock, panel];
     connection.recorded.connect((_sender, cell) => this.store(cell), this);
-    connection.discarded.connect((_sender, id) => this.delete(id), this);
-    connection.startRecording();
+    connection.discarded.connect((_sender, id) => remove(context.model, id), this);
+    connection.conflicted.connect(this.onConflict, this);
+    connection.startRecording(() => storedCells(context.model));
+    // Reloading the notebook from the disk can bring newer work too.
+    const revert = context.revert.bind(context);
+    context.revert = () => revert().then(() => (panel.isDisposed ? undefined : connection.reopen()));
     NotebookActions.executed.connect(this.onExecuted, this);
     panel.disposed.connect(() => Signal.clearData(this));
-    for (const cell of panel.content.widgets.filter(isRecorded)) cell.addClass("k8slab-recorded");
+    this.mark();
   }
 
-  private indexOf(id: string): number {
-    return this.panel.content.widgets.findIndex((cell) => cell.model.sharedModel.source.startsWith(`${MAGIC}${id}\n`));
+  private mark(): void {
+    for (const cell of this.panel.content.widgets.filter(isRecorded)) cell.addClass("k8slab-recorded");
   }
 
-  private delete(id: string): void {
-    if (this.indexOf(id) >= 0) this.panel.model?.sharedModel.deleteCell(this.indexOf(id));
+  private store(cell: RecordedCell): void {
+    store(this.panel.context.model, { ...cell, after: cell.after || this.lastRun });
+    this.mark();
   }
 
-  private store({ id, source, after, previous, initial }: RecordedCell): void {
-    const cells = this.panel.content.widgets;
-    const existing = cells[this.indexOf(id)]?.model.sharedModel;
-    if (existing) {
-      if (!initial && existing.source !== source) existing.setSource(source);
+  private onConflict(_sender: unknown, conflict: Conflict | null): void {
+    if (!conflict) {
+      this.question?.close();
+      this.question = null;
       return;
     }
-    // The cell goes below both, so that running an upper cell again cannot reorder the actions.
-    const above = PRACTICE_ID.test(id)
-      ? cells.findIndex(showsPractice)
-      : Math.max(
-          cells.findIndex((cell) => cell.model.id === (after || this.lastRun)),
-          this.indexOf(previous),
-        );
-    let index = above < 0 ? cells.length : above + 1;
-    // An incident's cell can replace the lab, so the actions must follow it.
-    while (index < cells.length && isPracticeCell(cells[index])) index++;
-    const metadata = { editable: false, trusted: true, jupyter: { source_hidden: true } };
-    this.panel.model?.sharedModel.insertCell(index, { cell_type: "code", source, metadata });
-    this.panel.content.widgets[index].addClass("k8slab-recorded");
+    const { unknown, cells } = conflict;
+    this.question ??= new VersionQuestion(this.app.serviceManager.contents, this.panel, this.dock, (model) => {
+      for (const id of unknown) if (!cells.some((cell) => cell.id === id)) remove(model, id);
+      for (const cell of cells) store(model, cell);
+      this.mark();
+    });
   }
 
   /** Run the recorded cells that directly follow a cell, because they belong to it. The lab skips what it has. */
@@ -83,7 +129,7 @@ class Recording {
     const { content, sessionContext } = this.panel;
     if (run.notebook !== content || run.cell.model.type !== "code" || isRecorded(run.cell)) return;
     this.lastRun = run.cell.model.id;
-    const { labs } = this.connection.models;
+    const { labs } = this.dock.connection.models;
     const isReplaced = labs > 1 && labs !== this.labsSeen;
     this.labsSeen = labs;
     const next = content.widgets.indexOf(run.cell) + 1;
@@ -123,7 +169,7 @@ export const recordedPlugin: JupyterFrontEndPlugin<void> = {
     const label = _("Your terminal and board actions, recorded for grading");
     document.body.style.setProperty("--k8slab-recorded-label", JSON.stringify(label));
     forEachNotebook(tracker, (panel) => {
-      const start = () => whenWritable(app, panel).then(() => new Recording(panel, dock.of(panel).connection));
+      const start = () => whenWritable(app, panel).then(() => new Recording(app, panel, dock.of(panel)));
       void whenMetadata(panel, ({ exercise, practice }) => exercise || practice, start);
     });
   },

@@ -1,0 +1,102 @@
+"""A kernel writes `%%recorded` cells only into a notebook whose recorded work it knows."""
+
+from __future__ import annotations
+
+from types import SimpleNamespace
+from typing import Any
+from unittest.mock import Mock
+
+import pytest
+
+from k8slab import Lab
+from k8slab.course import Exam, Incident
+from k8slab.course.panels import ExamPanel, IncidentPanel
+from k8slab.lab.recorder import recorder_of
+from k8slab.widgets.dock import Dock
+from k8slab.widgets.player import Player
+
+Cells = dict[str, str]
+
+
+class Page:
+    """A page that has opened a notebook with these recorded cells, and stores those that the kernel sends."""
+
+    def __init__(self, dock: Dock, cells: Cells) -> None:
+        self.comm_id, self.cells = str(id(self)), dict(cells)
+        self.conflict: dict[str, Any] | None = None
+        dock._connect(self, None)
+        self.tell(open="recording", cells=[{"id": name, "source": source} for name, source in cells.items()])
+
+    def on_msg(self, handler: Any) -> None:
+        self._handler = handler
+
+    def on_close(self, handler: Any) -> None:
+        pass
+
+    def tell(self, **data: Any) -> None:
+        self._handler({"content": {"data": data}})
+
+    def send(self, data: dict[str, Any]) -> None:
+        self.conflict = data.get("conflict", self.conflict)
+        self.cells |= {cell["id"]: cell["source"] for cell in data.get("recorded", ())}
+
+
+@pytest.fixture
+def dock(monkeypatch: pytest.MonkeyPatch) -> Dock:
+    monkeypatch.setattr(Player, "_start", lambda self: None)
+    return Dock(SimpleNamespace(kernel=Mock(), events=Mock(), user_ns={}))
+
+
+def show(dock: Dock, kind: str) -> None:
+    if kind == "exercise":
+        dock.show(Lab(workers=1), {})
+    elif kind == "incident":
+        dock.practise(IncidentPanel(Incident(seed=3, level=1)))
+    else:
+        (exam := Exam("cka", seed=7)).go(1)
+        dock.practise(ExamPanel(exam))
+    recorder_of(dock.lab)
+
+
+def work(dock: Dock, name: str) -> None:
+    dock.lab.kubectl(f"create configmap {name}", echo=False)
+    if dock._feed is not None:
+        dock._feed.refresh()
+    dock._after_cell()
+
+
+@pytest.mark.parametrize("kind", ["exam", "incident", "exercise"])
+def test_a_kernel_updates_an_older_notebook_and_leaves_a_newer_one_alone(dock: Dock, kind: str) -> None:
+    show(dock, kind)
+    first = Page(dock, {})
+    work(dock, "one")
+    older = dict(first.cells)
+    work(dock, "two")
+    assert first.cells != older
+    for cells in ({}, older, dict(first.cells)):
+        page = Page(dock, cells)
+        assert page.conflict is None and page.cells.keys() == first.cells.keys() and "two" in str(page.cells)
+
+    changed = {name: f"{source}\n# elsewhere" for name, source in first.cells.items()}
+    for newer in (changed, {**first.cells, "added": "%%recorded added\n"}):
+        page, own = Page(dock, newer), dict(first.cells)
+        work(dock, f"later-{len(newer)}")
+        assert page.cells == newer
+        assert set(page.conflict["unknown"]) == {name for name in newer if name == "added" or newer is changed}
+        assert {cell["id"]: cell["source"] for cell in page.conflict["cells"]} == own
+
+
+def test_an_exam_that_has_not_started_cannot_replace_an_attempt(dock: Dock) -> None:
+    dock.practise(ExamPanel(exam := Exam("cka", seed=7)))
+    Page(dock, {})
+    page = Page(dock, {exam.cell_id: "%%recorded exam-cka-7\n{}"})
+    page.tell(verb="go", value=1)
+    assert page.conflict == {"unknown": [exam.cell_id], "cells": []} and not exam.started
+
+
+def test_cells_that_a_kernel_has_found_or_replayed_are_no_conflict(dock: Dock) -> None:
+    cells = {"first": "%%recorded first\n"}
+    assert Page(dock, {}).conflict is Page(dock, cells).conflict is None  # the kernel has no lab yet
+    show(dock, "exercise")
+    recorder_of(dock.lab).replay("pasted", "")
+    assert Page(dock, {**cells, "pasted": "%%recorded pasted\n"}).conflict is None
