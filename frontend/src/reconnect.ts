@@ -5,10 +5,12 @@ import type { AnyModel } from "@anywidget/types";
 const FIRST_RETRY_MILLISECONDS = 1500;
 const MAX_RETRY_MILLISECONDS = 30_000;
 
+type Handler = (message: unknown) => Promise<void>;
+
 /** The parts of ipywidgets' model that anywidget's interface leaves out. */
 interface WidgetModel {
-  comm?: { on_msg(handler: (message: unknown) => unknown): void; send(data: object, callbacks: object): unknown };
-  _handle_comm_msg?(message: unknown): Promise<void>;
+  comm?: { on_msg(handler: Handler): void; send(data: object, callbacks: object): unknown };
+  _handle_comm_msg?: Handler;
   k8slabReconnected?: boolean;
 }
 
@@ -24,19 +26,29 @@ export function retry(attempt: (count: number) => void, isDone: () => boolean, c
  * Restore the delivery of the kernel's messages, and ask for the state that the widget has missed.
  *
  * If a module takes over 2 seconds to load, anywidget still renders the widget, but rejects every message for it.
+ * The fix uses private members of ipywidgets. If they are missing or have changed, the widget renders without it.
  */
 export function reconnect(model: AnyModel): void {
+  restoreHandler(model).catch(console.warn);
+}
+
+async function restoreHandler(model: AnyModel): Promise<void> {
   // Hosts without ipywidgets, such as marimo, have another kind of model and no time limit.
   if (!("create_view" in (model.widget_manager ?? {}))) return;
   // Backbone's `set` returns the model behind anywidget's proxy.
   const inner = (model.set as unknown as (values: object) => WidgetModel | undefined)({});
-  inner?._handle_comm_msg?.({ content: { data: {} } }).catch(() => {
-    if (!inner.comm || inner.k8slabReconnected) return;
-    inner.k8slabReconnected = true;
-    const base: Required<WidgetModel> = Object.getPrototypeOf(Object.getPrototypeOf(inner));
-    inner.comm.on_msg(base._handle_comm_msg.bind(inner));
-    inner.comm.send({ method: "request_state" }, {});
-  });
+  const accepts = (handler: Handler) =>
+    handler.call(inner, { content: { data: {} } }).then(
+      () => true,
+      () => false,
+    );
+  if (!inner?._handle_comm_msg || (await accepts(inner._handle_comm_msg))) return;
+  const handler: Handler | undefined = Object.getPrototypeOf(Object.getPrototypeOf(inner))?._handle_comm_msg;
+  // If ipywidgets' own handler rejects the message too, the cause is not anywidget's time limit.
+  if (!handler || !(await accepts(handler)) || !inner.comm || inner.k8slabReconnected) return;
+  inner.k8slabReconnected = true;
+  inner.comm.on_msg(handler.bind(inner));
+  inner.comm.send({ method: "request_state" }, {});
 }
 
 /** Return a widget that calls `reconnect` before it renders. */

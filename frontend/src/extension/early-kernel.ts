@@ -3,6 +3,7 @@
 import type { JupyterFrontEnd, JupyterFrontEndPlugin } from "@jupyterlab/application";
 import { INotebookTracker, type NotebookPanel } from "@jupyterlab/notebook";
 import { SessionAPI } from "@jupyterlab/services";
+import { PromiseDelegate } from "@lumino/coreutils";
 import { forEachNotebook, sitePage } from "./notebooks";
 
 /** Create the session of a course notebook, unless the server has it already. Return false for other notebooks. */
@@ -17,18 +18,30 @@ async function startSession({ serviceManager }: JupyterFrontEnd, { sessionContex
   return true;
 }
 
+/**
+ * Make JupyterLab wait for a promise before it starts a notebook's kernel. Return the function that starts it at once,
+ * or undefined if this version of JupyterLab has no such method to replace. It then starts the kernel as usual.
+ */
+export function delayKernel({ sessionContext }: NotebookPanel, until: Promise<unknown>) {
+  if (typeof sessionContext.initialize !== "function") return undefined;
+  const initialize = sessionContext.initialize.bind(sessionContext);
+  const delayed = (...options: []) => until.then(() => initialize(...options));
+  return Reflect.set(sessionContext, "initialize", delayed) ? initialize : undefined;
+}
+
 async function startEarly(app: JupyterFrontEnd, panel: NotebookPanel): Promise<void> {
   const { context, sessionContext } = panel;
   const { id, name, shouldStart } = sessionContext.kernelPreference;
   if (context.isReady || id || name || shouldStart === false) return;
-  // After a failure JupyterLab starts the kernel as usual, and reports the error itself.
-  const started = startSession(app, panel).catch(() => false);
+  const started = new PromiseDelegate<boolean>();
   // JupyterLab would start a second kernel if it looked for the session too early.
-  const initialize = sessionContext.initialize.bind(sessionContext);
-  sessionContext.initialize = () => started.then(initialize);
+  const initialize = delayKernel(panel, started.promise);
+  if (!initialize) return;
+  // After a failure JupyterLab starts the kernel as usual, and reports the error itself.
+  started.resolve(startSession(app, panel).catch(() => false));
   await context.ready;
   // JupyterLab itself would connect only after it has written a checkpoint.
-  if ((await started) && !panel.isDisposed) await initialize();
+  if ((await started.promise) && !panel.isDisposed) await initialize();
 }
 
 export const earlyKernelPlugin: JupyterFrontEndPlugin<void> = {
@@ -37,6 +50,6 @@ export const earlyKernelPlugin: JupyterFrontEndPlugin<void> = {
   autoStart: true,
   requires: [INotebookTracker],
   activate(app, tracker: INotebookTracker) {
-    if (!sitePage()) forEachNotebook(tracker, (panel) => startEarly(app, panel));
+    if (!sitePage()) forEachNotebook(tracker, (panel) => startEarly(app, panel).catch(console.warn));
   },
 };
