@@ -22,13 +22,26 @@ NOT_SAVED = N_(
     "Your progress was not saved in {file}: {reason}. Make sure that the folder is writable and the disk has free "
     "space, and run the cell again."
 )
+NEWER = N_(
+    "The file {file} was written by a newer version of k8slab. Upgrade k8slab to see your progress and to save more. "
+    "The file has not been changed."
+)
+#: The key of the format number, and the number that this release reads and writes. A file without one has format 1.
+#: `frontend/src/record-format.ts` has the same values.
+FORMAT_KEY, FORMAT = "$format", 1
 #: A lock that is this many seconds old was left by a kernel that stopped while it was writing.
 STALE = 3.0
 _PAUSE = 0.01
 
 
+class _NewerFormatError(Exception):
+    """The file has a format that this release does not know."""
+
+
 class RecordFile:
     """A JSON object on disk. A damaged file is renamed, never overwritten, and its valid entries are kept.
+
+    A file with a newer format counts as empty and is never changed.
 
     Args:
         path: the file.
@@ -37,12 +50,13 @@ class RecordFile:
 
     def __init__(self, path: Path, kind: type) -> None:
         self.path, self.kind = path, kind
+        self._has_warned = False
 
     def read(self) -> dict[str, Any]:
         """Return the entries; none if the file is missing or cannot be read."""
         try:
             table, is_damaged = self._load()
-        except OSError:
+        except (OSError, _NewerFormatError):
             return {}
         if is_damaged:
             self.update(lambda _table: {})
@@ -58,12 +72,15 @@ class RecordFile:
                     self._set_aside()
                 if is_damaged or changed != table:
                     self._write(changed)
+        except _NewerFormatError:
+            pass
         except OSError as error:
             print(_(NOT_SAVED).format(file=self.path, reason=error.strerror), file=sys.stderr)
 
     def _write(self, table: dict[str, Any]) -> None:
         beside = self.path.with_suffix(".new")
-        beside.write_text(json.dumps(table, indent=1, sort_keys=True) + "\n", encoding="utf-8")
+        text = json.dumps(table | {FORMAT_KEY: FORMAT}, indent=1, sort_keys=True)
+        beside.write_text(text + "\n", encoding="utf-8")
         # Windows refuses to replace a file while another process, such as the home page's server, is reading it.
         for _attempt in range(20):
             with suppress(PermissionError):
@@ -72,7 +89,7 @@ class RecordFile:
         return os.replace(beside, self.path)
 
     def _load(self) -> tuple[dict[str, Any], bool]:
-        """Return the valid entries, and whether the file holds anything else."""
+        """Return the valid entries, and whether the file holds anything else. Warn of a newer format, and raise."""
         try:
             found = json.loads(self.path.read_bytes())
         except FileNotFoundError:
@@ -81,8 +98,14 @@ class RecordFile:
             return {}, True
         if not isinstance(found, dict):
             return {}, True
+        number = found.pop(FORMAT_KEY, FORMAT)
+        if isinstance(number, int | float) and number > FORMAT:
+            if not self._has_warned:
+                print(_(NEWER).format(file=self.path), file=sys.stderr)
+            self._has_warned = True
+            raise _NewerFormatError
         table = {name: value for name, value in found.items() if isinstance(value, self.kind)}
-        return table, len(table) < len(found)
+        return table, number != FORMAT or len(table) < len(found)
 
     def _set_aside(self) -> None:
         names = (self.path.with_suffix(f".damaged{number if number > 1 else ''}.json") for number in count(1))

@@ -9,6 +9,7 @@ import struct
 import pytest
 
 from k8slab.course.folder import prepare
+from k8slab.kernel.hub import COPY
 from tests.browser.backup import export, import_zip, unzipped, zipped
 from tests.browser.jupyter import Server, write_notebook
 
@@ -98,7 +99,7 @@ def test_an_export_restores_all_work_in_a_new_folder(page, root, released):
     assert "Imported 3 files" in import_zip(page, data)
     assert first_cell(root / PODS) == "mine ✓"
     assert (root / "practice/笔记.bin").read_bytes() == bytes(range(256))
-    assert json.loads((root / PROGRESS).read_text()) == {"pods": ["a"]}
+    assert json.loads((root / PROGRESS).read_text()) == {"$format": 1, "pods": ["a"]}
     assert set(snapshot(root)) - set(snapshot(released)) == {*work, "practice", ".secret"} - {PODS}
 
 
@@ -107,7 +108,7 @@ def test_both_versions_are_kept_and_the_newer_one_gets_the_name(page, root, shot
     (root / PROGRESS).write_text('{"pods": ["a", "b"], "dns": ["c"]}')
     older = zipped({PODS: edited(root / PODS, "older"), PROGRESS: '{"pods": ["b", "d"]}'}, PAST)
     assert "Added 1 passed check " in import_zip(page, older)
-    assert json.loads((root / PROGRESS).read_text()) == {"pods": ["a", "b", "d"], "dns": ["c"]}
+    assert json.loads((root / PROGRESS).read_text()) == {"$format": 1, "pods": ["a", "b", "d"], "dns": ["c"]}
     assert "Nothing to import" in import_zip(page, older)
     newer = zipped({PODS: edited(root / PODS, "newer"), DNS: "{ damaged"}, FUTURE)
     import_zip(page, newer, shot=lambda: shot(page, "import-result"))
@@ -127,9 +128,41 @@ def test_the_newer_of_two_records_wins_and_a_damaged_file_is_kept(page, root):
     theirs = {"card/a": {"at": "2026-01"}, "card/b": {"at": "2026-03"}, "exam/c": {"at": "2026-01"}}
     import_zip(page, zipped({PROGRESS: '{"pods": ["a"]}', RECORDS: json.dumps(theirs)}))
     files = unzipped(export(page))
-    assert json.loads(files[RECORDS]) == theirs | {"card/a": {"at": "2026-02"}}
-    assert json.loads(files[PROGRESS]) == {"pods": ["a"]}
+    assert json.loads(files[RECORDS]) == theirs | {"$format": 1, "card/a": {"at": "2026-02"}}
+    assert json.loads(files[PROGRESS]) == {"$format": 1, "pods": ["a"]}
     assert files[".k8slab/progress.damaged.json"] == b"{ damaged"
+
+
+def test_records_with_a_newer_format_are_exported_but_never_merged(page, root):
+    newer, current = '{"$format": 2, "pods": ["a"]}', '{"$format": 1, "pods": ["b"]}'
+    for ours, theirs in ((current, newer), (newer, current)):
+        (root / PROGRESS).write_text(ours)
+        before = snapshot(root)
+        assert "Upgrade k8slab" in import_zip(page, zipped({PODS: edited(root / PODS, "mine"), PROGRESS: theirs}))
+        assert snapshot(root) == before
+    assert unzipped(export(page))[PROGRESS].decode() == newer
+
+
+def test_a_course_in_a_home_folder_is_exported_and_imported_alone(page, root, released):
+    """JupyterHub and Binder serve the learner's home folder."""
+    shutil.rmtree(root / ".k8slab")
+    course = shutil.copytree(released, root / COPY)
+    work = {PROGRESS: b'{"pods": ["a"]}', RECORDS: b'{"card/a": {}}', "practice/notes.txt": b"mine"}
+    (course / "practice").mkdir()
+    for name, data in work.items():
+        (course / name).write_bytes(data)
+    (root / "private.txt").write_text("not part of the course")
+    home = tab(page.context, page.url.partition("/lab")[0] + "/lab/workspaces/home")
+    data = export(home)
+    notebooks = {name for name in snapshot(released) if name.endswith((".ipynb", "released.json"))}
+    assert set(unzipped(data)) == {*work, *notebooks}
+    before = set(snapshot(root))
+    shutil.rmtree(course)
+    shutil.copytree(released, course)
+    assert "Added 1 passed check" in import_zip(home, data)
+    assert set(snapshot(root)) == before
+    assert json.loads((course / RECORDS).read_bytes()) == {"$format": 1, "card/a": {}}
+    home.close()
 
 
 def test_an_edited_notebook_wins_over_a_newer_one_that_was_only_run(page, root):

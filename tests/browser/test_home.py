@@ -101,6 +101,9 @@ def test_a_learner_goes_from_home_through_a_lesson_and_back(chromium, server, fo
     assert geometry.horizontal_overflow(home) + geometry.accessibility(home) == []
     shot(page, "home")
 
+    (root / ".k8slab/progress.json").write_text('{"$format": 2}')
+    expect(home).to_contain_text("progress.json was written by a newer version", timeout=PATIENCE)
+    expect(home).not_to_contain_text("damaged")
     (root / ".k8slab/progress.json").write_text('{"first-clu')
     expect(home).to_contain_text("progress.json is damaged", timeout=PATIENCE)
     home.get_by_role("button", name="Show as a notebook").click()

@@ -65,7 +65,27 @@ def test_damaged_files_are_set_aside_and_valid_entries_are_kept(root, capsys):
         Progress(root).note("pods", ["c"])
         assert f"renamed to progress.{label}.json" in capsys.readouterr().err
     assert {label: file.with_suffix(f".{label}.json").read_bytes() for label in damaged} == damaged
-    assert json.loads(file.read_bytes()) == {"pods": ["c"], "quota": ["b"]}
+    assert json.loads(file.read_bytes()) == {"$format": 1, "pods": ["c"], "quota": ["b"]}
+
+
+def test_a_file_gets_a_format_number_that_no_lesson_can_replace(root, capsys):
+    file = root / ".k8slab/progress.json"
+    file.write_text('{"pods": ["a"]}')
+    Progress(root).note("format", ["b"])
+    assert json.loads(file.read_bytes()) == {"$format": 1, "pods": ["a"], "format": ["b"]}
+    assert json.loads(file.with_name("records.json").read_bytes())["$format"] == 1
+    assert (Progress(root).met("format"), capsys.readouterr().err) == ({"b"}, "")
+
+
+def test_a_file_with_a_newer_format_is_never_changed(root, capsys):
+    text = '{"$format": 2, "pods": ["a"], "check/pods": {}, "other": 3}'
+    for name in ("progress.json", "records.json"):
+        (root / ".k8slab" / name).write_text(text)
+    progress = Progress(root)
+    progress.note("pods", ["b"])
+    assert progress.met("pods") == set()
+    assert capsys.readouterr().err.count("Upgrade k8slab") == 2
+    assert [file.read_text() for file in (root / ".k8slab").iterdir()] == [text, text]
 
 
 @pytest.mark.parametrize(("refusals", "is_saved"), [(3, True), (99, False)])

@@ -1,5 +1,6 @@
 """The set-ups that give a class a place to work: Binder, JupyterHub and the browser site."""
 
+import json
 import os
 import re
 import runpy
@@ -57,7 +58,10 @@ def test_binder_keeps_only_the_learners_course(tmp_path, on_binder):
     (tools / "k8slab").write_text('#!/bin/sh\nif [ "$1" = course ]; then mkdir "$5"; fi\n')
     (tools / "k8slab").chmod(0o755)
     environment = {"PATH": f"{tools}:{os.defpath}", **({"REPO_DIR": str(repository)} if on_binder else {})}
+    environment["HOME"] = str(tmp_path)
     subprocess.run(["sh", ROOT / "binder/postBuild"], cwd=repository, env=environment, check=True)
+    settings = [json.loads(path.read_text()) for path in tmp_path.glob(".jupyter/jupyter_server_config.json")]
+    assert settings == ([{"ContentsManager": {"allow_hidden": True}}] if on_binder else [])
     kept = {".local", "binder", "k8slab-course"} | (set() if on_binder else {"grading", "exercises", ".git"})
     assert {path.name for path in repository.iterdir()} == kept
 

@@ -40,7 +40,7 @@ def test_work_moves_to_another_browser(chromium, address, shot):
     again = unzipped(export(page, page.get_by_role("link", name="Export your work").click))
     assert set(again) == set(files)
     assert again["lessons/笔记.txt"].decode() == "副本 ✓"
-    assert json.loads(again[".k8slab/progress.json"]) == {"pods": ["a"]}
+    assert json.loads(again[".k8slab/progress.json"]) == {"$format": 1, "pods": ["a"]}
     page.wait_for_url("**/index.html#course")
     school.open(LESSON)
     assert "mine = '副本'" in school.sources()

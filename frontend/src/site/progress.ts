@@ -3,6 +3,7 @@
 
 import { _ } from "../i18n";
 import { nextStep, type Records } from "../next-step";
+import { splitFormat } from "../record-format";
 import { part } from "./page";
 
 /** The checks that have passed, by the name of the lesson or exercise. */
@@ -26,11 +27,12 @@ function readFile(path: string): Promise<{ content?: object | string; format?: s
   });
 }
 
-/** Read a file of records. A damaged one counts as empty here, and the home page reports it. */
+/** Read a file of records. A damaged or newer one counts as empty here, and the home page reports it. */
 async function readRecords(name: string): Promise<object> {
   try {
     const { content = {}, format } = (await readFile(`.k8slab/${name}.json`)) ?? {};
-    return (typeof content === "string" ? JSON.parse(format === "base64" ? atob(content) : content) : content) ?? {};
+    const found = typeof content === "string" ? JSON.parse(format === "base64" ? atob(content) : content) : content;
+    return splitFormat(found).table;
   } catch {
     return {};
   }

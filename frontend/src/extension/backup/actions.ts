@@ -58,8 +58,7 @@ async function collect(folder: CourseFolder, listing: Contents.IModel[]): Promis
   return files;
 }
 
-async function exportWork(app: JupyterFrontEnd, open: OpenFiles): Promise<void> {
-  const folder = new CourseFolder(app.serviceManager.contents);
+async function exportWork(folder: CourseFolder, open: OpenFiles): Promise<void> {
   const zip = await withProgress(_("Exporting your work…"), async () =>
     writeZip(await collect(folder, await listSaved(folder, open))),
   );
@@ -95,9 +94,7 @@ async function chooseZip(): Promise<File | undefined> {
   return input.files?.[0];
 }
 
-async function applyZip(app: JupyterFrontEnd, open: OpenFiles, zip: File): Promise<ImportPlan> {
-  const { contents, sessions } = app.serviceManager;
-  const folder = new CourseFolder(contents);
+async function applyZip(app: JupyterFrontEnd, folder: CourseFolder, open: OpenFiles, zip: File): Promise<ImportPlan> {
   const listing = await listSaved(folder, open);
   const folders = listing.filter(({ type }) => type === "directory").map(({ path }) => path);
   const files = await readZip(zip, [...folders, "practice"]);
@@ -109,7 +106,7 @@ async function applyZip(app: JupyterFrontEnd, open: OpenFiles, zip: File): Promi
   const plan = new ImportPlan(folder, listing);
   await plan.add(files);
   // An open notebook would save its old content over the imported one.
-  const replaced = plan.writes.filter(({ old }) => old).map(({ path }) => path);
+  const replaced = plan.writes.filter(({ old }) => old).map(({ path }) => folder.serverPath(path));
   const paths = (await open.among(replaced)).join(", ");
   if (paths)
     throw new Refusal(
@@ -118,16 +115,16 @@ async function applyZip(app: JupyterFrontEnd, open: OpenFiles, zip: File): Promi
       }),
     );
   // So would the kernel of a closed exam, which still holds its attempt.
-  for (const path of replaced) await sessions.stopIfNeeded(path);
+  for (const path of replaced) await app.serviceManager.sessions.stopIfNeeded(path);
   await folder.writeAll(plan.writes, new Set(folders));
   return plan;
 }
 
-async function importWork(app: JupyterFrontEnd, open: OpenFiles): Promise<void> {
+async function importWork(app: JupyterFrontEnd, folder: CourseFolder, open: OpenFiles): Promise<void> {
   const zip = await chooseZip();
   if (!zip) return;
   const { imported, copies, newChecks, newRecords } = await withProgress(_("Importing your work…"), () =>
-    applyZip(app, open, zip),
+    applyZip(app, folder, open, zip),
   );
   const parts: HTMLElement[] = [];
   if (imported.length) {
@@ -149,10 +146,16 @@ async function importWork(app: JupyterFrontEnd, open: OpenFiles): Promise<void> 
   else await tell(_("Nothing to import"), [paragraph(_("All work in this zip is here already."))]);
 }
 
-/** Export or import, and show any error in a dialog. */
-export async function run(action: "export" | "import", app: JupyterFrontEnd, open: OpenFiles): Promise<void> {
+/** Export or import the course in the server's folder `root`, and show any error in a dialog. */
+export async function run(
+  action: "export" | "import",
+  app: JupyterFrontEnd,
+  root: string,
+  open: OpenFiles,
+): Promise<void> {
+  const folder = new CourseFolder(app.serviceManager.contents, root);
   try {
-    await (action === "export" ? exportWork : importWork)(app, open);
+    await (action === "export" ? exportWork(folder, open) : importWork(app, folder, open));
   } catch (error) {
     if (error instanceof Interruption) {
       const advice = _("No work is lost. Check the connection and free space, then import the zip again.");

@@ -2,6 +2,7 @@
 
 import { PathExt } from "@jupyterlab/coreutils";
 import type { Contents } from "@jupyterlab/services";
+import { FORMAT, splitFormat } from "../../record-format";
 import { sitePage } from "../notebooks";
 
 export interface StoredFile {
@@ -42,12 +43,14 @@ export function decode(data?: Uint8Array): Record<string, unknown> | undefined {
   }
 }
 
-/** Return the valid entries of one of the `RECORD_FILES`, and whether it holds anything else. */
-export function validEntries(path: string, data?: Uint8Array): { entries: [string, object][]; isDamaged: boolean } {
-  const table = decode(data);
-  const all = Object.entries(table ?? {}) as [string, object][];
+/** Return the valid entries of one of the `RECORD_FILES`, whether it holds anything else, and whether its format is newer. */
+export function validEntries(path: string, data?: Uint8Array) {
+  const found = decode(data);
+  const { format, isNewer, table } = splitFormat(found ?? {});
+  const all = Object.entries(table) as [string, object][];
   const entries = all.filter(([, value]) => value?.constructor === (path === PROGRESS ? Array : Object));
-  return { entries, isDamaged: Boolean(data) && (!table || entries.length < all.length) };
+  const isValid = found && format === FORMAT && entries.length === all.length;
+  return { entries, isNewer, isDamaged: Boolean(data) && !isNewer && !isValid };
 }
 
 function toBase64(data: Uint8Array): string {
@@ -57,13 +60,23 @@ function toBase64(data: Uint8Array): string {
 }
 
 export class CourseFolder {
-  constructor(readonly contents: Contents.IManager) {}
+  /** `root` is the course's folder on the server. The paths of all methods are relative to it. */
+  constructor(
+    readonly contents: Contents.IManager,
+    private readonly root = "",
+  ) {}
+
+  /** Return the path on the server of a file in the course folder. */
+  serverPath(path: string): string {
+    return this.root ? PathExt.join(this.root, path) : path;
+  }
 
   /** List all files and folders that belong in a zip. `check` gets the number found so far, and may throw. */
   async list(check: (count: number) => void): Promise<Contents.IModel[]> {
     const found: Contents.IModel[] = [];
     const visit = async (path: string) => {
-      const children: Contents.IModel[] = (await this.contents.get(path, { content: true })).content;
+      const models: Contents.IModel[] = (await this.contents.get(this.serverPath(path), { content: true })).content;
+      const children = models.map((model) => ({ ...model, path: PathExt.join(path, model.name) }));
       const wanted = children.filter((child) => isIncluded(child.path) || child.name === ".k8slab");
       check(found.push(...wanted));
       await Promise.all(wanted.filter((child) => child.type === "directory").map((child) => visit(child.path)));
@@ -74,7 +87,7 @@ export class CourseFolder {
 
   /** Read a file's bytes. JupyterLite's `contents.get` would convert them, and fails on text that is not Latin-1. */
   async read({ path, last_modified }: Contents.IModel): Promise<StoredFile> {
-    const url = await this.contents.getDownloadUrl(path);
+    const url = await this.contents.getDownloadUrl(this.serverPath(path));
     // Revalidating a cached copy would miss a change within the same second.
     const answer = await fetch(url, { cache: "no-store" });
     if (!answer.ok) throw new Error(`${path}: ${answer.status} ${answer.statusText}`);
@@ -86,15 +99,16 @@ export class CourseFolder {
   /** Tell whether a file still comes from the browser site's server, so that the learner cannot have changed it. */
   async isFromSite(path: string): Promise<boolean> {
     if (!sitePage()) return false;
-    const url = await this.contents.getDownloadUrl(path);
+    const url = await this.contents.getDownloadUrl(this.serverPath(path));
     URL.revokeObjectURL(url);
     return !url.startsWith("blob:");
   }
 
   async write(path: string, data: Uint8Array): Promise<void> {
     const notebook = path.endsWith(".ipynb") && decode(data);
-    if (notebook) await this.contents.save(path, { type: "notebook", format: "json", content: notebook });
-    else await this.contents.save(path, { type: "file", format: "base64", content: toBase64(data) });
+    if (notebook)
+      await this.contents.save(this.serverPath(path), { type: "notebook", format: "json", content: notebook });
+    else await this.contents.save(this.serverPath(path), { type: "file", format: "base64", content: toBase64(data) });
   }
 
   /** Write all files in order, with their folders. If one cannot be written, undo the others and throw. */
@@ -103,15 +117,15 @@ export class CourseFolder {
     const create = async (folder: string) => {
       if (!folder || folders.has(folder)) return;
       await create(PathExt.dirname(folder));
-      await this.contents.save(folder, { type: "directory" });
+      await this.contents.save(this.serverPath(folder), { type: "directory" });
       folders.add(folder);
-      undo.push(() => this.contents.delete(folder));
+      undo.push(() => this.contents.delete(this.serverPath(folder)));
     };
     try {
       for (const { path, data, old } of writes) {
         await create(PathExt.dirname(path));
         await this.write(path, data);
-        undo.push(() => (old ? this.write(path, old) : this.contents.delete(path)));
+        undo.push(() => (old ? this.write(path, old) : this.contents.delete(this.serverPath(path))));
       }
     } catch (error) {
       // A failed step ends the undoing, so the copy of a file stays if the file itself cannot be restored.

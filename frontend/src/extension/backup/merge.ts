@@ -3,6 +3,7 @@
 import { PathExt } from "@jupyterlab/coreutils";
 import type { Contents } from "@jupyterlab/services";
 import { _ } from "../../i18n";
+import { FORMAT, FORMAT_KEY } from "../../record-format";
 import { fingerprints, isSame, parseNotebook, Work, workIn } from "./compare";
 import {
   type CourseFolder,
@@ -75,6 +76,13 @@ export class ImportPlan {
   private async addRecords(path: string, file: StoredFile): Promise<void> {
     const local = await this.find(path);
     const [ours, theirs] = [validEntries(path, local?.data), validEntries(path, file.data)];
+    if (ours.isNewer || theirs.isNewer) {
+      throw new Refusal(
+        _(
+          "The progress here or in the zip was written by a newer version of k8slab. Upgrade k8slab, and import again.",
+        ),
+      );
+    }
     const merged = new Map(ours.entries);
     const before = this.newChecks + this.newRecords;
     const time = (record?: { at?: unknown }) => String(record?.at ?? "");
@@ -92,7 +100,7 @@ export class ImportPlan {
     }
     if (this.newChecks + this.newRecords === before) return;
     if (local && ours.isDamaged) await this.addCopy(path, "damaged", local);
-    this.write(path, { ...file, data: encode(Object.fromEntries(merged)) }, local);
+    this.write(path, { ...file, data: encode({ [FORMAT_KEY]: FORMAT, ...Object.fromEntries(merged) }) }, local);
   }
 
   private async addFile(name: string, found: StoredFile, released: unknown[]): Promise<void> {

@@ -6,16 +6,21 @@ import { IMainMenu } from "@jupyterlab/mainmenu";
 import { INotebookTracker } from "@jupyterlab/notebook";
 import { addStyle } from "../../bundles";
 import { _, language } from "../../i18n";
+import { list } from "../home/outline";
 import { sitePage } from "../notebooks";
 import css from "./backup.css";
 import { OpenFiles } from "./open-files";
 
 const WARNED = "k8slab-safari-warning";
+/** The course's folder in a learner's home on JupyterHub (`k8slab/kernel/hub.py`) and on Binder. */
+const COPY = "k8slab-course";
 
-/** Tell whether Jupyter serves a course folder and its hidden files, as `k8slab lab` does. */
-async function servesCourse(app: JupyterFrontEnd): Promise<boolean> {
-  const root = await app.serviceManager.contents.get("", { content: true });
-  return root.content.some(({ name }: { name: string }) => name === ".k8slab");
+/** Return the course's folder on the server; undefined if there is none, or if the server hides its hidden files. */
+async function findCourse(app: JupyterFrontEnd): Promise<string | undefined> {
+  for (const root of ["", COPY]) {
+    const files = await list(app.serviceManager.contents, "", root);
+    if (files.some(({ name }) => name === ".k8slab")) return root;
+  }
 }
 
 /** At the first save, ask the browser not to evict the site's data, and warn users of Safari once. */
@@ -46,7 +51,7 @@ async function followLink(app: JupyterFrontEnd, action: string | null): Promise<
   location.replace(language() === "en" ? "../index.html#course" : `../index.${language()}.html#course`);
 }
 
-function addCommands(app: JupyterFrontEnd, tracker: INotebookTracker, menu: IMainMenu | null): void {
+function addCommands(app: JupyterFrontEnd, tracker: INotebookTracker, menu: IMainMenu | null, root = ""): void {
   const open = new OpenFiles(app, tracker);
   const labels = { export: _("Export Work as Zip"), import: _("Import Work from Zip…") };
   const items = (["export", "import"] as const).map((action) => {
@@ -54,7 +59,7 @@ function addCommands(app: JupyterFrontEnd, tracker: INotebookTracker, menu: IMai
     app.commands.addCommand(command, {
       label: labels[action],
       describedBy: { args: { type: "object", properties: {} } },
-      execute: async () => (await import("./actions")).run(action, app, open),
+      execute: async () => (await import("./actions")).run(action, app, root, open),
     });
     return { command };
   });
@@ -75,6 +80,6 @@ export const backupPlugin: JupyterFrontEndPlugin<void> = {
       addCommands(app, tracker, menu);
       protectStorage(app);
       void followLink(app, new URLSearchParams(location.search).get("work"));
-    } else void servesCourse(app).then((serves) => serves && addCommands(app, tracker, menu));
+    } else void findCourse(app).then((root) => root !== undefined && addCommands(app, tracker, menu, root));
   },
 };

@@ -47,6 +47,8 @@ export interface Course extends Outline {
   /** The record files that are damaged, and those that have been set aside. */
   damaged: string[];
   setAside: string[];
+  /** The record files that a newer version of k8slab has written. */
+  newerFormat: string[];
 }
 
 const FOLDER = ".k8slab";
@@ -73,11 +75,13 @@ export async function readCourse(contents: Contents.IManager, root: string): Pro
   // All editions share the records of the English one.
   const shared = outline.language === "en" ? own : await list(contents, PathExt.dirname(root), FOLDER);
   const damaged: string[] = [];
+  const newerFormat: string[] = [];
   const [progress, records] = await Promise.all(
     RECORD_FILES.map(async (path) => {
       const model = shared.find(({ name }) => name === PathExt.basename(path));
-      const { entries, isDamaged } = validEntries(path, model && (await folder.read(model)).data);
+      const { entries, isDamaged, isNewer } = validEntries(path, model && (await folder.read(model)).data);
       if (model && isDamaged) damaged.push(model.path);
+      if (model && isNewer) newerFormat.push(model.path);
       return Object.fromEntries(entries);
     }),
   );
@@ -90,5 +94,5 @@ export async function readCourse(contents: Contents.IManager, root: string): Pro
     step.points = passed.reduce((sum, [, points]) => sum + points, 0);
   }
   const setAside = shared.filter(({ name }) => /\.damaged\d*\.json$/.test(name)).map(({ path }) => path);
-  return { ...outline, root, steps, records: records as Records, damaged, setAside };
+  return { ...outline, root, steps, records: records as Records, damaged, setAside, newerFormat };
 }

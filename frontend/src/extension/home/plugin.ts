@@ -10,6 +10,7 @@ import { addStyle } from "../../bundles";
 import { _ } from "../../i18n";
 import { nextStep } from "../../next-step";
 import { button, element } from "../../terminal/dom";
+import { delayKernel } from "../early-kernel";
 import { forEachNotebook, isHome, PATH_CALL } from "../notebooks";
 import { type Course, list, readCourse } from "./outline";
 import { type Child, link } from "./parts";
@@ -114,6 +115,12 @@ class Home extends Widget {
         ({ name }) => name === PathExt.basename(path),
       );
     const notices: Child[][] = [
+      ...course.newerFormat.map((file) => [
+        _(
+          "The file {file} was written by a newer version of k8slab. Upgrade k8slab to see your progress and to save more. The file has not been changed.",
+          { file },
+        ),
+      ]),
       ...course.damaged.map((file) => [
         _("The file {file} is damaged, so some of your progress is not shown. It will be set aside, not overwritten.", {
           file,
@@ -163,9 +170,8 @@ async function showHome(panel: NotebookPanel, contents: Contents.IManager): Prom
   if (!isHome(panel)) return;
   // JupyterLab starts the kernel a moment after the notebook is ready. ipywidgets fails on a session that is ready
   // without a kernel, so the start is delayed instead of refused.
-  const [{ sessionContext }, left] = [panel, new PromiseDelegate<void>()];
-  const initialize = sessionContext.initialize.bind(sessionContext);
-  sessionContext.initialize = () => left.promise.then(initialize);
+  const left = new PromiseDelegate<void>();
+  delayKernel(panel, left.promise);
   const parts = [panel.toolbar, panel.contentHeader, panel.content];
   const leave = () => {
     home.dispose();
