@@ -361,7 +361,7 @@ class Case:
         """Return a failure's hint, with the diagnosis of the last lab unless finding the cause is the task."""
         if not isinstance(error, Failed):
             return ""
-        if not self.labs or self.shortcuts or not self.labs[-1].hints_enabled or diagnosis_is_hint(self._scenario):
+        if not self.labs or self.shortcuts or diagnosis_is_hint(self._scenario):
             return error.hint
         hint = for_cluster(self.labs[-1], error.hint)
         return hint if hint != error.hint else "\n".join(filter(None, (hint, _workload_hint(self.labs[-1]))))
@@ -381,9 +381,8 @@ def _workload_hint(lab: Lab) -> str:
 
     Other problems are skipped, because checks break nodes and block connections on purpose.
     """
-    from k8slab.diagnosis.engine import find
-
-    for one in find(lab).findings:
+    found = lab._help.find(lab)
+    for one in found.findings if found else ():
         if one.key.kind in _WORKLOADS and not one.namespace.startswith("kube-"):
             name, cause = one.object, one.chain[-1]
             return f"Look at `{name}`: {cause}."

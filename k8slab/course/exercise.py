@@ -198,8 +198,8 @@ class Exercise(Answerable):
         self.prepared_inputs = len(lab.cluster.dump_journal().splitlines())
         if self._assessment:
             help_log.limit_diagnosis(lab, self._assessment)
-        elif lab._diagnosis_is_hint:
-            lab._on_diagnosis = self._note_diagnosis
+        elif lab._help.counts:
+            lab._help = lab._help.counted(self._note_diagnosis)
         return lab
 
     def hint(self) -> Feedback:
@@ -294,6 +294,8 @@ class Exercise(Answerable):
         if self._assessment:
             # A verdict's hint can include a diagnosis, so only the checks' own hints are offered, and only on request.
             hints = {}
+            for verdict in verdicts:
+                verdict.hint = ""
             self._failed = [one.name for one in verdicts if not one.passed]
             if self._assessment.hints == "counted" and any(
                 one.hint and one.name in self._failed for one in self._checks

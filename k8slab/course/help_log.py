@@ -12,6 +12,7 @@ from functools import cache
 from typing import TYPE_CHECKING, Any
 
 from k8slab.course.assessment import Assessment
+from k8slab.diagnosis.help_policy import HelpPolicy
 
 if TYPE_CHECKING:
     from k8slab.lab import Lab
@@ -47,9 +48,7 @@ def restore(namespace: dict[str, Any], lines: Iterable[str]) -> bool:
 
 def limit_diagnosis(lab: Lab, settings: Assessment) -> None:
     """Turn a lab's diagnosis off, or make it count."""
-    lab.hints_enabled = settings.diagnose != "off"
-    lab._diagnosis_is_hint = True
-    lab._on_diagnosis = _note_diagnosis
+    lab._help = HelpPolicy(settings.diagnose, _note_diagnosis)
 
 
 def _note_diagnosis(target: str) -> None:

@@ -54,7 +54,8 @@ def prepare(scenario: str, seed: int) -> Lab:
         lab = make(scenario, seed)
         if booted.FORESEEING:
             booted.remember(order, lab)
-    lab._diagnosis_is_hint = diagnosis_is_hint(scenario)
+    if diagnosis_is_hint(scenario):
+        lab._help = lab._help.counted()
     return lab
 
 

@@ -6,6 +6,7 @@ import re
 import shlex
 from typing import Any
 
+from k8slab.diagnosis.help_policy import HelpPolicy
 from k8slab.hints import fullwidth
 from k8slab.hints.commands import command_hint, hint_line, without_backticks
 from k8slab.hints.manifest import for_rejection
@@ -21,7 +22,7 @@ _ABOUT_MANIFEST = re.compile(r"error (?:parsing|validating|when)|is invalid|no m
 _MAX_TEXT = 200_000
 
 
-def command_hints(words: list[str], output: Output, session: Any) -> str:
+def command_hints(words: list[str], output: Output, session: Any, policy: HelpPolicy) -> str:
     """Return the "Hint:" lines for a command. ``session`` is that of the command, with a client that only reads."""
     command, hints = shlex.join(words), ""
     errors = output.stderr if output.exit_code else ""
@@ -29,7 +30,7 @@ def command_hints(words: list[str], output: Output, session: Any) -> str:
         hints = "".join(_for_manifest(name, text, errors, session) for name, text in manifests(session).items())
     elif name := meant(errors, command, session):
         hints = hint_line(_("Did you mean {name}?").format(name=name))
-    return hints + command_hint(command, output)
+    return hints + command_hint(command, output, policy)
 
 
 def manifests(session: Any) -> dict[str, str]:

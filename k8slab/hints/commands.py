@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 
+from k8slab.diagnosis.help_policy import HelpPolicy
 from k8slab.i18n import _
 from k8slab.kubectl.output import Output
 
@@ -16,9 +17,10 @@ _TIMED_OUT = re.compile(r"timed out waiting for the condition on (?P<type>[\w.]+
 _DESCRIBE = re.compile(r"describe +(?:pods?|po|replicasets?|rs|deployments?|deploy|jobs?|statefulsets?|sts|pvc)\b")
 
 
-def command_hint(command: str, output: Output) -> str:
+def command_hint(command: str, output: Output, policy: HelpPolicy) -> str:
     """Return a "Hint:" line for a kubectl command and its output; empty if none fits."""
     hint = _for_error(command, output.stderr) if output.exit_code else _for_result(command, output.stdout)
+    hint = hint or policy.advice(_for_stuck_deletion(command, output.stderr) if output.exit_code else "", "")
     return hint_line(hint) if hint else ""
 
 
@@ -61,7 +63,12 @@ def _for_error(command: str, errors: str) -> str:
             'To remove the taint, put "-" directly after it, with no space: {taint}-\n      Use --overwrite '
             "only to change its value."
         ).format(taint=taint)
-    if "delete" in words and (found := _TIMED_OUT.search(errors)):
+    return ""
+
+
+def _for_stuck_deletion(command: str, errors: str) -> str:
+    namespace = found[0] if (found := _NAMESPACE.search(command)) else ""
+    if "delete" in command.split() and (found := _TIMED_OUT.search(errors)):
         if found["type"] != "pods":
             return _("The object stays until its finalizers are removed. Add --wait=false to continue without waiting.")
         return _(

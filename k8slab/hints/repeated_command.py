@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from typing import Any
 from weakref import WeakKeyDictionary
 
 from k8slab.i18n import N_, _
@@ -19,11 +20,11 @@ _DONE = {
 _SUCCEEDED: WeakKeyDictionary[object, set[str]] = WeakKeyDictionary()
 
 
-def repeat_hint(lab: object, command: str, output: Output) -> str:
+def repeat_hint(lab: Any, command: str, output: Output) -> str:
     """Record a command, and return a hint if it failed only because it had already succeeded. Otherwise return ""."""
     succeeded = _SUCCEEDED.setdefault(lab, set())
     if not output.exit_code:
         succeeded.add(command)
         return ""
     done = next((_DONE[word] for word in command.split() if word in _DONE), None)
-    return _(HINT) if command in succeeded and done and done.search(output.stderr) else ""
+    return _(HINT) if lab._help.gives_hints and command in succeeded and done and done.search(output.stderr) else ""

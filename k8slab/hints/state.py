@@ -12,7 +12,6 @@ from k8slab.lazy import lazy_imports
 
 with lazy_imports(globals()):
     from k8slab.api.selector import from_labels
-    from k8slab.diagnosis.engine import find
     from k8slab.diagnosis.fields import matches
     from k8slab.diagnosis.graph import key_of
 
@@ -57,7 +56,8 @@ def _selects_nothing(service: Any, pods: list[Any]) -> bool:
 
 def _hint(lab: Any, objects: list[Any]) -> str:
     """Return the cause of the first object's problem, or ""."""
-    findings = find(lab, key_of(objects[0])).findings if objects else []
+    found = lab._help.find(lab, key_of(objects[0])) if objects else None
+    findings = found.findings if found else []
     # A failure of the control plane or of a node's services is what a debugging task asks the learner to find.
     if not findings or not findings[0].affected or findings[0].lesson in ("control-plane", "node-failure"):
         return ""

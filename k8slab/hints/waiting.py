@@ -30,7 +30,7 @@ def waiting_notice(words: list[str], deleted: dict[str, Any] | None, client: Any
     Args:
         words: The command's arguments.
         deleted: The object whose deletion it waits for, if any.
-        client: Reads why the deletion takes long; None if hints are off.
+        client: Reads why the deletion takes long; None if the help policy withholds advice.
     """
     if deleted is None:
         waiting = next((_BY_VERB[word] for word in words if word in _BY_VERB), N_("The command is still running."))

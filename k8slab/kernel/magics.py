@@ -87,19 +87,19 @@ class LabMagics:
             command = with_timeout(command)
         with typing_into(lab, self.shell):
             output = lab.kubectl(command, stdin=cell or "", echo=False)
-        if not lab.hints_enabled:
+        if not lab._help.gives_hints:
             return _shown(output)
         if hint := repeat_hint(lab, command, output):
             output.stderr += hint
         elif output.exit_code:
             session = lab.session().for_reading()
             session.grant(command.split())
-            output.stderr = suggested(output.stderr, command, session) + command_hint(command, output)
+            output.stderr = suggested(output.stderr, command, session) + command_hint(command, output, lab._help)
         self.shell.k8slab_paused_clock.note(lab, output.stdout)
         _shown(output)
         if not output.exit_code:
             # The hint is only printed, so that code which reads the result gets kubectl's own output.
-            sys.stdout.write(command_hint(command, output))
+            sys.stdout.write(command_hint(command, output, lab._help))
         return output
 
     def helm(self, line: str) -> Output:

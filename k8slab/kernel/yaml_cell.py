@@ -49,7 +49,7 @@ def apply_cell(shell: Any, lab: Lab, text: str, options: str, first_line: int) -
         output.stderr = ""  # kubectl's errors are only caused by the full-width characters.
     elif "error parsing" in output.stderr and (index := command_line(text)) is not None:
         output.stderr = _(COMMAND_IN_YAML).format(line=index + first_line) + "\n"
-    elif output.exit_code and lab.hints_enabled:
+    elif output.exit_code and lab._help.gives_hints:
         fix = _("This field is immutable. Run `kubectl delete {object}`, then run this cell again.")
         advice = [fix.format(object=one) for one in stuck] or [translate(for_rejection(output.stderr, text, lab))]
         output.stderr = pointed(output.stderr, text, lab, first_line)

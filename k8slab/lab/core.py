@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any, Self
 from k8slab.cluster.cluster import Cluster
 from k8slab.cluster.extensions.methods import LearnersCode
 from k8slab.cluster.history import History
+from k8slab.diagnosis.help_policy import HelpPolicy
 from k8slab.kubectl.kubeconfig_storage import own
 from k8slab.lab.naming import CommandError
 from k8slab.lazy import lazy_imports
@@ -45,13 +46,8 @@ class Core(LearnersCode):
     keyboard: Any = None
     """The source of input for interactive commands (`kubectl.terminal.Keyboard`), or None if there is none."""
 
-    hints_enabled = True
-    """Whether cells and terminals add hints to the errors of commands, and ``diagnose`` works. An exam sets False."""
-
-    _diagnosis_is_hint = False
-    """Whether the learner's task is to find the cause, so that a diagnosis is shown only on request."""
-    _on_diagnosis: Callable[[str], object] | None = None
-    """A callback that counts a requested diagnosis as a hint. It gets the object's name, or "" for the cluster."""
+    _help = HelpPolicy()
+    """The policy through which all hints, advice and diagnoses pass."""
 
     _credential_files: tuple[str, ...] = ()
     """The real certificate and key files that the user has named in kubectl commands."""
@@ -80,11 +76,20 @@ class Core(LearnersCode):
     def __getstate__(self) -> dict[str, Any]:
         # A copy has no running clock, server or logins, because threads and ports belong to this lab.
         own = {"playing": False, "keyboard": None, "_player": None, "_server": None, "background": {}, "_terminals": {}}
-        return {**self.__dict__, **own, "_recorder": None, "_commands": None, "_on_diagnosis": None}
+        return {**self.__dict__, **own, "_recorder": None, "_commands": None}
 
     def __repr__(self) -> str:
         nodes = len(self.cluster.kubelets)
         return f"<Lab of {nodes} nodes, {format_duration(self.cluster.clock.now)} old, seed {self.cluster.seed}>"
+
+    @property
+    def hints_enabled(self) -> bool:
+        """Whether the lab gives any help: hints, advice in its views, and ``diagnose``. An exam sets False."""
+        return self._help.gives_hints
+
+    @hints_enabled.setter
+    def hints_enabled(self, is_enabled: bool) -> None:
+        self._help = self._help.switched(is_enabled)
 
     def _acting(self, description: str = "") -> AbstractContextManager[object]:
         """Return a context manager for a widget's action that locks the cluster and records the action."""

@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING, Any, Self
 
 from k8slab.cluster.gate import locked
 from k8slab.cluster.topology import NodeShape
-from k8slab.errors import K8sLabError
 from k8slab.lab.core import Duration
 from k8slab.lab.history_methods import Travel
 from k8slab.lab.naming import CommandError, split
@@ -117,36 +116,32 @@ class Explanation(Networked, Travel):
 
     @locked
     def _diagnose(
-        self, target: str | None, namespace: str | None, verify: bool, links: bool = True
+        self, target: str | None, namespace: str | None, verify: bool, links: bool = True, is_counted: bool = False
     ) -> DiagnosisDisplay:
-        from k8slab.diagnosis.engine import diagnose
         from k8slab.lab.lesson_links import lesson_link
         from k8slab.views.diagnosis import DiagnosisDisplay
 
-        if not self.hints_enabled:
-            raise K8sLabError(_("The diagnosis is off during an exam, and where your instructor has turned it off."))
         subject, is_twin = self, bool(self.cluster.images.imported)
         if is_twin and self.now < _TWIN_START:
             subject = self.fork()
             subject.run(_TWIN_START - self.now)
-        found = diagnose(subject, target, namespace or (self.namespace if target else None), verify)  # type: ignore[arg-type]
-        if self._on_diagnosis is not None:
-            self._on_diagnosis(found.target)
-        notice = _("This diagnosis counts as a hint.") if self._diagnosis_is_hint else ""
+        namespace = namespace or (self.namespace if target else None)
+        found = self._help.diagnose(subject, target, namespace, verify, is_counted)  # type: ignore[arg-type]
+        notice = _("This diagnosis counts as a hint.") if self._help.counts else ""
         if is_twin and found.findings:
             notice = _("The outputs and trials come from a simulated twin, whose containers are placeholders.")
         return DiagnosisDisplay(found, lesson_link if links else lambda name: (lesson_link(name)[0], ""), notice)
 
     def _present_causes(self, obj: Any) -> list[Finding]:
         """Return the diagnostic findings to show automatically for an object, without testing fixes."""
-        from k8slab.diagnosis.engine import find
         from k8slab.diagnosis.findings import EXPECTED
         from k8slab.diagnosis.graph import key_of
 
-        if not self.hints_enabled or self._diagnosis_is_hint or not hasattr(obj, "metadata"):
+        if not hasattr(obj, "metadata"):
             return []
         key = key_of(obj)
-        found = find(self, key)  # type: ignore[arg-type]
+        if (found := self._help.find(self, key)) is None:  # type: ignore[arg-type]
+            return []
         # Every diagnosis includes the outages of the control plane, which do not make a healthy object broken.
         causes = [one for one in found.findings if found.target and (key == one.key or key in one.affected)]
         return causes or [one for one in found.notes if one.level == EXPECTED and key in one.affected]
@@ -257,7 +252,8 @@ class Explanation(Networked, Travel):
         try:
             if self.cluster.scheduler is not None:
                 name = split(self._resolve_target(f"pod/{name}", namespace), None)[1]
-            return DecisionSource(self.cluster, namespace or self.namespace, name, uid).decision(attempt, node)
+            source = DecisionSource(self.cluster, namespace or self.namespace, name, uid, policy=self._help)
+            return source.decision(attempt, node)
         except LookupError as error:
             raise CommandError(str(error.args[0])) from None
 

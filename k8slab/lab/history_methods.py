@@ -25,6 +25,7 @@ with lazy_imports(globals()):
     from k8slab.sim.deep_copy import twin
 
 if TYPE_CHECKING:
+    from k8slab.cluster.cluster import Cluster
     from k8slab.lab.real_cluster.mirror import Mirror
     from k8slab.lab.sweep import Sweep
 
@@ -107,7 +108,7 @@ class Travel(Core):
         with self.lock:
             if at is None:
                 try:
-                    return self._share_rules(twin(self))
+                    return twin(self)
                 except (TypeError, pickle.PicklingError) as error:
                     text = "your plugins and controllers may hold only plain data (no files, locks or generators)"
                     raise CommandError(f"this lab cannot be copied: {error}: {text}") from None
@@ -117,7 +118,7 @@ class Travel(Core):
             logs = audit_log.dump(self.cluster.kubelets, until)  # read requests are not in the journal
         again = replay(journal, until, library)
         audit_log.resume(again, logs)
-        return self._share_rules(self._of(again))
+        return self._fork_with(again)
 
     def sweep(
         self,
@@ -160,10 +161,10 @@ class Travel(Core):
 
         return run_sweep(self, experiment, parameters, at, seeds, measure, workload)
 
-    def _share_rules(self, fork: Self) -> Self:
-        """Apply this lab's hint settings to a copy, so that copying cannot bypass an exam or hint count."""
-        fork.hints_enabled = self.hints_enabled
-        fork._diagnosis_is_hint, fork._on_diagnosis = self._diagnosis_is_hint, self._on_diagnosis
+    def _fork_with(self, replayed: Cluster) -> Self:
+        """Return a lab with this lab's help policy, for a cluster that was replayed from its journal."""
+        fork = self._of(replayed)
+        fork._help = self._help
         return fork
 
     def become(self, other: Core) -> None:
@@ -189,6 +190,7 @@ class Travel(Core):
             # A thread that is waiting for this lab's lock must hold the new cluster's lock when it continues.
             other.cluster.gate.lock = self.lock
             self.cluster, self.namespace = other.cluster, other.namespace
+            self._help = self._help.stricter(other._help)
 
     def save(self, path: str | Path) -> None:
         """Save the lab and its history to a file, which ``Lab.load`` opens in this and every later release.

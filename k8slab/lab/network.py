@@ -58,7 +58,7 @@ class Networked(Objects):
 
         with self.lock:
             node, sender = self._sender(source, namespace)
-            return journey_display(follow(self.cluster.cni, node, sender, target))
+            return journey_display(self._help.journey(follow(self.cluster.cni, node, sender, target)))
 
     def traffic(
         self,

@@ -58,7 +58,7 @@ class Sweep(Display):
             raise CommandError(f"there is no run {index!r}: the runs are numbered from 0 to {len(self.rows) - 1}")
         # A sweep keeps journals and not forks, because a thousand forks would not fit into a browser's memory.
         journal, library = self._journals[index]
-        lab = self._start._share_rules(self._start._of(replay(Journal.loads(journal), library=library)))
+        lab = self._start._fork_with(replay(Journal.loads(journal), library=library))
         lab.namespace = self._start.namespace
         return lab
 

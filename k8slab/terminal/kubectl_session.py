@@ -62,7 +62,7 @@ class Session:
         """Return hints that explain why `kubectl edit` could not save the edited manifest."""
         from k8slab.hints.after_command import edit_hints
 
-        return edit_hints(text, error, self.for_reading(), lines_above) if self._lab.hints_enabled else []
+        return edit_hints(text, error, self.for_reading(), lines_above) if self._lab._help.gives_hints else []
 
     @property
     def editor(self) -> Editor | None:

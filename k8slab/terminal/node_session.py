@@ -69,13 +69,13 @@ class NodeSession(Session):
     @unconfined
     def add_hints(self, words: list[str], stdin: str, output: Output) -> None:
         """Add the hints for a finished kubectl command to the caller's list, without duplicates."""
-        if self._hints is None or not self._lab.hints_enabled:
+        if self._hints is None or not self._lab._help.gives_hints:
             return
         if stdin:
             self.texts.setdefault(STDIN, stdin)
         hints = repeat_hint(self._lab, shlex.join(words), output)
         if not hints and (output.exit_code or "describe" in words):
-            hints = command_hints(words, output, self.for_reading())
+            hints = command_hints(words, output, self.for_reading(), self._lab._help)
         if hints and hints not in self._hints:
             self._hints.append(hints)
 

@@ -15,6 +15,7 @@ if TYPE_CHECKING:
     from k8slab.client import Client
     from k8slab.cluster.cluster import Cluster
     from k8slab.cluster.history import History
+    from k8slab.diagnosis.help_policy import HelpPolicy
     from k8slab.sim.clock import Clock
     from k8slab.terminal.background import Background
     from k8slab.terminal.shell_state import Terminal
@@ -28,7 +29,7 @@ class Lab(Protocol):
     contexts: Any
     keyboard: Any
     playing: bool
-    hints_enabled: bool
+    _help: HelpPolicy
     _credential_files: tuple[str, ...]
     background: dict[str, Background]
 

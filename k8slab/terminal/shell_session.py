@@ -139,7 +139,7 @@ class ShellSession:
             self._command = ""
             return
         self._command = (self._command if is_continued else "") + line[:MAX_COMMAND]
-        if not is_continued and self._is_helpful and self.lab.hints_enabled:
+        if not is_continued and self._is_helpful and self.lab._help.gives_hints:
             self._console.hints.extend(filter(None, [line_hint(line)]))
         if not line.isascii():
             # kubectl checks a here-document when it reads it.

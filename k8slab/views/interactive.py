@@ -24,6 +24,7 @@ from k8slab.views.theme import Theme
 if TYPE_CHECKING:
     from k8slab.cluster.cluster import Cluster
     from k8slab.cluster.history import Snapshot
+    from k8slab.diagnosis.help_policy import HelpPolicy
 
 #: The modes. Each has a module in this package, named like the mode, which is imported on first use.
 INTERACTIVE = ("map", "pod", "access", "reachability", "request-path")
@@ -62,6 +63,12 @@ class ViewInput:
         """The lab's cluster, in the present."""
         cluster: Cluster = self.lab.cluster
         return cluster
+
+    @property
+    def policy(self) -> HelpPolicy:
+        """The lab's help policy, through which a view passes its advice."""
+        policy: HelpPolicy = self.lab._help
+        return policy
 
     @cached_property
     def snapshot(self) -> Snapshot:

@@ -40,8 +40,9 @@ def explanation_text(explanation: Any) -> str:
         parts[0] += f"\n{_victims(explanation)}"
     rejected = _rejected(explanation)
     if rejected:
-        rows = [(node.name, node.rejected_by, ", ".join(node.reasons), _advice(node)) for node in rejected]
-        parts.append(columns([(_("NODE"), _("REJECTED BY"), _("REASON"), _("HOW TO FIX")), *rows]))
+        head, fixes = _fix_column(explanation)
+        rows = [(node.name, node.rejected_by, _reasons(node), *fixes[node.name]) for node in rejected]
+        parts.append(columns([(_("NODE"), _("REJECTED BY"), _("REASON"), *head), *rows]))
     scored = _ranked(explanation)
     if scored:
         parts.append(columns([_score_head(explanation), *(_score_row(explanation, node) for node in scored)]))
@@ -108,7 +109,7 @@ def _score_step(explanation: Any) -> Iterable[str]:
 
 
 def _tables(explanation: Any) -> str:
-    parts = [table(_filter_head(explanation), _filter_rows(explanation), _("Filters"), wide=(1, 2))]
+    parts = [_filter_table(explanation)]
     scored = _ranked(explanation)
     if scored:
         rows = [_score_row(explanation, node, raw=True) for node in scored]
@@ -228,15 +229,20 @@ def _active_filters(explanation: Any) -> list[str]:
     return [name for name in explanation.filter_plugins if name not in explanation.skipped]
 
 
-def _filter_head(explanation: Any) -> tuple[str, ...]:
-    return (_("NODE"), _("REASON"), _("HOW TO FIX"), *_active_filters(explanation))
+def _fix_column(explanation: Any) -> tuple[list[str], dict[str, list[str]]]:
+    """Return the heading of the column of fixes, and each node's cell. Without any fix, all lists are empty."""
+    fixes = {node.name: "" if node.feasible else _advice(node) for node in explanation.nodes}
+    has_fixes = any(fixes.values())
+    return [_("HOW TO FIX")] * has_fixes, {name: [text] * has_fixes for name, text in fixes.items()}
 
 
-def _filter_rows(explanation: Any) -> Iterable[tuple[object, ...]]:
+def _filter_table(explanation: Any) -> str:
+    (head, fixes), filters, rows = _fix_column(explanation), _active_filters(explanation), []
     for node in explanation.nodes:
-        verdicts = (_(node.filters.get(name, _UNEXAMINED)) for name in _active_filters(explanation))
+        verdicts = (_(node.filters.get(name, _UNEXAMINED)) for name in filters)
         reason = ", ".join(node.reasons) or (_("fits") if node.feasible else _("not examined"))
-        yield (node.name, reason, "" if node.feasible else _advice(node), *verdicts)
+        rows.append((node.name, reason, *fixes[node.name], *verdicts))
+    return table((_("NODE"), _("REASON"), *head, *filters), rows, _("Filters"), wide=(1, 2) if head else (1,))
 
 
 def _score_head(explanation: Any) -> tuple[str, ...]:

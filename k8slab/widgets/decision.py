@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from k8slab.diagnosis.help_policy import HelpPolicy
 from k8slab.i18n import N_, _, translate_engine
 from k8slab.scheduler.counterfactual import Counterfactual, counterfactual
 from k8slab.sim.duration import format_duration
@@ -41,18 +42,20 @@ class Decision(Display):
 class Source:
     """The source of one Pod's scheduling explanations. It queries the Pod's scheduler under the cluster's lock."""
 
-    def __init__(self, cluster: Any, namespace: str, name: str, uid: str = "") -> None:
+    def __init__(self, cluster: Any, namespace: str, name: str, uid: str = "", *, policy: HelpPolicy) -> None:
         self.cluster, self.namespace, self.name, self.uid = cluster, namespace, name, uid
+        self._policy = policy
 
     def explain(self, attempt: int = -1) -> Any:
         """Return the Explanation of one scheduling attempt. Raise LookupError if there is none."""
         with self.cluster.gate.lock:
             for scheduler in self.cluster.extensions.schedulers():
                 if (self.namespace, self.name) in scheduler.explanations:
-                    return scheduler.explain(self.namespace, self.name, attempt)
+                    return self._policy.explanation(scheduler.explain(self.namespace, self.name, attempt))
             if self.cluster.scheduler is None:
                 raise LookupError("this lab has no kube-scheduler")
-            return self.cluster.scheduler.explain(self.namespace, self.name, attempt, self.uid)
+            found = self.cluster.scheduler.explain(self.namespace, self.name, attempt, self.uid)
+            return self._policy.explanation(found)
 
     def headlines(self) -> list[str]:
         """Return a short summary of each of the Pod's scheduling attempts. Raise LookupError if there is none."""
@@ -70,7 +73,8 @@ class Source:
             if scheduler is None or explanation.scheduler not in scheduler.frameworks:
                 raise LookupError(f"scheduler {explanation.scheduler!r} has no plugins to ask about a node")
             attempts = scheduler.attempts(self.namespace, self.name, self.uid)
-            return counterfactual(scheduler, attempts[attempt - 1 if attempt > 0 else attempt], node)
+            found = counterfactual(scheduler, attempts[attempt - 1 if attempt > 0 else attempt], node)
+            return self._policy.counterfactual(found)
 
     def decision(self, attempt: int = -1, node: str = "") -> Decision:
         """Return the view of a scheduling attempt, with an analysis of `node` if given. Raises LookupError."""
@@ -96,7 +100,9 @@ def asked_html(asked: Counterfactual) -> str:
             for one in asked.rivals
         ]
         head = (_("Plugin"), asked.node, asked.best_node, _("Weight"), _("Weight to win"))
-        parts.append(tables(_("Table of the scores that differ"), table(head, rows, numbers=range(1, 5))))
+        width = 5 if any(one.weight is not None for one in asked.rivals) else 4
+        scores = table(head[:width], [row[:width] for row in rows], numbers=range(1, width))
+        parts.append(tables(_("Table of the scores that differ"), scores))
     return "".join(parts)
 
 

@@ -56,7 +56,7 @@ class Inspection:
         revision = found.metadata.resourceVersion if found is not None else repr(made)
         causes = self._causes
         # The rules read logs and machines, of which there is no past.
-        is_diagnosed = found is not None and time is None and getattr(self._lab, "hints_enabled", False)
+        is_diagnosed = found is not None and time is None and self._lab._help.gives_hints
         if not changed_only or self.is_outdated:
             self._diagnose(found if is_diagnosed else None)
         if changed_only and revision == self._told and causes == self._causes:
@@ -65,7 +65,7 @@ class Inspection:
         about = None if hasattr(self._lab, "_mirror_state") else self._lab.images.about
         card = object_card(found, snapshot, about) if found is not None else made
         if is_diagnosed:
-            card["diagnosis"] = {"causes": self._causes, "isHint": self._lab._diagnosis_is_hint}
+            card["diagnosis"] = {"causes": self._causes, "isHint": self._lab._help.counts}
         self._told = revision
         return {"k": "detail", "target": selected, "card": card, "t": time}
 

@@ -194,6 +194,13 @@ class DiagnosisView(DiagnosisDisplay, ObjectView):
     __init__ = LiveHTML.__init__
     #: The options, the findings' identities, and whether fixes were tried, for the picture that is shown.
     _basis: tuple[Any, Any, bool] = (None, None, False)
+    #: The selection whose diagnosis has been requested. A refresh does not count again, even if it finds a newer Pod.
+    _requested: tuple[str, str] | None = None
+
+    def _show(self, shown: Any) -> None:
+        if isinstance(shown, DiagnosisDisplay):
+            self._requested = self.selected, self.namespace
+        super()._show(shown)
 
     def _state(self) -> tuple[int, ...]:
         return *super()._state(), self._lab.playing
@@ -201,12 +208,13 @@ class DiagnosisView(DiagnosisDisplay, ObjectView):
     def _render(self) -> Any:
         target, namespace = self._target() if self.selected else (None, self.namespace or None)
         options, verify = (target, namespace, self.verify), self.verify and not self._lab.playing
-        shown = self._lab._diagnose(target, namespace, False)
+        is_counted = self._requested == (self.selected, self.namespace)
+        shown = self._lab._diagnose(target, namespace, False, is_counted=is_counted)
         causes = [(one.key, one.field, one.explanation) for one in (*shown.findings, *shown.notes)]
         if self._basis[:2] == (options, causes) and self._basis[2] >= verify:
             return self._plain
         self._basis = options, causes, verify
-        return self._lab._diagnose(target, namespace, True) if verify and shown.findings else shown
+        return self._lab._diagnose(target, namespace, True, is_counted=True) if verify and shown.findings else shown
 
     def report(self, error: BaseException) -> None:
         """Show an error message in place of the diagnosis."""

@@ -59,7 +59,7 @@ def test_a_click_shows_the_cause_and_the_keyboard_opens_the_steps(live, broken, 
 
 def test_a_diagnosis_that_counts_as_a_hint_waits_for_a_request(live, broken):
     lab, asked = broken.fork(), []
-    lab._diagnosis_is_hint, lab._on_diagnosis = True, asked.append
+    lab._help = lab._help.counted(asked.append)
     live.show(DOCK, board=ClusterView(lab))
     click_pod(live, pods(lab)[0])
     live.screenshot("diagnosis-hint")

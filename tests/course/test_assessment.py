@@ -70,7 +70,8 @@ def test_an_ordinary_exercise_hides_or_counts_its_help(folder, setting, monkeypa
     monkeypatch.setattr("IPython.get_ipython", lambda: shell)
     shell.run_cell("from k8slab.course import Exercise\nexercise = Exercise('graded', 'handout/graded')\nanswer = 1")
     shell.run_cell("from k8slab import Lab\nlab = Lab(workers=1)")
-    assert "Nudge" not in repr(shell.run_cell("exercise.check()").result)
+    feedback = shell.run_cell("exercise.check()").result
+    assert "Nudge" not in repr(feedback) and feedback.verdicts[0].hint == ""
     hint, diagnosis = shell.run_cell("exercise.hint()"), shell.run_cell("lab.diagnose()")
     assert hint.success == diagnosis.success == (setting == "counted")
     assert shell.user_ns[help_log.VARIABLE] == ["hint right 0", "diagnosis"] * (setting == "counted")

@@ -263,7 +263,7 @@ def test_an_exam_gets_no_problems(shop):
 
 def test_an_incident_shows_problems_on_request_and_counts_a_hint():
     incident, asked = Incident(seed=104), []
-    incident.lab._on_diagnosis = asked.append
+    incident.lab._help = incident.lab._help.counted(asked.append)
     options = {"is_live": True, "memory": {}}
     # The trait still has the value from a click in an earlier incident.
     shown = draw(incident.lab, detail="problems 1", **options)

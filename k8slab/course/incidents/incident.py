@@ -129,7 +129,7 @@ class Incident:
         self.assessment = assessment_in(own)
         if self.assessment:
             help_log.limit_diagnosis(self.lab, self.assessment)
-        self.lab._on_diagnosis = self._note_diagnosis
+        self.lab._help = self.lab._help.counted(self._note_diagnosis)
         self._is_solved = False
         self._hint_count = 0
         self._diagnoses: dict[str, int] = {}  # the number of hints before the first diagnosis of each object

@@ -209,7 +209,7 @@ class Stress:
         return next((one for one in runs if one.problem), run)
 
     def _run(self, disturbance: Disturbance | None, quiet: int) -> Run:
-        lab = self._lab._share_rules(self._fork())
+        lab = self._fork()
         with lab.lock, redirect_stdout(io.StringIO()):
             # Starting an instance can already change global variables.
             shared = [SharedState(one.target) for one in lab.cluster.extensions.brought]

@@ -34,7 +34,7 @@ _KEYS = {
 
 def show_help(shell: LiveShell, argv: list[str]) -> int:
     """`help`: list the main commands and keys."""
-    shell.write(shell.cursor.next("help", partial(_help_text, shell.owner.console.lab.hints_enabled)))
+    shell.write(shell.cursor.next("help", partial(_help_text, shell.owner.console.lab._help.gives_hints)))
     return 0
 
 

@@ -268,7 +268,7 @@ class KubectlProcess(Process):
         if not is_waiting or now < max(self._silent_since, self._noticed_at) + SILENCE:
             return
         deleted = self._wait.deleted if isinstance(self._wait, _Timer) else None
-        client = console.cluster.reader if console.lab.hints_enabled else None
+        client = console.lab._help.advice(console.cluster.reader, None)
         notice, self._noticed_at = waiting_notice(self._words, deleted, client), now
         if notice not in self._notices:
             self._notices.add(notice)

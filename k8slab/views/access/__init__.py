@@ -252,6 +252,7 @@ class _Page:
             for other in one.subjects
             if other.name.lower() == self.subject.name.lower()
         ]
+        alike = self.view.policy.advice(alike, [])
         return parts + ([heading(_("Other subjects with this name")), *alike[:3]] if alike else [])
 
     def _chain(self, binding: Binding, subject: Subject, wanted: list[Attributes], is_own: bool = True) -> str:
@@ -283,9 +284,9 @@ class _Page:
         return div("rule granting" if is_granting else "rule", bold(verbs), " ", esc(what), *mistakes)
 
     def _mistakes(self, binding: Binding, rule: Any) -> list[str]:
-        # Hints are off in exams. Large roles list old API groups on purpose.
-        is_checked = self.view.lab.hints_enabled and not binding.is_built_in and len(binding.rules) <= 10
-        return self.policy.mistakes(binding, rule) if is_checked else []
+        # Large roles list old API groups on purpose.
+        is_checked = not binding.is_built_in and len(binding.rules) <= 10
+        return self.view.policy.advice(self.policy.mistakes(binding, rule), []) if is_checked else []
 
     def text(self, answers: dict[tuple[str, str], Answer]) -> str:
         """Return the view as plain text."""

@@ -9,7 +9,6 @@ from collections.abc import Iterator
 from functools import cached_property
 from typing import Any
 
-from k8slab.diagnosis.engine import find
 from k8slab.diagnosis.findings import Finding
 from k8slab.diagnosis.graph import read_graph
 from k8slab.diagnosis.near_misses import names
@@ -97,17 +96,17 @@ def _hidden_layers(text: str) -> list[str]:
 
 def _findings(view: ViewInput) -> list[Finding] | None:
     """Return the diagnosis, which exists only for the present. Return None if the map must not show any problem."""
-    lab = view.lab
-    if not lab.hints_enabled:
-        return None
-    if lab._diagnosis_is_hint and not view.memory.get("has asked"):
+    policy = view.policy
+    if policy.counts and not view.memory.get("has asked"):
         # The trait keeps its value when the view moves to another lab, and that must not count as asking again.
         if view.detail != view.memory.setdefault(_ASK, _next_press(_ASK, view.detail)):
             return None
         view.memory["has asked"] = True
-        if lab._on_diagnosis is not None:
-            lab._on_diagnosis("")
-    return find(lab).findings if view.past is None else []
+        policy.count("")
+    if view.past is not None:
+        return [] if policy.gives_hints else None
+    found = policy.find(view.lab, is_counted="has asked" in view.memory)
+    return None if found is None else found.findings
 
 
 def _next_press(action: str, last: str | None) -> str:
@@ -159,7 +158,7 @@ def _notes(view: ViewInput, content: Map, lit: Highlight, omitted: int) -> str:
         parts.append(line("muted", text.format(count=f"{omitted:,}")))
     if not content.cards:
         parts.append(line("muted", _empty()))
-    elif view.is_live and view.lab.hints_enabled and not content.shows_problems:
+    elif view.is_live and view.policy.counts and not content.shows_problems:
         ask = button(_("Show problems"), detail=view.memory[_ASK])
         parts.append(div("note", line("muted", _("This diagnosis counts as a hint.")), ask))
     # The box stays in sight while the map scrolls, unless an object's details leave too little room.

@@ -59,7 +59,7 @@ def draw(view: ViewInput) -> Display:
         return Display(text, panel(_controls(view, pods, None), line("muted", text), theme=view.theme))
     life = Lifecycle(view.cluster, view.snapshot, versions)
     pod = life.pod
-    facts = Facts(view.cluster, view.snapshot, pod, view.past is None and not life.is_removed)
+    facts = Facts(view.cluster, view.snapshot, pod, view.past is None and not life.is_removed, view.policy)
     life.steps = [facts.masked(one) for one in life.steps]
     code, status = (0, _("deleted")) if life.is_removed else pod_state(pod)
     if code != RUNNING and status == "Running":

@@ -10,6 +10,7 @@ from k8slab.api import quantity
 from k8slab.api.codec import to_dict
 from k8slab.diagnosis.fields import field
 from k8slab.diagnosis.graph import named_by
+from k8slab.diagnosis.help_policy import HelpPolicy
 from k8slab.i18n import _
 from k8slab.kubelet.pod.container import RUNNING
 from k8slab.kubelet.pod.environment import Lookup
@@ -51,10 +52,11 @@ class Facts:
         snapshot: The time that is shown.
         pod: The Pod at that time.
         is_present: Whether that time is now. Only then can the node be asked about usage and open ports.
+        policy: The lab's help policy.
     """
 
-    def __init__(self, cluster: Any, snapshot: Any, pod: Any, is_present: bool) -> None:
-        self._cluster, self._snapshot, self._pod = cluster, snapshot, pod
+    def __init__(self, cluster: Any, snapshot: Any, pod: Any, is_present: bool, policy: HelpPolicy) -> None:
+        self._cluster, self._snapshot, self._pod, self._policy = cluster, snapshot, pod, policy
         self._lookup = Lookup(self, pod.metadata.namespace)
         self._kubelet = cluster.kubelets.get(pod.spec.nodeName) if is_present else None
         worker = self._kubelet and self._kubelet.find(pod.metadata.namespace, pod.metadata.name)
@@ -191,7 +193,8 @@ class Facts:
         value = (self._lookup.data(_RESOURCES[kind], reference.name) or {}).get(key)
         live = self._running.get(spec.name)
         if value is not None and live and live.process.env.get(name) != value:
-            return Fact(name, text, _("Changed since the container started. It gets the new value when it restarts."))
+            advice = _("Changed since the container started. It gets the new value when it restarts.")
+            return Fact(name, text, self._policy.advice(advice, ""))
         shown = f'"{_short(value)}" ' if value is not None and kind == "ConfigMap" else ""
         return Fact(name, shown + text, self._absence(kind, reference.name, key, reference.optional))
 

@@ -83,7 +83,7 @@ def _draw(view: ViewInput, cluster: Any) -> Display:
     if not rows:
         text = _("No workload has this name.") if everything else _("No Pod is running here yet.")
         return Display(text, panel(controls, line("muted", text), theme=view.theme), {})
-    prober = model.Prober(cluster)
+    prober = model.Prober(cluster, view.policy)
     cells = {(row.key, head.key): prober.probes(row, head) for row in rows for head in heads}
     outcomes = {(row.key, head.key): model.outcome(row, cells[row.key, head.key]) for row in rows for head in heads}
     needed = model.configured(rows, heads, services)

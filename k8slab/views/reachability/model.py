@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 
 from k8slab.api.podphase import is_terminal
 from k8slab.diagnosis.graph import selector_of
+from k8slab.diagnosis.help_policy import HelpPolicy
 from k8slab.network.hops import REACHED, Hop
 from k8slab.network.request_trace import Journey, follow
 from k8slab.runtime import queries
@@ -158,14 +159,17 @@ def _target_ports(service: Any, workload: Workload) -> list[tuple[int, str]]:
 class Prober:
     """A sender of test connections through a cluster's network."""
 
-    def __init__(self, cluster: Any) -> None:
-        self._network = cluster.cni
+    def __init__(self, cluster: Any, policy: HelpPolicy) -> None:
+        self._network, self._policy = cluster.cni, policy
         self._replies: dict[tuple[str, int], tuple[Hop, bool]] = {}
 
     def probes(self, source: Workload, column: Column) -> list[Probe]:
         """Test the connections from a workload to a destination. A Pod's test of itself counts only if it fails."""
         pairs = product(source.workers, column.workload.pods if column.workload else [None])
-        probes = [Probe(client.pod, server, self._journey(client, server, column)) for client, server in pairs]
+        probes = [
+            Probe(client.pod, server, self._policy.journey(self._journey(client, server, column)))
+            for client, server in pairs
+        ]
         is_own = column.workload is source
         others = [one for one in probes if not is_own or one.client.metadata.name != one.server.metadata.name]
         return others or [one for one in probes if not one.journey.arrived]
