@@ -6,10 +6,12 @@ import argparse
 import io
 import sys
 from collections.abc import Sequence
+from typing import NoReturn
 
 from k8slab import __version__
 from k8slab.cli import authoring, cluster, diagnose, grading, jupyter, translations
 from k8slab.errors import K8sLabError
+from k8slab.terminal_escaping import escape, escaped_output
 
 
 def main(argv: Sequence[str] | None = None) -> int:
@@ -18,6 +20,11 @@ def main(argv: Sequence[str] | None = None) -> int:
         # In a pipe or file, Windows uses a legacy code page, which lacks some letters of names and paths.
         sys.stdout.reconfigure(errors="replace")
     arguments = _parser().parse_args(argv)
+    with escaped_output():
+        return _run(arguments)
+
+
+def _run(arguments: argparse.Namespace) -> int:
     try:
         return arguments.run(arguments) or 0
     except (K8sLabError, OSError) as error:
@@ -46,8 +53,17 @@ def _message(error: Exception) -> str:
     return error.line() if isinstance(error, K8sLabError) else f"error: {error}"
 
 
+class _Parser(argparse.ArgumentParser):
+    """A parser that escapes the arguments in its errors. Its help is not escaped, because argparse may colour it."""
+
+    def error(self, message: str) -> NoReturn:
+        super().error(escape(message))
+
+
 def _parser() -> argparse.ArgumentParser:
-    parser = argparse.ArgumentParser(prog="k8slab", description="Learn how Kubernetes works by running it in Jupyter.")
+    parser: argparse.ArgumentParser = _Parser(
+        prog="k8slab", description="Learn how Kubernetes works by running it in Jupyter."
+    )
     parser.add_argument("--version", action="version", version=f"k8slab {__version__}")
     parser.set_defaults(extra="", error_code=1)
     commands = parser.add_subparsers(metavar="COMMAND", required=True)

@@ -379,7 +379,9 @@ def _graded(found: list[Submission], settings: Settings, workers: int, template:
 def _progress(results: Iterator[Result], total: int) -> Iterator[Result]:
     from tqdm import tqdm
 
-    with tqdm(total=total, desc="grading", unit="notebook", file=sys.stderr) as bar:
+    from k8slab.terminal_escaping import unescaped
+
+    with tqdm(total=total, desc="grading", unit="notebook", file=unescaped(sys.stderr)) as bar:
         for result in results:
             bar.update()
             yield result

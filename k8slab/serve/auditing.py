@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import contextlib
 import os
+import re
 import sys
 import threading
 from pathlib import Path
@@ -26,6 +27,9 @@ if TYPE_CHECKING:
     from k8slab.serve.exchange import Exchange
 
 LONG_VERBS, LONG_SUBRESOURCES = ("watch", "proxy"), ("attach", "exec", "proxy", "log", "portforward")
+
+#: DEL and C1 in UTF-8. JSON allows them in a string, but the log may go to a terminal.
+_UNESCAPED = re.compile(rb"\x7f|\xc2[\x80-\x9f]")
 
 
 class FileLog:
@@ -50,7 +54,7 @@ class FileLog:
 
     def write(self, event: dict[str, Any]) -> None:
         """Write an event. If the write fails, the event is lost and the request continues (`--audit-log-mode`)."""
-        line = msgspec.json.encode(event) + b"\n"
+        line = _UNESCAPED.sub(lambda found: b"\\u%04x" % found[0][-1], msgspec.json.encode(event)) + b"\n"
         with self._lock, contextlib.suppress(OSError):
             if not self.closed:
                 os.write(self._file, line)

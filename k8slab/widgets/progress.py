@@ -10,6 +10,7 @@ from typing import Any
 from k8slab.i18n import _
 from k8slab.sim.clock import SECOND
 from k8slab.sim.duration import format_duration
+from k8slab.terminal_escaping import unescaped
 
 PATIENCE = 1.0
 """Seconds until the bar appears."""
@@ -121,11 +122,11 @@ class _NotebookBar(_Bar):
 class _TerminalBar(_Bar):
     def show(self, done: int, whole: int, is_open: bool = False) -> None:
         bar = "" if is_open else f"[{'#' * (24 * done // whole):24}] "
-        sys.stderr.write(f"\r{bar}{self._words(done, whole, is_open)} ({_('Ctrl-C stops here')})\x1b[K")
+        unescaped(sys.stderr).write(f"\r{bar}{self._words(done, whole, is_open)} ({_('Ctrl-C stops here')})\x1b[K")
         sys.stderr.flush()
 
     def end(self) -> None:
-        sys.stderr.write("\r\x1b[K")
+        unescaped(sys.stderr).write("\r\x1b[K")
         sys.stderr.flush()
 
 
