@@ -6,6 +6,7 @@ It shows only what an administrator could see.
 from __future__ import annotations
 
 import os
+import re
 from collections import defaultdict
 from collections.abc import Callable
 from dataclasses import replace
@@ -17,6 +18,7 @@ from k8slab.cluster.controlplane.expiry import server_expiry_error
 from k8slab.cluster.machine import MachineHandle
 from k8slab.diagnosis.findings import Finding, waiting
 from k8slab.diagnosis.graph import Key, key_of, read_graph
+from k8slab.diagnosis.secret_masking import SecretMask
 from k8slab.errors import K8sLabError
 from k8slab.i18n import _
 from k8slab.kubelet.host.node_answers import Host
@@ -92,6 +94,7 @@ class Observer:
         is_live: Whether programs, packets and machines can be examined. In a twin they are placeholders, and a mirror
             has none.
         is_trial: Whether the lab is a copy on which a fix is being tried. Every configured address is then tested.
+        mask: Hides the values of Secrets. Logs, warnings and the output of commands have already passed through it.
     """
 
     def __init__(self, lab: Subject, rule: Rule, target: Key | None = None) -> None:
@@ -99,6 +102,8 @@ class Observer:
         self._found: dict[Key, list[Finding]] = {}
         self._depth, self.is_trial = 0, False
         self.cache: dict[Any, Any] = {}
+        self.mask = SecretMask(self._cluster)
+        self._unmasked: dict[str, str] = {}
         self.is_live = bool(self._cluster.kubelets) and not self._cluster.cni.names.imported
         snapshot = self._cluster.snapshot()
         self.resources = self._cluster.server.scheme.all_resources()
@@ -142,7 +147,8 @@ class Observer:
     def warnings(self, obj: Any, *reasons: str) -> list[str]:
         """Return the messages of an object's Events with some reasons, or of all its warnings, newest first."""
         events = reversed(self._events.get(obj.metadata.uid, ()))
-        return [one.message or "" for one in events if (one.reason in reasons if reasons else one.type == "Warning")]
+        chosen = (one for one in events if (one.reason in reasons if reasons else one.type == "Warning"))
+        return [self.mask.report(one.message or "") for one in chosen]
 
     def log(self, pod: Any, container: str, previous: bool = False) -> list[str]:
         """Return the last lines of the log of a Pod's container."""
@@ -155,7 +161,13 @@ class Observer:
             text = kubelet.logs(namespace, pod, container, tail=30, previous=previous) if kubelet else ""
         except K8sLabError:
             return []
-        return [line.strip()[:400] for line in text.splitlines() if line.strip()]
+        lines = [(self.mask.log(line).strip()[:400], line) for line in text.splitlines() if line.strip()]
+        self._unmasked.update(lines)
+        return [masked for masked, _line in lines]
+
+    def unmasked(self, line: str) -> str:
+        """Return a log line with the values of Secrets, for a rule that searches it. Never quote the result."""
+        return self._unmasked.get(line, line).strip()[:400]
 
     def environment(self, pod: Any, container: str) -> dict[str, str]:
         """Return the variables of a running container, as ``kubectl exec -- env`` would print them."""
@@ -288,7 +300,8 @@ class Observer:
         """
         if self._scratch is not None:
             result = run(self._scratch, command)
-            return str(result.stdout + result.stderr)
+            mask = self.mask.log if re.search(r" (logs|exec) ", command) else self.mask.report
+            return mask(result.stdout + result.stderr)
         if not self._cluster.kubelets and command.startswith(("kubectl get ", "kubectl describe ")):
-            return str(run(self._lab, command).stdout)
+            return self.mask.report(run(self._lab, command).stdout)
         return None

@@ -192,6 +192,8 @@ class Explanation(Networked, Travel):
 
     def _latest_warning(self, finding: Finding) -> list[str]:
         """Quote the newest warning about the objects that show a finding's symptom, if there is one."""
+        from k8slab.diagnosis.secret_masking import SecretMask
+
         affected = {(key.kind, key.namespace, key.name) for key in finding.affected}
 
         def is_about(subject: Any) -> bool:
@@ -208,9 +210,9 @@ class Explanation(Networked, Travel):
             one for one in events if one.type == "Warning" and one.involvedObject and is_about(one.involvedObject)
         ]
         newest = sorted(warnings, key=lambda event: int(event.metadata.resourceVersion))[-1:]
-        text = _("Latest warning ({reason}): {message}")
+        text, mask = _("Latest warning ({reason}): {message}"), SecretMask(self.cluster)
         return [
-            text.format(reason=one.reason, message=shorten(one.message or "", 300, placeholder=" ..."))
+            text.format(reason=one.reason, message=shorten(mask.report(one.message or ""), 300, placeholder=" ..."))
             for one in newest
         ]
 

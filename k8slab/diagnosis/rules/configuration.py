@@ -83,7 +83,7 @@ def rewrite(template: Template, value: Value, text: str) -> list[str]:
 
 def blocked(template: Template, pod: Any, container: Any, status: Any) -> list[Finding]:
     """Explain why the kubelet does not create a container."""
-    view, message = template.view, field(status, "state.waiting.message", "")
+    view, message = template.view, template.view.mask.report(field(status, "state.waiting.message", ""))
     warnings = view.warnings(pod, "FailedMount", "FailedAttachVolume", "FailedCreatePodSandBox", "NetworkNotReady")
     reported, found = " ".join((message, *warnings)), list[Finding]()
     for reference in named_by(template.owner):

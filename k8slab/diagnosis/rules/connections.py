@@ -38,10 +38,10 @@ def outgoing(template: Template, pod: Any, stuck: Any = None, log: list[str] | N
             continue
         lines = view.log(pod, container.name) if log is None else log
         found += rbac.refused(template, pod, container, lines[-6:])
-        errors = [line for line in lines[-8:] if _ERROR.search(line)]
+        errors = [line for line in lines[-8:] if _ERROR.search(view.unmasked(line))]
         evidence = logs(pod, container.name, *(line[-50:] for line in errors[-2:]))
         for address in known if errors or stuck or template.is_asked or view.is_trial else ():
-            is_used = any(address.host in line for line in lines) or not address.value.name
+            is_used = any(address.host in view.unmasked(line) for line in lines) or not address.value.name
             if address.service in view.graph.objects or is_used or (template.is_asked and not stuck and not lines):
                 target = f"{address.host}:{address.port}" if address.port else address.host
                 symptom = _("the requests of `{name}` to `{address}` fail").format(
@@ -177,7 +177,7 @@ def _use(
     if backend is None or (is_ready(pod) and view.listeners(pod) and not view.responds_with_errors(pod)):
         return []
     server = Template(view, backend)
-    if not any(map(_LOGIN.search, errors)):
+    if not any(_LOGIN.search(view.unmasked(line)) for line in errors):
         return storage.moved_data(server)
     own = [one for one in variables(template, container) if _PASSWORD.search(one.name)]
     theirs = [one for each in server.spec.containers for one in variables(server, each) if _PASSWORD.search(one.name)]

@@ -8,6 +8,8 @@ from collections.abc import Callable
 from shlex import join
 from typing import Any, NamedTuple
 
+from msgspec import structs
+
 from k8slab.api import quantity
 from k8slab.diagnosis.commands import describe, fix, guess, logs
 from k8slab.diagnosis.fields import field
@@ -64,7 +66,8 @@ def explain(template: Template, pod: Any, container: Any, ended: Any) -> list[Fi
     view, name = template.view, container.name
     statuses = (*field(pod, "status.initContainerStatuses", ()), *field(pod, "status.containerStatuses", ()))
     is_running = any(one.name == name and field(one, "state.running") for one in statuses)
-    log = view.log(pod, name, previous=is_running) or (ended.message or "").splitlines()
+    ended = structs.replace(ended, message=view.mask.log(ended.message or ""))
+    log = view.log(pod, name, previous=is_running) or ended.message.splitlines()
     crash = Crash(template, pod, container, ended, template.at(name), log)
     return next(found for rule in _RULES if (found := rule(crash)))
 
