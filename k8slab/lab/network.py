@@ -28,7 +28,8 @@ class Networked(Objects):
         """Show the path of a request, hop by hop.
 
         DNS, kube-proxy's rules and NetworkPolicies apply as for a real request, but the cluster does not change. If one
-        of a Service's endpoints does not respond, the path to that endpoint is shown, with advice.
+        of a Service's endpoints does not respond, the path to that endpoint is shown. The lab's help policy decides
+        whether a fix is shown too.
 
         Args:
             source: A Pod (``"pod/client"``), a workload's newest Pod (``"deployment/web"``), a node
