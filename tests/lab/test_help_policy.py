@@ -14,6 +14,7 @@ import k8slab
 from k8slab import K8sLabError, Lab
 from k8slab.course import Exam
 from k8slab.course.shell import make_shell
+from k8slab.sim.deep_copy import Mould
 from k8slab.views.display import Display
 from k8slab.views.interactive import INTERACTIVE
 from k8slab.widgets import object_details
@@ -253,7 +254,7 @@ def test_an_exam_does_not_say_which_weight_would_win(ordinary):
 
 
 def copies(lab):
-    yield from (lab.fork(), lab.fork(at="1s"), copy.copy(lab), copy.deepcopy(lab))
+    yield from (lab.fork(), lab.fork(at="1s"), copy.copy(lab), copy.deepcopy(lab), Mould(lab).cast())
     branches, seen, other = Branches(lab), [], Lab(workers=1)
     yield branches[branches.fork(1)]
     yield lab.sweep(lambda fork, n: seen.append(fork), n=[1]).lab(0)
