@@ -50,7 +50,7 @@ def escaped_output() -> Iterator[None]:
     # Under pythonw.exe the streams are None, which `print` accepts.
     out, err = (stream and _Escaping(stream) for stream in (sys.stdout, sys.stderr))
     try:
-        with redirect_stdout(out), redirect_stderr(err):  # type: ignore[type-var]
+        with redirect_stdout(out), redirect_stderr(err):
             yield
     except Exception:
         sys.excepthook = lambda *error: traceback.print_exception(*error, file=_Escaping(sys.stderr))
