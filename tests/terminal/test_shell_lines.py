@@ -4,6 +4,8 @@ import pytest
 
 from k8slab import Lab
 
+COPY_CONFIG = "cp /etc/kubernetes/admin.conf own.config"
+
 
 @pytest.fixture(scope="module")
 def lab():
@@ -36,21 +38,20 @@ def told(lab, line):
         ("kubectl get deploy -o name\nkubectl get svc -o name", "deployment.apps/web\nservice/kubernetes\n"),
         ("kubectl get deploy\n  -o name", "deployment.apps/web\n"),
         ("cp /etc/hostname /tmp/copied; cat /tmp/copied", "control-plane-1\n"),
-        ("cp /etc/hostname /tmp/other", ""),
-        ("diff /etc/hostname /tmp/other", ""),
+        (("cp /etc/hostname /tmp/other", "diff /etc/hostname /tmp/other"), ""),
         ("TOKEN=$(kubectl create token default); kubectl config set-credentials me --token=$TOKEN --kubeconfig=my "
          "&& cp /etc/kubernetes/admin.conf own.config", 'User "me" set.\n'),
-        ("kubectl --kubeconfig=own.config get deploy -o name", "deployment.apps/web\n"),
-        ("kubectl get deploy -o name --kubeconfig own.config", "deployment.apps/web\n"),
-        ("alias k=kubectl", ""),
-        ("k get deploy -o name", "deployment.apps/web\n"),
-        ("named() { kubectl get \"$1\" -o name; }", ""),
-        ("named deploy", "deployment.apps/web\n"),
+        ((COPY_CONFIG, "kubectl --kubeconfig=own.config get deploy -o name"), "deployment.apps/web\n"),
+        ((COPY_CONFIG, "kubectl get deploy -o name --kubeconfig own.config"), "deployment.apps/web\n"),
+        (("alias k=kubectl", "k get deploy -o name"), "deployment.apps/web\n"),
+        (("named() { kubectl get \"$1\" -o name; }", "named deploy"), "deployment.apps/web\n"),
         ("echo '{\"kind\": \"List\", \"apiVersion\": \"v1\", \"items\": []}' | kubectl apply -f - ; echo $?", None),
     ],
 )  # fmt: skip
 def test_a_line_does_what_it_does_in_a_shell(lab, line, said):
-    assert said is None or told(lab, line) == said
+    *earlier, last = [line] if isinstance(line, str) else line
+    assert [told(lab, one) for one in earlier] == [""] * len(earlier)
+    assert said is None or told(lab, last) == said
 
 
 def test_what_one_line_writes_or_sets_the_next_one_finds(lab, tmp_path, monkeypatch):
