@@ -7,11 +7,13 @@ LEARNER := $(VENV)/.learner
 DOCS := $(VENV)/.docs
 PIP := $(BIN)/python -m pip install --disable-pip-version-check --constraint constraints.txt
 WORKERS ?= 2
+# By default xdist starts files with few tests last, and those are the slow ones.
+PYTEST := $(BIN)/python -m pytest -n $(WORKERS) --dist loadfile --no-loadscope-reorder
 FRONTEND := $(BIN)/python frontend/build.py --install-node
 # Installing builds the front end and copies the JupyterLab extension, so a change to it installs again.
 SOURCES := pyproject.toml constraints.txt frontend/package-lock.json $(wildcard frontend/src/*.* frontend/src/*/*.* k8slab/widgets/static/*)
 
-.PHONY: lab demo docs reference pictures lite lite-serve test thorough quick oldest conformance windows bench lint format clean
+.PHONY: lab demo docs reference pictures lite lite-serve test-tools test integration thorough thorough-solutions thorough-lessons thorough-browser quick oldest conformance windows bench lint format clean
 
 lab: $(LEARNER)  ## JupyterLab on a fresh copy of the course
 	$(BIN)/k8slab lab
@@ -35,15 +37,33 @@ lite: docs  ## the whole course as a site that runs in a browser alone: dist/lit
 lite-serve: lite  ## look at it
 	PYTHONPATH=. .venv-lite/bin/python -m lite.serve dist/lite
 
-# By default xdist starts files with few tests last, and those are the slow browser tests.
 # Many tests start Python. Where PYTHONDONTWRITEBYTECODE is set, each would compile the whole package again.
-test: $(STAMP)  ## all tests
+test-tools: $(STAMP)
 	$(FRONTEND) --tools
 	$(BIN)/python -m compileall -q -j $(WORKERS) k8slab
-	$(BIN)/python -m pytest -n $(WORKERS) --dist loadfile --no-loadscope-reorder
 
-thorough:  ## all tests, with every case where `make test` takes a sample
-	K8SLAB_THOROUGH=1 $(MAKE) test
+# Playwright keeps an event loop running, so browser tests get processes of their own.
+test: test-tools  ## the quick tests, each lesson and reference solution, and three journeys in a browser
+	$(PYTEST) -m 'not browser and not integration and not thorough'
+	$(PYTEST) -m journey tests/browser
+
+integration: test-tools  ## real clients, the built package, the browser site and the other browser tests
+	$(PYTEST) -m 'integration and not thorough'
+	$(PYTEST) -m 'not journey and not thorough' tests/lite tests/browser
+
+thorough: test integration thorough-solutions thorough-lessons thorough-browser oldest  ## everything
+
+thorough-solutions thorough-lessons thorough-browser: export K8SLAB_THOROUGH = 1
+
+thorough-solutions: test-tools  ## every sample solution and kind of incident
+	$(PYTEST) --dist load tests/grader/test_rubrics.py tests/course/test_exam_tasks.py tests/course/incidents/test_kinds.py
+
+thorough-lessons: test-tools  ## every lesson with wrong answers and in the terminal, and some in Chinese
+	$(PYTEST) --dist load -m thorough tests/notebooks tests/locales
+
+thorough-browser: test-tools  ## the site's long journeys, every slide, and everything offline
+	$(PYTEST) -m thorough tests/lite
+	$(PYTEST) tests/lite/test_offline.py tests/browser/test_present.py
 
 # pytest exits with 5 if the folders hold only slow tests.
 quick: $(STAMP)  ## the test folders of the changed files, or of FILES, without slow and browser tests

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from pathlib import Path
 
 from benchmarks.measure import Figure, cpu
 from k8slab import Lab
+from tests.shared_data import SHARED
 
 #: Google's demo application is not part of this project. Without its manifest, its figures are left out.
-BOUTIQUE = Path(__file__).parents[2] / "shared" / "manifests" / "online-boutique.yaml"
+BOUTIQUE = SHARED / "manifests" / "online-boutique.yaml"
 NODES, DEPLOYMENTS, REPLICAS = 100, 100, 30
 
 

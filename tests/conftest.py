@@ -10,7 +10,7 @@ import pytest
 from k8slab import i18n
 from k8slab.runtime import crash
 from k8slab.sim import gc_tuning
-from tests import lock_guard
+from tests import lock_guard, tiers
 
 os.environ[crash.SWITCH] = "1"  # for the processes that tests start, too
 
@@ -51,7 +51,8 @@ def _language_is_reset():
     i18n.set_language(None)
 
 
-def pytest_configure():
+def pytest_configure(config):
+    config.pluginmanager.register(tiers)
     lock_guard.install()
     gc.set_threshold(gc_tuning.SELDOM)
 

@@ -1,4 +1,4 @@
-"""The samples of expensive cases that `make test` runs to fit into CI's time. `make thorough` runs all cases."""
+"""The samples of expensive cases that CI runs to fit into its time. `make thorough` runs all cases."""
 
 import os
 

@@ -1,17 +1,18 @@
-"""Reads the recordings of a real API server; their folder lies beside the repository."""
+"""Reads the recordings of a real API server."""
 
 import json
-from pathlib import Path
 
 import pytest
 
-FOLDER = Path(__file__).parents[2] / ".." / "shared" / "golden" / "api"
+from tests.shared_data import MISSING, SHARED
+
+FOLDER = SHARED / "golden" / "api"
 
 
 def records(*files):
     """All recorded requests of some files; the test is skipped if there are none on this machine."""
     if not FOLDER.is_dir():
-        pytest.skip("no recordings of the API server beside the repository", allow_module_level=True)
+        pytest.skip(MISSING, allow_module_level=True)
     return [json.loads(line) for name in files for line in (FOLDER / f"{name}.jsonl").read_text().splitlines()]
 
 

@@ -1,7 +1,6 @@
 """Decoding and encoding: nothing is lost, and what is wrong is said in Kubernetes' words."""
 
 import json
-from pathlib import Path
 
 import pytest
 import yaml
@@ -16,8 +15,9 @@ from k8slab.api.unstructured import Unstructured
 from k8slab.api.wire import to_wire
 from k8slab.errors import quote
 from tests.api.recordings import records
+from tests.shared_data import MISSING, SHARED
 
-MANIFESTS = sorted((Path(__file__).parents[2] / ".." / "shared" / "manifests").glob("*.yaml"))
+MANIFESTS = sorted((SHARED / "manifests").glob("*.yaml"))
 
 
 def without_types_of_claims(data):
@@ -31,7 +31,7 @@ def without_types_of_claims(data):
 @pytest.mark.parametrize("path", MANIFESTS or [None], ids=lambda path: path.name if path else "absent")
 def test_real_manifests_survive(path):
     if path is None:
-        pytest.skip("no manifests beside the repository")
+        pytest.skip(MISSING)
     text = path.read_text()
     plain = [document for document in yaml.safe_load_all(text) if document]
     objects = codec.decode_yaml(text)

@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
 
 from tests.golden import api
+from tests.shared_data import MISSING, SHARED
 
-FOLDER = Path(__file__).parents[2] / ".." / "shared" / "golden" / "api"
+FOLDER = SHARED / "golden" / "api"
 EQUAL = (
     "accept",
     "auth",
@@ -33,6 +32,6 @@ EQUAL = (
 @pytest.mark.parametrize("group", EQUAL)
 def test_answers_equal_the_recorded_ones(group: str, capsys: pytest.CaptureFixture[str]) -> None:
     if not FOLDER.is_dir():
-        pytest.skip(f"no recordings in {FOLDER}")
+        pytest.skip(MISSING)
     code = api.main(FOLDER, group)
     assert code == 0, capsys.readouterr().out

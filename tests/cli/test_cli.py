@@ -6,7 +6,6 @@ import re
 import subprocess
 import sys
 from html.parser import HTMLParser
-from pathlib import Path
 
 import pytest
 
@@ -15,8 +14,9 @@ from k8slab.cli import main
 from k8slab.demo.scenario_player import perform
 from k8slab.demo.story import tell
 from k8slab.lab.scenario import find
+from tests.shared_data import MISSING, SHARED
 
-SHARED = Path(__file__).parents[2] / ".." / "shared" / "manifests"
+MANIFESTS = SHARED / "manifests"
 
 
 class Links(HTMLParser):
@@ -109,9 +109,9 @@ def test_the_same_seed_tells_the_same_story():
 
 @pytest.mark.parametrize("name", ["guestbook", "online-boutique", "voting-app"])
 def test_real_applications_live_through_it(name, capsys):
-    path = SHARED / f"{name}.yaml"
+    path = MANIFESTS / f"{name}.yaml"
     if not path.is_file():
-        pytest.skip(f"needs ../shared/manifests/{name}.yaml beside the repository")
+        pytest.skip(MISSING)
     assert main(["demo", "-f", str(path)]) == 0
     assert "Desired equals actual again." in capsys.readouterr().out
 

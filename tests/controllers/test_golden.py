@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
 
 from tests.golden.controllers import best
 from tests.golden.controllers.recording import load
+from tests.shared_data import MISSING, SHARED
 
-FOLDER = Path(__file__).parents[2] / ".." / "shared" / "golden" / "controllers"
+FOLDER = SHARED / "golden" / "controllers"
 SCENARIOS = {
     "deployment": ("deploy-create", "recreate", "revision-history", "min-ready-seconds", "deploy-pod-deleted"),
     "replicaset": ("rs-adopts", "rs-adopts-too-many", "rs-release", "rs-failed-pods"),
@@ -27,7 +26,7 @@ SCENARIOS = {
 }
 
 
-@pytest.mark.skipif(not FOLDER.is_dir(), reason="no recordings beside the repository")
+@pytest.mark.skipif(not FOLDER.is_dir(), reason=MISSING)
 @pytest.mark.parametrize(("area", "name"), [(area, name) for area, names in SCENARIOS.items() for name in names])
 def test_recorded_timelines_are_reproduced(area: str, name: str):
     recorded = next(scenario for scenario in load(FOLDER / f"{area}.jsonl") if scenario.name == name)

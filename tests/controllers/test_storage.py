@@ -1,6 +1,5 @@
 from __future__ import annotations
 
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -10,6 +9,7 @@ from k8slab.api.codec import from_dict
 from k8slab.client import Client
 from k8slab.controllers import StorageDrivers
 from tests.controllers.lab import Lab
+from tests.shared_data import MISSING, SHARED
 
 REQUEST = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
 
@@ -161,9 +161,9 @@ def test_a_crashed_driver_catches_up():
 
 
 def test_cassandra_of_the_tutorial_runs():
-    manifest = Path(__file__).parents[2] / ".." / "shared" / "manifests" / "cassandra.yaml"
+    manifest = SHARED / "manifests" / "cassandra.yaml"
     if not manifest.exists():
-        pytest.skip("no shared manifests beside the repository")
+        pytest.skip(MISSING)
     lab = k8slab.Lab(workers=3, seed=7)
     lab.apply(manifest.read_text())
     lab.run("180s")

@@ -1,7 +1,6 @@
 """What the demo does for manifests that take something for granted."""
 
 import io
-from pathlib import Path
 
 import pytest
 
@@ -12,8 +11,9 @@ from k8slab.demo.application import Application
 from k8slab.demo.manifests import gather
 from k8slab.demo.worker_sizing import fitting, told
 from k8slab.errors import K8sLabError
+from tests.shared_data import MISSING, SHARED
 
-CHARTS = Path(__file__).parents[2] / ".." / "shared" / "manifests" / "charts"
+CHARTS = SHARED / "manifests" / "charts"
 CRD = """
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
@@ -99,7 +99,7 @@ def test_the_demo_sees_to_all_of_that(tmp_path, capsys):
 def test_charts_run(name, capsys):
     path = CHARTS / f"{name}.yaml"
     if not path.is_file():
-        pytest.skip(f"needs ../shared/manifests/charts/{name}.yaml beside the repository")
+        pytest.skip(MISSING)
     assert main(["demo", "-f", str(path)]) == 0
     assert "Desired equals actual again." in capsys.readouterr().out
 
@@ -107,7 +107,7 @@ def test_charts_run(name, capsys):
 def test_an_ingress_can_be_made_once_its_controller_runs():
     path = CHARTS / "ingress-nginx.yaml"
     if not path.is_file():
-        pytest.skip("needs ../shared/manifests/charts/ingress-nginx.yaml beside the repository")
+        pytest.skip(MISSING)
     lab = Lab(workers=2)
     lab.kubectl("create namespace ingress-nginx", echo=False)
     lab.kubectl("apply -f -", path.read_text(encoding="utf-8"), echo=False)

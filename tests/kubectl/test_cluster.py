@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
 
 from k8slab.lab import Lab
+from tests.shared_data import MISSING, SHARED
 
-RECORDINGS = Path(__file__).parents[2] / ".." / "shared" / "golden" / "kubectl"
+RECORDINGS = SHARED / "golden" / "kubectl"
 ALIKE = ("create-errors", "cronjob", "delete", "drain", "events", "label-annotate", "quota-limits", "statefulset")
 
 
@@ -75,7 +74,7 @@ def test_describe_shows_events_of_the_pod(lab):
     assert "Successfully assigned default/web-" in call(lab, f"{several} --show-events").stdout
 
 
-@pytest.mark.skipif(not RECORDINGS.is_dir(), reason="the recordings of the real kubectl are not beside the repository")
+@pytest.mark.skipif(not RECORDINGS.is_dir(), reason=MISSING)
 @pytest.mark.parametrize("case", ALIKE)
 def test_recorded_sessions_come_out_alike(case):
     from tests.golden.kubectl import cases, differences, replay

@@ -2,17 +2,16 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
 
 from tests.golden.scheduler import Replay, scenarios
+from tests.shared_data import MISSING, SHARED
 
-FOLDER = Path(__file__).parents[2] / ".." / "shared" / "golden" / "scheduler"
+FOLDER = SHARED / "golden" / "scheduler"
 
 
 @pytest.mark.slow
-@pytest.mark.skipif(not FOLDER.is_dir(), reason="needs the recordings in ../shared/golden/scheduler")
+@pytest.mark.skipif(not FOLDER.is_dir(), reason=MISSING)
 def test_every_recorded_decision_is_made_again():
     different = {scenario["id"]: found for scenario in scenarios(FOLDER, ()) if (found := Replay(scenario).play())}
     assert not different

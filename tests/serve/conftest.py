@@ -12,10 +12,11 @@ import tempfile
 import time
 import zlib
 from collections.abc import Iterator
-from pathlib import Path
 from typing import Any, NamedTuple
 
 import pytest
+
+from tests.shared_data import SHARED
 
 pytest.importorskip("uvicorn", reason="the extra `serve` is not installed")
 pytest.importorskip("cryptography", reason="the extra `serve` is not installed")
@@ -24,7 +25,7 @@ from k8slab.api.request import UserInfo
 from k8slab.cluster.cluster import Cluster
 from k8slab.serve.server import Server
 
-MANIFESTS = Path(__file__).parents[2] / ".." / "shared" / "manifests"
+MANIFESTS = SHARED / "manifests"
 ALICE = UserInfo(name="alice", groups=("developers", "system:authenticated"))
 
 

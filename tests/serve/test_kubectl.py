@@ -220,7 +220,7 @@ def test_namespaces_end(kubectl: Kubectl, call: Caller) -> None:
 def test_applications_run(kubectl: Kubectl, name: str) -> None:
     file = MANIFESTS / f"{name}.yaml"
     if not file.exists():
-        pytest.skip(f"{file} is not there")
+        pytest.skip(f"{file} is not there: set K8SLAB_SHARED (see CONTRIBUTING.md)")
     kubectl(f"create namespace app-{name}")
     kubectl(f"apply -n app-{name} -f {file}", timeout=120)
     deadline = time.monotonic() + 60

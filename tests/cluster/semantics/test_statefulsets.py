@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
 
-CASSANDRA = Path(__file__).parents[4] / "shared" / "manifests" / "cassandra.yaml"
+from tests.shared_data import MISSING, SHARED
+
+CASSANDRA = SHARED / "manifests" / "cassandra.yaml"
 SET = """apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: db}
@@ -44,7 +44,7 @@ def test_other_names_are_not(lab):
     assert output.stderr == f'The StatefulSet "db" is invalid: {problem}\n'
 
 
-@pytest.mark.skipif(not CASSANDRA.exists(), reason="the shared manifests are not here")
+@pytest.mark.skipif(not CASSANDRA.exists(), reason=MISSING)
 def test_cassandra_is_taken(lab, kubectl):
     printed = kubectl(f"apply -f {CASSANDRA}")
     assert "statefulset.apps/cassandra created" in printed

@@ -1,0 +1,68 @@
+"""The markers by which the Makefile selects tests, and the summary of what a run has skipped."""
+
+import os
+import shutil
+from collections import Counter
+from pathlib import Path
+
+import pytest
+
+from tests.browser.jupyter import CHROMIUM
+from tests.shared_data import MISSING, SHARED
+
+#: The tests of each marker, as beginnings of their IDs below `tests/`. pyproject.toml describes the markers.
+MARKED = {
+    "journey": (
+        "browser/test_dock.py::test_the_first_lesson_shows_the_deleted_pod_and_its_replacement",
+        "browser/test_home.py::test_a_learner_goes_from_home_through_a_lesson_and_back",
+        "browser/test_workbench.py::test_dead_scheduler_is_solved_in_the_workbench",
+    ),
+    "integration": (
+        "cli/test_installed.py",
+        "comparison/",
+        "course/incidents/test_kinds.py",
+        "docs/test_site.py",
+        "grader/test_dask.py",
+        "real_cluster/test_real_cluster.py",
+        "serve/",
+    ),
+    "thorough": (
+        "lite/test_language.py",
+        "lite/test_practice.py",
+        "lite/test_workbench.py",
+        "locales/test_chinese.py::test_the_first_lesson_of_each_part_runs_under_papermill",
+        "notebooks/test_lessons.py::test_every_cell_can_be_run_twice_after_wrong_answers",
+        "notebooks/test_pasted_commands.py",
+    ),
+}
+
+
+def missing_tools():
+    """Return a line for each absent tool without which many tests are skipped or not collected."""
+    tools = {
+        f"needs Chromium at {CHROMIUM}: install it, or set CHROMIUM": Path(CHROMIUM).exists(),
+        "needs kubectl on the PATH: install it": shutil.which("kubectl"),
+        MISSING: SHARED.is_dir(),
+    }
+    return [line for line, is_there in tools.items() if not is_there]
+
+
+def pytest_sessionstart():
+    if os.environ.get("CI") and (missing := missing_tools()):
+        raise pytest.UsageError(f"CI {'; '.join(missing)}")
+
+
+def pytest_itemcollected(item):
+    for marker, beginnings in MARKED.items():
+        if item.nodeid.removeprefix("tests/").startswith(beginnings):
+            item.add_marker(marker)
+
+
+def pytest_terminal_summary(terminalreporter):
+    skipped = terminalreporter.stats.get("skipped", ())
+    reasons = Counter(report.longrepr[2].removeprefix("Skipped: ") for report in skipped)
+    lines = [f"{count} skipped: {reason}" for reason, count in reasons.most_common(8)]
+    lines += [f"A whole run {line}." for line in missing_tools()]
+    if lines:
+        terminalreporter.section("not run")
+        terminalreporter.line("\n".join(lines))
