@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import os
 import sys
 import time  # noqa: TID251 - a lock expires in real time
 from collections.abc import Callable, Iterator
@@ -12,6 +11,7 @@ from itertools import count
 from pathlib import Path
 from typing import Any
 
+from k8slab.course.atomic_write import write_atomically
 from k8slab.i18n import N_, _
 
 DAMAGED = N_(
@@ -78,15 +78,8 @@ class RecordFile:
             print(_(NOT_SAVED).format(file=self.path, reason=error.strerror), file=sys.stderr)
 
     def _write(self, table: dict[str, Any]) -> None:
-        beside = self.path.with_suffix(".new")
         text = json.dumps(table | {FORMAT_KEY: FORMAT}, indent=1, sort_keys=True)
-        beside.write_text(text + "\n", encoding="utf-8")
-        # Windows refuses to replace a file while another process, such as the home page's server, is reading it.
-        for _attempt in range(20):
-            with suppress(PermissionError):
-                return os.replace(beside, self.path)
-            time.sleep(_PAUSE)
-        return os.replace(beside, self.path)
+        write_atomically(self.path, f"{text}\n".encode())
 
     def _load(self) -> tuple[dict[str, Any], bool]:
         """Return the valid entries, and whether the file holds anything else. Warn of a newer format, and raise."""
