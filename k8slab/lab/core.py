@@ -5,12 +5,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from functools import cached_property
 from typing import TYPE_CHECKING, Any, Self
 
 from k8slab.cluster.cluster import Cluster
 from k8slab.cluster.extensions.methods import LearnersCode
 from k8slab.cluster.history import History
-from k8slab.diagnosis.help_policy import HelpPolicy
 from k8slab.kubectl.kubeconfig_storage import own
 from k8slab.lab.naming import CommandError
 from k8slab.lazy import lazy_imports
@@ -31,6 +31,7 @@ if TYPE_CHECKING:
     from k8slab.cluster.faults.injection import Faults
     from k8slab.cluster.metrics.adapter import Adapter
     from k8slab.cluster.registry import Registry
+    from k8slab.diagnosis.help_policy import HelpPolicy
     from k8slab.lab.etcd import Etcd
     from k8slab.lab.recorder import Recorder
     from k8slab.serve.server import Server
@@ -46,14 +47,18 @@ class Core(LearnersCode):
     keyboard: Any = None
     """The source of input for interactive commands (`kubectl.terminal.Keyboard`), or None if there is none."""
 
-    _help = HelpPolicy()
-    """The policy through which all hints, advice and diagnoses pass."""
-
     _credential_files: tuple[str, ...] = ()
     """The real certificate and key files that the user has named in kubectl commands."""
     _recorder: Recorder | None = None
     _commands: Any = None
     """The log of commands that an incident keeps for its post-mortem (`course.incidents.commands.CommandLog`)."""
+
+    @cached_property
+    def _help(self) -> HelpPolicy:
+        """The policy through which all hints, advice and diagnoses pass. A lab that gives none does not import it."""
+        from k8slab.diagnosis.help_policy import HelpPolicy
+
+        return HelpPolicy()
 
     def _begin(self, cluster: Cluster) -> None:
         self.cluster = cluster

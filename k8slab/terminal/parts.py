@@ -29,9 +29,11 @@ class Lab(Protocol):
     contexts: Any
     keyboard: Any
     playing: bool
-    _help: HelpPolicy
     _credential_files: tuple[str, ...]
     background: dict[str, Background]
+
+    @property
+    def _help(self) -> HelpPolicy: ...
 
     @property
     def client(self) -> Client: ...
