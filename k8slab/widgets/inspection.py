@@ -56,7 +56,7 @@ class Inspection:
         revision = found.metadata.resourceVersion if found is not None else repr(made)
         causes = self._causes
         # The rules read logs and machines, of which there is no past.
-        is_diagnosed = found is not None and time is None and self._lab._help.gives_hints
+        is_diagnosed = found is not None and time is None and getattr(self._lab, "hints_enabled", False)
         if not changed_only or self.is_outdated:
             self._diagnose(found if is_diagnosed else None)
         if changed_only and revision == self._told and causes == self._causes:
