@@ -109,6 +109,18 @@ def key_of(obj: Any) -> Key:
     return Key(obj.kind, obj.metadata.namespace or "", obj.metadata.name)
 
 
+def workload_of(pod: Any) -> str:
+    """Return a name for a Pod's workload that stays the same when the Pod is replaced or rolled out."""
+    meta = pod.metadata
+    owner = next((ref for ref in meta.ownerReferences or () if ref.controller and ref.kind != "Node"), None)
+    if owner is None:
+        return f"pod/{meta.namespace}/{meta.name}"
+    suffix = f"-{(meta.labels or {}).get('pod-template-hash')}"
+    if owner.kind == "ReplicaSet" and owner.name.endswith(suffix):
+        return f"deployment/{meta.namespace}/{owner.name.removesuffix(suffix)}"
+    return f"{owner.kind.lower()}/{meta.namespace}/{owner.name}"
+
+
 def named_by(obj: Any) -> Iterator[Reference]:
     """Yield the references that an object makes by name."""
     paths = _NAMES.get(obj.kind, {})

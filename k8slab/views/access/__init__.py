@@ -7,9 +7,9 @@ from typing import Any
 
 from k8slab.apiserver.authorization import Attributes
 from k8slab.apiserver.rbac.authorizer import MASTERS
+from k8slab.diagnosis.behaviour.rbac import ACCOUNT, COMMON, GROUP, VERBS, Answer, Binding, Policy, Subject, Target
 from k8slab.i18n import _
 from k8slab.views import matrix
-from k8slab.views.access.model import ACCOUNT, COMMON, GROUP, VERBS, Answer, Binding, Policy, Subject, Target
 from k8slab.views.display import Display
 from k8slab.views.frame import columns, details, esc
 from k8slab.views.interactive import ViewInput, button, field, menu

@@ -9,6 +9,7 @@ from itertools import combinations
 from types import MappingProxyType
 from typing import Any
 
+from k8slab.diagnosis.graph import workload_of as workload_of
 from k8slab.i18n import _, ngettext
 from k8slab.views.diagram.model import (
     BAD,
@@ -81,18 +82,6 @@ def traffic_diagram(
     by_head = {boxes[0].name: boxes for boxes in cards}
     placed = [Card(by_head[head], its) for head, its in columns.items()]
     return Diagram(_("Traffic"), placed, links, _note(len(services), hidden), CARD_WIDTH)
-
-
-def workload_of(pod: Any) -> str:
-    """Return a name for a Pod's workload that stays the same when the Pod is replaced or rolled out."""
-    meta = pod.metadata
-    owner = next((ref for ref in meta.ownerReferences or () if ref.controller and ref.kind != "Node"), None)
-    if owner is None:
-        return name_of(pod)
-    suffix = f"-{(meta.labels or {}).get('pod-template-hash')}"
-    if owner.kind == "ReplicaSet" and owner.name.endswith(suffix):
-        return f"deployment/{meta.namespace}/{owner.name.removesuffix(suffix)}"
-    return f"{owner.kind.lower()}/{meta.namespace}/{owner.name}"
 
 
 def _groups(

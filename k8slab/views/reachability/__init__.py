@@ -8,20 +8,21 @@ from typing import Any
 import yaml
 
 from k8slab.api.codec import to_dict
+from k8slab.diagnosis.behaviour import reachability as model
+from k8slab.diagnosis.behaviour.reachability import DNS, INTERNET, Column, Probe, Workload
 from k8slab.diagnosis.findings import as_sentence
 from k8slab.errors import K8sLabError
 from k8slab.i18n import _, translate_engine
 from k8slab.network.hops import Hop
 from k8slab.sim.clock import SECOND
 from k8slab.views import matrix
+from k8slab.views.diagram.traffic import named_services
 from k8slab.views.display import Display
 from k8slab.views.frame import columns, details, esc, fit_name, text_width
 from k8slab.views.interactive import ViewInput, field, menu
 from k8slab.views.matrix import Mark, tone
 from k8slab.views.packet import journey_html, journey_text
 from k8slab.views.panel import bold, div, line, panel, span
-from k8slab.views.reachability import model
-from k8slab.views.reachability.model import DNS, INTERNET, Column, Probe, Workload
 
 #: The matrix has at most this many clients and destinations.
 MAX_ROWS, MAX_COLUMNS = 20, 24
@@ -86,7 +87,7 @@ def _draw(view: ViewInput, cluster: Any) -> Display:
     prober = model.Prober(cluster, view.policy)
     cells = {(row.key, head.key): prober.probes(row, head) for row in rows for head in heads}
     outcomes = {(row.key, head.key): model.outcome(row, cells[row.key, head.key]) for row in rows for head in heads}
-    needed = model.configured(rows, heads, services)
+    needed = configured(rows, heads, services)
     row, head = _chosen(view.detail, rows, heads, outcomes, needed)
     names = _names(everything)
     notes = [_("Up to {n} Pods of each workload are tested.").format(n=model.MAX_PODS)] * any(
@@ -110,6 +111,18 @@ def _draw(view: ViewInput, cluster: Any) -> Display:
         controls += div("heading", esc(explained.partition("\n")[0]))
     html = panel(controls, div("columns", left, card), css=matrix.CSS + _CSS, theme=view.theme)
     return Display("\n".join(lines), html, outcomes)
+
+
+def configured(clients: list[Workload], columns: list[Column], services: Any) -> set[tuple[str, str]]:
+    """Return the cells that the applications need: a client's variables or command name a Service for the port."""
+    by_name = {f"service/{one.metadata.namespace}/{one.metadata.name}": one for one in services}
+    return {
+        (client.key, column.key)
+        for client in clients
+        for name in named_services(client.pods[0], by_name)
+        for column in columns
+        if column.workload and (column.port, column.protocol) in model.target_ports(by_name[name], column.workload)
+    }
 
 
 def _controls(view: ViewInput, offered: list[Column], has_filter: bool) -> str:

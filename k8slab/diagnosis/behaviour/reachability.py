@@ -7,13 +7,12 @@ from itertools import product
 from typing import Any, NamedTuple
 
 from k8slab.api.podphase import is_terminal
-from k8slab.diagnosis.graph import selector_of
+from k8slab.diagnosis.graph import selector_of, workload_of
 from k8slab.diagnosis.help_policy import HelpPolicy
 from k8slab.network.hops import REACHED, Hop
 from k8slab.network.request_trace import Journey, follow
 from k8slab.runtime import queries
 from k8slab.runtime.dns import OUTSIDE
-from k8slab.views.diagram.traffic import named_services, workload_of
 
 ARRIVES, IGNORED, DENIED, CLOSED, LOST, SOME, ITSELF, DOWN = (
     "arrives ignored denied closed lost some itself down".split()
@@ -118,7 +117,7 @@ def _sample(pods: list[Any]) -> list[Any]:
 def columns_of(workload: Workload, services: Any) -> Iterator[Column]:
     """Yield a workload's ports: those that it declares, that its Services forward to, or that it listens on."""
     ports = [(one.containerPort, one.protocol or "TCP") for pod in workload.pods for one in _declared(pod)]
-    ports += [port for service in services for port in _target_ports(service, workload)]
+    ports += [port for service in services for port in target_ports(service, workload)]
     own = (one for one in workload.workers if not one.pod.spec.hostNetwork)
     ports += [(one.port, "TCP") for worker in own for one in worker.ask(queries.Ports())]
     for port, protocol in sorted(list(dict.fromkeys(ports))[:MAX_PORTS]):
@@ -131,19 +130,7 @@ def _declared(pod: Any) -> list[Any]:
     ]
 
 
-def configured(clients: list[Workload], columns: list[Column], services: Any) -> set[tuple[str, str]]:
-    """Return the cells that the applications need: a client's variables or command name a Service for the port."""
-    by_name = {f"service/{one.metadata.namespace}/{one.metadata.name}": one for one in services}
-    return {
-        (client.key, column.key)
-        for client in clients
-        for name in named_services(client.pods[0], by_name)
-        for column in columns
-        if column.workload and (column.port, column.protocol) in _target_ports(by_name[name], column.workload)
-    }
-
-
-def _target_ports(service: Any, workload: Workload) -> list[tuple[int, str]]:
+def target_ports(service: Any, workload: Workload) -> list[tuple[int, str]]:
     """Return the ports of a workload, with their protocols, to which a Service forwards."""
     selector = selector_of(service) if service.metadata.namespace == workload.namespace else None
     if selector is None or not any(selector.matches(pod.metadata.labels) for pod in workload.pods):
