@@ -21,7 +21,6 @@ import re
 import shlex
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
-from itertools import product
 from typing import TYPE_CHECKING, Any
 
 from k8slab.api.podphase import is_terminal
@@ -38,6 +37,7 @@ from k8slab.course.check import Case, Failed
 from k8slab.course.equivalence import is_image as is_image
 from k8slab.course.equivalence import runs_all_year as runs_all_year
 from k8slab.course.equivalence import same_schedule as same_schedule
+from k8slab.diagnosis.behaviour import requests
 from k8slab.views.state import is_ready as is_ready
 
 if TYPE_CHECKING:
@@ -47,8 +47,6 @@ if TYPE_CHECKING:
 _TAG = re.compile(r"<head>.*?</head>|<[^>]*>", re.DOTALL)
 #: The number of requests that reaches every backend of a route that splits its traffic by weight.
 _SPLIT_SAMPLES = 100
-#: A path that is neither a regular expression nor special to a shell.
-_PLAIN_PATH = re.compile(r"/[\w./-]*")
 
 
 def pods(lab: Lab, selector: str = "", namespace: str = "default", ready: bool = False) -> list[Any]:
@@ -243,28 +241,19 @@ def routed_paths(lab: Lab) -> list[tuple[str, str]]:
 
     A wildcard, or a rule without a host, gives a made-up host.
     """
-    found = [
-        (rule.host, one.path)
-        for ingress in lab.list("ingresses")
-        for rule in ingress.spec.rules or ()
-        for one in (rule.http.paths if rule.http else ())
-    ]
-    for spec in _route_specs(lab):
-        matches = [one for rule in spec.get("rules") or () for one in rule.get("matches") or [{"path": None}]]
-        found += product(spec.get("hostnames") or ("",), [(one.get("path") or {}).get("value") for one in matches])
-    pairs = (((host or "*.example.org").replace("*", "other"), path or "/") for host, path in found)
-    return [(host, path) for host, path in dict.fromkeys(pairs) if _PLAIN_PATH.fullmatch(path)]
+    objects = (*lab.list("ingresses"), *_http_routes(lab))
+    return list(dict.fromkeys((route.host, route.path) for one in objects for route in requests.routes(one)))
 
 
 def requests_needed(lab: Lab) -> int:
     """Return how many requests show every answer for a URL: one, unless an HTTPRoute splits traffic by weight."""
-    rules = (rule for spec in _route_specs(lab) for rule in spec.get("rules") or ())
+    rules = (rule for route in _http_routes(lab) for rule in (route.spec or {}).get("rules") or ())
     return _SPLIT_SAMPLES if any(len(rule.get("backendRefs") or ()) > 1 for rule in rules) else 1
 
 
-def _route_specs(lab: Lab) -> list[Any]:
+def _http_routes(lab: Lab) -> list[Any]:
     is_installed = find(lab, "customresourcedefinitions", "httproutes.gateway.networking.k8s.io", None)
-    return [route.spec or {} for route in lab.list("httproutes")] if is_installed else []
+    return list(lab.list("httproutes")) if is_installed else []
 
 
 def fetch(lab: Lab, url: str, namespace: str = "default") -> str:

@@ -7,7 +7,7 @@ from typing import Any
 from k8slab.diagnosis.fields import condition, field, matches
 from k8slab.diagnosis.findings import as_sentence
 from k8slab.diagnosis.graph import Graph, Reference, selector_of
-from k8slab.diagnosis.near_misses import absence, corrected_labels, label_text, listed
+from k8slab.diagnosis.near_misses import absence, corrected_labels, label_text, listed, similar_pods
 from k8slab.i18n import _
 
 
@@ -40,8 +40,8 @@ def selector_error(graph: Graph, obj: Any) -> str:
     wanted = field(obj, "spec.selector" if obj.kind == "Service" else "spec.selector.matchLabels")
     wanted = wanted or field(obj, "spec.podSelector.matchLabels", {})
     text = as_sentence(_("its selector `{selector}` matches no Pod").format(selector=selector_of(obj)))
-    pods = {label_text(pod.metadata.labels): pod for pod in graph.all("Pod", obj.metadata.namespace)}
-    rated = ((*corrected_labels(wanted, pod.metadata.labels or {}), pod) for pod in [*pods.values()][:100])
+    pods = similar_pods(graph, obj.metadata.namespace, wanted.values())
+    rated = ((*corrected_labels(wanted, pod.metadata.labels or {}), pod) for pod in pods)
     score, labels, pod = max(rated, key=lambda one: one[0], default=(0, {}, None))
     if score < 0.6:
         return text

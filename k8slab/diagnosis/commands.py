@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterable, Mapping
+from dataclasses import replace
 from shlex import join, quote
 from typing import Any
 
@@ -14,6 +15,7 @@ from k8slab.api.codec import to_dict
 from k8slab.diagnosis.fields import field, steps
 from k8slab.diagnosis.findings import Evidence, Fix
 from k8slab.diagnosis.graph import Key, key_of
+from k8slab.i18n import _
 
 #: The fields that the API server generates, and rejects or keeps when an object is created again.
 _GENERATED = {
@@ -122,3 +124,8 @@ def fix(description: str, *commands: str | Iterable[str]) -> Fix:
 def guess(description: str, *commands: str | Iterable[str]) -> Fix:
     """Return a tentative fix, which is shown only if it removes the cause in a copy of the lab."""
     return Fix(description, fix(description, *commands).commands, is_guess=True)
+
+
+def choice(name: str, is_evident: bool, suggestion: Fix) -> Fix:
+    """Return a fix that chooses an object or a port. Without evidence that it is meant, the fix is a question."""
+    return suggestion if is_evident else replace(suggestion, question=_("Did you mean `{name}`?").format(name=name))

@@ -2,17 +2,19 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from dataclasses import replace
-from functools import partial
 from typing import Any
 
-from k8slab.diagnosis import trial
-from k8slab.diagnosis.findings import EXPECTED, PROBLEM, Diagnosis, Evidence, Finding, problems
+from k8slab.diagnosis.behaviour.table import Table
+from k8slab.diagnosis.coverage import coverage
+from k8slab.diagnosis.findings import PROBLEM, Diagnosis, Evidence, Finding, problems
 from k8slab.diagnosis.graph import POD_SPECS, Key, key_of
 from k8slab.diagnosis.near_misses import absence
 from k8slab.diagnosis.observer import Observer, Subject
 from k8slab.diagnosis.rules import RULES, examine, outages
+from k8slab.diagnosis.trial import Trials
 from k8slab.errors import K8sLabError
 from k8slab.i18n import _
 
@@ -27,12 +29,33 @@ def diagnose(lab: Subject, target: str | None, namespace: str | None, verify: bo
     with lab.cluster.gate.lock:
         view = Observer(lab, examine)
         result = _examined(view, _resolve(lab, view, target, namespace or "default") if target else None, namespace)
-        found = result.findings
+        table, found = Table(view), result.findings
+        if not found:
+            return replace(result, coverage=coverage(table, namespace))
+        trials, further = Trials(lab, table), list[Finding]()
         for index, one in enumerate(found[:MAX_SHOWN]):
-            found[index] = replace(one, evidence=tuple(_with_output(view, each) for each in one.evidence))
+            found[index] = _with_evidence(view, one)
             if verify and index < MAX_TRIED:
-                found[index] = trial.verified(lab, found[index], partial(_outcome, view, one))
-        return result
+                found[index], fork = trials.judge(found[index])
+                further += _behind(fork, view.target, namespace, one, [*found, *further]) if fork else ()
+        return replace(result, findings=[*found, *further])
+
+
+def _behind(
+    fork: Subject, target: Key | None, namespace: str | None, first: Finding, known: list[Finding]
+) -> list[Finding]:
+    """Diagnose the fork on which a fix was not enough, and return the further causes of the same symptom."""
+    view = Observer(fork, examine)
+    if target and target not in view.graph.objects:
+        return []
+    found = _examined(view, view.graph.objects.get(target), namespace).findings
+    found = [
+        one
+        for one in found
+        if {*one.affected} & {*first.affected} and all(one.identity != each.identity for each in known)
+    ]
+    detail = _("This shows only after the fix for {object}.").format(object=first.object)
+    return [_with_evidence(view, replace(one, details=(*one.details, detail))) for one in found[:MAX_TRIED]]
 
 
 def find(lab: Subject, key: Key | None = None) -> Diagnosis:
@@ -66,10 +89,10 @@ def _survey(view: Observer, namespace: str | None) -> list[Finding]:
         for finding in view.examine(obj)
     ]
     impact = Counter[tuple[Key, str, str]]()
-    for identity, key in {(_identity(one), key) for one in found for key in one.affected}:
+    for identity, key in {(one.identity, key) for one in found for key in one.affected}:
         # A Service's clients may not be visible, and a Pod already counts through its workload.
         impact[identity] += {"Service": 2, "Pod": 0}.get(key.kind, 1)
-    return sorted(found, key=lambda one: (_layer(one), -impact[_identity(one)], -len(one.chain)))
+    return sorted(found, key=lambda one: (_layer(one), -impact[one.identity], -len(one.chain)))
 
 
 def _is_examined(view: Observer, obj: Any) -> bool:
@@ -84,15 +107,11 @@ def _layer(finding: Finding) -> int:
     return 1 if finding.key.kind == "Node" else 2 if finding.namespace == "kube-system" else 3
 
 
-def _identity(finding: Finding) -> tuple[Key, str, str]:
-    return finding.key, finding.field, finding.level
-
-
 def _merged(found: list[Finding]) -> list[Finding]:
     """Keep the first finding for each field, and drop the notes about objects that have a problem."""
     first: dict[tuple[Key, str, str], Finding] = {}
     for one in found:
-        first.setdefault(_identity(one), one)
+        first.setdefault(one.identity, one)
     broken = {key for one in problems(found) for key in (one.key, *one.affected)}
     return [one for one in first.values() if one.level == PROBLEM or one.key not in broken]
 
@@ -115,44 +134,23 @@ def _resolve(lab: Subject, view: Observer, target: str, namespace: str) -> Any:
     raise K8sLabError(" ".join((_("{object} does not exist.").format(object=key), *absence(graph, key))))
 
 
+def _with_evidence(view: Observer, finding: Finding) -> Finding:
+    return replace(finding, evidence=tuple(_with_output(view, one) for one in finding.evidence))
+
+
 def _with_output(view: Observer, evidence: Evidence) -> Evidence:
     """Run a finding's diagnostic command, and attach its matching output lines and table header.
 
     If no line matches, attach the last lines.
     """
-    lines = list(dict.fromkeys(filter(str.strip, (view.output(evidence.command) or "").splitlines())))
+    output = [*filter(str.strip, (view.output(evidence.command) or "").splitlines())]
+    lines = list(dict.fromkeys(output))
     # Events that differ only in their age, count or Pod name are shown once.
     matching = (line for line in lines if any(word in line for word in evidence.words))
     marked = [*{line[-60:] if " Warning " in line else line: line for line in matching}.values()][-_MAX_LINES:]
     header = lines[:1] if lines and lines[0].startswith("NAME") else []
     kept = [*dict.fromkeys([*header, *(marked or lines[-_MAX_LINES:])])]
-    shortened = (line if header else " ".join(line.partition(" no new claims")[0].split()) for line in kept)
+    shortened = (line if header else " ".join(re.sub(" no new claims.*", " ...", line).split()) for line in kept)
     texts = tuple(line if len(line) <= _MAX_WIDTH else f"{line[:170]} ... {line[-105:]}" for line in shortened)
-    return replace(evidence, lines=texts, marked=tuple(index for index, line in enumerate(kept) if line in marked))
-
-
-def _outcome(before: Observer, finding: Finding, fork: Subject) -> trial.Outcome:
-    """Return the outcome of a fix, by re-examining the affected objects in a copy of the lab.
-
-    Objects that were only indirectly affected may keep problems they already had.
-    """
-    view = Observer(fork, examine, before.target)
-    view.is_trial = True
-    earlier = {_identity(one) for one in outages(before)} - {_identity(finding)}
-    found = [one for one in outages(view) if view.is_api_down or _identity(one) not in earlier]
-    for index, key in enumerate(reversed(finding.affected)):
-        old = before.graph.objects[key]
-        # The Pods of a workload are replaced by a fix, so the workload stands for them.
-        obj = view.graph.objects.get(key_of(before.graph.workload(old)))
-        known = {_identity(one) for one in before.examine(old)} - {_identity(finding)} if index else set()
-        found += [one for one in (view.examine(obj) if obj else ()) if _identity(one) not in known]
-    if all(one.level == EXPECTED for one in found):
-        # New Pods have logged no errors yet, so only a request shows whether the application works.
-        nearest = before.graph.objects[finding.affected[-1]] if finding.affected else None
-        if nearest is not None and nearest.kind == "Pod" and before.responds_with_errors(nearest):
-            workload = view.graph.objects.get(key_of(before.graph.workload(nearest)))
-            if workload is not None and any(map(view.responds_with_errors, view.graph.pods(workload)[:1])):
-                return trial.Outcome.UNCHANGED
-        return trial.Outcome.CURED
-    has_helped = problems(found) and all(_identity(one) != _identity(finding) for one in found)
-    return trial.Outcome.HELPED if has_helped else trial.Outcome.UNCHANGED
+    indexes = tuple(index for index, line in enumerate(kept) if line in marked)
+    return replace(evidence, lines=texts, marked=indexes, omitted=len(output) - len(kept))

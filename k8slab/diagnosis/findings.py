@@ -7,7 +7,7 @@ from dataclasses import asdict, dataclass, replace
 from typing import Any
 
 from k8slab.diagnosis.graph import Key, key_of
-from k8slab.i18n import _
+from k8slab.i18n import _, ngettext
 
 #: The levels of a finding: something is broken, it is still starting or stopping, or it only looks wrong.
 PROBLEM, WAITING, EXPECTED = "problem", "waiting", "expected"
@@ -21,6 +21,7 @@ class Evidence:
         command: The command line.
         words: The lines that matter contain one of these.
         lines: An excerpt of the command's output.
+        omitted: The number of lines that the excerpt leaves out.
         marked: The indexes of the ``lines`` that matter.
     """
 
@@ -28,6 +29,13 @@ class Evidence:
     words: tuple[str, ...] = ()
     lines: tuple[str, ...] = ()
     marked: tuple[int, ...] = ()
+    omitted: int = 0
+
+    @property
+    def remark(self) -> str:
+        """The statement that lines are left out, or ""."""
+        text = ngettext("({n} more line is not shown)", "({n} more lines are not shown)", self.omitted)
+        return text.format(n=self.omitted) if self.omitted else ""
 
 
 @dataclass(frozen=True)
@@ -39,7 +47,10 @@ class Fix:
         commands: The command lines that do it, if they are known.
         is_guess: Whether the fix is hidden, because no trial has shown that it removes the cause.
         tried: Whether the commands ran on a fork.
-        verified: Whether the symptom went away there.
+        verified: Whether it works, has no side effects, and is not a question.
+        works: Whether the symptom went away on the fork.
+        effects: What else became worse or more open there, and what the commands remove.
+        question: What the user must confirm, because nothing shows that the chosen object or port is the intended one.
     """
 
     description: str
@@ -47,13 +58,28 @@ class Fix:
     is_guess: bool = False
     tried: bool = False
     verified: bool = False
+    works: bool = False
+    effects: tuple[str, ...] = ()
+    question: str = ""
+
+    @property
+    def verdict(self) -> str:
+        """The result of the trial, in a few words."""
+        if self.verified:
+            return _("verified on a copy of the cluster")
+        if self.works:
+            return _("works, but only you know whether it is right") if self.question else _("works, with side effects")
+        return _("tried on a copy of the cluster, but not enough") if self.tried else _("not verified")
+
+    @property
+    def text(self) -> str:
+        """The question, if there is one, and the description."""
+        return f"{self.question} {self.description}".strip()
 
     @property
     def label(self) -> str:
         """The heading of the fix, which says whether it is verified."""
-        if self.verified:
-            return _("Fix (verified on a copy of the cluster)")
-        return _("Fix (tried on a copy of the cluster, but not enough)") if self.tried else _("Fix (not verified)")
+        return _("Fix ({verdict})").format(verdict=self.verdict)
 
 
 @dataclass(frozen=True)
@@ -71,6 +97,9 @@ class Finding:
         level: ``"problem"``, or for a note ``"waiting"`` or ``"expected"``.
         affected: The objects that show a symptom, from the outermost to the one nearest to the cause.
         under_load: Whether the symptom needs the running loads, so that fixes are tried with them.
+        is_failure: Whether something does not work. That is false only for a note about a harmless state.
+        client: The workload whose requests were seen to fail, if any.
+        needs: What a fix has to open: pairs of a workload and the workload or API request that it is refused.
     """
 
     key: Key
@@ -83,6 +112,14 @@ class Finding:
     level: str = PROBLEM
     affected: tuple[Key, ...] = ()
     under_load: bool = False
+    is_failure: bool = True
+    client: Key | None = None
+    needs: tuple[tuple[Key, Any], ...] = ()
+
+    @property
+    def identity(self) -> tuple[Key, str, str]:
+        """The object, field and level, which are the same for the same finding at another time."""
+        return self.key, self.field, self.level
 
     @property
     def object(self) -> str:
@@ -112,18 +149,21 @@ class Finding:
         """The best suggested fix that is not merely a guess, or None."""
         return next((one for one in self.fixes if not one.is_guess), None)
 
-    def note(self, unless: bool = False) -> Finding:
+    def note(self, unless: bool = False, is_failure: bool = True) -> Finding:
         """Return this finding downgraded from a problem to a note, because the state may be intended.
 
         If `unless` is true, the finding is returned unchanged.
         """
-        return self if unless else replace(self, level=EXPECTED)
+        return self if unless else replace(self, level=EXPECTED, is_failure=is_failure)
 
     def to_dict(self) -> dict[str, Any]:
         """Return the finding as JSON data."""
         names = ("object", "namespace", "field", "sentence", "explanation", "lesson", "level")
-        evidence = [{"command": one.command, "lines": [*one.lines], "marked": [*one.marked]} for one in self.evidence]
-        fix = self.fix and asdict(self.fix) | {"commands": [*self.fix.commands]}
+        evidence = [
+            {"command": one.command, "lines": [*one.lines], "marked": [*one.marked], "omitted": one.omitted}
+            for one in self.evidence
+        ]
+        fix = self.fix and asdict(self.fix) | {"commands": [*self.fix.commands], "effects": [*self.fix.effects]}
         found = {name: getattr(self, name) for name in names} | {"chain": [*self.chain], "details": [*self.details]}
         return found | {"evidence": evidence, "fix": fix and {name: fix[name] for name in fix if name != "is_guess"}}
 
@@ -137,9 +177,11 @@ class Finding:
         for one in self.evidence:
             yield f"  $ {one.command}"
             yield from (f"  {'>' if index in one.marked else ' '} {line}" for index, line in enumerate(one.lines))
+            yield from (f"    {line}" for line in filter(None, [one.remark]))
         if self.fix:
-            yield "  " + _("{label}: {text}").format(label=self.fix.label, text=self.fix.description)
+            yield "  " + _("{label}: {text}").format(label=self.fix.label, text=self.fix.text)
             yield from (f"    {command}" for command in self.fix.commands)
+            yield from ("  " + _("Side effect: {text}").format(text=one) for one in self.fix.effects)
         if self.lesson:
             yield "  " + _("Lesson: {name}").format(name=self.lesson)
 
@@ -152,17 +194,25 @@ class Diagnosis:
         findings: The causes of problems, root cause first. A healthy cluster has none.
         notes: Findings about states that only look wrong, or that will pass.
         target: The object that was examined, as ``Kind/name``. It is empty for a namespace or the cluster.
+        coverage: If there are no findings, sentences that say what was tested and what could not be.
     """
 
     findings: list[Finding]
     notes: list[Finding]
     target: str = ""
+    coverage: tuple[str, ...] = ()
 
     @property
     def summary(self) -> str:
-        """The number of findings, as a sentence."""
+        """The number of findings, or else that of the notes about something that does not work, as a sentence."""
         if self.findings:
             return _("Problems found: {count}.").format(count=len(self.findings))
+        if count := sum(one.is_failure for one in self.notes):
+            return ngettext(
+                "{n} note describes something that does not work. That may be intended, or pass.",
+                "{n} notes describe something that does not work. That may be intended, or pass.",
+                count,
+            ).format(n=count)
         return (
             _("No problem found with {target}.").format(target=self.target) if self.target else _("No problem found.")
         )
@@ -170,11 +220,12 @@ class Diagnosis:
     def to_dict(self) -> dict[str, Any]:
         """Return the diagnosis as JSON data."""
         lists = {name: [one.to_dict() for one in getattr(self, name)] for name in ("findings", "notes")}
-        return {"target": self.target, **lists}
+        return {"target": self.target, **lists, "coverage": [*self.coverage]}
 
     def __str__(self) -> str:
         notes = [_("Note: {text}").format(text=" ".join((one.explanation, *one.details))) for one in self.notes]
-        return "\n\n".join(filter(None, (self.summary, *map(str, self.findings), "\n".join(notes))))
+        heading = "\n".join((self.summary, *self.coverage))
+        return "\n\n".join(filter(None, (heading, *map(str, self.findings), "\n".join(notes))))
 
     __repr__ = __str__
 
@@ -204,7 +255,7 @@ def waiting(obj: Any, text: str) -> Finding:
 
 def expected(obj: Any, text: str) -> Finding:
     """Create an informational finding about a state that looks wrong but is harmless."""
-    return Finding(key_of(obj), "", (text,), level=EXPECTED)
+    return Finding(key_of(obj), "", (text,), level=EXPECTED, is_failure=False)
 
 
 def because(effect: str, causes: Iterable[Finding]) -> list[Finding]:

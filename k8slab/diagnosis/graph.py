@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from functools import cached_property
 from typing import Any, NamedTuple
 
@@ -155,6 +155,7 @@ class Graph:
     def __init__(self, objects: Iterable[Any], kinds: Collection[str] | None = None) -> None:
         self.objects = {key_of(obj): obj for obj in objects}
         self._kinds = kinds
+        self.cache: dict[Any, Any] = {}
         self._lists: dict[tuple[str, str | None], list[Any]] = defaultdict(list)
         self._owned: dict[str, list[Any]] = defaultdict(list)
         for key, obj in self.objects.items():
@@ -213,6 +214,20 @@ class Graph:
         for pod in self.all("Pod"):
             for label in (pod.metadata.labels or {}).items():
                 found[pod.metadata.namespace, *label].append(pod)
+        return found
+
+    def templates(self, namespace: str, labels: Mapping[str, str]) -> list[Any]:
+        """Return the long-running workloads of a namespace whose Pod template has these labels."""
+        indexed = (self._templates.get((namespace, *label), []) for label in labels.items())
+        path = "spec.template.metadata.labels"
+        return [one for one in min(indexed, key=len, default=[]) if labels.items() <= field(one, path).items()]
+
+    @cached_property
+    def _templates(self) -> dict[tuple[str, ...], list[Any]]:
+        found: dict[tuple[str, ...], list[Any]] = defaultdict(list)
+        for one in (one for kind in ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet") for one in self.all(kind)):
+            for label in field(one, "spec.template.metadata.labels", {}).items():
+                found[one.metadata.namespace, *label].append(one)
         return found
 
     def references(self, obj: Any) -> Iterator[Reference]:

@@ -5,9 +5,15 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from difflib import SequenceMatcher
+from typing import Any
 
-from k8slab.diagnosis.graph import Graph, Key
+from k8slab.api.podphase import is_terminal
+from k8slab.diagnosis.graph import Graph, Key, key_of
 from k8slab.i18n import _
+
+_GENERIC = frozenset("svc service app deployment server sa account config configmap cm secret my".split())
+#: A selector that matches nothing is compared with at most this many workloads.
+_MAX_COMPARED = 8
 
 
 def similarity(one: str, other: str) -> float:
@@ -22,6 +28,21 @@ def similarity(one: str, other: str) -> float:
     short, long = sorted(("-".join(first), "-".join(second)), key=len)
     is_part = set(first) < set(second) or set(second) < set(first) or (len(short) > 2 and long.startswith(short))
     return max(SequenceMatcher(None, short, long).ratio(), 0.75 if is_part and short else 0)
+
+
+def is_misspelling(one: str, other: str) -> bool:
+    """Check whether two names differ only by a typing error, or by words such as ``svc`` that name no application.
+
+    >>> [is_misspelling("orders", name) for name in ("odrers", "order", "Orders-svc", "orders-prod", "orders2")]
+    [True, True, True, False, False]
+    """
+    words = [_words(one), _words(other)]
+    first, second = ("".join(each) for each in words)
+    if re.sub(r"\d", "", first) == re.sub(r"\d", "", second) or sorted(words[0]) == sorted(words[1]):
+        return sorted(first) == sorted(second) and bool(first)
+    longest = max(len(first), len(second))
+    shared = sum(block.size for block in SequenceMatcher(None, first, second).get_matching_blocks())
+    return longest > 2 and longest - shared <= (1 if longest < 10 else 2)
 
 
 def closest(name: str, others: Iterable[str], cutoff: float = 0.7) -> str:
@@ -80,6 +101,40 @@ def corrected_labels(wanted: Mapping[str, str], actual: Mapping[str, str]) -> tu
             name = name if score > 0.45 else key
             total, result[name] = total + max(score, 0.4), actual[name]
     return total / max(len(wanted), 1), result
+
+
+def similar_pods(graph: Graph, namespace: str, words: Iterable[str]) -> list[Any]:
+    """Return one Pod of each workload in a namespace. Of many, return only those with a name or label like a word.
+
+    An index of spellings keeps the cost from growing with the number of workloads.
+    """
+    if ("spellings", namespace) not in graph.cache:
+        running = (pod for pod in graph.all("Pod", namespace) if not is_terminal(pod))
+        pods, index = {key_of(graph.workload(pod)): pod for pod in running}, dict[str, list[Key]]()
+        for key, pod in pods.items() if len(pods) > _MAX_COMPARED else ():
+            for spelling in {
+                one for text in (key.name, *(pod.metadata.labels or {}).values()) for one in _spellings(text)
+            }:
+                index.setdefault(spelling, []).append(key)
+        graph.cache["spellings", namespace] = pods, index
+    pods, index = graph.cache["spellings", namespace]
+    if len(pods) <= _MAX_COMPARED:
+        return list(pods.values())
+    groups = sorted((index.get(one, []) for word in words for one in _spellings(word)), key=len)
+    return [
+        pods[key] for key in [*dict.fromkeys(key for each in groups for key in each[:_MAX_COMPARED])][:_MAX_COMPARED]
+    ]
+
+
+def _spellings(text: str) -> list[str]:
+    """Return a name without its generic words, and also without each one letter. A typing error shares one of them."""
+    name = "".join(_words(text))
+    return [name, *(name[:index] + name[index + 1 :] for index in range(len(name)))]
+
+
+def _words(text: str) -> list[str]:
+    words = re.findall(r"[^\W_]+", text.lower()[:300])
+    return [word for word in words if word not in _GENERIC] or words
 
 
 def changed_lines(text: str, reference: str) -> Iterator[tuple[str, str]]:

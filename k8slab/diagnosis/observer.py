@@ -14,8 +14,11 @@ from functools import cached_property, partial
 from typing import Any, NamedTuple, Protocol, Self
 
 from k8slab.api import timestamps
+from k8slab.api.conditions import is_true
 from k8slab.cluster.controlplane.expiry import server_expiry_error
 from k8slab.cluster.machine import MachineHandle
+from k8slab.diagnosis.behaviour import requests
+from k8slab.diagnosis.fields import field
 from k8slab.diagnosis.findings import Finding, waiting
 from k8slab.diagnosis.graph import Key, key_of, read_graph
 from k8slab.diagnosis.secret_masking import SecretMask
@@ -25,7 +28,6 @@ from k8slab.kubelet.host.node_answers import Host
 from k8slab.network import request_trace
 from k8slab.network.hops import REACHED, Hop
 from k8slab.runtime import crash, node_queries, queries
-from k8slab.runtime.exchange import HTTPRequest
 from k8slab.sim.clock import SECOND
 
 #: Seconds after which something that is still starting counts as stuck.
@@ -89,29 +91,29 @@ class Observer:
         lab: The lab.
         rule: The function that examines one object.
         target: The object that the user asked about, if any.
+        since: The lab time before which the logs of running containers do not count, as after a fix.
 
     Attributes:
         is_live: Whether programs, packets and machines can be examined. In a twin they are placeholders, and a mirror
             has none.
-        is_trial: Whether the lab is a copy on which a fix is being tried. Every configured address is then tested.
         mask: Hides the values of Secrets. Logs, warnings and the output of commands have already passed through it.
     """
 
-    def __init__(self, lab: Subject, rule: Rule, target: Key | None = None) -> None:
-        self._lab, self._cluster, self._rule, self.target = lab, lab.cluster, rule, target
+    def __init__(self, lab: Subject, rule: Rule, target: Key | None = None, since: int | None = None) -> None:
+        self._lab, self.cluster, self._rule, self.target = lab, lab.cluster, rule, target
         self._found: dict[Key, list[Finding]] = {}
-        self._depth, self.is_trial = 0, False
+        self._depth, self._since = 0, since
         self.cache: dict[Any, Any] = {}
-        self.mask = SecretMask(self._cluster)
+        self.mask = SecretMask(self.cluster)
         self._unmasked: dict[str, str] = {}
-        self.is_live = bool(self._cluster.kubelets) and not self._cluster.cni.names.imported
-        snapshot = self._cluster.snapshot()
-        self.resources = self._cluster.server.scheme.all_resources()
+        self.is_live = bool(self.cluster.kubelets) and not self.cluster.cni.names.imported
+        self.snapshot = snapshot = self.cluster.snapshot()
+        self.resources = self.cluster.server.scheme.all_resources()
         self._events: dict[str, list[Any]] = defaultdict(list)
         self.all_events = sorted(snapshot.list("events"), key=lambda event: int(event.metadata.resourceVersion or 0))
         for event in self.all_events:
             self._events[event.involvedObject.uid].append(event)
-        self.graph = read_graph(self._cluster, snapshot)
+        self.graph = read_graph(self.cluster, snapshot)
 
     def examine(self, obj: Any) -> list[Finding]:
         """Return the findings that explain an object's state. Objects that depend on each other are examined once."""
@@ -121,6 +123,11 @@ class Observer:
             self._found[key] = [replace(one, affected=(key, *one.affected)) for one in self._applied(obj)]
             self._depth -= 1
         return self._found.get(key, [])
+
+    @property
+    def examined(self) -> list[Key]:
+        """The objects that have been examined so far."""
+        return list(self._found)
 
     def _applied(self, obj: Any) -> list[Finding]:
         try:
@@ -138,7 +145,7 @@ class Observer:
 
     def age(self, timestamp: str | None) -> float:
         """Return the seconds since a time in RFC 3339 format; 0 without one."""
-        return (self._cluster.clock.unix_us - timestamps.parse(timestamp)) / SECOND if timestamp else 0
+        return (self.cluster.clock.unix_us - timestamps.parse(timestamp)) / SECOND if timestamp else 0
 
     def is_new(self, obj: Any, seconds: float = PATIENCE) -> bool:
         """Return whether an object is less than `seconds` old."""
@@ -152,13 +159,18 @@ class Observer:
 
     def log(self, pod: Any, container: str, previous: bool = False) -> list[str]:
         """Return the last lines of the log of a Pod's container."""
-        return self.container_log(pod.spec.nodeName, pod.metadata.namespace, pod.metadata.name, container, previous)
+        where = pod.spec.nodeName, pod.metadata.namespace, pod.metadata.name, container
+        if self._since is None or not is_true(field(pod, "status.conditions"), "Ready"):
+            return self.container_log(*where, previous)
+        return self.container_log(*where, previous, (self.cluster.clock.now - self._since) // SECOND)
 
-    def container_log(self, node: str, namespace: str, pod: str, container: str, previous: bool = False) -> list[str]:
+    def container_log(
+        self, node: str, namespace: str, pod: str, container: str, previous: bool = False, seconds: int | None = None
+    ) -> list[str]:
         """Return the last lines of a container's log from its node, as ``crictl logs`` would."""
-        kubelet = self._cluster.kubelets.get(node)
+        kubelet = self.cluster.kubelets.get(node)
         try:
-            text = kubelet.logs(namespace, pod, container, tail=30, previous=previous) if kubelet else ""
+            text = kubelet.logs(namespace, pod, container, tail=30, previous=previous, since=seconds) if kubelet else ""
         except K8sLabError:
             return []
         lines = [(self.mask.log(line).strip()[:400], line) for line in text.splitlines() if line.strip()]
@@ -171,18 +183,26 @@ class Observer:
 
     def environment(self, pod: Any, container: str) -> dict[str, str]:
         """Return the variables of a running container, as ``kubectl exec -- env`` would print them."""
-        found = (one for one in getattr(self._worker(pod), "containers", ()) if one.name == container)
-        return dict(getattr(next((one.process for one in found), None), "env", {}))
+        return dict(getattr(self._process(pod, container), "env", {}))
+
+    def is_placeholder(self, pod: Any, container: str) -> bool:
+        """Return whether a container runs a placeholder, because the lab does not simulate its image."""
+        return bool(field(self._process(pod, container), "program.stand_in"))
+
+    def _process(self, pod: Any, container: str) -> Any:
+        return next(
+            (one.process for one in getattr(self._worker(pod), "containers", ()) if one.name == container), None
+        )
 
     def _worker(self, pod: Any) -> Any:
-        kubelet = self._cluster.kubelets.get(pod.spec.nodeName) if self.is_live else None
+        kubelet = self.cluster.kubelets.get(pod.spec.nodeName) if self.is_live else None
         return kubelet.workers.get(pod.metadata.uid) if kubelet else None
 
     def overloads(self, pod: Any) -> list[Overload]:
         """Return a Pod's containers that load has made slow, as long as a ``lab.traffic`` load is running."""
         busy = [one for one in getattr(self._worker(pod), "containers", ()) if one.busy_at is not None]
-        loads = self._cluster.senders.running if busy else []
-        since, place = self._cluster.clock.now - RECENT * SECOND, f"pod/{pod.metadata.namespace}/{pod.metadata.name}"
+        loads = self.cluster.senders.running if busy else []
+        since, place = self.cluster.clock.now - RECENT * SECOND, f"pod/{pod.metadata.namespace}/{pod.metadata.name}"
         losing = [
             load for load in loads if any(one.place == place and one.last > since for one in load.result().losses)
         ]
@@ -199,7 +219,7 @@ class Observer:
 
     def listeners(self, pod: Any) -> dict[int, str] | None:
         """Return the ports on which a Pod listens, with their addresses, as ``ss -ltn`` would; None if unknown."""
-        return _listeners(self._cluster, pod) if self.is_live else None
+        return _listeners(self.cluster, pod) if self.is_live else None
 
     def listeners_after_restart(self, pod: Any) -> dict[int, str] | None:
         """Return the ports that a crash-looping Pod listens on after its next restart.
@@ -217,11 +237,65 @@ class Observer:
 
         Connection failures return a code from ``runtime.exchange``.
         """
-        return int(self._cluster.cni.reply(pod.status.podIP, HTTPRequest(path, port=port, unheard=1)).status)
+        return int(requests.ask(self.cluster, pod, port, path).answer.status)
 
-    def responds_with_errors(self, pod: Any) -> bool:
-        """Check whether a Pod responds to a request for ``/`` with a server error."""
-        return any(self.status(pod, port) >= 500 for port in self.listeners(pod) or ())
+    def server_errors(self, pod: Any) -> list[str]:
+        """Request ``/`` from a Pod's ports, and return the status, page and log lines of each server error."""
+        answers = (requests.ask(self.cluster, pod, port).answer for port in self.listeners(pod) or ())
+        failed = (one for one in answers if one.status >= 500)
+        return [text for one in failed for text in (f"HTTP/1.1 {one.status}", one.body[:2000], *one.log)]
+
+    def calls(self, pod: Any, host: str) -> bool:
+        """Return whether a Pod is seen to look up a host, as a capture of DNS queries on a fork would show."""
+        return (pod.metadata.uid, host.lower()) in self._lookups
+
+    @cached_property
+    def _lookups(self) -> set[tuple[str, str]]:
+        """The Pods' UIDs with the hosts that they look up within `RECENT` seconds, or for a request to their ports."""
+        found = set[tuple[str, str]]()
+        if not self.is_live or self._scratch is None:
+            return found
+        fork = self._scratch.fork()
+        for load in fork.cluster.senders.running:
+            fork.cluster.senders.stop(load)
+        look_up = fork.cluster.cni.names.look_up
+
+        def recorded(source: Any, files: Any, host: str, *rest: Any) -> Any:
+            found.add((source.pod.metadata.uid if source.pod else "", host.lower()))
+            return look_up(source, files, host, *rest)
+
+        fork.cluster.cni.names.look_up = recorded
+        fork.cluster.advance(RECENT * SECOND)
+        view = Observer(fork, self._rule)
+        for pod in (one for one in view.graph.all("Pod") if one.metadata.namespace != "kube-system"):
+            view.server_errors(pod)
+            # A script's loop may run only when its log is read.
+            for container in pod.spec.containers:
+                view.log(pod, container.name)
+        return found
+
+    @cached_property
+    def reported(self) -> set[Key]:
+        """The objects that Events are about, also those that no longer exist."""
+        subjects = (one.involvedObject for one in self.all_events)
+        return {Key(one.kind, one.namespace or "", one.name) for one in subjects}
+
+    @cached_property
+    def proxies(self) -> list[Any]:
+        """The Services in front of the Ingress and Gateway controllers."""
+        return requests.proxy_services(self.graph)
+
+    def services_of(self, pod: Any) -> list[Any]:
+        """Return the Services that select a Pod."""
+        return self._services.get(pod.metadata.uid, [])
+
+    @cached_property
+    def _services(self) -> dict[str, list[Any]]:
+        found: dict[str, list[Any]] = defaultdict(list)
+        for service in self.graph.all("Service"):
+            for pod in self.graph.pods(service):
+                found[pod.metadata.uid].append(service)
+        return found
 
     def packet(self, pod: Any, host: str, port: int) -> request_trace.Journey | None:
         """Trace a connection from a Pod to `host` and `port`, as ``lab.packet`` does.
@@ -231,11 +305,11 @@ class Observer:
         worker = self._worker(pod)
         if worker is None or not worker.sandbox.ready:
             return None
-        return request_trace.follow(self._cluster.cni, pod.spec.nodeName, worker, f"tcp://{host}:{port}")
+        return request_trace.follow(self.cluster.cni, pod.spec.nodeName, worker, f"tcp://{host}:{port}")
 
     def last_hop(self, node: str, address: str, port: int, protocol: str, turn: int) -> Hop | None:
         """Return the hop at which a packet from a node is lost; None if it arrives. ``turn`` picks the endpoint."""
-        network, hops = self._cluster.cni, list[Hop]()
+        network, hops = self.cluster.cni, list[Hop]()
         if not self.is_live or node not in network.stacks:
             return None
         end = network.lead(network.stacks[node].source(None), address, port, protocol, turn, hops)
@@ -244,30 +318,30 @@ class Observer:
     @cached_property
     def enforces_policies(self) -> bool:
         """Whether the CNI plugin enforces NetworkPolicies. It is assumed to if that cannot be tested."""
-        return not self.is_live or any(stack.enforces for stack in self._cluster.cni.stacks.values())
+        return not self.is_live or any(stack.enforces for stack in self.cluster.cni.stacks.values())
 
     def has_machine(self, node: str) -> bool:
         """Return whether a Node has a simulated machine, rather than being only an API object."""
-        return node in self._cluster.kubelets
+        return node in self.cluster.kubelets
 
     def machine(self, node: str) -> MachineHandle | None:
         """Return a handle to a node's files and services, or None if the node cannot be logged in to."""
-        kubelet = self._cluster.kubelets.get(node) if self.is_live else None
-        return MachineHandle(self._cluster, node) if kubelet and kubelet.powered else None
+        kubelet = self.cluster.kubelets.get(node) if self.is_live else None
+        return MachineHandle(self.cluster, node) if kubelet and kubelet.powered else None
 
     def containers(self, node: str) -> list[dict[str, Any]]:
         """Return the containers on a node, newest first, as ``crictl ps -a`` lists them."""
-        kubelet = self._cluster.kubelets[node]
+        kubelet = self.cluster.kubelets[node]
         return list(Host(kubelet, kubelet.services, None).answer(node_queries.Containers()))
 
     def certificate_error(self) -> str:
         """Return the error that kubectl gets if the API server's certificate has expired."""
-        return server_expiry_error(self._cluster, "")
+        return server_expiry_error(self.cluster, "")
 
     @property
     def is_api_down(self) -> bool:
         """Whether kubectl gets no response from any API server."""
-        return self.is_live and not self._cluster.server.running
+        return self.is_live and not self.cluster.server.running
 
     @cached_property
     def _scratch(self) -> Subject | None:
@@ -279,12 +353,12 @@ class Observer:
     @property
     def etcd_alarms(self) -> str:
         """The alarms that ``etcdctl alarm list`` prints."""
-        return "NOSPACE" if self._cluster.etcd.alarms else ""
+        return "NOSPACE" if self.cluster.etcd.alarms else ""
 
     @property
     def registered_webhooks(self) -> list[str]:
         """The names of the webhooks that a notebook serves, which need no Service."""
-        return list(self._cluster.server.webhooks)
+        return list(self.cluster.server.webhooks)
 
     def dry_run(self, manifest: str) -> str | None:
         """Return the API server's error for creating an object, "" if it would be accepted, or None if unknown."""
@@ -302,6 +376,6 @@ class Observer:
             result = run(self._scratch, command)
             mask = self.mask.log if re.search(r" (logs|exec) ", command) else self.mask.report
             return mask(result.stdout + result.stderr)
-        if not self._cluster.kubelets and command.startswith(("kubectl get ", "kubectl describe ")):
+        if not self.cluster.kubelets and command.startswith(("kubectl get ", "kubectl describe ")):
             return self.mask.report(run(self._lab, command).stdout)
         return None

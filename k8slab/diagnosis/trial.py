@@ -1,17 +1,23 @@
-"""Verification of suggested fixes by running them on copies of the lab."""
+"""Trials of fixes. The same lab is observed now, on an unchanged fork, and on a fork with the fix."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from dataclasses import replace
 from enum import IntEnum
+from typing import NamedTuple
 
-from k8slab.diagnosis.findings import Finding
-from k8slab.diagnosis.observer import RECENT, Subject, run
+from k8slab.diagnosis.behaviour.table import CALL, Table
+from k8slab.diagnosis.findings import EXPECTED, Finding, Fix, problems
+from k8slab.diagnosis.graph import Key, key_of, named_by
+from k8slab.diagnosis.observer import RECENT, Observer, Subject, run
+from k8slab.diagnosis.rules import connections, examine, outages
+from k8slab.diagnosis.rules.template import ROLLED_OUT, Template
+from k8slab.diagnosis.side_effects import changed_objects, lost_data, side_effects
 from k8slab.errors import K8sLabError
+from k8slab.i18n import _
 from k8slab.sim.clock import SECOND
 
-#: The seconds of lab time before each check of the lab's copy. Their sum exceeds the longest restart backoff.
+#: The seconds of lab time before each check of a fork. Their sum exceeds the longest restart backoff.
 _PAUSES = (20, 40, 90, 200)
 #: The symptom must stay away this many seconds, because a container that crashes looks healthy after each start.
 _CONFIRMATION = 70
@@ -19,7 +25,7 @@ MAX_TRIALS = 4
 
 
 class Outcome(IntEnum):
-    """The effect of a fix that was tried on a copy of the lab."""
+    """The effect of a fix on the symptom."""
 
     UNCHANGED = 0
     #: The cause is gone, but the symptom is not.
@@ -27,42 +33,136 @@ class Outcome(IntEnum):
     CURED = 2
 
 
-def attempt(
-    lab: Subject, commands: tuple[str, ...], judge: Callable[[Subject], Outcome], under_load: bool = False
-) -> Outcome:
-    """Run a fix's commands on a copy of the lab, and return whether the symptom went away for good.
+class Tried(NamedTuple):
+    """A finding with the verdicts on its fixes, and the fork on which a fix removed the cause but not the symptom."""
 
-    The copy's loads are stopped to save time, unless the symptom appears only ``under_load``.
-
-    Raises:
-        K8sLabError: The lab cannot be copied.
-    """
-    fork, outcome = lab.fork(), Outcome.UNCHANGED
-    for load in () if under_load else fork.cluster.senders.running:
-        fork.cluster.senders.stop(load)
-    if any(run(fork, command).exit_code for command in commands):
-        return outcome
-    for pause in _PAUSES:
-        fork.cluster.advance(pause * SECOND)
-        if (outcome := judge(fork)) == Outcome.CURED:
-            fork.cluster.advance((RECENT if under_load else _CONFIRMATION) * SECOND)
-            return judge(fork)
-    return outcome
+    finding: Finding
+    fork: Subject | None = None
 
 
-def verified(lab: Subject, finding: Finding, judge: Callable[[Subject], Outcome]) -> Finding:
-    """Try a problem's suggested fixes on copies of the lab, and return it with the results.
+class Trials:
+    """The trials for one diagnosis, which share their unchanged forks."""
 
-    If a fix works, only the first such fix is kept.
-    """
-    fixes = list(finding.fixes)
-    for index in [index for index, one in enumerate(fixes) if one.commands][:MAX_TRIALS]:
-        try:
-            outcome = attempt(lab, fixes[index].commands, judge, finding.under_load)
-        except K8sLabError:
-            break
-        is_guess = fixes[index].is_guess and outcome == Outcome.UNCHANGED
-        fixes[index] = replace(fixes[index], is_guess=is_guess, tried=True, verified=outcome == Outcome.CURED)
-        if fixes[index].verified:
-            return replace(finding, fixes=(fixes[index],))
-    return replace(finding, fixes=tuple(fixes))
+    def __init__(self, lab: Subject, now: Table) -> None:
+        self._lab, self._now = lab, now
+        self._unchanged: dict[tuple[int, bool], tuple[Subject, Table]] = {}
+
+    def judge(self, finding: Finding) -> Tried:
+        """Try a finding's fixes. If some cure the symptom, only the one with the fewest side effects is kept."""
+        fixes, helped = list(finding.fixes), None
+        for index in [index for index, one in enumerate(fixes) if one.commands][:MAX_TRIALS]:
+            try:
+                fork = self._fork(finding)
+            except K8sLabError:
+                break
+            fix, (outcome, fixed) = fixes[index], self._attempt(fork, finding, fixes[index])
+            fixes[index] = replace(fix, is_guess=fix.is_guess and outcome == Outcome.UNCHANGED, tried=True)
+            if fixed is not None and outcome == Outcome.CURED:
+                effects = tuple(self._effects(fork, fixed, finding, fix))
+                fixes[index] = replace(
+                    fixes[index], works=True, effects=effects, verified=not effects and not fix.question
+                )
+                if not effects:
+                    break
+            elif fixed is not None and helped is None and not fixes[index].is_guess:
+                helped = fork
+        if working := [one for one in fixes if one.works]:
+            return Tried(replace(finding, fixes=(min(working, key=lambda one: len(one.effects)),)))
+        # The fix that helped comes first, because the fork's findings refer to it.
+        return Tried(replace(finding, fixes=tuple(sorted(fixes, key=lambda one: not one.tried))), helped)
+
+    def _fork(self, finding: Finding) -> Subject:
+        """Fork the lab. Its loads are stopped to save time, unless the symptom needs them."""
+        fork = self._lab.fork()
+        for load in () if finding.under_load else fork.cluster.senders.running:
+            fork.cluster.senders.stop(load)
+        return fork
+
+    def _observed(self, fork: Subject, seconds: int) -> Table:
+        """Advance a fork, and observe it. Logs from before that time do not count."""
+        start = fork.cluster.clock.now
+        fork.cluster.advance(seconds * SECOND)
+        return Table(Observer(fork, examine, self._now.view.target, since=start))
+
+    def _attempt(self, fork: Subject, finding: Finding, fix: Fix) -> tuple[Outcome, Table | None]:
+        """Run a fix's commands, and return whether the symptom goes away for good. There is no table if one fails."""
+        if any(run(fork, command).exit_code for command in fix.commands):
+            return Outcome.UNCHANGED, None
+        for pause in _PAUSES:
+            fixed = self._observed(fork, pause)
+            if (outcome := self._outcome(finding, fixed)) == Outcome.CURED:
+                fixed = self._observed(fork, RECENT if finding.under_load else _CONFIRMATION)
+                return self._outcome(finding, fixed), fixed
+        return outcome, fixed
+
+    def _effects(self, fork: Subject, fixed: Table, finding: Finding, fix: Fix) -> list[str]:
+        control, unchanged = self._control(fork.cluster.clock.now, finding)
+        found = lost_data(unchanged, fixed)
+        if self._outcome(finding, unchanged) == Outcome.CURED:
+            found.append(_("It is not needed: the problem also goes away without it."))
+        # A container reads its configuration when it starts, so a change can break other workloads much later.
+        if restarts := _restarts(unchanged, fixed):
+            forks = (control.fork(), fork)
+            for each, command in ((each, command) for each in forks for command in restarts):
+                run(each, command)
+            unchanged, fixed = (self._observed(each, RECENT) for each in forks)
+        return found + side_effects(unchanged, fixed, finding, fix)
+
+    def _control(self, time: int, finding: Finding) -> tuple[Subject, Table]:
+        """Return an unchanged fork and its table, at a fixed fork's time or up to ten seconds later."""
+        seconds = -((self._lab.cluster.clock.now - time) // (10 * SECOND)) * 10
+        if (key := (seconds, finding.under_load)) not in self._unchanged:
+            fork = self._fork(finding)
+            # All its logs count, because a client that failed once may not have called again.
+            fork.cluster.advance(seconds * SECOND)
+            self._unchanged[key] = fork, Table(Observer(fork, examine, self._now.view.target))
+        return self._unchanged[key]
+
+    def _outcome(self, finding: Finding, after: Table) -> Outcome:
+        found = self._remaining(finding, after.view)
+        if any(one.level != EXPECTED for one in found):
+            has_helped = problems(found) and all(one.identity != finding.identity for one in found)
+            return Outcome.HELPED if has_helped else Outcome.UNCHANGED
+        return Outcome.CURED if self._rows_are_good(finding, after) else Outcome.UNCHANGED
+
+    def _remaining(self, finding: Finding, view: Observer) -> list[Finding]:
+        """Examine a finding's objects on a fork. Those that were only indirectly affected may keep other problems."""
+        before = self._now.view
+        earlier = {one.identity for one in outages(before)} - {finding.identity}
+        found = [one for one in outages(view) if view.is_api_down or one.identity not in earlier]
+        for index, key in enumerate(reversed(finding.affected)):
+            old = before.graph.objects[key]
+            # The Pods of a workload are replaced by a fix, so the workload stands for them.
+            obj = view.graph.objects.get(owner := key_of(before.graph.workload(old)))
+            known = {one.identity for one in before.examine(old)} - {finding.identity} if index else set()
+            found += [one for one in (view.examine(obj) if obj else ()) if one.identity not in known]
+            # A workload that runs, but does not answer its Service, is not repaired.
+            for service in before.services_of(old) if key.kind == "Pod" and owner == finding.key else ():
+                other = view.graph.objects.get(key_of(service))
+                found += [one for one in problems(view.examine(other) if other else ()) if one.key == owner]
+        return found
+
+    def _rows_are_good(self, finding: Finding, after: Table) -> bool:
+        """Check that each affected object that failed all its tests passes one, and that no client keeps failing."""
+        graph = self._now.view.graph
+        for key in dict.fromkeys(key_of(graph.workload(graph.objects[one])) for one in finding.affected):
+            old, new = (
+                [one.works for row, one in each.rows_of(key) if row.kind != CALL] for each in (self._now, after)
+            )
+            if old and new and not any(old) and not any(new):
+                return False
+        pods = after.workloads.get(finding.client, ())[:1] if finding.client else ()
+        return not any(connections.errors_of(after.view, pod) for pod in pods)
+
+
+def _restarts(unchanged: Table, fixed: Table) -> list[str]:
+    """Return the commands that restart the workloads which use a changed object and still have their old Pods."""
+    old, new = unchanged.view.graph, fixed.view.graph
+    changed: set[Key] = {key for key in changed_objects(old, new) if key.kind in ("ConfigMap", "Secret", "Service")}
+    found = []
+    for key, pods in fixed.workloads.items() if changed else ():
+        earlier = {pod.metadata.uid for pod in unchanged.workloads.get(key, ())}
+        is_running = key.kind in (*ROLLED_OUT, "Pod") and any(pod.metadata.uid in earlier for pod in pods)
+        if is_running and any(one.target in changed for one in named_by(new.objects[key])):
+            found += Template(fixed.view, new.objects[key]).restart()
+    return found

@@ -41,6 +41,9 @@ _CSS = f"""
 .k8s-output>*{{padding:0 8px 0 5px;border-left:3px solid transparent;white-space:pre-wrap}}
 .k8s-table>*{{white-space:pre}}
 .k8s-output mark{{color:var(--k8s-ink);border-color:var(--k8s-orange);background:#e69f002e}}
+.k8s-omitted{{padding:0 8px}}
+.k8s-caution{{padding:1px 6px;border-radius:4px;background:#e69f002e}}
+.k8s-effect{{padding:3px 8px;border-left:3px solid var(--k8s-orange);background:#e69f002e}}
 .k8s-lesson{{padding:5px 0}}
 .k8s-lesson a{{color:var(--k8s-accent);text-decoration:underline}}
 """
@@ -53,7 +56,7 @@ class DiagnosisDisplay(Display, Diagnosis):
     __eq__, __hash__ = object.__eq__, object.__hash__
 
     def __init__(self, found: Diagnosis, lessons: Lessons, notice: str = "") -> None:
-        Diagnosis.__init__(self, found.findings, found.notes, found.target)
+        Diagnosis.__init__(self, found.findings, found.notes, found.target, found.coverage)
         text = "\n\n".join(filter(None, (str(found), notice)))
         Display.__init__(self, text, diagnosis_html(found, lessons, notice))
 
@@ -65,6 +68,7 @@ def diagnosis_html(found: Diagnosis, lessons: Lessons, notice: str = "") -> str:
     more = ngettext("{n} more finding is in the text version.", "{n} more findings are in the text version.", omitted)
     return panel(
         line("title", found.summary),
+        *(div("muted", prose(text)) for text in found.coverage),
         line("muted", notice),
         *(_finding(one, lessons, index == 0) for index, one in enumerate(found.findings[:MAX_FINDINGS])),
         line("muted", more.format(n=omitted) if omitted else ""),
@@ -121,19 +125,18 @@ def _evidence(evidence: Evidence) -> str:
         output = div("output table", *lines, tabindex=0, role="group", aria_label=evidence.command)
     else:
         output = div("output", *lines)
-    return div("console", line("command", evidence.command), output)
+    return div("console", line("command", evidence.command), output, line("muted omitted", evidence.remark))
 
 
 def _verdict(fix: Fix) -> str:
     if fix.verified:
-        return span("good", "✓ " + _("verified on a copy of the cluster"))
-    if fix.tried:
-        return span("bad", _("tried on a copy of the cluster, but not enough"))
-    return span("muted", _("not verified"))
+        return span("good", "✓ " + fix.verdict)
+    return span("caution" if fix.works else "bad" if fix.tried else "muted", fix.verdict)
 
 
 def _fix(fix: Fix) -> list[str]:
-    return [div("", prose(fix.description)), *(div("console", line("command", one)) for one in fix.commands)]
+    effects = (div("effect", prose(_("Side effect: {text}").format(text=one))) for one in fix.effects)
+    return [div("", prose(fix.text)), *effects, *(div("console", line("command", one)) for one in fix.commands)]
 
 
 def _lesson(title: str, link: str) -> str:

@@ -13,9 +13,9 @@ from k8slab.cluster.cluster import enter
 from k8slab.cluster.faults.names import describe_fault
 from k8slab.course.incidents import users
 from k8slab.course.incidents.commands import CommandLog
-from k8slab.course.incidents.differences import differences
 from k8slab.course.incidents.plan import Plan
 from k8slab.course.incidents.state import State
+from k8slab.diagnosis.behaviour.differences import differences
 from k8slab.errors import K8sLabError
 from k8slab.sim.journal import Entry
 

@@ -36,6 +36,11 @@ class Address(NamedTuple):
     value: Value
     port_value: Value
 
+    @property
+    def shown(self) -> str:
+        """The host, with its port if that is known."""
+        return f"{self.host}:{self.port}" if self.port else self.host
+
 
 def addresses(template: Template, container: Any) -> list[Address]:
     """Return the addresses inside the cluster that a container is configured with."""

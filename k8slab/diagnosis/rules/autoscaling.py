@@ -6,7 +6,7 @@ from shlex import join
 from typing import Any
 
 from k8slab.api.selector import selector_text
-from k8slab.diagnosis.commands import describe, fix, guess, listing, merge, patch
+from k8slab.diagnosis.commands import choice, describe, fix, guess, listing, merge, patch
 from k8slab.diagnosis.fields import condition, field, matches
 from k8slab.diagnosis.findings import Finding, because, problem, problems, waiting
 from k8slab.diagnosis.graph import POD_SPECS, key_of, named_by
@@ -147,11 +147,12 @@ def budget(view: Observer, obj: Any) -> list[Finding]:
     if not pods:
         cause = _("the selector `{selector}` of the {kind} `{name}` matches no Pod")
         cause = cause.format(selector=selector_text(obj.spec.selector), kind=obj.kind, name=name)
-        _pod, labels = intended_pods(view, obj, field(obj, "spec.selector.matchLabels", {}))
+        pod, labels, is_evident = intended_pods(view, obj, field(obj, "spec.selector.matchLabels", {}))
         use = labels and guess(
             _("Select `{labels}`.").format(labels=label_text(labels)),
             patch(obj, {"spec.selector": {"matchLabels": labels}}),
         )
+        use = use and choice(view.graph.workload(pod).metadata.name, is_evident, use)
         return [problem(obj, "spec.selector", cause, _LESSON, evidence, use).note(unless=view.is_asked(obj))]
     if field(obj, "status.disruptionsAllowed"):
         return []

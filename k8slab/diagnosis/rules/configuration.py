@@ -9,11 +9,11 @@ from contextlib import suppress
 from shlex import quote
 from typing import Any, NamedTuple
 
-from k8slab.diagnosis.commands import describe, fix, guess, kubectl, listing, merge
+from k8slab.diagnosis.commands import choice, describe, fix, guess, kubectl, listing, merge
 from k8slab.diagnosis.fields import field, matches
 from k8slab.diagnosis.findings import Finding, Fix, because, problem, problems
 from k8slab.diagnosis.graph import Key, Reference, named_by
-from k8slab.diagnosis.near_misses import absence, closest, elsewhere, listed, names
+from k8slab.diagnosis.near_misses import absence, closest, elsewhere, is_misspelling, listed, names
 from k8slab.diagnosis.rules.template import Template
 from k8slab.i18n import _
 
@@ -130,6 +130,7 @@ def missing(template: Template, reference: Reference, evidence: Any, lesson: str
         }
         changes |= {"serviceAccount": None} if key.kind == "ServiceAccount" else {}
         use = guess(_("Use the {kind} `{name}`.").format(kind=key.kind, name=meant), template.change(changes))
+        use = choice(meant, meant == earlier or is_misspelling(key.name, meant), use)
         return template.problem(path, cause, lesson, *parts, use, _creation(template, key))
     return problem(key, "", cause, lesson, *parts, _creation(template, key))
 
@@ -145,7 +146,8 @@ def _creation(template: Template, key: Key) -> Fix:
             f'[{{"op":"replace","path":"/metadata","value":{{"name":"{key.name}","namespace":"{key.namespace}"}}}}]'
         )
         copy = f"{kubectl('get', key._replace(namespace=namespace), '-o', 'json')} | {rename} | kubectl create -f -"
-        return fix(_("Copy it from the namespace `{namespace}`.").format(namespace=namespace), copy)
+        text = _("Copy it from the namespace `{namespace}`.").format(namespace=namespace)
+        return choice(f"{namespace}/{key.name}", False, fix(text, copy))
     keys = [name for one in named_by(template.owner) if one.target == key for _path, name in _keys(template, one)]
     literals = [f"--from-literal={name}=VALUE" for name in dict.fromkeys(keys or ["KEY"])]
     words = ("generic", key.name) if key.kind == "Secret" else (key.name,)

@@ -3,15 +3,19 @@
 from __future__ import annotations
 
 import re
+from dataclasses import replace
 from typing import Any
 
-from k8slab.diagnosis.commands import create, describe, fix, guess, kubectl, listing, logs
+from k8slab.diagnosis.commands import choice, create, fix, guess, listing, logs
 from k8slab.diagnosis.fields import field
 from k8slab.diagnosis.findings import Evidence, Finding, because, problem, problems
-from k8slab.diagnosis.near_misses import absence, closest, elsewhere, listed, names
-from k8slab.diagnosis.rules import dns, network_policies, rbac, storage
+from k8slab.diagnosis.graph import key_of
+from k8slab.diagnosis.near_misses import absence, closest, elsewhere, is_misspelling, listed, names
+from k8slab.diagnosis.observer import Observer
+from k8slab.diagnosis.rules import client_settings, dns, network_policies, rbac, storage
 from k8slab.diagnosis.rules.addresses import Address, addresses
-from k8slab.diagnosis.rules.configuration import LESSON, Value, rewrite, variables
+from k8slab.diagnosis.rules.client_settings import REFUSAL
+from k8slab.diagnosis.rules.configuration import LESSON, outdated_values, rewrite
 from k8slab.diagnosis.rules.template import Template, declared_ports, is_ready
 from k8slab.i18n import _, translate_engine
 
@@ -20,39 +24,76 @@ _ERROR = re.compile(
     r'|" 5\d\d |HTTP/1\.1 5',
     re.IGNORECASE,
 )
-_LOGIN = re.compile(r"NOAUTH|WRONGPASS|authentication failed|access denied for user|invalid password", re.IGNORECASE)
-_PASSWORD = re.compile("PASS|PWD")
+#: The errors of a connection that was not made.
+_NO_CONNECTION = re.compile(
+    r"refused|timed? ?out|bad address|resolve|NXDOMAIN|not known|unreachable|connect", re.IGNORECASE
+)
 _LOCAL = ("localhost", "127.0.0.1")
+
+
+def errors_of(view: Observer, pod: Any) -> list[str]:
+    """Return the failed connections and logins that a running Pod has logged last, and its own server errors."""
+    lines = (view.unmasked(line) for one in pod.spec.containers for line in view.log(pod, one.name)[-3:])
+    failed = [one for one in lines if REFUSAL.search(one) or (_ERROR.search(one) and _NO_CONNECTION.search(one))]
+    return failed + view.server_errors(pod)
 
 
 def outgoing(template: Template, pod: Any, stuck: Any = None, log: list[str] | None = None) -> list[Finding]:
     """Return findings for the addresses that a Pod is configured to call but cannot use.
 
-    Configuration can be unused, so an address counts only if the container logs errors or is ``stuck``, or if the
-    user asked about this workload.
+    Configuration can be unused, so an address that the Pod was not seen to call gives only a note. ``stuck`` is the
+    container to examine, if it has crashed or does not get ready.
     """
-    view, found = template.view, list[Finding]()
+    view, found, name = template.view, list[Finding](), template.owner.metadata.name
     for container in [stuck] if stuck else pod.spec.containers:
         known = addresses(template, container)
-        if not known and not template.is_asked and (pod.spec.serviceAccountName or "default") == "default":
+        if not known and not template.is_asked and not _uses_api(pod, container):
             continue
         lines = view.log(pod, container.name) if log is None else log
         found += rbac.refused(template, pod, container, lines[-6:])
-        errors = [line for line in lines[-8:] if _ERROR.search(view.unmasked(line))]
-        evidence = logs(pod, container.name, *(line[-50:] for line in errors[-2:]))
-        for address in known if errors or stuck or template.is_asked or view.is_trial else ():
-            is_used = any(address.host in view.unmasked(line) for line in lines) or not address.value.name
-            if address.service in view.graph.objects or is_used or (template.is_asked and not stuck and not lines):
-                target = f"{address.host}:{address.port}" if address.port else address.host
-                symptom = _("the requests of `{name}` to `{address}` fail").format(
-                    name=template.owner.metadata.name, address=target
+        logged = [
+            line for line in lines[-8:] if _ERROR.search(view.unmasked(line)) or REFUSAL.search(view.unmasked(line))
+        ]
+        answers = view.server_errors(pod) if known and not stuck else []
+        errors = [*map(view.unmasked, logged), *answers]
+        evidence = logs(pod, container.name, *(line[-50:] for line in logged[-2:]))
+        for address in known:
+            causes = _connection(template, pod, address, evidence) or _use(
+                template, pod, container, address, errors, evidence
+            )
+            if causes and _is_called(view, pod, address, errors, bool(stuck)):
+                symptom = _("the requests of `{name}` to `{address}` fail").format(name=name, address=address.shown)
+                causes = because(symptom, causes)
+                if answers and not logged:
+                    symptom = _("`{name}` answers with the status {status}")
+                    causes = because(symptom.format(name=name, status=answers[0].split()[1]), causes)
+                    causes = [
+                        replace(one, evidence=tuple(each for each in one.evidence if each != evidence))
+                        for one in causes
+                    ]
+                found += [replace(one, client=one.client or key_of(template.owner)) for one in causes]
+            elif causes and template.namespace != "kube-system":
+                symptom = _(
+                    "`{name}` is configured with `{address}`, which it was not seen to call, and which does not work"
                 )
-                found += because(
-                    symptom,
-                    _connection(template, pod, address, evidence)
-                    or _use(template, pod, container, address, errors, evidence),
-                )
+                found += [one.note() for one in because(symptom.format(name=name, address=address.shown), causes)]
     return found if stuck is None else problems(found)
+
+
+def _uses_api(pod: Any, container: Any) -> bool:
+    words = " ".join((container.image, *(container.command or ()), *(container.args or ())))
+    return (pod.spec.serviceAccountName or "default") != "default" or "kubectl" in words
+
+
+def _is_called(view: Observer, pod: Any, address: Address, errors: list[str], is_stuck: bool) -> bool:
+    """Check whether a Pod names a host in an error, waits for it in its command, or is seen to look it up."""
+    is_named = any(re.search(rf"(?<![\w.-]){re.escape(address.host)}(?![\w-])", line) for line in errors)
+    if is_named or (is_stuck and not address.value.name) or (errors and address.host in _LOCAL):
+        return True
+    # A container that has crashed, or a proxy that resolved the name when it started, makes no further lookup.
+    is_hidden = is_stuck or address.value.name.startswith("/")
+    has_failed = any(_NO_CONNECTION.search(line) or REFUSAL.search(line) for line in errors)
+    return (is_hidden and has_failed and address.service in view.graph.objects) or view.calls(pod, address.host)
 
 
 def _connection(template: Template, pod: Any, address: Address, evidence: Evidence) -> list[Finding]:
@@ -71,17 +112,23 @@ def _connection(template: Template, pod: Any, address: Address, evidence: Eviden
     is_unresolved = way is None or way.hops[-1].action == "unknown"
     if is_unresolved and (found := dns.lookup(view, pod)):
         return found
+    if is_unresolved and way is not None and (found := dns.pod_name(view, address, service, evidence)):
+        return found
     if service.spec.type != "ExternalName" and service.spec.clusterIP != "None" and port not in ports:
         cause = _("the Service `{name}` has no port {port}, only {ports}").format(
             name=service.metadata.name, port=port, ports=listed(ports)
         )
         value = address.port_value
+        # A client often uses the Pod's port instead of the Service's.
+        meant = [one.port for one in service.spec.ports if one.targetPort == port or len(ports) == 1]
+        right = (meant or ports)[0]
         text = (
-            re.sub(rf"\b{port}\b", str(ports[0]), value.text)
+            re.sub(rf"\b{port}\b", str(right), value.text)
             if str(port) in value.text
-            else _renamed(address, f"{address.host}:{ports[0]}")
+            else _renamed(address, f"{address.host}:{right}")
         )
-        use = fix(_("Connect to the port {port}.").format(port=ports[0]), rewrite(template, value, text))
+        use = fix(_("Connect to the port {port}.").format(port=right), rewrite(template, value, text))
+        use = choice(f"{address.host}:{right}", bool(meant), use)
         return [
             problem(
                 value.source,
@@ -113,12 +160,16 @@ def _renamed(address: Address, host: str) -> str:
     return re.sub(rf"(?<![\w.-]){re.escape(address.host)}(?![\w.-]|://)", host, address.value.text)
 
 
-def _correction(template: Template, address: Address, cause: str, host: str, *parts: Any) -> list[Finding]:
+def _correction(
+    template: Template, address: Address, cause: str, host: str, is_evident: bool, *parts: Any
+) -> list[Finding]:
     value = address.value
-    use = host and guess(_("Connect to `{host}`.").format(host=host), rewrite(template, value, _renamed(address, host)))
+    use = guess(_("Connect to `{host}`.").format(host=host), rewrite(template, value, _renamed(address, host)))
     origin = value.name and _("The address comes from `{name}`.").format(name=value.name)
     advice = fix(_("Use the name of a Service. From another namespace, that is `NAME.NAMESPACE`."))
-    return [problem(value.source, value.path, cause, "dns", origin, *parts, use, advice)]
+    return [
+        problem(value.source, value.path, cause, "dns", origin, *parts, host and choice(host, is_evident, use), advice)
+    ]
 
 
 def _localhost(template: Template, pod: Any, address: Address, evidence: Evidence) -> list[Finding]:
@@ -133,7 +184,7 @@ def _localhost(template: Template, pod: Any, address: Address, evidence: Evidenc
     cause = _("`{host}` is the Pod itself, in which nothing listens on the port {port}").format(
         host=address.host, port=address.port
     )
-    return _correction(template, address, cause, services[0].metadata.name, evidence)
+    return _correction(template, address, cause, services[0].metadata.name, len(services) == 1, evidence)
 
 
 def _unknown_name(template: Template, address: Address, evidence: Evidence) -> list[Finding]:
@@ -144,12 +195,19 @@ def _unknown_name(template: Template, address: Address, evidence: Evidence) -> l
         one for kind in ("Deployment", "StatefulSet", "Pod") if (one := graph.get(kind, key.namespace, key.name))
     ]
     namespace = "" if servers else elsewhere(graph, key)
-    similar = "" if servers else closest(key.name, names(graph, "Service", key.namespace), 0.6)
+    others = [] if servers else names(graph, "Service", key.namespace)
+    similar = next((one for one in others if is_misspelling(key.name, one)), "")
+    is_evident = bool(similar)
+    # The only Service with the configured port is a good guess, but it may belong to another application.
+    serving = [
+        one for one in others if address.port in (each.port for each in graph.get(*key[:2], one).spec.ports or ())
+    ]
+    similar = similar or closest(key.name, others, 0.6) or (serving[0] if len(serving) == 1 else "")
     if namespace or similar:
-        host = f"{key.name}.{namespace}" if namespace else address.host.replace(key.name, similar, 1)
-        return _correction(template, address, cause, host, *absence(graph, key), *parts)
+        host = f"{key.name}.{namespace}" if namespace and not is_evident else address.host.replace(key.name, similar, 1)
+        return _correction(template, address, cause, host, is_evident, *absence(graph, key), *parts)
     if not servers:
-        return _correction(template, address, cause, "", *parts)
+        return _correction(template, address, cause, "", False, *parts)
     server = Template(template.view, servers[0])
     port = address.port or next((one.containerPort for one in declared_ports(server.spec)), 80)
     expose = fix(
@@ -174,47 +232,21 @@ def _use(
     if found := problems(view.examine(service)):
         return found
     backend = next(filter(is_ready, view.graph.pods(service)), None)
-    if backend is None or (is_ready(pod) and view.listeners(pod) and not view.responds_with_errors(pod)):
+    if backend is None or (is_ready(pod) and view.listeners(pod) and not view.server_errors(pod)):
         return []
     server = Template(view, backend)
-    if not any(_LOGIN.search(view.unmasked(line)) for line in errors):
+    if not any(map(REFUSAL.search, errors)):
         return storage.moved_data(server)
-    own = [one for one in variables(template, container) if _PASSWORD.search(one.name)]
-    theirs = [one for each in server.spec.containers for one in variables(server, each) if _PASSWORD.search(one.name)]
-    return (
-        [_password(template, own[0], theirs[0], evidence)]
-        if own and theirs and not {one.text for one in own} & {one.text for one in theirs}
-        else []
+    found = (
+        client_settings.refused(template, container, server, errors, evidence)
+        or outdated_values(template, pod)
+        or outdated_values(server, backend)
+        or storage.moved_data(server)
     )
-
-
-def _password(template: Template, own: Value, theirs: Value, evidence: Evidence) -> Finding:
-    places = {
-        "own": f"{own.source.kind} `{own.source.metadata.name}`",
-        "theirs": f"{theirs.source.kind} `{theirs.source.metadata.name}`",
-    }
-    cause = _(
-        "the server refuses the login: `{name}` in the {own} differs from the server's password in the {theirs}"
-    ).format(name=own.name, **places)
-    detail = (
-        _("The two differ only in white space, such as a final newline.")
-        if own.text.strip() == theirs.text.strip()
-        else ""
+    if found or not any(map(REFUSAL.search, errors[-2:])) or len(addresses(template, container)) > 1:
+        return found
+    cause = _("`{name}` refuses the login or the database, and no setting explains why").format(
+        name=server.owner.metadata.name
     )
-    commands = []
-    if own.source.kind == theirs.source.kind == "Secret":
-        key, value = (
-            own.path.removeprefix("data."),
-            kubectl(
-                "get",
-                theirs.source,
-                "-o",
-                "jsonpath={.data." + theirs.path.removeprefix("data.").replace(".", "\\.") + "}",
-            ),
-        )
-        commands = [
-            f"""{kubectl("patch", own.source)} -p '{{"data":{{"{key}":"'$({value})'"}}}}'""",
-            *template.restart(),
-        ]
-    copy = fix(_("Give the client the server's password, and restart its Pods."), commands)
-    return problem(own.source, own.path, cause, LESSON, detail, evidence, describe(template.source, own.name), copy)
+    detail = _("A database reads its user, password and name only when it creates its data directory.")
+    return [server.problem("", cause, LESSON, detail, evidence)]

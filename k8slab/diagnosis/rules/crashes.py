@@ -15,7 +15,7 @@ from k8slab.diagnosis.commands import describe, fix, guess, logs
 from k8slab.diagnosis.fields import field
 from k8slab.diagnosis.findings import Evidence, Finding, Fix, problem
 from k8slab.diagnosis.near_misses import closest
-from k8slab.diagnosis.rules import configuration, connections, images, probes, rbac
+from k8slab.diagnosis.rules import client_settings, configuration, connections, images, probes, rbac
 from k8slab.diagnosis.rules.template import Template
 from k8slab.i18n import _
 
@@ -26,7 +26,10 @@ _UNSET = re.compile(
     re.IGNORECASE,
 )
 _VARIABLE = re.compile(r"\b[A-Z][A-Z0-9]*(?:_[A-Z0-9]+)+\b|\b(?:PORT|HOST|TOKEN|PASSWORD|SECRET|URL|MODE|USER)\b")
-_COMMANDS = "sh bash sleep echo cat tail python python3 node nginx wget curl httpd".split()
+_COMMANDS = (
+    "sh bash sleep echo cat tail python python3 node nginx wget curl httpd redis-server redis-cli postgres psql mysqld "
+    "mysql mongod memcached haproxy kubectl"
+).split()
 
 
 class Crash(NamedTuple):
@@ -287,18 +290,58 @@ def _finished(crash: Crash) -> list[Finding]:
         return []
     cause = _("its command exits with code 0, and `restartPolicy: Always` starts it again")
     text = _("Give it a command that keeps running. For a task that finishes, use a Job.")
-    keep = fix(text, crash.change(command=["sleep", "infinity"], args=None))
-    own = guess(_("Use the image's own command."), crash.change(command=None, args=None))
-    has_own = crash.container.command or crash.container.args
-    return crash.problem(
-        "command", cause, "pods", describe(crash.pod, "Exit Code", "Completed"), own if has_own else None, keep
+    words, path = (
+        [*(crash.container.args or crash.container.command or ())],
+        "args" if crash.container.args else "command",
     )
+    if not words:
+        fixes = [guess(text, crash.change(command=["sleep", "infinity"]))]
+    elif words[-1].rstrip().endswith("&"):
+        foreground = [*words[:-1], words[-1].rstrip(" \n&")]
+        fixes = [guess(_("Run the last program in the foreground, without `&`."), crash.change(**{path: foreground}))]
+    else:
+        fixes = [guess(_("Use the image's own command."), crash.change(command=None, args=None))]
+    return crash.problem("command", cause, "pods", describe(crash.pod, "Exit Code", "Completed"), *fixes, fix(text))
+
+
+def _service_link(crash: Crash) -> list[Finding]:
+    """Find a variable that the kubelet sets for a Service, and whose value the application rejects."""
+    own = {one.name for one in configuration.variables(crash.template, crash.container)}
+    for name, text in crash.template.view.environment(crash.pod, crash.container.name).items():
+        if (
+            name.endswith("_PORT")
+            and text.startswith("tcp://")
+            and name not in own
+            and (line := crash.line(re.escape(text)))
+        ):
+            cause = _(
+                "it cannot use the value `{value}` of `{name}`, which Kubernetes sets for the Service of that name"
+            )
+            turn_off = fix(
+                _("Turn off the variables for Services."), crash.template.change({"enableServiceLinks": False})
+            )
+            cause = cause.format(name=name, value=text)
+            return [crash.template.problem("enableServiceLinks", cause, "services", crash.evidence(line), turn_off)]
+    return []
+
+
+def _involved(crash: Crash) -> list[tuple[configuration.Value, str]]:
+    """Return the variables and arguments that the last errors quote, each with a remark on what is odd about it."""
+    view, container = crash.template.view, crash.container
+    errors = " ".join(view.unmasked(line) for line in crash.log[-4:])
+    quoted = (
+        one
+        for one in client_settings.values(crash.template, container)
+        if len(text := one.text.strip()) > 2 and re.search(rf"(?<![\w-]){re.escape(text)}(?![\w-])", errors)
+    )
+    found = ((one, client_settings.oddity(one.text, one, container)) for one in quoted)
+    return sorted(((one, odd) for one, odd in found if one.name or odd), key=lambda pair: not pair[1])[:3]
 
 
 def _any_error(crash: Crash) -> list[Finding]:
     """Return a fallback finding with a crashed container's exit code and last error line.
 
-    It blames the field that the last revision changed.
+    It names a setting whose value is in the error, or else the field that the last revision changed.
     """
     template, code, line = crash.template, crash.ended.exitCode, crash.line(_ERROR) or crash.line(".")
     cause, advice = _("it exits with code {code}, after it logs: {line}"), ""
@@ -308,14 +351,19 @@ def _any_error(crash: Crash) -> list[Finding]:
         cause = _("it exits with code {code}")
         advice = _("Logs are not read from a real cluster. Run `kubectl logs --previous` there.")
     changed = [name for name in ("image", "command", "args", "env") if template.has_changed(f"{crash.path}.{name}")]
-    path = changed[0] if changed else "command" if crash.container.command else "args" if crash.container.args else ""
+    path = changed[0] if changed else ""
     detail = (
         _("The last rollout changed `{field}`.").format(field=path) if changed else _("No rule explains this error.")
     )
     earlier = template.earlier(f"{crash.path}.image")
     back = images.set_image(template, crash.container.name, earlier) if earlier else None
     evidence = (describe(crash.pod, "Exit Code", "Warning"), crash.evidence(line))
-    return crash.problem(path, cause.format(code=code, line=line), "debugging", detail, advice, *evidence, back)
+    cause, involved = cause.format(code=code, line=line), _involved(crash)
+    text = _("The error contains the value of {setting}.")
+    remarks = [odd or text.format(setting=client_settings.origin(one)) for one, odd in involved]
+    if involved and (involved[0][1] or not changed):
+        return [problem(involved[0][0].source, involved[0][0].path, cause, "debugging", *remarks, *evidence)]
+    return crash.problem(path, cause, "debugging", detail, *remarks, advice, *evidence, back)
 
 
 _RULES: tuple[Callable[[Crash], list[Finding]], ...] = (
@@ -323,6 +371,7 @@ _RULES: tuple[Callable[[Crash], list[Finding]], ...] = (
     _killed_by_kubelet,
     _command,
     lambda crash: rbac.refused(crash.template, crash.pod, crash.container, crash.log),
+    _service_link,
     _variable,
     _permissions,
     _port_in_use,

@@ -45,7 +45,7 @@ def client_policy(template: Template, evidence: Evidence | None = None) -> list[
     use = fix(text, template.change({"dnsPolicy": needed}))
     found = template.problem("dnsPolicy", cause.format(policy=policy), "dns", evidence, source, use)
     # A node agent often needs no Service, so only a failed request makes this its problem.
-    return [found.note(unless=evidence is not None or template.owner.kind != "DaemonSet")]
+    return [found.note(unless=evidence is not None or template.owner.kind != "DaemonSet", is_failure=False)]
 
 
 def lookup(view: Observer, pod: Any) -> list[Finding]:
@@ -85,3 +85,24 @@ def corefile(view: Observer, obj: Any) -> list[Finding]:
         restart,
     )
     return [problem(obj, "data.Corefile", cause, "dns", describe(obj, "kubernetes "), correct)]
+
+
+def pod_name(view: Observer, address: Address, service: Any, evidence: Evidence) -> list[Finding]:
+    """Explain why a name such as ``db-0.db`` does not resolve, although its Service exists."""
+    host = address.host.partition(".")[0]
+    pod = view.graph.get("Pod", service.metadata.namespace, host) if host != service.metadata.name else None
+    owner = pod and view.graph.workload(pod)
+    if owner is None or owner.kind != "StatefulSet" or owner.spec.serviceName == service.metadata.name:
+        return []
+    cause = _(
+        "a Pod has a DNS name only under the `serviceName` of its StatefulSet, which is `{actual}` and not `{name}`"
+    )
+    text = _(
+        "Give the headless Service that name and use it in the address, or create the StatefulSet again with "
+        "`serviceName: {name}`."
+    )
+    names = {"actual": owner.spec.serviceName or "", "name": service.metadata.name}
+    source = shown(kubectl("get", owner, "-o", "yaml"), " serviceName:")
+    return [
+        problem(owner, "spec.serviceName", cause.format(**names), "dns", evidence, source, fix(text.format(**names)))
+    ]

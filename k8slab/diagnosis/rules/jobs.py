@@ -66,7 +66,11 @@ def _gave_up(view: Observer, obj: Any, failed: Any) -> Finding:
 def _suspended(view: Observer, obj: Any) -> list[Finding]:
     cause = _("the {kind} `{name}` is suspended, so it starts nothing").format(kind=obj.kind, name=obj.metadata.name)
     resume = fix(_("Resume it."), merge(obj, {"spec": {"suspend": False}}))
-    return [problem(obj, "spec.suspend", cause, _LESSON, describe(obj, "Suspend"), resume).note(view.is_asked(obj))]
+    return [
+        problem(obj, "spec.suspend", cause, _LESSON, describe(obj, "Suspend"), resume).note(
+            view.is_asked(obj), is_failure=False
+        )
+    ]
 
 
 def cron_job(view: Observer, obj: Any) -> list[Finding]:
@@ -96,7 +100,7 @@ def cron_job(view: Observer, obj: Any) -> list[Finding]:
             )
         ]
     text = _("the CronJob `{name}` has not run yet; its schedule is `{schedule}`")
-    note = waiting(obj, text.format(name=name, schedule=obj.spec.schedule)).note()
+    note = waiting(obj, text.format(name=name, schedule=obj.spec.schedule)).note(is_failure=False)
     if warnings := view.warnings(obj, "UnparseableSchedule", "InvalidSchedule", "UnknownTimeZone"):
         cause = _("its controller reports: {message}").format(message=warnings[0])
         return because(note.chain[0], [problem(obj, "spec.schedule", cause, _LESSON, describe(obj, "Warning"))])

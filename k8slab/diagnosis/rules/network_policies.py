@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import replace
 from typing import Any
 
 from k8slab.api.selector import from_label_selector, selector_text
 from k8slab.diagnosis.commands import create, describe, fix, guess, listing, patch
 from k8slab.diagnosis.fields import field, matches
-from k8slab.diagnosis.findings import Finding, expected, problem, problems
+from k8slab.diagnosis.findings import Finding, problem, problems, waiting
 from k8slab.diagnosis.graph import Graph, Key, key_of
 from k8slab.diagnosis.near_misses import listed
 from k8slab.diagnosis.observer import Observer
@@ -106,13 +107,8 @@ def to_service(view: Observer, client: Any, service: Any, port: int, protocol: s
     number = next((target_port(one, server) for one in service.spec.ports or () if one.port == port), None) or port
     for direction in (EGRESS, INGRESS):
         if policies := _blocking(view, client, server, number, protocol, direction):
-            is_needed = (
-                view.target is not None
-                or port == 53
-                or not is_ready(client)
-                or Template(view, client).owner.kind != "Pod"
-            )
-            return [_denial(view, policies, client, server, number, protocol, direction).note(unless=is_needed)]
+            needs = (key_of(view.graph.workload(client)), key_of(view.graph.workload(server)))
+            return [replace(_denial(view, policies, client, server, number, protocol, direction), needs=(needs,))]
     return []
 
 
@@ -135,7 +131,7 @@ def closed_service(view: Observer, service: Any, server: Any) -> list[Finding]:
         if _is_closed(view, server, number, protocol):
             policies = _blocking(view, stranger(server), server, number, protocol, INGRESS)
             found = _denial(view, policies, next(iter(clients), None), server, number, protocol, INGRESS)
-            return [found.note(unless=bool(clients) or view.target is not None)]
+            return [found.note(unless=view.target is not None)]
     return []
 
 
@@ -175,12 +171,9 @@ def _denial(
         if other
         else _("Allow this port for the Pods that need it; here, those of the namespace.")
     )
-    narrow = fix(
-        text,
-        patch(first, {f"spec.{rules}[{len(existing)}]": rule})
-        if existing
-        else create("networking.k8s.io/v1", key, spec=spec),
-    )
+    # A rule in the existing policy is simplest, but it applies to all the Pods that this policy selects.
+    extend = fix(text, patch(first, {f"spec.{rules}[{len(existing)}]": rule})) if existing else None
+    narrow = fix(text, create("networking.k8s.io/v1", key, spec=spec))
     inside = {
         "podSelector": {},
         "policyTypes": [direction],
@@ -220,6 +213,7 @@ def _denial(
         detail,
         other_ports,
         evidence,
+        extend,
         narrow,
         wider if not existing else None,
     )
@@ -232,14 +226,8 @@ def policy(view: Observer, obj: Any) -> list[Finding]:
     """
     name, namespace = obj.metadata.name, obj.metadata.namespace
     if not view.enforces_policies:
-        return [
-            expected(
-                obj,
-                _("the NetworkPolicy `{name}` has no effect, because the CNI plugin does not enforce policies").format(
-                    name=name
-                ),
-            )
-        ]
+        text = _("the NetworkPolicy `{name}` has no effect, because the CNI plugin does not enforce policies")
+        return [waiting(obj, text.format(name=name)).note()]
     if not view.graph.pods(obj):
         cause = _("the selector `{selector}` of the {kind} `{name}` matches no Pod").format(
             selector=selector_text(obj.spec.podSelector), kind=obj.kind, name=name

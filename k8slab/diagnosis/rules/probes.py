@@ -70,6 +70,7 @@ def _explained(template: Template, pod: Any, container: Any, kind: str, message:
             probe=kind,
             port=port,
             path=url,
+            host=field(probe, f"{handler}.host"),
             status=status and status[1],
             message=message[:200],
             command=join(field(probe, "exec.command", ())),
@@ -87,6 +88,10 @@ def _explained(template: Template, pod: Any, container: Any, kind: str, message:
         paths += [one for one in _USUAL_PATHS if open_ports and template.view.status(pod, number, one) == 200] or ["/"]
         cause = _("its `{probe}` requests `{path}` and gets the status {status}")
         return found("httpGet.path", cause, *setting("httpGet.path", *paths), advice)
+    if field(probe, f"{handler}.host"):
+        cause = _("its `{probe}` has `host: {host}`, so the kubelet connects to that address instead of the Pod's")
+        remove = fix(_("Remove `{field}`.").format(field="host"), template.change({f"{path}.{handler}.host": None}))
+        return found(f"{handler}.host", cause, remove)
     if "HTTPS" in message or "tls:" in message:
         return found("httpGet.scheme", _("its `{probe}` fails: {message}"), *setting("httpGet.scheme", "HTTP"), advice)
     if port and number not in ports and not status and (ports or isinstance(number, str)):

@@ -3,16 +3,17 @@
 from __future__ import annotations
 
 import re
+from dataclasses import replace
 from typing import Any
 
 from k8slab.api.request import UserInfo
 from k8slab.apiserver.authorization import Attributes
 from k8slab.apiserver.rbac.rules import allows
-from k8slab.diagnosis.commands import describe, fix, guess, kubectl, listing, logs, merge, patch, shown
+from k8slab.diagnosis.commands import choice, describe, fix, guess, kubectl, listing, logs, merge, patch, shown
 from k8slab.diagnosis.fields import field, matches
-from k8slab.diagnosis.findings import Finding, because, problem
+from k8slab.diagnosis.findings import Finding, Fix, because, problem
 from k8slab.diagnosis.graph import Key, key_of, named_by
-from k8slab.diagnosis.near_misses import absence, closest, elsewhere, names, similarity
+from k8slab.diagnosis.near_misses import absence, closest, elsewhere, is_misspelling, names
 from k8slab.diagnosis.observer import Observer
 from k8slab.diagnosis.rules.template import Template
 from k8slab.i18n import _
@@ -34,7 +35,8 @@ def refused(template: Template, pod: Any, container: Any, log: list[str]) -> lis
             wanted = Attributes(user=UserInfo(name=""), **found.groupdict(""))
             symptom = _("the ServiceAccount `{name}` may not `{verb}` `{resource}`")
             symptom = symptom.format(name=account.name, verb=wanted.verb, resource=wanted.resource)
-            return because(symptom, _forbidden(template, account, wanted, logs(pod, container.name, "forbidden")))
+            causes = _forbidden(template, account, wanted, logs(pod, container.name, "forbidden"))
+            return [replace(one, needs=((key_of(template.owner), wanted),)) for one in because(symptom, causes)]
         if _NO_TOKEN.search(line) and not any(
             "serviceaccount" in one.mountPath for one in container.volumeMounts or ()
         ):
@@ -65,20 +67,23 @@ def _forbidden(template: Template, account: Key, wanted: Attributes, evidence: A
     granting = [one for one in bindings if any(allows(rule, wanted) for rule in field(_role(view, one), "rules", ()))]
     if any(one in own and one in in_scope for one in granting):
         return []
+    grant = _grant(template, account, wanted)
     for binding_ in (one for one in granting if one in in_scope):
         for path, subject in matches(binding_, "subjects[]"):
             other = Key("ServiceAccount", subject.namespace or binding_.metadata.namespace or "", subject.name)
             is_real = subject.kind == "ServiceAccount" and other in graph.objects
-            if is_real and other.namespace == account.namespace and account.name == "default":
+            is_forgotten = is_real and other.namespace == account.namespace and account.name == "default"
+            if is_forgotten and _is_meant_for(template, other, _role(view, binding_)):
                 cause = _("the Pods do not run as `{name}`, which has this permission").format(name=other.name)
                 use = fix(
                     _("Use the {kind} `{name}`.").format(kind=other.kind, name=other.name),
                     template.change({"serviceAccountName": other.name, "serviceAccount": None}),
                 )
+                use = choice(other.name, is_misspelling(other.name, template.owner.metadata.name), use)
                 return [
                     template.problem("serviceAccountName", cause, LESSON, evidence, describe(binding_, other.name), use)
                 ]
-            if subject.name == account.name or (not is_real and similarity(subject.name, account.name) > 0.7):
+            if not is_real and is_misspelling(subject.name, account.name):
                 cause = _("the {kind} `{name}` names the {subject} instead").format(
                     kind=binding_.kind,
                     name=binding_.metadata.name,
@@ -109,29 +114,13 @@ def _forbidden(template: Template, account: Key, wanted: Attributes, evidence: A
                 patch(role, {f"rules[{len(role.rules or ())}]": rule}),
                 retry,
             )
-            return [problem(role, "rules", cause, LESSON, evidence, describe(role, wanted.resource), add)]
-    role_key = Key(
-        "Role" if wanted.namespace else "ClusterRole",
-        wanted.namespace,
-        f"{account.name}-{wanted.verb}-{wanted.resource}",
-    )
-    key = role_key._replace(kind=f"{role_key.kind}Binding")
-    grant = fix(
-        _("Grant just this permission."),
-        kubectl(
-            "create",
-            role_key,
-            f"--verb={wanted.verb}",
-            "--resource=" + resource.replace(wanted.resource, f"{wanted.resource}.{wanted.group}".rstrip("."), 1),
-        ),
-        kubectl(
-            "create",
-            key,
-            f"--{role_key.kind.lower()}={key.name}",
-            f"--serviceaccount={account.namespace}:{account.name}",
-        ),
-        retry,
-    )
+            similar = closest(resource, [name for one in role.rules or () for name in one.resources or ()], 0.85)
+            detail = similar and _("It names `{similar}`, but the request needs `{resource}`.").format(
+                similar=similar, resource=resource
+            )
+            return [
+                problem(role, "rules", cause, LESSON, detail, evidence, describe(role, wanted.resource), add, grant)
+            ]
     for binding_ in (one for one in own if one in granting):
         cause = _("the RoleBinding `{name}` grants that only in the namespace `{namespace}`").format(
             name=binding_.metadata.name, namespace=binding_.metadata.namespace
@@ -148,6 +137,46 @@ def _forbidden(template: Template, account: Key, wanted: Attributes, evidence: A
             grant,
         )
     ]
+
+
+def _is_meant_for(template: Template, account: Key, role: Any) -> bool:
+    """Check whether an account has a workload's name, or is unused and has a role that the user wrote."""
+    is_used = any(
+        pod.spec.serviceAccountName == account.name for pod in template.view.graph.all("Pod", account.namespace)
+    )
+    is_built_in = (role.metadata.labels or {}).get("kubernetes.io/bootstrapping")
+    return is_misspelling(account.name, template.owner.metadata.name) or not (is_used or is_built_in)
+
+
+def _grant(template: Template, account: Key, wanted: Attributes) -> Fix:
+    """Return the fix that grants one request with a new role. A workload on a shared `default` gets its own account."""
+    graph, first = template.view.graph, list[str]()
+    users = (pod for pod in graph.all("Pod", account.namespace) if pod.spec.serviceAccountName == account.name)
+    own = account._replace(name=template.owner.metadata.name)
+    last, text = template.restart(), _("Grant just this permission.")
+    if (
+        account.name == "default"
+        and own not in graph.objects
+        and any(graph.workload(pod) is not template.owner for pod in users)
+    ):
+        account, first = own, [kubectl("create", own)]
+        last = template.change({"serviceAccountName": own.name, "serviceAccount": None})
+        text = _("Give it a ServiceAccount of its own, with just this permission.")
+    name = "-".join(filter(None, (account.name, wanted.verb, wanted.resource, wanted.subresource)))
+    role = Key("Role" if wanted.namespace else "ClusterRole", wanted.namespace, name)
+    resource = f"{wanted.resource}.{wanted.group}".rstrip(".") + (
+        f"/{wanted.subresource}" if wanted.subresource else ""
+    )
+    only = (
+        [f"--resource-name={wanted.name}"]
+        if wanted.name and wanted.resource == "secrets" and wanted.verb != "create"
+        else []
+    )
+    subject = f"--serviceaccount={account.namespace}:{account.name}"
+    binding_ = kubectl("create", role._replace(kind=f"{role.kind}Binding"), f"--{role.kind.lower()}={name}", subject)
+    return fix(
+        text, first, kubectl("create", role, f"--verb={wanted.verb}", f"--resource={resource}", *only), binding_, last
+    )
 
 
 def _role(view: Observer, obj: Any) -> Any:
@@ -202,6 +231,9 @@ def binding(view: Observer, obj: Any) -> list[Finding]:
     meant = _meant_account(view, key)
     subjects = [meant._asdict() if one is field(obj, path) else one for one in obj.subjects]
     correct = fix(_("Correct the subject."), merge(obj, {"subjects": subjects}) if meant in view.graph.objects else ())
+    correct = choice(
+        f"{meant.namespace}/{meant.name}", not correct.commands or is_misspelling(key.name, meant.name), correct
+    )
     return [problem(obj, path, cause, LESSON, *absence(view.graph, key), describe(obj, key.name), correct)]
 
 

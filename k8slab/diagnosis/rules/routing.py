@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from typing import Any
 
-from k8slab.diagnosis.commands import create, describe, fix, guess, listing, patch
+from k8slab.diagnosis.behaviour import requests
+from k8slab.diagnosis.behaviour.requests import Reply, Route
+from k8slab.diagnosis.commands import choice, create, describe, fix, guess, listing, logs, patch
 from k8slab.diagnosis.fields import field, matches
 from k8slab.diagnosis.findings import Finding, because, problem, problems
 from k8slab.diagnosis.graph import Key, Reference, named_by
-from k8slab.diagnosis.near_misses import absence, closest, elsewhere, listed, names
+from k8slab.diagnosis.near_misses import absence, closest, elsewhere, is_misspelling, listed, names
 from k8slab.diagnosis.observer import Observer
 from k8slab.diagnosis.rules import network_policies
 from k8slab.diagnosis.rules.template import is_ready
@@ -27,6 +30,7 @@ def ingress(view: Observer, obj: Any) -> list[Finding]:
     # Without any controller, the Ingress may be meant for another cluster, and its own mistakes come first.
     found = [one.note(unless=view.target is not None) if not classes and "Class" in one.field else one for one in found]
     found.sort(key=lambda one: not classes and "Class" in one.field)
+    found = found or _wrong_answers(view, obj)
     return because(_("the {kind} `{name}` does not work").format(kind=obj.kind, name=obj.metadata.name), found)
 
 
@@ -42,6 +46,8 @@ def gateway_object(view: Observer, obj: Any) -> list[Finding]:
     ]
     if failed and not problems(found):
         found.append(_refused(view, obj, failed[0]))
+    if obj.kind == "HTTPRoute" and not found:
+        found = _wrong_answers(view, obj)
     return because(_("the {kind} `{name}` does not work").format(kind=obj.kind, name=obj.metadata.name), found)
 
 
@@ -109,13 +115,47 @@ def _references(view: Observer, obj: Any) -> list[Finding]:
         elif target is not None and key.kind == "Gateway":
             found += view.examine(target)
         elif target is not None and key.kind.endswith("Class"):
-            found += [one for workload in _controllers(view) for one in problems(view.examine(workload))]
+            found += [one for workload in view.proxies for one in problems(view.examine(workload))]
     return found
 
 
-def _controllers(view: Observer) -> list[Any]:
-    """Return the Services in front of the cluster's Ingress and Gateway controllers, judged by their names."""
-    return [one for one in view.graph.all("Service") if one.metadata.name in ("traefik", "ingress-nginx-controller")]
+def replies(view: Observer, obj: Any) -> Iterator[tuple[Route, Reply]]:
+    """Request each route of an Ingress or HTTPRoute from the controllers, if any is running."""
+    entries = [
+        (pod, number)
+        for service in (view.proxies if view.is_live else ())
+        for pod in [*filter(is_ready, view.graph.pods(service))][:1]
+        for port in service.spec.ports or ()
+        if port.port in (80, 443) and (number := network_policies.target_port(port, pod))
+    ]
+    for route in requests.routes(obj) if entries else ():
+        if not route.is_conditional and (reply := requests.ask_route(view.cluster, entries, route)):
+            yield route, reply
+
+
+def _wrong_answers(view: Observer, obj: Any) -> list[Finding]:
+    """Find a route that answers with an error, although its Service works."""
+    for route, reply in () if view.is_new(obj, 15) else replies(view, obj):
+        status, service = reply.answer.status, view.graph.objects.get(route.backend) if route.backend else None
+        pod = next(filter(is_ready, view.graph.pods(service)), None) if service else None
+        if pod is None or (status != 404 and status < 500):
+            continue
+        ports = [*filter(None, (network_policies.target_port(one, pod) for one in service.spec.ports or ()))]
+        own, root = ({view.status(pod, port, path) for port in ports} for path in (route.path, "/"))
+        names = {"path": route.path, "status": status, "name": service.metadata.name}
+        if status == 404 and 404 in own and any(200 <= one < 400 for one in root):
+            cause = _(
+                "`{path}` gets the status 404: the whole path is passed on to `{name}`, which has `/` but not that"
+            )
+            advice = _("Serve this path in the application, or let the controller rewrite it.")
+        elif status != 404 or 404 not in own:
+            cause = _("the controller answers `{path}` with the status {status}, although `{name}` works")
+            advice = _("Check the host, the class and the annotations, and read the controller's log.")
+        else:
+            continue
+        evidence = (describe(obj, route.path), logs(reply.pod, reply.pod.spec.containers[0].name, obj.metadata.name))
+        return [problem(obj, route.field, cause.format(**names), _LESSON, *evidence, fix(advice))]
+    return []
 
 
 def _wrong_name(view: Observer, obj: Any, reference: Reference, cause: str) -> Finding:
@@ -123,11 +163,16 @@ def _wrong_name(view: Observer, obj: Any, reference: Reference, cause: str) -> F
     others = [name for name in names(view.graph, key.kind, key.namespace) if name != "kubernetes"]
     meant = closest(key.name, others, 0.5) or (others[0] if len(others) == 1 else "")
     use = meant and guess(_("Use the {kind} `{name}`.").format(kind=key.kind, name=meant), patch(obj, {path: meant}))
+    # A cluster's only controller is the one that an Ingress is meant for.
+    use = use and choice(
+        meant, is_misspelling(key.name, meant) or (key.kind.endswith("Class") and len(others) == 1), use
+    )
     namespace = elsewhere(view.graph, key) if key.kind == "Gateway" else ""
     move = namespace and guess(
         _("Set `{field}` to `{value}`.").format(field="namespace", value=namespace),
         patch(obj, {path.replace(".name", ".namespace"): namespace}),
     )
+    move = move and choice(f"{namespace}/{key.name}", False, move)
     advice = _("Create the {kind} `{name}`, or name one that exists.").format(kind=key.kind, name=key.name)
     if key.kind.endswith("Class"):
         advice = _("Install a controller, and name its class.")
@@ -152,9 +197,12 @@ def _backend(view: Observer, obj: Any, path: str, service: Any) -> list[Finding]
         cause = _("the Service `{name}` has no port {port}, only {ports}").format(
             name=service.metadata.name, port=wanted, ports=listed(one.port for one in ports)
         )
-        value = {"number": ports[0].port} if obj.kind == "Ingress" else ports[0].port
-        use = fix(_("Connect to the port {port}.").format(port=ports[0].port), patch(obj, {f"{path}.port": value}))
+        meant = [one.port for one in ports if one.targetPort == wanted or len(ports) == 1]
+        right = meant[0] if meant else ports[0].port
+        value = {"number": right} if obj.kind == "Ingress" else right
+        use = fix(_("Connect to the port {port}.").format(port=right), patch(obj, {f"{path}.port": value}))
+        use = choice(f"{service.metadata.name}:{right}", bool(meant), use)
         return [problem(obj, f"{path}.port", cause, _LESSON, describe(service, "Port:"), use)]
-    proxies = [pod for one in _controllers(view) for pod in view.graph.pods(one) if is_ready(pod)][:1]
+    proxies = [pod for one in view.proxies for pod in view.graph.pods(one) if is_ready(pod)][:1]
     denied = [one for pod in proxies if match for one in network_policies.to_service(view, pod, service, match.port)]
     return denied or problems(view.examine(service))

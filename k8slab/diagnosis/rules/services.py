@@ -6,14 +6,23 @@ import json
 import re
 from collections.abc import Mapping
 from contextlib import suppress
+from itertools import product
 from typing import Any
 
-from k8slab.diagnosis.commands import describe, fix, guess, kubectl, listing, logs, merge, patch, shown
+from k8slab.diagnosis.commands import choice, describe, fix, guess, kubectl, listing, logs, merge, patch, shown
 from k8slab.diagnosis.fields import field, matches
 from k8slab.diagnosis.findings import EXPECTED, Finding, because, problem, problems, waiting
 from k8slab.diagnosis.graph import POD_SPECS, Key, key_of
-from k8slab.diagnosis.near_misses import corrected_labels, label_text, listed, names, similarity
-from k8slab.diagnosis.observer import Observer
+from k8slab.diagnosis.near_misses import (
+    corrected_labels,
+    is_misspelling,
+    label_text,
+    listed,
+    names,
+    similar_pods,
+    similarity,
+)
+from k8slab.diagnosis.observer import PATIENCE, Observer
 from k8slab.diagnosis.rules import control_plane, dns, network_policies, nodes
 from k8slab.diagnosis.rules.network_policies import target_port
 from k8slab.diagnosis.rules.template import Template, declared_ports, has_ended, is_ready
@@ -40,7 +49,9 @@ def service(view: Observer, obj: Any) -> list[Finding]:
     own = problems(own) or _endpoints(view, obj, ready) or nodes.way_to(view, obj, len(ready)) or own
     found = [*because(_("connections to the Service `{name}` fail").format(name=name), own), *problems(found)]
     if view.is_asked(obj) and obj.spec.ports and not problems(found):
-        found += network_policies.from_namespace(view, obj, servers[0], dns.lookup) or _responses(view, obj, servers)
+        found += network_policies.from_namespace(view, obj, servers[0], dns.lookup)
+    if obj.spec.ports and not problems(found):
+        found += _responses(view, obj, servers)
     return found + _exposure(view, obj)
 
 
@@ -65,10 +76,11 @@ def _without_selector(view: Observer, obj: Any) -> list[Finding]:
     cause = _("the Service `{name}` has no endpoints, because it has no selector and no EndpointSlice").format(
         name=name
     )
-    _pod, selector = intended_pods(view, obj, {"app": name})
-    use = selector and guess(
+    pod, selector, is_evident = intended_pods(view, obj, {"app": name})
+    use = pod and guess(
         _("Select `{labels}`.").format(labels=label_text(selector)), patch(obj, {"spec.selector": selector})
     )
+    use = use and choice(view.graph.workload(pod).metadata.name, is_evident, use)
     return [
         problem(obj, "spec.selector", cause, _LESSON, describe(obj, "Selector", "Endpoints"), use).note(
             unless=bool(selector) or view.target is not None
@@ -86,40 +98,36 @@ def _slices(view: Observer, obj: Any) -> list[Any]:
     return view.cache["slices"].get((obj.metadata.namespace, obj.metadata.name), [])
 
 
-def intended_pods(view: Observer, obj: Any, selector: Mapping[str, str]) -> tuple[Any, dict[str, str]]:
+def intended_pods(view: Observer, obj: Any, selector: Mapping[str, str]) -> tuple[Any, dict[str, str], bool]:
     """Guess which Pod a selector that matches nothing was meant to select.
 
-    Return that Pod and a corrected selector, or None and {}.
+    Return that Pod or None, a corrected selector, and whether a name or a label shows that the guess is right.
     """
-    best: tuple[float, Any, dict[str, str]] = (0, None, {})
-    ports = {one.targetPort for one in field(obj, "spec.ports", ())}
-    pods = {
-        key_of(view.graph.workload(pod)): pod
-        for pod in view.graph.all("Pod", obj.metadata.namespace)
-        if not has_ended(pod)
-    }
-    for key, pod in pods.items():
-        score, labels = corrected_labels(selector, pod.metadata.labels or {})
-        score += max(similarity(key.name, obj.metadata.name) - 0.5, 0) + 0.2 * any(
+    best: tuple[tuple[bool, float], Any, dict[str, str]] = ((False, 0.55), None, {})
+    ports, name = {one.targetPort for one in field(obj, "spec.ports", ())}, obj.metadata.name
+    pods = similar_pods(view.graph, obj.metadata.namespace, [name, *selector.values()])
+    for pod in pods:
+        own, actual = view.graph.workload(pod).metadata.name, pod.metadata.labels or {}
+        score, labels = corrected_labels(selector, actual)
+        score += max(similarity(own, name) - 0.5, 0) + 0.2 * any(
             one.containerPort in ports for one in declared_ports(pod.spec)
         )
         score += 0.6 * (len(pods) == 1)
-        if score > max(best[0], 0.55):
-            best = score, pod, Template(view, pod).labels or labels
-    return best[1:]
+        # Another value of a further label, as in `env: prod`, may mark another application with the same name.
+        is_spelled = all(any(is_misspelling(value, one) for one in actual.values()) for value in selector.values())
+        differs = any(key in actual and not is_misspelling(value, actual[key]) for key, value in selector.items())
+        is_evident = (is_spelled and bool(selector)) or (
+            is_misspelling(own, name) and not (differs and len(selector) > 1)
+        )
+        if (is_evident, score) > best[0]:
+            best = (is_evident, score), pod, Template(view, pod).labels or labels
+    return best[1], best[2], best[0][0]
 
 
 def _no_pods(view: Observer, obj: Any) -> list[Finding]:
     graph, key, selector = view.graph, key_of(obj), dict(obj.spec.selector)
-    for workload in (
-        one
-        for kind in ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet")
-        for one in graph.all(kind, key.namespace)
-    ):
-        if (
-            graph.workload(workload) is workload
-            and selector.items() <= field(workload, "spec.template.metadata.labels", {}).items()
-        ):
+    for workload in graph.templates(key.namespace, selector):
+        if graph.workload(workload) is workload:
             if field(workload, "spec.replicas") != 0:
                 return view.examine(workload)
             cause = _("the {kind} `{name}` is scaled to zero").format(kind=workload.kind, name=workload.metadata.name)
@@ -135,9 +143,8 @@ def _no_pods(view: Observer, obj: Any) -> list[Finding]:
                 )
             ]
     evidence = describe(obj, "Selector", "Endpoints")
-    for event in view.all_events:
-        gone = Key(event.involvedObject.kind, event.involvedObject.namespace, event.involvedObject.name)
-        if gone.kind in POD_SPECS and gone[1:] == key[1:] and graph.is_missing(gone):
+    for gone in (key._replace(kind=kind) for kind in POD_SPECS):
+        if gone in view.reported and graph.is_missing(gone):
             cause = _("the {kind} `{name}` was deleted").format(kind=gone.kind, name=gone.name)
             restore = fix(
                 _(
@@ -157,7 +164,7 @@ def _no_pods(view: Observer, obj: Any) -> list[Finding]:
                 )
             ]
     cause = _("its selector `{selector}` matches no Pod").format(selector=label_text(selector))
-    pod, labels = intended_pods(view, obj, selector)
+    pod, labels, is_evident = intended_pods(view, obj, selector)
     details = (
         [_("The Pod `{name}` has the labels `{labels}`.").format(name=pod.metadata.name, labels=label_text(labels))]
         if pod
@@ -174,6 +181,7 @@ def _no_pods(view: Observer, obj: Any) -> list[Finding]:
     use = labels and guess(
         _("Select `{labels}`.").format(labels=label_text(labels)), kubectl("set selector", obj, label_text(labels))
     )
+    use = use and choice(graph.workload(pod).metadata.name, is_evident, use)
     advice = fix(_("Make the selector equal to labels of the Pods, or create the Pods."))
     return [problem(obj, "spec.selector", cause, _LESSON, *details[:2], evidence, actual, use, advice)]
 
@@ -188,8 +196,7 @@ def _ports(view: Observer, obj: Any, servers: list[Any]) -> list[Finding]:
                 )
             ]
         if len(wrong) == len(servers):
-            # A Service often lists further ports that are not in use, such as one for metrics.
-            return [wrong[0][1].note(unless=index == 0 or view.target is not None)]
+            return [wrong[0][1]]
     return []
 
 
@@ -204,7 +211,17 @@ def _port(view: Observer, obj: Any, path: str, pod: Any) -> Finding | None:
 
     def wrong(name: str, cause: str, values: list[Any], *details: str) -> Finding:
         text, place = _("Set `{field}` to `{value}`."), f"{path}.{name}"
-        uses = (fix(text.format(field=name, value=one), patch(obj, {place: one})) for one in values[:2])
+        # Of several ports, the one that resembles the Service's own is meant. Another may be for administrators.
+        alike = [one for one in values if one == port.port or is_misspelling(str(one), str(port.targetPort))]
+        meant = (
+            alike
+            or [one for one in values if one in numbers and len(numbers) == 1]
+            or (values if len(values) == 1 else [])
+        )
+        fixes = (
+            (one, fix(text.format(field=name, value=one), patch(obj, {place: one}))) for one in (meant or values)[:2]
+        )
+        uses = (choice(str(one), bool(meant), use) for one, use in fixes)
         return problem(obj, place, cause, _LESSON, *details, evidence, *uses)
 
     if number is None:
@@ -324,23 +341,38 @@ def _exposure(view: Observer, obj: Any) -> list[Finding]:
 
 
 def _responses(view: Observer, obj: Any, servers: list[Any]) -> list[Finding]:
-    """Diagnose a Service's wrong responses: another application, an empty site, or a server error."""
-    pod, images = servers[0], [one.spec.containers[0].image.rpartition("/")[2].partition(":")[0] for one in servers]
-    if len(set(images)) > 1:
-        cause = _("its selector matches Pods of different applications: {images}").format(images=listed(images))
-        evidence = listing("Pod", obj.metadata.namespace, option="--show-labels")
-        narrow = fix(_("Add a label to the selector that only the intended Pods have."))
-        return [problem(obj, "spec.selector", cause, _LESSON, evidence, narrow)]
-    number, template = target_port(obj.spec.ports[0], pod) if view.is_live else None, Template(view, pod)
-    status = view.status(pod, number) if number else 0
+    """Diagnose a Service's wrong responses: a server error, an empty site, or pages of another application."""
+    # An Ingress controller passes on the errors of its routes, which have rules of their own.
+    is_tested = view.is_live and obj not in view.proxies
+    for pod, port in product(servers if is_tested else (), obj.spec.ports):
+        number = target_port(port, pod) if port.protocol == "TCP" else None
+        if number and (found := _status(Template(view, pod), view.status(pod, number))):
+            return because(_("requests to the Service `{name}` fail").format(name=obj.metadata.name), [found])
+    images = [one.spec.containers[0].image.rpartition("/")[2].partition(":")[0] for one in servers]
+    if all(similarity(images[0], one) > 0.7 for one in images[1:]):
+        return []
+    cause = _("the selector of the Service `{name}` matches Pods of different applications: {images}")
+    evidence = listing("Pod", obj.metadata.namespace, option="--show-labels")
+    narrow = fix(_("Add a label to the selector that only the intended Pods have."))
+    found = problem(
+        obj, "spec.selector", cause.format(name=obj.metadata.name, images=listed(images)), _LESSON, evidence, narrow
+    )
+    return [found.note(unless=view.is_asked(obj))]
+
+
+def _status(template: Template, status: int) -> Finding | None:
+    pod = template.source
     for path, mount in matches(template.spec, "containers[].volumeMounts[]") if status == 403 else ():
         if mount.mountPath.rstrip("/").endswith(("html", "htdocs", "www")):
             cause = _("its Pods respond with the status 403: the volume at `{path}` has no readable `index.html`")
             advice = fix(_("Put an `index.html` into the volume, or mount the volume at another path."))
-            evidence = describe(pod, mount.mountPath)
-            return [template.problem(path, cause.format(path=mount.mountPath), "storage", evidence, advice)]
+            return template.problem(
+                path, cause.format(path=mount.mountPath), "storage", describe(pod, mount.mountPath), advice
+            )
     if status < 500:
-        return []
+        return None
+    if template.view.is_new(pod, PATIENCE / 3):
+        return waiting(pod, _("the Pod `{name}` is still starting").format(name=pod.metadata.name))
     cause = _("the Pod `{name}` responds with the status {status}, and no rule explains why")
-    evidence_ = (logs(pod, one.name) for one in pod.spec.containers[:3])
-    return [template.problem("", cause.format(name=pod.metadata.name, status=status), "debugging", *evidence_)]
+    evidence = (logs(pod, one.name) for one in pod.spec.containers[:3])
+    return template.problem("", cause.format(name=pod.metadata.name, status=status), "debugging", *evidence)

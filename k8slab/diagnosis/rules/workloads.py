@@ -89,7 +89,11 @@ def _rollout(view: Observer, workload: Any) -> list[Finding]:
         )
         resume = fix(_("Resume the rollout."), kubectl("rollout resume", workload))
         found = problem(workload, "spec.paused", cause, lesson, describe(workload, "Paused"), resume)
-        return [found.note(unless=is_behind and (view.target is not None or not view.graph.pods(workload)))]
+        return [
+            found.note(
+                unless=is_behind and (view.target is not None or not view.graph.pods(workload)), is_failure=False
+            )
+        ]
     strategy = field(workload, "spec.updateStrategy")
     is_held = field(strategy, "type") == "OnDelete" or field(strategy, "rollingUpdate.partition")
     if is_held and is_behind and field(workload, "status.currentRevision") != field(workload, "status.updateRevision"):
@@ -97,7 +101,11 @@ def _rollout(view: Observer, workload: Any) -> list[Finding]:
         rolling = {"spec": {"updateStrategy": {"type": "RollingUpdate", "rollingUpdate": {"partition": 0}}}}
         update = fix(_("Update all Pods with a rolling update."), merge(workload, rolling))
         evidence = describe(workload, "Update Strategy", "Partition")
-        return [problem(workload, "spec.updateStrategy", cause, lesson, evidence, update).note(view.is_asked(workload))]
+        return [
+            problem(workload, "spec.updateStrategy", cause, lesson, evidence, update).note(
+                view.is_asked(workload), is_failure=False
+            )
+        ]
     return []
 
 
@@ -133,7 +141,9 @@ def daemon_set(view: Observer, workload: Any) -> list[Finding]:
         if taint := untolerated(own, template.spec.tolerations):
             symptom = _("the DaemonSet `{name}` does not run on `{node}`").format(name=name, node=node.metadata.name)
             is_problem = not desired or (view.is_asked(workload) and not scheduling.is_control_plane(node))
-            found += because(symptom, [scheduling.untolerated_taint(template, node, taint).note(unless=is_problem)])
+            found += because(
+                symptom, [scheduling.untolerated_taint(template, node, taint).note(is_problem, is_failure=False)]
+            )
     return found
 
 

@@ -13,6 +13,33 @@ import yaml
 _MAX_VALUE, _CONTEXT = 80, 20
 
 
+def changed_fields(old: Any, new: Any, path: str = "") -> Iterator[tuple[str, Any, Any]]:
+    """Yield the path and both values of each field that differs between two JSON values. An absent value is None.
+
+    Items of a list of objects are paired by their names, so that a removed item is one change.
+
+    >>> list(changed_fields({"env": [{"name": "A"}, {"name": "B"}]}, {"env": [{"name": "B"}]}))
+    [('env[0]', {'name': 'A'}, None)]
+    """
+    if isinstance(old, list) and isinstance(new, list) and all(isinstance(one, dict) for one in (*old, *new)):
+        for index, item in enumerate(old):
+            namesake = next((one for one in new if "name" in item and one.get("name") == item["name"]), None)
+            edited = new[index] if index < len(new) and new[index] not in old else None
+            yield from changed_fields(item, item if item in new else namesake or edited, f"{path}[{index}]")
+        yield from ((f"{path}[{index}]", None, new[index]) for index in range(len(old), len(new)))
+    elif isinstance(old, dict) and isinstance(new, dict):
+        for key in old | new:
+            yield from changed_fields(old.get(key), new.get(key), f"{path}.{key}" if path else key)
+    elif old != new:
+        yield path, old, new
+
+
+def one_line(value: Any) -> str:
+    """Return a value in YAML notation, cut to one short line."""
+    text = _yaml(value)
+    return text[:_MAX_VALUE] + ("…" if text[_MAX_VALUE:] else "")
+
+
 def differences(old: Any, new: Any, path: str = "") -> Iterator[str]:
     """Yield a line for each field that differs between two JSON values. Long values show the part that differs.
 

@@ -1,0 +1,50 @@
+"""The sentences with which a diagnosis without findings says what it has tested, and what it could not test."""
+
+from __future__ import annotations
+
+from collections import Counter
+from typing import Any
+
+from k8slab.diagnosis.behaviour.table import CALL, HOST_PORT, READY, ROUTE, SERVICE, Table
+from k8slab.diagnosis.graph import POD_SPECS, Key, key_of
+from k8slab.diagnosis.near_misses import listed
+from k8slab.i18n import _
+
+_API = Key("Service", "default", "kubernetes")
+
+
+def coverage(table: Table, namespace: str | None) -> tuple[str, ...]:
+    """Count the passed tests of the target, the namespace or the cluster, and name what no test reaches."""
+    view, keys = table.view, _examined(table, namespace)
+    rows = [(row, result) for key in keys for row, result in table.rows_of(key)]
+    counts = Counter(row.kind for row, result in rows if result.works)
+    names = {
+        READY: _("ready workloads: {count}"),
+        SERVICE: _("Service ports that answer: {count}"),
+        ROUTE: _("routes that answer: {count}"),
+        HOST_PORT: _("host ports that answer: {count}"),
+        CALL: _("configured addresses that can be reached: {count}"),
+    }
+    passed = _("; ").join(text.format(count=counts[kind]) for kind, text in names.items() if counts[kind])
+    found = [_("Tested: {tests}.").format(tests=passed) if passed else _("Tested: only the objects and their status.")]
+    if not view.is_live:
+        return (*found, _("Not tested: requests, logs and open ports, because the real programs do not run here."))
+    if images := table.placeholders(keys):
+        found.append(
+            _("Not tested: the programs of {images}, which run as placeholders.").format(images=listed(images))
+        )
+    tested = {row.key for row, _result in rows}
+    if others := [
+        key for key in keys if key.kind in ("Service", "Ingress", "HTTPRoute", "GRPCRoute") and key not in tested
+    ]:
+        found.append(_("Not tested: requests to {objects}.").format(objects=listed(others)))
+    return tuple(found)
+
+
+def _examined(table: Table, namespace: str | None) -> list[Key]:
+    """Return the objects that the rules have looked at, except the cluster's own."""
+    view, graph = table.view, table.view.graph
+    objects: list[Any] = [graph.objects[key] for key in view.examined if key in graph.objects]
+    keys = dict.fromkeys(key_of(graph.workload(one) if one.kind in POD_SPECS else one) for one in objects)
+    is_system = "kube-system" in (namespace, view.target and view.target.namespace)
+    return [key for key in keys if (is_system or key.namespace != "kube-system") and key != _API]

@@ -1,0 +1,251 @@
+"""Rules for a client that connects to its server but is refused: its user, password or database is not the server's.
+
+The values of Secrets are compared, and never shown.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from itertools import pairwise
+from shlex import quote
+from typing import Any, NamedTuple
+from urllib.parse import unquote
+
+from k8slab.diagnosis.commands import compact, describe, fix, kubectl
+from k8slab.diagnosis.fields import field, matches
+from k8slab.diagnosis.findings import Evidence, Finding, problem
+from k8slab.diagnosis.near_misses import listed
+from k8slab.diagnosis.rules.configuration import LESSON, Value, mounted_files, rewrite, variables
+from k8slab.diagnosis.rules.template import Template
+from k8slab.i18n import _
+
+USER, PASSWORD, DATABASE = "user", "password", "database"
+#: The errors with which a server refuses a login or a database.
+REFUSAL = re.compile(
+    r"NOAUTH|WRONGPASS|authentication failed|access denied for user|ACCESS_REFUSED|invalid password"
+    r"|no password supplied"
+    r'|unknown database|(?:database|role) "[^"]*"? ?(?:does not exist|$)|database error|database connection',
+    re.IGNORECASE,
+)
+_ROLES = (
+    (PASSWORD, re.compile(r"(?:PASS(?:WORD|WD)?|_PWD|CLI_AUTH)$")),
+    (USER, re.compile(r"USER(?:_?NAME)?$")),
+    (DATABASE, re.compile(r"(?:DATABASE|(?:^|_)DB)(?:_?NAME)?$")),
+)
+_URL = re.compile(
+    r"\b(?!http)[a-z+]+://(?:(?P<user>[^:/@]*)(?::(?P<password>[^/@]*))?@)?"
+    r"[^/@\s]+(?:/(?P<database>[a-zA-Z][\w-]*))?"
+)
+_OPTIONS = (
+    (PASSWORD, re.compile(r"(?:--requirepass[= ]|^requirepass |--password=|\bredis-cli\b[^;|&]* -a |\bmysql\b[^;|&]* -p)(\S+)", re.MULTILINE)),
+    (USER, re.compile(r"(?:\bpsql\b[^;|&]* -U ?|\bmysql\b[^;|&]* -u ?)(\S+)")),
+    (DATABASE, re.compile(r"(?:\bpsql\b[^;|&]* -d ?|\bmysql\b[^;|&]* -D ?)(\S+)")),
+)  # fmt: skip
+#: The user and the databases that each image has without any setting.
+_BUILT_IN = {"postgres": ("postgres", "postgres"), "mysql": ("root", "mysql"), "mariadb": ("root", "mysql")}
+_VARIABLE = re.compile(r"\$(?:\((\w+)\)|\{(\w+)\}|([A-Z][A-Z_\d]{2,})\b)")
+
+
+class Setting(NamedTuple):
+    """A user, password or database, and the variable, argument or file that contains it."""
+
+    role: str
+    text: str
+    value: Value
+
+    @property
+    def is_secret(self) -> bool:
+        """Whether the text must not be shown."""
+        return self.role == PASSWORD or self.value.source.kind == "Secret"
+
+
+def origin(value: Value) -> str:
+    """Name a variable, argument or file, with the object that it comes from."""
+    name = value.name or value.path.rpartition(".")[2]
+    text = _("`{name}` in the {kind} `{source}`")
+    return text.format(name=name, kind=value.source.kind, source=value.source.metadata.name)
+
+
+def values(template: Template, container: Any) -> list[Value]:
+    """Return a container's variables and arguments. As the kubelet does, it expands ``$(NAME)`` in them."""
+    found: dict[str, Value] = {}
+
+    def expanded(value: Value) -> Value:
+        text = re.sub(r"\$\((\w+)\)", lambda one: found[one[1]].text if one[1] in found else one[0], value.text)
+        return value._replace(text=text) if value.source is template.owner else value
+
+    order = {one.name: index for index, one in enumerate(container.env or ())}
+    for value in sorted(variables(template, container), key=lambda one: order.get(one.name, -1)):
+        found[value.name] = expanded(value)
+    path = f"{template.prefix}.{template.at(container.name)}."
+    words = (one for name in ("command", "args") for one in matches(container, f"{name}[]", path))
+    return [*found.values(), *(expanded(Value("", text, template.owner, place)) for place, text in words)]
+
+
+def is_literal(value: Value, container: Any) -> bool:
+    """Return whether a value reaches the program as it is, because no shell expands it."""
+    words = [*(container.command or ()), *(container.args or ())]
+    return bool(value.name) or not any(
+        one.endswith("sh") and re.fullmatch(r"-\w*c", two) for one, two in pairwise(words)
+    )
+
+
+def oddity(text: str, value: Value, container: Any) -> str:
+    """Return a sentence about what is hard to see in a value: white space, quotes or a variable; or ""."""
+    names = {"setting": origin(value)}
+    if (found := _VARIABLE.search(text)) and is_literal(value, container):
+        name = next(filter(None, found.groups()))
+        # A Secret's value can contain a dollar sign by chance, and the letters after it must not be shown.
+        if value.source.kind != "Secret" or any(one.name == name for one in container.env or ()):
+            cause = _(
+                "{setting} contains `{text}`, which is not expanded. Kubernetes expands only `$({name})`, in `env`, "
+                "`command` and `args`, and only if the variable is defined earlier."
+            )
+            return cause.format(text=found[0], name=name, **names)
+    if text.endswith("\n"):
+        return _("{setting} ends with a newline, which `echo` adds without `-n`.").format(**names)
+    if text != text.strip() or not text.isprintable():
+        return _("{setting} has a space at one end, or an invisible character.").format(**names)
+    if len(text) > 1 and text[0] == text[-1] in "'\"":
+        return _("{setting} is in quotation marks, which are part of the value.").format(**names)
+    return ""
+
+
+def _settings(template: Template, container: Any) -> Iterator[Setting]:
+    found = values(template, container)
+    known, words = {one.name: one for one in found if one.name}, [one for one in found if not one.name]
+    for value in known.values():
+        role = next((role for role, pattern in _ROLES if pattern.search(value.name.upper())), "")
+        if role and not _URL.match(value.text):
+            yield Setting(role, value.text, value)
+    for value in (*found, *mounted_files(template, container)):
+        if url := _URL.search(value.text[:20_000]):
+            yield from (Setting(role, unquote(text), value) for role, text in url.groupdict().items() if text)
+    lines = [
+        (" ".join(one.text for one in words), words),
+        *((one.text, [one]) for one in mounted_files(template, container)),
+    ]
+    for (line, parts), (role, pattern) in ((one, each) for one in lines for each in _OPTIONS):
+        if option := pattern.search(line[:20_000]):
+            text = option[1].strip("'\"")
+            value = next((one for one in reversed(parts) if text in one.text), parts[0])
+            variable = _VARIABLE.fullmatch(text) if not is_literal(value, container) else None
+            meant = variable and known.get(next(filter(None, variable.groups())))
+            if meant or not variable:
+                yield Setting(role, meant.text, meant) if meant else Setting(role, text, value)
+
+
+def refused(client: Template, container: Any, server: Template, errors: list[str], evidence: Evidence) -> list[Finding]:
+    """Explain why a server refuses a client, by comparing their settings. Return nothing if they agree."""
+    main = server.spec.containers[0]
+    own, theirs = list(_settings(client, container)), list(_settings(server, main))
+    if not any(one.role == PASSWORD for one in theirs):
+        return []
+    # A server that gets its password as an argument ignores the variables.
+    given = [one for one in theirs if one.role == PASSWORD and not one.value.name.isidentifier()]
+    theirs = [one for one in theirs if one.role != PASSWORD or not given or one in given]
+    user, database = _BUILT_IN.get(main.image.rpartition("/")[2].partition(":")[0], ("", ""))
+    is_root = any(one.role == USER and one.text == "root" for one in own)
+    roles = (
+        (DATABASE, USER, PASSWORD)
+        if re.search('unknown database|database "', " ".join(errors), re.IGNORECASE)
+        else (USER, PASSWORD, DATABASE)
+    )
+    for role in roles:
+        mine, offered = ([one for one in each if one.role == role] for each in (own, theirs))
+        if role == PASSWORD and user == "root" and any(one.role == USER for one in own):
+            offered = [one for one in offered if ("ROOT" in one.value.name) == is_root] or offered
+        accepted = {one.text for one in offered} | {{USER: user, DATABASE: database}.get(role, "")} - {""}
+        if mine and (accepted or user) and not accepted & {one.text for one in mine}:
+            return [_difference(client, container, server, mine[-1], offered, evidence)]
+        if role == PASSWORD and not mine:
+            cause = _("the server requires the password in {theirs}, and the client has no setting for one")
+            advice = fix(_("Give the client the password, from the same Secret."))
+            path, cause = f"{client.at(container.name)}.env", cause.format(theirs=origin(offered[0].value))
+            return [client.problem(path, cause, LESSON, evidence, advice)]
+    return []
+
+
+def _difference(
+    client: Template, container: Any, server: Template, own: Setting, offered: list[Setting], evidence: Evidence
+) -> Finding:
+    role = {USER: _("user"), PASSWORD: _("password"), DATABASE: _("database")}[own.role]
+    main, theirs = server.spec.containers[0], next(iter(offered), None)
+    names = {"role": role, "own": origin(own.value), "server": server.owner.metadata.name}
+    if theirs is None:
+        cause = _("the {role} from {own} does not exist: no setting of `{server}` creates it").format(**names)
+    else:
+        cause = _("the {role} from {own} differs from the server's, which comes from {theirs}")
+        cause = cause.format(theirs=origin(theirs.value), **names)
+    details = [
+        oddity(own.text, own.value, container),
+        theirs and oddity(theirs.text, theirs.value, main),
+        not own.is_secret and _("The client uses {values}.").format(values=listed([own.text.strip()])),
+        theirs and not theirs.is_secret and _("The server has {values}.").format(values=listed([theirs.text.strip()])),
+    ]
+    # The side whose value has a hidden flaw is the mistaken one; otherwise the client must follow its server.
+    is_server = theirs is not None and details[1] and not details[0]
+    template, wrong, right = (server, theirs, own) if theirs and is_server else (client, own, theirs)
+    commands = (
+        _expansion(template, wrong) or _trimming(template, wrong) or (_copy(template, wrong, right) if right else [])
+    )
+    text = _("Make the client and the server use the same {role}, and restart the Pods.").format(role=role)
+    parts = (*details, evidence, describe(template.source, wrong.value.name), fix(text, commands))
+    return problem(wrong.value.source, wrong.value.path, cause, LESSON, *parts)
+
+
+def _expansion(template: Template, wrong: Setting) -> list[str]:
+    """Return the commands that write a shell's variable in Kubernetes' syntax."""
+    value, found = wrong.value, _VARIABLE.search(wrong.text)
+    if not found or found[1] or value.source is not template.owner:
+        return []
+    text = field(template.owner, value.path).replace(found[0], f"$({found[2] or found[3]})")
+    return rewrite(template, value, text)
+
+
+def _trimming(template: Template, wrong: Setting) -> list[str]:
+    """Return the commands that remove white space from the ends of a value."""
+    value = wrong.value
+    if wrong.text == wrong.text.strip() or wrong.text != value.text:
+        return []
+    if value.source.kind != "Secret":
+        return rewrite(template, value, value.text.strip())
+    return _set_secret(template, value, f"{_read_secret(value)} | base64 -d | tr -d '\\r\\n ' | base64 -w0")
+
+
+def _copy(template: Template, wrong: Setting, right: Setting) -> list[str]:
+    """Return the commands that give one side the other's value, without showing that of a Secret."""
+    value, other = wrong.value, right.value
+    is_whole, is_same_namespace = wrong.text == value.text, other.source.metadata.namespace == template.namespace
+    if not is_same_namespace:
+        return []
+    if other.source.kind != "Secret" and value.source.kind != "Secret" and not right.is_secret:
+        start, found, end = value.text.rpartition(wrong.text)
+        return rewrite(template, value, start + right.text + end) if found else []
+    if not is_whole or right.text != other.text:
+        return []
+    if value.source.kind == "Secret":
+        source = _read_secret(other) if other.source.kind == "Secret" else f"{_read_plain(other)} | base64 -w0"
+        return _set_secret(template, value, source)
+    if value.source is not template.owner or not value.name:
+        return []
+    entry = value.path.removeprefix(f"{template.prefix}.").removesuffix(".value")
+    if other.source.kind != "Secret":
+        return template.set("env", [f"{value.name}={right.text}"], {f"{entry}.value": right.text})
+    reference = {"secretKeyRef": {"name": other.source.metadata.name, "key": other.path.removeprefix("data.")}}
+    return template.change({entry: {"name": value.name, "valueFrom": reference}})
+
+
+def _read_plain(value: Value) -> str:
+    return kubectl("get", value.source, "-o", f"jsonpath={{.{value.path}}}")
+
+
+def _read_secret(value: Value) -> str:
+    key = value.path.removeprefix("data.").replace(".", "\\.")
+    return kubectl("get", value.source, "-o", f"jsonpath={{.data.{key}}}")
+
+
+def _set_secret(template: Template, value: Value, command: str) -> list[str]:
+    start, _mark, end = compact({"data": {value.path.removeprefix("data."): "@"}}).rpartition("@")
+    return [f"{kubectl('patch', value.source, '-p')} {quote(start)}$({command}){quote(end)}", *template.restart()]
