@@ -47,8 +47,9 @@ class Fix:
         commands: The command lines that do it, if they are known.
         is_guess: Whether the fix is hidden, because no trial has shown that it removes the cause.
         tried: Whether the commands ran on a fork.
-        verified: Whether it works, has no side effects, and is not a question.
+        verified: Whether it works, is needed, has no side effects, and is not a question.
         works: Whether the symptom went away on the fork.
+        is_needed: Whether the symptom stayed on a fork without the fix.
         effects: What else became worse or more open there, and what the commands remove.
         question: What the user must confirm, because nothing shows that the chosen object or port is the intended one.
     """
@@ -59,6 +60,7 @@ class Fix:
     tried: bool = False
     verified: bool = False
     works: bool = False
+    is_needed: bool = True
     effects: tuple[str, ...] = ()
     question: str = ""
 
@@ -67,6 +69,8 @@ class Fix:
         """The result of the trial, in a few words."""
         if self.verified:
             return _("verified on a copy of the cluster")
+        if self.works and not self.is_needed:
+            return _("not verified: the problem also goes away without it")
         if self.works:
             return _("works, but only you know whether it is right") if self.question else _("works, with side effects")
         return _("tried on a copy of the cluster, but not enough") if self.tried else _("not verified")

@@ -14,7 +14,6 @@ from k8slab.diagnosis.rules import connections, examine, outages
 from k8slab.diagnosis.rules.template import ROLLED_OUT, Template
 from k8slab.diagnosis.side_effects import changed_objects, lost_data, side_effects
 from k8slab.errors import K8sLabError
-from k8slab.i18n import _
 from k8slab.sim.clock import SECOND
 
 #: The seconds of lab time before each check of a fork. Their sum exceeds the longest restart backoff.
@@ -58,11 +57,8 @@ class Trials:
             fix, (outcome, fixed) = fixes[index], self._attempt(fork, finding, fixes[index])
             fixes[index] = replace(fix, is_guess=fix.is_guess and outcome == Outcome.UNCHANGED, tried=True)
             if fixed is not None and outcome == Outcome.CURED:
-                effects = tuple(self._effects(fork, fixed, finding, fix))
-                fixes[index] = replace(
-                    fixes[index], works=True, effects=effects, verified=not effects and not fix.question
-                )
-                if not effects:
+                fixes[index] = self._compared(fork, fixed, finding, fixes[index])
+                if not fixes[index].effects:
                     break
             elif fixed is not None and helped is None and not fixes[index].is_guess:
                 helped = fork
@@ -95,18 +91,19 @@ class Trials:
                 return self._outcome(finding, fixed), fixed
         return outcome, fixed
 
-    def _effects(self, fork: Subject, fixed: Table, finding: Finding, fix: Fix) -> list[str]:
+    def _compared(self, fork: Subject, fixed: Table, finding: Finding, fix: Fix) -> Fix:
+        """Return a fix that has cured the symptom with its verdict, which needs the unchanged fork."""
         control, unchanged = self._control(fork.cluster.clock.now, finding)
-        found = lost_data(unchanged, fixed)
-        if self._outcome(finding, unchanged) == Outcome.CURED:
-            found.append(_("It is not needed: the problem also goes away without it."))
+        losses, is_needed = lost_data(unchanged, fixed), self._outcome(finding, unchanged) != Outcome.CURED
         # A container reads its configuration when it starts, so a change can break other workloads much later.
         if restarts := _restarts(unchanged, fixed):
             forks = (control.fork(), fork)
             for each, command in ((each, command) for each in forks for command in restarts):
                 run(each, command)
             unchanged, fixed = (self._observed(each, RECENT) for each in forks)
-        return found + side_effects(unchanged, fixed, finding, fix)
+        effects = (*losses, *side_effects(unchanged, fixed, finding, fix))
+        is_verified = is_needed and not effects and not fix.question
+        return replace(fix, works=True, is_needed=is_needed, effects=effects, verified=is_verified)
 
     def _control(self, time: int, finding: Finding) -> tuple[Subject, Table]:
         """Return an unchanged fork and its table, at a fixed fork's time or up to ten seconds later."""
@@ -158,7 +155,7 @@ class Trials:
 def _restarts(unchanged: Table, fixed: Table) -> list[str]:
     """Return the commands that restart the workloads which use a changed object and still have their old Pods."""
     old, new = unchanged.view.graph, fixed.view.graph
-    changed: set[Key] = {key for key in changed_objects(old, new) if key.kind in ("ConfigMap", "Secret", "Service")}
+    changed: set[Key] = {key for key in changed_objects(old, new) if key.kind in ("ConfigMap", "Secret")}
     found = []
     for key, pods in fixed.workloads.items() if changed else ():
         earlier = {pod.metadata.uid for pod in unchanged.workloads.get(key, ())}

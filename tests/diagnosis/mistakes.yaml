@@ -3,6 +3,7 @@
 #   objects:  manifests, which are applied before the Deployment; `steps` are kubectl commands that run after it
 #   ask:      the target (default: deployment/web); `cause` is the first finding's object and field, if there is one
 #   says:     words in the diagnosis; `verified: false` if no fix can be known
+#   effect:   words in a side effect of the fix; `question` is the name that the fix asks about
 misspelled-image: {container: {image: "ngnix:1.29"}, cause: Deployment/web image, says: ["`nginx:1.29`"]}
 unknown-tag: {container: {image: "nginx:1.299"}, cause: Deployment/web image, says: [tag]}
 capital-letter: {container: {image: "Nginx:1.29"}, cause: Deployment/web image, says: [not a valid]}
@@ -18,7 +19,7 @@ misspelled-variable:
   says: [POSTGRES_PASWORD, Rename]
 unknown-error:
   container: {command: [sh, -c, "echo 'the licence server says no'; exit 3"]}
-  cause: Deployment/web command
+  cause: Deployment/web containers[0]
   says: [code 3, the licence server says no, No rule]
   verified: false
 out-of-memory: {container: {resources: {limits: {memory: 6Mi}}, image: "redis:8.2"}, cause: Deployment/web memory, says: [OOMKilled]}
@@ -38,7 +39,7 @@ file-at-another-path:
   pod: {volumes: [{name: v, configMap: {name: settings}}]}
   cause: Deployment/web volumeMounts
   says: [/config/app.conf]
-post-start: {container: {lifecycle: {postStart: {exec: {command: [sh, -c, exit 1]}}}}, cause: Deployment/web postStart}
+post-start: {container: {lifecycle: {postStart: {exec: {command: [sh, -c, exit 1]}}}}, cause: Deployment/web postStart, effect: postStart}
 liveness-path: {container: {livenessProbe: {httpGet: {path: /live, port: 80}}}, cause: Deployment/web path, says: [/live, "404"]}
 liveness-port: {container: {livenessProbe: {tcpSocket: {port: 8080}, periodSeconds: 2}}, cause: Deployment/web port, says: [nothing listens, "`80`"]}
 readiness-port: {container: {readinessProbe: {tcpSocket: {port: 8080}}}, cause: Deployment/web port, says: ["8080"]}
@@ -51,7 +52,7 @@ slow-start:
   says: [startupProbe]
 failing-init:
   pod: {initContainers: [{name: setup, image: "busybox:1.37", command: [sh, -c, "echo migration failed; exit 1"]}]}
-  cause: Deployment/web command
+  cause: Deployment/web initContainers[0]
   says: [setup, migration failed]
   verified: false
 waiting-init:
@@ -59,7 +60,7 @@ waiting-init:
   cause: Deployment/web
   says: [mydb]
   verified: false
-readiness-gate: {pod: {readinessGates: [{conditionType: example.com/known}]}, cause: Deployment/web readinessGates}
+readiness-gate: {pod: {readinessGates: [{conditionType: example.com/known}]}, cause: Deployment/web readinessGates, effect: readinessGates}
 misspelled-configmap:
   objects: [{kind: ConfigMap, name: settings, data: {A: b}}]
   container: {envFrom: [{configMapRef: {name: setings}}]}
@@ -87,6 +88,7 @@ gpu: {container: {resources: {limits: {nvidia.com/gpu: 1}}}, cause: Deployment/w
 full-nodes: {replicas: 5, container: {resources: {requests: {cpu: 3}}}, cause: Deployment/web cpu, says: [free]}
 node-selector: {pod: {nodeSelector: {disk: SSD}}, steps: [label node worker-1 disk=ssd], cause: Deployment/web nodeSelector, says: [disk=ssd]}
 node-affinity:
+  effect: nodeAffinity
   pod: {affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: zone, operator: In, values: [a]}]}]}}}}
   cause: Deployment/web
   says: [zone]
@@ -94,14 +96,14 @@ taints:
   steps: ["taint node worker-1 worker-2 team=db:NoSchedule", rollout restart deployment/web]
   cause: Deployment/web tolerations
   says: ["team=db:NoSchedule"]
-node-name: {pod: {nodeName: worker1}, cause: Deployment/web nodeName, says: [worker-1]}
+node-name: {pod: {nodeName: worker1}, cause: Deployment/web nodeName, says: [worker-1], effect: nodeName}
 anti-affinity:
   replicas: 3
   pod: {affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: web}}}]}}}
   cause: Deployment/web podAntiAffinity
 spread: {pod: {topologySpreadConstraints: [{maxSkew: 1, topologyKey: rack, whenUnsatisfiable: DoNotSchedule}]}, cause: Deployment/web topologySpreadConstraints, says: [rack]}
-host-port: {replicas: 3, container: {ports: [{containerPort: 80, hostPort: 8080}]}, cause: Deployment/web hostPort, says: ["8080"]}
-scheduling-gate: {pod: {schedulingGates: [{name: example.com/quota}]}, cause: Deployment/web schedulingGates}
+host-port: {replicas: 3, container: {ports: [{containerPort: 80, hostPort: 8080}]}, cause: Deployment/web hostPort, says: ["8080"], effect: hostPort}
+scheduling-gate: {pod: {schedulingGates: [{name: example.com/quota}]}, cause: Deployment/web schedulingGates, effect: schedulingGates}
 runtime-class: {pod: {runtimeClassName: gvisor}, cause: RuntimeClass/gvisor, verified: false}
 service-account: {pod: {serviceAccountName: app}, cause: ServiceAccount/app}
 quota-exceeded: {replicas: 3, objects: [{kind: ResourceQuota, name: team, spec: {hard: {pods: 2}}}], cause: ResourceQuota/team pods}
@@ -123,11 +125,11 @@ pod-security:
   says: [baseline, privileged]
 paused: {steps: [rollout pause deployment/web, "set image deployment/web web=nginx:1.28"], cause: Deployment/web paused}
 stalled-rollout: {replicas: 2, steps: [rollout status deployment/web, "set image deployment/web web=nginx:nope"], cause: Deployment/web image, says: [rollout]}
-single-pod: {steps: ["run one --image=nginx:1.29 --command -- /start.sh"], ask: pod/one, cause: Pod/one command}
+single-pod: {steps: ["run one --image=nginx:1.29 --command -- /start.sh"], ask: pod/one, cause: Pod/one command, effect: /start.sh}
 failed-job:
   steps: ["create job report --image=busybox:1.37 -- sh -c 'echo no input; exit 2'"]
   ask: job/report
-  cause: Job/report command
+  cause: Job/report containers[0]
   says: [no input]
   verified: false
 job-deadline:
@@ -175,7 +177,31 @@ autoscaler-target:
   ask: hpa/web
   cause: HorizontalPodAutoscaler/web scaleTargetRef
 strict-budget: {steps: [create pdb web --selector=app=web --min-available=1], ask: pdb/web, cause: PodDisruptionBudget/web minAvailable}
-selector: {steps: ["create service clusterip front --tcp=80:80"], ask: service/front, cause: Service/front selector, says: [app=web]}
+selector: {steps: ["create service clusterip front --tcp=80:80"], ask: service/front, cause: Service/front selector, says: [app=web], question: web}
+misspelled-selector: {steps: [expose deployment web --name=front --port=80, set selector service front app=wbe], ask: service/front, cause: Service/front selector}
+misspelled-label: {steps: [expose deployment web --name=front --port=80, set selector service front ap=web], ask: service/front, cause: Service/front selector}
+background-server:
+  container: {command: [sh, -c, "nginx -g 'daemon off;' &"]}
+  cause: Deployment/web command
+  says: [foreground]
+probe-host: {container: {readinessProbe: {tcpSocket: {host: localhost, port: 80}}}, cause: Deployment/web host, effect: localhost}
+service-link:
+  objects: [{kind: Service, name: web, spec: {selector: {app: web}, ports: [{port: 80}]}}]
+  container: {command: [sh, -c, 'case ${WEB_PORT:-80} in tcp*) echo "invalid port $WEB_PORT"; exit 1;; esac; nginx -g "daemon off;"']}
+  cause: Deployment/web enableServiceLinks
+  says: [WEB_PORT]
+unexpanded-variable:
+  container: {command: [sh, -c, 'echo "bad mode $MODE"; exit 1'], env: [{name: MODE, value: $(LATER)}, {name: LATER, value: fast}]}
+  cause: Deployment/web env[0].value
+  says: [not expanded, defined earlier]
+  verified: false
+path-is-passed-on:
+  install: traefik
+  steps: [expose deployment web --port=80, "create ingress web --class=traefik --rule=/blog*=web:80"]
+  ask: ingress/web
+  cause: Ingress/web paths[0]
+  says: [/blog, "404"]
+  verified: false
 target-port: {steps: [expose deployment web --port=80 --target-port=8080], ask: service/web, cause: Service/web targetPort}
 target-port-name: {steps: [expose deployment web --port=80 --target-port=http], ask: service/web, cause: Service/web targetPort, says: [http]}
 protocol: {steps: [expose deployment web --port=80 --protocol=UDP], ask: service/web, cause: Service/web protocol}
@@ -188,6 +214,7 @@ loopback:
   verified: false
 load-balancer: {steps: [expose deployment web --port=80 --type=LoadBalancer], ask: service/web, cause: Service/web type}
 other-namespace:
+  question: api.shop
   container: &caller {image: "busybox:1.37", command: [sh, -c, "while true; do wget -qO- -T 2 http://api; sleep 20; done"]}
   steps: [create namespace shop, "run api -n shop --image=nginx:1.29 --port=80 --expose"]
   cause: Deployment/web
@@ -230,6 +257,7 @@ no-provisioner:
   ask: pvc/data
   cause: StorageClass/fast provisioner
 claim-in-use:
+  effect: PersistentVolume/
   objects: [{kind: PersistentVolumeClaim, name: data, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]
   pod: {volumes: [{name: v, persistentVolumeClaim: {claimName: data}}]}
   steps: [rollout status deployment/web, delete pvc data --wait=false]
@@ -247,6 +275,7 @@ wrong-api-group:
   cause: Role/reader rules
   says: [apps]
 missing-role:
+  effect: watch deployments
   container: *lister
   steps: ["create role reader --verb=list,watch --resource=deployments", "create rolebinding reader --role=raeder --serviceaccount=default:default"]
   cause: RoleBinding/reader roleRef
@@ -278,12 +307,14 @@ empty-document-root:
   says: ["403"]
   verified: false
 singular-resource:
+  effect: get pods
   objects: [{kind: Role, name: reader, rules: [{apiGroups: [""], resources: [pod], verbs: [get]}]}]
   steps: [create serviceaccount app, "create rolebinding reader --role=reader --serviceaccount=default:app"]
   ask: serviceaccount/app
   cause: Role/reader
   says: ["`pods`"]
 subject-in-another-namespace:
+  effect: ServiceAccount/app
   steps: [create serviceaccount app, "create rolebinding reader --clusterrole=view --serviceaccount=kube-public:app"]
   ask: rolebinding/reader
   cause: RoleBinding/reader

@@ -3,17 +3,17 @@
 import json
 import re
 from dataclasses import replace
-from functools import partial
 
 import pytest
 
 from k8slab import Lab
 from k8slab.course.incidents import Incident
-from k8slab.diagnosis.engine import _outcome, diagnose, find
+from k8slab.diagnosis.behaviour.table import Table
+from k8slab.diagnosis.engine import diagnose, find
 from k8slab.diagnosis.graph import Graph
 from k8slab.diagnosis.observer import Observer
 from k8slab.diagnosis.rules import examine
-from k8slab.diagnosis.trial import verified
+from k8slab.diagnosis.trial import Trials
 from k8slab.errors import K8sLabError
 from tests.diagnosis.mistakes import MISTAKES, build, manifest
 
@@ -64,15 +64,16 @@ def test_a_fix_that_is_not_enough_is_not_called_verified():
     variables = [{"configMapRef": {"name": "settings"}}, {"secretRef": {"name": "login"}}]
     findings = build({"container": {"envFrom": variables, "command": ["false"]}}).diagnose().findings
     assert [one.object for one in findings] == ["ConfigMap/settings", "Secret/login"]
-    assert all(one.fix.tried and not one.fix.verified for one in findings)
+    assert all(one.fix.tried and not one.fix.works for one in findings)
 
 
 def test_a_new_lab_and_a_starting_pod_have_no_finding():
     lab = Lab()
-    assert str(lab.diagnose()) == "No problem found."
+    assert lab.diagnose().summary == "No problem found."
     lab.kubectl("create deployment web --image=nginx:1.29", echo=False)
     diagnosis = lab.diagnose()
     assert diagnosis.findings == [] and diagnosis.notes[0].level == "waiting"
+    assert "No problem" not in str(diagnosis)
 
 
 def test_the_value_of_a_secret_is_never_shown():
@@ -152,5 +153,5 @@ def test_a_guess_is_not_verified_just_because_new_pods_have_logged_no_errors():
     front = next(one.metadata.name for one in lab.list("services", lab.namespace) if one.spec.type == "NodePort")
     right = finding.fixes[0]
     wrong = replace(right, commands=tuple(re.sub(r'(?<="DB_HOST":")[^"]+', front, one) for one in right.commands))
-    judge = partial(_outcome, Observer(lab, examine), finding)
-    assert verified(lab, replace(finding, fixes=(wrong, right)), judge).fix.commands == right.commands
+    trials = Trials(lab, Table(Observer(lab, examine)))
+    assert trials.judge(replace(finding, fixes=(wrong, right))).finding.fix.commands == right.commands

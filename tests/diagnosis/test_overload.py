@@ -27,7 +27,9 @@ def test_a_cpu_limit_with_retries():
 def test_a_late_autoscaler():
     lab = late_autoscaler()
     assert lab.diagnose("hpa/shop", verify=False).findings[0].field == "spec.minReplicas"
-    expect_fix(lab, "HorizontalPodAutoscaler/shop", "spec.minReplicas")
+    # The autoscaler has caught up by the end of the trial, with or without the fix.
+    (finding,) = lab.diagnose().findings
+    assert finding.fix.works and not finding.fix.verified and "also goes away without it" in finding.fix.label
 
 
 def test_a_fix_that_is_too_small_for_the_load_is_not_verified():

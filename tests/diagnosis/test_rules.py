@@ -17,7 +17,13 @@ def test_the_first_finding_is_the_cause(name):
     assert diagnosis.findings, text
     first, (obj, _, field) = diagnosis.findings[0], mistake["cause"].partition(" ")
     assert first.object == obj and first.field.endswith(field), text
-    assert bool(first.fix and first.fix.verified) == mistake.get("verified", True), text
+    assert bool(first.fix and first.fix.verified) == mistake.get("verified", not {"effect", "question"} & {*mistake}), (
+        text
+    )
+    if "effect" in mistake:
+        assert first.fix.works and any(mistake["effect"] in one for one in first.fix.effects), text
+    if "question" in mistake:
+        assert first.fix.question == f"Did you mean `{mistake['question']}`?", text
 
 
 @pytest.mark.parametrize("name", DEBUGGING_PAGES)

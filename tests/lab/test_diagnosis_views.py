@@ -58,8 +58,8 @@ def lab(broken, monkeypatch):
 
 @pytest.fixture
 def trials(monkeypatch):
-    tried, verified = [], trial.verified
-    monkeypatch.setattr(trial, "verified", lambda *arguments: tried.append(1) or verified(*arguments))
+    tried, verified = [], trial.Trials.judge
+    monkeypatch.setattr(trial.Trials, "judge", lambda *arguments: tried.append(1) or verified(*arguments))
     return tried
 
 

@@ -64,7 +64,7 @@ def autoscaler(view: Observer, obj: Any) -> list[Finding]:
             symptom,
             [
                 problem(key, "spec.replicas", cause, _LESSON, describe(obj, "ScalingDisabled"), start).note(
-                    view.is_asked(obj)
+                    view.is_asked(obj), is_failure=False
                 )
             ],
         )
@@ -173,7 +173,7 @@ def budget(view: Observer, obj: Any) -> list[Finding]:
         symptom,
         [
             problem(obj, path, cause, _LESSON, evidence, allow).note(
-                is_draining or view.is_asked(obj) or field(view.target, "kind") == "Node"
+                is_draining or view.is_asked(obj) or field(view.target, "kind") == "Node", is_failure=False
             )
         ],
     )

@@ -38,10 +38,11 @@ _URL = re.compile(
     r"[^/@\s]+(?:/(?P<database>[a-zA-Z][\w-]*))?"
 )
 _OPTIONS = (
-    (PASSWORD, re.compile(r"(?:--requirepass[= ]|^requirepass |--password=|\bredis-cli\b[^;|&]* -a |\bmysql\b[^;|&]* -p)(\S+)", re.MULTILINE)),
+    (PASSWORD, re.compile(r"(?m)(?:--requirepass[= ]|^requirepass |--password=)(\S+)")),
+    (PASSWORD, re.compile(r"(?:\bredis-cli\b[^;|&]* -a |\bmysql\b[^;|&]* -p)(\S+)")),
     (USER, re.compile(r"(?:\bpsql\b[^;|&]* -U ?|\bmysql\b[^;|&]* -u ?)(\S+)")),
     (DATABASE, re.compile(r"(?:\bpsql\b[^;|&]* -d ?|\bmysql\b[^;|&]* -D ?)(\S+)")),
-)  # fmt: skip
+)
 #: The user and the databases that each image has without any setting.
 _BUILT_IN = {"postgres": ("postgres", "postgres"), "mysql": ("root", "mysql"), "mariadb": ("root", "mysql")}
 _VARIABLE = re.compile(r"\$(?:\((\w+)\)|\{(\w+)\}|([A-Z][A-Z_\d]{2,})\b)")

@@ -1,0 +1,114 @@
+"""A fix is verified only if it does no harm. Each expectation is checked by running the fix and asking the cluster."""
+
+import pytest
+
+from tests.diagnosis.applications import apply, caller, deployment, kubectl, secret, service, started
+from tests.diagnosis.mistakes import manifest
+
+KUBECTL = "registry.k8s.io/kubectl:v1.36.2"
+
+
+def first_fix(lab, target=None):
+    return lab.diagnose(target).findings[0].fix
+
+
+@pytest.mark.parametrize(
+    ("volume", "is_lost"), [({"emptyDir": {}}, True), ({"persistentVolumeClaim": {"claimName": "data"}}, False)]
+)
+def test_data_that_a_new_pod_lacks_is_a_side_effect(volume, is_lost):
+    spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+    options = {"volumeMounts": [{"name": "v", "mountPath": "/uploads"}], "readinessProbe": {"tcpSocket": {"port": 81}}}
+    claim = {"kind": "PersistentVolumeClaim", "name": "data", "spec": spec}
+    lab = started(claim, deployment("web", pod={"volumes": [{"name": "v", **volume}]}, **options))
+    kubectl(lab, "exec deployment/web -- sh -c 'echo cat > /uploads/photo'")
+    fix = first_fix(lab)
+    apply(lab, fix)
+    assert (kubectl(lab, "exec deployment/web -- cat /uploads/photo") != "cat") == is_lost
+    assert fix.works and fix.verified != is_lost and ("/uploads/photo" in " ".join(fix.effects)) == is_lost
+
+
+def test_a_database_without_rows_loses_nothing():
+    probe = {"tcpSocket": {"port": 5433}}
+    assert first_fix(
+        started(deployment("db", "postgres:16", env={"POSTGRES_PASSWORD": "x"}, readinessProbe=probe))
+    ).verified
+
+
+def test_dropped_arguments_are_listed():
+    fix = first_fix(started(deployment("cache", "redis:8.2", command=["/opt/run"], args=["--requirepass", "fig-11"])))
+    assert fix.works and not fix.verified and any("--requirepass" in one for one in fix.effects)
+
+
+def test_a_pod_that_only_sleeps_does_not_repair_its_service():
+    diagnosis = started(deployment("web", "busybox:1.37"), service("web")).diagnose("deployment/web")
+    assert not diagnosis.findings[0].fix.works
+
+
+def test_a_rollback_lists_the_other_changes_that_it_undoes():
+    lab = started(deployment("web"))
+    lab.apply(manifest(lab, deployment("web", script="exit 3", env={"COLOUR": "red"})), echo=False)
+    lab.run("2m")
+    fix = first_fix(lab)
+    assert "rollout undo" in fix.commands[0] and any("COLOUR" in one for one in fix.effects)
+
+
+def test_a_permission_goes_only_to_the_workload_that_needs_it():
+    lab = started(caller("census", "kubectl get secrets", KUBECTL), caller("other", "true", KUBECTL))
+    fix = first_fix(lab, "deployment/census")
+    apply(lab, fix)
+    answers = [
+        kubectl(lab, f"exec deployment/{name} -- kubectl auth can-i list secrets") for name in ("census", "other")
+    ]
+    assert fix.verified and answers == ["yes", "no"]
+
+
+def test_an_account_with_more_permissions_is_not_verified():
+    steps = [
+        "create serviceaccount census",
+        "create clusterrolebinding all --clusterrole=cluster-admin --serviceaccount=default:census",
+    ]
+    fix = first_fix(started(caller("census", "kubectl get pods", KUBECTL), steps=steps), "deployment/census")
+    assert fix.works and not fix.verified and "may now also `* * -A`" in fix.effects[0]
+
+
+def test_a_policy_is_opened_only_between_the_client_and_its_server():
+    spec = {"podSelector": {}, "ingress": [{"from": [{"podSelector": {"matchLabels": {"app": "none"}}}]}]}
+    servers = (deployment("api"), service("api"), deployment("admin"), service("admin"))
+    lab = started(
+        *servers, caller("front", "wget -qO- -T 2 http://api"), {"kind": "NetworkPolicy", "name": "all", "spec": spec}
+    )
+    fix = first_fix(lab, "deployment/front")
+    apply(lab, fix)
+    pages = [kubectl(lab, f"exec deployment/front -- wget -qO- -T 2 http://{name}") for name in ("api", "admin")]
+    assert fix.verified and [bool(one) for one in pages] == [True, False]
+
+
+def test_a_changed_secret_is_judged_after_its_other_users_restart():
+    def cache(name, password):
+        return deployment(name, "redis:8.2", args=["--requirepass", password]), service(name, 6379)
+
+    def client(name, host):
+        script = f"while redis-cli -h {host} ping 2>&1 | tee /dev/stderr | grep -q PONG; do sleep 15; done; exit 1"
+        return deployment(name, "redis:8.2", script, {"REDISCLI_AUTH": ("shared", "password")})
+
+    own = deployment("one", "redis:8.2", args=["--requirepass", "$(PASSWORD)"], env={"PASSWORD": ("own", "password")})
+    secrets = (secret("shared", password="fig-11"), secret("own", password="yam-22"))
+    lab = started(*secrets, own, service("one", 6379), *cache("two", "fig-11"), client("a", "one"), client("b", "two"))
+    diagnosis = lab.diagnose("deployment/a")
+    fix = diagnosis.findings[0].fix
+    assert fix.works and not fix.verified and "Deployment/b" in fix.effects[0]
+    assert "fig-11" not in str(diagnosis) and "yam-22" not in str(diagnosis)
+
+
+@pytest.mark.parametrize(("name", "is_verified"), [("biling", True), ("billing-svc", True), ("billing-test", False)])
+def test_only_a_near_spelling_is_evidence_for_another_service(name, is_verified):
+    lab = started(deployment("billing"), service("billing"), caller("front", f"wget -qO- http://{name}"))
+    fix = first_fix(lab, "deployment/front")
+    assert (fix.works, fix.verified, bool(fix.question)) == (True, is_verified, not is_verified)
+
+
+def test_after_a_fix_that_is_not_enough_the_next_cause_is_named():
+    lab = started(deployment("web", "ngnix:1.29", readinessProbe={"httpGet": {"path": "/up", "port": 80}}))
+    first, second = lab.diagnose().findings
+    assert first.field.endswith("image") and first.fix.tried and not first.fix.works
+    assert "/up" in second.sentence and "only after the fix" in second.details[-1]
