@@ -155,7 +155,7 @@ class Names:
             server = found.queries[-1].server
             reason = (
                 failure_reasons.NO_CLUSTER_NAMES
-                if server in PUBLIC and "." not in found.host
+                if server in PUBLIC and ("." not in found.host or found.host.rstrip(".").endswith(CLUSTER_DOMAIN))
                 else failure_reasons.NO_NAME
             )
             hops.append(ended(source.place, reason, host=found.host, why=found.error, server=server))

@@ -20,6 +20,8 @@ CSS = """
 .k8s-matrix tr>:first-child{left:0;padding:1px 8px;text-align:left}
 .k8s-matrix tbody th>div{max-width:38cqw;width:max-content;white-space:normal}
 .k8s-matrix thead tr>:first-child{z-index:2;padding:5px 8px;color:var(--k8s-muted)}
+.k8s-matrix thead th[colspan]{position:static;padding:4px 4px 2px;border-inline:2px solid var(--k8s-card);
+ background:var(--k8s-panel);font-weight:600;white-space:nowrap}
 .k8s-matrix th.k8s-chosen{color:var(--k8s-accent);font-weight:600}
 .k8s-upright{display:inline-block;writing-mode:vertical-rl;text-orientation:sideways;rotate:180deg}
 .k8s-mark{display:block;min-width:18px;height:22px;border-radius:4px;font-size:13px;font-weight:600;line-height:22px;
@@ -61,11 +63,17 @@ def tone(colour: str) -> str:
 
 
 def matrix(
-    corner: str, heads: Sequence[str], rows: Sequence[tuple[str, Sequence[str]]], chosen: tuple[int, int], size: float
+    corner: str,
+    heads: Sequence[str],
+    rows: Sequence[tuple[str, Sequence[str]]],
+    chosen: tuple[int, int],
+    size: float,
+    groups: Sequence[tuple[str, int]] = (),
 ) -> str:
     """Return a table with fixed headings. All texts are HTML.
 
     ``chosen`` is the row and column of the selected cell, and ``size`` is the width of a column in pixels.
+    ``groups`` are headings above the first columns, each with its number of columns.
     """
     marked = ' class="k8s-chosen"'
     top = "".join(f'<th scope="col"{marked * (at == chosen[1])}>{head}</th>' for at, head in enumerate(heads))
@@ -73,7 +81,9 @@ def matrix(
         f'<tr><th scope="row"{marked * (at == chosen[0])}><div>{head}</div></th><td>{"</td><td>".join(cells)}</td></tr>'
         for at, (head, cells) in enumerate(rows)
     )
-    table = f'<table><thead><tr><th scope="col">{corner}</th>{top}</tr></thead><tbody>{body}</tbody></table>'
+    above = "".join(f'<th scope="colgroup" colspan="{count}">{title}</th>' for title, count in groups if count)
+    above = above and f"<tr><td></td>{above}</tr>"
+    table = f'<table><thead>{above}<tr><th scope="col">{corner}</th>{top}</tr></thead><tbody>{body}</tbody></table>'
     return div("matrix scroll", table, tabindex=0, style=f"--cell:{size:.0f}px")
 
 

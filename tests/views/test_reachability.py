@@ -114,3 +114,67 @@ def test_a_port_that_is_bound_to_localhost_is_explained():
     lab.run("1m")
     assert "listens on port 8000 only on localhost" in drawn(lab, "reachability").text
     assert "app, localhost only" in drawn(lab, "pod").text
+
+
+@pytest.fixture(scope="module")
+def served():
+    lab = Lab(workers=2)
+    run(lab, "create deployment web --image=nginx:1.29 --port=80", "expose deployment web --port=8000 --target-port=80")
+    run(lab, "run client --image=busybox --env=URL=http://web:8000 -- sleep 1d")
+    lab.run("30s")
+    return lab
+
+
+NO_DNS = {
+    "apiVersion": "networking.k8s.io/v1",
+    "kind": "NetworkPolicy",
+    "metadata": {"name": "no-dns"},
+    "spec": {"podSelector": {}, "policyTypes": ["Egress"], "egress": [{"ports": [{"port": 80}]}]},
+}
+
+
+@pytest.mark.parametrize(
+    ("change", "outcome", "mark"),
+    [
+        ("get pods", "arrives", "arrives"),
+        ("set selector service web app=wbe", "closed", "works by IP address"),
+        ("""patch service web -p '{"spec":{"ports":[{"port":8000,"targetPort":81}]}}'""", "closed", "works by IP"),
+        (NO_DNS, "denied", "works by IP address"),
+        ("scale deployment web --replicas=0", "closed", "the destination has no running Pod"),
+    ],
+)
+def test_a_service_column_agrees_with_a_real_request(served, change, outcome, mark):
+    lab = served.fork()
+    run(lab, change) if isinstance(change, str) else lab.apply(change, echo=False)
+    lab.run("40s")
+    shown = drawn(lab, "reachability", detail="client -> web:80")
+    assert shown.graph["pod/default/client", "service/default/web:8000"] == outcome
+    assert f"client → web:80: {mark}" in shown.text
+    assert "client → svc/web:8000: " in drawn(lab, "reachability", detail="client -> svc/web").text
+    real = lab.kubectl("exec client -- wget -qO- -T2 web:8000", echo=False)
+    assert (real.exit_code == 0) == (outcome == "arrives")
+
+
+def test_a_pending_pod_is_shown_and_nxdomain_is_a_response(served):
+    lab = served.fork()
+    run(lab, """run late --image=nginx --port=80 --overrides='{"spec":{"nodeSelector":{"disk":"ssd"}}}'""")
+    run(lab, """run agent --image=busybox --overrides='{"spec":{"hostNetwork":true}}' -- sleep 1d""")
+    lab.run("30s")
+    shown = drawn(lab, "reachability", detail="agent -> DNS")
+    assert shown.graph["pod/default/client", "pod/default/late:80"] == "absent"
+    assert shown.graph["pod/default/late", "DNS"] == "down"
+    assert shown.graph["pod/default/agent", "DNS"] == "unresolved" and "ClusterFirstWithHostNet" in shown.text
+    assert shown.graph["pod/default/agent", "service/default/web:8000"] == "unresolved"
+
+
+def test_an_unready_pod_is_among_those_tested():
+    lab = Lab(workers=1)
+    server = "sh -c 'httpd -p 80; sleep 1d'"
+    run(lab, f"create deployment web --image=busybox --port=80 --replicas=6 -- {server}")
+    probe = '{"name":"busybox","readinessProbe":{"tcpSocket":{"port":80}}}'
+    run(lab, f"""patch deployment web -p '{{"spec":{{"template":{{"spec":{{"containers":[{probe}]}}}}}}}}'""")
+    run(lab, "run client --image=busybox -- sleep 1d")
+    lab.run("3m")
+    run(lab, f"exec {lab.list('pods', selector='app=web')[3].metadata.name} -- killall httpd")
+    lab.run("1m")
+    assert drawn(lab, "reachability").graph["pod/default/client", "deployment/default/web:80"] == "some"

@@ -24,12 +24,14 @@ from k8slab.views.matrix import Mark, tone
 from k8slab.views.packet import journey_html, journey_text
 from k8slab.views.panel import bold, div, line, panel, span
 
-#: The matrix has at most this many clients and destinations.
+#: The matrix has at most this many clients, and this many ports of workloads and of Services.
 MAX_ROWS, MAX_COLUMNS = 20, 24
 #: The past is replayed only up to this many writes, which take a few seconds.
 MAX_REPLAY = 10_000
 #: Without a selection, the first cell with the first of these outcomes is explained.
-_NOTABLE = (model.LOST, model.SOME, model.IGNORED, model.CLOSED, model.DENIED)
+_NOTABLE = (model.LOST, model.UNRESOLVED, model.SOME, model.IGNORED, model.CLOSED, model.DENIED, model.ABSENT)
+#: The mark of a connection that arrives at a Pod's IP address, while the Service for that port fails.
+_IP_ONLY = "ip-only"
 _CSS = """
 .k8s-policy{margin-top:6px}
 .k8s-policy pre{margin:2px 0 0;padding:4px 8px;border-radius:4px;background:var(--k8s-panel);color:var(--k8s-ink);
@@ -64,9 +66,12 @@ def _marks() -> dict[str, Mark]:
     return {
         model.ARRIVES: Mark("✓", "green", _("arrives")),
         model.IGNORED: Mark("✓!", "yellow", _("arrives, because the CNI plugin ignores the policy")),
+        _IP_ONLY: Mark("IP", "yellow", _("works by IP address, but not through the Service")),
         model.DENIED: Mark("✕", "vermillion", _("denied by a NetworkPolicy")),
         model.CLOSED: Mark("○", "grey", _("connection refused")),
         model.LOST: Mark("!", "purple", _("no response")),
+        model.UNRESOLVED: Mark("?", "blue", _("the name does not resolve")),
+        model.ABSENT: Mark("∅", "grey", _("the destination has no running Pod")),
         model.SOME: Mark("◐", "orange", _("only between some Pods")),
         model.ITSELF: Mark("·", "card", _("the same Pod")),
         model.DOWN: Mark("–", "track", _("the client is not running")),
@@ -75,35 +80,48 @@ def _marks() -> dict[str, Mark]:
 
 def _draw(view: ViewInput, cluster: Any) -> Display:
     snapshot, words = cluster.snapshot(), view.selector.replace(",", " ").split()
-    everything, services = model.workloads(cluster, snapshot, view.namespace), snapshot.list("services")
+    everything = model.with_idle(model.workloads(cluster, snapshot, view.namespace), snapshot, view.namespace)
+    services, ports = snapshot.list("services"), model.service_columns(snapshot, view.namespace)
     found = [one for one in everything if not words or any(word in one.key for word in words)]
     offered = [column for one in found[: 3 * MAX_ROWS] for column in model.columns_of(one, services)]
     wanted = [one for one in offered if view.port in ("", one.port_text)]
-    rows, heads = found[:MAX_ROWS], [*wanted[:MAX_COLUMNS], Column(DNS), Column(INTERNET)]
-    controls = _controls(view, offered, len(everything) > 6)
+    fronts = {one.key: model.services_for(one, ports) for one in wanted[:MAX_COLUMNS]}
+    related = {one.key: one for each in fronts.values() for one in each}
+    ports = [one for one in ports if not words or one.key in related or any(word in one.key for word in words)]
+    named = [one for one in ports if view.port in ("", one.port_text) or one.key in related]
+    rows, heads = found[:MAX_ROWS], [*wanted[:MAX_COLUMNS], *named[:MAX_COLUMNS], Column(DNS), Column(INTERNET)]
+    controls = _controls(view, [*offered, *ports], len(everything) > 6)
     if not rows:
         text = _("No workload has this name.") if everything else _("No Pod is running here yet.")
         return Display(text, panel(controls, line("muted", text), theme=view.theme), {})
     prober = model.Prober(cluster, view.policy)
-    cells = {(row.key, head.key): prober.probes(row, head) for row in rows for head in heads}
-    outcomes = {(row.key, head.key): model.outcome(row, cells[row.key, head.key]) for row in rows for head in heads}
+    tested = related | {one.key: one for one in heads}
+    cells = {(row.key, key): prober.probes(row, head) for row in rows for key, head in tested.items()}
+    outcomes = {
+        (row.key, head.key): model.outcome(row, cells[row.key, head.key], head.workload)
+        for row in rows
+        for head in heads
+    }
+    failures = _service_failures(cells, outcomes, fronts)
+    kinds = outcomes | dict.fromkeys(failures, _IP_ONLY)
     needed = configured(rows, heads, services)
     row, head = _chosen(view.detail, rows, heads, outcomes, needed)
-    names = _names(everything)
+    names = _names(everything, named)
     notes = [_("Up to {n} Pods of each workload are tested.").format(n=model.MAX_PODS)] * any(
         one.is_sampled for one in rows
     )
-    if len(found) > MAX_ROWS or len(wanted) > MAX_COLUMNS:
+    if len(found) > MAX_ROWS or max(len(wanted), len(named)) > MAX_COLUMNS:
         text = _("Showing {shown} of {n} workloads, and at most {ports} ports. Choose a namespace, a port or names.")
         notes.append(text.format(shown=len(rows), n=len(found), ports=MAX_COLUMNS))
-    marks = {kind: mark for kind, mark in _marks().items() if kind in outcomes.values()}
-    looks = {key: marks[kind]._replace(style="needed" * (key in needed)) for key, kind in outcomes.items()}
+    marks = {kind: mark for kind, mark in _marks().items() if kind in kinds.values()}
+    looks = {key: marks[kind]._replace(style="needed" * (key in needed)) for key, kind in kinds.items()}
     table = _table(view, rows, heads, looks, names, (rows.index(row), heads.index(head)))
     underlined = [Mark("\xa0", "track", _("the client is configured to use it"), "needed")] * bool(needed)
     left = div("tight", table, matrix.marks_legend((*marks.values(), *underlined)), line("muted", " ".join(notes)))
-    title, probes = f"{names[row.key]} → {_label(head, names)}", cells[row.key, head.key]
+    title = f"{names[row.key]} → {_label(head, names)}"
+    probes = failures.get((row.key, head.key)) or cells[row.key, head.key]
     card, explained = _explanation(view, snapshot, title, looks[row.key, head.key], probes)
-    grid = [(names[one.key], *(marks[outcomes[one.key, each.key]].symbol for each in heads)) for one in rows]
+    grid = [(names[one.key], *(marks[kinds[one.key, each.key]].symbol for each in heads)) for one in rows]
     lines = [columns([(_("From ↓ to →"), *(_label(one, names) for one in heads)), *grid], gap=2)]
     lines += ["   ".join(f"{one.symbol} {one.meaning}" for one in marks.values()), *notes, "", explained]
     # In a narrow view, a tall matrix pushes the explanation out of sight.
@@ -111,6 +129,20 @@ def _draw(view: ViewInput, cluster: Any) -> Display:
         controls += div("heading", esc(explained.partition("\n")[0]))
     html = panel(controls, div("columns", left, card), css=matrix.CSS + _CSS, theme=view.theme)
     return Display("\n".join(lines), html, outcomes)
+
+
+def _service_failures(
+    cells: dict[Key, list[Probe]], outcomes: dict[Key, str], fronts: dict[str, list[Column]]
+) -> dict[Key, list[Probe]]:
+    """Return the failed tests of Services, for each cell in which the Pods behind them are reachable."""
+    failed = {
+        (client, server): [
+            probe for one in fronts.get(server, ()) for probe in cells[client, one.key] if not probe.journey.arrived
+        ]
+        for (client, server), outcome in outcomes.items()
+        if outcome == model.ARRIVES
+    }
+    return {key: probes for key, probes in failed.items() if probes}
 
 
 def configured(clients: list[Workload], columns: list[Column], services: Any) -> set[tuple[str, str]]:
@@ -121,7 +153,8 @@ def configured(clients: list[Workload], columns: list[Column], services: Any) ->
         for client in clients
         for name in named_services(client.pods[0], by_name)
         for column in columns
-        if column.workload and (column.port, column.protocol) in model.target_ports(by_name[name], column.workload)
+        if column.key.startswith(f"{name}:")
+        or (column.workload and (column.port, column.protocol) in model.target_ports(by_name[name], column.workload))
     }
 
 
@@ -133,15 +166,19 @@ def _controls(view: ViewInput, offered: list[Column], has_filter: bool) -> str:
     )
 
 
-def _names(workloads: list[Workload]) -> dict[str, str]:
-    """Return the shortest clear name for each workload: with its namespace if there are several."""
-    is_mixed = len({one.namespace for one in workloads}) > 1
+def _names(workloads: list[Workload], ports: list[Column]) -> dict[str, str]:
+    """Return the shortest clear name for each workload and Service port: with its namespace if there are several."""
+    spaces = {one.key: one.service.metadata.namespace for one in ports}
+    is_mixed = len({*spaces.values(), *(one.namespace for one in workloads)}) > 1
+    services = {one.key: f"{spaces[one.key]}/{one.name}" if is_mixed else one.name for one in ports}
     names = {one.key: f"{one.namespace}/{one.name}" if is_mixed else one.name for one in workloads}
     counts = Counter(names.values())
-    return {key: name if counts[name] == 1 else key for key, name in names.items()}
+    return services | {key: name if counts[name] == 1 else key for key, name in names.items()}
 
 
 def _label(column: Column, names: dict[str, str]) -> str:
+    if column.service:
+        return f"svc/{names[column.key]}:{column.port_text}"
     if column.workload is None:
         return _("Internet") if column.name == INTERNET else DNS
     return f"{names[column.workload.key]}:{column.port_text}"
@@ -150,19 +187,23 @@ def _label(column: Column, names: dict[str, str]) -> str:
 def _chosen(
     detail: str, rows: list[Workload], heads: list[Column], outcomes: dict[Key, str], needed: set[Key]
 ) -> tuple[Workload, Column]:
-    """Return the cell that ``detail`` names (``web -> db:5432``), or else the most notable one."""
+    """Return the cell that ``detail`` names (``web -> db:5432``, ``web -> svc/db``), or else the most notable one."""
     client, _arrow, server = (f"/{part.strip()}" for part in detail.partition("->"))
     cells = [(row, head) for row in rows for head in heads]
     for row, head in cells:
-        names = (f"/{head.key}", f"/{head.key}".removesuffix(f":{head.port_text}"))
+        keys = [head.key]
+        if head.service:
+            places = (head.name, f"{head.service.metadata.namespace}/{head.name}")
+            keys += [f"{kind}/{place}:{head.port_text}" for kind in ("svc", "service") for place in places]
+        names = [f"/{key}".removesuffix(port) for key in keys for port in ("", f":{head.port_text}")]
         if f"/{row.key}".endswith(client) and any(name.endswith(server) for name in names):
             return row, head
 
-    def rank(cell: tuple[Workload, Column]) -> tuple[bool, int, bool]:
+    def rank(cell: tuple[Workload, Column]) -> tuple[bool, int, bool, bool]:
         key = cell[0].key, cell[1].key
         is_broken = outcomes[key] in _NOTABLE and (key[1] == DNS or key in needed)
         order = (*_NOTABLE, model.DOWN, model.ARRIVES, model.ITSELF).index(outcomes[key])
-        return not is_broken, order, cell[0] is cell[1].workload
+        return not is_broken, order, bool(cell[1].service), cell[0] is cell[1].workload
 
     return min(cells, key=rank)
 
@@ -176,7 +217,8 @@ def _table(
     chosen: tuple[int, int],
 ) -> str:
     labels = [_label(one, names) for one in heads]
-    parts = [label.rpartition(":") if ":" in label else (label, "", "") for label in labels]
+    titles = [label.removeprefix("svc/") if one.service else label for one, label in zip(heads, labels, strict=True)]
+    parts = [title.rpartition(":") if ":" in title else (title, "", "") for title in titles]
     room = view.width if view.width < matrix.NARROW else view.width - 380
     short = {one.key: fit_name(names[one.key], room / 4, 12) for one in rows}
     size = min(72, (room - max(75, *(text_width(name, 12) for name in short.values())) - 70) / len(heads))
@@ -200,7 +242,8 @@ def _table(
             for x, head in enumerate(heads)
         ]
         body.append((span("", short[row.key], title=names[row.key]), cells))
-    return matrix.matrix(esc(_("From ↓ to →")), top, body, chosen, size)
+    groups = ("Pod", sum(bool(one.workload) for one in heads)), ("Service", sum(bool(one.service) for one in heads))
+    return matrix.matrix(esc(_("From ↓ to →")), top, body, chosen, size, groups)
 
 
 def _explanation(view: ViewInput, snapshot: Any, title: str, mark: Mark, probes: list[Probe]) -> tuple[str, str]:
