@@ -6,8 +6,9 @@ import argparse
 import json
 import os
 import sys
+from collections.abc import Iterator
 from contextlib import redirect_stdout
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from k8slab.cli.common import Commands
 from k8slab.errors import K8sLabError
@@ -19,6 +20,14 @@ if TYPE_CHECKING:
 FOUND, ERROR = 1, 2
 #: The lab time that manifests get. It outlasts slow starts, and the first restarts of a container that crashes.
 RUN_TIME = "5m"
+
+
+class _Document(NamedTuple):
+    """A YAML document, with its file and the number of its first line."""
+
+    file: str
+    line: int
+    text: str
 
 
 def add(commands: Commands) -> None:
@@ -72,29 +81,34 @@ def _from_cluster(arguments: argparse.Namespace) -> Lab:
 def _from_files(arguments: argparse.Namespace) -> Lab:
     """Return a twin of a dump, or a new lab in which manifests have run."""
     from k8slab.demo.application import Application
-    from k8slab.demo.manifests import gather
+    from k8slab.demo.manifests import joined, sources
     from k8slab.lab import Lab
 
-    text = gather(arguments.filename, arguments.recursive)
+    files = sources(arguments.filename, arguments.recursive)
+    text = joined(files)
     application = Application(text)
     if any(map(_is_dumped, application.objects)):
         return Lab.from_cluster(text)
     if not application.objects:
-        Lab().apply(text, echo=False)  # reports a syntax error as kubectl does
-        raise K8sLabError(f"there are no objects in {', '.join(arguments.filename)}")
+        # One syntax error hides all objects, so only the documents without objects can be at fault.
+        broken = [one for one in _documents(files) if not Application(one.text).objects]
+        errors = "".join(_rejection(Lab(workers=0), "apply", one, one.text) for one in broken)
+        raise K8sLabError(_message(errors) or f"there are no objects in {', '.join(arguments.filename)}")
     lab = Lab(workers=arguments.workers, cloud=application.asks_a_cloud)
     lab.namespace = arguments.namespace or "default"
     known = {one.metadata.name for one in lab.list("namespaces")}
     for name in dict.fromkeys((lab.namespace, *application.namespaces())):
         if name not in known:
-            lab.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}, echo=False)
+            # If the name is invalid, the objects in this namespace fail below, with their files and lines.
+            space = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}
+            lab.kubectl("apply -f -", json.dumps(space), echo=False)
     # Namespaces and CustomResourceDefinitions must be ready before the objects that need them.
     for first in filter(None, (application.spaces, application.definitions)):
-        _run(lab, "apply --server-side", first)
+        _run(lab, "apply --server-side", first, files)
     lab.run("5s")
     scheme = lab.cluster.server.scheme
-    _run(lab, "apply", application.rest(scheme))
-    _run(lab, "create", application.nameless(scheme))
+    _run(lab, "apply", application.rest(scheme), files)
+    _run(lab, "create", application.nameless(scheme), files)
     if skipped := application.foreign(scheme):
         print(f"Skipped these kinds, because nothing defines them: {', '.join(skipped)}")
     if application.filled:
@@ -103,11 +117,50 @@ def _from_files(arguments: argparse.Namespace) -> Lab:
     return lab
 
 
-def _run(lab: Lab, verb: str, manifest: str) -> None:
-    from k8slab.lab.naming import CommandError
+def _run(lab: Lab, verb: str, manifest: str, files: list[tuple[str, str]]) -> None:
+    """Send a manifest to the lab. If that fails, try its documents one by one to find those at fault."""
+    from k8slab.demo.application import Application
 
     if manifest.strip() and (output := lab.kubectl(f"{verb} -f -", manifest, echo=False)).exit_code:
-        raise CommandError(output.stderr.strip())
+        parts = ((one, part.text) for one in _documents(files) for part in Application(one.text).parts)
+        errors = "".join(_rejection(lab, verb, one, text) for one, text in parts if text.strip() in manifest)
+        raise K8sLabError(_message(errors or output.stderr))
+
+
+def _documents(files: list[tuple[str, str]]) -> Iterator[_Document]:
+    """Yield the documents of some files, except those that have only comments."""
+    from k8slab.api.documents import split
+
+    for name, text in files:
+        end = 0
+        for document in split(text):
+            start = text.index(document, end)
+            end = start + len(document)
+            if any(line.strip()[:1] not in ("", "#") for line in document.splitlines()):
+                yield _Document(name, text.count("\n", 0, start) + 1, document)
+
+
+def _rejection(lab: Lab, verb: str, document: _Document, sent: str) -> str:
+    """Return the errors and hints for a document, or "" if it is valid. ``sent`` has its placeholders filled in."""
+    from k8slab.hints import fullwidth
+    from k8slab.hints.commands import hint_line, without_backticks
+    from k8slab.hints.manifest import for_rejection
+    from k8slab.hints.yaml_errors import located
+
+    output, (file, first, text) = lab.kubectl(f"{verb} --dry-run=server -f -", sent, echo=False), document
+    if not output.exit_code:
+        return ""
+    mistakes = fullwidth.in_yaml(text, output.stderr, first)
+    if any(one.is_syntax for one in mistakes):
+        return fullwidth.report(mistakes, is_error=True, file=file)
+    unlocated = f"line {first}: " + _message(output.stderr).replace("STDIN", file)
+    errors = "".join(f"error: {file}: {one}\n" for one in located(output.stderr, text, lab, first) or [unlocated])
+    hint = without_backticks(for_rejection(output.stderr, text, lab))
+    return errors + (hint and hint_line(hint)) + fullwidth.report(mistakes, file=file)
+
+
+def _message(errors: str) -> str:
+    return errors.strip().removeprefix("error: ")
 
 
 def _is_dumped(obj: dict[str, object]) -> bool:

@@ -26,24 +26,34 @@ def gather(names: Iterable[str], recursive: bool = False) -> str:
 
     Raises K8sLabError, and OSError if a file cannot be opened.
     """
+    return joined(sources(names, recursive))
+
+
+def joined(files: Iterable[tuple[str, str]]) -> str:
+    """Return the texts of `sources` as one manifest."""
+    return "---\n".join(text.rstrip("\n") + "\n" for _name, text in files)
+
+
+def sources(names: Iterable[str], recursive: bool = False) -> list[tuple[str, str]]:
+    """Return the name and text of each file that `gather` reads."""
     try:
-        return "---\n".join(text.rstrip("\n") + "\n" for name in names for text in _texts(name, recursive))
+        return [one for name in names for one in _texts(name, recursive)]
     except CommandError as error:
         raise K8sLabError(error.text) from None
 
 
-def _texts(name: str, recursive: bool) -> Iterable[str]:
+def _texts(name: str, recursive: bool) -> list[tuple[str, str]]:
     folder = Path(name)
     if name == "-":
-        return [decode(sys.stdin.buffer.read(), "standard input")]
+        return [("standard input", decode(sys.stdin.buffer.read(), "standard input"))]
     if not folder.is_dir():
-        return [read(name)]
+        return [(name, read(name))]
     if (folder / CHART).is_file():
         raise K8sLabError(f"{name} is a Helm chart. Render it first: helm template {name} | k8slab demo -f -")
     if any((folder / each).is_file() for each in NAMES):
-        return _built(name)
+        return [(f"the output of kubectl kustomize {name}", "---\n".join(_built(name)))]
     disk = HostDisk([name])
-    return [disk.read(each) for each in files_of(name, disk, recursive)]
+    return [(each, disk.read(each)) for each in files_of(name, disk, recursive)]
 
 
 def _built(folder: str) -> list[str]:

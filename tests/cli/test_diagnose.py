@@ -60,3 +60,26 @@ def test_errors_give_exit_code_2(tmp_path, monkeypatch, capsys, text, arguments,
     assert main(["diagnose", *arguments.split()]) == 2
     printed = capsys.readouterr()
     assert printed.out == "" and message in printed.err
+
+
+@pytest.mark.parametrize("saved", [str, lambda text: "\ufeff" + text.replace("\n", "\r\n")])
+@pytest.mark.parametrize(
+    ("right", "wrong", "message"),
+    [
+        ("image:", "imgae:", "line 21, column 37: unknown field"),
+        ("image:", "imgae:", "did you mean image?"),
+        ("apps/v1", "v1", "apiVersion: apps/v1"),
+        ("  template:", "\ttemplate:", "line 19, column 1: "),
+        ("kind: ", "kind：", "line 15, column 5: ： is a full-width character"),
+        ("{labels: {app: web}}", "{labels: {app: wbe}}", "line 20, "),
+        ("namespace: shop", "namespace: Shop", "line 14: "),
+    ],
+)
+def test_an_error_names_its_file_and_line(tmp_path, capsys, saved, right, wrong, message):
+    (tmp_path / "a.yaml").write_text(WEB)
+    text = f"# shop\n---{WEB.replace('web', 'api')}---\n# empty\n---{WEB.replace(right, wrong)}"
+    (tmp_path / "b.yaml").write_bytes(saved(text).encode())
+    assert main(["diagnose", "-f", str(tmp_path)]) == 2
+    printed = capsys.readouterr().err
+    assert "b.yaml: line " in printed and message in printed
+    assert "a.yaml" not in printed and "STDIN" not in printed
