@@ -90,7 +90,7 @@ spec:
   containers:
   - name: wordpress
     image: wordpress:6.5-apache
-    env: [{name: WORDPRESS_DB_HOST, value: mysql}, {name: WORDPRESS_DB_USER, value: root}]
+    env: [{name: WORDPRESS_DB_HOST, value: mysql}, {name: WORDPRESS_DB_USER, value: root}, {name: WORDPRESS_DB_NAME, value: mysql}]
     volumeMounts: [{name: html, mountPath: /var/www/html}]
   volumes: [{name: html, emptyDir: {}}]
 ---

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from dataclasses import dataclass
 from typing import Any
 
@@ -10,12 +11,15 @@ import yaml
 
 from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Server, Site
 from k8slab.runtime.origin import Origin
-from k8slab.runtime.plugin import Env
+from k8slab.runtime.plugin import Env, Files
 from k8slab.runtime.program import Program
 
 JSON = (("Content-Type", "application/json; charset=UTF-8"),)
 PAGE = '<!DOCTYPE html>\n<html lang="en">\n<head><title>Grafana</title></head>\n</html>\n'
 COMMIT = "03f502a94d17f7dc4e6c34acdf8428aedd986e4c"
+NO_DATABASE = (
+    "k8slab: Grafana's external database is not simulated: it does not connect, and /api/health always reports ok"
+)
 
 
 def _sources(site: Site) -> list[dict[str, Any]]:
@@ -71,6 +75,19 @@ def _answer(request: HTTPRequest, site: Site, origin: Origin) -> Answer:
     if request.route.startswith("/api/"):
         return Answer(404, '{"message":"Not found"}', JSON)
     return Answer(200, PAGE, (("Content-Type", "text/html; charset=UTF-8"),))
+
+
+def prepare(program: Program, origin: Origin, env: Env, files: Files) -> Program:
+    """Return the program with a notice in its log if it is configured to use a database other than SQLite."""
+    text = str(files.get(env.get("GF_PATHS_CONFIG", ""), ""))
+    section = re.search(r"^\[database\](.*?)(?=^\[|\Z)", text, re.M | re.S)
+    settings = dict(re.findall(r"^[ \t]*(type|url)[ \t]*=[ \t]*(\S*)", section[1] if section else "", re.M))
+    values = (
+        env.get(f"GF_DATABASE_{key.upper()}") or env.get(f"GF_DATABASE_{key.upper()}__FILE") or settings.get(key)
+        for key in ("type", "url")
+    )
+    is_external = any(value and "sqlite3" not in value for value in values)
+    return program.but(logs=((0, NO_DATABASE), *program.logs)) if is_external else program
 
 
 def create(origin: Origin, env: Env, program: Program) -> Server:

@@ -9,5 +9,8 @@ PLUGIN = Plugin(
         "prometheus": load.commands({"prometheus": "promtool=command"}),
     },
     image_packages={"prometheus": ("busybox", "prometheus")},
-    servers={name: ServerSpec(load(f"{name}:create")) for name in ("prometheus", "grafana")},
+    servers={
+        "prometheus": ServerSpec(load("prometheus:create")),
+        "grafana": ServerSpec(load("grafana:create"), prepare=load("grafana:prepare")),
+    },
 )

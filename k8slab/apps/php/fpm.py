@@ -17,7 +17,9 @@ SCRIPT = "SCRIPT_FILENAME"
 
 @dataclass(frozen=True)
 class PHPFPM:
-    """A pool of PHP processes."""
+    """A pool of PHP processes. `tag` is its image's tag."""
+
+    tag: str = ""
 
     def answer(self, request: HTTPRequest, site: Site) -> Answer:
         """Run a script, and log the request to standard error."""
@@ -30,11 +32,11 @@ class PHPFPM:
         else:
             host, port = request.header("HTTP_HOST").partition(":")[0], request.header("SERVER_PORT")
             asked = request._replace(host=host, port=int(port) if port.isdecimal() else 80)
-            found = Apache(posixpath.dirname(script), "PHP").script(script, str(text), asked, site)
+            found = Apache(posixpath.dirname(script), "PHP", self.tag).script(script, str(text), asked, site)
         line = f'{request.client} -  {time_local(site.wall)} "{request.method} {posixpath.basename(script)}"'
         return found._replace(log=(*found.log, f"{line} {found.status}"))
 
 
 def create(origin: Origin, env: Env, program: Program) -> Server:
     """Return the server."""
-    return PHPFPM()
+    return PHPFPM(origin.tag)

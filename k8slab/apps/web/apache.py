@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import posixpath
+import re
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
@@ -51,10 +52,11 @@ SETTING_UP = """\
 
 @dataclass(frozen=True)
 class Apache:
-    """A server for the files under `root`. `name` is its `Server` header."""
+    """A server for the files under `root`. `name` is its `Server` header, and `tag` is its image's tag."""
 
     root: str
     name: str
+    tag: str = ""
 
     def answer(self, request: HTTPRequest, site: Site) -> Answer:
         """Answer a request and write it to the access log."""
@@ -105,22 +107,34 @@ class Apache:
         from k8slab.apps.php.command import page
 
         if "WordPress" in text:
-            found = _wordpress(request, site)
+            found = _wordpress(request, site, self.tag)
             about = (("X-Powered-By", f"PHP/{site.env.get('PHP_VERSION') or '8.3.28'}"), ("Content-Type", TYPES["php"]))
             return found._replace(headers=(*about, *found.headers))
         return page(path, text, request, site, self.root, self.name)
 
 
-def _wordpress(request: HTTPRequest, site: Site) -> Answer:
-    """Answer as a WordPress that is not installed yet, with an error page if its database is unreachable."""
-    env, port = site.env, f":{request.port}" if request.port != 80 else ""
+def _setting(site: Site, name: str, default: str = "") -> str:
+    """Return one of WordPress's database settings, from its variable or from the file that `..._FILE` names."""
+    stored = str(site.files.get(site.env.get(f"WORDPRESS_DB_{name}_FILE", ""), "")).strip()
+    return site.env.get(f"WORDPRESS_DB_{name}") or stored or default
+
+
+def _has_database(site: Site, tag: str) -> bool:
+    user, version = _setting(site, "USER", "root"), re.match(r"(\d+)\.(\d+)|[1-4]\b", tag)
+    # Images before 5.7 create a missing database, which root may do (docker-library/docs#1892).
+    creates = user == "root" and version is not None and (int(version[1] or 0), int(version[2] or 0)) < (5, 7)
+    database = "" if creates else _setting(site, "NAME", "wordpress")
+    return reaches(site, _setting(site, "HOST", "mysql"), user, _setting(site, "PASSWORD"), database)
+
+
+def _wordpress(request: HTTPRequest, site: Site, tag: str) -> Answer:
+    """Answer as a WordPress that is not installed yet, with an error page if it cannot use its database."""
+    port = f":{request.port}" if request.port != 80 else ""
     if "/var/www/html/wp-config.php" not in site.files:
         if request.route == SETUP:
             return Answer(200, SETTING_UP)
         return Answer(302, "", (("Location", f"http://{request.host}{port}{SETUP}"),))
-    secret = str(site.files.get(env.get("WORDPRESS_DB_PASSWORD_FILE", ""), "")).strip()
-    password = env.get("WORDPRESS_DB_PASSWORD") or secret
-    if not reaches(site, env.get("WORDPRESS_DB_HOST") or "mysql", env.get("WORDPRESS_DB_USER") or "root", password):
+    if not _has_database(site, tag):
         return Answer(500, "<!DOCTYPE html>\n<html>\n<head><title>Database Error</title></head>\n<body><h1>Error "
                            "establishing a database connection</h1></body>\n</html>\n")  # fmt: skip
     if request.route != "/wp-admin/install.php":
@@ -157,7 +171,7 @@ def create(origin: Origin, env: Env, program: Program) -> Server:
     """Return the server for the image's document root."""
     if "HTTPD_VERSION" in env:
         return Apache(program.root, f"Apache/{env['HTTPD_VERSION']} (Unix)")
-    return Apache(env.get("WEB_DOCUMENT_ROOT") or program.root, "Apache/2.4.65 (Debian)")
+    return Apache(env.get("WEB_DOCUMENT_ROOT") or program.root, "Apache/2.4.65 (Debian)", origin.tag)
 
 
 def titles(words: list[str]) -> list[list[object]]:

@@ -99,10 +99,10 @@ class Connection:
         return [2003, "HY000", f"Can't connect to MySQL server on '{self.host}:{self.port}' ({why})"]
 
 
-def reaches(site: Site, place: str, user: str, password: str) -> bool:
-    """Return whether a server application can log in to the database at `host` or `host:port`."""
+def reaches(site: Site, place: str, user: str, password: str, database: str) -> bool:
+    """Return whether a server application can log in at `host` or `host:port`, and use a database unless it is ""."""
     host, _, port = place.partition(":")
-    body = json.dumps({"user": user, "password": password, "db": "", "sql": "select 1", "local": False})
+    body = json.dumps({"user": user, "password": password, "db": database, "sql": "select 1", "local": False})
     request = HTTPRequest(protocol="mysql", body=body, host=host, port=int(port or 3306))
     answer = site.ask(queries.Exchange(host, int(port or 3306), request)) if site.ask is not None else None
     return answer is not None and answer.status > 0 and "error" not in json.loads(answer.body)
