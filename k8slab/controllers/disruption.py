@@ -91,7 +91,7 @@ class DisruptionController(Controller):
         if left:
             return Result(requeue_after=left)
         if left is not None:
-            self.say(f"{key.name} was marked for disruption two minutes ago and is still running")
+            self.say(f"{key.name} was marked for disruption two minutes ago and has not been deleted")
             conditions = podlib.with_condition(pod, "DisruptionTarget", "False", "", "", self.clock.rfc3339())
             conditions[-1] = {name: value for name, value in conditions[-1].items() if value != ""}
             self.client.patch("pods", key.name, {"status": {"conditions": conditions}}, key.namespace, "status")

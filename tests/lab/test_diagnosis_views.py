@@ -186,3 +186,10 @@ def test_a_container_stays_oom_killed_in_a_twin_until_its_limit_is_raised():
     twin.kubectl("replace --force -f -", manifest, echo=False)
     twin.run("1m")
     assert twin.get("pod/hungry").status.containerStatuses[0].ready
+
+
+def test_why_does_not_call_a_pending_pod_running():
+    lab = Lab(workers=1)
+    lab.kubectl("create job report --image=busybox:nosuchtag -- date", echo=False)
+    lab.run("1m")
+    assert "1 Pods active (0 ready)" in lab.why("job/report").text

@@ -223,7 +223,7 @@ class Sync:
             except ApiError as error:
                 self.recorder.event(self.cron, "Warning", "FailedGet", f"Get job: {error}")
                 raise
-            self.controller.say(f"the next run is due and {reference.name} is still running: replacing it")
+            self.controller.say(f"the next run is due and {reference.name} is still active: replacing it")
             failure = self._delete(job)
             if failure is not None:
                 raise failure
@@ -290,7 +290,7 @@ class Sync:
     def _write(self) -> None:
         status = self.status.replace(active=tuple(self.active) or None)
         if status != (self.cron.status or CronJobStatus()):
-            self.controller.say(f"{len(self.active)} Jobs are running")
+            self.controller.say(f"{len(self.active)} Jobs are active")
             self.cron = self.client.update_status(self.cron.replace(status=status))
 
     def _clean_up(self) -> None:

@@ -462,7 +462,8 @@ class Sync:
         )
         if self.status != self.job.status:
             active, done = self.status.active or 0, self.status.succeeded or 0
-            self.controller.say(f"{active} Pods running, {done} succeeded, {self.status.failed or 0} failed")
+            ready, failed = self.status.ready or 0, self.status.failed or 0
+            self.controller.say(f"{active} Pods active ({ready} ready), {done} succeeded, {failed} failed")
             self.job = self.client.update_status(self.job.replace(status=self.status))
             self.controller.wrote(self.request, self.job)
             self.status = self.job.status
