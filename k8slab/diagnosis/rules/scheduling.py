@@ -15,7 +15,7 @@ from k8slab.api.selector import from_label_selector, selector_text
 from k8slab.api.taints import untolerated
 from k8slab.diagnosis.commands import describe, fix, guess, kubectl, listing, merge
 from k8slab.diagnosis.fields import condition, field, matches
-from k8slab.diagnosis.findings import Finding, because, problem, problems, waiting
+from k8slab.diagnosis.findings import Finding, Fix, because, problem, problems, waiting
 from k8slab.diagnosis.graph import Key, key_of, named_by
 from k8slab.diagnosis.near_misses import absence, corrected_labels, label_text, listed
 from k8slab.diagnosis.observer import Observer
@@ -25,6 +25,8 @@ from k8slab.i18n import _
 from k8slab.scheduler.advice import format_amount
 
 _LESSON, _REQUIRED = "scheduler", "requiredDuringSchedulingIgnoredDuringExecution"
+#: The API server reserves higher values for the system's PriorityClasses.
+_HIGHEST_USER_PRIORITY = 1_000_000_000
 #: An obstacle: how unlikely it is to be the mistake, and a function that describes it.
 Obstacle = tuple[int, Callable[[], list[Finding]]]
 
@@ -321,29 +323,44 @@ def _preempted(template: Template, pod: Any, resource: str) -> list[Finding]:
     other = Template(view, rival)
     cause = _("the Pods of `{name}` have the higher priority `{priority}`, and took its `{resource}` by preemption")
     cause = cause.format(name=other.owner.metadata.name, priority=rival.spec.priorityClassName, resource=resource)
-    path = max(containers(other.spec), key=lambda pair: _request(pair[1], resource))[0]
-    smaller = format_amount(resource, _request(field(other.spec, path), resource) // 10)
-    text = _("Lower the requests or the priority of that workload, or add a node.")
-    lower = fix(text, other.change({f"{path}.resources.requests.{resource}": smaller}))
     evidence = describe(Key("Node", "", rival.spec.nodeName), rival.metadata.name)
     is_default = field(view.graph.get("PriorityClass", "", rival.spec.priorityClassName or ""), "globalDefault")
     detail = _(
         "`{priority}` is the global default, but Pods that are older than this PriorityClass kept their priority."
     )
-    suspend = fix(_("Suspend the Job until there is room for it."), merge(other.owner, {"spec": {"suspend": True}}))
+    # Suspending a CronJob would not stop the Job that it has already created.
+    jobs = [
+        Key("Job", rival.metadata.namespace, one.name)
+        for one in rival.metadata.ownerReferences or ()
+        if one.kind == "Job"
+    ]
+    text = _("Suspend the Job until there is room for it.")
     return [
         problem(
             other.owner,
             f"{other.prefix}.priorityClassName",
             cause,
-            "placement-and-limits",
+            "outage-priority" if is_default else _LESSON,
             _report(pod),
             evidence,
             is_default and detail.format(priority=rival.spec.priorityClassName),
-            other.owner.kind == "Job" and suspend,
-            lower,
+            *(fix(text, merge(job, {"spec": {"suspend": True}})) for job in jobs),
+            _higher_priority(template, rival.spec.priority or 0),
+            fix(_("Lower the priority of that workload, or add a node.")),
         )
     ]
+
+
+def _higher_priority(template: Template, rival: int) -> Fix | None:
+    """Return the fix that gives a workload a new PriorityClass above a rival's priority, if users may create one."""
+    owner, value = template.owner.metadata.name, max(rival, 0) + 1000
+    if value > _HIGHEST_USER_PRIORITY:
+        return None
+    name = f"priority-{value}"
+    exists = template.view.graph.get("PriorityClass", "", name) is not None
+    create = [] if exists else [f"kubectl create priorityclass {name} --value={value}"]
+    text = _("Give `{name}` a higher priority, if it is more important. Its Pods then preempt others.")
+    return fix(text.format(name=owner), create, template.change({"priorityClassName": name}))
 
 
 def _between_pods(template: Template, pod: Any, message: str) -> list[Finding]:
