@@ -178,3 +178,12 @@ def test_an_unready_pod_is_among_those_tested():
     run(lab, f"exec {lab.list('pods', selector='app=web')[3].metadata.name} -- killall httpd")
     lab.run("1m")
     assert drawn(lab, "reachability").graph["pod/default/client", "deployment/default/web:80"] == "some"
+
+
+def test_a_failing_endpoint_marks_the_service_but_not_the_other_workloads(served):
+    lab = served.fork()
+    run(lab, "run deaf --image=busybox --labels=app=web -- sleep 1d")
+    lab.run("20s")
+    shown = drawn(lab, "reachability", detail="client -> web:80")
+    assert shown.graph["pod/default/client", "service/default/web:8000"] == "some"
+    assert "client → web:80: arrives" in shown.text

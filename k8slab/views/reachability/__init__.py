@@ -11,6 +11,7 @@ from k8slab.api.codec import to_dict
 from k8slab.diagnosis.behaviour import reachability as model
 from k8slab.diagnosis.behaviour.reachability import DNS, INTERNET, Column, Probe, Workload
 from k8slab.diagnosis.findings import as_sentence
+from k8slab.diagnosis.graph import workload_of
 from k8slab.errors import K8sLabError
 from k8slab.i18n import _, translate_engine
 from k8slab.network.hops import Hop
@@ -137,12 +138,20 @@ def _service_failures(
     """Return the failed tests of Services, for each cell in which the Pods behind them are reachable."""
     failed = {
         (client, server): [
-            probe for one in fronts.get(server, ()) for probe in cells[client, one.key] if not probe.journey.arrived
+            probe
+            for one in fronts.get(server, ())
+            for probe in _own(cells[client, one.key], server)
+            if not probe.journey.arrived
         ]
         for (client, server), outcome in outcomes.items()
         if outcome == model.ARRIVES
     }
     return {key: probes for key, probes in failed.items() if probes}
+
+
+def _own(probes: list[Probe], column: str) -> list[Probe]:
+    """Return a Service's tests that lead to a column's workload, or all of them if none does."""
+    return [one for one in probes if one.server and column.startswith(f"{workload_of(one.server)}:")] or probes
 
 
 def configured(clients: list[Workload], columns: list[Column], services: Any) -> set[tuple[str, str]]:
