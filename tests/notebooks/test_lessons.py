@@ -12,6 +12,7 @@ from k8slab.course.review_items import check_review
 from k8slab.course.short_tasks import load_tasks, solved
 from k8slab.hints.repeated_command import HINT
 from k8slab.kernel.cells import is_manifest
+from tests.notebooks.forked_kernel import ForkedKernel
 from tests.notebooks.lessons import COURSE, NAMES, ROOT, STAGES, cells, contradicted, facts, load, source, tags, task_of
 from tests.notebooks.trial import Learner, asking_share, structure_problems
 from tests.sampling import sample
@@ -60,6 +61,7 @@ def text_of(outputs):
     return "".join("".join(one.get("text") or one.get("data", {}).get("text/plain", "")) for one in outputs)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
 def test_runs_with_papermill_and_shows_what_it_says(name, tmp_path, monkeypatch):
     papermill = pytest.importorskip("papermill")
@@ -68,6 +70,9 @@ def test_runs_with_papermill_and_shows_what_it_says(name, tmp_path, monkeypatch)
 
     monkeypatch.setenv("JUPYTER_PATH", str(tmp_path / "share/jupyter"))
     install(prefix=str(tmp_path))
+    # The first lesson runs in a new process, so that a normal start is tested too.
+    if name != NAMES[0]:
+        monkeypatch.setattr("jupyter_client.provisioning.local_provisioner.launch_kernel", ForkedKernel)
     shutil.copytree(COURSE.entry(name).support, tmp_path / "support" / name)
     shutil.copyfile(COURSE.entry(name).path, tmp_path / f"{name}.ipynb")
     out = tmp_path / "out.ipynb"
