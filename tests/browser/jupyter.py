@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import os
 import re
+import shutil
 import socket
 import subprocess
 import sys
@@ -17,7 +18,8 @@ from typing import Any
 from k8slab.kernel import real_shells
 from k8slab.kernel.launch import SETTINGS
 
-CHROMIUM = os.environ.get("CHROMIUM", "/usr/bin/chromium")
+#: The headless shell has no user interface, which costs the whole browser two seconds of CPU time for each window.
+CHROMIUM = os.environ.get("CHROMIUM") or shutil.which("chromium-headless-shell") or "/usr/bin/chromium"
 #: The milliseconds that a test waits for a condition. A busy machine needs far more than Playwright's defaults.
 PATIENCE = 90_000
 FLAGS = [
