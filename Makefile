@@ -9,11 +9,13 @@ PIP := $(BIN)/python -m pip install --disable-pip-version-check --constraint con
 WORKERS ?= 2
 # By default xdist starts files with few tests last, and those are the slow ones.
 PYTEST := $(BIN)/python -m pytest -n $(WORKERS) --dist loadfile --no-loadscope-reorder
+# Tests of browsers and servers often wait, so they need one more worker to use all cores.
+PYTEST_WAITING := $(PYTEST) -n $$(($(WORKERS) + 1))
 FRONTEND := $(BIN)/python frontend/build.py --install-node
 # Installing builds the front end and copies the JupyterLab extension, so a change to it installs again.
 SOURCES := pyproject.toml constraints.txt frontend/package-lock.json $(wildcard frontend/src/*.* frontend/src/*/*.* k8slab/widgets/static/*)
 
-.PHONY: lab demo docs reference pictures lite lite-serve test-tools test integration thorough thorough-solutions thorough-lessons thorough-browser quick oldest conformance windows bench lint format clean
+.PHONY: lab demo docs reference pictures lite lite-serve frontend test-tools test integration thorough thorough-solutions thorough-lessons thorough-browser quick oldest conformance windows bench lint format clean
 
 lab: $(LEARNER)  ## JupyterLab on a fresh copy of the course
 	$(BIN)/k8slab lab
@@ -37,6 +39,10 @@ lite: docs  ## the whole course as a site that runs in a browser alone: dist/lit
 lite-serve: lite  ## look at it
 	PYTHONPATH=. .venv-lite/bin/python -m lite.serve dist/lite
 
+frontend: | $(BIN)/python
+	$(FRONTEND) --tools
+	$(FRONTEND)
+
 # Many tests start Python. Where PYTHONDONTWRITEBYTECODE is set, each would compile the whole package again.
 test-tools: $(STAMP)
 	$(FRONTEND) --tools
@@ -44,12 +50,12 @@ test-tools: $(STAMP)
 
 # Playwright keeps an event loop running, so browser tests get processes of their own.
 test: test-tools  ## the quick tests, each lesson and reference solution, and three journeys in a browser
-	$(PYTEST) -m 'not browser and not integration and not thorough'
-	$(PYTEST) -m journey tests/browser
+	$(PYTEST) -m 'not browser and not integration and not thorough' $(addprefix --ignore tests/,browser lite serve)
+	$(PYTEST_WAITING) -m journey tests/browser
 
-integration: test-tools  ## real clients, the built package, the browser site and the other browser tests
-	$(PYTEST) -m 'integration and not thorough'
-	$(PYTEST) -m 'not journey and not thorough' tests/lite tests/browser
+integration: test-tools  ## real clients, the built package, long tests, the browser site and the other browser tests
+	$(PYTEST_WAITING) -m 'integration and not thorough' $$($(BIN)/python -m tests.tiers integration)
+	$(PYTEST_WAITING) -m 'not journey and not thorough' tests/lite tests/browser
 
 thorough: test integration thorough-solutions thorough-lessons thorough-browser oldest  ## everything
 
@@ -66,9 +72,12 @@ thorough-browser: test-tools  ## the site's long journeys, every slide, and ever
 	$(PYTEST) tests/lite/test_offline.py tests/browser/test_present.py
 
 # pytest exits with 5 if the folders hold only slow tests.
-quick: $(STAMP)  ## the test folders of the changed files, or of FILES, without slow and browser tests
+quick: $(STAMP)  ## the test folders of the changed files, or of FILES, and every case of a changed lesson or exercise
 	@folders=$$($(BIN)/python tools/changed_tests.py $(FILES)) && if [ -n "$$folders" ]; then echo $$folders; \
-	$(BIN)/python -m pytest -n $(WORKERS) --dist loadfile -m 'not slow and not browser' $$folders || [ $$? = 5 ]; fi
+	$(BIN)/python -m pytest -n $(WORKERS) --dist loadfile -m 'not slow and not browser and not thorough' $$folders || [ $$? = 5 ]; fi
+	@cases=$$($(BIN)/python tools/changed_tests.py --cases $(FILES)) && if [ -n "$$cases" ]; then echo "$$cases"; \
+	K8SLAB_THOROUGH=1 $(PYTEST) --dist load -k "$$cases" \
+	tests/notebooks tests/grader/test_rubrics.py tests/course/test_exercise_notebooks.py || [ $$? = 5 ]; fi
 
 oldest:  ## what notebooks need, with the oldest versions that it works with (those of Colab), in an environment of its own
 	tests/oldest/run $(PYTHON)

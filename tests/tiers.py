@@ -1,7 +1,11 @@
-"""The markers by which the Makefile selects tests, and the summary of what a run has skipped."""
+"""The markers by which the Makefile selects tests, and the summary of what a run has skipped.
+
+`python -m tests.tiers MARKER` prints the paths of a marker's tests, so that pytest need not collect all others.
+"""
 
 import os
 import shutil
+import sys
 from collections import Counter
 from pathlib import Path
 
@@ -21,10 +25,21 @@ MARKED = {
         "cli/test_installed.py",
         "comparison/",
         "course/incidents/test_kinds.py",
+        "course/test_exam_tasks.py::test_another_attempt_fails_exactly_the_checks_that_it_should",
+        "course/test_exercise_notebooks.py",
+        "docs/test_examples.py::test_examples_run",
         "docs/test_site.py",
         "grader/test_dask.py",
+        "grader/test_learner_extensions.py::test_code_that_never_returns_costs_only_what_needs_it",
+        "grader/test_limits.py",
+        "grader/test_platforms.py::test_without_fork_the_reference_gets_all_points",
+        "grader/test_practice.py",
+        "kubectl/test_cluster.py::test_recorded_sessions_come_out_alike",
+        "notebooks/test_stages.py::test_each_step_names_its_mistake",
         "real_cluster/test_real_cluster.py",
+        "scheduler/test_recordings.py::test_every_recorded_decision_is_made_again",
         "serve/",
+        "widgets/test_threads.py::test_the_history_is_the_same_with_every_view_open",
     ),
     "thorough": (
         "lite/test_language.py",
@@ -66,3 +81,7 @@ def pytest_terminal_summary(terminalreporter):
     if lines:
         terminalreporter.section("not run")
         terminalreporter.line("\n".join(lines))
+
+
+if __name__ == "__main__":
+    print(*dict.fromkeys(f"tests/{beginning.partition('::')[0]}" for beginning in MARKED[sys.argv[1]]))

@@ -1,7 +1,11 @@
-"""Print the test folders of the given files, or of the files that differ from the branch main (`make quick`)."""
+"""Print the test folders of the given files, or of the files that differ from the branch main (`make quick`).
+
+With ``--cases``, print the ``pytest -k`` expression for the lessons and exercises among them.
+"""
 
 from __future__ import annotations
 
+import re
 import subprocess
 import sys
 from collections.abc import Iterable
@@ -15,6 +19,8 @@ OTHERS = {
     "frontend": ("widgets",),
     "grading": ("grader",),
 }
+#: The start of a path that belongs to one lesson or exercise. The group is its name.
+CASE = re.compile(r"(?:notebooks/en(?:/support)?|tests/notebooks/facts|exercises|grading)/([\w-]+)")
 
 
 def folders(files: Iterable[str]) -> list[str]:
@@ -25,6 +31,12 @@ def folders(files: Iterable[str]) -> list[str]:
         names = rest[:1] if top in ("k8slab", "tests") else OTHERS.get(top, (top,))
         found.update([name for name in names if (ROOT / "tests" / name).is_dir()] or ["architecture"])
     return sorted(f"tests/{name}" for name in found)
+
+
+def cases(files: Iterable[str]) -> str:
+    """Return the ``pytest -k`` expression for the tests of the files' lessons and exercises, or ""."""
+    found = (CASE.match((ROOT / file).resolve().relative_to(ROOT).as_posix()) for file in files)
+    return " or ".join(sorted({f"[{match[1]}]" for match in found if match}))
 
 
 def changed(root: Path = ROOT) -> list[str]:
@@ -39,7 +51,9 @@ def changed(root: Path = ROOT) -> list[str]:
 
 
 if __name__ == "__main__":
-    selected = folders(sys.argv[1:] or changed())
-    if not selected:
+    if sys.argv[1:2] == ["--cases"]:
+        print(cases(sys.argv[2:] or changed()))
+    elif selected := folders(sys.argv[1:] or changed()):
+        print(*selected)
+    else:
         print("No file has changed. To name files: make quick FILES=k8slab/etcd/store.py", file=sys.stderr)
-    print(*selected)

@@ -2,7 +2,7 @@
 
 import subprocess
 
-from tools.changed_tests import ROOT, changed, folders
+from tools.changed_tests import ROOT, cases, changed, folders
 
 
 def test_every_package_has_a_test_folder_of_its_name():
@@ -18,6 +18,13 @@ def test_files_select_their_test_folders():
     assert folders(["docs/index.md", "grading/keep-three/checks.py"]) == ["tests/docs", "tests/grader"]
     assert folders(["k8slab/lazy.py", "pyproject.toml"]) == ["tests/architecture"]
     assert folders([]) == []
+
+
+def test_the_files_of_a_lesson_or_exercise_select_its_cases():
+    lesson = ["notebooks/en/pods.ipynb", "notebooks/en/support/pods/tasks.yaml", "tests/notebooks/facts/pods.yaml"]
+    assert {cases([file]) for file in lesson} == {"[pods]"}
+    assert cases(["./exercises/quota", "grading/keep-three/wrong.yaml"]) == "[keep-three] or [quota]"
+    assert cases(["k8slab/etcd/store.py", "notebooks/course.yaml"]) == ""
 
 
 def test_committed_edited_and_untracked_files_count_as_changed(tmp_path):

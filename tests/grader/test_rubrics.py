@@ -14,10 +14,11 @@ from tests.sampling import THOROUGH, sample
 
 NAMES = {path.parent.name for path in EXERCISES.glob("*/exercise.ipynb")}
 WITH_STRESS = {one.name for name in STAGES for one in COURSE.entry(name).exercises}
-#: The other exercises have only their reference and their untouched notebook graded.
-WITH_SAMPLES = sample(sorted(NAMES), 3)
+#: The other exercises have only their reference and their untouched notebook graded. The stage is the quickest one.
+WITH_SAMPLES = {*sample(sorted(NAMES - WITH_STRESS), 12), "count-ready-pods"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("exercise", sorted(NAMES))
 def test_right_and_wrong_solutions_get_their_points(exercise, template, monkeypatch):
     if not THOROUGH:
