@@ -11,7 +11,7 @@ import subprocess
 import tempfile
 import time
 import zlib
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from typing import Any, NamedTuple
 
 import pytest
@@ -52,7 +52,7 @@ class Caller:
         self.context = ssl.create_default_context(cadata=server.authority.certificate.decode())
 
     def connect(self) -> http.client.HTTPSConnection:
-        return http.client.HTTPSConnection("127.0.0.1", self.server.port, context=self.context, timeout=60)
+        return http.client.HTTPSConnection("127.0.0.1", self.server.port, context=self.context)
 
     def __call__(self, method: str, path: str, body: Any = None, headers: dict[str, str] | None = None) -> Answer:
         sent = dict(self.headers)
@@ -83,20 +83,19 @@ class Kubectl:
             "KUBECONFIG": str(server.kubeconfig),
         }
 
-    def run(self, *arguments: str, stdin: str = "", timeout: float = 60) -> subprocess.CompletedProcess[str]:
+    def run(self, *arguments: str, stdin: str = "") -> subprocess.CompletedProcess[str]:
         return subprocess.run(
             [self.program, *arguments],
             input=stdin,
             env=self.environment,
             capture_output=True,
             text=True,
-            timeout=timeout,
             check=False,
         )
 
-    def __call__(self, command: str, *more: str, stdin: str = "", timeout: float = 60) -> str:
+    def __call__(self, command: str, *more: str, stdin: str = "") -> str:
         """Standard output of a command that must succeed; `more` are arguments with spaces."""
-        done = self.run(*command.split(), *more, stdin=stdin, timeout=timeout)
+        done = self.run(*command.split(), *more, stdin=stdin)
         assert done.returncode == 0, f"kubectl {command}: {done.stderr}"
         return done.stdout
 
@@ -143,8 +142,11 @@ def namespace(call: Caller, request: pytest.FixtureRequest) -> str:
 
 def settle(call: Caller, namespace: str) -> None:
     """Wait until a new namespace has its service account: no Pod is let in before."""
-    for _ in range(200):
-        if call("GET", f"/api/v1/namespaces/{namespace}/serviceaccounts/default").code == 200:
-            return
+    until(lambda: call("GET", f"/api/v1/namespaces/{namespace}/serviceaccounts/default").code == 200)
+
+
+def until(condition: Callable[[], Any]) -> Any:
+    """Return the first true value of a condition. pytest-timeout ends a test in which there is none."""
+    while not (found := condition()):
         time.sleep(0.02)
-    raise AssertionError(f"namespace {namespace} has no service account")
+    return found

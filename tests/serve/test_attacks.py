@@ -32,7 +32,7 @@ def quiet(call: Caller, caplog: pytest.LogCaptureFixture) -> Iterator[None]:
 
 
 def connected(call: Caller) -> ssl.SSLSocket:
-    plain = socket.create_connection(("127.0.0.1", call.server.port), timeout=10)
+    plain = socket.create_connection(("127.0.0.1", call.server.port))
     return call.context.wrap_socket(plain, server_hostname="127.0.0.1")
 
 
@@ -41,16 +41,15 @@ def head(call: Caller, line: str, *headers: str) -> bytes:
     return "\r\n".join([line, "Host: x", who, *headers, "", ""]).encode("latin-1")
 
 
-def spoken(call: Caller, data: bytes, wait: float = 5) -> bytes:
-    """What the server answers to some bytes, until it closes or says nothing for a while."""
+def spoken(call: Caller, data: bytes) -> bytes:
+    """What the server answers to some bytes, until it closes the connection, or pauses on one that stays open."""
     with connected(call) as wire:
-        wire.settimeout(wait)
         found = b""
         try:
             wire.sendall(data)
             while part := wire.recv(65536):
                 found += part
-                if b"\r\n\r\n" in found and b"close" not in found.lower():
+                if b"\r\n\r\n" in found and b"close" not in (data + found).lower():
                     wire.settimeout(0.2)
         except (TimeoutError, ConnectionError, ssl.SSLError):
             pass
@@ -105,7 +104,6 @@ def test_chunks_that_are_none(call: Caller, line: str, chunk: bytes) -> None:
             assert wire.recv(100).startswith(b"HTTP/1.1 200")
         try:
             wire.sendall(chunk)
-            wire.settimeout(5)
             while wire.recv(65536):
                 pass
         except (ConnectionError, ssl.SSLError):
@@ -114,7 +112,8 @@ def test_chunks_that_are_none(call: Caller, line: str, chunk: bytes) -> None:
 
 def test_pipelined_requests_are_answered_in_order(call: Caller) -> None:
     lines = [f"GET {path} HTTP/1.1" for path in ("/livez", "/nope", "/api/v1/nodes/nope", "/version")]
-    answer = spoken(call, b"".join(head(call, line) for line in lines))
+    data = b"".join(head(call, line) for line in lines[:-1]) + head(call, lines[-1], "Connection: close")
+    answer = spoken(call, data)
     codes = [int(part[:3]) for part in answer.split(b"HTTP/1.1 ")[1:]]
     assert codes == [200, 404, 404, 200]
 

@@ -58,11 +58,10 @@ def events(log: Path) -> Iterator[Any]:
     begin = len(log.read_text())
 
     def read(count: int) -> list[dict[str, Any]]:
-        deadline = time.monotonic() + 60
         while True:
             found = [json.loads(line) for line in log.read_text()[begin:].splitlines()]
             found = [event for event in found if event.get("userAgent", "tester/1") == "tester/1"]
-            if len(found) >= count or time.monotonic() > deadline:
+            if len(found) >= count:
                 assert len(found) == count, found
                 return found
             time.sleep(0.01)
@@ -158,8 +157,7 @@ def test_components_are_noted_too(tmp_path: Path) -> None:
     ) as server:
         pod = {"metadata": {"name": "p"}, "spec": {"containers": [{"name": "c", "image": "nginx"}]}}
         assert Caller(server)("POST", "/api/v1/namespaces/default/pods", pod).code == 201
-        deadline = time.monotonic() + 60
-        while '"system:node:worker-1"' not in log.read_text() and time.monotonic() < deadline:
+        while '"system:node:worker-1"' not in log.read_text():
             time.sleep(0.02)
     users = {json.loads(line)["user"].get("username") for line in log.read_text().splitlines()}
     assert {"kubernetes-admin", "system:kube-scheduler", "system:node:worker-1"} <= users

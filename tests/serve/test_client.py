@@ -3,14 +3,15 @@
 from __future__ import annotations
 
 import threading
-import time
 
 import pytest
+
+from tests.serve.conftest import until
 
 kubernetes = pytest.importorskip("kubernetes", reason="the Python client is not installed")
 
 from k8slab.serve.server import Server  # noqa: E402
-from tests.serve.conftest import Caller  # noqa: E402
+from tests.serve.conftest import Caller  # noqa: E402, until
 
 
 @pytest.fixture(scope="module")
@@ -42,10 +43,7 @@ def test_a_deployment_comes_up(api, namespace: str) -> None:
     template = {"metadata": {"labels": {"app": "web"}}, "spec": {"containers": [{"name": "c", "image": "nginx"}]}}
     spec = {"replicas": 2, "selector": {"matchLabels": {"app": "web"}}, "template": template}
     apps.create_namespaced_deployment(namespace, {"metadata": {"name": "web"}, "spec": spec})
-    for _ in range(200):
-        if apps.read_namespaced_deployment("web", namespace).status.ready_replicas == 2:
-            break
-        time.sleep(0.05)
+    until(lambda: apps.read_namespaced_deployment("web", namespace).status.ready_replicas == 2)
     pods = core.list_namespaced_pod(namespace, label_selector="app=web").items
     assert [pod.status.phase for pod in pods] == ["Running", "Running"]
     assert core.read_namespaced_pod_log(pods[0].metadata.name, namespace)
@@ -59,7 +57,7 @@ def test_a_watch(api, call: Caller, namespace: str) -> None:
     path = f"/api/v1/namespaces/{namespace}/secrets"
     threading.Timer(0.3, call, ("POST", path, body)).start()
     watch = kubernetes.watch.Watch()
-    for event in watch.stream(core.list_namespaced_secret, namespace, timeout_seconds=10):
+    for event in watch.stream(core.list_namespaced_secret, namespace):
         assert (event["type"], event["object"].metadata.name) == ("ADDED", "s")
         watch.stop()
 
@@ -106,7 +104,7 @@ def test_a_watch_with_bookmarks_and_one_that_begins_with_a_list(api, namespace: 
     core.create_namespaced_config_map(namespace, {"metadata": {"name": "cm"}, "data": {"a": "1"}})
     options = {"send_initial_events": True, "resource_version_match": "NotOlderThan", "allow_watch_bookmarks": True}
     watch, seen = kubernetes.watch.Watch(), []
-    for event in watch.stream(core.list_namespaced_config_map, namespace, timeout_seconds=10, **options):
+    for event in watch.stream(core.list_namespaced_config_map, namespace, **options):
         seen.append(event["type"])
         if event["type"] == "BOOKMARK":
             assert event["raw_object"]["metadata"]["annotations"] == {"k8s.io/initial-events-end": "true"}

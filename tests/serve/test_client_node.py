@@ -36,7 +36,6 @@ def test_a_javascript_programs_session(node: str, server: Server, namespace: str
         env=environment,
         capture_output=True,
         text=True,
-        timeout=60,
         check=False,
     )
     assert done.returncode == 0, done.stderr

@@ -7,7 +7,6 @@ import re
 import signal
 import subprocess
 import sys
-import time
 from pathlib import Path
 
 import pytest
@@ -15,6 +14,7 @@ import yaml
 
 from k8slab import Lab
 from k8slab.cli import main
+from tests.serve.conftest import until
 
 
 def test_the_command_serves_until_it_is_told_to_end(tmp_path: Path) -> None:
@@ -31,7 +31,7 @@ def test_the_command_serves_until_it_is_told_to_end(tmp_path: Path) -> None:
         assert f"export KUBECONFIG={file}" in text
         assert yaml.safe_load(file.read_text())["clusters"][0]["cluster"]["server"] == url
         process.send_signal(signal.SIGTERM)
-        assert process.wait(60) == 0
+        assert process.wait() == 0
     finally:
         process.kill()
 
@@ -55,8 +55,7 @@ def test_a_lab_serves_in_the_background() -> None:
         assert server.url == f"https://127.0.0.1:{server.port}"
         assert server.kubeconfig.exists()
         before = lab.now
-        time.sleep(0.3)
-        assert lab.now > before
+        until(lambda: lab.now > before)
         fork = lab.fork()
         assert fork.now >= before
         again = lab.serve()

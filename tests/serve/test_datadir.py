@@ -300,12 +300,13 @@ def test_clients_go_on_after_a_restart(tmp_path: Path) -> None:
 
 
 def test_the_calendar_follows_the_real_one(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    with serve(tmp_path / "data", workers=1) as server:
-        assert abs(server.cluster.clock.unix_us / SECOND - time.time()) < 5
-    later = time.time() + 86_400
-    monkeypatch.setattr("k8slab.serve.cluster_loading.time.time", lambda: later)
+    now = int(time.time())
+    monkeypatch.setattr("k8slab.serve.cluster_loading.time.time", lambda: now)
+    with serve(tmp_path / "data", workers=1) as server, server.cluster.gate.lock:
+        assert server.cluster.clock.unix_us - server.cluster.clock.now == now * SECOND
+    now += 86_400
     found = find(tmp_path / "data")
-    assert abs(found.cluster.clock.unix_us / SECOND - later) < 5
+    assert found.cluster.clock.unix_us == now * SECOND
     found.cluster.advance(600 * SECOND)
     nodes = found.cluster.snapshot().list("nodes")
     assert {c.status for node in nodes for c in node.status.conditions if c.type == "Ready"} == {"True"}
@@ -350,9 +351,8 @@ def test_a_full_disk_refuses_writes_and_loses_nothing(tmp_path: Path, monkeypatc
         time.sleep(0.2)
         assert server.cluster.clock.now == before
         room[0] = 1
-        deadline = time.monotonic() + 60
         while (answer := call("POST", CONFIGMAPS, CONFIGMAP)).code != 201:
-            assert time.monotonic() < deadline
+            time.sleep(0.02)
         names.append(answer.body["metadata"]["name"])
     found = [item.metadata.name for item in Lab.restore(tmp_path / "data").list("configmaps", "default")]
     assert sorted(names) == [name for name in found if name.startswith("c-")]

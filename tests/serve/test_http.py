@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 import socket
 import threading
-import time
 
 import pytest
 import yaml
@@ -207,12 +206,12 @@ def test_health_in_detail(call: Caller) -> None:
 
 
 def test_garbage_on_the_wire_ends_the_connection_only(call: Caller) -> None:
-    raw = socket.create_connection(("127.0.0.1", call.server.port), timeout=60)
+    raw = socket.create_connection(("127.0.0.1", call.server.port))
     raw.sendall(b"GET / HTTP/1.1\r\n\r\n")
     assert b"200" not in raw.recv(1000)
     raw.close()
     with call.context.wrap_socket(
-        socket.create_connection(("127.0.0.1", call.server.port), timeout=60), server_hostname="127.0.0.1"
+        socket.create_connection(("127.0.0.1", call.server.port)), server_hostname="127.0.0.1"
     ) as secured:
         secured.sendall(b"\x00\x01garbage\r\n\r\n")
         assert secured.recv(1000).startswith(b"HTTP/1.1 400")
@@ -226,7 +225,7 @@ def test_a_held_gate_holds_up_requests_but_not_health(call: Caller, nobody: Call
         waiting.start()
         assert nobody("GET", "/livez").code == 200
         assert not found
-    waiting.join(60)
+    waiting.join()
     assert found == [200]
 
 
@@ -242,11 +241,9 @@ def test_answers_are_not_held_back(call: Caller) -> None:
     """Small answers in several packets, with Nagle's algorithm on, take 40 ms each."""
     connection = call.connect()
     connection.connect()
-    times = []
-    for _ in range(20):
-        began = time.monotonic()
-        connection.request("GET", "/livez", headers=call.headers)
-        connection.getresponse().read()
-        times.append(time.monotonic() - began)
+    connection.request("GET", "/livez", headers=call.headers)
+    connection.getresponse().read()
+    transports = [one.transport for one in list(call.server._server.server_state.connections)]
+    (served,) = (one for one in transports if one.get_extra_info("peername") == connection.sock.getsockname())
+    assert served.get_extra_info("socket").getsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY)
     connection.close()
-    assert sorted(times)[5] < 0.03

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import threading
-import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from typing import Any
 
 import pytest
@@ -13,7 +12,7 @@ import pytest
 kopf = pytest.importorskip("kopf", reason="the operator framework kopf is not installed")
 
 from k8slab.serve.server import Server  # noqa: E402
-from tests.serve.conftest import Caller  # noqa: E402
+from tests.serve.conftest import Caller, until  # noqa: E402
 
 GROUP = "operators.example.com"
 SHOPS = f"/apis/{GROUP}/v1/namespaces"
@@ -91,26 +90,16 @@ class Operator:
 
     def __enter__(self) -> Operator:
         self._thread.start()
-        assert self._ready.wait(60), "the operator does not start"
+        self._ready.wait()
         return self
 
     def __exit__(self, *_: object) -> None:
         self._stop.set()
-        self._thread.join(60)
+        self._thread.join()
 
     def _run(self, operators: Any, namespace: str) -> None:
         options = {"ready_flag": self._ready, "stop_flag": self._stop, "standalone": True}
         asyncio.run(kopf.operator(registry=operators, namespaces=[namespace], **options))
-
-
-def until(condition: Callable[[], Any]) -> Any:
-    """The first true value of a condition that comes about within some seconds."""
-    for _ in range(400):
-        found = condition()
-        if found:
-            return found
-        time.sleep(0.025)
-    raise AssertionError("it does not come about")
 
 
 @pytest.fixture(scope="module")

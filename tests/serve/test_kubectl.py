@@ -46,19 +46,19 @@ def test_who_am_i(kubectl: Kubectl) -> None:
 
 def test_a_deployments_life(kubectl: Kubectl, ns: str) -> None:
     assert kubectl(f"create deployment web --image=nginx:1.25 --replicas=3 {ns}") == "deployment.apps/web created\n"
-    assert "successfully rolled out" in kubectl(f"rollout status deployment/web --timeout=30s {ns}")
+    assert "successfully rolled out" in kubectl(f"rollout status deployment/web --timeout=15m {ns}")
     kubectl(f"scale deployment/web --replicas=5 {ns}")
-    kubectl(f"wait deployment/web --for=jsonpath={{.status.readyReplicas}}=5 --timeout=30s {ns}")
+    kubectl(f"wait deployment/web --for=jsonpath={{.status.readyReplicas}}=5 --timeout=15m {ns}")
     assert kubectl(f"set image deployment/web nginx=nginx:1.26 {ns}") == "deployment.apps/web image updated\n"
-    assert "successfully rolled out" in kubectl(f"rollout status deployment/web --timeout=30s {ns}")
+    assert "successfully rolled out" in kubectl(f"rollout status deployment/web --timeout=15m {ns}")
     assert "nginx:1.26" in kubectl(f"describe deployment web {ns}")
     history = kubectl(f"rollout history deployment/web {ns}")
     assert [line.split()[0] for line in history.splitlines()[2:] if line] == ["1", "2"]
     assert kubectl(f"rollout undo deployment/web {ns}") == "deployment.apps/web rolled back\n"
-    kubectl(f"rollout status deployment/web --timeout=30s {ns}")
+    kubectl(f"rollout status deployment/web --timeout=15m {ns}")
     assert kubectl(f"get deployment web -o jsonpath={{.spec.template.spec.containers[0].image}} {ns}") == "nginx:1.25"
     kubectl(f"rollout restart deployment/web {ns}")
-    kubectl(f"rollout status deployment/web --timeout=30s {ns}")
+    kubectl(f"rollout status deployment/web --timeout=15m {ns}")
     assert kubectl(f"delete deployment web {ns}") == 'deployment.apps "web" deleted\n'
 
 
@@ -76,12 +76,12 @@ def test_taint_cordon_drain(kubectl: Kubectl, ns: str) -> None:
     assert kubectl("taint node worker-3 lesson=one:NoSchedule") == "node/worker-3 tainted\n"
     kubectl("taint node worker-3 lesson-")
     kubectl(f"create deployment web --image=nginx --replicas=6 {ns}")
-    kubectl(f"rollout status deployment/web --timeout=30s {ns}")
+    kubectl(f"rollout status deployment/web --timeout=15m {ns}")
     assert kubectl("cordon worker-2") == "node/worker-2 cordoned\n"
     assert "Ready,SchedulingDisabled" in kubectl("get node worker-2")
-    assert "node/worker-2 drained" in kubectl("drain worker-2 --ignore-daemonsets --delete-emptydir-data --timeout=60s")
+    assert "node/worker-2 drained" in kubectl("drain worker-2 --ignore-daemonsets --delete-emptydir-data --timeout=15m")
     assert kubectl("uncordon worker-2") == "node/worker-2 uncordoned\n"
-    kubectl(f"rollout status deployment/web --timeout=30s {ns}")
+    kubectl(f"rollout status deployment/web --timeout=15m {ns}")
 
 
 def test_explain(kubectl: Kubectl) -> None:
@@ -159,7 +159,7 @@ spec:
 def test_custom_resources(kubectl: Kubectl, ns: str) -> None:
     widget = "apiVersion: serve.example.com/v1\nkind: Widget\nmetadata: {name: w}\nspec: {size: %d}\n"
     kubectl("apply -f -", stdin=CUSTOM)
-    kubectl("wait crd/widgets.serve.example.com --for=condition=Established --timeout=20s")
+    kubectl("wait crd/widgets.serve.example.com --for=condition=Established --timeout=15m")
     assert kubectl(f"apply {ns} -f -", stdin=widget % 3) == "widget.serve.example.com/w created\n"
     assert kubectl(f"apply {ns} -f -", stdin=widget % 4) == "widget.serve.example.com/w configured\n"
     assert kubectl(f"get wd w -o jsonpath={{.spec.size}} {ns}") == "4"
@@ -176,32 +176,32 @@ def test_server_side_apply(kubectl: Kubectl, ns: str) -> None:
 def test_run_and_logs(kubectl: Kubectl, ns: str) -> None:
     script = "for i in 1 2 3; do echo line $i; sleep 20; done"
     kubectl(f"run p --image=busybox --restart=Never {ns} -- sh -c", script)
-    kubectl(f"wait pod/p --for=condition=Ready --timeout=30s {ns}")
+    kubectl(f"wait pod/p --for=condition=Ready --timeout=15m {ns}")
     assert kubectl(f"logs -f p {ns}") == "line 1\nline 2\nline 3\n"
     assert kubectl(f"logs p --tail=1 {ns}") == "line 3\n"
-    kubectl(f"wait pod/p --for=jsonpath={{.status.phase}}=Succeeded --timeout=30s {ns}")
+    kubectl(f"wait pod/p --for=jsonpath={{.status.phase}}=Succeeded --timeout=15m {ns}")
 
 
 def test_get_watch(kubectl: Kubectl, ns: str) -> None:
+    kubectl(f"run listed --image=nginx {ns}")
     command = [kubectl.program, "get", "pods", "-w", *ns.split()]
     watching = subprocess.Popen(command, env=kubectl.environment, stdout=subprocess.PIPE, text=True)
     try:
-        time.sleep(1)
+        # kubectl prints the header with its first list, and then watches for every later change.
+        header = watching.stdout.readline()
         kubectl(f"run p --image=nginx {ns}")
-        kubectl(f"wait pod/p --for=condition=Ready --timeout=30s {ns}")
-        time.sleep(0.5)
+        statuses = (line.split()[2] for line in watching.stdout if line.startswith("p "))
+        assert next(statuses) == "Pending"
+        assert "Running" in statuses
     finally:
         watching.terminate()
-    lines = watching.communicate(timeout=60)[0].splitlines()
-    assert lines[0].split() == ["NAME", "READY", "STATUS", "RESTARTS", "AGE"]
-    statuses = [line.split()[2] for line in lines[1:]]
-    assert statuses[0] == "Pending"
-    assert statuses[-1] == "Running"
+        watching.communicate()
+    assert header.split() == ["NAME", "READY", "STATUS", "RESTARTS", "AGE"]
 
 
 def test_describe_events_and_nodes(kubectl: Kubectl, ns: str) -> None:
     kubectl(f"run p --image=nginx {ns}")
-    kubectl(f"wait pod/p --for=condition=Ready --timeout=30s {ns}")
+    kubectl(f"wait pod/p --for=condition=Ready --timeout=15m {ns}")
     text = kubectl(f"describe pod p {ns}")
     assert "Successfully assigned" in text
     assert "Scheduled" in kubectl(f"get events {ns}")
@@ -212,7 +212,7 @@ def test_namespaces_end(kubectl: Kubectl, call: Caller) -> None:
     kubectl("create namespace passing")
     settle(call, "passing")
     kubectl("run p --image=nginx -n passing")
-    assert kubectl("delete namespace passing --timeout=60s") == 'namespace "passing" deleted\n'
+    assert kubectl("delete namespace passing --timeout=15m") == 'namespace "passing" deleted\n'
     assert "NotFound" in kubectl.fails("get namespace passing")
 
 
@@ -222,13 +222,11 @@ def test_applications_run(kubectl: Kubectl, name: str) -> None:
     if not file.exists():
         pytest.skip(f"{file} is not there: set K8SLAB_SHARED (see CONTRIBUTING.md)")
     kubectl(f"create namespace app-{name}")
-    kubectl(f"apply -n app-{name} -f {file}", timeout=120)
-    deadline = time.monotonic() + 60
-    while time.monotonic() < deadline:
+    kubectl(f"apply -n app-{name} -f {file}")
+    while True:
         columns = "custom-columns=P:.status.phase,R:.status.conditions[?(@.type=='Ready')].status"
         rows = kubectl(f"get pods -n app-{name} --no-headers -o", columns).split()
         if rows and set(rows) <= {"Running", "True"}:
             break
         time.sleep(0.5)
-    assert set(rows) <= {"Running", "True"}, kubectl(f"get pods -n app-{name}")
     kubectl(f"delete namespace app-{name} --wait=false")

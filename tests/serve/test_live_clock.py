@@ -7,9 +7,10 @@ import time
 import pytest
 
 from k8slab.cluster.cluster import Cluster, replay
-from k8slab.serve.live_clock import Pace, PaceError
+from k8slab.serve.live_clock import MAX_STEP, Pace, PaceError
 from k8slab.sim.clock import SECOND
 from k8slab.sim.journal import Journal
+from tests.serve.conftest import until
 
 
 @pytest.fixture
@@ -19,10 +20,7 @@ def cluster() -> Cluster:
 
 def wait_for(cluster: Cluster, moment: int) -> None:
     """Wait until virtual time has passed a moment."""
-    end = time.monotonic() + 60
-    while cluster.clock.now <= moment:
-        assert time.monotonic() < end, "time does not pass"
-        time.sleep(0.01)
+    until(lambda: cluster.clock.now > moment)
 
 
 def test_virtual_time_follows_real_time(cluster: Cluster) -> None:
@@ -41,25 +39,27 @@ def test_virtual_time_follows_real_time(cluster: Cluster) -> None:
 
 def test_a_long_pause_is_not_caught_up_with(cluster: Cluster) -> None:
     pace = Pace(cluster, speed=10)
+    delays, advance = [], pace._advance
+    pace._advance = lambda delay: delays.append(delay) or advance(delay)
     with cluster.gate.lock:
         pace.start()
-        time.sleep(1.5)
-    time.sleep(0.2)
+        until(lambda: delays)
+        time.sleep(4 * MAX_STEP)
+    until(lambda: len(delays) > 1)
     pace.stop()
-    assert cluster.clock.now < 10 * SECOND
+    assert max(delays) <= 2 * MAX_STEP * 10 * SECOND
 
 
 def test_others_get_in_between(cluster: Cluster) -> None:
     pace = Pace(cluster, speed=100_000)
+    day = 86_400 * SECOND
+    assert pace._advance(day) < day, "the lock is released before the clock has caught up"
     pace.start()
-    waits = []
     for _ in range(20):
-        began = time.monotonic()
         with cluster.gate.lock:
-            waits.append(time.monotonic() - began)
-        time.sleep(0.01)
+            now = cluster.clock.now
+        wait_for(cluster, now)
     pace.stop()
-    assert sorted(waits)[10] < 0.1
 
 
 class Broken:

@@ -28,7 +28,7 @@ spec:
 @pytest.fixture(scope="module")
 def pod(kubectl: Kubectl, call: Caller) -> Iterator[str]:
     kubectl("apply -f -", stdin=WEB)
-    kubectl("wait pod/sessions --for=condition=Ready --timeout=30s")
+    kubectl("wait pod/sessions --for=condition=Ready --timeout=15m")
     yield "sessions"
     call("DELETE", "/api/v1/namespaces/default/pods/sessions")
 
@@ -73,14 +73,14 @@ def test_cp_there_and_back(kubectl: Kubectl, pod: str, tmp_path: Path) -> None:
 def test_attach_and_logs_end_with_the_container(kubectl: Kubectl, ns: str) -> None:
     script = "i=0; while [ $i -lt 6 ]; do i=$((i+1)); echo $i; sleep 15; done"
     kubectl(f"run p --image=busybox --restart=Never {ns} -- sh -c", script)
-    kubectl(f"wait pod/p --for=condition=Ready --timeout=30s {ns}")
+    kubectl(f"wait pod/p --for=condition=Ready --timeout=15m {ns}")
     following = subprocess.Popen(
         [kubectl.program, "logs", "-f", "p", *ns.split()], env=kubectl.environment, stdout=subprocess.PIPE, text=True
     )
     try:
         attached = kubectl(f"attach p {ns}")
         assert attached.endswith("6\n")
-        assert following.communicate(timeout=60)[0] == "1\n2\n3\n4\n5\n6\n"
+        assert following.communicate()[0] == "1\n2\n3\n4\n5\n6\n"
     finally:
         following.kill()
     assert "current phase is Succeeded" in kubectl.fails(f"attach p {ns}")
@@ -100,14 +100,14 @@ def test_port_forward(kubectl: Kubectl, pod: str) -> None:
     try:
         port = int(forwarding.stdout.readline().split(" -> ")[0].rsplit(":", 1)[1])
         for _ in range(3):
-            with urllib.request.urlopen(f"http://127.0.0.1:{port}/", timeout=60) as answer:
+            with urllib.request.urlopen(f"http://127.0.0.1:{port}/") as answer:
                 assert b"Welcome to nginx!" in answer.read()
         with pytest.raises(urllib.error.HTTPError) as caught:
-            urllib.request.urlopen(f"http://127.0.0.1:{port}/nothing", timeout=60)
+            urllib.request.urlopen(f"http://127.0.0.1:{port}/nothing")
         assert caught.value.code == 404
     finally:
         forwarding.terminate()
-        forwarding.communicate(timeout=60)
+        forwarding.communicate()
 
 
 def test_port_forward_is_refused(kubectl: Kubectl, pod: str) -> None:
@@ -117,18 +117,18 @@ def test_port_forward_is_refused(kubectl: Kubectl, pod: str) -> None:
     try:
         port = int(forwarding.stdout.readline().split(" -> ")[0].rsplit(":", 1)[1])
         with pytest.raises(OSError):
-            urllib.request.urlopen(f"http://127.0.0.1:{port}/", timeout=60)
+            urllib.request.urlopen(f"http://127.0.0.1:{port}/")
         time.sleep(0.2)
     finally:
         forwarding.terminate()
-    assert "dial tcp4 127.0.0.1:81: connect: connection refused" in forwarding.communicate(timeout=60)[1]
+    assert "dial tcp4 127.0.0.1:81: connect: connection refused" in forwarding.communicate()[1]
 
 
 def test_a_terminal(kubectl: Kubectl, pod: str) -> None:
     pexpect = pytest.importorskip("pexpect", reason="pexpect, which plays the terminal, is not installed")
     words = ["exec", "-it", "sessions", "-c", "web", "--", "sh"]
     shell = pexpect.spawn(
-        kubectl.program, words, env=kubectl.environment, encoding="utf-8", timeout=60, dimensions=(30, 90)
+        kubectl.program, words, env=kubectl.environment, encoding="utf-8", timeout=None, dimensions=(30, 90)
     )
     shell.expect_exact("# ")
     shell.send("cd /etc; stty size\r")
@@ -146,7 +146,7 @@ def test_a_terminal(kubectl: Kubectl, pod: str) -> None:
 def test_attach_to_a_terminal(kubectl: Kubectl, pod: str) -> None:
     pexpect = pytest.importorskip("pexpect", reason="pexpect, which plays the terminal, is not installed")
     words = ["attach", "-it", "sessions", "-c", "box"]
-    shell = pexpect.spawn(kubectl.program, words, env=kubectl.environment, encoding="utf-8", timeout=60)
+    shell = pexpect.spawn(kubectl.program, words, env=kubectl.environment, encoding="utf-8", timeout=None)
     shell.expect_exact("try pressing enter.")
     shell.send("\r")
     shell.expect_exact("/ # ")

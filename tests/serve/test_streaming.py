@@ -27,9 +27,7 @@ def pod(call: Caller) -> Iterator[str]:
     body = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "streams"}}
     body["spec"] = {"containers": [{"name": "web", "image": "nginx"}]}
     assert call("POST", "/api/v1/namespaces/default/pods", body).code == 201
-    deadline = time.monotonic() + 60
     while call("GET", "/api/v1/namespaces/default/pods/streams").body["status"].get("phase") != "Running":
-        assert time.monotonic() < deadline
         time.sleep(0.05)
     yield "streams"
     call("DELETE", "/api/v1/namespaces/default/pods/streams")
@@ -149,9 +147,7 @@ def test_attach_ends_with_the_container(call: Caller, namespace: str) -> None:
     body["spec"] = {"restartPolicy": "Never", "containers": [{"name": "c", "image": "busybox"}]}
     body["spec"]["containers"][0]["command"] = ["sh", "-c", script]
     assert call("POST", f"/api/v1/namespaces/{namespace}/pods", body).code == 201
-    deadline = time.monotonic() + 60
     while call("GET", f"/api/v1/namespaces/{namespace}/pods/p").body["status"].get("phase") != "Running":
-        assert time.monotonic() < deadline
         time.sleep(0.02)
     client = WebSocket(call, path_of(namespace, "p", "attach", container="c"), V5)
     client.to_end()
@@ -286,7 +282,7 @@ def test_many_sessions_at_once(call: Caller, pod: str) -> None:
     for thread in threads:
         thread.start()
     for thread in threads:
-        thread.join(60)
+        thread.join()
     assert sorted(results) == sorted(f"{number}\n".encode() for number in range(24))
 
 
@@ -297,9 +293,7 @@ def test_a_client_that_goes_takes_its_shell_along(call: Caller, server: Server, 
     client.step()
     assert worker.containers[0].sessions
     client.wire.close()
-    deadline = time.monotonic() + 60
     while worker.containers[0].sessions:
-        assert time.monotonic() < deadline
         time.sleep(0.02)
 
 
@@ -342,15 +336,12 @@ def test_sessions_are_replayed(call: Caller, server: Server, namespace: str) -> 
     body["spec"] = {"containers": [{"name": "c", "image": "nginx"}]}
     assert call("POST", f"/api/v1/namespaces/{namespace}/pods", body).code == 201
     path = f"/api/v1/namespaces/{namespace}/pods/p"
-    deadline = time.monotonic() + 60
     while call("GET", path).body["status"].get("phase") != "Running":
-        assert time.monotonic() < deadline
         time.sleep(0.02)
     client = WebSocket(call, path_of(namespace, "p", "exec", command="sh", stdin="true", tty="true"), V5)
     client.send(b"\0kill 1\r")
     client.to_end()
     while not call("GET", path).body["status"]["containerStatuses"][0]["restartCount"]:
-        assert time.monotonic() < deadline
         time.sleep(0.02)
     with server.cluster.gate.lock:
         journal, revision = server.cluster.dump_journal(), server.cluster.store.revision

@@ -6,7 +6,6 @@ import base64
 import shutil
 import ssl
 import subprocess
-import time
 from pathlib import Path
 
 import pytest
@@ -16,7 +15,7 @@ from k8slab.pki import x509
 from k8slab.serve.server import Server
 from k8slab.sim.clock import SECOND
 from k8slab.sim.seed import Streams
-from tests.serve.conftest import Caller, Kubectl
+from tests.serve.conftest import Caller, Kubectl, until
 
 CSR = """
 apiVersion: certificates.k8s.io/v1
@@ -41,7 +40,7 @@ def test_a_new_user(server: Server, kubectl: Kubectl, openssl: str, tmp_path: Pa
     kubectl("apply -f -", stdin=CSR.format(request=base64.b64encode(request.read_bytes()).decode()))
     assert "Pending" in kubectl("get csr jane")
     kubectl("certificate approve jane")
-    kubectl("wait csr/jane --for=jsonpath={.status.certificate} --timeout=30s")
+    kubectl("wait csr/jane --for=jsonpath={.status.certificate} --timeout=15m")
     assert "Approved,Issued" in kubectl("get csr jane")
     text = kubectl("get csr jane -o jsonpath={.status.certificate}")
     certificate.write_bytes(base64.b64decode(text))
@@ -95,12 +94,7 @@ def test_a_token_that_a_secret_keeps(server: Server, call: Caller, nobody: Calle
     secrets = f"/api/v1/namespaces/{namespace}/secrets"
     metadata = {"name": "t", "annotations": {"kubernetes.io/service-account.name": "default"}}
     call("POST", secrets, {"metadata": metadata, "type": "kubernetes.io/service-account-token"})
-    for _ in range(200):
-        found = call("GET", f"{secrets}/t").body
-        if "token" in found.get("data", {}):
-            break
-        time.sleep(0.02)
-    token = base64.b64decode(found["data"]["token"]).decode()
+    token = base64.b64decode(until(lambda: call("GET", f"{secrets}/t").body.get("data", {}).get("token"))).decode()
     review = {"apiVersion": "authentication.k8s.io/v1", "kind": "SelfSubjectReview"}
     path = "/apis/authentication.k8s.io/v1/selfsubjectreviews"
     answer = nobody("POST", path, review, {"Authorization": f"Bearer {token}"})

@@ -14,7 +14,7 @@ from k8slab.api.request import WatchEvent
 from k8slab.serve import watching
 from k8slab.serve.server import Server
 from k8slab.serve.watching import Stream
-from tests.serve.conftest import Caller
+from tests.serve.conftest import Caller, until
 
 LEASE = {
     "apiVersion": "coordination.k8s.io/v1",
@@ -103,21 +103,18 @@ def test_the_watcher_of_a_client_that_leaves_is_removed(call: Caller, server: Se
     buckets = server.cluster.server.broadcasters["/registry/secrets/"].buckets
     assert ("namespace", namespace) in buckets
     opened.close()
-    for _ in range(100):
-        if ("namespace", namespace) not in buckets:
-            return
-        time.sleep(0.05)
-    raise AssertionError("the watcher is still there")
+    until(lambda: ("namespace", namespace) not in buckets)
 
 
 def test_many_watchers_see_everything(call: Caller, namespace: str) -> None:
     path = leases(namespace)
-    watches = [Opened(call, f"{path}?watch=true&timeoutSeconds=5") for _ in range(30)]
+    watches = [Opened(call, f"{path}?watch=true") for _ in range(30)]
     for number in range(20):
         call("POST", path, LEASE | {"metadata": {"name": f"l-{number}"}})
     for opened in watches:
-        names = [event["object"]["metadata"]["name"] for event in opened.rest()]
+        names = [opened.next()["object"]["metadata"]["name"] for _ in range(20)]
         assert names == [f"l-{number}" for number in range(20)]
+        opened.close()
 
 
 def test_a_client_that_does_not_keep_up_is_cut_off(monkeypatch) -> None:
@@ -159,10 +156,7 @@ def test_a_log_is_followed_to_its_end(call: Caller, namespace: str) -> None:
     }
     path = f"/api/v1/namespaces/{namespace}/pods"
     call("POST", path, pod)
-    for _ in range(100):
-        if call("GET", f"{path}/p").body.get("status", {}).get("phase") == "Running":
-            break
-        time.sleep(0.05)
+    until(lambda: call("GET", f"{path}/p").body["status"].get("phase") in ("Running", "Succeeded"))
     answer = call("GET", f"{path}/p/log?follow=true")
     assert answer.headers["content-type"] == "text/plain"
     assert answer.text.decode().splitlines() == ["line 1", "line 2", "line 3"]
