@@ -50,7 +50,14 @@ def output(notebook, cell):
 
 
 def shares(container, *parts):
-    return [part.bounding_box()["width"] / container.bounding_box()["width"] for part in parts]
+    return [width_of(part) / width_of(container) for part in parts]
+
+
+def width_of(locator):
+    # An element that a redraw has just replaced has no box, so it is looked up again.
+    while (box := locator.bounding_box()) is None:
+        pass
+    return box["width"]
 
 
 def test_an_instructor_builds_a_dashboard_in_ten_lines(notebook, shot):
