@@ -21,6 +21,17 @@ def _lab(applications: int) -> Lab:
     return lab
 
 
+def _unmatched(applications: int) -> Lab:
+    """Create a lab in which a third of the Services' selectors match nothing."""
+    lab = Lab(workers=max(3, applications // 10))
+    for index in range(applications):
+        name = f"app-{index}"
+        lab.kubectl(f"create deployment {name} --image=nginx:1.29", echo=False)
+        lab.kubectl(f"expose deployment {name} --port=80 --selector=app={name}{'' if index % 3 else 'x'}", echo=False)
+    lab.run("1m")
+    return lab
+
+
 def figures() -> Iterator[Figure]:
     """Measure after a first diagnosis, which imports the rules."""
     labs = {count: _lab(count) for count in (10, 100)}
@@ -28,3 +39,7 @@ def figures() -> Iterator[Figure]:
     for count, lab in labs.items():
         detail(f"{count} applications, without trying fixes", cpu(partial(lab.diagnose, verify=False), 3), "s CPU")
         yield Figure(f"diagnosing {count} applications and trying the fixes", cpu(lab.diagnose), "s CPU")
+    for count in (30, 300):
+        lab = _unmatched(count)
+        detail(f"{count} applications, a third without endpoints: the diagnosis", cpu(lab.diagnose), "s CPU")
+        detail(f"{count} applications, a third without endpoints: the map", cpu(lab.map), "s CPU")

@@ -31,7 +31,9 @@ def coverage(table: Table, namespace: str | None) -> tuple[str, ...]:
         return (*found, _("Not tested: requests, logs and open ports, because the real programs do not run here."))
     if images := table.placeholders(keys):
         found.append(
-            _("Not tested: the programs of {images}, which run as placeholders.").format(images=listed(images))
+            _("Not tested: the programs of {images}, which give fixed answers here and call nothing.").format(
+                images=listed(images)
+            )
         )
     tested = {row.key for row, _result in rows}
     if others := [

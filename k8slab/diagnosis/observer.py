@@ -186,8 +186,9 @@ class Observer:
         return dict(getattr(self._process(pod, container), "env", {}))
 
     def is_placeholder(self, pod: Any, container: str) -> bool:
-        """Return whether a container runs a placeholder, because the lab does not simulate its image."""
-        return bool(field(self._process(pod, container), "program.stand_in"))
+        """Return whether a container runs a placeholder or gives fixed answers, instead of a simulated program."""
+        program = field(self._process(pod, container), "program")
+        return program is not None and bool(program.stand_in or (program.ports and program.server is None))
 
     def _process(self, pod: Any, container: str) -> Any:
         return next(

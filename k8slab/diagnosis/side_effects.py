@@ -164,7 +164,7 @@ def _removals(unchanged: Table, new: Graph, key: Key, finding: Finding, fix: Fix
         if _COMMAND.search(path):
             is_inside = is_inside or (key == finding.key and finding.field.startswith(path))
             # One word that gives way to another is a corrected spelling.
-            gone = [word for word in _words(old) if word not in added]
+            gone = set(_words(old)) - added
             is_removed = len(gone) > bool(is_inside and set(_words(value)) - set(_words(old)))
         elif value is None:
             # A switch such as `paused` disappears when it is turned off.

@@ -147,6 +147,11 @@ def test_a_custom_resource_of_any_shape_does_not_hide_other_findings(monkeypatch
     assert [one.object for one in diagnosis.findings] == ["Deployment/web"] and "Odd/one" in str(diagnosis)
 
 
+@pytest.mark.parametrize("kind", ["wrong-password", "scaled-to-zero"])
+def test_a_proxy_that_passes_errors_on_gets_no_finding_of_its_own(kind):
+    assert len(find(Incident(1, 1, [kind]).lab).findings) == 1
+
+
 def test_a_guess_is_not_verified_just_because_new_pods_have_logged_no_errors():
     incident = Incident(18, 1, ["database-host"])
     lab, finding = incident.lab, find(incident.lab).findings[0]

@@ -157,6 +157,8 @@ def refused(client: Template, container: Any, server: Template, errors: list[str
         mine, offered = ([one for one in each if one.role == role] for each in (own, theirs))
         if role == PASSWORD and user == "root" and any(one.role == USER for one in own):
             offered = [one for one in offered if ("ROOT" in one.value.name) == is_root] or offered
+        # A value that refers to another variable is the one that the program reads.
+        mine = [one for one in mine if _VARIABLE.fullmatch(one.text)] or mine
         accepted = {one.text for one in offered} | {{USER: user, DATABASE: database}.get(role, "")} - {""}
         if mine and (accepted or user) and not accepted & {one.text for one in mine}:
             return [_difference(client, container, server, mine[-1], offered, evidence)]

@@ -28,6 +28,7 @@ _ERROR = re.compile(
 _NO_CONNECTION = re.compile(
     r"refused|timed? ?out|bad address|resolve|NXDOMAIN|not known|unreachable|connect", re.IGNORECASE
 )
+_SERVER_ERROR = re.compile(r'" 5\d\d |HTTP/1\.1 5')
 _LOCAL = ("localhost", "127.0.0.1")
 
 
@@ -92,7 +93,7 @@ def _is_called(view: Observer, pod: Any, address: Address, errors: list[str], is
         return True
     # A container that has crashed, or a proxy that resolved the name when it started, makes no further lookup.
     is_hidden = is_stuck or address.value.name.startswith("/")
-    has_failed = any(_NO_CONNECTION.search(line) or REFUSAL.search(line) for line in errors)
+    has_failed = any(pattern.search(line) for pattern in (_NO_CONNECTION, REFUSAL, _SERVER_ERROR) for line in errors)
     return (is_hidden and has_failed and address.service in view.graph.objects) or view.calls(pod, address.host)
 
 
