@@ -42,4 +42,6 @@ def figures() -> Iterator[Figure]:
     for count in (30, 300):
         lab = _unmatched(count)
         detail(f"{count} applications, a third without endpoints: the diagnosis", cpu(lab.diagnose), "s CPU")
-        detail(f"{count} applications, a third without endpoints: the map", cpu(lab.map), "s CPU")
+        detail(
+            f"{count} applications, a third without endpoints: the map", cpu(lambda lab=lab: str(lab.map())), "s CPU"
+        )

@@ -11,7 +11,7 @@ from k8slab.apiserver.authorization import Attributes
 from k8slab.diagnosis.behaviour import table
 from k8slab.diagnosis.behaviour.differences import changed_fields, one_line
 from k8slab.diagnosis.behaviour.table import Row, Table
-from k8slab.diagnosis.findings import Finding, Fix
+from k8slab.diagnosis.findings import Finding, Fix, problems
 from k8slab.diagnosis.graph import Graph, Key, key_of
 from k8slab.diagnosis.near_misses import listed
 from k8slab.i18n import _
@@ -44,6 +44,17 @@ def lost_data(unchanged: Table, fixed: Table) -> list[str]:
     text = _("`{name}` loses the data in {paths}, because its Pods are replaced and no persistent volume holds it.")
     losses = ((key, unchanged.lost_data(key, fixed)) for key in unchanged.workloads if key.namespace != "kube-system")
     return [text.format(name=key.name, paths=listed(paths)) for key, paths in losses if paths]
+
+
+def failures_after_restart(unchanged: Table, fixed: Table, users: list[Key]) -> Iterator[str]:
+    """Yield a sentence for each restarted workload that fails only with the fix."""
+    for key in users:
+        old, new = (
+            problems(each.view.examine(each.view.graph.objects[key])) if key in each.workloads else []
+            for each in (unchanged, fixed)
+        )
+        if new and not old:
+            yield _("`{name}` fails once it restarts, because {cause}.").format(name=key, cause=new[0].chain[-1])
 
 
 def changed_objects(old: Graph, new: Graph) -> list[Key]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 from enum import IntEnum
+from itertools import product
 from typing import NamedTuple
 
 from k8slab.diagnosis.behaviour.table import CALL, Table
@@ -12,7 +13,7 @@ from k8slab.diagnosis.graph import Key, key_of, named_by
 from k8slab.diagnosis.observer import RECENT, Observer, Subject, run
 from k8slab.diagnosis.rules import connections, examine, outages
 from k8slab.diagnosis.rules.template import ROLLED_OUT, Template
-from k8slab.diagnosis.side_effects import changed_objects, lost_data, side_effects
+from k8slab.diagnosis.side_effects import changed_objects, failures_after_restart, lost_data, side_effects
 from k8slab.errors import K8sLabError
 from k8slab.sim.clock import SECOND
 
@@ -96,12 +97,17 @@ class Trials:
         control, unchanged = self._control(fork.cluster.clock.now, finding)
         losses, is_needed = lost_data(unchanged, fixed), self._outcome(finding, unchanged) != Outcome.CURED
         # A container reads its configuration when it starts, so a change can break other workloads much later.
-        if restarts := _restarts(unchanged, fixed):
+        if users := _users(unchanged, fixed):
             forks = (control.fork(), fork)
-            for each, command in ((each, command) for each in forks for command in restarts):
+            restarts = [one for key in users for one in Template(fixed.view, fixed.view.graph.objects[key]).restart()]
+            for each, command in product(forks, restarts):
                 run(each, command)
             unchanged, fixed = (self._observed(each, RECENT) for each in forks)
-        effects = (*losses, *side_effects(unchanged, fixed, finding, fix))
+        effects = (
+            *losses,
+            *failures_after_restart(unchanged, fixed, users),
+            *side_effects(unchanged, fixed, finding, fix),
+        )
         is_verified = is_needed and not effects and not fix.question
         return replace(fix, works=True, is_needed=is_needed, effects=effects, verified=is_verified)
 
@@ -152,14 +158,14 @@ class Trials:
         return not any(connections.errors_of(after.view, pod) for pod in pods)
 
 
-def _restarts(unchanged: Table, fixed: Table) -> list[str]:
-    """Return the commands that restart the workloads which use a changed object and still have their old Pods."""
+def _users(unchanged: Table, fixed: Table) -> list[Key]:
+    """Return the workloads that use a changed object and still have their old Pods."""
     old, new = unchanged.view.graph, fixed.view.graph
     changed: set[Key] = {key for key in changed_objects(old, new) if key.kind in ("ConfigMap", "Secret")}
     found = []
     for key, pods in fixed.workloads.items() if changed else ():
         earlier = {pod.metadata.uid for pod in unchanged.workloads.get(key, ())}
         is_running = key.kind in (*ROLLED_OUT, "Pod") and any(pod.metadata.uid in earlier for pod in pods)
-        if is_running and any(one.target in changed for one in named_by(new.objects[key])):
-            found += Template(fixed.view, new.objects[key]).restart()
+        if is_running and key in old.objects and any(one.target in changed for one in named_by(new.objects[key])):
+            found.append(key)
     return found

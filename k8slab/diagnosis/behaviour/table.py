@@ -85,7 +85,7 @@ class Table:
         key, ready = key_of(obj), [pod for pod in pods if is_ready(pod)]
         desired = field(obj, "spec.replicas", field(obj, "status.desiredNumberScheduled", len(pods)))
         if desired and field(obj, f"{POD_SPECS[obj.kind]}.restartPolicy") == "Always":
-            yield Row(READY, key), Result(len(ready) >= desired)
+            yield Row(READY, key), Result(len(pods) == len(ready) >= desired)
         pod = next(iter(ready or pods), None)
         if pod is None or not self.view.is_live or not field(pod, "status.podIP") or key.namespace == "kube-system":
             return

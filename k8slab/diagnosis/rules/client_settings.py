@@ -54,6 +54,7 @@ class Setting(NamedTuple):
     role: str
     text: str
     value: Value
+    is_option: bool = False
 
     @property
     def is_secret(self) -> bool:
@@ -114,7 +115,19 @@ def oddity(text: str, value: Value, container: Any) -> str:
 
 
 def _settings(template: Template, container: Any) -> Iterator[Setting]:
+    """Yield a container's settings. One that ``$(NAME)`` has inserted is attributed to that variable."""
     found = values(template, container)
+    for setting in _parsed(template, container, found):
+        written = _written(template, setting.value)
+        inserted = (one for one in found if one.name and f"$({one.name})" in written and one.text == setting.text)
+        yield setting._replace(value=next(inserted, setting.value))
+
+
+def _written(template: Template, value: Value) -> str:
+    return str(field(template.owner, value.path, "")) if value.source is template.owner else value.text
+
+
+def _parsed(template: Template, container: Any, found: list[Value]) -> Iterator[Setting]:
     known, words = {one.name: one for one in found if one.name}, [one for one in found if not one.name]
     for value in known.values():
         role = next((role for role, pattern in _ROLES if pattern.search(value.name.upper())), "")
@@ -134,7 +147,7 @@ def _settings(template: Template, container: Any) -> Iterator[Setting]:
             variable = _VARIABLE.fullmatch(text) if not is_literal(value, container) else None
             meant = variable and known.get(next(filter(None, variable.groups())))
             if meant or not variable:
-                yield Setting(role, meant.text, meant) if meant else Setting(role, text, value)
+                yield Setting(role, meant.text, meant, True) if meant else Setting(role, text, value, True)
 
 
 def refused(client: Template, container: Any, server: Template, errors: list[str], evidence: Evidence) -> list[Finding]:
@@ -144,7 +157,7 @@ def refused(client: Template, container: Any, server: Template, errors: list[str
     if not any(one.role == PASSWORD for one in theirs):
         return []
     # A server that gets its password as an argument ignores the variables.
-    given = [one for one in theirs if one.role == PASSWORD and not one.value.name.isidentifier()]
+    given = [one for one in theirs if one.role == PASSWORD and one.is_option]
     theirs = [one for one in theirs if one.role != PASSWORD or not given or one in given]
     user, database = _BUILT_IN.get(main.image.rpartition("/")[2].partition(":")[0], ("", ""))
     is_root = any(one.role == USER and one.text == "root" for one in own)
@@ -194,6 +207,9 @@ def _difference(
         _expansion(template, wrong) or _trimming(template, wrong) or (_copy(template, wrong, right) if right else [])
     )
     text = _("Make the client and the server use the same {role}, and restart the Pods.").format(role=role)
+    # An expanded value can contain parts of Secrets, which neither a command nor a sentence may show.
+    if any("$(" in _written(each, one.value) for each, one in ((client, own), (server, theirs)) if one):
+        commands, details = [], [*details[:2], *(client.view.mask.log(one) for one in details[2:] if one)]
     parts = (*details, evidence, describe(template.source, wrong.value.name), fix(text, commands))
     return problem(wrong.value.source, wrong.value.path, cause, LESSON, *parts)
 
