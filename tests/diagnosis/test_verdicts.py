@@ -27,6 +27,15 @@ def test_data_that_a_new_pod_lacks_is_a_side_effect(volume, is_lost):
     assert fix.works and fix.verified != is_lost and ("/uploads/photo" in " ".join(fix.effects)) == is_lost
 
 
+def test_the_files_that_a_script_collects_are_data():
+    options = {"volumeMounts": [{"name": "v", "mountPath": "/spool"}], "readinessProbe": {"tcpSocket": {"port": 81}}}
+    script = "httpd -p 80; while true; do date >> /spool/orders; sleep 15; done"
+    fix = first_fix(
+        started(deployment("web", "busybox:1.37", script, pod={"volumes": [{"name": "v", "emptyDir": {}}]}, **options))
+    )
+    assert fix.works and "/spool/orders" in fix.effects[0]
+
+
 def test_a_database_without_rows_loses_nothing():
     probe = {"tcpSocket": {"port": 5433}}
     assert first_fix(

@@ -18,15 +18,15 @@ def changed_fields(old: Any, new: Any, path: str = "") -> Iterator[tuple[str, An
 
     Items of a list of objects are paired by their names, so that a removed item is one change.
 
-    >>> list(changed_fields({"env": [{"name": "A"}, {"name": "B"}]}, {"env": [{"name": "B"}]}))
-    [('env[0]', {'name': 'A'}, None)]
+    >>> list(changed_fields({"env": [{"name": "A"}, {"name": "B"}]}, {"env": [{"name": "B"}, {"name": "C"}]}))
+    [('env[0]', {'name': 'A'}, None), ('env[1]', None, {'name': 'C'})]
     """
     if isinstance(old, list) and isinstance(new, list) and all(isinstance(one, dict) for one in (*old, *new)):
-        for index, item in enumerate(old):
-            namesake = next((one for one in new if "name" in item and one.get("name") == item["name"]), None)
-            edited = new[index] if index < len(new) and new[index] not in old else None
-            yield from changed_fields(item, item if item in new else namesake or edited, f"{path}[{index}]")
-        yield from ((f"{path}[{index}]", None, new[index]) for index in range(len(old), len(new)))
+        added = {index: one for index, one in enumerate(new) if one not in old}
+        for index, item in ((index, one) for index, one in enumerate(old) if one not in new):
+            namesakes = (place for place, one in added.items() if "name" in item and one.get("name") == item["name"])
+            yield from changed_fields(item, added.pop(next(namesakes, index), None), f"{path}[{index}]")
+        yield from ((f"{path}[{index}]", None, one) for index, one in added.items())
     elif isinstance(old, dict) and isinstance(new, dict):
         for key in old | new:
             yield from changed_fields(old.get(key), new.get(key), f"{path}.{key}" if path else key)
@@ -46,18 +46,14 @@ def differences(old: Any, new: Any, path: str = "") -> Iterator[str]:
     >>> list(differences({"spec": {}}, {"spec": {"paused": False}}))
     ['spec.paused: null → false']
     """
-    if old == new:
-        return
-    if isinstance(old, dict) and isinstance(new, dict):
-        for key in old | new:
-            yield from differences(old.get(key), new.get(key), f"{path}.{key}" if path else key)
-    elif isinstance(old, list) and isinstance(new, list) and len(old) == len(new):
-        for index, (left, right) in enumerate(zip(old, new, strict=True)):
-            yield from differences(left, right, f"{path}[{index}]")
-    elif isinstance(old, str) and isinstance(new, str) and "\n" in old and "\n" in new:
-        yield from (_line(path, *pair) for pair in _changed_lines(old, new))
-    else:
-        yield _line(path, old, new)
+    for place, left, right in changed_fields(old, new, path):
+        if isinstance(left, list) and isinstance(right, list) and len(left) == len(right):
+            for index, pair in enumerate(zip(left, right, strict=True)):
+                yield from differences(*pair, f"{place}[{index}]")
+        elif isinstance(left, str) and isinstance(right, str) and "\n" in left and "\n" in right:
+            yield from (_line(place, *pair) for pair in _changed_lines(left, right))
+        else:
+            yield _line(place, left, right)
 
 
 def _changed_lines(old: str, new: str) -> Iterator[tuple[str, str]]:

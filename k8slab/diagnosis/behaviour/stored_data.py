@@ -7,11 +7,14 @@ from collections.abc import Iterator
 from typing import Any
 
 from k8slab.runtime.mounts import mount_of
+from k8slab.sim.clock import SECOND
 
 #: Files that hold no data: a file's mode, directories, logs, locks and caches.
 _NO_DATA = re.compile(r"^/(?:var/)?(?:run|proc|dev|sys|cache|log)/|^/etc/(?:hosts|resolv\.conf)$|(?:\0|/|\.log|\.pid)$")
 #: A server's first files are written within this many microseconds after it starts to listen.
 _START = 10
+#: What a script writes within this time is taken as its set-up, which a new Pod repeats.
+_SET_UP = 10 * SECOND
 
 
 def _processes(cluster: Any, pod: Any) -> Iterator[tuple[Any, Any]]:
@@ -23,7 +26,8 @@ def _processes(cluster: Any, pod: Any) -> Iterator[tuple[Any, Any]]:
 def unsaved(cluster: Any, pod: Any) -> dict[str, str]:
     """Return the files that would be lost with a Pod, by path: those that requests or ``kubectl exec`` have written.
 
-    Files on persistent volumes do not count, and neither do those that a program writes when it starts.
+    A script's own files count if they are on a temporary volume. Files on persistent volumes do not count, and neither
+    do those that a program writes when it starts.
     """
     found: dict[str, str] = {}
     temporary = {one.name for one in pod.spec.volumes or () if one.emptyDir is not None or one.ephemeral}
@@ -35,6 +39,15 @@ def unsaved(cluster: Any, pod: Any) -> dict[str, str]:
             is_kept = mount is not None and mount.path in volumes and volumes[mount.path] not in temporary
             if text and not is_kept and not _NO_DATA.search(path) and not _is_start(process, time):
                 found[path] = text
+        folders = tuple(f"{path}/" for path, name in volumes.items() if name in temporary)
+        writes = process.own_writes(cluster.clock.now) if folders else ()
+        later = {
+            path: None for time, path, _text in writes if path.startswith(folders) and time > process.started + _SET_UP
+        }
+        files = process.files_at(cluster.clock.now) if later else {}
+        found |= {
+            path: files[path] for path in later if path not in last and files.get(path) and not _NO_DATA.search(path)
+        }
     return found
 
 

@@ -166,6 +166,10 @@ def refused(client: Template, container: Any, server: Template, errors: list[str
         if re.search('unknown database|database "', " ".join(errors), re.IGNORECASE)
         else (USER, PASSWORD, DATABASE)
     )
+    # An initialization script can create further users and databases, whose passwords are not compared.
+    scripts = {word for one in mounted_files(server, main) for word in re.findall(r"[\w-]+", one.text[:20_000])}
+    if any(one.role == USER and one.text in scripts - {user} for one in own):
+        return []
     for role in roles:
         mine, offered = ([one for one in each if one.role == role] for each in (own, theirs))
         if role == PASSWORD and user == "root" and any(one.role == USER for one in own):
@@ -173,6 +177,7 @@ def refused(client: Template, container: Any, server: Template, errors: list[str
         # A value that refers to another variable is the one that the program reads.
         mine = [one for one in mine if _VARIABLE.fullmatch(one.text)] or mine
         accepted = {one.text for one in offered} | {{USER: user, DATABASE: database}.get(role, "")} - {""}
+        accepted |= scripts if role == DATABASE else set()
         if mine and (accepted or user) and not accepted & {one.text for one in mine}:
             return [_difference(client, container, server, mine[-1], offered, evidence)]
         if role == PASSWORD and not mine:
