@@ -69,7 +69,7 @@ thorough-lessons: test-tools  ## every lesson with wrong answers and in the term
 
 thorough-browser: test-tools  ## the site's long journeys, every slide, and everything offline
 	$(PYTEST) -m thorough tests/lite
-	$(PYTEST) tests/lite/test_offline.py tests/browser/test_present.py
+	$(PYTEST) -m 'not thorough' tests/lite/test_offline.py tests/browser/test_present.py
 
 # pytest exits with 5 if the folders hold only slow tests.
 quick: $(STAMP)  ## the test folders of the changed files, or of FILES, and every case of a changed lesson or exercise

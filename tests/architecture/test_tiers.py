@@ -14,7 +14,7 @@ def test_the_marked_tests_exist():
     for beginning in (one for beginnings in MARKED.values() for one in beginnings):
         path, _, name = f"tests/{beginning}".partition("::")
         assert (ROOT / path).exists()
-        assert not name or f"def {name}(" in (ROOT / path).read_text(encoding="utf-8")
+        assert not name or f"def {name.partition('[')[0]}(" in (ROOT / path).read_text(encoding="utf-8")
 
 
 @pytest.mark.parametrize(("ci", "code"), [("true", pytest.ExitCode.USAGE_ERROR), ("", pytest.ExitCode.OK)])

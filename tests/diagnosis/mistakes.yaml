@@ -357,3 +357,4 @@ new-default-priority:
   - scale deployment batch --replicas=2
   cause: Deployment/batch priorityClassName
   says: [global default]
+  effect: Deployment/batch
