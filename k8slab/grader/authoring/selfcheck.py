@@ -3,16 +3,16 @@
 from __future__ import annotations
 
 import contextlib
-import json
 import tempfile
 from collections import Counter
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-from k8slab.course.release import read_exercise, release_notebook
+from k8slab.course.release import read_exercise, release_notebook, write_notebook
 from k8slab.errors import K8sLabError
 from k8slab.grader.authoring.wrong_solutions import FILE, RIGHT_FILE, WrongSolution, load_right, load_wrong
+from k8slab.grader.checks.broken_checks import EXCUSED
 from k8slab.grader.checks.rubric import Rubric, load_rubrics
 from k8slab.grader.grade import Settings, grade_one
 from k8slab.grader.reports.result import Result
@@ -30,11 +30,12 @@ def check_exercise(
 ) -> int:
     """Grade the reference, the released notebook, and the right and wrong solutions of an exercise.
 
-    Pass a running ``template`` to check several exercises without warming up for each. With ``public``, the right
-    solutions must pass the public checks too.
+    Pass a running ``template`` to check several exercises without warming up for each. With ``public``, the reference
+    and the right solutions must pass the public checks too.
 
     Returns 0 if the reference and each right solution get all points, the untouched notebook gets none, and each wrong
-    solution gets the points and the feedback that its entry states. Raises K8sLabError if a file cannot be read.
+    solution gets the points and the feedback that its entry states, and no check raises an exception. Raises
+    K8sLabError if a file cannot be read.
     """
     exercise = exercise.resolve()
     notebook = read_exercise(exercise)
@@ -42,10 +43,8 @@ def check_exercise(
     names = Counter(["reference", "untouched", *(one.name for one in right), *(one.name for one in wrong)])
     if repeated := [name for name, count in names.items() if count > 1]:
         raise K8sLabError(f"{rubrics / exercise.name}: give each solution its own name: {', '.join(repeated)}")
-    rubric = load_rubrics(rubrics, exercise.parent).get(exercise.name)
-    if rubric is None:
-        raise K8sLabError(f"{rubrics / 'course.toml'} has no table [exercises.{exercise.name}]")
-    solved = {one.name: one.notebook(notebook) for one in right}
+    rubric = rubric_of(exercise, rubrics)
+    solved = {"reference": notebook} | {one.name: one.notebook(notebook) for one in right}
     notebooks = {"reference": notebook, "untouched": release_notebook(notebook), **solved}
     notebooks |= {one.name: one.notebook(notebook) for one in wrong}
     with contextlib.nullcontext(template) if template else Template() as running:
@@ -56,35 +55,66 @@ def check_exercise(
         _report(result, say)
     for note in _notes(results, len(right), wrong):
         say(NOTE + note)
-    problems = _problems(results, list(solved), wrong)
+    problems = [*dict.fromkeys(crashes(results) + crashes(publicly)), *_problems(results, list(solved), wrong)]
     problems += [
         f"{name} fails the public check {test['title']!r}: {test['output']}"
         for name, result in publicly.items()
-        for test in _failed(result)
+        for test in failed(result)
+        if not test.get("stumbled")
     ]
     say("No problems found." if not problems else "Problems found: " + "; ".join(problems))
     return 1 if problems else 0
 
 
+def rubric_of(exercise: Path, rubrics: Path) -> Rubric:
+    """Return the rubric of the exercise in a folder. Raises K8sLabError if it has none."""
+    rubric = load_rubrics(rubrics, exercise.parent).get(exercise.name)
+    if rubric is None:
+        raise K8sLabError(f"{rubrics / 'course.toml'} has no table [exercises.{exercise.name}]")
+    return rubric
+
+
+def settings_for(exercise: Path, rubric: Rubric, out: Path) -> Settings:
+    """Return the settings for grading sample solutions, and prepare the empty folder ``out`` for the results."""
+    for part in ("feedback", "executed"):
+        (out / part).mkdir()
+    return Settings(exercise.parent, out, {exercise.name: rubric._replace(pictures=False)}, exercise.name, many=True)
+
+
+def submitted(notebooks: dict[str, Any], folder: Path) -> list[Submission]:
+    """Write notebooks to a folder, and return them as submissions under their names."""
+    for name, content in notebooks.items():
+        write_notebook(content, folder / f"{name}.ipynb")
+    return [Submission(name, folder / f"{name}.ipynb") for name in notebooks]
+
+
+def crashes(results: dict[str, Result]) -> list[str]:
+    """Describe the exception of each check that raised one, with the first solution on which it did."""
+    found: dict[str, str] = {}
+    for name, result in results.items():
+        for test in result.tests:
+            if test.get("stumbled"):
+                found.setdefault(test["name"], f"the check {test['title']!r} crashes on {name}: {test['trouble']}")
+    return list(found.values())
+
+
 def _grade(notebooks: dict[str, Any], exercise: Path, rubric: Rubric, template: Template) -> dict[str, Result]:
     with tempfile.TemporaryDirectory(prefix="k8slab-") as folder:
-        out = Path(folder)
-        for part in ("feedback", "executed"):
-            (out / part).mkdir()
-        rubrics = {exercise.name: rubric._replace(pictures=False)}
-        settings = Settings(exercise.parent, out, rubrics, exercise.name, many=True)
-        results = {}
-        for learner, content in notebooks.items():
-            path = out / f"{learner}.ipynb"
-            path.write_text(json.dumps(content), encoding="utf-8")
-            results[learner] = grade_one(Submission(learner, path), settings, template)
+        settings = settings_for(exercise, rubric, Path(folder))
+        results = {one.learner: grade_one(one, settings, template) for one in submitted(notebooks, settings.out)}
+    # The grader gives learners the points of a broken check, which would hide the fault from its author.
+    for result in results.values():
+        for test in result.tests:
+            if test["output"] == EXCUSED:
+                result.score -= test["score"]
+                test.update(status="error", score=0, output=test["trouble"])
     return results
 
 
 def _problems(results: dict[str, Result], right: list[str], wrong: list[WrongSolution]) -> list[str]:
     problems = [
         f"{'the reference' if name == 'reference' else name} must get all points"
-        for name in ("reference", *right)
+        for name in right
         if not results[name].score == results[name].max_score > 0
     ]
     if results["untouched"].score:
@@ -93,7 +123,7 @@ def _problems(results: dict[str, Result], right: list[str], wrong: list[WrongSol
         result = results[one.name]
         if result.score != one.points:
             problems.append(f"{one.name} gets {result.score:g} points, not {one.points:g}")
-        if one.told not in " ".join(f"{test['output']} {test['hint']}" for test in _failed(result)):
+        if one.told not in " ".join(f"{test['output']} {test['hint']}" for test in failed(result)):
             problems.append(f"{one.name} is not told {one.told!r}")
     return problems
 
@@ -106,7 +136,7 @@ def _notes(results: dict[str, Result], right: int, wrong: list[WrongSolution]) -
             f"{RIGHT_FILE} has {right} of at least {ENOUGH_RIGHT} right solutions. Write different ones from the task "
             f"text, beside {FILE}, to find checks that are too strict."
         )
-    caught = {test["name"] for one in wrong for test in _failed(results[one.name])}
+    caught = {test["name"] for one in wrong for test in failed(results[one.name])}
     return notes + [
         f"no solution in {FILE} fails the check {test['title']!r}. Add one that breaks only this requirement."
         for test in results["reference"].tests
@@ -114,7 +144,8 @@ def _notes(results: dict[str, Result], right: int, wrong: list[WrongSolution]) -
     ]
 
 
-def _failed(result: Result) -> list[dict[str, Any]]:
+def failed(result: Result) -> list[dict[str, Any]]:
+    """Return the verdicts of a result's failed checks."""
     return [test for test in result.tests if test["status"] != "passed"]
 
 
