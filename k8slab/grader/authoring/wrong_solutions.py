@@ -1,8 +1,9 @@
 """Sample solutions of an exercise: the wrong ones in ``wrong.yaml`` and the right ones in ``right.yaml``.
 
 Both files are in ``grading/<exercise>/``. Each entry replaces the solution region of some cells of the reference, by
-cell id. A list puts its first item there and inserts the others as new cells after it. A wrong solution also gives the
-points that it must get and a part of its feedback:
+cell id. A list puts its first item there and inserts the others as new cells after it, and
+``{replace: [OLD, NEW]}`` changes one place of the reference. A wrong solution also gives the points that it must get
+and a part of its feedback:
 
     bare-pod:
       thought: A Pod is enough, because the cluster will restart it.
@@ -30,7 +31,9 @@ from k8slab.errors import K8sLabError
 
 FILE, RIGHT_FILE = "wrong.yaml", "right.yaml"
 
-Cells = Mapping[str, str | list[str]]
+#: A tuple is the old and the new text of a replacement.
+Source = str | list[str] | tuple[str, str]
+Cells = Mapping[str, Source]
 Solution = TypeVar("Solution")
 
 
@@ -81,12 +84,19 @@ def _load(path: Path, build: Callable[[str, Any], Solution], advice: str) -> lis
         return [build(str(name), one) for name, one in (yaml.safe_load(textfile.read(path)) or {}).items()]
     except yaml.YAMLError as error:
         raise K8sLabError(f"{path} is not valid YAML: {error}") from None
-    except (AttributeError, KeyError, TypeError) as error:
+    except (AttributeError, KeyError, TypeError, ValueError) as error:
         raise K8sLabError(f"{path}: {advice} ({error})") from None
 
 
 def _cells(entry: dict[str, Any]) -> Cells:
-    return {key: list(map(str, one)) if isinstance(one, list) else str(one) for key, one in entry["cells"].items()}
+    return {key: _source(one) for key, one in entry["cells"].items()}
+
+
+def _source(given: Any) -> Source:
+    if isinstance(given, dict) and "replace" in given:
+        old, new = given["replace"]
+        return str(old), str(new)
+    return list(map(str, given)) if isinstance(given, list) else str(given)
 
 
 def _with_cells(reference: dict[str, Any], sources: Cells, where: str) -> dict[str, Any]:
@@ -97,10 +107,14 @@ def _with_cells(reference: dict[str, Any], sources: Cells, where: str) -> dict[s
     cells = []
     for cell in changed["cells"]:
         cells.append(cell)
-        if cell["id"] in sources:
-            given = sources[cell["id"]]
+        given, source = sources.get(cell["id"]), "".join(cell["source"])
+        if isinstance(given, tuple):
+            if (count := source.count(given[0])) != 1:
+                raise K8sLabError(f"{where}: {given[0]!r} must occur once in the cell {cell['id']}, not {count} times")
+            cell["source"] = source.replace(*given)
+        elif given is not None:
             first, *more = [given] if isinstance(given, str) else given or [""]
-            cell["source"] = replace_solution("".join(cell["source"]), first)
+            cell["source"] = replace_solution(source, first)
             cells += [{**cell, "id": f"{cell['id']}-{n}", "metadata": {}, "source": one} for n, one in enumerate(more)]
     changed["cells"] = cells
     return changed
