@@ -4,9 +4,13 @@ from __future__ import annotations
 
 import argparse
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from k8slab.cli.common import Commands, say
 from k8slab.errors import K8sLabError
+
+if TYPE_CHECKING:
+    from k8slab.grader.mutation.run import Options
 
 
 def add(commands: Commands) -> None:
@@ -46,6 +50,10 @@ def _add_exercise(commands: Commands) -> None:
     new.add_argument("--exercises", type=Path, default="exercises", help="folder of exercises (default: %(default)s)")
     new.set_defaults(run=_new, extra="grading")
     check = actions.add_parser("check", help="test the checks on the reference, right and wrong solutions")
+    check.add_argument(
+        "--mutate", action="store_true", help="instead, list changes to the reference that keep all points"
+    )
+    add_mutation_options(check)
     check.set_defaults(run=_check, extra="grading")
     release = actions.add_parser("release", help="write a handout: the exercise without solutions, and its lesson")
     release.add_argument("--out", type=Path, required=True, metavar="DIR", help="folder for the handout")
@@ -73,6 +81,27 @@ def _add_exercise(commands: Commands) -> None:
         action.add_argument(
             "--rubrics", type=Path, default="grading", help="folder of the hidden checks (default: %(default)s)"
         )
+
+
+def add_mutation_options(command: argparse.ArgumentParser) -> None:
+    """Add the options of ``--mutate``."""
+    command.add_argument("--limit", type=int, metavar="N", help="with --mutate: mutants to try (default: 25)")
+    command.add_argument("--seed", type=int, metavar="N", help="with --mutate: selects the mutants (default: 1)")
+    command.add_argument("--only", action="append", metavar="TEXT", help="with --mutate: only names with this text")
+    command.add_argument("--workers", type=int, metavar="N", help="with --mutate: mutants to grade at the same time")
+    command.add_argument("--dask", metavar="ADDRESS", help="with --mutate: grade on the Dask cluster of this scheduler")
+
+
+def mutation_options(arguments: argparse.Namespace) -> Options:
+    """Return the options of ``--mutate``. Raises K8sLabError if they are invalid."""
+    from k8slab.grader.mutation.run import Options
+
+    given = {name: value for name in Options._fields if (value := getattr(arguments, name)) is not None}
+    if given and not getattr(arguments, "mutate", True):
+        raise K8sLabError(f"--{next(iter(given))} applies only to mutation testing: add --mutate")
+    if given.get("limit", 1) < 1:
+        raise K8sLabError("--limit must be at least 1")
+    return Options(**given)
 
 
 def _new_course(arguments: argparse.Namespace) -> int:
@@ -178,8 +207,11 @@ def _release_handout(exercise: Path, rubrics: Path, arguments: argparse.Namespac
 
 def _check(arguments: argparse.Namespace) -> int:
     from k8slab.grader.authoring.selfcheck import check_exercise
+    from k8slab.grader.mutation.run import mutate_exercise
     from k8slab.grader.sources import open_exercise
 
-    exercise = _folder(arguments.exercise).resolve()
+    exercise, options = _folder(arguments.exercise).resolve(), mutation_options(arguments)
     with open_exercise(exercise, arguments.rubrics) as sources:
+        if arguments.mutate:
+            return mutate_exercise(sources.exercises / exercise.name, sources.rubrics, say, options)
         return check_exercise(sources.exercises / exercise.name, sources.rubrics, say)

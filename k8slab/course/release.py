@@ -53,6 +53,11 @@ def replace_solution(source: str, solution: str) -> str:
     return _REGION.sub(lambda _: solution.rstrip("\n"), source) if BEGIN in source else solution
 
 
+def solution_spans(source: str) -> list[tuple[int, int]]:
+    """Return the start and end of each solution region in a cell's source."""
+    return [region.span() for region in _REGION.finditer(source)]
+
+
 def kind_of_checks(cell: dict[str, Any]) -> str:
     """Return ``PUBLIC`` or ``HIDDEN`` for a cell that defines checks, and an empty string for any other cell."""
     kinds = (

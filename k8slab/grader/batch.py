@@ -43,6 +43,8 @@ from k8slab.grader.submission import Submission, claimed, safe_name, same_id
 #: The number of submissions per worker from which it pays to run the reference solution first and cache results.
 MANY = 4
 
+Grade = Callable[[list[Submission]], dict[str, Result]]
+
 
 def grade_folder(
     submissions: str | Path | Sequence[str | Path],
@@ -343,21 +345,22 @@ def _usual(claimed_names: Iterable[str], settings: Settings) -> str:
 
 
 @contextmanager
-def _grader(
-    settings: Settings, workers: int, dask: str, template: Template | None
-) -> Iterator[Callable[[list[Submission]], dict[str, Result]]]:
+def _grader(settings: Settings, workers: int, dask: str, template: Template | None) -> Iterator[Grade]:
     """Yield a function that grades submissions and returns their results by ``learner``."""
     starting = nullcontext() if dask else template or Template()
     load_papermill()
     with starting as running:
+        yield functools.partial(grade_batch, settings, workers, dask, running)
 
-        def grade(found: list[Submission]) -> dict[str, Result]:
-            if not found:
-                return {}
-            graded = grade_afar(dask, found, settings) if dask else _graded(found, settings, workers, running)
-            return {result.learner: result for result in _progress(graded, len(found))}
 
-        yield grade
+def grade_batch(
+    settings: Settings, workers: int, dask: str, template: Template | None, found: list[Submission], leave: bool = True
+) -> dict[str, Result]:
+    """Grade submissions on Dask or with a running template. With ``leave``, the progress bar stays on the screen."""
+    if not found:
+        return {}
+    graded = grade_afar(dask, found, settings) if dask else _graded(found, settings, workers, template)
+    return {result.learner: result for result in _progress(graded, len(found), leave)}
 
 
 def _graded(found: list[Submission], settings: Settings, workers: int, template: Template) -> Iterator[Result]:
@@ -376,12 +379,12 @@ def _graded(found: list[Submission], settings: Settings, workers: int, template:
             raise
 
 
-def _progress(results: Iterator[Result], total: int) -> Iterator[Result]:
+def _progress(results: Iterator[Result], total: int, leave: bool = True) -> Iterator[Result]:
     from tqdm import tqdm
 
     from k8slab.terminal_escaping import unescaped
 
-    with tqdm(total=total, desc="grading", unit="notebook", file=unescaped(sys.stderr)) as bar:
+    with tqdm(total=total, desc="grading", unit="notebook", leave=leave, file=unescaped(sys.stderr)) as bar:
         for result in results:
             bar.update()
             yield result

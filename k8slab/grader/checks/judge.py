@@ -246,7 +246,7 @@ def _run(check: Check, case: Case, question: Question) -> Answer | None:
             picture, lab = (case.picture(), _saved(case)) if question.pictures else ("", b"")
         # A hint must never change the points, so a bug in the diagnosis only loses the hint.
         with contextlib.suppress(Exception), using(ENGLISH):
-            if (diagnosed := case._hint(error)) != hint:
+            if question.diagnoses and (diagnosed := case._hint(error)) != hint:
                 hint = diagnosed if hint else f"{diagnosed}\n{check.hint}".strip()
         share = error.share if isinstance(error, Failed) else 0
         return Answer(False, str(error), picture, lab, trouble, cacheable=not trouble, hint=hint, share=share)

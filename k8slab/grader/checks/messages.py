@@ -37,7 +37,7 @@ class Question(msgspec.Struct):
     """A request to run the named checks in order (all if the list is empty), with the seed of their clusters.
 
     ``seconds`` is the CPU time limit per check, and ``known`` holds earlier measurements. With ``pictures``, a failed
-    check comes with a picture and a saved lab.
+    check comes with a picture and a saved lab, and with ``diagnoses`` its hint can include a diagnosis.
     """
 
     evidence: Evidence
@@ -46,6 +46,7 @@ class Question(msgspec.Struct):
     checks: list[str] = []
     known: dict[str, Any] = {}
     pictures: bool = True
+    diagnoses: bool = True
 
 
 class Answer(msgspec.Struct):

@@ -21,7 +21,8 @@ class Rubric(NamedTuple):
     """The grading rules of one exercise. ``folder`` has the hidden checks, and ``public`` the exercise's own files.
 
     ``private`` are the paths of submissions and grades, which checks must not read even inside these folders.
-    Without ``pictures``, a failed check gets no picture and no saved lab, which is faster.
+    Without ``pictures``, a failed check gets no picture and no saved lab, which is faster. With ``stops_early``,
+    it gets no diagnosis either, and the remaining checks get no verdict.
     """
 
     exercise: str
@@ -33,6 +34,7 @@ class Rubric(NamedTuple):
     public: Path | None = None
     private: tuple[Path, ...] = ()
     pictures: bool = True
+    stops_early: bool = False
 
     def access(self) -> tuple[tuple[str, ...], tuple[str, ...]]:
         """Return the paths that sandboxed checks may read, and the folders that they may list.
@@ -54,7 +56,8 @@ class Rubric(NamedTuple):
         if self.public and PUBLIC_MODULE.encode() in text and (self.public / "checks.py").is_file():
             text += (self.public / "checks.py").read_bytes()
         # Verdicts are cached by this digest, and those without pictures must not reach a feedback page.
-        return hashlib.sha256(text + repr(self[:5]).encode() + (b"" if self.pictures else b"plain")).hexdigest()
+        mode = b"early" if self.stops_early else b"" if self.pictures else b"plain"
+        return hashlib.sha256(text + repr(self[:5]).encode() + mode).hexdigest()
 
 
 def load_rubrics(folder: Path, exercises: Path) -> dict[str, Rubric]:

@@ -84,6 +84,7 @@ class Bench:
         known = self.known(rubric)
         verdicts = {name: known.find(name, evidence) for name in known.checks}
         question = Question(evidence, rubric.seed, seconds, known=known.measured, pictures=rubric.pictures)
+        question.diagnoses = not rubric.stops_early
         # Checks whose answers recur run first, so that their verdicts are not cached under the other answers.
         missing = [name for name, verdict in verdicts.items() if verdict is None]
         question.checks = sorted(missing, key=lambda name: not known.has_met(name, evidence))
@@ -98,6 +99,8 @@ class Bench:
             if learn:
                 wanted.update(answer.labs)
                 known.measured |= answer.measured
+            elif rubric.stops_early and not answer.passed:
+                return [dict(verdict)]
         known.checks = list(verdicts)
         if learn:
             self.lay_in(rubric, dict(wanted))
