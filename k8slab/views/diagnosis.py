@@ -40,10 +40,10 @@ _CSS = f"""
 .k8s-output{{display:grid;overflow-x:auto;color:var(--k8s-muted)}}
 .k8s-output>*{{padding:0 8px 0 5px;border-left:3px solid transparent;white-space:pre-wrap}}
 .k8s-table>*{{white-space:pre}}
-.k8s-output mark{{color:var(--k8s-ink);border-color:var(--k8s-orange);background:#e69f002e}}
+.k8s-output mark{{color:var(--k8s-ink);border-color:var(--k8s-orange);background:var(--k8s-highlight)}}
 .k8s-omitted{{padding:0 8px}}
-.k8s-caution{{padding:1px 6px;border-radius:4px;background:#e69f002e}}
-.k8s-effect{{padding:3px 8px;border-left:3px solid var(--k8s-orange);background:#e69f002e}}
+.k8s-caution{{padding:1px 6px;border-radius:4px;background:var(--k8s-highlight)}}
+.k8s-effect{{padding:3px 8px;border-left:3px solid var(--k8s-orange);background:var(--k8s-highlight)}}
 .k8s-lesson{{padding:5px 0}}
 .k8s-lesson a{{color:var(--k8s-accent);text-decoration:underline}}
 """

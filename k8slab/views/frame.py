@@ -8,6 +8,7 @@ import unicodedata
 from collections.abc import Iterable, Sequence
 from html import escape
 
+from k8slab.views.scoped_css import scope_css
 from k8slab.views.theme import FONT, MONO, Theme, colour, theme_css
 
 _NARROW = frozenset("iljtfrI.,:;'|!()[]/- ·")
@@ -230,39 +231,33 @@ def _n(value: float) -> str:
     return f"{value:.2f}".rstrip("0").rstrip(".") if value != int(value) else str(int(value))
 
 
-_CSS = (
-    """
-.k8slab{font:14px/1.5 FONT;color:var(--k8s-ink);max-width:100%;overflow-x:auto}
-.k8slab table{border-collapse:collapse;margin:.5em 0;font-size:13px;background:var(--k8s-card);color:var(--k8s-ink)}
-.k8slab caption{text-align:left;color:var(--k8s-muted);padding:.2em 0;white-space:nowrap}
-.k8slab th,.k8slab td{text-align:left;padding:.25em .9em .25em .6em;border:0;
-border-bottom:1px solid var(--k8s-hairline);
-vertical-align:top;white-space:nowrap}
-.k8slab th{color:var(--k8s-muted);font-weight:600;border-bottom-color:var(--k8s-line)}
-.k8slab tbody tr,.k8slab tbody tr:nth-child(odd),.k8slab tbody tr:hover{background:var(--k8s-card)}
-.k8slab td.num,.k8slab th.num{text-align:right;font-variant-numeric:tabular-nums}
-.k8slab td.wide{white-space:normal;min-width:16em}
-.k8slab tr.chosen td{font-weight:600}
-.k8slab summary{cursor:pointer;color:var(--k8s-muted);font-size:13px;margin:.3em 0}
-.k8slab .note{color:var(--k8s-muted);font-size:13px}
-""".replace("FONT", FONT)
-    .replace("\n", "")
-    .replace(".k8slab ", ".k8slab.k8slab ")
-)
-# The doubled class name makes these rules override JupyterLab's table rules, which right-align text.
+_CSS = f"""
+&{{font:14px/1.5 {FONT};color:var(--k8s-ink);max-width:100%;overflow-x:auto}}
+table{{border-collapse:collapse;margin:.5em 0;font-size:13px;background:var(--k8s-card);color:var(--k8s-ink)}}
+caption{{text-align:left;color:var(--k8s-muted);padding:.2em 0;white-space:nowrap}}
+th,td{{text-align:left;padding:.25em .9em .25em .6em;border:0;border-bottom:1px solid var(--k8s-hairline);
+ vertical-align:top;white-space:nowrap}}
+th{{color:var(--k8s-muted);font-weight:600;border-bottom-color:var(--k8s-line)}}
+tbody tr,tbody tr:nth-child(odd),tbody tr:hover{{background:var(--k8s-card)}}
+td.num,th.num{{text-align:right;font-variant-numeric:tabular-nums}}
+td.wide{{white-space:normal;min-width:16em}}
+tr.chosen td{{font-weight:600}}
+summary{{cursor:pointer;color:var(--k8s-muted);font-size:13px;margin:.3em 0}}
+.note{{color:var(--k8s-muted);font-size:13px}}
+"""
 
 
 def frame(*parts: str, css: str = "", theme: Theme = "auto") -> str:
     """Wrap pictures and tables in self-contained HTML that follows the page's theme and needs no scripts or downloads.
 
-    ``css`` holds extra rules, one per line, which apply inside the frame only.
+    ``css`` holds extra rules, which apply inside this frame only (see `scope_css`).
     """
-    rules = "".join(line if line[0] in "@} " else f".k8slab.k8slab {line}" for line in css.splitlines() if line)
+    scope, rules = scope_css(_CSS + css)
     fixed = "" if theme == "auto" else f' data-theme="{esc(theme)}"'
     # The two "ignore" classes keep MathJax from typesetting names and logs that contain dollar signs.
     return (
-        f'<div class="k8slab tex2jax_ignore mathjax_ignore"{fixed}>'
-        f"<style>{theme_css('.k8slab')}{_CSS}{rules}</style>{''.join(parts)}</div>"
+        f'<div class="k8slab {scope} tex2jax_ignore mathjax_ignore"{fixed}>'
+        f"<style>{theme_css('.k8slab')}{rules}</style>{''.join(parts)}</div>"
     )
 
 

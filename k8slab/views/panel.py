@@ -11,7 +11,7 @@ from k8slab.views.theme import MONO, Theme
 # A size container has no width of its own. The intrinsic width keeps it from collapsing in an HBox, and the rule for
 # ipywidgets' own element lets it shrink below that width.
 _CSS = f"""
-@media all{{.widget-html-content:has(.k8s-panel){{min-width:0}}}}
+.widget-html-content:has(&){{min-width:0}}
 .k8s-panel{{container-type:inline-size;contain-intrinsic-inline-size:456px;box-sizing:border-box;max-width:960px;
  padding:12px;border-radius:10px;background:var(--k8s-panel);font-size:13px;line-height:1.45;text-align:left;
  white-space:normal;overflow-wrap:anywhere}}

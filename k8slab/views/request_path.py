@@ -52,9 +52,9 @@ _CSS = """
 .k8s-stage .k8s-code{padding-left:2ch;text-indent:-2ch}
 .k8s-panel .k8s-stage summary{margin:0}
 .k8s-stages{margin-top:8px}
-@container (min-width:640px){.k8slab.k8slab .k8s-reason{display:none}
- .k8slab.k8slab .k8s-stage{grid-template-columns:22px 170px minmax(0,1fr)}
- .k8slab.k8slab .k8s-stage>:nth-child(3){padding-top:2px}.k8slab.k8slab .k8s-mark{grid-row:1}}
+@container (min-width:640px){.k8s-reason{display:none}
+ .k8s-stage{grid-template-columns:22px 170px minmax(0,1fr)}
+ .k8s-stage>:nth-child(3){padding-top:2px}.k8s-mark{grid-row:1}}
 """
 
 #: The tracers that views still use, by their cluster's `id`. Views of one cluster share a replay.

@@ -9,6 +9,7 @@ import traitlets
 
 from k8slab.i18n import translate_engine
 from k8slab.sim.clock import SECOND
+from k8slab.views.theme import theme_css
 from k8slab.widgets.frontend_bundles import bundle, styles
 from k8slab.widgets.panel import FLEXIBLE
 from k8slab.widgets.player import player_of
@@ -39,7 +40,7 @@ class MembersView(KeptWidget):
     """
 
     _esm = bundle("members")
-    _css = styles("members.css")
+    _css = theme_css(".k8slab-members") + styles("members.css")
 
     picture = traitlets.Unicode("").tag(sync=True)
     said = traitlets.Unicode("").tag(sync=True)

@@ -8,6 +8,7 @@ import anywidget
 import traitlets
 
 from k8slab.i18n import N_, _
+from k8slab.views.theme import theme_css
 from k8slab.widgets.frontend_bundles import bundle, styles
 
 ASKED = N_("Choose an answer, then run the next cell.")
@@ -21,7 +22,7 @@ class QuestionCard(anywidget.AnyWidget):
     """
 
     _esm = bundle("question")
-    _css = styles("question.css")
+    _css = theme_css(".k8slab-question") + styles("question.css")
 
     question = traitlets.Unicode().tag(sync=True)
     lead = traitlets.Unicode().tag(sync=True)

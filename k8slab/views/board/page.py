@@ -16,9 +16,9 @@ from k8slab.views.theme import Theme
 #: The maximum number of table rows. Longer tables are unreadable and would bloat a saved notebook.
 MAX_ROWS = 200
 _FEW_NODES, _NARROW, _SWITCH = 6, 430, 800
+_CSS = f"@container (max-width:{_SWITCH}px){{.k8slab-wide{{display:none}}.k8slab-narrow{{display:block!important}}}}"
 _TWO_WIDTHS = (
-    "<style>@container (max-width:{switch}px){{.k8slab-wide{{display:none}}.k8slab-narrow{{display:block!important}}}}"
-    '</style><div style="container-type:inline-size;contain-intrinsic-inline-size:{width}px">'
+    '<div style="container-type:inline-size;contain-intrinsic-inline-size:{width}px">'
     '<div class="k8slab-wide">{wide}</div><div class="k8slab-narrow" style="display:none">{narrow}</div></div>'
 )
 _NODE_HEAD = ("NAME", "STATUS", "ROLES", "PODS", "CPU", "MEMORY", "TAINTS")
@@ -40,8 +40,8 @@ def board_html(board: Board, theme: Theme = "auto", width: float = 960) -> str:
     if len(board.nodes) <= _FEW_NODES and width > _SWITCH:
         # A picture cannot wrap, and its text would be too small if it were scaled down to a narrow column.
         narrow = draw_board(board, theme, _NARROW).render(picture_title(board), board.summary(), framed=True)
-        picture = _TWO_WIDTHS.format(switch=_SWITCH, width=width, wide=picture, narrow=narrow)
-    return frame(picture, details(title, nodes, listed))
+        picture = _TWO_WIDTHS.format(width=width, wide=picture, narrow=narrow)
+    return frame(picture, details(title, nodes, listed), css=_CSS)
 
 
 def board_text(board: Board) -> str:

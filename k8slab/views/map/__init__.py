@@ -29,7 +29,7 @@ from k8slab.views.panel import bold, div, line, panel, span
 _ASK, _ARRANGE = "problems", "arrange"
 _PADDING, _MAX_PROBLEMS = 4, 20
 _CSS = f"""
-@media all{{.k8slab.k8slab:has(.k8s-map){{overflow:visible}}}}
+&{{overflow:visible}}
 .k8s-panel{{padding:8px {_PADDING}px;max-width:1100px;overflow-y:clip}}
 .k8s-controls{{flex-wrap:nowrap;gap:4px;padding-left:6px}}
 .k8s-controls label{{flex:0 1 280px;min-width:0;margin-right:auto;font-size:12px}}
@@ -43,7 +43,7 @@ _CSS = f"""
 .k8s-notes{{display:grid;gap:6px;margin:0 0 8px;padding:7px 10px;border:1px solid var(--k8s-line);border-radius:8px;
  background:var(--k8s-card);font-size:12px;line-height:1.4}}
 .k8s-map+.k8s-notes{{margin:8px 0 0}}
-.k8s-sticky{{position:sticky;bottom:0;max-height:max(112px,19vh);overflow-y:auto;box-shadow:0 0 10px #00000026}}
+.k8s-sticky{{position:sticky;bottom:0;max-height:max(112px,19vh);overflow-y:auto;box-shadow:0 0 10px var(--k8s-shadow)}}
 .k8s-note{{display:flex;gap:8px;align-items:start}}
 .k8s-note>div{{flex:1;min-width:0}}
 .k8s-note>button,.k8s-note>.k8s-number{{flex:none}}

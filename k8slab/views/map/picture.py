@@ -25,7 +25,7 @@ from k8slab.views.theme import MONO
 CSS = f"""
 .k8s-map{{position:relative;font-size:11px;line-height:15px;white-space:nowrap}}
 .k8s-map>*{{position:absolute}}
-.k8s-group{{padding:6px 14px;border-radius:10px;background:light-dark(#8b94a312,#00000040);color:var(--k8s-muted);
+.k8s-group{{padding:6px 14px;border-radius:10px;background:var(--k8s-well);color:var(--k8s-muted);
  overflow:hidden;text-overflow:ellipsis}}
 .k8s-group b{{color:var(--k8s-ink);font-size:12px}}
 .k8s-lines{{left:0;top:0;width:100%;fill:none;stroke-width:1.4;stroke-linejoin:round;
@@ -38,7 +38,7 @@ CSS = f"""
 .k8s-lines .k8s-dim{{opacity:.25}}
 .k8s-face{{position:absolute;inset:0;display:grid;grid-template-columns:auto minmax(0,1fr);align-content:center;
  column-gap:8px;padding:0 7px;border:1px solid var(--k8s-line);border-radius:7px;background:var(--k8s-card);
- box-shadow:0 1px 2px #0000000f;color:var(--k8s-muted)}}
+ box-shadow:0 1px 2px -1px var(--k8s-shadow);color:var(--k8s-muted)}}
 .k8s-face>*{{grid-column:1/3;min-width:0;overflow:hidden;text-overflow:ellipsis}}
 .k8s-face[role]:hover{{border-color:var(--k8s-accent)}}
 .k8s-name{{color:var(--k8s-ink);font-size:12px;line-height:17px;font-weight:600}}
@@ -79,7 +79,7 @@ CSS = f"""
 .k8s-stacked.k8s-faulty .k8s-pods{{margin-right:4px}}
 .k8s-pod{{display:flex;align-items:center;gap:2px;padding:1px 2px;border-radius:5px}}
 .k8s-pod svg{{width:15px;height:15px}}
-.k8s-pod.k8s-matched{{box-shadow:inset 0 0 0 1.5px var(--k8s-accent);background:#56b4e933}}
+.k8s-pod.k8s-matched{{box-shadow:inset 0 0 0 1.5px var(--k8s-accent);background:var(--k8s-selection)}}
 .k8s-pod.k8s-dim svg{{opacity:.3}}
 .k8s-number{{display:inline-block;min-width:18px;padding:0 4px;border-radius:9px;color:var(--k8s-card);
  background:var(--k8s-vermillion-line);font:700 11px/18px {MONO};text-align:center}}
