@@ -21,6 +21,7 @@ parts:
     exercises: [reserve-a-worker]
   - name: labels-and-namespaces
     exercises: [isolate-a-pod, stocktaking]
+    demos: [labels-and-selectors]
     workshop: true
 - title: How the cluster works
   lessons:
@@ -64,6 +65,7 @@ parts:
     exercises: [some-requests-hang]
   - name: network-policies
     exercises: [allow-the-front-end, restrict-egress]
+    demos: [network-policies]
   - name: ingress-and-gateway
     exercises: [route-by-path, migrate-to-gateway]
 - title: Security

@@ -9,14 +9,16 @@ from typing import Any
 import anywidget
 import traitlets
 
-from k8slab.i18n import translate, translate_engine
+from k8slab.i18n import _, translate, translate_engine
 from k8slab.sim.clock import SECOND
 from k8slab.sim.duration import parse_duration
+from k8slab.views.panel import div, line, panel
 from k8slab.views.theme import theme_css
 from k8slab.widgets.frontend_bundles import STATIC, bundle
 from k8slab.widgets.options import checked
 from k8slab.widgets.panel import Panel
 from k8slab.widgets.player import FRAME, player_of
+from k8slab.widgets.static_fallback import Kept
 from k8slab.widgets.view import ClusterView
 
 #: Longer waits are played faster, so that an audience waits no longer than this (seconds).
@@ -29,7 +31,7 @@ class Slides(anywidget.AnyWidget):
     """The current slide. ``page`` is plain data, and ``chosen`` is the audience's answer (0 for none)."""
 
     _esm = bundle("present")
-    _css = theme_css(".k8slab-stage:fullscreen") + (STATIC / "host.css").read_text(encoding="utf-8")
+    _css = theme_css(".k8slab-stage") + (STATIC / "host.css").read_text(encoding="utf-8")
 
     page = traitlets.Dict().tag(sync=True)
     chosen = traitlets.Int(0).tag(sync=True)
@@ -39,13 +41,25 @@ class Slides(anywidget.AnyWidget):
     problem = traitlets.Unicode("").tag(sync=True)
 
 
+class _SavedSlide(Kept):
+    """The still picture of a presentation. Its live view updates and hides it, as it would its own."""
+
+    def __init__(self, presentation: Presentation) -> None:
+        super().__init__(presentation.board)
+        self._presentation = presentation
+
+    def bundle(self) -> dict[str, str]:
+        """Return the current slide above the picture of the cluster."""
+        return self._presentation.still()
+
+
 class Presentation(Panel):
     """A widget that shows a scenario's slides above the live cluster view.
 
     It takes a ``lab.scenario.Performance``. With ``notes=False``, no speaker notes are sent to the page.
 
     Front ends ask for ``next``, ``back`` and ``reset``. The lab's player runs them, so the notebook stays usable.
-    Without a front end, the scenario's slides are shown as text.
+    Without a front end, a still picture of the current slide is shown.
     """
 
     def __init__(self, performance: Any, theme: str = "auto", notes: bool = True) -> None:
@@ -74,11 +88,13 @@ class Presentation(Panel):
         self.performance.wait = self._pass
         try:
             if turn == "next":
-                self._set_view(self.performance.page.number + 1)
-            getattr(self.performance, turn)()
+                self.performance.next(self._show)
+            else:
+                getattr(self.performance, turn)()
         finally:
             self.performance.wait = self.performance.lab.run
             self._show()
+            self.board._kept.outdate()
             self.slides.busy = False
 
     def _pass(self, duration: str) -> None:
@@ -108,18 +124,32 @@ class Presentation(Panel):
             for name, value in checked({"theme": self.slides.theme, "height": HEIGHT, **options}).items():
                 setattr(self.board, name, value)
 
-    def _show(self) -> None:
-        page = self.performance.page
+    def _show(self, unfinished: Any = None) -> None:
+        page = unfinished or self.performance.page
         self._set_view(page.number)
         with self.slides.hold_sync():
             # The choice is kept only from a question to its answer.
-            if page.asks or page.number != self.slides.page.get("number", 0) + 1:
+            if page.asks or page.number - self.slides.page.get("number", 0) not in (0, 1):
                 self.slides.chosen = 0
             self.slides.page = plain(page if self.slides.notes else page._replace(notes=""))
 
     def still(self) -> dict[str, Any]:
-        """Return the scenario's slides as plain text, for display where widgets are unavailable."""
-        return {"text/plain": self.performance.text()}
+        """Return the current slide and its view as HTML, and all slides as plain text. Notes are left out."""
+        page, title = self.performance.page, translate(self.performance.scenario.title)
+        text = page.question.question if page.asks else page.say if page.number else self.performance.scenario.about
+        hint = _("Slide {number} of {last}. Run the cell to present.").format(number=page.number, last=page.last)
+        paragraphs = (line("", part) for part in translate(text).replace("`", "").replace("**", "").split("\n\n"))
+        slide = panel(line("title", title), *paragraphs, line("muted", hint), theme=self.board.theme)
+        return {"text/plain": self.performance.text(), "text/html": div("", slide, self.board.html)}
+
+    def _ipython_display_(self, **_options: Any) -> None:
+        """Display the still picture and then the widget, so that a notebook without its kernel shows the picture."""
+        from IPython.display import display
+
+        data = self._repr_mimebundle_()
+        self.board.kept, self.board._kept = self.board.model_id, _SavedSlide(self)
+        self.board._kept.display({kind: data.pop(kind) for kind in ("text/plain", "text/html")})
+        display(data, raw=True)
 
 
 def plain(page: Any) -> dict[str, Any]:

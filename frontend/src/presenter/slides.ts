@@ -5,6 +5,7 @@ import { addStyle } from "../bundles";
 import { _, pgettext } from "../i18n";
 import { shareStyles } from "../shadow-dom";
 import { choices, commandLog, element, type Page, paragraphs, verdict } from "./content";
+import viewCss from "./slide-views.css";
 import css from "./slides.css";
 
 const KEYS: Record<string, string> = {
@@ -22,7 +23,7 @@ const KEYS: Record<string, string> = {
 /** Text shrinks to this share of its size to fit. Anything longer scrolls. */
 const SMALLEST = 0.5;
 
-addStyle(css);
+addStyle(css + viewCss);
 
 /** Find the largest font size at which the content of a box needs no scrolling. */
 function fitText(box: HTMLElement): void {

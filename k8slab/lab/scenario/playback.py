@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -80,8 +80,11 @@ class Performance:
             lines.append(f"{number}. {text}")
         return "\n".join(filter(None, lines))
 
-    def next(self) -> Page:
-        """Play the next slide. On the last slide, do nothing."""
+    def next(self, show: Callable[[Page], object] = lambda page: None) -> Page:
+        """Play the next slide. On the last slide, do nothing.
+
+        ``show`` gets the unfinished slide when its step starts, and after each command.
+        """
         if not self.ended:
             step, asks = self._slides_of[self.page.number]
             kept = self.lab.fork()
@@ -89,7 +92,11 @@ class Performance:
             if asks:
                 page = page._replace(say="")
             else:
-                page = page._replace(lines=tuple(self._play(step)), checks=tuple(self._check(step)))
+                show(page)
+                for line in self._play(step):
+                    page = page._replace(lines=(*page.lines, line))
+                    show(page)
+                page = page._replace(checks=tuple(self._check(step)))
             self._before.append(kept)
             self._shown.append(page)
         return self.page
@@ -107,17 +114,16 @@ class Performance:
         del self._before[1:], self._shown[2:]
         return self.back()
 
-    def _play(self, step: Step) -> list[Line]:
-        lines = []
+    def _play(self, step: Step) -> Iterator[Line]:
         for name, program in step.programs.items():
             self.lab.images[name] = program
         if step.apply:
-            lines.append(self._apply(step.apply))
-        lines += [run_line(self.lab, line, self.wait) for line in step.lines]
+            yield self._apply(step.apply)
+        for line in step.lines:
+            yield run_line(self.lab, line, self.wait)
         if step.wait:
             self.wait(step.wait)
-            lines.append(Line(f'lab.run("{step.wait}")', ""))
-        return lines
+            yield Line(f'lab.run("{step.wait}")', "")
 
     def _apply(self, manifest: str) -> Line:
         is_path = "\n" not in manifest and manifest.endswith((".yaml", ".yml", ".json"))

@@ -2,7 +2,8 @@ title: Autoscaling
 about: |
   The number of replicas follows the load. It goes up quickly and down slowly.
 steps:
-- say: |
+- view: map
+  say: |
     One replica requests 200m of CPU.
 
     A HorizontalPodAutoscaler aims for an average usage of 50% of that request.
@@ -30,7 +31,8 @@ steps:
   wait: 1m
   expect:
     kubectl get deployment php-apache: 1/1
-- predict:
+- view: board
+  predict:
     question: A client sends requests nonstop. How many replicas are there five minutes later?
     choices:
     - text: "1"

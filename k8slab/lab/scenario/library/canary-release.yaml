@@ -2,7 +2,8 @@ title: A canary release
 about: |
   A new version gets a small share of the requests first. If it fails, few users notice.
 steps:
-- say: |
+- view: map
+  say: |
     Three replicas run the stable version.
 
     The Service selects only the label `app=shop`.

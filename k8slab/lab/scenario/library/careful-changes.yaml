@@ -9,14 +9,15 @@ steps:
   expect:
     kubectl config current-context: "@"
     kubectl get deployments: web 3/3
-- predict:
+- view: request-path
+  predict:
     question: You delete the Deployment with `--dry-run=server`. What does the API server do?
     choices:
     - text: Nothing, because kubectl sends no request
       why: That describes `--dry-run=client`.
     - text: It checks the request, but stores nothing
       right: true
-      why: Authorization, admission and validation all run. Only the write to etcd is skipped.
+      why: Authorization and admission run as usual. Only the write to etcd is skipped.
   say: The request would succeed, and the Deployment is still there.
   do: kubectl delete deployment web --dry-run=server
   wait: 5s
@@ -34,6 +35,7 @@ steps:
   expect:
     kubectl create deployment api --image=nginx -n defualt --dry-run=client: created (dry run)
     kubectl create deployment api --image=nginx -n defualt --dry-run=server: not found
-- say: Before maintenance on a node, a dry run lists the Pods that would be evicted.
+- view: board
+  say: Before maintenance on a node, a dry run lists the Pods that would be evicted.
   expect:
     kubectl drain worker-1 --ignore-daemonsets --dry-run=server: [evicting pod default/web, drained (server dry run)]

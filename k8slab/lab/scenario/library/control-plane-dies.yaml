@@ -2,7 +2,8 @@ title: The control plane fails
 about: |
   The only control plane node loses power. The API server, etcd, the scheduler and the controllers all stop.
 steps:
-- say: A web server has three replicas, and a client sends it a request every ten seconds.
+- view: traffic
+  say: A web server has three replicas, and a client sends it a request every ten seconds.
   apply: |
     apiVersion: apps/v1
     kind: Deployment
@@ -33,7 +34,8 @@ steps:
   expect:
     kubectl get deployment web: 3/3
     kubectl logs client --tail=1: request succeeded
-- predict:
+- view: board
+  predict:
     question: The control plane node loses power. What happens to the web server?
     choices:
     - text: It keeps running

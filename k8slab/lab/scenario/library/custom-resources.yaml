@@ -5,7 +5,8 @@ steps:
 - say: The API server does not know the kind `Website` yet.
   expect:
     kubectl get websites: doesn't have a resource type
-- say: |
+- view: request-path
+  say: |
     A CustomResourceDefinition adds the kind, with a schema.
 
     The schema allows one to five replicas.
@@ -61,7 +62,8 @@ steps:
 - say: The API server validates each change against the schema.
   expect:
     kubectl patch website blog --type=merge -p '{"spec":{"replicas":9}}': less than or equal to 5
-- predict:
+- view: map
+  predict:
     question: You delete the CustomResourceDefinition. What happens to the Website?
     choices:
     - text: It stays until the definition returns

@@ -2,7 +2,8 @@ title: Least privilege
 about: |
   RBAC decides who may send a request. Admission decides whether the object in it is acceptable.
 steps:
-- say: |
+- view: request-path
+  say: |
     A new ServiceAccount has no permissions for Pods.
 
     RBAC denies every request that no rule allows.
@@ -12,7 +13,8 @@ steps:
   - kubectl create serviceaccount ci -n shop
   expect:
     kubectl get pods -n shop --as=system:serviceaccount:shop:ci: Forbidden
-- say: |
+- view: {mode: access, subject: serviceaccount/shop/ci, namespace: shop}
+  say: |
     A Role lists permissions, and a RoleBinding gives them to a subject.
 
     The ServiceAccount can now list and create Pods.
@@ -35,7 +37,10 @@ steps:
   expect:
     kubectl auth can-i list pods -n shop --as=system:serviceaccount:shop:ci: "yes"
     kubectl auth can-i list pods -n default --as=system:serviceaccount:shop:ci: "no"
-- predict:
+- view: {mode: access, subject: serviceaccount/shop/ci, namespace: default, detail: list pods}
+  say: In the namespace `default`, the RoleBinding grants nothing.
+- view: {mode: request-path, request: create pod/}
+  predict:
     question: The namespace now enforces the `baseline` Pod Security level. Can an administrator create a privileged Pod in it?
     choices:
     - text: Yes, an administrator may do everything

@@ -2,7 +2,8 @@ title: "Outage: the autoscaler is too late"
 about: |
   The autoscaler works exactly as configured, and the shop is still down for two minutes.
 steps:
-- say: |
+- view: traffic
+  say: |
     Two replicas serve 8 requests per second. Each could serve 10, and needs 45 seconds to start.
 
     The autoscaler aims for 60% CPU, with up to ten replicas.

@@ -2,7 +2,8 @@ title: "Outage: a CPU limit and a retry storm"
 about: |
   A burst of ten seconds starts an outage that does not end, on nodes that are almost idle.
 steps:
-- say: |
+- view: traffic
+  say: |
     Three replicas serve 15 requests per second. At their CPU limit of 200m, they could serve 30.
 
     Clients wait 2 seconds, and retry twice.

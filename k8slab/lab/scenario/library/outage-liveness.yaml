@@ -2,7 +2,8 @@ title: "Outage: liveness probes restart a busy service"
 about: |
   One deleted Pod starts a cascade of restarts that does not end by itself.
 steps:
-- say: |
+- view: traffic
+  say: |
     Four replicas serve 32 requests per second. Together, they could serve 40.
 
     Their liveness probe requests the home page, with the default timeout of 1 second.

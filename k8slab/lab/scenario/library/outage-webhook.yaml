@@ -66,7 +66,8 @@ steps:
   wait: 10s
   expect:
     kubectl get deployments -A: [shop 0/3, policy 0/1]
-- say: |
+- view: {mode: request-path, request: create pod/policy}
+  say: |
     The policy server needs a new Pod, and a new Pod needs the policy server.
 
     Waiting does not help.
@@ -78,7 +79,8 @@ steps:
   - >-
     kubectl patch validatingwebhookconfiguration policy -p '{"webhooks": [{"name": "pods.policy.example.com", "namespaceSelector":
     {"matchExpressions": [{"key": "kubernetes.io/metadata.name", "operator": "NotIn", "values": ["kube-system", "policy"]}]}}]}'
-- say: The server starts, and then approves the shop's Pods.
+- view: board
+  say: The server starts, and then approves the shop's Pods.
   notes: A ReplicaSet waits longer after each failure, so the restarts save time. More replicas alone would only make this outage less likely.
   do:
   - kubectl rollout restart deployment policy -n policy

@@ -2,7 +2,8 @@ title: Rolling update and rollback
 about: |
   A new version rolls out while the old one keeps serving. Then a broken version follows.
 steps:
-- say: Four replicas run nginx 1.28.
+- view: owners
+  say: Four replicas run nginx 1.28.
   do: kubectl create deployment web --image=nginx:1.28 --replicas=4
   wait: 20s
   expect:

@@ -32,7 +32,8 @@ steps:
   wait: 10s
   expect:
     kubectl get deployment web: 3/3
-- predict:
+- view: {mode: pod, selected: deployment/web}
+  predict:
     question: Now the process inside a Pod exits. What happens?
     choices:
     - text: The container restarts in the same Pod
@@ -44,11 +45,12 @@ steps:
     The Pod keeps its name and IP address.
 
     The **kubelet** restarts containers. A **controller** replaces Pods.
-  do: kubectl exec $(kubectl get pods -l app=web -o jsonpath='{.items[0].metadata.name}') -- sh -c "kill 1"
+  do: kubectl exec $(kubectl get pods --sort-by=.metadata.creationTimestamp -o name | tail -n 1) -- sh -c "kill 1"
   wait: 10s
   expect:
     kubectl get pods -l app=web: 1 (
-- say: |
+- view: board
+  say: |
     The same control loop removes extra Pods.
 
     The desired state is now one replica, so two Pods are deleted.

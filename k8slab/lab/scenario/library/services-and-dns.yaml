@@ -2,7 +2,8 @@ title: Services and DNS
 about: |
   Pods come and go, and their IP addresses change. How does a client find them?
 steps:
-- say: Two Pods run a web server. A third Pod is the client.
+- view: map
+  say: Two Pods run a web server. A third Pod is the client.
   do:
   - kubectl create deployment web --image=nginx:1.29 --replicas=2
   - kubectl run client --image=busybox:1.36 -- sleep 1d
@@ -18,7 +19,8 @@ steps:
   expect:
     kubectl get service web: ClusterIP
     kubectl exec client -- sh -c 'wget -qO- http://web | grep title': Welcome to nginx!
-- predict:
+- view: traffic
+  predict:
     question: All web server Pods are replaced. What must the client change?
     choices:
     - text: Nothing
@@ -35,7 +37,8 @@ steps:
   expect:
     kubectl get endpointslices -l kubernetes.io/service-name=web: IPv4
     kubectl exec client -- sh -c 'wget -qO- http://web | grep title': Welcome to nginx!
-- predict:
+- view: map
+  predict:
     question: A Pod in another namespace requests `http://web`. Does it get the page?
     choices:
     - text: Yes, a name means the same in every namespace
@@ -54,7 +57,8 @@ steps:
   expect:
     kubectl exec client -n shop -- wget -qO- http://web: bad address
     kubectl exec client -n shop -- sh -c 'wget -qO- http://web.default | grep title': Welcome to nginx!
-- say: |
+- view: {mode: map, namespace: default}
+  say: |
     With a typo in its selector, the Service matches no Pods and has no endpoints.
 
     Check this first when a Service does not respond.
