@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
-from itertools import count
+from collections import deque
+from collections.abc import Callable, Collection, Iterable, Sequence
+from itertools import count, islice
 from operator import itemgetter
 from typing import Any
 
@@ -43,7 +44,7 @@ U32 = 0xFFFF_FFFF
 class Feed:
     """A stream of a cluster's changes, encoded as messages for one live view.
 
-    It reads the cluster's ``store``, ``trace``, ``clock`` and ``faults``.
+    It reads the cluster's ``store``, ``trace``, ``clock``, ``journal`` and ``faults``.
 
     It reads the store's log on demand and keeps no state in the cluster, so a copied or saved cluster has no references
     to its viewers. The caller holds the lab's lock.
@@ -65,6 +66,7 @@ class Feed:
         self._node_states: list[tuple[int, int]] = []  # by slot: state, flags
         self._node_looks: list[str] = []  # by slot: the node's other displayed attributes
         self._off: dict[str, None] = {}
+        self._journalled = len(self._cluster.journal)  # the number of journal entries already read
         self._reasons: dict[str, int] = {"": 0}
         self._sizes: dict[tuple[int, int], int] = {}
         self._spaces: dict[str, int] = {}
@@ -100,6 +102,7 @@ class Feed:
         last = trace.write(revision)
         time = max(0, last.time) if last is not None else 0
         begin = self._snapshot(revision, time, {})
+        self._journalled = 0
         since = self.pull()
         # If too much has changed, `pull` returns a snapshot instead.
         return _as_history(begin, since or self.tick())
@@ -176,15 +179,23 @@ class Feed:
         except CompactedError:
             return self.snapshot()
         writes = self._cluster.trace.writes
+        journal = self._cluster.journal
+        faults = deque(entry for entry in islice(journal, self._journalled, None) if entry.kind == "fault")
+        self._journalled = len(journal)
         for event in entries:
             if is_renewal(event):
                 continue  # a heartbeat that changes nothing is not displayed
             take = self._taker(event.kv.key)
             if take is not None:
                 write = writes.get(event.kv.mod_revision)
-                out.at(write.time if write else self._cluster.clock.now)
+                time = write.time if write else self._cluster.clock.now
+                while faults and faults[0].time <= time:
+                    self._take_fault(out, faults.popleft())
+                out.at(time)
                 take(out, event)
-        self._follow_power(out)
+        for fault in faults:
+            self._take_fault(out, fault)
+        self._follow_power(out, self._cluster.faults.failed_nodes, self._cluster.clock.now)
         self._revision = store.revision
         if len(out.records) > MAX_RECORDS * RECORD.size:
             return self.snapshot()
@@ -246,14 +257,21 @@ class Feed:
             self._node_states[slot] = word
             out.records += RECORD.pack(slot | NODE_RECORD, NO_NODE, word[0], word[1], old[0], old[1], NO_NODE)
 
-    def _follow_power(self, out: Frame) -> None:
+    def _take_fault(self, out: Frame, fault: Any) -> None:
+        """Record a change of power at the time of its fault, so that rewinding shows it."""
+        verb, targets, time = fault.data["verb"], fault.data["targets"], max(fault.time, self._time)
+        if verb in ("fail_node", "shutdown_node"):
+            self._follow_power(out, [*self._off, *targets], time)
+        elif verb in ("recover_node", "heal"):
+            self._follow_power(out, [name for name in self._off if targets and name not in targets], time)
+
+    def _follow_power(self, out: Frame, off: Collection[str], time: int) -> None:
         """Add node power changes to the outgoing message; they cause no write to the store."""
-        off = self._cluster.faults.failed_nodes
         for name in [*self._off, *off]:
             if (name in self._off) != (name in off) and name in self._nodes:
                 slot = self._nodes[name]
                 state, flags = self._node_states[slot]
-                out.at(self._cluster.clock.now)
+                out.at(time)
                 self._record_node(out, slot, (state, flags & ~POWERED_OFF | (POWERED_OFF if name in off else 0)))
         self._off = dict.fromkeys(off)
 

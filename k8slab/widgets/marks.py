@@ -1,35 +1,102 @@
-"""Markers on the live view's timeline for commands, faults and long jumps in lab time."""
+"""Marks on the timeline: commands, faults, and the Events that show how the cluster reacted."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from typing import Any
+from collections import deque
+from typing import Any, NamedTuple
 
-from k8slab.cluster.faults.names import describe_fault
-from k8slab.i18n import _
-from k8slab.sim.clock import SECOND
-from k8slab.sim.duration import format_duration
+from k8slab.cluster.faults.names import describe_fault, is_attribute_change
+from k8slab.etcd.renewal import is_renewal
+from k8slab.i18n import N_, _
+from k8slab.sim.journal import Entry
+from k8slab.widgets.feed import EVENTS, MAX_PAST
 
-#: The maximum number of marks. The newest are kept.
+#: The maximum number of marks from the journal, and from Events. The newest are kept.
 MOST = 200
-JUMP = 30 * SECOND
 
-Mark = list[Any]
-"""``[lab time, kind, text, end]``: times in microseconds, kinds ``command``, ``fault`` and ``jump``."""
+_SUBRESOURCE_VERBS = {"scale": "scale", "eviction": "evict", "exec": "exec in"}
+#: The labels of the Events that get a mark, by the kind of their object, their reason and the start of their message.
+_EVENTS = {
+    ("Node", "NodeNotReady"): {"": "{name} NotReady"},
+    ("Node", "NodeReady"): {"": "{name} Ready"},
+    ("Node", "NodeHasDiskPressure"): {"": "{name} DiskPressure"},
+    ("Node", "NodeHasInsufficientMemory"): {"": "{name} MemoryPressure"},
+    ("Pod", "TaintManagerEviction"): {"Marking": N_("Pod evicted")},
+    ("Pod", "Evicted"): {"": N_("Pod evicted")},
+    ("Pod", "Preempted"): {"": N_("Pod preempted")},
+    ("Pod", "FailedScheduling"): {"": "FailedScheduling"},
+    ("Pod", "BackOff"): {"Back-off restarting": "CrashLoopBackOff", "Back-off pulling": "ImagePullBackOff"},
+    ("Pod", "Unhealthy"): {"Liveness": N_("liveness probe failed")},
+    ("ReplicaSet", "FailedCreate"): {"": "FailedCreate"},
+    ("HorizontalPodAutoscaler", "SuccessfulRescale"): {"": N_("{name} autoscaled")},
+}
 
 
-def marks(entries: Sequence[Any]) -> list[Mark]:
-    """Return timeline markers for the newest entries in the journal, the lab's log of actions."""
-    found = []
-    for entry in entries[-3 * MOST :]:
-        time, data = entry.time, entry.data
-        if entry.kind == "fault":
-            found.append([time, "fault", describe_fault(data["verb"], data["targets"]), time])
-        elif entry.kind == "request":
-            target = f"{data.get('resource', '')}/{entry.name}".rstrip("/")
-            found.append([time, "command", f"{data.get('verb', '')} {target}", time])
-        elif entry.kind == "advance" and data["until"] - time >= JUMP:
-            found.append(
-                [time, "jump", _("skipped {time}").format(time=format_duration(data["until"] - time)), data["until"]]
-            )
-    return found[-MOST:]
+class Mark(NamedTuple):
+    """A ``command``, ``fault`` or ``event`` at a lab time in microseconds, with a tooltip and a shorter label."""
+
+    time: int
+    kind: str
+    text: str
+    label: str
+
+
+class Marks:
+    """The marks of one lab, which are read as its history grows. The caller holds the lab's lock."""
+
+    def __init__(self, lab: Any) -> None:
+        self._lab = lab
+        self._revision = 0
+        self._events: deque[Mark] = deque(maxlen=MOST)
+
+    def read_events(self) -> bool:
+        """Read the Events since the last call, and return whether one of them got a mark."""
+        store, trace = self._lab.cluster.store, self._lab.cluster.trace
+        start, self._revision = max(self._revision, store.revision - MAX_PAST, store.compacted), store.revision
+        found = []
+        for change in store.entries(start + 1) if start < store.revision else ():
+            # An update of an Event only counts a repetition.
+            if not is_renewal(change) and change.kv.key.startswith(EVENTS) and change.kv.version == 1:
+                write = trace.write(change.kv.mod_revision)
+                if write and write.time > 0 and (mark := _event_mark(write.time, change.kv.value)):
+                    found.append(mark)
+        self._events.extend(found)
+        return bool(found)
+
+    def all(self) -> list[Mark]:
+        """Return the marks in time order."""
+        self.read_events()
+        entries = [*self._lab.cluster.told, *self._lab.cluster.journal][-3 * MOST :]
+        inputs = list(filter(None, map(_input_mark, entries)))[-MOST:]
+        # The journal of an incident or an exam includes the cause, which a label would show without a request.
+        inputs = self._lab._help.advice(inputs, [mark._replace(label="") for mark in inputs])
+        return sorted([*inputs, *self._events], key=lambda mark: mark.time)
+
+
+def _input_mark(entry: Entry) -> Mark | None:
+    data = entry.data
+    if entry.kind == "fault" and not is_attribute_change(data["verb"], data["targets"]):
+        text = describe_fault(data["verb"], data["targets"])
+        return Mark(entry.time, "fault", text, text.replace(" node ", " "))
+    if entry.kind == "traffic":
+        text = _("stop traffic") if "stop" in data else _("start traffic")
+        return Mark(entry.time, "command", text, text)
+    if entry.kind != "request":
+        return None
+    resource = data.get("resource", "")
+    # Dry runs and reviews, such as `kubectl auth can-i`, change nothing.
+    if data.get("options", {}).get("dry_run") or (resource.endswith("reviews") and not entry.name):
+        return None
+    verb = _SUBRESOURCE_VERBS.get(data.get("subresource", ""), data.get("verb", ""))
+    text = f"{verb} {resource}/{entry.name}".rstrip("/")
+    return Mark(entry.time, "command", text, f"{verb} {'Pod' if resource == 'pods' else entry.name or resource}")
+
+
+def _event_mark(time: int, event: Any) -> Mark | None:
+    if (about := getattr(event, "involvedObject", None)) is None:
+        return None
+    message = event.message or ""
+    for start, label in _EVENTS.get((about.kind, event.reason), {}).items():
+        if message.startswith(start):
+            return Mark(time, "event", f"{about.kind}/{about.name}: {message[:120]}", _(label).format(name=about.name))
+    return None

@@ -21,7 +21,7 @@ from k8slab.widgets.diagram_sender import Projector
 from k8slab.widgets.feed import Feed
 from k8slab.widgets.frontend_bundles import VIEW, loader_text, module_message
 from k8slab.widgets.interactive_sender import InteractiveSender
-from k8slab.widgets.marks import marks
+from k8slab.widgets.marks import Marks
 from k8slab.widgets.message import Message
 from k8slab.widgets.options import BOARD, CONTROL_PLANE, MODES, THEMES, TRAFFIC, checked
 from k8slab.widgets.player import MAX_SPEED, MIN_SPEED, player_of
@@ -117,6 +117,7 @@ class ClusterView(KeptWidget):
         self._projector = Projector(lab, self._send_plain)
         self._interactive = InteractiveSender(self)
         self.__dict__.pop("_inspection", None)
+        self._marks = Marks(lab)
         self._marked = 0  # the number of journal entries already marked
         self._past: int | None = None  # the past lab time that the front end shows
 
@@ -252,7 +253,6 @@ class ClusterView(KeptWidget):
             self._pass_on(message)
         self._player.attach(self)
         self._show_details()
-        self._marked = 0
         self._show_marks()
         self._interactive.forget()
         self._show_stage()
@@ -371,6 +371,8 @@ class ClusterView(KeptWidget):
             self._show_details(changed_only=True)
         elif self.selected and self._inspection.is_outdated:
             self._show_details(changed_only=True)
+        if self._marks.read_events():
+            self._show_marks()
         self._projector.follow(self.namespace, self._past)
         self._show_interactive()
         if not self._feed.behind:
@@ -391,11 +393,9 @@ class ClusterView(KeptWidget):
             self._say(self.mirror["views"], "error")
 
     def _show_marks(self) -> None:
-        """Send the time bar's marks if the journal has new entries."""
-        journal = self._lab.cluster.journal
-        if len(journal) != self._marked:
-            self._marked = len(journal)
-            self.send({"k": "marks", "marks": marks([*self._lab.cluster.told, *journal])})
+        """Send the timeline's marks."""
+        self._marked = len(self._lab.cluster.journal)
+        self.send({"k": "marks", "marks": self._marks.all()})
 
     def _show_stage(self) -> None:
         """Update the diagram after a change of mode or filter."""

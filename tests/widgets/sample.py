@@ -7,6 +7,7 @@ from types import SimpleNamespace
 from typing import Any
 
 from k8slab.containers.images import ImageRegistry
+from k8slab.diagnosis.help_policy import HelpPolicy
 from k8slab.etcd.store import Store
 from k8slab.sim.causes import Trace
 from k8slab.sim.clock import Clock
@@ -70,6 +71,7 @@ class Lab:
         self.lock = threading.RLock()
         self.playing, self.speed = False, 1.0
         self.images = ImageRegistry()
+        self._help = HelpPolicy()
         self._player: Any = None
         self.asked: list[tuple[str, str, dict[str, Any]]] = []
 

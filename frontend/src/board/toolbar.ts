@@ -5,6 +5,7 @@ import { button, el, ICONS, svg } from "../../../k8slab/widgets/static/elements.
 import type { Session } from "../../../k8slab/widgets/static/session.js";
 import { clockText } from "../../../k8slab/widgets/static/timeline.js";
 import { _ } from "../i18n";
+import { TimelineSlider } from "./timeline-slider";
 
 const SPEEDS = [0.5, 1, 2, 5, 10, 30, 60, 300];
 
@@ -22,8 +23,6 @@ export interface ToolbarActions {
 
 /** The state of a real cluster's connection. It is empty for a simulated lab. */
 export type Mirror = Partial<Record<"label" | "server" | "problem" | "actions" | "views", string>>;
-
-type Mark = [time: number, kind: string, text: string, end: number];
 
 function select(label: string, choose: (value: string) => void): HTMLSelectElement {
   const made: HTMLSelectElement = el("select", { class: "k8slab-select", "aria-label": label, title: label });
@@ -57,15 +56,13 @@ export class Toolbar {
     "0.0s",
   );
   private readonly pace: HTMLElement = el("span", { class: "k8slab-pace" });
-  private readonly marks: HTMLElement = el("div", { class: "k8slab-marks", "aria-hidden": "true" });
-  /** The time axis, in milliseconds. */
-  private readonly bar: HTMLInputElement = el("input", { type: "range", class: "k8slab-bar", step: 100 });
+  private readonly timeline: TimelineSlider;
   private readonly system: HTMLInputElement = el("input", { type: "checkbox" });
   private readonly systemLabel: HTMLElement;
-  private shown = { pace: "", marks: "" };
+  private shownPace = "";
 
   constructor(
-    private actions: ToolbarActions,
+    actions: ToolbarActions,
     private search: HTMLElement,
   ) {
     const iconButton = (label: string, title: string, action: () => void, icon?: string) => {
@@ -77,15 +74,16 @@ export class Toolbar {
     this.play.classList.add("k8slab-play");
     this.step = iconButton(_("Step"), _("Step: advance one second (s)"), actions.step, "step");
     this.step.classList.add("k8slab-step");
-    this.live = button(_("To now"), _("Return to the present (l)"), actions.live, "live");
+    this.live = button(_("To now"), _("Return to the present (l)"), actions.live, undefined);
+    // The button disappears in the present, and would take the keyboard focus with it.
+    this.live.addEventListener("click", () => this.timeline.input.focus({ preventScroll: true }));
     this.live.classList.add("k8slab-live");
     this.speed = select(_("Speed"), (speed) => actions.set("speed", Number(speed)));
     this.speed.classList.add("k8slab-speed");
-    this.bar.setAttribute("aria-label", _("Go back in time"));
-    this.bar.addEventListener("input", () => actions.seekTime(Number(this.bar.value) * 1000));
+    this.timeline = new TimelineSlider(actions.seekTime, ["", ""]);
     this.mode = select(_("View"), (mode) => actions.set("mode", mode));
     this.mode.append(...MODES.map(([value, label, title]) => el("option", { value, title }, label)));
-    const modes = el("label", { class: "k8slab-modes" }, _("View"), this.mode);
+    const modes = el("label", { class: "k8slab-modes" }, el("span", {}, _("View")), this.mode);
     this.branch = select(_("Branch"), (index) => actions.branch(Number(index)));
     this.compare = button(_("Compare"), _("Show how the branches differ at this time"), actions.compare, undefined);
     this.namespace = select(_("Namespace"), (name) => actions.set("namespace", name));
@@ -98,15 +96,16 @@ export class Toolbar {
     more.classList.add("k8slab-more");
     more.setAttribute("aria-expanded", "false");
     const help = iconButton("?", _("Keyboard shortcuts (?)"), actions.help);
-    const axis = el("div", { class: "k8slab-axis" }, this.bar, this.marks);
+    const status = el("div", { class: "k8slab-status" }, this.clock, this.pace, this.live);
     const group = (name: string, ...parts: HTMLElement[]) => el("div", { class: `k8slab-group ${name}` }, ...parts);
     this.element = el(
       "div",
       { class: "k8slab-toolbar", role: "group", "aria-label": _("Clock and filters") },
-      group("k8slab-time", this.play, this.step, this.speed, this.clock, this.pace, this.live, axis),
+      group("k8slab-time", this.play, this.step, this.speed, status),
       group("k8slab-what", modes, this.namespace, more),
       group("k8slab-branches", this.branch, this.compare),
       group("k8slab-filters", search, this.systemLabel, this.create, help),
+      this.timeline.element,
     );
   }
 
@@ -129,12 +128,7 @@ export class Toolbar {
       speed,
     );
     this.clock.textContent = clockText(timeline.time);
-    this.bar.min = String(Math.floor(timeline.start / 1e5) * 100);
-    this.bar.max = String(Math.ceil(timeline.now / 1e5) * 100);
-    this.bar.disabled = timeline.now === timeline.start;
-    if (!this.bar.matches(":focus") || !past) this.bar.value = String(Math.ceil(timeline.time / 1e5) * 100);
-    this.bar.setAttribute("aria-valuetext", clockText(timeline.time));
-    this.showMarks(marks, timeline.start, timeline.now);
+    this.timeline.update(timeline.start, timeline.now, timeline.time, [marks]);
 
     const mode = model.get("mode");
     if (this.mode.dataset.chosen !== mode) this.mode.value = this.mode.dataset.chosen = mode;
@@ -156,8 +150,8 @@ export class Toolbar {
 
   private showPace(running: boolean, past: boolean, mirror: Mirror): void {
     const key = `${running}|${past}|${mirror.label}|${mirror.server}`;
-    if (this.shown.pace === key) return;
-    this.shown.pace = key;
+    if (this.shownPace === key) return;
+    this.shownPace = key;
     const icon = svg(14, 16, { d: running ? ICONS.pause : ICONS.play, fill: "currentColor" });
     this.play.replaceChildren(icon, el("span", {}, running ? _("Pause") : past ? _("Replay") : _("Play")));
     this.pace.textContent = mirror.label ?? (running ? _("Playing") : _("Paused"));
@@ -168,23 +162,5 @@ export class Toolbar {
     // A real cluster's clock cannot be controlled, but its past can be replayed.
     this.step.hidden = this.create.hidden = Boolean(mirror.label);
     this.play.hidden = this.speed.hidden = Boolean(mirror.label) && !past;
-  }
-
-  /** Mark commands, faults and long jumps below the time axis. */
-  private showMarks(marks: Mark[], start: number, now: number): void {
-    const key = `${marks.length}|${start}|${Math.round(now / 1e5)}`;
-    if (key === this.shown.marks) return;
-    this.shown.marks = key;
-    const percent = (time: number) => (100 * (Math.max(time, start) - start)) / Math.max(now - start, 1);
-    const ticks = marks
-      .filter((mark) => mark[3] >= start)
-      .map(([time, kind, text, end]) => {
-        const onclick = () => this.actions.seekTime(time);
-        const tick = el("span", { class: `is-${kind}`, title: `${clockText(time)}: ${text}`, onclick });
-        tick.style.left = `${percent(time)}%`;
-        if (end > time) tick.style.width = `${percent(end) - percent(time)}%`;
-        return tick;
-      });
-    this.marks.replaceChildren(...ticks);
   }
 }

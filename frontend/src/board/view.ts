@@ -16,6 +16,7 @@ import { Stage } from "../diagram/stage";
 import { Board, type Space } from "./board";
 import { CatchUp } from "./catch-up";
 import { INTERACTIVE, Interactive } from "./interactive";
+import { SLIDE_WIDTH, SlideZoom } from "./slide-zoom";
 import { type Mirror, Toolbar } from "./toolbar";
 import type { ClusterNode, Thing } from "./types";
 
@@ -27,9 +28,6 @@ const SIDE_BY_SIDE = 860;
 const ROOM_AROUND = 200;
 /** The steps by which a full-screen board may shrink before it leaves out details. Names stay above 20 px at 1080p. */
 const SCREEN_SCALES = [1, 0.94, 0.88, 0.82];
-
-/** In full screen, the map is zoomed until the screen is this small. A 16:9 screen then still has room for five columns. */
-const MAP_SCREEN = { width: 700, height: 510 };
 
 /** The size of the Pods' text in full screen, as a share of the screen's height. */
 const SLIDE_TEXT = 0.03;
@@ -77,11 +75,13 @@ class View {
   private readonly speaker: HTMLElement = el("div", { class: "k8slab-hidden", "aria-live": "polite" });
   private readonly loss: HTMLElement = el("p", { class: "k8slab-loss", role: "alert", hidden: true });
   private readonly still = matchMedia("(prefers-reduced-motion: reduce)");
+  private readonly slideZoom = new SlideZoom();
   private readonly closing = new AbortController();
   private readonly timers = { frame: 0, speech: 0, toast: 0 };
   /** Hosts render a widget before they attach it, so a view starts as not visible. */
   private visible = false;
   private theme = "";
+  private mode = "";
   private legendVersion = -1;
   private inspected = "";
   private staged: unknown = null;
@@ -129,7 +129,7 @@ class View {
     this.legend.element.append(this.replay.pill);
     this.creator = createDialog(actions.act, actions.create);
     const modes = [this.board.element, this.stage.element, this.interactive.element];
-    this.picture = el("div", { class: "k8slab-board" }, ...modes, this.tip.element);
+    this.picture = el("div", { class: "k8slab-board", tabindex: -1 }, ...modes, this.tip.element);
     this.panel = el("div", { class: "k8slab-panel" }, this.inspector.element, this.feed.element);
     this.body = el("div", { class: "k8slab-body" }, this.picture, this.legend.element, this.panel);
     this.root.dataset.lmSuppressShortcuts = "true";
@@ -229,6 +229,7 @@ class View {
       this.board.painter.readColours();
     }
     this.replay.step(now, this.model.get("speed"));
+    this.keepFocus();
     this.updateParts();
     const isBoard = this.model.get("mode") === "board";
     const isInteractive = INTERACTIVE.includes(this.model.get("mode"));
@@ -241,6 +242,13 @@ class View {
     this.root.dataset.time = String(timeline.time);
     this.revealInspector();
     if (moving || this.replay.playing) this.request();
+  }
+
+  /** Move the keyboard focus to the picture's frame before a change of mode hides the element that has it. */
+  private keepFocus(): void {
+    if (this.mode === this.model.get("mode")) return;
+    this.mode = this.model.get("mode");
+    if (this.body.matches(":focus-within")) this.picture.focus({ preventScroll: true });
   }
 
   private place(): Place {
@@ -272,8 +280,7 @@ class View {
       return { height, limit: Math.max(height, free - INSPECTOR_HEIGHT), fit: "shrink", scales: [1], shared };
     }
     const largest = Math.max(1.15, Math.min(innerWidth / 1010, innerHeight / 568));
-    const mapScale = Math.max(1, Math.min(innerWidth / MAP_SCREEN.width, innerHeight / MAP_SCREEN.height));
-    const scales = this.model.get("mode") === "map" ? [mapScale] : SCREEN_SCALES.map((step) => step * largest);
+    const scales = SCREEN_SCALES.map((step) => step * largest);
     return { height: free - taken, fit: "fill", scales, textSize: Math.ceil(SLIDE_TEXT * innerHeight), shared };
   }
 
@@ -285,8 +292,9 @@ class View {
   private paintInteractive(space: Space): void {
     fitInto(this.interactive.element, space);
     this.interactive.show(this.model.get("mode"), this.session.drawing);
+    if (space.fit === "fill") this.slideZoom.fit(this.interactive.element, space.height, this.session.drawing);
     // Views of one model may differ in width, so each reports only its own changes.
-    const { width } = this.interactive;
+    const width = space.fit === "fill" ? SLIDE_WIDTH : this.interactive.width;
     if (width && width !== this.reportedWidth) {
       this.reportedWidth = width;
       this.save("picture_width", width);
@@ -296,6 +304,7 @@ class View {
   private paintStage(now: number, space: Space): boolean {
     fitInto(this.stage.element, space);
     this.showStage();
+    if (space.fit === "fill") this.slideZoom.fit(this.stage.element, space.height, this.staged);
     this.stage.mark(this.model.get("selected"));
     const passed = Math.min(100, now - (this.stagedAt || now));
     this.stagedAt = now;
@@ -408,7 +417,8 @@ class View {
 
   toggleHelp(): void {
     this.help.hidden = !this.help.hidden;
-    if (this.help.hidden) this.board.mirror.focus();
+    if (this.help.hidden && this.mode === "board") this.board.mirror.focus();
+    else if (this.help.hidden) this.picture.focus({ preventScroll: true });
     else this.help.querySelector("button")?.focus({ preventScroll: true });
   }
 

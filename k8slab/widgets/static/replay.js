@@ -34,7 +34,7 @@ export class Replay {
     if (timeline.live) this.playing = false;
     if (!this.playing) return;
     if (!this.last) this.last = now;
-    const gap = (timeline.frames[timeline.cursor].t - timeline.time) / 1000 / speed;
+    const gap = ((timeline.frames[timeline.cursor]?.t ?? timeline.now) - timeline.time) / 1000 / speed;
     if (now - this.last >= Math.min(gap, LONGEST)) {
       this.last = now;
       this.session.seek(timeline.cursor + 1);
