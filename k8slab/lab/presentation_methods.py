@@ -1,4 +1,4 @@
-"""The methods of `Lab` for charts, presentations and forms."""
+"""The methods of `Lab` for charts, comparisons of forks, presentations and forms."""
 
 # i18n: engine-errors
 
@@ -17,6 +17,8 @@ with lazy_imports(globals()):
 if TYPE_CHECKING:
     from k8slab.lab.scenario import Performance
     from k8slab.views.charts.static import Charts
+    from k8slab.views.display import Display
+    from k8slab.widgets.fork_comparison import ForkComparison
     from k8slab.widgets.forms import Form, Palette, Sliders
     from k8slab.widgets.present import Presentation
 
@@ -57,6 +59,56 @@ class Stage(Explanation):
             raise CommandError(f"theme must be auto, light or dark, not {theme!r}")
         with self.lock:
             return Charts(charts_of(self.cluster, names, namespace), theme, cursor)
+
+    def compare(
+        self,
+        fork: Explanation,
+        *,
+        names: tuple[str, str] | None = None,
+        namespace: str = "",
+        system: bool = False,
+        theme: Theme = "auto",
+    ) -> ForkComparison | Display:
+        """Show this lab and a fork as two boards on one timeline, with their histories up to now.
+
+        Args:
+            fork: The other lab, usually from ``fork``.
+            names: The titles of the two boards. The default is "Original" and "Fork".
+            namespace: Show only the Pods of this namespace.
+            system: Whether to show Kubernetes' own Pods.
+            theme: ``"auto"``, ``"light"`` or ``"dark"``.
+
+        Returns:
+            The widget, or a static picture if the ``widgets`` extra is not installed.
+
+        Raises:
+            K8sLabError: An argument is invalid.
+
+        Examples:
+            >>> lab = Lab()
+            >>> lab.run("2m")
+            >>> what_if = lab.fork(at="10s")
+            >>> what_if.fail_node("worker-1")
+            >>> what_if.run("110s")
+            >>> "worker-1 NotReady" in lab.compare(what_if).text
+            True
+        """
+        from k8slab.i18n import _
+        from k8slab.lab.fork_comparison import still_comparison
+        from k8slab.widgets.options import checked
+
+        if not isinstance(fork, Explanation):
+            raise CommandError(f"compare() needs another lab, such as lab.fork(), not {fork!r}")
+        if names is not None and not (isinstance(names, tuple | list) and len(names) == 2):
+            raise CommandError(f"names must be two titles, such as ('Before', 'After'), not {names!r}")
+        checked({"namespace": namespace, "theme": theme})
+        labs, titles = (self, fork), [str(name) for name in names or (_("Original"), _("Fork"))]
+        still, time = still_comparison(labs, titles, namespace, system, theme)
+        try:
+            from k8slab.widgets.fork_comparison import ForkComparison
+        except ImportError:
+            return still
+        return ForkComparison(labs, still, time, names=titles, namespace=namespace, system=bool(system), theme=theme)
 
     def present(self, scenario: str | Path, theme: str = "auto", notes: bool = True) -> Presentation | Performance:
         """Present a scenario in this lab, as slides above a live view of the cluster.

@@ -9,6 +9,7 @@ from k8slab.widgets.comm_routing import fix_comm_routing
 
 if TYPE_CHECKING:
     from k8slab.widgets.dock import Dock
+    from k8slab.widgets.fork_comparison import ForkComparison
     from k8slab.widgets.forms import Form, Palette, Sliders
     from k8slab.widgets.members import MembersView
     from k8slab.widgets.pictures import (
@@ -27,6 +28,7 @@ if TYPE_CHECKING:
 
 _MODULES = {
     "Dock": "dock",
+    "ForkComparison": "fork_comparison",
     "Form": "forms",
     "Palette": "forms",
     "Sliders": "forms",
@@ -50,6 +52,7 @@ __all__ = [
     "DiagnosisView",
     "Dock",
     "ExplainView",
+    "ForkComparison",
     "Form",
     "LoadView",
     "MembersView",

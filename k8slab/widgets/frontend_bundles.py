@@ -21,7 +21,7 @@ from k8slab.widgets.protocol import SCHEMA
 
 STATIC = Path(__file__).parent / "static"
 BUNDLES = Path(__file__).parent / "bundles"
-VIEW = "view"
+VIEW, FORK_COMPARISON = "view", "fork-comparison"
 #: Fallback fonts for Chinese text on a canvas, where a browser may otherwise pick a serif or Japanese font.
 _CJK_FONTS = ", 'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC'"
 
@@ -77,7 +77,7 @@ def module_message(name: object) -> dict[str, str]:
     if not isinstance(name, str) or name not in {path.stem for path in BUNDLES.glob("*.js")}:
         raise K8sLabError(f"the front end has no bundle {name!r}: reload the page")
     text = _translated(module_text(name), language())
-    return {"k": "module", "name": name, "text": text, "css": style_text() if name == VIEW else ""}
+    return {"k": "module", "name": name, "text": text, "css": style_text() if name in (VIEW, FORK_COMPARISON) else ""}
 
 
 @cache
