@@ -9,6 +9,7 @@ import pytest
 
 from k8slab.errors import K8sLabError
 from k8slab.grader.batch import grade_folder
+from k8slab.grader.mutation.run import Options, mutate_exercise
 from k8slab.grader.reports.result import read_all
 from tests.grader.submitting import EXERCISES, GOOD, ROOT, RUBRICS, notebook
 
@@ -60,6 +61,10 @@ def test_workers_elsewhere_give_the_same_grades(tmp_path, scheduler):
     assert [one["score"] for one in afar] == [6, 0, 0]
     assert "division by zero" in (tmp_path / "afar/executed/ben.ipynb").read_text()
     assert "ada" in (tmp_path / "afar/feedback/ada.html").read_text()
+    # Mutants are graded in this test too, because starting the cluster takes most of its time.
+    lines, options = [], Options(dask=scheduler, only=["change 5 to 4"])
+    assert mutate_exercise(EXERCISES / "how-many-masters", RUBRICS, lines.append, options) == 0
+    assert "1 tried, 1 killed" in lines[0]
 
 
 def _plain(out):

@@ -75,3 +75,25 @@ def test_a_check_that_no_wrong_solution_fails_gets_a_note(made, template):
     lines = []
     assert check_exercise(made / "exercises/slow-starter", made / "grading", lines.append, template) == 0
     assert any(line.startswith("note: no solution in wrong.yaml fails the check") for line in lines)
+
+
+@pytest.mark.parametrize("folder", ["grading", "exercises"])
+def test_a_check_that_crashes_on_the_reference_is_a_problem(made, template, folder):
+    for sample in (made / "grading/slow-starter").glob("*.yaml"):
+        sample.unlink()
+    path, lines = made / folder / "slow-starter/checks.py", []
+    path.write_text(path.read_text().replace("pod.status.phase", "pod.status.state"))
+    assert check_exercise(made / "exercises/slow-starter", made / "grading", lines.append, template) == 1
+    assert "crashes on reference: AttributeError" in lines[-1]
+
+
+def test_a_sample_replaces_exactly_one_place_of_the_reference(made):
+    (made / "grading/slow-starter/wrong.yaml").write_text("""
+once: {cells: {manifest: {replace: [nginx, httpd]}}, points: 0, told: x}
+twice: {cells: {manifest: {replace: [hello, bye]}}, points: 0, told: x}
+""")
+    once, twice = load_wrong(made / "grading/slow-starter")
+    notebook = json.loads((made / "exercises/slow-starter/exercise.ipynb").read_text())
+    assert "- name: hello\\n    image: httpd:1.29" in json.dumps(once.notebook(notebook))
+    with pytest.raises(K8sLabError, match="once in the cell manifest, not 2 times"):
+        twice.notebook(notebook)
