@@ -295,7 +295,7 @@ class Lab(Stage):
         namespace: str = "",
         system: bool = True,
         theme: str = "auto",
-        height: int = 640,
+        height: int | None = None,
         **options: Any,
     ) -> ClusterView | Display:
         """Show a live view of the cluster.
@@ -307,7 +307,7 @@ class Lab(Stage):
             namespace: Show only the Pods of this namespace.
             system: Whether to show Kubernetes' own Pods.
             theme: ``"auto"``, ``"light"`` or ``"dark"``.
-            height: The height in pixels above which the board scrolls.
+            height: The height in pixels above which the view scrolls. By default, it grows with its content.
             **options: Other traits of ``ClusterView``, such as ``selected="pod/web"``.
 
         Returns:
@@ -331,7 +331,7 @@ class Lab(Stage):
             return self._still(**options)
         return ClusterView(self, **options)
 
-    def _still(self, mode: str, height: int, **options: Any) -> Display:
+    def _still(self, mode: str, height: int | None, **options: Any) -> Display:
         from k8slab.views.interactive import INTERACTIVE, ViewInput, draw_mode
 
         with self.lock:

@@ -26,10 +26,11 @@ class Measurement:
         self._lab, self._workload = lab, workload
         self._began, self._revision = lab.clock.now, lab.history.revision
         self._lost_before = [load.result().lost for load in lab.cluster.senders.loads]
+        self._answered_before = [(load, _answered(load)) for load in lab.cluster.senders.loads]
         self._stopped = [load for load in lab.cluster.senders.loads if load.ended is not None]
         self._workloads_before = [one for kind in _WORKLOADS for one in lab.list(f"{kind.lower()}s.apps")]
 
-    def results(self, names: Sequence[str]) -> dict[str, float]:
+    def results(self, names: Sequence[str]) -> dict[str, float | None]:
         """Return the named results, or the default ones. Raises CommandError if there is nothing to measure."""
         if not self._loads and {"lost", "p99_ms"} & set(names):
             raise CommandError("there are no requests to measure: add a line such as `traffic svc/web rps=50`")
@@ -82,8 +83,11 @@ class Measurement:
     def _lost(self) -> int:
         return int(sum(load.result().lost for load in self._lab.cluster.senders.loads) - sum(self._lost_before))
 
-    def _p99_ms(self) -> float:
-        return float(round(self._loads[-1].result().percentiles(99)[0] / MILLISECOND, 1))
+    def _p99_ms(self) -> float | None:
+        load = self._loads[-1]
+        if _answered(load) == next((count for one, count in self._answered_before if one is load), 0):
+            return None
+        return float(round(load.result().percentiles(99)[0] / MILLISECOND, 1))
 
     def _min_ready(self) -> int:
         return int(min(count for _time, count in self._ready_over_time))
@@ -100,6 +104,10 @@ class Measurement:
             for change in self._lab.history.changes(self._revision)
             if getattr(change.after, "kind", "") == "Pod" and self._includes_pod(change.after)
         )
+
+
+def _answered(load: Any) -> int:
+    return int(sum(load.result().answered.values()))
 
 
 def _key(workload: Any) -> tuple[str, str, str]:

@@ -72,18 +72,6 @@ def wrap(text: str, width: float, size: float) -> list[str]:
     return [line.rstrip() for line in lines]
 
 
-def fit_name(text: str, width: float, size: float) -> str:
-    """Shorten a name in the middle, because its suffix distinguishes the objects of one controller.
-
-    >>> fit_name("Pod frontend-6d9f7c8b5d-x2x4z", 120, 12)
-    'Pod frontend…x2x4z'
-    """
-    if text_width(text, size) <= width:
-        return text
-    tail = text[-5:]
-    return fit(text[:-5] + "…", width - text_width(tail, size), size).removesuffix("…") + "…" + tail
-
-
 class Svg:
     """A builder of one SVG image. Colours are given by their names in ``views.theme``.
 

@@ -31,7 +31,7 @@ INTERACTIVE = ("map", "pod", "access", "reachability", "request-path")
 #: The modes for which the mirror of a real cluster has the data.
 MIRRORED = ("map", "pod")
 #: The fields of `ViewInput` that are text traits of the widget, and that a click may set.
-CHOICES = ("selected", "subject", "selector", "hide", "port", "request", "detail")
+CHOICES = ("selected", "subject", "selector", "hide", "port", "request", "detail", "zoom")
 
 
 @dataclass
@@ -57,6 +57,9 @@ class ViewInput:
     port: str = ""
     request: str = ""
     detail: str = ""
+    zoom: str = ""
+    #: The height in CSS pixels that a map has with ``zoom="fit"``.
+    height: int = 480
 
     @property
     def cluster(self) -> Cluster:

@@ -71,7 +71,7 @@ def sweep_text(runs: Sequence[Run]) -> str:
     names = _result_names(runs)
     has_errors = any(run.error is not None for run in runs)
     rows = [
-        [*run.setting.values(), *(_shown(run.results.get(name, "-")) for name in names), _error(run)] for run in runs
+        [*run.setting.values(), *(_shown(run.results.get(name)) for name in names), _error(run)] for run in runs
     ]
     return columns([[*runs[0].setting, *names, ERROR if has_errors else ""], *rows])
 
@@ -196,10 +196,12 @@ def _summary(group: Group, name: str) -> str:
     numbers = _numbers(group, name)
     if len(set(numbers)) > 1:
         return f"{_shown(fmean(numbers))} ({_shown(min(numbers))}–{_shown(max(numbers))})"
-    return " / ".join(dict.fromkeys(_shown(run.results.get(name, "-")) for run in group.values()))
+    return " / ".join(dict.fromkeys(_shown(run.results.get(name)) for run in group.values()))
 
 
 def _shown(value: Any) -> str:
+    if value is None:
+        return "-"
     if isinstance(value, bool) or not isinstance(value, int | float):
         return " ".join(str(value).split())[:80]
     return f"{value:,}" if isinstance(value, int) else "-" * (value < 0) + number(abs(value))

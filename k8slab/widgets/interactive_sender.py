@@ -34,6 +34,14 @@ class InteractiveSender:
         memory = self._memory.setdefault(mode if options else f"{mode} still", {})
         return draw_mode(mode, ViewInput(view.lab, past, memory=memory, **traits, **options))
 
+    def export(self, past: int | None) -> None:
+        """Send the SVG of the drawing that the front end shows, for a download."""
+        self._view.send({"k": "export", "svg": self._draw_live(past).svg})
+
+    def _draw_live(self, past: int | None) -> Display:
+        view = self._view
+        return self.draw(past, width=max(view.picture_width, 240), height=view.picture_height, is_live=True)
+
     def forget(self) -> None:
         """Make the next `update` send its drawing, because a new front end has none."""
         self._options, self._sent = None, None
@@ -44,7 +52,7 @@ class InteractiveSender:
         mode = view.mode
         if mode not in INTERACTIVE:
             return False
-        options = mode, past, view.picture_width, [getattr(view, name) for name in _TRAITS]
+        options = mode, past, view.picture_width, view.picture_height, [getattr(view, name) for name in _TRAITS]
         state = past is None and (
             cluster.clock.now,
             cluster.store.revision,
@@ -55,7 +63,7 @@ class InteractiveSender:
         if options == self._options and (state == self._state or began < self._due):
             return False
         self._options, self._state = options, state
-        html = self.draw(past, width=max(view.picture_width, 240), is_live=True).html
+        html = self._draw_live(past).html
         self._due = began + max(diagram_sender.PACE, 10 * (monotonic() - began))
         if (mode, html) == self._sent:
             return False

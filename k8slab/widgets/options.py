@@ -11,7 +11,7 @@ from k8slab.errors import K8sLabError
 from k8slab.views.interactive import CHOICES, INTERACTIVE
 
 #: The options of a view, each with its default.
-OPTIONS: dict[str, Any] = {"mode": "board", "namespace": "", "system": True, "theme": "auto", "height": 640}
+OPTIONS: dict[str, Any] = {"mode": "board", "namespace": "", "system": True, "theme": "auto", "height": None}
 OPTIONS |= dict.fromkeys(CHOICES, "")
 BOARD, TRAFFIC, OWNERS, CONTROL_PLANE = "board", "traffic", "owners", "control-plane"
 DIAGRAMS = (TRAFFIC, OWNERS, CONTROL_PLANE)
@@ -31,7 +31,7 @@ def checked(options: Mapping[str, Any]) -> dict[str, Any]:
         choices = {"theme": THEMES, "mode": MODES}.get(name, ())
         if choices and value not in choices:
             raise OptionError(f"{name} must be {', '.join(choices[:-1])} or {choices[-1]}, not {value!r}")
-        if name == "height" and (not isinstance(value, int) or value <= 0):
+        if name == "height" and value is not None and (not isinstance(value, int) or value <= 0):
             raise OptionError(f"height must be a number of pixels such as 640, not {value!r}")
         if name == "namespace" and not isinstance(value, str):
             raise OptionError(f"namespace must be a name such as 'default', not {value!r}")

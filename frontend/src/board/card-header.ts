@@ -93,6 +93,22 @@ export function shorten(text: string, room: number, width: (text: string) => num
   return shown;
 }
 
+/** Shorten a name. If another of `names` would look the same, show the words in which they differ. */
+export function shortenName(name: string, names: () => string[], room: number, width: (text: string) => number): string {
+  const shown = shorten(name, room, width);
+  if (shown === name) return name;
+  const [head, tail] = shown.split("…");
+  const alike = [...new Set(names())].filter((other) => other?.startsWith(head) && other.endsWith(tail));
+  if (alike.length < 2) return shown;
+  const split = (text: string) => text.split(/(?<=[-.])/);
+  const others = alike.map(split);
+  const own = split(name).map((word, at) => (others.every((words) => words[at] === word) ? "…" : word));
+  const words = own.join("").replace(/[-.]?…+/g, "…");
+  if (width(words) <= room) return words;
+  const first = [...name].findIndex((letter, at) => alike.some((other) => other[at] !== letter));
+  return shorten(`…${name.slice(first)}`, room, width);
+}
+
 /** Lays out one card from the top. What does not fit on a line moves to the next one, so nothing overlaps. */
 export class CardHeader {
   readonly labels: Label[] = [];
@@ -113,9 +129,11 @@ export class CardHeader {
     width: number,
     private measure: Measure,
     form: HeaderForm,
+    nodeNames: () => string[],
   ) {
     this.end = this.right = width - PAD;
-    this.word(node.name, "ink", TITLE, 600);
+    const name = shortenName(node.name, nodeNames, this.end - PAD, (text) => measure(text, TITLE, 600));
+    this.word(name, "ink", TITLE, 600);
     for (const [text, colour] of statusOf(node)) this.word(text, colour, 12, colour === "muted" ? 400 : 600);
     if (form === "detailed") {
       this.longMeters();

@@ -240,6 +240,7 @@ class Arranger {
   arrange(style: Style, scale: number, width: number, columns: number, spare: number): CardPlan {
     const { replica, measure, showTray } = this.content;
     const cards: Card[] = [];
+    const nodeNames = () => replica.list().map((node) => node.name);
     // Icons keep their cells, because hundreds of them would move whenever one Pod is deleted.
     const named = style.lod === CHIPS;
     const cellsOf = (node: ClusterNode) => (named ? (this.chips.get(node.slot) ?? 0) : node.own.slots.length);
@@ -252,7 +253,7 @@ class Arranger {
       const leastRows = inRow > 1 && style === STYLES[0] && scale === 1 && nodes.length <= inRow ? 3 : 1;
       for (let first = 0; first < nodes.length; first += inRow) {
         const row = nodes.slice(first, first + inRow);
-        const headers = row.map((node) => new CardHeader(node, w, measure, slim ? "slim" : style.header));
+        const headers = row.map((node) => new CardHeader(node, w, measure, slim ? "slim" : style.header, nodeNames));
         const top = Math.max(...headers.map((header) => header.top));
         const bottom = Math.max(...headers.map((header) => header.bottom));
         const cells = Math.max(...row.map(cellsOf));

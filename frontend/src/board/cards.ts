@@ -3,7 +3,7 @@
 import type { Painter } from "../../../k8slab/widgets/static/paint.js";
 import { POWERED_OFF, READY } from "../../../k8slab/widgets/static/replica.js";
 import { _, ngettext } from "../i18n";
-import { PAD, shorten } from "./card-header";
+import { PAD, shorten, shortenName } from "./card-header";
 import { BADGE_INSET, type Card, type CardPlan, CHIP_INSET, NAME_SIZE, NOT_SCHEDULED, statusText } from "./card-layout";
 import type { Cluster, Look, Rect } from "./types";
 
@@ -222,7 +222,8 @@ export class Cards {
     };
     const nameInk = isDeleted ? "muted" : "ink";
     const [name, app] = [replica.names[slot], replica.apps[slot]];
-    const shortApp = shorten(app, end - start, (text) => painter.measure(text, NAME_SIZE, 600));
+    const apps = () => [...this.pods.keys()].map((each) => replica.apps[each]);
+    const shortApp = shortenName(app, apps, end - start, (text) => painter.measure(text, NAME_SIZE, 600));
     const rest = plan.fullNames ? name.slice(app.length) : replica.suffix(slot);
     // The half pixel keeps a bold letter that overhangs, such as y, clear of the hyphen.
     write(shortApp, nameInk, NAME_SIZE, 600, plan.fullNames ? 0.5 : 5);

@@ -4,6 +4,7 @@ import { el } from "../../../k8slab/widgets/static/elements.js";
 import { _ } from "../i18n";
 import css from "./interactive.css";
 import { patchChildren } from "./patch";
+import scrolling from "./scrolling.css";
 
 export interface Drawing {
   mode: string;
@@ -33,7 +34,7 @@ export class Interactive {
   readonly element: HTMLElement = el(
     "section",
     { class: "k8slab-interactive", "aria-label": _("View"), tabindex: 0, hidden: true },
-    el("style", {}, css),
+    el("style", {}, css, scrolling),
     this.content,
   );
   private drawing: Drawing | null = null;
@@ -115,11 +116,13 @@ export class Interactive {
     return best.item;
   }
 
-  /** Scroll to the answer to the reader's latest choice. The notebook around the view stays where it is. */
+  /** Scroll to the answer to the reader's latest choice. The notebook scrolls only if the choice was made in this view. */
   private reveal(isNew: boolean): void {
     const answer = this.content.querySelector<HTMLElement>("[data-reveal]");
     const key = answer?.dataset.reveal ?? "";
-    if (answer && key !== this.revealed && !isNew) {
+    const isDue = answer && key !== this.revealed && !isNew;
+    if (isDue && this.element.matches(".is-unlimited:focus-within")) answer.scrollIntoView({ block: "nearest" });
+    else if (isDue) {
       const [inner, outer] = [answer.getBoundingClientRect(), this.element.getBoundingClientRect()];
       const distance = Math.min(Math.max(0, inner.bottom - outer.bottom + 8), inner.top - outer.top - 8);
       this.element.scrollTop += distance / (Number(this.element.style.zoom) || 1);

@@ -5,8 +5,8 @@ import { type Box, type Card, type Diagram, isSelectable, type Link } from "./mo
 
 /** Pixels: a gutter without tracks, the distance between tracks, and the most that a gutter's tracks may take. */
 const GUTTER = 22;
-const TRACK = 8;
-const MAX_TRACKS = 64;
+const TRACK = 11;
+const MAX_TRACKS = 77;
 const TYPICAL_GUTTER = 44;
 
 export interface Placed {

@@ -2,14 +2,14 @@
 
 import { svgEl } from "../../../k8slab/widgets/static/elements.js";
 import type { Layout, Placed } from "./cards";
+import { clientColours, isCall } from "./clients";
 import type { Link, Point } from "./model";
 
 /** Pixels: from a card's left edge to the line that connects a Service to its Pods, and the radius of corners. */
 const TRUNK = 11;
 const CORNER = 7;
 /** Lines attach within this many pixels from the top of a box. */
-const ATTACH = 30;
-const CLIENT_COLOURS = ["blue", "purple", "orange", "green", "grey", "yellow"];
+const ATTACH = 40;
 
 export type Routes = Map<Link, Point[]>;
 
@@ -81,9 +81,8 @@ function attach(box: Rect, share: number): number {
 }
 
 /** Return one SVG group for each route. Every client's lines have their own colour. */
-export function drawLines(routes: Routes, { tracks }: Layout): Map<Link, SVGElement> {
-  const isCall = (link: Link) => ["calls", "refers", "routes"].includes(link.kind);
-  const clients = [...new Set([...routes.keys()].filter(isCall).map((link) => link.source))];
+export function drawLines(routes: Routes, layout: Layout): Map<Link, SVGElement> {
+  const [{ tracks }, colours] = [layout, clientColours(layout)];
   const drawn = new Map<Link, SVGElement>();
   for (const [link, points] of routes) {
     const kind = tracks.has(link) ? link.kind : "member";
@@ -92,8 +91,10 @@ export function drawLines(routes: Routes, { tracks }: Layout): Map<Link, SVGElem
       "data-source": link.source,
       "data-target": link.target,
     });
-    const colour = CLIENT_COLOURS[clients.indexOf(link.source) % CLIENT_COLOURS.length];
-    if (isCall(link)) group.style.color = `var(--k8s-${colour}-line)`;
+    if (isCall(link)) {
+      group.style.color = colours.get(link.source) ?? "";
+      group.append(svgEl("circle", { cx: points[0][0], cy: points[0][1], r: 3.5 }));
+    }
     group.append(svgEl("path", { d: rounded(points) }));
     if (tracks.has(link)) group.append(svgEl("polygon", { points: arrowhead(points) }));
     drawn.set(link, group);

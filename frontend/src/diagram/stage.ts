@@ -3,8 +3,10 @@
 import { el, svgEl } from "../../../k8slab/widgets/static/elements.js";
 import { _ } from "../i18n";
 import { columnCount, type Layout, layOut } from "./cards";
+import { labelClients } from "./clients";
 import css from "./diagram.css";
 import { Dots, type Pace } from "./dots";
+import { failingList } from "./failing";
 import { legendOf, PROBES } from "./legend";
 import { drawLines, measure, type Routes, route } from "./lines";
 import { type Diagram, type Flight, type FlightMessage, isSelectable, type Link, type Point } from "./model";
@@ -21,6 +23,7 @@ const PROBE_KEYS: Record<string, string> = { r: "Readiness", l: "Liveness" };
 export class Stage {
   readonly element: HTMLElement;
   private readonly legend: HTMLElement = el("div", { class: "k8slab-key" });
+  private readonly failing: HTMLElement = el("div", { class: "k8slab-failing" });
   private readonly sections: HTMLElement = el("div", { role: "group" });
   private readonly lines: SVGElement = svgEl("g");
   private readonly canvas: HTMLElement;
@@ -45,7 +48,7 @@ export class Stage {
     const overlay = svgEl("svg", { class: "k8slab-overlay", "aria-hidden": "true" });
     overlay.append(this.lines, this.dots.element);
     this.canvas = el("div", { class: "k8slab-canvas" }, this.sections, overlay);
-    const main = el("div", { class: "k8slab-main" }, this.legend, this.canvas, this.note);
+    const main = el("div", { class: "k8slab-main" }, this.failing, this.legend, this.canvas, this.note);
     const body = el("div", { class: "k8slab-parts" }, main, this.aside);
     this.element = el("div", { class: "k8slab-diagram", hidden: true }, el("style", {}, css), body);
     this.element.addEventListener("pointerover", (event) => this.point(event));
@@ -120,9 +123,10 @@ export class Stage {
   }
 
   private build(diagram: Diagram, count: number): void {
-    const hadFocus = this.sections.matches(":focus-within");
+    const hadFocus = [this.sections, this.failing].some((part) => part.matches(":focus-within"));
     const before = this.layout.boxes;
     this.layout = layOut(diagram, count);
+    labelClients(this.layout);
     const names = [...this.layout.boxes.keys()].filter(isSelectable);
     for (const name of before.size ? names : []) {
       this.layout.boxes.get(name)?.element.classList.toggle("is-new", !before.has(name));
@@ -132,6 +136,11 @@ export class Stage {
     this.sections.append(...this.layout.sections);
     this.focus(names.includes(this.current) ? this.current : names[0], hadFocus, true);
     for (const section of old) section.remove();
+    const show = (name: string) => {
+      this.actions.select(name);
+      this.focus(name);
+    };
+    this.failing.replaceChildren(...failingList(diagram, show));
     this.legend.replaceChildren(...legendOf(this.mode, diagram, [...this.layout.tracks.keys()]));
   }
 

@@ -32,7 +32,7 @@ _CSS = """
 .k8s-rule{padding:1px 6px;border-left:3px solid var(--k8s-line)}
 .k8s-rule.k8s-granting{border-color:var(--k8s-green-line);
  background:color-mix(in srgb,var(--k8s-green) 12%,transparent)}
-.k8s-matrix{max-height:min(560px,75cqw)}
+[data-place=dock] & .k8s-matrix{max-height:min(560px,75cqw)}
 .k8s-tight>.k8s-controls{margin:4px 0}
 .k8s-overview{font-size:12px}
 .k8s-rules summary{margin:2px 0 0}

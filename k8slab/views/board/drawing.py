@@ -11,6 +11,7 @@ from k8slab.views.board.layout import CHIP, CHIP_GAP, GAP, HEAD, MARGIN, PAD, SM
 from k8slab.views.board.model import Board, NodeBox
 from k8slab.views.frame import Svg, fit, text_width
 from k8slab.views.icons import draw_icon
+from k8slab.views.short_names import shorten_name
 from k8slab.views.state import NODE_READY, RUNNING, STATES
 from k8slab.views.theme import Theme
 
@@ -134,7 +135,7 @@ def _draw_small(svg: Svg, node: NodeBox, layout: Layout, x: float, y: float) -> 
     ink = "vermillion-line" if down else "orange-line" if node.cordoned else "line"
     svg.rect(x, y, layout.card, SMALL, "card", ink, 6, "5 3" if down else "", 1, 1.5 if ink != "line" else 1)
     mark = "NotReady" if down else _("cordoned") if node.cordoned else ""
-    svg.text(x + 8, y + 20, fit(node.name, layout.card - 16, 11.5), 11.5, weight=600)
+    svg.text(x + 8, y + 20, shorten_name(node.name, layout.names, layout.card - 16, 11.5), 11.5, weight=600)
     svg.flow(
         x + 8,
         y + 35,
@@ -155,7 +156,7 @@ def _draw_head(svg: Svg, node: NodeBox, layout: Layout, x: float, y: float) -> N
     side = 0.0 if narrow else 1.1 * text_width(word, 11.5) + 8
     if side:
         svg.text(right, y + 25, word, 11.5, ink, 600 if ink != "muted" else 400, "end")
-    svg.text(x, y + 25, fit(node.name, (inner - side) / 1.12, 14), 14, weight=600)
+    svg.text(x, y + 25, shorten_name(node.name, layout.names, (inner - side) / 1.12, 14), 14, weight=600)
     taints = [_short_taint(taint) for taint in node.taints if not taint.startswith(_STATUS_TAINTS)]
     if narrow and ink != "muted":
         svg.text(x, y + 42, fit(word, inner, 11), 11, ink, 600)
@@ -215,10 +216,10 @@ def _draw_chips(
     for index, pod in enumerate(pods):
         row, column = divmod(index, columns)
         label = fit(layout.revisions.get(pod.revision, ""), width / 3, 11)
-        _draw_chip(svg, pod, label, x + column * (width + CHIP_GAP), y + row * (CHIP + CHIP_GAP), width)
+        _draw_chip(svg, pod, layout.names, label, x + column * (width + CHIP_GAP), y + row * (CHIP + CHIP_GAP), width)
 
 
-def _draw_chip(svg: Svg, pod: PodCell, label: str, x: float, y: float, width: float) -> None:
+def _draw_chip(svg: Svg, pod: PodCell, names: frozenset[str], label: str, x: float, y: float, width: float) -> None:
     state = STATES[pod.state]
     svg.open(_pod_title(pod))
     svg.rect(x, y, width, CHIP, state.fill, radius=5, opacity=0.13)
@@ -227,7 +228,7 @@ def _draw_chip(svg: Svg, pod: PodCell, label: str, x: float, y: float, width: fl
     if label:
         svg.text(x + width - 6, y + 16.5, label, 11, weight=600, anchor="end")
         room -= text_width(label, 11) + 8
-    name = fit(pod.app, room, 12)
+    name = shorten_name(pod.app, names, room, 12)
     # The suffix tells replicas apart, but the status of a Pod in trouble matters more.
     more = pod.reason if pod.state != RUNNING and pod.reason not in ("Running", "Pending") else pod.suffix
     space = room - text_width(name, 12) - 12

@@ -38,6 +38,8 @@ class Layout(NamedTuple):
     left_out: int
     #: The labels of the revisions that are being rolled out.
     revisions: dict[str, str]
+    #: The names of the nodes and workloads, which must stay distinct when they are shortened.
+    names: frozenset[str]
 
     @property
     def inner(self) -> float:
@@ -78,8 +80,9 @@ def plan(board: Board, width: float) -> Layout:
     columns = _even(len(nodes), columns)
     card = (width - 2 * MARGIN - GAP * (columns - 1)) / columns
     chip_columns = 1 if card < 280 or busiest <= 3 else max(1, int((card - 2 * PAD) // 128))
-    revisions = revision_labels(board.pods() if detail == "chips" else ())
-    return Layout(width, detail, columns, card, chip_columns, nodes, len(board.nodes) - len(nodes), revisions)
+    pods = list(board.pods()) if detail == "chips" else []
+    revisions, names = revision_labels(pods), frozenset((*(one.name for one in nodes), *(one.app for one in pods)))
+    return Layout(width, detail, columns, card, chip_columns, nodes, len(board.nodes) - len(nodes), revisions, names)
 
 
 def _even(number: int, columns: int) -> int:

@@ -5,8 +5,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from functools import cached_property
+from collections.abc import Callable, Iterator
+from functools import cached_property, partial
 from typing import Any
 
 from k8slab.diagnosis.findings import Finding
@@ -17,33 +17,28 @@ from k8slab.i18n import _
 from k8slab.views.diagnosis import CAUSE_CSS, prose
 from k8slab.views.display import Display
 from k8slab.views.frame import esc
-from k8slab.views.interactive import ViewInput, button, choose, field
-from k8slab.views.map import picture
+from k8slab.views.interactive import ViewInput, button, choose
+from k8slab.views.map import controls, picture
+from k8slab.views.map.export import map_svg
 from k8slab.views.map.highlight import Highlight, highlight, object_id
 from k8slab.views.map.kinds import layer_names
 from k8slab.views.map.layout import Geometry, Grid
-from k8slab.views.map.model import BROKEN, Map, Problem
+from k8slab.views.map.model import BROKEN, HEALTHY, Map, Problem
+from k8slab.views.map.zoom import zoomed
 from k8slab.views.panel import bold, div, line, panel, span
 
 #: The values of the trait ``detail`` that the map's own buttons set.
 _ASK, _ARRANGE = "problems", "arrange"
-_PADDING, _MAX_PROBLEMS = 4, 20
+_PADDING, _FIRST_PROBLEMS, _MAX_PROBLEMS = 4, 4, 20
 _CSS = f"""
 &{{overflow:visible}}
 .k8s-panel{{padding:8px {_PADDING}px;max-width:1100px;overflow-y:clip}}
-.k8s-controls{{flex-wrap:nowrap;gap:4px;padding-left:6px}}
-.k8s-controls label{{flex:0 1 280px;min-width:0;margin-right:auto;font-size:12px}}
-.k8s-controls input{{width:100%}}
-.k8s-controls input::placeholder{{font-style:italic}}
-.k8s-controls button[aria-pressed=true]{{border-color:var(--k8s-line);box-shadow:none}}
-.k8s-controls button[aria-pressed=false]{{--tint:var(--k8s-faint);text-decoration:line-through}}
-.k8s-controls button{{flex:none;font-size:12px;padding:0 6px;white-space:nowrap}}
-.k8s-controls .k8s-symbol{{margin:0;width:14px;height:14px}}
-.k8s-controls button span{{margin-left:4px}}
 .k8s-notes{{display:grid;gap:6px;margin:0 0 8px;padding:7px 10px;border:1px solid var(--k8s-line);border-radius:8px;
  background:var(--k8s-card);font-size:12px;line-height:1.4}}
-.k8s-map+.k8s-notes{{margin:8px 0 0}}
-.k8s-sticky{{position:sticky;bottom:0;max-height:max(112px,19vh);overflow-y:auto;box-shadow:0 0 10px var(--k8s-shadow)}}
+div+.k8s-notes{{margin:8px 0 0}}
+.k8s-sticky{{position:sticky;bottom:0;box-shadow:0 0 10px var(--k8s-shadow)}}
+[data-place=dock] & .k8s-sticky{{max-height:32vh;overflow-y:auto}}
+.k8s-viewport.k8s-scroll{{overflow-y:hidden}}
 .k8s-note{{display:flex;gap:8px;align-items:start}}
 .k8s-note>div{{flex:1;min-width:0}}
 .k8s-note>button,.k8s-note>.k8s-number{{flex:none}}
@@ -55,8 +50,13 @@ _CSS = f"""
 class MapDisplay(Display):
     """A picture of the map. Its ``text`` and ``graph`` are computed on first use, because a live view needs neither."""
 
-    def __init__(self, html: str, content: Map) -> None:
-        self.html, self._content, self._draw = html, content, None
+    def __init__(self, html: str, content: Map, export: Callable[[], str]) -> None:
+        self.html, self._content, self._export = html, content, export
+
+    @property
+    def svg(self) -> str:
+        """The map and its problems as a standalone SVG image."""
+        return self._export()
 
     @cached_property
     def text(self) -> str:  # type: ignore[override]
@@ -76,19 +76,25 @@ def draw(view: ViewInput) -> Display:
         raise K8sLabError(_("The namespace {name} does not exist.").format(name=view.namespace))
     content = Map(graph, view.namespace, findings=_findings(view), hidden=hidden)
     width = view.width - 2 * _PADDING
-    geometry = Geometry(_grid(view, content, width), content, width)
+    grid = _grid(view, content, width)
+    percent, geometry = zoomed(grid, content, view.zoom, width, view.height)
     lit = highlight(content, view.detail or view.selected, view.selector)
     causes = (card for card in content.cards.values() if 1 in card.problems and view.detail.startswith(_ASK))
     drawing = picture.picture(content, geometry, lit, view.is_live, revealed=lit.chosen or next(causes, None))
-    notes = _notes(view, content, lit, len(content.cards) - len(geometry.cards))
+    if percent != 100:
+        drawing = div("", drawing, style=f"zoom:{percent}%;min-width:{geometry.width * (percent > 100)}px")
+    drawing = div("viewport scroll" if percent > 100 else "viewport", drawing, data_key="viewport")
+    notes, rest = _notes(view, content, lit, geometry)
+    buttons = controls.controls(view, content, percent, _next_press(_ARRANGE, view.memory.get(_ARRANGE)))
     # In a live view the notes come last, so that the cards do not move when a problem appears.
-    parts = (_controls(view, hidden), drawing, notes) if view.is_live else (notes, drawing)
-    return MapDisplay(panel(*parts, css=CAUSE_CSS + picture.CSS + _CSS, theme=view.theme), content)
+    parts = (buttons, div("", drawing, notes)) if view.is_live else (notes, drawing)
+    html = panel(*parts, rest, css=CAUSE_CSS + picture.CSS + controls.CSS + _CSS, theme=view.theme)
+    return MapDisplay(html, content, partial(map_svg, content, grid, view.theme))
 
 
 def _hidden_layers(text: str) -> list[str]:
     hidden = text.replace(",", " ").split()
-    if unknown := [name for name in hidden if name not in layer_names()]:
+    if unknown := [name for name in hidden if name not in (*layer_names(), HEALTHY)]:
         message = _("The map has no layer {name}. Its layers are {names}.")
         raise K8sLabError(message.format(name=unknown[0], names=", ".join(layer_names())))
     return hidden
@@ -126,45 +132,29 @@ def _grid(view: ViewInput, content: Map, width: int) -> Grid:
     return grid
 
 
-def _controls(view: ViewInput, hidden: list[str]) -> str:
-    def with_icon(icon: str, name: str, pressed: bool | None, **traits: str) -> str:
-        label = span("", name) if view.width >= 960 else ""
-        attributes = f'<button class="k8s-{icon}" title="{esc(name)}" aria-label="{esc(name)}"'
-        html = button("", pressed, **traits).replace("<button", attributes, 1)
-        return html.replace("></button>", f">{picture.symbol(icon)}{label}</button>")
-
-    def toggled(layer: str) -> str:
-        return ",".join(one for one in layer_names() if (one in hidden) != (one == layer))
-
-    return view.controls(
-        field(_("Selector"), "selector", view.selector, "key=value"),
-        *(with_icon(layer, name, layer not in hidden, hide=toggled(layer)) for layer, name in layer_names().items()),
-        with_icon("arrange", _("Rearrange"), None, detail=_next_press(_ARRANGE, view.memory.get(_ARRANGE))),
-    )
-
-
-def _notes(view: ViewInput, content: Map, lit: Highlight, omitted: int) -> str:
-    """Return the box of explanations: the highlight first, and then the problems."""
+def _notes(view: ViewInput, content: Map, lit: Highlight, geometry: Geometry) -> tuple[str, str]:
+    """Return two boxes of explanations: the highlight with the first problems, and the other problems."""
     parts = [_about(view, lit)] if lit.chosen or lit.text else []
     numbered = list(enumerate(content.problems, 1))
     numbered.sort(key=lambda pair: not (lit.chosen and pair[0] in lit.chosen.problems))
-    parts += [_problem(view, number, problem) for number, problem in numbered[:_MAX_PROBLEMS]]
+    problems = [_problem(view, number, problem) for number, problem in numbered[:_MAX_PROBLEMS]]
+    parts, rest = parts + problems[:_FIRST_PROBLEMS], problems[_FIRST_PROBLEMS:]
+    if rest:
+        parts.append(line("bad", _("More problems below: {count}.").format(count=len(numbered) - _FIRST_PROBLEMS)))
     if more := len(numbered[_MAX_PROBLEMS:]):
-        parts.append(line("muted", _("Further problems: {count}. The text version has all.").format(count=more)))
+        rest.append(line("muted", _("Further problems: {count}. The text version has all.").format(count=more)))
     if any(card.is_affected and not card.problems for card in content.cards.values()):
         parts.append(div("note", span("border", ""), line("muted", _("Amber border: affected by a problem above."))))
-    if omitted:
-        text = _("Objects that are not drawn: {count}. Choose a namespace, or switch layers off.")
-        parts.append(line("muted", text.format(count=f"{omitted:,}")))
-    if not content.cards:
+    parts += [line("muted", text) for text in picture.omissions(content, geometry)]
+    if not content.cards and not content.filtered:
         parts.append(line("muted", _empty()))
     elif view.is_live and view.policy.counts and not content.shows_problems:
         ask = button(_("Show problems"), detail=view.memory[_ASK])
         parts.append(div("note", line("muted", _("This diagnosis counts as a hint.")), ask))
     # The box stays in sight while the map scrolls, unless an object's details leave too little room.
-    if view.is_live and not view.selected and parts:
-        return div("notes sticky", *parts, data_key="notes", tabindex=0, role="group", aria_label=_("Explanations"))
-    return div("notes", *parts, data_key="notes") if parts else ""
+    classes = "notes sticky" if view.is_live and not view.selected else "notes"
+    first = div(classes, *parts, data_key="notes", tabindex=0, role="group", aria_label=_("Explanations"))
+    return first if parts else "", div("notes", *rest) if rest else ""
 
 
 def _about(view: ViewInput, lit: Highlight) -> str:
@@ -202,5 +192,5 @@ def _text_lines(content: Map) -> Iterator[str]:
         yield "  " + "  ".join(filter(None, (str(card.key), card.status, picture.trouble(card))))
         yield from targets.get(card.key, ())
     yield from (f"{number}. {one.key}: {one.text}" for number, one in enumerate(content.problems, 1))
-    if not content.cards:
+    if not content.cards and not content.filtered:
         yield _empty()

@@ -41,6 +41,15 @@ LOOKS = {
     "PersistentVolume": Look("storage", VOLUME, "storage", "PV"),
     "StorageClass": Look("storage", VOLUME, "class"),
 }
+#: The colour of each layer's icons.
+TINTS = {
+    "routing": "purple-line",
+    "services": "accent",
+    "config": "yellow-line",
+    "storage": "green-line",
+    "policies": "orange-line",
+    "custom": "sky-line",
+}
 #: Outlines in a 16 by 16 box.
 ICONS = {
     "workload": "M8 1.5l5.6 3.2v6.6L8 14.5l-5.6-3.2V4.7zM2.4 4.7L8 8l5.6-3.3M8 8v6.5",
@@ -57,6 +66,7 @@ ICONS = {
     "class": "M8 2l6.5 3.5L8 9 1.5 5.5zM1.5 10L8 13.5l6.5-3.5",
     "custom": "M8 1.5L14.5 8 8 14.5 1.5 8zM8 6v4M6 8h4",
     "arrange": "M2 2h5v5H2zM9 2h5v5H9zM2 9h5v5H2zM9 9h5v5H9z",
+    "download": "M8 2v8M4.5 6.5L8 10l3.5-3.5M2.5 13.5h11",
     "other": "M2.5 3h11v10h-11zM2.5 8h11M5 5.5h.01M5 10.5h.01",
 }
 
@@ -152,12 +162,15 @@ def rules(obj: Any) -> list[str]:
 def _service(obj: Any) -> str:
     if obj.spec.type == "ExternalName":
         return f"→ {obj.spec.externalName}"
-    ports = ", ".join(
-        f"{one.port}" if one.targetPort in (None, one.port) else f"{one.port}→{one.targetPort}"
-        for one in obj.spec.ports or ()
-    )
+    ports = ", ".join(map(_port, obj.spec.ports or ()))
     kind = "headless" if obj.spec.clusterIP == "None" else "" if obj.spec.type == "ClusterIP" else obj.spec.type
     return f"{kind} {ports}".strip() if kind or not ports else _("port {ports}").format(ports=ports)
+
+
+def _port(port: Any) -> str:
+    """Format a Service's port as kubectl does (``port:nodePort``), followed by its target port if that differs."""
+    text = f"{port.port}:{port.nodePort}" if port.nodePort else str(port.port)
+    return text if port.targetPort in (None, port.port) else f"{text}→{port.targetPort}"
 
 
 def _policy(obj: Any) -> str:

@@ -22,6 +22,10 @@ GAP, MARGIN, HEADING = 12, 14, 28
 _MAX_EMPTY_ROWS = 2
 #: The map draws at most this many cards.
 MAX_CARDS = 400
+#: A map with more cards may not fit on a screen, so its layout starts with the broken ones.
+_FEW_CARDS = 12
+#: Pixels: the narrowest card with two lines of text, the gutter between such cards, and the gap between groups.
+_ROOMY, _GUTTER, _GROUP_GAP = 200, 40, 8
 Group = tuple[str, str]
 Point = tuple[float, float]
 
@@ -58,6 +62,9 @@ class Grid:
 
     def __init__(self, content: Map, width: int) -> None:
         self.columns = _columns(content, 3 + (width >= _FOUR_COLUMNS) + (width >= _FIVE_COLUMNS))
+        self.weights = [1.25 if column == WORKLOAD else 1 for column in self.columns]
+        #: The width in pixels from which the cards have two lines of text.
+        self.roomy_width = int(_ROOMY * sum(self.weights)) + _GUTTER * len(self.columns)
         self.groups: list[Group] = []
         self._remembered: dict[Key, Cell] = {}
 
@@ -65,7 +72,9 @@ class Grid:
         """Return the cell of each card that is drawn. New cards get free cells near their neighbours."""
         cards = _drawn(content)
         known = [card.group for card in cards.values() if card.group[0]]
-        self.groups += sorted(dict.fromkeys(one for one in known if one not in self.groups), key=_default_first)
+        broken = content.broken & cards.keys() if len(cards) > _FEW_CARDS else set()
+        urgent = {cards[key].group for key in broken}
+        self.groups += sorted({*known} - {*self.groups}, key=lambda one: (one not in urgent, _default_first(one)))
         self._cards, self._cells, self._taken = cards, dict[Key, Cell](), set[Cell]()
         self._sources, self._targets = defaultdict[Key, list[Key]](list), defaultdict[Key, list[Key]](list)
         for source, target in content.links:
@@ -78,7 +87,7 @@ class Grid:
         for key, cell in reversed(self._remembered.items()):
             if key in cards and cell.group == self._group[key] and cell not in self._taken:
                 self._put(key, cell)
-        for key in self._order():
+        for key in sorted(self._order(), key=lambda key: key not in broken):
             if key not in self._cells:
                 self._place_band(key)
         # The cells of absent cards are kept, so that the cards return there when the timeline moves.
@@ -175,21 +184,26 @@ class Geometry:
 
     Attributes:
         is_roomy: Whether the cards are wide enough for two lines of text instead of three.
+        links: The links between the cards that are drawn.
     """
 
-    def __init__(self, grid: Grid, content: Map, width: int) -> None:
+    def __init__(self, grid: Grid, content: Map, width: int, panes: int = 1) -> None:
         self.cells, self.width, self._columns = grid.place(content), width, grid.columns
+        self.links = [
+            link for link in content.links.values() if link.source in self.cells and link.target in self.cells
+        ]
+        width = (width + _GROUP_GAP) // panes - _GROUP_GAP
         self._taken = set(self.cells.values())
-        self._gutter = 24 if width < _FOUR_COLUMNS else 40
-        weights = [1.25 if column == WORKLOAD else 1 for column in grid.columns]
+        self._gutter = 24 if width < _FOUR_COLUMNS else _GUTTER
+        weights = grid.weights
         unit = min((width - 2 * MARGIN - self._gutter * (len(weights) - 1)) / sum(weights), 340)
-        self.is_roomy = unit >= 200
+        self.is_roomy = unit >= _ROOMY
         height = 42 if self.is_roomy else 54
         spans, x = {}, float(MARGIN)
         for column, weight in zip(grid.columns, weights, strict=True):
             spans[column], x = (x, unit * weight), x + unit * weight + self._gutter
         self.cards: dict[Key, Rect] = {}
-        self.groups: dict[Group, Rect] = {}
+        self.groups: list[tuple[Group, Rect]] = []
         has_volumes = width >= _FOUR_COLUMNS and any(cell.column == VOLUME for cell in self.cells.values())
         y, right = 0.0, spans[VOLUME][0] - MARGIN - 8 if has_volumes else width
         for group in dict.fromkeys((*grid.groups, ("", ""))):
@@ -202,11 +216,34 @@ class Geometry:
             for key, cell in members.items():
                 self.cards[key] = Rect(spans[cell.column][0], rows[cell.row], spans[cell.column][1], height)
             if members:
-                self.groups[group], y = Rect(0, top, right, y - top), y + 8
-        self.height = max(y - 8, 0)
+                self.groups.append((group, Rect(0, top, right, y - top)))
+                y += _GROUP_GAP
+        self.height = max(y - _GROUP_GAP, 0)
         if has_volumes:
-            self.groups["", ""] = Rect(right + 8, 0, width - right - 8, self.height)
+            self.groups = [one for one in self.groups if one[0] != ("", "")]
+            self.groups.append((("", ""), Rect(right + 8, 0, width - right - 8, self.height)))
+        if panes > 1 and self.cards:
+            self._wrap(panes, width + _GROUP_GAP)
         self._lanes: dict[float, list[tuple[Key, int, float, float]]] = defaultdict(list)
+
+    def _wrap(self, panes: int, step: int) -> None:
+        """Cut the map between rows that no link joins, and put the parts side by side, ``step`` pixels apart."""
+        joined = {tuple(sorted(self.cards[key].y for key in link[:2])) for link in self.links}
+        rows = sorted({box.y for box in self.cards.values()})
+        free = [y for y in rows if not any(top < y <= bottom for top, bottom in joined)]
+        wanted = (HEADING + (self.height - HEADING) * pane / panes for pane in range(panes))
+        cuts = sorted({free[0], *(min((abs(y - ideal), y) for y in free)[1] for ideal in wanted)})
+        cards, groups, self.groups = dict(self.cards), self.groups, []
+        for pane, (start, end) in enumerate(pairwise((*cuts, self.height))):
+            right, up = pane * step, start - HEADING
+            for key, box in cards.items():
+                if start <= box.y < end:
+                    self.cards[key] = box._replace(x=box.x + right, y=box.y - up)
+            for group, box in groups:
+                top, bottom = max(box.y, up), min(box.y + box.height, end)
+                if bottom - top > HEADING:
+                    self.groups.append((group, Rect(box.x + right, top - up, box.width, bottom - top)))
+        self.height = max(box.y + box.height for _group, box in self.groups)
 
     def route(self, link: Link) -> list[Point]:
         """Return the corners of a link's line, which runs only in the gaps between cards."""

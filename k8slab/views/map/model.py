@@ -22,6 +22,8 @@ from k8slab.views.state import is_ready
 WORKING, IDLE, BROKEN = "", "idle", "broken"
 #: The kind of a card that stands for several Pods without a workload, or for those that a selector does not find.
 PODS = "Pods"
+#: The value of ``hide`` that leaves out the objects that no problem concerns.
+HEALTHY = "healthy"
 #: A namespace with more Pods that have no workload gets one card for each set of labels.
 MAX_SINGLE_PODS = 12
 
@@ -70,7 +72,7 @@ class Map:
         graph: The cluster's objects.
         namespace: The namespace, or "" for all except those of Kubernetes itself.
         findings: The diagnosis. With None, as in an exam, nothing is marked as broken.
-        hidden: The layers that are switched off.
+        hidden: The layers that are switched off, and `HEALTHY` for the problems filter.
     """
 
     def __init__(
@@ -93,6 +95,19 @@ class Map:
         self._add_problems(findings or [])
         self._arrange_routing()
         self.cards = {key: card for key, card in self.cards.items() if card.look.layer not in hidden}
+        causes = {key for key, card in self.cards.items() if card.problems or card.is_missing}
+        #: The cards that cause a problem, and their neighbours.
+        self.broken = causes.union(*(ends for ends in self.links if causes.intersection(ends)))
+        #: The names of each kind, which must stay distinct when they are shortened.
+        self.names = {
+            kind: frozenset(key.name for key in self.cards if key.kind == kind)
+            for kind in {key.kind for key in self.cards}
+        }
+        total = len(self.cards)
+        if HEALTHY in hidden and self.shows_problems:
+            self.cards = {key: card for key, card in self.cards.items() if key in self.broken or _is_unhealthy(card)}
+        #: The number of cards that the problems filter leaves out.
+        self.filtered = total - len(self.cards)
         self.links = {ends: link for ends, link in self.links.items() if all(end in self.cards for end in ends)}
 
     def card_of(self, key: Key) -> Card | None:
@@ -283,6 +298,11 @@ def _explanation(graph: Graph, finding: Finding) -> str:
     data = data_of(graph.objects.get(finding.key)) if finding.key.kind == "Secret" else {}
     value = data.get(finding.field.removeprefix("data."), "")
     return re.sub(r"`([^`:]+)[^`]*`", lambda quoted: "`***`" if quoted[1] in value else quoted[0], text)
+
+
+def _is_unhealthy(card: Card) -> bool:
+    """Check whether a problem affects a card, or a Pod of it is not ready. The past has no diagnosis to say so."""
+    return card.is_affected or any(not is_ready(pod) and pod.status.phase != "Succeeded" for pod in card.pods)
 
 
 def _is_drawn(obj: Any) -> bool:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
+from collections.abc import Iterator
 from itertools import pairwise
 from math import dist
 from typing import Any
@@ -15,13 +16,15 @@ from k8slab.views.frame import Svg, esc, text_width
 from k8slab.views.icons import draw_icon
 from k8slab.views.interactive import choose
 from k8slab.views.map.highlight import Highlight, object_id
-from k8slab.views.map.kinds import ICONS, WORKLOAD
+from k8slab.views.map.kinds import ICONS, TINTS, WORKLOAD
 from k8slab.views.map.layout import Geometry, Group, Point, Rect
 from k8slab.views.map.model import BROKEN, PODS, Card, Link, Map
 from k8slab.views.panel import div, line, span
+from k8slab.views.short_names import shorten_name
 from k8slab.views.state import RUNNING, STATES, SUCCEEDED, pod_state
 from k8slab.views.theme import MONO
 
+_TINTS = "".join(f".k8s-{layer}{{--tint:var(--k8s-{colour})}}" for layer, colour in TINTS.items())
 CSS = f"""
 .k8s-map{{position:relative;font-size:11px;line-height:15px;white-space:nowrap}}
 .k8s-map>*{{position:absolute}}
@@ -30,9 +33,8 @@ CSS = f"""
 .k8s-group b{{color:var(--k8s-ink);font-size:12px}}
 .k8s-lines{{left:0;top:0;width:100%;fill:none;stroke-width:1.4;stroke-linejoin:round;
  stroke-linecap:round;pointer-events:none}}
-.k8s-lines g{{stroke:var(--tint,var(--k8s-faint))}}
 .k8s-lines .k8s-idle{{stroke-dasharray:1 4}}
-.k8s-lines .k8s-lit{{stroke:var(--tint,var(--k8s-muted));stroke-width:2.4}}
+.k8s-lines .k8s-lit{{stroke-width:2.4}}
 .k8s-lines .k8s-broken{{stroke:var(--k8s-vermillion-line);stroke-width:2;stroke-dasharray:4 4}}
 .k8s-lines path+path{{stroke-dasharray:none}}
 .k8s-lines .k8s-dim{{opacity:.25}}
@@ -49,12 +51,7 @@ CSS = f"""
 .k8s-roomy .k8s-name{{margin-right:var(--pods,0)}}
 .k8s-symbol{{width:13px;height:13px;margin-right:4px;vertical-align:-2px;fill:none;stroke:var(--tint,currentColor);
  stroke-width:1.5;stroke-linecap:round;stroke-linejoin:round}}
-.k8s-routing{{--tint:var(--k8s-purple-line)}}
-.k8s-services{{--tint:var(--k8s-accent)}}
-.k8s-config .k8s-symbol{{--tint:var(--k8s-yellow-line)}}
-.k8s-storage{{--tint:var(--k8s-green-line)}}
-.k8s-policies .k8s-symbol{{--tint:var(--k8s-orange-line)}}
-.k8s-custom{{--tint:var(--k8s-sky-line)}}
+{_TINTS}
 .k8s-main>.k8s-face{{border-color:var(--k8s-faint)}}
 .k8s-unscoped>.k8s-face{{border-style:double;border-width:3px;padding:0 5px}}
 .k8s-affected>.k8s-face{{border-color:var(--k8s-orange-line)}}
@@ -93,23 +90,32 @@ _WORD_BOUNDARY = re.compile(r"(?<=[a-z:])(?=[A-Z])")
 
 def picture(content: Map, geometry: Geometry, lit: Highlight, is_live: bool, revealed: Card | None) -> str:
     """Return the map's groups, lines and cards. A live view scrolls to the card ``revealed``."""
-    links = [link for link in content.links.values() if link.source in geometry.cards and link.target in geometry.cards]
+    links = list(geometry.links)
     routes = {link: geometry.route(link) for link in links}
     # Broken and highlighted lines are drawn last, so that others do not cover them.
     links.sort(key=lambda link: (link.state == BROKEN, _light(lit, link.source, link.target) == "lit"))
-    lines = "".join(_line(link, routes[link], _layer(content, link), _light(lit, *link[:2])) for link in links)
+    lines = "".join(_line(link, routes[link], line_colour(content, link), _light(lit, *link[:2])) for link in links)
     height = round(geometry.height)
     cards = sorted(geometry.cards.items(), key=lambda item: (item[1].y, item[1].x))
     return div(
         "map roomy" if geometry.is_roomy else "map",
-        *(_group(group, _position(box, geometry)) for group, box in geometry.groups.items()),
+        *(_group(group, _position(box, geometry)) for group, box in geometry.groups),
         f'<svg class="k8s-lines" data-key="lines" height="{height}" viewBox="0 0 {geometry.width} {height}" '
         f'preserveAspectRatio="none" aria-hidden="true">{lines}</svg>',
-        *(_card(content.cards[key], box, geometry, lit, is_live) for key, box in cards),
+        *(_card(content.cards[key], content.names[key.kind], box, geometry, lit, is_live) for key, box in cards),
         _scroll_target(revealed.key, geometry) if revealed and revealed.key in geometry.cards else "",
         style=f"height:{height}px",
         data_key="map",
     )
+
+
+def omissions(content: Map, geometry: Geometry) -> Iterator[str]:
+    """Yield a sentence for each reason why objects are not drawn."""
+    if content.filtered:
+        yield _("Objects without a problem are hidden: {count}.").format(count=f"{content.filtered:,}")
+    if omitted := len(content.cards) - len(geometry.cards):
+        text = _("Objects that are not drawn: {count}. Choose a namespace, or switch layers off.")
+        yield text.format(count=f"{omitted:,}")
 
 
 def symbol(name: str) -> str:
@@ -154,13 +160,15 @@ def _light(lit: Highlight, *keys: Key) -> str:
     return "dim" if not lit.cards.issuperset(keys) else "lit" if lit.chosen else ""
 
 
-def _layer(content: Map, link: Link) -> str:
-    """Return the layer whose colour a line has."""
-    return "storage" if content.cards[link.target].look.layer == "storage" else content.cards[link.source].look.layer
+def line_colour(content: Map, link: Link) -> str:
+    """Return the colour of a link that is not broken. Only traffic, storage and custom resources have their own."""
+    source, target = (content.cards[key].look.layer for key in link[:2])
+    layer = target if target == "storage" else source
+    return "faint" if layer in ("", "config", "policies") else TINTS[layer]
 
 
-def _line(link: Link, points: list[Point], layer: str, light: str) -> str:
-    """Return a line with rounded corners. It ends in an arrow, or in a cross if the reference is broken."""
+def line_paths(link: Link, points: list[Point]) -> tuple[str, str]:
+    """Return the SVG paths of a line with rounded corners and of its end: an arrow, or a cross if it is broken."""
     path = "M{:.0f} {:.0f}".format(*points[0])
     for (before, corner), (_corner, after) in pairwise(pairwise(points)):
         start, end = (_towards(corner, other, min(_CORNER, dist(corner, other) / 2)) for other in (before, after))
@@ -171,8 +179,13 @@ def _line(link: Link, points: list[Point], layer: str, light: str) -> str:
         head = f"M{x - 3.5:.1f} {y - 3.5:.1f}l7 7m-7 0l7-7"
     else:
         head = f"M{x + dx - dy:.1f} {y + dy - dx:.1f}L{x:.1f} {y:.1f}l{dx + dy:.1f} {dy + dx:.1f}"
-    classes = " ".join(f"k8s-{name}" for name in (layer, link.state, light) if name)
-    return f'<g class="{classes}"><path d="{path}L{x:.1f} {y:.1f}"/><path d="{head}"/></g>'
+    return f"{path}L{x:.1f} {y:.1f}", head
+
+
+def _line(link: Link, points: list[Point], colour: str, light: str) -> str:
+    classes = " ".join(f"k8s-{name}" for name in (link.state, light) if name)
+    paths = "".join(f'<path d="{path}"/>' for path in line_paths(link, points))
+    return f'<g class="{classes}" stroke="var(--k8s-{colour})">{paths}</g>'
 
 
 def _towards(start: Point, end: Point, length: float) -> Point:
@@ -180,9 +193,12 @@ def _towards(start: Point, end: Point, length: float) -> Point:
     return start[0] + (end[0] - start[0]) * share, start[1] + (end[1] - start[1]) * share
 
 
-def _card(card: Card, box: Rect, geometry: Geometry, lit: Highlight, is_live: bool) -> str:
+def _card(card: Card, names: frozenset[str], box: Rect, geometry: Geometry, lit: Highlight, is_live: bool) -> str:
     key, word = card.key, trouble(card)
     status = (word or pod_state(card.obj)[1]) if key.kind == "Pod" and card.obj else card.status
+    # A Service's ports matter more than its type if there is no room for both.
+    if key.kind == "Service" and text_width(status, 11.4) > box.width - 16 - 66 * geometry.is_roomy:
+        status = status.removeprefix("NodePort ").removeprefix("LoadBalancer ")
     if word and key.kind != "Pod":
         status = f"{status} · {word}" if geometry.is_roomy else word
     # The icons share a line with the name on a roomy card, and otherwise with the status.
@@ -212,7 +228,8 @@ def _card(card: Card, box: Rect, geometry: Geometry, lit: Highlight, is_live: bo
     title = "\n".join(filter(None, (f"{key.kind} {key.name}", card.status, word, scope, labels)))
     action = choose(detail="" if card is lit.chosen else object_id(key), selector="") if is_live else ""
     has_two_lines = geometry.is_roomy and not is_stacked
-    is_long = text_width(key.name, 13.2) > box.width - 16 - width * has_two_lines
+    name_room = box.width - 16 - width * has_two_lines
+    is_long = text_width(key.name, 13.8) > name_room
     kind_room = box.width - 16 - (text_width(status, 11) + 8) * has_two_lines
     text = esc("" if pods and is_cramped else status)
     # On the narrowest cards, whole words would need a third line.
@@ -220,7 +237,7 @@ def _card(card: Card, box: Rect, geometry: Geometry, lit: Highlight, is_live: bo
         text = _WORD_BOUNDARY.sub("<wbr>", text)
     face = (
         _kind(card, kind_room - width if is_stacked else max(kind_room, 90))
-        + line("name long" if is_long else "name", key.name)
+        + line("name long" if is_long else "name", shorten_name(key.name, names, name_room, 11.4))
         + div("status", text)
     )
     return div(

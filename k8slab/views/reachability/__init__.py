@@ -19,11 +19,12 @@ from k8slab.sim.clock import SECOND
 from k8slab.views import matrix
 from k8slab.views.diagram.traffic import named_services
 from k8slab.views.display import Display
-from k8slab.views.frame import columns, details, esc, fit_name, text_width
+from k8slab.views.frame import columns, details, esc, text_width
 from k8slab.views.interactive import ViewInput, field, menu
 from k8slab.views.matrix import Mark, tone
 from k8slab.views.packet import journey_html, journey_text
 from k8slab.views.panel import bold, div, line, panel, span
+from k8slab.views.short_names import shorten_name
 
 #: The matrix has at most this many clients, and this many ports of workloads and of Services.
 MAX_ROWS, MAX_COLUMNS = 20, 24
@@ -229,14 +230,15 @@ def _table(
     titles = [label.removeprefix("svc/") if one.service else label for one, label in zip(heads, labels, strict=True)]
     parts = [title.rpartition(":") if ":" in title else (title, "", "") for title in titles]
     room = view.width if view.width < matrix.NARROW else view.width - 380
-    short = {one.key: fit_name(names[one.key], room / 4, 12) for one in rows}
+    peers = frozenset(names.values())
+    short = {one.key: shorten_name(names[one.key], peers, room / 4, 12) for one in rows}
     size = min(72, (room - max(75, *(text_width(name, 12) for name in short.values())) - 70) / len(heads))
     if max(text_width(name, 12) for name, _colon, _port in parts[:-1]) <= size:
         top = [esc(name) + line("muted", port) for name, _colon, port in parts]
     else:
         size = min(max(size, 20), 40)
         top = [
-            div("upright", esc(fit_name(name, room / 5, 12)), span("muted", colon + port))
+            div("upright", esc(shorten_name(name, peers, room / 5, 12)), span("muted", colon + port), title=name)
             for name, colon, port in parts
         ]
     body = []

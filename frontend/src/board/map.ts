@@ -1,0 +1,52 @@
+// The parts of the map that need the browser: the height for "Fit", and the download of its SVG.
+
+import type { AnyModel } from "@anywidget/types";
+
+/** Pixels: smaller changes of the height are ignored, so that resizing causes few drawings. */
+const STEP = 10;
+const MIN_HEIGHT = 160;
+
+export class MapTools {
+  private reportedHeight = 0;
+  private isExporting = false;
+
+  constructor(
+    private readonly model: AnyModel,
+    private readonly element: HTMLElement,
+    signal: AbortSignal,
+  ) {
+    element.addEventListener("click", (event) => {
+      if (!(event.target as Element).closest("[data-export]")) return;
+      this.isExporting = true;
+      model.send({ k: "export" });
+    });
+    // Every view of the model gets the answer, and only the one that asked saves it.
+    const receive = (message: { k: string; svg: string }) => {
+      if (message.k !== "export" || !this.isExporting) return;
+      this.isExporting = false;
+      download(message.svg);
+    };
+    model.on("msg:custom", receive);
+    signal.addEventListener("abort", () => model.off("msg:custom", receive));
+  }
+
+  /** Tell the kernel how much of a height the controls and the problems leave for the cards. */
+  reportHeight(available: number): void {
+    if (!this.element.querySelector(".k8s-map")) return;
+    // The explanation of a clicked card must not change the zoom under the pointer.
+    if (this.reportedHeight && this.element.querySelector(".k8s-chosen")) return;
+    const around = [".k8s-controls", ".k8s-notes"].map((part) => this.element.querySelector<HTMLElement>(part));
+    const free = around.reduce((rest, part) => rest - (part?.offsetHeight ?? 0) - 16, available);
+    const height = Math.max(MIN_HEIGHT, Math.floor(free / STEP) * STEP);
+    if (height === this.reportedHeight) return;
+    this.reportedHeight = height;
+    this.model.set("picture_height", height);
+    this.model.save_changes();
+  }
+}
+
+function download(svg: string): void {
+  const href = URL.createObjectURL(new Blob([svg], { type: "image/svg+xml" }));
+  Object.assign(document.createElement("a"), { href, download: "map.svg" }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60_000);
+}
