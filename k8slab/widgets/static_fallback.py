@@ -18,8 +18,15 @@ QUIET = 2.0
 #: It applies to the whole page, so it names its own picture: questions and sweeps have such pictures too.
 _CSS = (
     ".jp-OutputArea-child:has([%s])+"
-    ".jp-OutputArea-child:not(:has(:is(.k8slab-view,.k8slab-members,.k8slab-terminal,.k8slab-dock-note):not([hidden]))){display:none}"
+    ".jp-OutputArea-child:not(:has(:is(.k8slab-view,.k8slab-members,.k8slab-terminal,.k8slab-dock-note,"
+    ".k8slab-sweep,.k8slab-question):not([hidden]))){display:none}"
 )
+
+
+def saved_picture(html: str, model_id: str) -> str:
+    """Mark HTML as the still picture of the widget in the next output. The page shows only one of the two."""
+    marker = f'data-k8slab-kept="{model_id}"'
+    return f"<div {marker}><style>{_CSS % marker}</style>{html}</div>"
 
 
 class Kept:
@@ -54,9 +61,7 @@ class Kept:
         self._changed = 0.0
 
     def _marked(self, bundle: dict[str, str]) -> dict[str, str]:
-        marker = f'data-k8slab-kept="{self._view.model_id}"'
-        html = f"<div {marker}><style>{_CSS % marker}</style>{bundle['text/html']}</div>"
-        return {**bundle, **self.extra, "text/html": html}
+        return {**bundle, **self.extra, "text/html": saved_picture(bundle["text/html"], self._view.model_id)}
 
     def outdate(self) -> None:
         """Mark the saved static image as out of date, so that `renew` redraws it."""

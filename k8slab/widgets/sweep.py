@@ -13,6 +13,7 @@ import traitlets
 from k8slab.errors import K8sLabError
 from k8slab.i18n import _
 from k8slab.widgets.frontend_bundles import bundle
+from k8slab.widgets.static_fallback import saved_picture
 
 
 class SweepChart(anywidget.AnyWidget):
@@ -41,8 +42,7 @@ class SweepView(ipywidgets.VBox):
         from IPython.display import display
 
         self.chart.kept = self.chart.model_id
-        html = f'<div data-k8slab-kept="{self.chart.kept}">{static["text/html"]}</div>'
-        display({**static, "text/html": html}, raw=True)
+        display({**static, "text/html": saved_picture(static["text/html"], self.chart.kept)}, raw=True)
         view = {"version_major": 2, "version_minor": 0, "model_id": self.model_id}
         display({"application/vnd.jupyter.widget-view+json": view}, raw=True)
 
