@@ -54,10 +54,11 @@ class ClusterView(KeptWidget):
     - ``mode``: ``"board"``, ``"traffic"``, ``"owners"``, ``"control-plane"``, ``"map"``, ``"pod"``, ``"access"``,
       ``"reachability"`` or ``"request-path"``. The mode ``"pod"`` shows the ``selected`` Pod.
     - ``selector`` and ``hide``: the label selector whose matches the map highlights, and the layers that it leaves out.
+    - ``zoom``: the size of the map, such as ``"75%"`` or ``"fit"``.
     - ``subject``, ``port`` and ``request``: the choices of the access, reachability and request path modes.
     - ``detail``: the part of such a picture that was clicked.
     - ``namespace`` and ``system``: show only one namespace's Pods; show the Pods of Kubernetes itself.
-    - ``theme``: ``"auto"``, ``"light"`` or ``"dark"``. ``height``: pixels that the board may take before it scrolls.
+    - ``theme``: ``"auto"``, ``"light"`` or ``"dark"``. ``height``: pixels above which the picture scrolls, or None.
 
     ``text``, ``html`` and ``graph`` are the still picture's forms, at the time that is shown.
 
@@ -69,7 +70,7 @@ class ClusterView(KeptWidget):
     schema = traitlets.Int(SCHEMA).tag(sync=True)
     mode = traitlets.Enum(MODES, BOARD).tag(sync=True)
     theme = traitlets.Enum(THEMES, "auto").tag(sync=True)
-    height = traitlets.Int(640).tag(sync=True)
+    height = traitlets.Int(None, allow_none=True).tag(sync=True)
     speed = traitlets.Float(1.0).tag(sync=True)
     paused = traitlets.Bool(True).tag(sync=True)
     namespace = traitlets.Unicode("").tag(sync=True)
@@ -81,7 +82,9 @@ class ClusterView(KeptWidget):
     port = traitlets.Unicode("").tag(sync=True)
     request = traitlets.Unicode("").tag(sync=True)
     detail = traitlets.Unicode("").tag(sync=True)
-    #: The width in pixels that the front end has for an interactive mode.
+    zoom = traitlets.Unicode("").tag(sync=True)
+    #: The size in pixels that the front end has for an interactive mode.
+    picture_height = traitlets.Int(480).tag(sync=True)
     picture_width = traitlets.Int(900).tag(sync=True)
     time = _ShownTime()
     intent = traitlets.Dict().tag(sync=True)
@@ -106,7 +109,7 @@ class ClusterView(KeptWidget):
         self.observe(self._on_paused, "paused")
         self.observe(self._on_time, "time")
         self.observe(self._on_picture, ["mode", "namespace"])
-        self.observe(self._on_choice, [*CHOICES, "picture_width"])
+        self.observe(self._on_choice, [*CHOICES, "picture_width", "picture_height"])
         self._show_mirror()
 
     def _take(self, lab: Any, seq: int = 0) -> None:
@@ -152,6 +155,11 @@ class ClusterView(KeptWidget):
         return self.still().html
 
     @property
+    def svg(self) -> str:
+        """The map as a standalone SVG image, or ``""`` in other modes."""
+        return self.still().svg
+
+    @property
     def graph(self) -> Any:
         """The data behind the still picture. The method that returns the view describes its type."""
         return self.still().graph
@@ -189,6 +197,8 @@ class ClusterView(KeptWidget):
             self._send_module()
         elif kind == "picture":
             self._player.ask(self, self._send_picture)
+        elif kind == "export":
+            self._player.ask(self, self._export)
         elif kind == "look":
             self._player.ask(self, self._look, content.get("t"))
         elif kind == "tell":
@@ -264,6 +274,9 @@ class ClusterView(KeptWidget):
     def _send_names(self) -> None:
         """Send the Pod names of a large cluster, which the front end needs for zooming in or searching."""
         self._pass_on(self._feed.names())
+
+    def _export(self) -> None:
+        self._interactive.export(self._past)
 
     def _send_picture(self) -> None:
         """Send the static picture to a front end of another version, which cannot show the live view."""

@@ -94,7 +94,12 @@ export function shorten(text: string, room: number, width: (text: string) => num
 }
 
 /** Shorten a name. If another of `names` would look the same, show the words in which they differ. */
-export function shortenName(name: string, names: () => string[], room: number, width: (text: string) => number): string {
+export function shortenName(
+  name: string,
+  names: () => string[],
+  room: number,
+  width: (text: string) => number,
+): string {
   const shown = shorten(name, room, width);
   if (shown === name) return name;
   const [head, tail] = shown.split("…");

@@ -1,7 +1,7 @@
 // The live view: one session for each model, and any number of views of it.
 
 import type { AnyModel } from "@anywidget/types";
-import { Feed, helpDialog, Legend } from "../../../k8slab/widgets/static/controls.js";
+import { helpDialog, Legend } from "../../../k8slab/widgets/static/controls.js";
 import { createDialog } from "../../../k8slab/widgets/static/create.js";
 import { el } from "../../../k8slab/widgets/static/elements.js";
 import { keepCell, takePlace } from "../../../k8slab/widgets/static/host.js";
@@ -15,16 +15,22 @@ import { Tip } from "../../../k8slab/widgets/static/tip.js";
 import { Stage } from "../diagram/stage";
 import { Board, type Space } from "./board";
 import { CatchUp } from "./catch-up";
+import { EventList } from "./events";
 import { INTERACTIVE, Interactive } from "./interactive";
+import { MapTools } from "./map";
 import { type Mirror, Toolbar } from "./toolbar";
 import type { ClusterNode, Thing } from "./types";
 
 // Sizes in pixels.
 const MIN_HEIGHT = 300;
+/** The height that the board aims for if the view has no `height`. */
+const USUAL_HEIGHT = 640;
 /** From this width on, the inspector and the events are beside the picture. */
 const SIDE_BY_SIDE = 860;
 /** The toolbar, the legend and the notebook's own bars, which must stay in sight in a small window. */
 const ROOM_AROUND = 200;
+/** The notebook's own bars, and one line of code above the view. */
+const NOTEBOOK_BARS = 170;
 /** The steps by which a full-screen board may shrink before it leaves out details. Names stay above 20 px at 1080p. */
 const SCREEN_SCALES = [1, 0.94, 0.88, 0.82];
 
@@ -48,10 +54,10 @@ interface Notice {
 }
 
 /** Zoom a picture that is made of elements, and limit its height. */
-function fitInto({ style }: HTMLElement, space: Space): void {
+function fitInto({ style, classList }: HTMLElement, space: Space): void {
   const zoom = space.scales[space.scales.length - 1];
   style.zoom = String(zoom);
-  style.maxHeight = `${space.height / zoom}px`;
+  style.maxHeight = classList.toggle("is-unlimited", space.fit === "grow") ? "" : `${space.height / zoom}px`;
   style.height = space.fit === "fill" ? style.maxHeight : "";
 }
 
@@ -63,10 +69,11 @@ class View {
   readonly replay: Replay;
   readonly toolbar: Toolbar;
   private readonly model: AnyModel;
+  private readonly mapTools: MapTools;
   private readonly search: Search;
   private readonly legend: Legend;
   private readonly inspector: Inspector;
-  private readonly feed = new Feed();
+  private readonly feed = new EventList();
   private readonly tip = new Tip(() => this.picture);
   private readonly picture: HTMLElement;
   private readonly panel: HTMLElement;
@@ -114,6 +121,7 @@ class View {
     this.replay = new Replay(session);
     this.board = new Board(session, actions, this.root);
     this.stage = new Stage(actions);
+    this.mapTools = new MapTools(this.model, this.interactive.element, this.closing.signal);
     this.inspector = new Inspector(actions);
     this.search = new Search(session.replica, {
       named: (then: () => void) => session.named(then),
@@ -258,12 +266,14 @@ class View {
     const side = this.root.clientWidth >= SIDE_BY_SIDE && (inspecting || eventsBeside);
     this.root.classList.toggle("is-side", side);
     this.root.classList.toggle("is-inspecting", inspecting);
+    this.root.classList.toggle("has-events", isBoard || (place === "dock" && this.model.get("mode") === "owners"));
     const shared = inspecting && !side;
     const taken = shared ? this.panel.offsetHeight : 0;
     if (place === "inline" || place === "slide") {
       const inWindow = place === "inline" ? Math.max(MIN_HEIGHT, innerHeight - ROOM_AROUND - taken) : Infinity;
-      const height = Math.min(this.model.get("height"), inWindow);
-      return { height, fit: place === "slide" ? "grow" : "scroll", scales: [1], shared };
+      const limit: number | null = this.model.get("height");
+      const height = Math.min(limit ?? USUAL_HEIGHT, inWindow);
+      return { height, fit: place === "slide" || !limit ? "grow" : "scroll", scales: [1], shared };
     }
     const free = this.body.clientHeight - this.legend.element.offsetHeight - 1;
     if (place === "dock") {
@@ -291,6 +301,10 @@ class View {
       this.reportedWidth = width;
       this.save("picture_width", width);
     }
+    const toolbar = this.place() === "inline" ? this.toolbar.element.offsetHeight : 0;
+    // A view in a notebook fits on the screen together with its toolbar.
+    const height = toolbar ? Math.min(space.height, innerHeight - NOTEBOOK_BARS - toolbar) : space.height;
+    if (space.fit !== "fill") this.mapTools.reportHeight(height);
   }
 
   private paintStage(now: number, space: Space): boolean {

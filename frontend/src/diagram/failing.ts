@@ -24,5 +24,9 @@ export function failingList(diagram: Diagram, show: (name: string) => void): (HT
     button.addEventListener("click", () => show(name));
     return button;
   });
-  return [el("b", {}, _("Not ready")), ...buttons, failing.length > MAX_LISTED ? `+${failing.length - MAX_LISTED}` : ""];
+  return [
+    el("b", {}, _("Not ready")),
+    ...buttons,
+    failing.length > MAX_LISTED ? `+${failing.length - MAX_LISTED}` : "",
+  ];
 }
