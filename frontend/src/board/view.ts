@@ -51,12 +51,11 @@ interface Notice {
   level?: string;
 }
 
-/** Zoom a picture that is made of elements, and limit its height. */
+/** Limit the height of a picture that is made of elements. In full screen, `SlideZoom` sets its size instead. */
 function fitInto({ style, classList }: HTMLElement, space: Space): void {
-  const zoom = space.scales[space.scales.length - 1];
-  style.zoom = String(zoom);
-  style.maxHeight = classList.toggle("is-unlimited", space.fit === "grow") ? "" : `${space.height / zoom}px`;
-  style.height = space.fit === "fill" ? style.maxHeight : "";
+  const isUnlimited = classList.toggle("is-unlimited", space.fit === "grow");
+  if (space.fit === "fill") return;
+  Object.assign(style, { zoom: "", height: "", maxHeight: isUnlimited ? "" : `${space.height}px` });
 }
 
 class View {
