@@ -1,85 +1,58 @@
-"""Selection of the YAML manifest that a notebook submits as the answer to an exercise.
+"""The manifest that a notebook submits as the answer to an exercise.
 
-An answer whose name ends in ``manifest`` is, in this order: the variable of that name, unless it is blank; the YAML
-cells that ran; the objects that the learner created on ``lab`` with kubectl. Public checks, ``rehearse()`` and the
-grader all call ``manifest_in``.
+An answer whose name ends in ``manifest`` is the variable of that name, unless it is blank. Otherwise it is the desired
+state on ``lab`` (``desired_state.py``) without earlier attempts (``earlier_attempts.py``). Public checks,
+``rehearse()`` and the grader all call ``answer_in``.
 """
 
 from __future__ import annotations
 
-import json
-import re
-from collections.abc import Collection, Mapping, MutableMapping
-from typing import TYPE_CHECKING, Any, NamedTuple
+from collections.abc import Collection, Iterable, Mapping, MutableMapping, Sequence
+from contextlib import suppress
+from typing import Any, NamedTuple
 
-from k8slab.api import codec
-from k8slab.errors import K8sLabError
+from k8slab.api import codec, documents
+from k8slab.course.desired_state import Declared, Key, Start, YamlCell, declared_on
+from k8slab.course.earlier_attempts import left_out
 from k8slab.hints.manifest import field as field
 from k8slab.hints.manifest import objects_in as objects_in
-from k8slab.sim.journal import Journal
-
-if TYPE_CHECKING:
-    from k8slab.lab import Lab
 
 #: The name under which a notebook's namespace holds its ``YamlCells``.
 VARIABLE = "_k8slab_yaml_cells"
-_SEPARATOR = re.compile(r"^---[ \t]*(?:#.*)?\n", re.MULTILINE)
+#: The API server rejects an object whose namespace or definition is missing, and a Pod whose ServiceAccount is.
+_ORDER = {"Namespace": -1, "CustomResourceDefinition": -1, "Pod": 1}
 
 
-class YamlCell(NamedTuple):
-    """A YAML cell that ran: its id (if the front end sends one), text and lab, and the errors that it showed."""
+class Answer(NamedTuple):
+    """A manifest to grade, and the earlier attempts and test Pods that it leaves out."""
 
-    id: str | None
-    text: str
-    lab: Lab
-    errors: str = ""
+    text: str = ""
+    left_out: Sequence[Key] = ()
 
 
 class YamlCells:
-    """The YAML cells that ran in a notebook, oldest first.
+    """The runs of a notebook's YAML cells, oldest first.
 
     ``created`` names the objects that the cells created. ``pinned`` holds the answers that a check has tied to a name,
-    each with the cell that was the latest at that time.
+    each with the cell that was the latest at that time. ``exercise`` was open when the latest cell ran.
     """
 
     def __init__(self) -> None:
         self.cells: list[YamlCell] = []
         self.created: set[str] = set()
-        self.pinned: dict[str, tuple[YamlCell, str]] = {}
+        self.pinned: dict[str, tuple[YamlCell | None, Answer]] = {}
+        self.exercise: object = None
 
-    def add(self, cell: YamlCell) -> None:
-        """Record that a YAML cell ran.
+    @property
+    def latest(self) -> YamlCell | None:
+        """The cell that ran last."""
+        return self.cells[-1] if self.cells else None
 
-        This drops the cell's earlier runs, rejected cells and cells that ran on another lab.
-        """
-        kept = [one for one in self.cells if one.lab is cell.lab and not one.errors]
-        self.cells = [*(one for one in kept if cell.id is None or one.id != cell.id), cell]
-
-    def forget(self, deleted: Collection[str]) -> None:
-        """Drop the cells with these ids, which the learner has deleted."""
-        self.cells = [one for one in self.cells if one.id not in deleted]
-
-    def text(self, merge: bool) -> str:
-        """Return the YAML of the last cell that ran.
-
-        With ``merge``, include the objects of earlier cells that later ones do not replace.
-        """
-        if not self.cells:
-            return ""
-        *earlier, last = self.cells
-        taken = _identities(last.text)
-        parts = [last.text]
-        for cell in reversed(earlier if merge else []):
-            parts += [part for part in _SEPARATOR.split(cell.text) if (own := _identities(part)) and not own & taken]
-            taken |= _identities(cell.text)
-        # A namespace must exist before the objects in it.
-        parts.sort(key=lambda part: not any(one[0] == "Namespace" for one in _identities(part)))
-        return last.text if len(parts) == 1 else "\n---\n".join(part.strip("\n") for part in parts) + "\n"
-
-    def pin(self, name: str, merge: bool) -> None:
-        """Save the current YAML as the answer ``name``, unless the last cell is already another answer."""
-        if self.cells and not any(cell is self.cells[-1] for one, (cell, _) in self.pinned.items() if one != name):
-            self.pinned[name] = self.cells[-1], self.text(merge)
+    def add(self, cell: YamlCell, deleted: Collection[str], exercise: object) -> None:
+        """Record a run. The cell's earlier runs become stale, as do the runs of the cells with the ``deleted`` ids."""
+        for one in self.cells:
+            one.is_stale |= one.id is not None and (one.id == cell.id or one.id in deleted)
+        self.cells, self.exercise = [*(one for one in self.cells if one.lab is cell.lab), cell], exercise
 
 
 def yaml_cells(namespace: MutableMapping[str, Any]) -> YamlCells:
@@ -107,70 +80,73 @@ def opened(namespace: Mapping[str, Any]) -> Any:
     return next((one for one in reversed(list(namespace.values())) if isinstance(one, Answerable)), None)
 
 
-def manifest_in(namespace: Mapping[str, Any], name: str) -> str:
-    """Return the manifest to grade when the notebook's answer variable is missing or blank.
+def answer_in(namespace: Mapping[str, Any], name: str, names: Iterable[str]) -> Answer:
+    """Return the manifest to grade if the variable ``name`` is blank. ``names`` are all answers of the exercise."""
+    cells = namespace.get(VARIABLE)
+    cells = cells if isinstance(cells, YamlCells) else YamlCells()
+    if name in cells.pinned:
+        return cells.pinned[name][1]
+    # With several manifests, the commands after the last YAML cell may belong to another task.
+    return _built(namespace, name, cells, until_cell=sum(map(is_manifest_name, names)) > 1)
 
-    It comes from the YAML cells or from the objects created on ``lab``, and is empty if there is none.
-    """
+
+def pin(namespace: MutableMapping[str, Any], name: str, has_passed: bool) -> None:
+    """Save the current desired state as the answer ``name``, unless it is the work on another task."""
+    cells = yaml_cells(namespace)
+    others = [one for other, one in cells.pinned.items() if other != name]
+    if name in cells.pinned:
+        has_new_cell = cells.pinned[name][0] is not cells.latest
+        if any(cell is cells.latest for cell, _ in others) if has_new_cell else has_passed:
+            return
+    answer = _built(namespace, name, cells)
+    if answer.text and (cells.latest, answer) not in others:
+        cells.pinned[name] = cells.latest, answer
+
+
+def _built(namespace: Mapping[str, Any], name: str, cells: YamlCells, until_cell: bool = False) -> Answer:
+    """Return what the learner has built on the notebook's lab."""
     from k8slab.lab import Lab
 
-    exercise, cells, lab = opened(namespace), namespace.get(VARIABLE), namespace.get("lab")
-    is_graded = exercise is None or exercise.is_graded
-    if isinstance(cells, YamlCells) and cells.cells:
-        return cells.pinned[name][1] if name in cells.pinned else cells.text(merge=is_graded)
+    exercise, lab, latest = opened(namespace), namespace.get("lab"), cells.latest
+    if exercise is not None and not exercise.is_graded:
+        # A lesson's lab is full of examples, so its challenge is one cell.
+        return Answer(latest.text if latest else "")
     # A notebook that has the variable asks for a string, so experiments on its lab are not an answer.
-    if exercise is None or not is_graded or name in namespace or not isinstance(lab, Lab):
-        return ""
-    return created_on(lab, exercise.prepared_inputs)
+    accepts_commands = exercise is not None and name not in namespace and isinstance(lab, Lab)
+    if latest is None:
+        return _answer_on(lab, [], exercise) if accepts_commands else Answer()
+    has_restarted = accepts_commands and latest.lab is not lab and cells.exercise is not exercise
+    if has_restarted and declared_on(lab, [], exercise._start_of(lab)):
+        return _answer_on(lab, [], exercise)
+    return _answer_on(latest.lab, cells.cells, exercise, latest.entries.stop if until_cell else None)
 
 
-def _identities(text: str) -> set[tuple[str, str]]:
-    """Return keys for a manifest's objects. A later YAML cell with the same key replaces the object.
-
-    Workloads match by name or by images, whatever their kind: a Job is a second attempt at the Pod before it.
-    """
-    found = set()
-    for one in objects_in(text):
-        name, pod = str(field(one, "metadata", "name")), field(one, "spec", "template", "spec") or field(one, "spec")
-        containers = field(pod, "containers")
-        if isinstance(containers, list):
-            found |= {("workload", name), ("images", str(sorted({str(field(each, "image")) for each in containers})))}
-        found.add((str(one.get("kind")), name))
-    return found
-
-
-def created_on(lab: Lab, skipped: int) -> str:
-    """Return a manifest of the objects that were created or changed after the first ``skipped`` journal entries."""
-    written: dict[tuple[str, str | None, str], Any] = {}
-    for entry in Journal.loads(lab.cluster.dump_journal()).entries[skipped:]:
-        data = entry.data
-        if entry.kind != "request" or data.get("subresource") not in (None, "", "scale"):
-            continue
-        if field(data, "options", "dry_run") or not (data.get("namespace") or data["resource"] == "namespaces"):
-            continue
-        key = data["resource"], data.get("namespace"), entry.name
-        if data["verb"] == "delete":
-            written.pop(key, None)
-        elif data["verb"] == "create" or key not in written:
-            written[key] = data.get("body") if data["verb"] == "create" else None
-    found = (_declared(lab, *key, body) for key, body in written.items())
-    return "".join(f"---\n{json.dumps(one)}\n" for one in found if one)
+def _answer_on(lab: Any, cells: Sequence[YamlCell], exercise: Any, end: int | None = None) -> Answer:
+    objects = declared_on(lab, cells, exercise._start_of(lab) if exercise else Start(), end)
+    if not objects and not cells:
+        # The learner may have typed the answer into the setup cell.
+        objects = declared_on(lab, cells, Start(exercise.prepared_inputs - 1))
+    checks = ""
+    if exercise and len(objects) > 1:
+        with suppress(OSError):
+            checks = (exercise.folder / "checks.py").read_text(encoding="utf-8", errors="replace") + repr(exercise.own)
+    dropped = left_out(objects, checks)
+    kept = [one for one in objects if one not in dropped]
+    if cells and _is_whole_answer(cells[-1], kept):
+        return Answer(cells[-1].text, [one.key for one in dropped])
+    kept.sort(key=lambda one: _ORDER.get(one.key.kind, 0))
+    return Answer("---\n".join(map(_yaml, kept)), [one.key for one in dropped])
 
 
-def _declared(lab: Lab, resource: str, namespace: str | None, name: str, body: Any) -> dict[str, Any] | None:
-    """Return an object without the fields that its cluster assigned; None if it does not exist."""
-    try:
-        live = codec.to_dict(lab.cluster.reader.get(resource, name, namespace))
-    except K8sLabError:
-        # A finished Job may have deleted itself.
-        live = None if field(body, "spec", "ttlSecondsAfterFinished") is None else body
-    # The server fills the spec of a Pod or a Job with values that are valid only in its own cluster.
-    one = body if live and resource in ("pods", "jobs") else live
-    if not isinstance(one, dict):
-        return None
-    metadata = {"name": name, "namespace": namespace, "labels": field(one, "metadata", "labels")}
-    one = {key: value for key, value in one.items() if key != "status"}
-    one["metadata"] = {key: value for key, value in metadata.items() if value}
-    if resource == "services" and field(one, "spec", "clusterIP") != "None":
-        one["spec"] = {key: value for key, value in one["spec"].items() if not key.startswith("clusterIP")}
-    return one
+def _is_whole_answer(cell: YamlCell, objects: Sequence[Declared]) -> bool:
+    """Return whether to grade the latest cell's own text, so that errors have its line numbers."""
+    if own := cell.objects():
+        return own == [one.body for one in objects]
+    # Invalid YAML is reported, unless the learner has gone on with commands.
+    return cell.accepted is not None and all(one.position < cell.entries.stop for one in objects)
+
+
+def _yaml(one: Declared) -> str:
+    """Return an object as YAML, in the learner's own text if no command has changed it."""
+    typed = (part for part in documents.split(one.cell.text if one.cell else "") if objects_in(part) == [one.body])
+    return (next(typed, "") or codec.encode_yaml(one.body)).strip("\n") + "\n"

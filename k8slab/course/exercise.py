@@ -10,22 +10,25 @@ from collections.abc import Iterable, Sequence
 from pathlib import Path
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
+from weakref import WeakKeyDictionary
 
 from k8slab import textfile
 from k8slab.course import help_log, records
 from k8slab.course.answers import (
+    Answer,
     Answerable,
+    answer_in,
     field,
     is_blank,
     is_manifest_name,
-    manifest_in,
     objects_in,
     opened,
-    yaml_cells,
+    pin,
 )
 from k8slab.course.assessment import KEY, assessment_of
 from k8slab.course.check import Check, Verdict, checks_of, run_checks
 from k8slab.course.content import find, nearest
+from k8slab.course.desired_state import Start
 from k8slab.course.feedback import START_AGAIN
 from k8slab.course.feedback import Feedback as Feedback
 from k8slab.course.learner_values import Task, learner_here, own_values
@@ -113,6 +116,9 @@ class Exercise(Answerable):
         self._loaded = None if _runs_for_answers() else load_checks(self.folder / "checks.py")
         #: The number of journal entries that the prepared lab had when the learner received it.
         self.prepared_inputs = 0
+        self._starts: WeakKeyDictionary[Lab, Start] = WeakKeyDictionary()
+        if self.is_graded and (shell := running_shell()) is not None:
+            self._watch_setup(shell)
         self._passed: set[str] = set()
         self._failed: list[str] = []  # in assessment mode, the names of the checks that failed last
         self._hints_given: set[str] = set()
@@ -126,6 +132,22 @@ class Exercise(Answerable):
         # The answers that a notebook gives for grading must not depend on its language.
         if language and not _runs_for_answers():
             set_language(language)
+
+    def _watch_setup(self, shell: Any) -> None:
+        """Record the state of ``lab`` after the running cell, because a setup cell's objects are not an answer."""
+        earlier = shell.user_ns.get("lab")
+
+        def note_start(_result: object) -> None:
+            from k8slab.lab import Lab
+
+            shell.events.unregister("post_run_cell", note_start)
+            if isinstance(lab := shell.user_ns.get("lab"), Lab) and lab is not earlier:
+                self._starts[lab] = self._start_of(lab)._replace(position=len(lab.cluster.journal))
+
+        shell.events.register("post_run_cell", note_start)
+
+    def _start_of(self, lab: Lab) -> Start:
+        return self._starts.get(lab, Start(self.prepared_inputs - 1))
 
     def _limit_lab(self, namespace: dict[str, Any]) -> None:
         """Apply assessment mode to the notebook's ``lab``, which the learner may have created with ``Lab()``."""
@@ -152,14 +174,15 @@ class Exercise(Answerable):
             **answers: Answers by name, such as ``manifest=text``.
 
         Returns:
-            The results, with a hint for each failed check.
+            The results, with a hint for each failed check, and the manifest that will be graded.
 
         Raises:
             ExerciseError: No check uses the given answers or belongs to the task.
         """
         namespace = _namespace()
         if yaml:
-            yaml_cells(namespace).pin(yaml, merge=self.is_graded)
+            passed = [one.name in self._passed for one in self._loaded or () if yaml in one.answers]
+            pin(namespace, yaml, has_passed=bool(passed) and all(passed))
         if _runs_for_answers():
             return Feedback([], {}, LATER)
         chosen = [one for one in self._checks if task in (None, one.task)]
@@ -176,11 +199,14 @@ class Exercise(Answerable):
             about = ", ".join(sorted(asked)) or f"task {task}"
             raise ExerciseError(f"{self.name} asks nothing about {about}: {self._known()}")
         blank = [name for name, value in answers.items() if is_manifest_name(name) and is_blank(value)]
-        written = {name: manifest_in(namespace, name) for name in blank}
+        built = {name: answer_in(namespace, name, self._names()) for name in blank}
+        written = {name: one.text for name, one in built.items()}
         journal = Journal.loads(lab.cluster.dump_journal()) if lab is not None else None
         verdicts = self._run(chosen, answers | written, journal, lab)
         notes = [] if all(one.passed for one in verdicts) else _checked_objects(written.values())
-        return self._feedback(verdicts, self.footer, notes)
+        feedback = self._feedback(verdicts, self.footer, [*notes, *_left_out(built.values())])
+        feedback.manifests = {name: text for name, text in written.items() if text and self.is_graded}
+        return feedback
 
     def lab(self, seed: int = 1) -> Lab:
         """Create the lab that this exercise prepares, including any faults to repair.
@@ -196,6 +222,7 @@ class Exercise(Answerable):
             raise ExerciseError(f"{self.name} prepares no lab: create one with Lab(workers=3)")
         lab = prepare(source, seed)
         self.prepared_inputs = len(lab.cluster.dump_journal().splitlines())
+        self._starts[lab] = Start(len(lab.cluster.journal), lab.namespace)
         if self._assessment:
             help_log.limit_diagnosis(lab, self._assessment)
         elif lab._help.counts:
@@ -457,6 +484,13 @@ def _checked_objects(manifests: Iterable[str]) -> list[str]:
     return [note.format(objects=names)] if names else []
 
 
+def _left_out(answers: Iterable[Answer]) -> list[str]:
+    """Return a note that names the learner's objects that are not graded."""
+    names = ", ".join(dict.fromkeys(f"{key.kind} `{key.name}`" for one in answers for key in one.left_out))
+    note = _("Left out as earlier attempts or tests: {objects}. To include one, add it to the YAML of your answer.")
+    return [note.format(objects=names)] if names else []
+
+
 def _differences(answers: dict[str, Any], namespace: dict[str, Any]) -> list[str]:
     """Return a note for each answer that differs between this session and a run from the top."""
     here = plain_answers(namespace, answers)[0]
@@ -472,7 +506,11 @@ def _differences(answers: dict[str, Any], namespace: dict[str, Any]) -> list[str
 
 
 def _same_objects(one: Any, other: Any) -> bool:
-    return isinstance(one, str) and isinstance(other, str) and objects_in(one) == objects_in(other) != []
+    return isinstance(one, str) and isinstance(other, str) and _sorted_objects(one) == _sorted_objects(other) != []
+
+
+def _sorted_objects(text: str) -> list[dict[str, Any]]:
+    return sorted(objects_in(text), key=lambda one: (str(one.get("kind")), str(field(one, "metadata", "name"))))
 
 
 def _find(name: str, start: Path) -> Path:

@@ -28,6 +28,7 @@ class Feedback:
     If the work is ``graded`` later, the headline speaks of the checks, so that it does not promise a grade.
     All texts are English, and are translated when they are shown, with the catalogue in the exercise's ``folder``.
     In a stage, ``steps`` has the titles of all checks, and those that did not run are shown as locked.
+    ``manifests`` has the YAML that was derived from the learner's work, by answer name.
     """
 
     steps: Sequence[str] = ()
@@ -46,6 +47,7 @@ class Feedback:
         self._folders = (folder,) if folder else ()
         self.verdicts, self._hints, self._footer, self.notes = verdicts, hints, footer, tuple(notes)
         self.next_step, self.warning, self._graded = next_step, warning, graded
+        self.manifests: dict[str, str] = {}
 
     @property
     def passed(self) -> bool:
@@ -114,6 +116,13 @@ class Feedback:
         parts += [_row(*row) for row in self._details()]
         parts += [f'<div style="margin:.35rem 0;opacity:.65">○&nbsp; {marked(one)}</div>' for one in self._locked()]
         parts += [f'<div style="margin:.35rem 0">{marked(self._shown(note))}</div>' for note in self.notes]
+        for name, text in self.manifests.items():
+            title = _("What will be graded") + (f" ({escape(name)})" if len(self.manifests) > 1 else "")
+            parts.append(
+                f'<details style="margin:.35rem 0"><summary style="cursor:pointer">{title}</summary>'
+                f'<pre style="margin:.3rem 0;padding:.5rem;max-height:20rem;overflow:auto">{escape(text)}</pre>'
+                "</details>"
+            )
         if self.next_step:
             link = f'<a href="{escape(self.next_step.link)}">{escape(self.next_step.title)}</a>'
             parts.append(f'<div style="margin:.5rem 0 0;font-weight:600">{_("Next: {title}").format(title=link)}</div>')

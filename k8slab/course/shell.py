@@ -8,7 +8,7 @@ import json
 from collections.abc import Iterable
 from typing import Any
 
-from k8slab.course.answers import is_blank, is_manifest_name, manifest_in
+from k8slab.course.answers import answer_in, is_blank, is_manifest_name
 
 #: The maximum size of an answer. No hand-written manifest is this large.
 MAX_ANSWER = 2_000_000
@@ -44,12 +44,14 @@ def is_skipped(cell: dict[str, Any]) -> bool:
 def plain_answers(namespace: dict[str, Any], names: Iterable[str]) -> tuple[dict[str, Any], dict[str, str]]:
     """Return the named answers as JSON data, and an error message for each answer that is missing or invalid.
 
-    A manifest that is not in a variable is taken from the YAML cells (``answers.py``).
+    A manifest that is not in a variable is derived from the work on ``lab`` (``answers.py``).
     """
     answers: dict[str, Any] = {}
     problems: dict[str, str] = {}
+    names = list(names)
     for name in names:
-        written = manifest_in(namespace, name) if is_manifest_name(name) and is_blank(namespace.get(name)) else ""
+        is_derived = is_manifest_name(name) and is_blank(namespace.get(name))
+        written = answer_in(namespace, name, names).text if is_derived else ""
         if not written and name not in namespace:
             problems[name] = "the notebook does not define this answer"
             continue

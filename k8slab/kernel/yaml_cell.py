@@ -5,7 +5,8 @@ from __future__ import annotations
 import re
 from typing import Any
 
-from k8slab.course.answers import YamlCell, field, objects_in, opened, yaml_cells
+from k8slab.course.answers import field, objects_in, opened, yaml_cells
+from k8slab.course.desired_state import YamlCell
 from k8slab.hints import fullwidth
 from k8slab.hints.commands import hint_line, without_backticks
 from k8slab.hints.manifest import for_rejection
@@ -19,6 +20,7 @@ COMMAND_IN_YAML = N_("error: line {line}: a YAML cell cannot contain commands. M
 _INVALID = re.compile(
     r'(?P<kind>\w+)(?:\.[\w.]+)? "(?P<name>[^"]+)" is invalid:(?P<faults>.*?)(?=^The |^Error |\Z)', re.S | re.M
 )
+_APPLIED = re.compile(r"^(\w+)[\w.-]*(/\S+) (?:created|configured|unchanged)$", re.M)
 _IMMUTABLE = re.compile(r"immutable|may not change|updates to statefulset spec")
 #: Deleting these objects loses no data, so an exercise can re-create them.
 _REPLACEABLE = ("Pod", "Job", "Deployment", "ReplicaSet", "DaemonSet", "StatefulSet", "Service")
@@ -30,6 +32,7 @@ def apply_cell(shell: Any, lab: Lab, text: str, options: str, first_line: int) -
     In an exercise, an object from an earlier YAML cell is re-created if the new version changes an immutable field.
     """
     cells, request = yaml_cells(shell.user_ns), _request(shell)
+    first_entry = len(lab.cluster.journal)
     output = lab.kubectl(f"apply {options} -f -", stdin=text, echo=False)
     stuck = _immutable(output.stderr, text) if output.exit_code else []
     exercise = opened(shell.user_ns)
@@ -58,8 +61,10 @@ def apply_cell(shell: Any, lab: Lab, text: str, options: str, first_line: int) -
         )
     output.stderr += fullwidth.report(mistakes, is_error=is_syntax)
     if not options.strip():
-        cells.forget(request.get("deletedCells") or ())
-        cells.add(YamlCell(request.get("cellId"), text, lab, output.stderr if output.exit_code else ""))
+        accepted = ["".join(one).lower() for one in _APPLIED.findall(output.stdout)] if output.exit_code else None
+        entries = range(first_entry, len(lab.cluster.journal))
+        cell = YamlCell(request.get("cellId"), text, lab, entries, lab.namespace, accepted)
+        cells.add(cell, request.get("deletedCells") or (), exercise)
     return output
 
 

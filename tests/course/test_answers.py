@@ -37,6 +37,18 @@ POD = "apiVersion: v1\nkind: Pod\nmetadata:\n  name: {}\nspec:\n  containers:\n 
 SERVICE = (
     "apiVersion: v1\nkind: Service\nmetadata:\n  name: web\nspec:\n  selector:\n    app: web\n  ports:\n  - port: 80\n"
 )
+WEB = """\
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  replicas: 3
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec: {containers: [{name: web, image: "nginx:1.29"}]}
+"""
+NGINX = POD.format("web", "nginx:1.29")
 
 
 class Notebook:
@@ -54,9 +66,11 @@ class Notebook:
         result.raise_error()
         return result.result
 
+    def objects(self, name="manifest"):
+        return objects_in(plain_answers(self.shell.user_ns, [name])[0].get(name, ""))
+
     def answer(self, name="manifest"):
-        text = plain_answers(self.shell.user_ns, [name])[0].get(name, "")
-        return [f"{one['kind']}/{one['metadata']['name']}" for one in objects_in(text)]
+        return [f"{one['kind']}/{one['metadata']['name']}" for one in self.objects(name)]
 
 
 @pytest.fixture
@@ -94,7 +108,7 @@ def test_a_later_cell_replaces_an_attempt_and_adds_to_other_objects(notebook):
     notebook.run(SERVICE)
     notebook.run(POD.format("Rejected", "redis:8"))
     notebook.run(JOB)
-    assert notebook.answer() == ["Job/hello", "Service/web"]
+    assert notebook.answer() == ["Service/web", "Job/hello"]
 
 
 def test_what_was_edited_or_deleted_is_no_longer_the_answer(notebook):
@@ -133,6 +147,103 @@ def test_without_yaml_the_objects_created_with_kubectl_count(notebook):
     notebook.run("kubectl delete pod wrong\nkubectl create job hello --image=busybox:1.37 -- echo hello")
     assert notebook.answer() == ["Service/wrong", "Job/hello"]
     assert notebook.run("exercise.check()").passed
+
+
+@pytest.mark.parametrize(
+    ("cells", "expected"),
+    [
+        (
+            ["kubectl create configmap a", NGINX, "kubectl create priorityclass b"],
+            "ConfigMap/a PriorityClass/b Pod/web",
+        ),
+        ([SERVICE, "kubectl run a --image=nginx:1.29"], "Service/web Pod/a"),
+        ([SERVICE, JOB, "kubectl delete service web"], "Job/hello"),
+        ([JOB, "kubectl create namespace a", f"%%apply -n a\n{SERVICE}", "kubectl delete namespace a"], "Job/hello"),
+        ([NGINX, "kubectl run a --image=nginx:1.29\nkubectl run b --image=busybox:1.37 -- sleep 9"], "Pod/web"),
+        (["kubectl run a --image=nginx:1.29\nkubectl run b --image=busybox:1.37 -- sleep 9"], "Pod/a"),
+        ([NGINX, "kubectl debug web --copy-to=copy --image=busybox:1.37"], "Pod/web"),
+        ([NGINX, "kubectl run db --image=redis:8 --port=6379 --expose"], "Service/db Pod/web Pod/db"),
+        (["kubectl create job a --image=busybox:9", JOB, "kubectl create job b --image=busybox:1.37"], "Job/hello"),
+        ([WEB, "lab.run('5s')\nkubectl label pods,nodes --all a=b\nkubectl auth can-i get pods"], "Deployment/web"),
+        ([JOB, "kubectl create configmap a --dry-run=server"], "Job/hello"),
+        (
+            ["kubectl create cronjob a --image=redis:8 --schedule=@daily\nkubectl create job b --from=cronjob/a"],
+            "CronJob/a",
+        ),
+        ([JOB + "\tbroken", "kubectl create configmap a"], "ConfigMap/a"),
+        ([JOB, "exercise = Exercise('hello')\nlab = Lab(workers=1)", "kubectl create configmap a"], "ConfigMap/a"),
+        (["exercise = Exercise('hello')\nlab = Lab(workers=1)\nkubectl create configmap given", JOB], "Job/hello"),
+    ],
+)
+def test_the_answer_has_the_objects_of_cells_and_commands_but_no_experiments(notebook, cells, expected):
+    for cell in cells:
+        notebook.run(cell)
+    assert notebook.answer() == expected.split()
+
+
+def test_workloads_that_the_checks_name_are_not_attempts_at_each_other(notebook, tmp_path):
+    (tmp_path / "hello/checks.py").write_text(CHECKS + 'NAMES = "deployment/web", "client"')
+    notebook.run(WEB)
+    notebook.run("kubectl run client --image=nginx:1.29\nkubectl run other --image=nginx:1.29")
+    assert notebook.answer() == ["Deployment/web", "Pod/client"]
+
+
+def test_later_commands_change_the_answer_but_controllers_do_not(notebook):
+    notebook.run(WEB, cellId="web")
+    notebook.run("kubectl set env deploy/web A=1\nkubectl label deploy web b=2\nkubectl annotate deploy web c=3")
+    notebook.run(WEB, cellId="web")
+    notebook.run("kubectl scale deploy web --replicas=1\nkubectl autoscale deploy web --min=2 --max=3\nlab.run('30s')")
+    web = notebook.objects()[0]
+    assert (web["spec"]["replicas"], notebook.run("lab.get('deploy/web').spec.replicas")) == (1, 2)
+    assert (web["metadata"]["labels"], web["metadata"]["annotations"]) == ({"b": "2"}, {"c": "3"})
+    assert web["spec"]["template"]["spec"]["containers"][0]["env"] == [{"name": "A", "value": "1"}]
+
+
+def test_a_patch_of_a_default_value_gives_a_manifest_for_another_cluster(notebook):
+    notebook.run(JOB)
+    notebook.run(
+        """kubectl patch job hello --type=json -p '[{"op":"replace","path":"/spec/backoffLimit","value":1}]'"""
+    )
+    assert notebook.objects()[0]["spec"]["backoffLimit"] == 1
+    assert notebook.run("exercise.check()").passed
+
+
+def test_a_cell_replaces_the_containers_of_an_attempt_with_kubectl(notebook):
+    notebook.run("kubectl create deployment web --image=nginx:1.29")
+    notebook.run(WEB)
+    assert notebook.objects()[0]["spec"]["template"] == objects_in(WEB)[0]["spec"]["template"]
+
+
+def test_objects_with_generated_names_count_until_they_are_deleted(notebook):
+    create = f"lab.kubectl('create -f - -o name', stdin={JOB.replace('name: hello', 'generateName: a-', 1)!r})"
+    first = notebook.run(create).stdout
+    notebook.run(f"kubectl delete {first}")
+    second = notebook.run(create).stdout
+    assert notebook.answer() == [second.strip().replace("job.batch", "Job")]
+
+
+def test_a_cell_keeps_the_namespace_of_its_context(notebook):
+    notebook.run("kubectl create namespace other\nkubectl config set-context --current --namespace=other")
+    notebook.run(JOB)
+    notebook.run("kubectl config set-context --current --namespace=default")
+    assert [one["metadata"].get("namespace") for one in notebook.objects()] == [None, "other"]
+
+
+def test_the_work_on_a_later_task_does_not_change_an_answer_that_has_passed(notebook):
+    notebook.run(JOB)
+    notebook.run("exercise.check(yaml='manifest')")
+    notebook.run("kubectl delete job hello\nkubectl create configmap a")
+    assert notebook.run("exercise.check(yaml='manifest')").passed
+    notebook.run("exercise.check(yaml='fast_manifest')")
+    assert notebook.answer("fast_manifest") == ["ConfigMap/a"]
+
+
+def test_a_check_shows_what_will_be_graded(notebook):
+    notebook.run(JOB)
+    notebook.run("kubectl create configmap a --from-literal='page=<b>'\nkubectl run client --image=nginx:1.29")
+    result = notebook.run("exercise.check()")
+    assert "page: &lt;b&gt;" in result._repr_html_()
+    assert "Left out as earlier attempts or tests: Pod `client`" in repr(result)
 
 
 def test_an_immutable_field_is_not_a_dead_end(notebook, capsys):
