@@ -9,9 +9,10 @@ from k8slab.grader import intake
 from k8slab.grader.assignment_rules import read_assignments
 from k8slab.grader.gradebook import ClassList, enrol
 from k8slab.grader.gradebook.enrol import Scope
+from k8slab.grader.gradebook.return_grades import return_all
 from k8slab.grader.identities import Identities
 from k8slab.grader.reports.late_penalty import charge, rule
-from k8slab.grader.reports.result import Result
+from k8slab.grader.reports.result import Result, write_all
 from k8slab.grader.sources import open_sources
 from tests.grader.intake.test_systems import collect, pack
 
@@ -30,15 +31,33 @@ def enrolled(folder, files, *rosters, **options):
     return intake.submissions(hand_ins), found
 
 
-@pytest.mark.parametrize("folders", [["Team 1_3"], ["Team 1-A_1", "Team 1-B_2"]])
-def test_moodles_group_folder_goes_to_its_members_and_not_to_the_participant_with_its_number(tmp_path, folders):
+@pytest.mark.parametrize(
+    ("group", "folders", "returned"),
+    [
+        ("Team 1", ["Team 1_3"], ["Team 1_3", "Team 1_3"]),
+        ("R&D_1", ["RD 1_3"], ["RD 1_3", "RD 1_3"]),
+        ("Team 1", ["Team 1-A_1", "Team 1-B_2"], ["A_1", "B_2"]),
+    ],
+)
+def test_moodles_group_folder_goes_to_its_members_and_keeps_its_number(tmp_path, group, folders, returned):
     files = [(f"{folder}_assignsubmission_file/a.ipynb", "{}") for folder in folders]
-    members, found = enrolled(tmp_path, files, WORKSHEET.format(status="", due=""))
-    assert [(one.student, one.origin.key, one.origin.place.partition("/")[0]) for one in members] == [
-        ("a@example.org", "1", "A_1_assignsubmission_file"),
-        ("b@example.org", "2", "B_2_assignsubmission_file"),
-    ]
+    members, found = enrolled(tmp_path, files, WORKSHEET.format(status="", due="").replace("Team 1", group))
+    assert [(one.student, one.origin.key) for one in members] == [("a@example.org", "1"), ("b@example.org", "2")]
+    assert [one.origin.place.partition("_assignsubmission")[0] for one in members] == returned
     assert found == ({"c@example.org": "C"}, [], [])
+
+
+@pytest.mark.parametrize(("comments", "told"), [([], "with 1 files"), (["See me."], "different points or comments")])
+def test_a_moodle_group_gets_one_page_unless_it_is_personal(tmp_path, comments, told):
+    members, _ = enrolled(tmp_path, ["Team 1_9_assignsubmission_file/a.ipynb"], WORKSHEET.format(status="", due=""))
+    (tmp_path / "feedback").mkdir()
+    (tmp_path / "feedback/page.html").write_text("page")
+    shared = {"exercise": "a", "verdict": "graded", "feedback": "page.html"}
+    results = [Result(learner=one.student, origin=one.origin, **shared) for one in members]
+    results[0].comments = comments
+    write_all(results, tmp_path)
+    (line,) = return_all(tmp_path, [], tmp_path / "back", "", [])
+    assert told in line
 
 
 @pytest.mark.parametrize(

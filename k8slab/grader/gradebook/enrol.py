@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from datetime import datetime
@@ -99,7 +100,7 @@ class _Matcher:
         self._moodle_groups: dict[str, dict[Roster, Row]] = defaultdict(dict)
         for row in (row for learner in learners.learners for row in learner.rows):
             if row.group and row.roster.layout.system == "Moodle":
-                self._moodle_groups[same_id(row.group)][row.roster] = row
+                self._moodle_groups[_folder_name(row.group)][row.roster] = row
 
     def match(self, one: HandIn, scope: Scope) -> _Match | None:
         """Return the learner of a hand-in, or one member of its group."""
@@ -136,13 +137,18 @@ class _Matcher:
             own = next((each.hand_in for each in matches if each.learner is member), one._replace(key="", place=""))
             row = next((row for row in member.rows if row.roster is match.roster), None)
             key = own.key or (row.roster.ids(row.number)[0] if row and one.key else "")
-            # Moodle finds the recipient of a feedback file by the participant number in its folder's name.
-            folder = f"{one.name.replace('_', ' ').replace('/', ' ')}_{key}_assignsubmission_file/exercise.ipynb"
-            yield one._replace(key=key, place=folder if one.system == "Moodle" and key else own.place)
+            place = own.place
+            # Moodle finds the recipients of a feedback file by the number in its folder's name. That is the group's
+            # number if the download has a folder for each group, and otherwise the participant's.
+            if self._moodle_group(match.hand_in):
+                place = match.hand_in.place
+            elif one.system == "Moodle" and key:
+                place = f"{one.name.replace('_', ' ').replace('/', ' ')}_{key}_assignsubmission_file/exercise.ipynb"
+            yield one._replace(key=key, place=place)
 
     def _moodle_group(self, one: HandIn) -> Row | None:
         """Return a member's row if a Moodle folder is named after a group. Its number is then the group's."""
-        found = self._moodle_groups.get(same_id(one.name), {}) if one.system == "Moodle" else {}
+        found = self._moodle_groups.get(_folder_name(one.name), {}) if one.system == "Moodle" else {}
         if len(found) > 1:
             raise K8sLabError(f"several worksheets have the group {one.name!r}: grade one assignment at a time")
         return next(iter(found.values()), None)
@@ -160,6 +166,11 @@ class _Matcher:
         except DateError as error:
             self.bad_cells[f"{roster.path}, row {row + 1}: {error}"] = None
             return None
+
+
+def _folder_name(group: str) -> str:
+    """Return a group's name without the characters that Moodle replaces or removes in a folder's name."""
+    return same_id(re.sub(r"""[&<>"`|':\\/]""", "", group).replace("_", " "))
 
 
 def _group(learner: Learner, match: _Match) -> str:

@@ -55,7 +55,17 @@ def _feedback(results: Sequence[Result], grades: Path, out: Path, sakai: Path | 
     back = {system.name: system.back for system in SYSTEMS}
     pages: dict[str, dict[str, Path | str]] = defaultdict(dict)
     by_name = {one.learner: one for one in results}
+    recipients: dict[tuple[str, str], list[Result]] = defaultdict(list)
     for one in (result for result in results if not result.part_of):
+        is_shared = one.origin.system == "Moodle" and one.origin.terms.group and one.origin.place
+        recipients[one.exercise, one.origin.place if is_shared else one.learner].append(one)
+    for one, *others in recipients.values():
+        if any((other.score, other.comments) != (one.score, one.comments) for other in others):
+            yield (
+                f"warning: the members of {clean(one.origin.terms.group)} have different points or comments, but "
+                f"Moodle gives a group's files to all members. Upload their pages from {grades / 'feedback'} by hand."
+            )
+            continue
         way = back.get(one.origin.system)
         title = one.exercise or "feedback"
         if one.origin.system == nbgrader.SYSTEM.name:

@@ -170,7 +170,8 @@ def page(result: Result, title: str, *folders: Path) -> str:
         "message": sentence(result.message) if shown(result.message) == result.message else shown(result.message),
         "details": details,
         "percent_label": _("{number} percent").format(number=percent_of(result)),
-        "name": name_of(result),
+        # Moodle gives one page to all members of a group.
+        "name": (result.origin.system == "Moodle" and result.origin.terms.group) or name_of(result),
         "percent": percent_of(result),
         "heading": heading and _(heading),
     }
