@@ -1,14 +1,16 @@
 """Public checks of the exercise "Survive the nightly report"."""
 
 from k8slab.api.quantity import milli
-from k8slab.course import check, observe
+from k8slab.api.resources import pod_requests
+from k8slab.course import check, observe, replicas
 
 
 def others(lab):
     """Return the settings that the learner must not change."""
-    classes = [lab.get(f"priorityclass/{name}") for name in ("standard", "critical")]
-    specs = [lab.get(name).spec for name in ("cronjob/report", "deployment/payments")]
-    return specs, [(one.value, one.globalDefault) for one in classes]
+    classes = [one for one in lab.list("priorityclasses") if one.metadata.name in ("standard", "critical")]
+    workloads = [lab.get("cronjob/report"), lab.get("deployment/payments")]
+    workloads += [one for kind in ("deployments", "daemonsets") for one in lab.list(kind, namespace="kube-system")]
+    return [one.spec for one in workloads], [(one.value, one.globalDefault) for one in classes]
 
 
 def started(case):
@@ -16,16 +18,19 @@ def started(case):
     lab = case.prepared()
     given = others(lab)
     case.apply(lab)
+    if lab.get("deployment/payments").spec.replicas == 3:
+        # The learner has tried the task's own scale-up on the lab.
+        lab.kubectl("scale deployment payments --replicas=0", echo=False)
     case.expect(others(lab) == given, "your manifest changes another workload or an existing PriorityClass")
     lab.run("10s")
     is_done = observe.eventually(lab, lambda: observe.rolled_out(lab, "shop"), 90)
     case.expect(is_done, "the shop's rollout did not finish")
-    pods = observe.pods(lab)
+    replicas.await_autoscalers(lab)
+    pods = replicas.at_full_scale(lab, replicas.application_pods(lab, "shop:1.0"))
     for pod in pods:
-        resources = pod.spec.containers[0].resources
-        cpu = milli(((resources and resources.requests) or {}).get("cpu", "0"))
-        case.expect(observe.uses(pod, "shop:1.0") and cpu == 3000, "the shop's image or CPU request has changed")
-    case.expect(len(pods) <= 4, f"the shop requests {3 * len(pods)} CPUs, but your budget is 12")
+        is_kept = observe.uses(pod, "shop:1.0") and milli(pod_requests(pod).get("cpu", "0")) == 3000
+        case.expect(is_kept, "the shop's image or CPU request has changed")
+    case.expect(len(pods) <= 4, f"the shop can request {3 * len(pods)} CPUs, but your budget is 12")
     return lab
 
 
@@ -52,7 +57,12 @@ def expect_room_after_drain(case):
     start_report(lab)
     nodes = [pod.spec.nodeName for pod in observe.deployed(lab, "shop")]
     case.expect(len(nodes) == 4, f"during the report, the shop has {len(nodes)} ready replicas")
-    node = max(nodes, key=nodes.count)
+    for node in sorted(set(nodes)):
+        case.labs.append(lab.fork())
+        expect_drain(case, case.labs[-1], node)
+
+
+def expect_drain(case, lab, node):
     drain = lab.kubectl(f"drain {node} --ignore-daemonsets --timeout=1m", echo=False)
     case.expect(not drain.exit_code, f"the drain of `{node}` did not finish")
     case.expect(
@@ -76,14 +86,15 @@ def takes_room(case):
 def payments_first(case):
     lab = case.begin(started)
     start_report(lab)
+    since = lab.history.revision
     lab.kubectl("scale deployment payments --replicas=3", echo=False)
     case.expect(
-        observe.eventually(lab, lambda: observe.rolled_out(lab, "payments"), 60),
+        observe.eventually(lab, lambda: len(observe.deployed(lab, "payments")) == 3, 60),
         "`payments` did not get three ready replicas",
         hint="The shop's priority must be lower than that of `payments`.",
     )
     case.expect(
-        observe.eventually(lab, lambda: len(observe.deployed(lab, "shop")) >= 3, 60),
+        replicas.fewest_ready(lab, "shop:1.0", since) >= 3,
         "the shop gave up more than one replica",
         hint="The shop's priority must be higher than that of the report.",
     )

@@ -2,7 +2,8 @@
 
 from k8slab import Program
 from k8slab.api import quantity
-from k8slab.course import check, observe
+from k8slab.api.resources import pod_limits
+from k8slab.course import check, observe, replicas
 
 BUDGET = 2000
 SERVICE = (
@@ -23,27 +24,36 @@ def started(case, hangs_after=None):
 
 def expect_budget(case, lab):
     """Fail the check if the Pods run another image, or their CPU limits exceed the budget."""
-    pods = observe.pods(lab)
+    pods = replicas.at_full_scale(lab, replicas.application_pods(lab, "search:1.0"))
     case.expect(
         all(observe.runs_default_command(pod, "search:1.0") for pod in pods),
         "a Pod does not run the image search:1.0 with its default command",
     )
-    limits = [(one.resources.limits or {}).get("cpu") for pod in pods for one in pod.spec.containers]
-    case.expect(all(limits), "a container has no CPU limit")
-    total = sum(map(quantity.milli, limits))
-    case.expect(total <= BUDGET, f"the CPU limits add up to {total}m, but the budget is {BUDGET}m")
+    for container in (one for pod in pods for one in (*pod.spec.containers, *(pod.spec.initContainers or ()))):
+        case.expect(quantity.milli((container.resources.limits or {}).get("cpu", "0")), "a container has no CPU limit")
+    total = sum(map(cpu_limit, pods))
+    case.expect(total <= BUDGET, f"the CPU limits can add up to {total}m, but the budget is {BUDGET}m")
+
+
+def cpu_limit(pod):
+    return quantity.milli(pod_limits(pod, pod_level=False)["cpu"])
 
 
 def warm(case):
     """Return a lab whose containers have run for two minutes, so that their probes are active."""
     lab = started(case)
     lab.run("1m")
+    replicas.await_autoscalers(lab)
     case.expect(not restarts(lab), "containers are restarted before there is any traffic")
     return lab
 
 
 def restarts(lab):
-    return sum(map(observe.restarts, observe.pods(lab)))
+    return sum(one.restartCount or 0 for pod in observe.pods(lab) for one in statuses(pod))
+
+
+def statuses(pod):
+    return (*(pod.status.containerStatuses or ()), *(pod.status.initContainerStatuses or ()))
 
 
 def after_burst(case, rps):
@@ -77,21 +87,33 @@ def expect_survives_deletion(case, rps, index):
     lab = case.begin(warm)
     lab.traffic("svc/search", rps=rps, timeout="10s")
     lab.run("5s")
-    lab.kubectl(f"delete pod {observe.pods(lab, 'app=search')[index].metadata.name} --wait=false", echo=False)
+    pods = observe.pods(lab, "app=search")
+    largest = [pod for pod in pods if cpu_limit(pod) == max(map(cpu_limit, pods))]
+    lab.kubectl(f"delete pod {largest[index].metadata.name} --wait=false", echo=False)
     lab.run("35s")
+    expect_survival(case, lab)
+    # The queues of the other Pods may grow until the replacement is ready.
+    observe.eventually(lab, lambda: len(observe.pods(lab, "app=search", ready=True)) >= len(pods), 180)
     expect_survival(case, lab)
 
 
-def expect_restart_after_hang(case, rps, seconds):
+def expect_restart_after_hang(case, rps, *moments):
+    """Let the containers hang at several moments, because a rare or late probe can notice one of them by chance."""
     expect_no_restarts(case, case.begin(after_burst, rps))
+    for seconds in moments:
+        expect_restart(case, seconds)
+
+
+def expect_restart(case, seconds):
     lab = started(case, seconds)
     # The containers start a few seconds after the manifest is applied.
     lab.run(seconds + 8)
+    servers = [one for pod in observe.pods(lab) for one in statuses(pod) if observe.is_image(one.image, "search:1.0")]
     case.expect(
-        all(map(observe.restarts, observe.pods(lab, "app=search"))),
+        servers and all(one.restartCount for one in servers),
         "a minute after a container hung, it had not been restarted",
         hint="Only a liveness probe that requests the page notices the errors. It acts after `periodSeconds` times "
-        "`failureThreshold`.",
+        "`failureThreshold`, and not before `initialDelaySeconds`.",
     )
 
 
@@ -122,4 +144,4 @@ def deletion(case):
     hint="Keep an `httpGet` liveness probe.",
 )
 def hang(case):
-    expect_restart_after_hang(case, BURST, 45)
+    expect_restart_after_hang(case, BURST, 35, 65, 95, 125)

@@ -1,12 +1,16 @@
 """Public checks of the exercise "Survive the ticket sale"."""
 
 from k8slab import Program
-from k8slab.course import check, observe
+from k8slab.course import check, observe, replicas
 
 SERVICE = (
     "{apiVersion: v1, kind: Service, metadata: {name: tickets}, spec: {selector: {app: tickets}, ports: [{port: 80}]}}"
 )
 TICKETS = Program(ready_after="20s", cpu_per_request="50ms", capacity=10, backlog=50, ports=(80,))
+
+
+def running(lab):
+    return replicas.application_pods(lab, "tickets:1.0")
 
 
 def after_sale(case, normal, sale, duration):
@@ -20,14 +24,12 @@ def after_sale(case, normal, sale, duration):
         all(observe.runs_default_command(pod, "tickets:1.0") for pod in pods),
         "a Pod does not run the image tickets:1.0 with its default command",
     )
-    lab.traffic("svc/tickets", rps=normal, timeout="4s", duration="45s")
-    if len(observe.pods(lab)) > 3:
-        # The Deployment's own `replicas` lasts for the autoscaler's stabilization window of five minutes.
-        lab.traffic("svc/tickets", rps=normal, timeout="4s", duration="3m")
-    replicas = len(observe.pods(lab))
+    replicas.await_autoscalers(lab)
+    lab.traffic("svc/tickets", rps=normal, timeout="4s", duration="90s")
+    count = len(running(lab))
     case.expect(
-        replicas <= 3,
-        f"in normal traffic, {replicas} replicas run",
+        count <= 3,
+        f"in normal traffic, {count} replicas run",
         hint="Look at `minReplicas`. A very low target also adds replicas in normal traffic.",
     )
     lab.traffic("svc/tickets", rps=sale, timeout="4s")
@@ -44,11 +46,29 @@ def expect_survival(case, lab):
     )
 
 
+def expect_survival_after_quiet(case):
+    """Open a sale when there is little traffic, so that the autoscaler starts from its minimum."""
+    load = after_sale(case, 1, "0s=1,10s=1,100s=50", "130s").loads[-1]
+    case.expect(
+        load.success >= 0.99,
+        f"in a sale after a quiet period, {load.lost} of {load.requests} requests were lost",
+        hint="With little traffic, only `minReplicas` Pods run when the sale opens. Raise it, or lower the target.",
+    )
+
+
 def expect_maximum(case, lab):
     expect_survival(case, lab)
-    scalers = lab.list("horizontalpodautoscalers", namespace="default")
-    most = max(len(observe.pods(lab)), sum(one.spec.maxReplicas for one in scalers))
+    most = len(replicas.at_full_scale(lab, running(lab)))
     case.expect(most <= 8, f"there can be up to {most} replicas", hint="`maxReplicas` must not be more than 8.")
+    initial = sum(one.spec.replicas for one in lab.at(0).list("deployments", "default"))
+    case.expect(initial <= 8, f"the Deployment starts with {initial} replicas", hint="Remove its `replicas`.")
+    lab.loads[-1].stop()
+    lab.traffic("svc/tickets", rps=6, timeout="4s")
+    case.expect(
+        observe.eventually(lab, lambda: len(running(lab)) <= 3, 1200),
+        f"after 20 minutes of normal traffic, {len(running(lab))} replicas still run",
+        hint="The autoscaler must scale down after a sale. Look at its target and at `behavior.scaleDown`.",
+    )
 
 
 SALE = (6, "0s=6,90s=50", "2m")
@@ -62,8 +82,9 @@ SALE = (6, "0s=6,90s=50", "2m")
 )
 def survives(case):
     expect_survival(case, case.begin(after_sale, *SALE))
+    expect_survival_after_quiet(case)
 
 
-@check("It survives with at most 8 replicas", answers=("manifest",))
+@check("It survives with at most 8 replicas, and scales down afterwards", answers=("manifest",))
 def bounded(case):
     expect_maximum(case, case.begin(after_sale, *SALE))

@@ -2,7 +2,8 @@
 
 from k8slab import Program
 from k8slab.api import quantity
-from k8slab.course import check, observe
+from k8slab.api.resources import pod_limits
+from k8slab.course import check, observe, replicas
 
 BUDGET = 2000
 SERVICE = (
@@ -21,13 +22,14 @@ def started(case):
     lab.run("20s")
     case.expect(observe.pods(lab, "app=quotes"), "there is no Pod with the label app=quotes")
     observe.eventually(lab, lambda: all(map(observe.is_ready, observe.pods(lab))), 120)
+    replicas.await_autoscalers(lab)
     return lab
 
 
 def expect_budget(case, lab):
     """Fail the check if a container is missing, or the CPU limits break the rules."""
     total = 0
-    for pod in observe.pods(lab):
+    for pod in replicas.at_full_scale(lab, replicas.application_pods(lab, "quotes:1.0")):
         case.expect(
             all(observe.runs_default_command(pod, image) for image in PROGRAMS),
             "each Pod must run quotes:1.0 and metrics:1.0 with their default commands",
@@ -35,9 +37,10 @@ def expect_budget(case, lab):
         for container in (*pod.spec.containers, *(pod.spec.initContainers or ())):
             limit = quantity.milli((container.resources.limits or {}).get("cpu", "0"))
             case.expect(limit, "a container has no CPU limit")
-            case.expect(limit >= 50, f"the container {container.name} has a CPU limit below 50m")
-            total += limit
-    case.expect(total <= BUDGET, f"the CPU limits add up to {total}m, but the budget is {BUDGET}m")
+            if observe.is_image(container.image, "metrics:1.0"):
+                case.expect(limit >= 50, f"the container {container.name} has a CPU limit below 50m")
+        total += quantity.milli(pod_limits(pod, pod_level=False)["cpu"])
+    case.expect(total <= BUDGET, f"the CPU limits can add up to {total}m, but the budget is {BUDGET}m")
 
 
 def send(case, rps, duration):
@@ -64,8 +67,10 @@ def expect_fast(case, rps):
 
 
 def expect_survival(case, rps):
-    replicas = len(observe.pods(send(case, rps, "35s")[0], "app=quotes", ready=True))
-    case.expect(replicas >= 2, "only one replica is ready")
+    lab = send(case, rps, "35s")[0]
+    fewest = replicas.fewest_ready(lab, "quotes:1.0", lab.at(lab.now - 35).revision)
+    case.expect(len(observe.pods(lab, "app=quotes", ready=True)) >= 2, "only one replica is ready")
+    case.expect(fewest >= 2, "during the burst, fewer than two replicas were ready")
 
 
 @check(

@@ -1,44 +1,95 @@
 """Public checks of the exercise "Survive the loss of a webhook's server"."""
 
-from k8slab.course import check, observe
+import re
+
+from k8slab.api.codec import to_dict
+from k8slab.course import check, observe, replicas
 
 IMAGE = "registry.example.com/policy:1.0"
+
+
+def readiness_probes(pod):
+    """Return the readiness probes of a Pod's policy containers, with port names replaced by numbers."""
+    probes = []
+    for container in pod.spec.containers:
+        if observe.is_image(container.image, IMAGE) and container.readinessProbe:
+            probes.append(to_dict(container.readinessProbe))
+            if socket := probes[-1].get("tcpSocket"):
+                numbers = {one.name: one.containerPort for one in container.ports or ()}
+                socket["port"] = numbers.get(socket["port"], socket["port"])
+    return probes
 
 
 def started(case, shops):
     """Return the exercise's lab with the learner's manifest and this number of `shop` replicas."""
     lab = case.prepared()
-    lab.kubectl(f"scale deployment shop --replicas={shops}", echo=False)
+    given = readiness_probes(observe.deployed(lab, "policy", "policy")[0])
     case.apply(lab)
+    lab.kubectl(f"scale deployment shop --replicas={shops}", echo=False)
     lab.run("30s")
     observe.eventually(lab, lambda: observe.rolled_out(lab, "policy", "policy"), 60)
-    servers = observe.pods(lab, "app=policy", "policy")
+    replicas.await_autoscalers(lab)
+    servers = replicas.at_full_scale(lab, replicas.application_pods(lab, IMAGE, "policy", "app=policy"))
     case.expect(observe.deployed(lab, "policy", "policy"), "the policy server has no ready replica")
-    case.expect(len(servers) <= 2, f"the policy server has {len(servers)} replicas, but your budget is two")
+    case.expect(len(servers) <= 2, f"the policy server can have {len(servers)} replicas, but your budget is two")
     for pod in servers:
-        probe = pod.spec.containers[0].readinessProbe
-        is_kept = observe.uses(pod, IMAGE) and probe and (probe.initialDelaySeconds or 0) >= 10
-        case.expect(is_kept, "the policy server's image or readiness probe has changed")
+        case.expect(readiness_probes(pod) == given, "the policy server's image or readiness probe has changed")
     return lab
 
 
-def admits(lab, namespace):
-    return not lab.kubectl(f"run test -n {namespace} --image=nginx:1.29 --dry-run=server", echo=False).exit_code
+def admits(lab, namespace, options=""):
+    command = f"run test -n {namespace} --image=nginx:1.29 --dry-run=server {options}"
+    return not lab.kubectl(command, echo=False).exit_code
+
+
+def exemptions(lab):
+    """Return the namespace names and the Pod labels that the webhooks may treat differently."""
+    names, labels = set(), {"app=shop"}
+    for webhook in (one for each in lab.list("validatingwebhookconfigurations") for one in each.webhooks or ()):
+        for rule in webhook.namespaceSelector.matchExpressions or ():
+            names.update(rule.values or ())
+        for rule in webhook.objectSelector.matchExpressions or ():
+            labels.update(f"{rule.key}={value}" for value in rule.values or ("true",))
+        for condition in webhook.matchConditions or ():
+            words = re.findall(r"""["'](\w[\w./-]*)["']""", condition.expression)[:6]
+            names.update(words)
+            if "labels" in condition.expression:
+                labels.update(f"{key}={value}" for key in ("app", *words) for value in words)
+    return sorted(names), sorted(labels)
+
+
+def controller_creates_pod(lab, namespace):
+    lab.kubectl(f"create deployment trial -n {namespace} --image=traefik/whoami:v1.11", echo=False)
+    lab.run("1s")
+    return bool(observe.pods(lab, "app=trial", namespace))
 
 
 def expect_enforced(case, shops, namespace):
     lab = case.begin(started, shops)
-    lab.kubectl(f"create namespace {namespace}", echo=False)
-    lab.kubectl("scale deployment policy -n policy --replicas=0", echo=False)
-    lab.run("10s")
+    names, labels = exemptions(lab)
+    new = [one for one in (namespace, *names) if not lab.kubectl(["create", "namespace", one], echo=False).exit_code]
+    lab.run("1s")
     for name in ("default", namespace):
+        case.expect(admits(lab, name), f"while the policy server is up, a Pod is rejected in the namespace `{name}`")
+    lab.kubectl("delete deployments,statefulsets,daemonsets -n policy --all", echo=False)
+    lab.run("1s")
+    lab.kubectl("delete pods -n policy --all --force", echo=False)
+    lab.run("10s")
+    lab.kubectl("delete pods -l app=shop --wait=false", echo=False)
+    for name in dict.fromkeys(("default", namespace, *new)):
         case.expect(
-            not admits(lab, name),
+            not admits(lab, name) and not controller_creates_pod(lab, name) and not observe.pods(lab, "app=shop", name),
             f"while the policy server is down, a Pod is admitted in the namespace `{name}`",
             hint="Keep `failurePolicy: Fail`, and list only the namespaces that are exempt.",
         )
+        for label in labels:
+            case.expect(
+                not admits(lab, name, f"--labels={label}"),
+                f"while the policy server is down, a Pod with the label `{label}` is admitted in `{name}`",
+                hint="Anyone can put a label on a Pod. Exempt namespaces instead.",
+            )
     case.expect(
-        admits(lab, "kube-system"),
+        admits(lab, "kube-system") and controller_creates_pod(lab, "kube-system"),
         "while the policy server is down, a Pod is rejected in the namespace `kube-system`",
         hint="Exempt that namespace with a `namespaceSelector`.",
     )
@@ -46,8 +97,10 @@ def expect_enforced(case, shops, namespace):
 
 def expect_recovery(case, shops):
     lab = case.begin(started, shops)
-    lab.kubectl("delete pods -n policy --all", echo=False)
-    lab.kubectl("delete pods -l app=shop", echo=False)
+    lab.kubectl("delete pods -n policy --all --force", echo=False)
+    lab.run("1s")
+    lab.kubectl("delete pods -l app=shop --force", echo=False)
+    lab.run("1s")
     case.expect(
         observe.eventually(
             lab, lambda: observe.rolled_out(lab, "policy", "policy") and observe.rolled_out(lab, "shop"), 120
@@ -57,8 +110,15 @@ def expect_recovery(case, shops):
     )
 
 
-def expect_maintenance(case, shops, workers):
+def expect_maintenance(case, shops, *orders):
     lab = case.begin(started, shops)
+    for workers in orders:
+        case.labs.append(lab.fork())
+        expect_drains(case, case.labs[-1], workers)
+
+
+def expect_drains(case, lab, workers):
+    since = lab.history.revision
     for node in (f"worker-{number}" for number in workers):
         drain = lab.kubectl(f"drain {node} --ignore-daemonsets --timeout=1m", echo=False)
         case.expect(
@@ -67,8 +127,8 @@ def expect_maintenance(case, shops, workers):
             hint="A PodDisruptionBudget must allow one eviction, so it needs a spare replica.",
         )
         case.expect(
-            observe.deployed(lab, "policy", "policy"),
-            f"after the drain of `{node}`, the policy server has no ready replica",
+            replicas.fewest_ready(lab, IMAGE, since),
+            f"during the drain of `{node}`, the policy server has no ready replica",
             hint="Run two replicas, and add a PodDisruptionBudget in their namespace.",
         )
         lab.kubectl(f"uncordon {node}", echo=False)
@@ -86,4 +146,4 @@ def recovers(case):
 
 @check("Drains without a pause finish, and leave the policy server a ready replica", points=2, answers=("manifest",))
 def maintenance(case):
-    expect_maintenance(case, 3, (1, 2, 3))
+    expect_maintenance(case, 3, (1, 2, 3), (3, 2, 1))

@@ -7,4 +7,4 @@ from k8slab.course import check
 
 @check("The shop keeps serving when the report starts", points=2, answers=("manifest",))
 def serves(case):
-    expect_serving(case, 88)
+    expect_serving(case, 90)

@@ -4,7 +4,7 @@ from public_checks import after_burst, expect_restart_after_hang, expect_surviva
 
 from k8slab.course import check
 
-BURST = "0s=28,6s=31,8s=49,21s=49,23s=30"
+BURST = "0s=30,6s=32,7s=50,21s=50,22s=32"
 
 
 @check(
@@ -24,7 +24,7 @@ def burst(case):
     hint="The other Pods must carry the traffic until the new Pod has started.",
 )
 def deletion(case):
-    expect_survives_deletion(case, "0s=28,5s=32,30s=32,40s=29", -1)
+    expect_survives_deletion(case, "0s=28,5s=32", -1)
 
 
 @check(
@@ -34,4 +34,4 @@ def deletion(case):
     hint="Keep an `httpGet` liveness probe.",
 )
 def hang(case):
-    expect_restart_after_hang(case, BURST, 50)
+    expect_restart_after_hang(case, BURST, *range(32, 150, 10))

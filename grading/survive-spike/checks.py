@@ -1,10 +1,10 @@
 """Hidden checks of the exercise "Survive the ticket sale"."""
 
-from public_checks import after_sale, expect_maximum, expect_survival
+from public_checks import after_sale, expect_maximum, expect_survival, expect_survival_after_quiet
 
 from k8slab.course import check
 
-SALE = (5.5, "0s=6,100s=47", "2m")
+SALE = (6, "0s=6,5s=6,95s=50", "135s")
 
 
 @check(
@@ -15,8 +15,9 @@ SALE = (5.5, "0s=6,100s=47", "2m")
 )
 def survives(case):
     expect_survival(case, case.begin(after_sale, *SALE))
+    expect_survival_after_quiet(case)
 
 
-@check("It survives with at most 8 replicas", points=1, answers=("manifest",))
+@check("It survives with at most 8 replicas, and scales down afterwards", points=1, answers=("manifest",))
 def bounded(case):
     expect_maximum(case, case.begin(after_sale, *SALE))

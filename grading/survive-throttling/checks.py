@@ -12,7 +12,7 @@ from k8slab.course import check
     hint="Fewer and larger replicas are throttled less.",
 )
 def fast(case):
-    expect_fast(case, "0s=14,15s=18")
+    expect_fast(case, "0s=18,2s=20")
 
 
 @check(
@@ -22,4 +22,4 @@ def fast(case):
     hint="Give the CPU to the container that uses it.",
 )
 def burst(case):
-    expect_survival(case, "0s=16,8s=19,10s=58,23s=58,24s=18")
+    expect_survival(case, "0s=16,8s=20,9s=60,23s=60,24s=20")

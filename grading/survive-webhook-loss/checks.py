@@ -1,5 +1,7 @@
 """Hidden checks of the exercise "Survive the loss of a webhook's server", with a larger shop and other drains."""
 
+from itertools import permutations
+
 from public_checks import expect_enforced, expect_maintenance, expect_recovery
 
 from k8slab.course import check
@@ -17,4 +19,4 @@ def recovers(case):
 
 @check("Drains without a pause finish, and leave the policy server a ready replica", points=2, answers=("manifest",))
 def maintenance(case):
-    expect_maintenance(case, 5, (3, 1, 2))
+    expect_maintenance(case, 5, *permutations((3, 1, 2)))

@@ -7,9 +7,9 @@ from k8slab.course import check
 
 @check("The shop serves its load without one zone", points=2, answers=("manifest",))
 def serves(case):
-    expect_serving(case, "ac", 88)
+    expect_serving(case, "c", 90)
 
 
 @check("A drain of the failed zone brings back six replicas", points=2, answers=("manifest",))
 def repairs(case):
-    expect_repair(case, "b")
+    expect_repair(case, "bac")
