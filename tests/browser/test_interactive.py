@@ -11,7 +11,7 @@ from k8slab.views.panel import line, panel
 from k8slab.widgets import interactive_sender
 from tests.browser.geometry import accessibility, faults, small_text
 from tests.browser.live import LivePage
-from tests.views.test_map import build_broken_shop
+from tests.views.test_map import build_broken_shop, build_tall_shop
 from tests.views.troubled_labs import access_lab, network_lab, pod_lab
 
 DOCK, FULL = 460, 1366
@@ -115,4 +115,30 @@ def test_choices_reach_the_kernel_and_redrawing_keeps_the_focus(live, monkeypatc
     exchange(live)
     assert (view.mode, view.selected, view.detail) == ("pod", "pod/web", "")
     assert page.get_by_role("combobox", name="View").input_value() == "pod"
+    view.close()
+
+
+def test_a_tall_map_grows_fits_zooms_filters_and_exports(live):
+    view, page = build_tall_shop().map(), live.page
+    live.resize(FULL, 768)
+    live.show(board=view)
+    exchange(live)
+
+    def press(name):
+        page.get_by_role("button", name=name).click()
+        exchange(live)
+        return page.locator(".k8s-item").first.bounding_box()["height"]
+
+    problem = page.locator(".k8s-note").first.bounding_box()
+    assert problem["y"] + problem["height"] < 768 < live.view.bounding_box()["height"]
+    assert page.locator(".k8slab-feed").is_hidden()
+    assert press("Zoom in") == pytest.approx(1.25 * press("Reset the zoom"), abs=1)
+    press("Fit to screen")
+    assert live.view.bounding_box()["height"] < 650 and page.locator(".k8s-item").count() == 24
+    assert faults(page.locator(".k8s-map"), ellipsis=True) == []
+    press("Problems only")
+    with page.expect_download() as download:
+        press("Export as SVG")
+    image = download.value.path().read_text(encoding="utf-8")
+    assert "app-l" in image and "app-a" not in image
     view.close()

@@ -170,3 +170,17 @@ def test_a_scenario_starts_a_load(lab):
     pages = rehearse(lab, read("{title: Load, steps: [{do: [traffic svc/web rps=10, wait 3s]}]}"))
     assert [line.command for line in pages[1].lines] == ['lab.traffic("svc/web", rps=10)', 'lab.run("3s")']
     assert lab.loads[0].requests == 30
+
+
+@pytest.mark.parametrize("has_earlier_answers", [False, True])
+def test_a_run_without_answers_has_no_percentile(lab, has_earlier_answers):
+    lab = lab.fork()
+    if has_earlier_answers:
+        lab.traffic("svc/web", rps=5)
+        lab.run("2s")
+    lab.kubectl("scale deployment web --replicas=0", echo=False)
+    lab.run("40s")
+    script = "traffic svc/web rps=5\n" * (not has_earlier_answers) + "kubectl scale deploy web --replicas={n}\nwait 9s"
+    result = lab.sweep(script, n=[0, 1], measure=["p99_ms"])
+    assert result.rows[0]["p99_ms"] is None and result.rows[1]["p99_ms"] > 0
+    assert str(result).splitlines()[1].split() == ["0", "-"]

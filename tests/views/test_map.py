@@ -5,6 +5,7 @@ import json
 import re
 from itertools import combinations, pairwise
 from pathlib import Path
+from xml.etree import ElementTree
 
 import pytest
 
@@ -35,6 +36,14 @@ def build_shop():
 
 def build_broken_shop():
     return run(build_shop(), "set selector service web app=wbe", "delete secret login", "rollout restart deploy/api")
+
+
+def build_tall_shop():
+    """Return a lab with twelve applications, of which the last has a wrong image."""
+    names = [f"app-{letter}" for letter in "abcdefghijkl"]
+    commands = ("create deployment {} --image=nginx:1.29", "expose deployment {} --port=80")
+    lines = (command.format(name) for name in names for command in commands)
+    return run(Lab(workers=1), *lines, "set image deployment/app-l nginx=nginx:absent")
 
 
 @pytest.fixture(scope="module")
@@ -256,9 +265,9 @@ def test_an_exam_gets_no_problems(shop):
     run(shop, "delete secret login", "set selector service web app=wbe")
     assert draw(shop).graph.nodes[LOGIN]["missing"]
     shop.hints_enabled = False
-    shown = draw(shop, is_live=True, detail="problems 1")
+    shown = draw(shop, is_live=True, detail="problems 1", hide="healthy")
     assert LOGIN not in shown.graph and "Deployment/api" in shown.text
-    assert not re.search("login|wbe|broken|Show problems", shown.text + shown.html.partition("</style>")[2])
+    assert not re.search("login|wbe|broken|Show problems|Problems only", shown.text + shown.svg + shown.html.partition("</style>")[2])
 
 
 def test_an_incident_shows_problems_on_request_and_counts_a_hint():
@@ -283,3 +292,22 @@ def test_a_mirror_draws_names_that_it_cannot_check_without_calling_them_missing(
     finally:
         server.stop()
     assert "→ Secret/login\n" in text and "→ Pods/app=wbe (broken)" in text and "does not exist" not in text
+
+
+def test_a_service_shows_its_node_port_as_kubectl_does(shop):
+    run(shop, "create service nodeport vote --tcp=8080:80 --node-port=31000")
+    assert "Service/vote  NodePort 8080:31000→80" in draw(shop).text
+
+
+def test_broken_rows_come_first_and_can_be_filtered_and_exported():
+    lab = build_tall_shop()
+    broken = ["service/default/app-l", "deployment/default/app-l"]
+    filtered = draw(lab, hide="healthy")
+    assert list(positions(draw(lab)))[:2] == list(positions(filtered)) == broken
+    text = " ".join(ElementTree.fromstring(filtered.svg).itertext())
+    assert "nginx:absent" in text and "hidden: 22" in text and "app-a" not in text and "var(" not in filtered.svg
+
+
+@pytest.mark.parametrize("zoom", ["big", "0", "900%", "-50"])
+def test_an_invalid_zoom_is_explained(original, zoom):
+    assert draw(original, zoom=zoom).text.startswith('zoom must be "fit" or a percentage')

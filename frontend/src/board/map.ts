@@ -35,7 +35,7 @@ export class MapTools {
     if (!this.element.querySelector(".k8s-map")) return;
     // The explanation of a clicked card must not change the zoom under the pointer.
     if (this.reportedHeight && this.element.querySelector(".k8s-chosen")) return;
-    const around = [".k8s-controls", ".k8s-notes"].map((part) => this.element.querySelector<HTMLElement>(part));
+    const around = [".k8s-controls", ".k8s-sticky"].map((part) => this.element.querySelector<HTMLElement>(part));
     const free = around.reduce((rest, part) => rest - (part?.offsetHeight ?? 0) - 16, available);
     const height = Math.max(MIN_HEIGHT, Math.floor(free / STEP) * STEP);
     if (height === this.reportedHeight) return;

@@ -18,6 +18,8 @@ export interface StageActions {
 }
 
 const ARROWS: Record<string, Point> = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] };
+/** Milliseconds until the inspector has opened and the cards have moved aside for it. */
+const INSPECTOR_DELAY = 300;
 const PROBE_KEYS: Record<string, string> = { r: "Readiness", l: "Liveness" };
 
 export class Stage {
@@ -138,7 +140,8 @@ export class Stage {
     for (const section of old) section.remove();
     const show = (name: string) => {
       this.actions.select(name);
-      this.focus(name);
+      this.focus(name, true, true);
+      setTimeout(() => this.layout.boxes.get(name)?.element.scrollIntoView({ block: "nearest" }), INSPECTOR_DELAY);
     };
     this.failing.replaceChildren(...failingList(diagram, show));
     this.legend.replaceChildren(...legendOf(this.mode, diagram, [...this.layout.tracks.keys()]));

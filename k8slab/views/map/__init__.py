@@ -24,12 +24,14 @@ from k8slab.views.map.highlight import Highlight, highlight, object_id
 from k8slab.views.map.kinds import layer_names
 from k8slab.views.map.layout import Geometry, Grid
 from k8slab.views.map.model import BROKEN, HEALTHY, Map, Problem
-from k8slab.views.map.zoom import zoomed
+from k8slab.views.map.zoom import FIT, zoomed
 from k8slab.views.panel import bold, div, line, panel, span
 
 #: The values of the trait ``detail`` that the map's own buttons set.
 _ASK, _ARRANGE = "problems", "arrange"
 _PADDING, _FIRST_PROBLEMS, _MAX_PROBLEMS = 4, 4, 20
+#: A view below this width in pixels, such as the dock, has no room for rows side by side.
+_NARROW = 640
 _CSS = f"""
 &{{overflow:visible}}
 .k8s-panel{{padding:8px {_PADDING}px;max-width:1100px;overflow-y:clip}}
@@ -151,8 +153,9 @@ def _notes(view: ViewInput, content: Map, lit: Highlight, geometry: Geometry) ->
     elif view.is_live and view.policy.counts and not content.shows_problems:
         ask = button(_("Show problems"), detail=view.memory[_ASK])
         parts.append(div("note", line("muted", _("This diagnosis counts as a hint.")), ask))
-    # The box stays in sight while the map scrolls, unless an object's details leave too little room.
-    classes = "notes sticky" if view.is_live and not view.selected else "notes"
+    # The box stays in sight while the map scrolls, unless the inspector or a fitted narrow map needs the room.
+    is_cramped = view.selected or (view.zoom == FIT and view.width < _NARROW and not lit.chosen)
+    classes = "notes sticky" if view.is_live and not is_cramped else "notes"
     first = div(classes, *parts, data_key="notes", tabindex=0, role="group", aria_label=_("Explanations"))
     return first if parts else "", div("notes", *rest) if rest else ""
 

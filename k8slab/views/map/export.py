@@ -33,7 +33,7 @@ def map_svg(content: Map, grid: Grid, theme: Theme) -> str:
         svg.path(path, stroke=colour, width=1.5, dash={BROKEN: "4 4", IDLE: "1 4"}.get(link.state, ""))
         svg.path(head, stroke=colour, width=1.5)
     for key, box in geometry.cards.items():
-        _draw_card(svg, content.cards[key], box, content.names[key.kind])
+        _draw_card(svg, content.cards[key], box, content.names)
     y = geometry.height
     for number, problem in enumerate(content.problems, 1):
         y += 8
@@ -48,7 +48,7 @@ def map_svg(content: Map, grid: Grid, theme: Theme) -> str:
     return svg.render(_("Map"))
 
 
-def _draw_card(svg: Svg, card: Card, box: Rect, names: frozenset[str]) -> None:
+def _draw_card(svg: Svg, card: Card, box: Rect, names: list[frozenset[str]]) -> None:
     key, word = card.key, picture.trouble(card)
     border = _RED if card.problems or card.is_missing else "orange-line" if card.is_affected else "line"
     svg.open(str(key))
@@ -64,7 +64,7 @@ def _draw_card(svg: Svg, card: Card, box: Rect, names: frozenset[str]) -> None:
         x -= 22 + text_width(str(count), 11)
         draw_icon(svg, state, x, box.y + 22, 14)
         svg.text(x + 16, box.y + 33, count, 11)
-    svg.text(box.x + 8, box.y + 33, shorten_name(key.name, names, x - box.x - 12, 13.6), weight=600)
+    svg.text(box.x + 8, box.y + 33, shorten_name(key.name, names[card.look.column], x - box.x - 12, 14.4), weight=600)
     if card.problems:
         _draw_number(svg, ",".join(map(str, card.problems[:3])), box.right - 2, box.y)
     svg.close()

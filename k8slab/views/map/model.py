@@ -15,7 +15,7 @@ from k8slab.diagnosis.graph import POD_SPECS, Graph, Key, key_of, named_by, sele
 from k8slab.diagnosis.rules.configuration import data_of
 from k8slab.i18n import _
 from k8slab.views.diagram.model import in_order, is_system
-from k8slab.views.map.kinds import CUSTOM, ENTRY, LOOKS, OTHER, USED, WORKLOAD, Look, readiness, status
+from k8slab.views.map.kinds import CUSTOM, ENTRY, LOOKS, OTHER, USED, VOLUME, WORKLOAD, Look, readiness, status
 from k8slab.views.state import is_ready
 
 #: A link is idle if no Pod at its end is ready, or if its target is optional and absent.
@@ -98,11 +98,11 @@ class Map:
         causes = {key for key, card in self.cards.items() if card.problems or card.is_missing}
         #: The cards that cause a problem, and their neighbours.
         self.broken = causes.union(*(ends for ends in self.links if causes.intersection(ends)))
-        #: The names of each kind, which must stay distinct when they are shortened.
-        self.names = {
-            kind: frozenset(key.name for key in self.cards if key.kind == kind)
-            for kind in {key.kind for key in self.cards}
-        }
+        #: The names in each column, which must stay distinct when they are shortened.
+        self.names = [
+            frozenset(key.name for key, card in self.cards.items() if card.look.column == column)
+            for column in range(VOLUME + 1)
+        ]
         total = len(self.cards)
         if HEALTHY in hidden and self.shows_problems:
             self.cards = {key: card for key, card in self.cards.items() if key in self.broken or _is_unhealthy(card)}

@@ -102,7 +102,7 @@ def picture(content: Map, geometry: Geometry, lit: Highlight, is_live: bool, rev
         *(_group(group, _position(box, geometry)) for group, box in geometry.groups),
         f'<svg class="k8s-lines" data-key="lines" height="{height}" viewBox="0 0 {geometry.width} {height}" '
         f'preserveAspectRatio="none" aria-hidden="true">{lines}</svg>',
-        *(_card(content.cards[key], content.names[key.kind], box, geometry, lit, is_live) for key, box in cards),
+        *(_card(content.cards[key], content.names, box, geometry, lit, is_live) for key, box in cards),
         _scroll_target(revealed.key, geometry) if revealed and revealed.key in geometry.cards else "",
         style=f"height:{height}px",
         data_key="map",
@@ -193,7 +193,7 @@ def _towards(start: Point, end: Point, length: float) -> Point:
     return start[0] + (end[0] - start[0]) * share, start[1] + (end[1] - start[1]) * share
 
 
-def _card(card: Card, names: frozenset[str], box: Rect, geometry: Geometry, lit: Highlight, is_live: bool) -> str:
+def _card(card: Card, names: list[frozenset[str]], box: Rect, geometry: Geometry, lit: Highlight, is_live: bool) -> str:
     key, word = card.key, trouble(card)
     status = (word or pod_state(card.obj)[1]) if key.kind == "Pod" and card.obj else card.status
     # A Service's ports matter more than its type if there is no room for both.
@@ -202,7 +202,7 @@ def _card(card: Card, names: frozenset[str], box: Rect, geometry: Geometry, lit:
     if word and key.kind != "Pod":
         status = f"{status} · {word}" if geometry.is_roomy else word
     # The icons share a line with the name on a roomy card, and otherwise with the status.
-    beside = text_width(key.name, 13.2) if geometry.is_roomy else text_width(word, 11)
+    beside = text_width(key.name, 14.4) if geometry.is_roomy else text_width(word, 11)
     pods, width = _pods(card, max(box.width - 18 - beside, 3 * _POD_WIDTH), lit, is_live)
     # A Pod status that would be cut off gets lines of its own, and the icons move up beside the kind.
     taken = text_width(key.kind, 11) + 25 if geometry.is_roomy else width
@@ -229,7 +229,7 @@ def _card(card: Card, names: frozenset[str], box: Rect, geometry: Geometry, lit:
     action = choose(detail="" if card is lit.chosen else object_id(key), selector="") if is_live else ""
     has_two_lines = geometry.is_roomy and not is_stacked
     name_room = box.width - 16 - width * has_two_lines
-    is_long = text_width(key.name, 13.8) > name_room
+    is_long = text_width(key.name, 14.4) > name_room
     kind_room = box.width - 16 - (text_width(status, 11) + 8) * has_two_lines
     text = esc("" if pods and is_cramped else status)
     # On the narrowest cards, whole words would need a third line.
@@ -237,7 +237,7 @@ def _card(card: Card, names: frozenset[str], box: Rect, geometry: Geometry, lit:
         text = _WORD_BOUNDARY.sub("<wbr>", text)
     face = (
         _kind(card, kind_room - width if is_stacked else max(kind_room, 90))
-        + line("name long" if is_long else "name", shorten_name(key.name, names, name_room, 11.4))
+        + line("name long" if is_long else "name", shorten_name(key.name, names[card.look.column], name_room, 11.8))
         + div("status", text)
     )
     return div(
@@ -269,8 +269,8 @@ def _pods(card: Card, room: float, lit: Highlight, is_live: bool) -> tuple[str, 
     icons, width = [], 0.0
     for members in sorted(groups.values(), key=lambda one: is_grouped and pod_state(one[0])[0] == RUNNING)[:40]:
         key, (code, word) = key_of(members[0]), pod_state(members[0])
-        number = f"{len(members):,}" if is_grouped else ""
-        label = f"{number} {STATES[code].name}" if is_grouped else f"Pod {key.name}: {word}"
+        number = f"{len(members):,}" if members[1:] else ""
+        label = f"{number} {STATES[code].name}" if number else f"Pod {key.name}: {word}"
         light = " k8s-matched" if key in lit.matched else " k8s-dim" if lit.is_selector else ""
         action = (
             choose(label, selected=object_id(key), detail="") if is_live else f' role="img" aria-label="{esc(label)}"'

@@ -269,6 +269,9 @@ def _explanation(view: ViewInput, snapshot: Any, title: str, mark: Mark, probes:
             parts.append(line("", _sentence(journey.hops[-1])))
         elif not decided and journey.target != model.API_NAME:
             parts.append(line("", _("No NetworkPolicy restricts this connection.")))
+        spec = probe.client.spec
+        if probe.is_unresolved and spec.hostNetwork and spec.dnsPolicy == "ClusterFirst":
+            parts.append(line("", _("This is expected: a Pod with hostNetwork uses its node's DNS server by default.")))
         if decided:
             parts.append(div("ends", *_ends(snapshot, probe)))
         names = [name for hop in decided[::-1] for name in hop.rule.removeprefix("NetworkPolicy ").split(", ")]
