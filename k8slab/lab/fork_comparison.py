@@ -13,7 +13,7 @@ from k8slab.views.panel import div, heading, line, panel
 from k8slab.views.theme import Theme
 from k8slab.widgets.marks import Mark, Marks
 
-_BOARD_WIDTH, _MAX_LINES = 340, 8
+_BOARD_WIDTH, _MAX_LINES = 430, 8
 _CSS = ".k8s-sides{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(260px,100%),1fr));gap:12px}"
 
 
@@ -36,10 +36,9 @@ def still_comparison(
             snapshot = lab.cluster.snapshot(time if time < lab.clock.now else None)
             board = board_model(snapshot, [namespace] if namespace else None, show_system=system)
         lines = _own_marks(own, others)
-        title = heading(name, _("at {time}").format(time=format_duration(board.time)))
         boards.append(board)
         texts.append("\n".join([name, board_text(board), *lines]))
-        columns.append(div("", title, board_html(board, theme, _BOARD_WIDTH), *(line("", each) for each in lines)))
+        columns.append(div("", heading(name), board_html(board, theme, _BOARD_WIDTH), *(line("", each) for each in lines)))
     return Display("\n\n".join(texts), panel(div("sides", *columns), css=_CSS, theme=theme), boards), time
 
 

@@ -29,13 +29,14 @@ class ForkComparison(KeptWidget):
     namespace = traitlets.Unicode("").tag(sync=True)
     system = traitlets.Bool(False).tag(sync=True)
     theme = traitlets.Unicode("auto").tag(sync=True)
-    _initial_time = traitlets.Int(0).tag(sync=True)
+    #: The lab time at which the timeline opens, in microseconds.
+    initial_time = traitlets.Int(0).tag(sync=True)
 
     def __init__(self, labs: Sequence[Any], still: Display, time: int, **traits: Any) -> None:
         self._still, self._kept = still, Kept(self)
         self.text, self.html, self.graph = still.text, still.html, still.graph
         self._replies = [_replies(lab) for lab in labs]
-        super().__init__(_initial_time=time, **traits)
+        super().__init__(initial_time=time, **traits)
         self.on_msg(self._on_message)
 
     def still(self) -> Display:

@@ -55,8 +55,7 @@ class Marks:
         start, self._revision = max(self._revision, store.revision - MAX_PAST, store.compacted), store.revision
         found = []
         for change in store.entries(start + 1) if start < store.revision else ():
-            # An update of an Event only counts a repetition.
-            if not is_renewal(change) and change.kv.key.startswith(EVENTS) and change.kv.version == 1:
+            if not is_renewal(change) and change.kv.key.startswith(EVENTS):
                 write = trace.write(change.kv.mod_revision)
                 if write and write.time > 0 and (mark := _event_mark(write.time, change.kv.value)):
                     found.append(mark)
@@ -94,6 +93,9 @@ def _input_mark(entry: Entry) -> Mark | None:
 
 def _event_mark(time: int, event: Any) -> Mark | None:
     if (about := getattr(event, "involvedObject", None)) is None:
+        return None
+    # A failing Pod repeats its Events, while a repeated Event of a node or an autoscaler is a new change.
+    if event.type == "Warning" and (event.count or 1) > 1:
         return None
     message = event.message or ""
     for start, label in _EVENTS.get((about.kind, event.reason), {}).items():

@@ -12,7 +12,7 @@ import traitlets
 from k8slab.i18n import _, translate, translate_engine
 from k8slab.sim.clock import SECOND
 from k8slab.sim.duration import parse_duration
-from k8slab.views.panel import div, line, panel
+from k8slab.views.panel import line, panel
 from k8slab.views.theme import theme_css
 from k8slab.widgets.frontend_bundles import STATIC, bundle
 from k8slab.widgets.options import checked
@@ -79,9 +79,17 @@ class Presentation(Panel):
         turn = content.get("k") if isinstance(content, dict) else None
         if turn in ("next", "back", "reset") and not self.slides.busy:
             self.slides.busy = True
-            self._player.ask(self, self._turn, turn)
+            self._player.ask(self, self._prepare, turn)
 
     # -- on the player's thread -----------------------------------------------------------------------------------
+
+    def _prepare(self, turn: str) -> None:
+        """Open the next slide's view, and queue the turn after that view's jobs, so that it shows the whole step."""
+        try:
+            if turn == "next":
+                self._set_view(self.performance.page.number + 1)
+        finally:
+            self._player.ask(self, self._turn, turn)
 
     def _turn(self, turn: str) -> None:
         self.slides.problem = ""
@@ -139,8 +147,8 @@ class Presentation(Panel):
         text = page.question.question if page.asks else page.say if page.number else self.performance.scenario.about
         hint = _("Slide {number} of {last}. Run the cell to present.").format(number=page.number, last=page.last)
         paragraphs = (line("", part) for part in translate(text).replace("`", "").replace("**", "").split("\n\n"))
-        slide = panel(line("title", title), *paragraphs, line("muted", hint), theme=self.board.theme)
-        return {"text/plain": self.performance.text(), "text/html": div("", slide, self.board.html)}
+        slide = panel(line("title", title), *paragraphs, line("muted", hint), self.board.html, theme=self.board.theme)
+        return {"text/plain": self.performance.text(), "text/html": slide}
 
     def _ipython_display_(self, **_options: Any) -> None:
         """Display the still picture and then the widget, so that a notebook without its kernel shows the picture."""

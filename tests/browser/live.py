@@ -8,7 +8,7 @@ import os
 from pathlib import Path
 from typing import Any
 
-from k8slab.widgets.frontend_bundles import bundle, module_text, style_text
+from k8slab.widgets.frontend_bundles import FORK_COMPARISON, bundle, module_text, style_text
 from k8slab.widgets.player import player_of
 from k8slab.widgets.present import Slides
 from tests.browser.canvas import RECORDER, Drawing
@@ -62,14 +62,15 @@ class LivePage:
         self.page.on("pageerror", lambda error: self.errors.append(str(error)))
         self.page.set_content(_PAGE)
         self.page.evaluate(RECORDER)
-        self.page.evaluate(_HOST, [style_text() + Slides._css, {"board": module_text(), "slides": bundle("present")}])
+        sources = {"board": module_text(), "slides": bundle("present"), "comparison": module_text(FORK_COMPARISON)}
+        self.page.evaluate(_HOST, [style_text() + Slides._css, sources])
         self.view = self.page.locator(".k8slab-view")
         self._devtools = self.page.context.new_cdp_session(self.page)
         self._widgets: dict[str, Any] = {}
         self._messages: list[Any] = []
 
     def show(self, html: str = "<div id=here></div>", **widgets: Any) -> None:
-        """Replace the page's content, and render ``slides`` and ``board`` into its element ``#here``."""
+        """Replace the page's content, and render ``slides``, ``board`` and ``comparison`` into its element ``#here``."""
         self.page.evaluate("html => { outbox.length = 0; document.querySelector('main').innerHTML = html; }", html)
         self._widgets, self._player = widgets, player_of(widgets["board"].lab)
         self._player._start = lambda: None

@@ -8,7 +8,7 @@ from k8slab import Lab
 from k8slab.lab.scenario import Performance, read
 from k8slab.lab.scenario.script import names
 from k8slab.views.board import board_model
-from k8slab.widgets import present
+from k8slab.widgets import diagram_sender, present
 from tests.browser import geometry
 from tests.browser.jupyter import Notebook, write_notebook
 from tests.browser.live import LivePage
@@ -30,6 +30,7 @@ def live(chromium):
 @pytest.fixture(autouse=True)
 def no_waiting(monkeypatch):
     monkeypatch.setattr(present, "LONGEST", 0)
+    monkeypatch.setattr(diagram_sender, "PACE", 0)
 
 
 def slides(live, shown):
@@ -81,12 +82,16 @@ def test_every_slide_fits_every_screen(live, name):
         for width, height, scheme in SCREENS:
             live.resize(width, height)
             live.page.emulate_media(color_scheme=scheme)
-            drawing, where = live.drawing(), f"{name}-{page.number}-{height}-{scheme}"
+            where = f"{name}-{page.number}-{height}-{scheme}"
+            if shown.board.mode == "board":
+                drawing = live.drawing()
+                assert drawing.faults() == [], where
+                assert min(each.size for each in names_on(drawing, lab)) >= (20 if height == 1080 else 12), where
+                assert min((one.size for chip in drawing.chips() for one in chip), default=99) >= 0.03 * height, where
+            else:
+                exchange(live)
             live.screenshot(where)
-            assert drawing.faults() + geometry.faults(stage, scrolling=False) == [], where
-            assert min(each.size for each in names_on(drawing, lab)) >= (20 if height == 1080 else 12), where
-            assert min((each.size for chip in drawing.chips() for each in chip), default=99) >= 0.03 * height, where
-            assert geometry.small_text(stage, least=width / 90) == [], where
+            assert geometry.faults(stage, scrolling=False) + geometry.small_text(stage, least=width / 90) == [], where
     assert live.page.get_by_role("tab").count() == 0
 
 

@@ -32,6 +32,7 @@ def test_the_term_has_each_lesson_once_and_electives_come_after_it(monkeypatch):
     weeks, _, electives = "\n".join(teaching_plans.term()).partition("### Electives")
     rows = [row.split(" | ") for row in weeks.strip().splitlines()[2:]]
     assert [row[0] for row in rows] == [f"| {week}" for week in range(1, 15)]
+    assert all(row[2].strip() for row in rows[:-1]), "each week of lessons needs a demo"
     titles = [title for row in rows[:-1] for title in row[1].split("<br>")]
     assert titles == [one.title for one in course.lessons if not one.elective]
     assert "| Extra | Extra45 |" in electives

@@ -170,6 +170,7 @@ VIEWS = {
     "access": (lambda lab: lab.access("serviceaccount/app"), "access namesake"),
     "at": (lambda lab: lab.at()._repr_mimebundle_(), ""),
     "charts": (lambda lab: lab.charts().html, ""),
+    "compare": (lambda lab: lab.compare(lab.fork()), ""),
     "compare_profiles": (lambda lab: lab.compare_profiles(ROLE, None, "MostAllocated", 1, timeout="1s"), ""),
     "diff": (lambda lab: lab.diff(lab.now - 22), ""),
     "explain": (explain, "scheduler"),

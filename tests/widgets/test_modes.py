@@ -208,14 +208,15 @@ def test_acting_in_the_past_makes_a_branch_and_leaves_the_rest_alone(front):
     assert front.view.lab is first
 
 
-def test_the_time_bar_marks_commands_faults_and_jumps(front):
+def test_the_timeline_marks_commands_faults_and_events(front):
     front.view.lab.run("10m")
     front.act("fail", "worker-1")
     front.view.lab.run("1s")
     front.frame()
-    front.message(k="hello")
+    front.view.lab.run("1m")
+    front.frame()
     marks = front.last("marks")["marks"]
-    assert {mark[1] for mark in marks} == {"command", "fault", "jump"}
+    assert {mark[1] for mark in marks} == {"command", "fault", "event"}
     assert next(mark for mark in marks if mark[1] == "fault")[2] == "fail node worker-1"
     assert next(mark for mark in marks if mark[1] == "command")[2] == "create deployments/web"
 

@@ -77,6 +77,25 @@ def test_pages_go_forth_and_back_with_their_questions(shown):
     assert turn(shown, "reset")["number"] == 0 and lab.now == 0 and lab.list("deployments", namespace="default") == []
 
 
+def test_the_text_and_the_commands_appear_before_time_passes(shown):
+    seen = []
+    shown._pass = lambda duration: seen.append(shown.slides.page)
+    turn(shown, "next")
+    assert [(page["say"], page["lines"][0][1]) for page in seen] == [("One", "deployment.apps/web created")]
+
+
+def test_the_saved_output_is_a_picture_of_the_slide_without_notes_or_answers(shown, monkeypatch):
+    outputs = []
+    monkeypatch.setattr("IPython.display.display", lambda data, **options: outputs.append(data))
+    for text in (">One<", ">And then?<"):
+        turn(shown, "next")
+        shown._ipython_display_()
+        html = outputs[-2]["text/html"]
+        assert text in html and "worker-1" in html and f'data-k8slab-kept="{shown.board.kept}"' in html
+        assert "Slowly" not in html and "It was deleted" not in html
+        assert list(outputs[-1]) == ["application/vnd.jupyter.widget-view+json"]
+
+
 def test_notes_can_be_kept_from_the_page():
     shown = Lab().present("self-healing", notes=False)
     shown.performance.next()

@@ -32,7 +32,7 @@ class ForkComparison {
   constructor(private model: AnyModel) {
     const { signal } = this.closing;
     const request = () => this.request();
-    this.time = model.get("_initial_time");
+    this.time = model.get("initial_time");
     this.sides = [0, 1].map((index) => new Side(model, index, this.root, request, signal));
     this.slider = new TimelineSlider((time) => this.seek(time), model.get("names"), 2);
     this.play.classList.add("k8slab-play");
