@@ -1,8 +1,16 @@
 """Public checks of this exercise. You can run them as often as you like."""
 
+import re
+
 from k8slab.course import check, observe
 
 OTHERS = ("controller", "api", "etcd", "kubelet", "proxy")
+
+
+def expect_scheduler(case):
+    program = case.answer("program", str).lower()
+    is_right = re.search(r"scheduler(?![a-z])", program) and not any(other in program for other in OTHERS)
+    case.expect(is_right, f"`{program}` is not the component that is down")
 
 
 def repaired(case):
@@ -23,9 +31,7 @@ def repaired(case):
     'The scheduler assigns Pods to nodes: `program = "kube-scheduler"`.',
 )
 def right_program(case):
-    program = case.answer("program", str).lower()
-    is_right = "scheduler" in program and not any(other in program for other in OTHERS)
-    case.expect(is_right, f"`{program}` is not the component that is down")
+    expect_scheduler(case)
 
 
 @check(

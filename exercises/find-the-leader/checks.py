@@ -19,7 +19,7 @@ def node_in(case, lab, answer):
     """Return the running control plane node that an answer names. It may be part of a Pod's name or a Lease holder."""
     text = case.answer(answer, str)
     roles = {member.name: member.role for member in lab.etcd.members}
-    names = set(re.findall(r"control-plane-\d+", text.lower()))
+    names = set(re.findall(r"control-plane-\d[a-z\d]*", text.lower()))
     hint = "`kubectl get nodes` lists the names."
     case.expect(len(names) == 1 and names <= set(roles), f"`{text}` is not the name of a control plane node", hint)
     (name,) = names

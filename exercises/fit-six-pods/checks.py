@@ -10,6 +10,8 @@ EXPECTED = {"till": (4, 1000), "oven": (1, 4500), "press": (1, 6500)}
 def expect_running(case, lab, name):
     ready, replicas = observe.deployed(lab, name), EXPECTED[name][0]
     case.expect(len(ready) == replicas, f"the number of running Pods of {name} is {len(ready)}, not {replicas}")
+    wanted = lab.get("deployment", name).spec.replicas
+    case.expect(wanted == replicas, f"{name} must keep {replicas} replicas, but has {wanted}")
     for pod in ready:
         node = pod.spec.nodeName
         case.expect(node in ("worker-1", "worker-2"), f"{name} runs on {node}, not on one of the two worker nodes")

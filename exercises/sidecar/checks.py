@@ -34,6 +34,12 @@ def is_running(lab, name):
     return False
 
 
+def expect_image(case, lab):
+    spec = lab.get("job/report").spec.template.spec
+    log = next(one for one in (*spec.containers, *(spec.initContainers or ())) if one.name == "log")
+    case.expect(observe.is_image(log.image, "busybox:1.37"), "log must use the image busybox:1.37")
+
+
 def printed(lab):
     return lab.kubectl("logs job/report -c log", echo=False).stdout
 
@@ -47,6 +53,7 @@ def printed(lab):
 )
 def shown(case):
     lab = started(case, workers=1, pause=15)
+    expect_image(case, lab)
     lab.run("2s")
     # A line that the manifest cannot know shows that log reads the file.
     line = f"cap {case.seed * 7}"

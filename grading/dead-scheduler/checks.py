@@ -1,6 +1,6 @@
 """Hidden checks: the scheduler works again, including for new Pods."""
 
-from public_checks import OTHERS
+from public_checks import expect_scheduler
 
 from k8slab.course import check, observe
 
@@ -19,9 +19,7 @@ def with_new_pods(case):
     hint="A Pending Pod without any events means that nothing has tried to find a node for it.",
 )
 def right_program(case):
-    program = case.answer("program", str).lower()
-    is_right = "scheduler" in program and not any(other in program for other in OTHERS)
-    case.expect(is_right, f"`{program}` is not the component that is down")
+    expect_scheduler(case)
 
 
 @check(

@@ -34,3 +34,10 @@ two-guesses:
     program: program = "kube-scheduler or kube-controller-manager"
   points: 5
   told: nothing has tried to find a node
+
+no-such-component:
+  thought: A similar name will do.
+  cells:
+    program: {replace: ["kube-scheduler", "kube-schedulerx"]}
+  points: 5
+  told: is not the component

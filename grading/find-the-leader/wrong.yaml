@@ -19,3 +19,17 @@ two-of-five:
     may_die: may_die = 2
   points: 2
   told: already down
+
+no-such-etcd-node:
+  thought: A similar name will do.
+  cells:
+    etcd: {replace: ["plane-3", "plane-3x"]}
+  points: 2
+  told: is not the name of a control plane node
+
+no-such-scheduler-node:
+  thought: A similar name will do.
+  cells:
+    scheduler: {replace: ["plane-5", "plane-5x"]}
+  points: 2
+  told: is not the name of a control plane node

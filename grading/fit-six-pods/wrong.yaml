@@ -53,3 +53,10 @@ taint-removed:
       kubectl taint node control-plane-1 node-role.kubernetes.io/control-plane-
   points: 2
   told: no longer has its taint
+
+seventh-pod:
+  thought: Six Pods run, so a Pending one does not matter.
+  cells:
+    room: {replace: ["replicas=4", "replicas=5"]}
+  points: 2
+  told: must keep 4 replicas

@@ -103,3 +103,10 @@ ingress-kept:
       kubectl get ingress
   points: 6
   told: still has an Ingress
+
+unknown-protocol:
+  thought: Only the port of a listener matters.
+  cells:
+    gateway: {replace: ["protocol: HTTP\n", "protocol: HTTPx\n"]}
+  points: 5
+  told: must have the protocol

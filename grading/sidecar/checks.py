@@ -1,6 +1,6 @@
 """Hidden checks of the exercise "Add a sidecar to a Job"."""
 
-from public_checks import SCRIPT, is_running, printed, started
+from public_checks import SCRIPT, expect_image, is_running, printed, started
 
 from k8slab.course import check
 
@@ -13,6 +13,7 @@ from k8slab.course import check
 )
 def shown(case):
     lab = started(case, workers=2, pause=20)
+    expect_image(case, lab)
     lab.run("2s")
     # A line that the manifest cannot know shows that log reads the file.
     line = f"cap {case.seed * 7}"

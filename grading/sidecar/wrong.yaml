@@ -230,3 +230,10 @@ deadline:
             volumes: [{name: logs, emptyDir: {}}]
   points: 2
   told: would be terminated
+
+another-image:
+  thought: Any tag will do.
+  cells:
+    manifest: {replace: ["1.37\n        restartPolicy", "latest\n        restartPolicy"]}
+  points: 3
+  told: must use the image

@@ -1,0 +1,1 @@
+"drop spec.selector.app in Service admin": The remaining label selects the same Pods.
