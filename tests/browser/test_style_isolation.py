@@ -23,7 +23,7 @@ def still_pictures(lab):
     pod = lab.list("pods", "default")[0]
     views = {
         "load": load,
-        "why": lab.why(pod),
+        "why": lab.why("deployment/api"),
         "explain": lab.explain(pod),
         "charts": lab.charts(),
         "recovery": lab.recovery("deployment/api"),

@@ -55,7 +55,7 @@ def controls(view: ViewInput, content: Map, percent: int, arrange: str) -> str:
     zoom = div(
         "zoom",
         _button("out", _("Zoom out"), "−", choose(zoom=f"{smaller}%")),
-        _button("reset", _("Reset the zoom"), f"{percent}%", choose(zoom="")),
+        _button("reset", _("{percent}%: reset the zoom").format(percent=percent), f"{percent}%", choose(zoom="")),
         _button("in", _("Zoom in"), "+", choose(zoom=f"{larger}%")),
     )
     fit = _button("fit", _("Fit to screen"), esc(_("Fit")), choose(zoom="" if is_fitted else FIT), is_fitted)
