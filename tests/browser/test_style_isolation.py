@@ -8,11 +8,16 @@ from tests.browser.live import LivePage
 from tests.browser.test_interactive import exchange
 from tests.views.test_map import build_broken_shop
 
-_STYLES = """root => [...root.querySelectorAll(":not(style, .k8slab-dot, .k8slab-dot *)")].map(element => {
-  const style = getComputedStyle(element);
+#: Lists the computed style of one element for each combination of a tag, its classes and its parent's classes.
+_STYLES = """root => {
   const names = "color backgroundColor border borderRadius display position padding font stroke boxShadow gap";
-  return [element.getAttribute("class"), ...names.split(" ").map(name => style[name])].join("|");
-}).join("\\n")"""
+  const all = [...root.querySelectorAll(":not(style)")];
+  const kinds = new Map(all.map(one => [`${one.parentNode.classList} > ${one.tagName}.${one.classList}`, one]));
+  return [...kinds].map(([kind, one]) => {
+    const style = getComputedStyle(one);
+    return [kind, ...names.split(" ").map(name => style[name])].join("|");
+  }).join("\\n");
+}"""
 _FILL = "(root, html) => { root.innerHTML = html; }"
 _POD = "apiVersion: v1\nkind: Pod\nmetadata: {name: new}\nspec: {containers: [{name: app, image: nginx}]}"
 
