@@ -18,8 +18,6 @@ export interface StageActions {
 }
 
 const ARROWS: Record<string, Point> = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] };
-/** Milliseconds until the inspector has opened and the cards have moved aside for it. */
-const INSPECTOR_DELAY = 300;
 const PROBE_KEYS: Record<string, string> = { r: "Readiness", l: "Liveness" };
 
 export class Stage {
@@ -45,6 +43,8 @@ export class Stage {
   private pointed = "";
   /** The box that has, or would get, the keyboard focus. */
   private current = "";
+  /** Whether the inspector is about to open, which moves the box that the reader has asked for. */
+  private awaitsInspector = false;
 
   constructor(private readonly actions: StageActions) {
     const overlay = svgEl("svg", { class: "k8slab-overlay", "aria-hidden": "true" });
@@ -58,7 +58,11 @@ export class Stage {
     this.canvas.addEventListener("click", (event) => this.click(event.target as Element));
     // Rebuilding changes the observed height, which is not allowed inside the observer's callback.
     // JupyterLab hides the page for a moment when its theme changes, and hidden cards have no positions.
-    const resized = () => this.canvas.clientWidth && this.arrange();
+    const resized = () => {
+      if (this.canvas.clientWidth) this.arrange();
+      if (this.awaitsInspector) this.revealFocus();
+      this.awaitsInspector = false;
+    };
     new ResizeObserver(() => requestAnimationFrame(resized)).observe(this.canvas);
   }
 
@@ -141,7 +145,8 @@ export class Stage {
     const show = (name: string) => {
       this.actions.select(name);
       this.focus(name, true, true);
-      setTimeout(() => this.layout.boxes.get(name)?.element.scrollIntoView({ block: "nearest" }), INSPECTOR_DELAY);
+      this.revealFocus();
+      this.awaitsInspector = !this.selected;
     };
     this.failing.replaceChildren(...failingList(diagram, show));
     this.legend.replaceChildren(...legendOf(this.mode, diagram, [...this.layout.tracks.keys()]));
@@ -219,6 +224,10 @@ export class Stage {
   private toggleProbe(name: string, kind: string): void {
     const found = this.layout.boxes.get(name)?.box.switches.find(([each]) => each === kind);
     if (found) this.actions.act("probe", name, { kind, on: !found[1] });
+  }
+
+  private revealFocus(): void {
+    this.sections.querySelector(":focus")?.scrollIntoView({ block: "nearest" });
   }
 
   private focus(name: string, take = true, preventScroll = false): void {
