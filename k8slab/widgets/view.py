@@ -408,7 +408,8 @@ class ClusterView(KeptWidget):
     def _show_marks(self) -> None:
         """Send the timeline's marks."""
         self._marked = len(self._lab.cluster.journal)
-        self.send({"k": "marks", "marks": self._marks.all()})
+        if marks := self._marks.all():
+            self.send({"k": "marks", "marks": marks})
 
     def _show_stage(self) -> None:
         """Update the diagram after a change of mode or filter."""

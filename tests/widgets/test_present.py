@@ -118,12 +118,14 @@ def test_a_board_follows_a_lab_that_becomes_another(shown):
     lab, sent = shown.performance.lab, []
     shown.board.send = lambda content, buffers=None: sent.append(content)
     kept = lab.fork()
-    shown.board._welcome()
+    with lab.lock:
+        shown.board._welcome()
     lab.run("5s")
     shown.board._player.tell()
     number = max(each["seq"] for each in sent if "seq" in each)
     lab.become(kept)
     sent.clear()
-    shown.board.refresh()
+    with lab.lock:
+        shown.board.refresh()
     assert sent[0]["k"] == "snap" and sent[0]["seq"] > number and lab.now == 0
     shown.board._leave()

@@ -18,7 +18,7 @@ import { CatchUp } from "./catch-up";
 import { EventList } from "./events";
 import { INTERACTIVE, Interactive } from "./interactive";
 import { MapTools } from "./map";
-import { SLIDE_WIDTH, SlideZoom } from "./slide-zoom";
+import { SlideZoom, slideWidth } from "./slide-zoom";
 import { type Mirror, Toolbar } from "./toolbar";
 import type { ClusterNode, Thing } from "./types";
 
@@ -303,7 +303,7 @@ class View {
     this.interactive.show(this.model.get("mode"), this.session.drawing);
     if (space.fit === "fill") this.slideZoom.fit(this.interactive.element, space.height, this.session.drawing);
     // Views of one model may differ in width, so each reports only its own changes.
-    const width = space.fit === "fill" ? SLIDE_WIDTH : this.interactive.width;
+    const width = space.fit === "fill" ? slideWidth(this.mode) : this.interactive.width;
     if (width && width !== this.reportedWidth) {
       this.reportedWidth = width;
       this.save("picture_width", width);

@@ -62,8 +62,7 @@ steps:
 - say: The API server validates each change against the schema.
   expect:
     kubectl patch website blog --type=merge -p '{"spec":{"replicas":9}}': less than or equal to 5
-- view: map
-  predict:
+- predict:
     question: You delete the CustomResourceDefinition. What happens to the Website?
     choices:
     - text: It stays until the definition returns

@@ -2,8 +2,7 @@ title: Rolling update and rollback
 about: |
   A new version rolls out while the old one keeps serving. Then a broken version follows.
 steps:
-- view: owners
-  say: Four replicas run nginx 1.28.
+- say: Four replicas run nginx 1.28.
   do: kubectl create deployment web --image=nginx:1.28 --replicas=4
   wait: 20s
   expect:
@@ -18,7 +17,8 @@ steps:
   expect:
     kubectl rollout status deployment/web: successfully rolled out
     kubectl get pods -l app=web -o jsonpath='{.items[*].spec.containers[0].image}': nginx:1.29 nginx:1.29 nginx:1.29
-- predict:
+- view: owners
+  predict:
     question: The next update has a typo, `nginx:1.999`. How many replicas are available a minute later?
     choices:
     - text: None
