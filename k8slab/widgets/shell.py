@@ -13,6 +13,7 @@ import traitlets
 from k8slab.errors import K8sLabError
 from k8slab.i18n import _
 from k8slab.sim.clock import SECOND
+from k8slab.views.theme import colour
 from k8slab.widgets.frontend_bundles import loader_text, module_message
 from k8slab.widgets.player import player_of
 from k8slab.widgets.shell_tab import ShellTab
@@ -261,7 +262,8 @@ class _Transcript(Kept):
         """Return the terminal's last lines as a MIME bundle (plain text and HTML)."""
         text = self._view.transcript()
         note = _("Terminal. To type in it, run this cell in JupyterLab.")
-        style = "margin:0;padding:8px 12px;overflow-x:auto;white-space:pre;border:1px solid #8b94a3;border-radius:8px"
+        border = f"border:1px solid {colour('faint', 'light')};border-radius:8px"
+        style = f"margin:0;padding:8px 12px;overflow-x:auto;white-space:pre;{border}"
         lines = f"\n{escape(text)}" if text else ""
         return {
             "text/plain": f"{note}\n{text}".rstrip(),

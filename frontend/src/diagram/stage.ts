@@ -60,7 +60,7 @@ export class Stage {
     // JupyterLab hides the page for a moment when its theme changes, and hidden cards have no positions.
     const resized = () => {
       if (this.canvas.clientWidth) this.arrange();
-      if (this.awaitsInspector) this.revealFocus();
+      if (this.awaitsInspector && this.selected === this.current) this.revealFocus();
       this.awaitsInspector = false;
     };
     new ResizeObserver(() => requestAnimationFrame(resized)).observe(this.canvas);
@@ -227,7 +227,7 @@ export class Stage {
   }
 
   private revealFocus(): void {
-    this.sections.querySelector(":focus")?.scrollIntoView({ block: "nearest" });
+    this.layout.boxes.get(this.current)?.element.scrollIntoView({ block: "nearest" });
   }
 
   private focus(name: string, take = true, preventScroll = false): void {

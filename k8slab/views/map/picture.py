@@ -31,7 +31,7 @@ CSS = f"""
 .k8s-group{{padding:6px 14px;border-radius:10px;background:var(--k8s-well);color:var(--k8s-muted);
  overflow:hidden;text-overflow:ellipsis}}
 .k8s-group b{{color:var(--k8s-ink);font-size:12px}}
-.k8s-lines{{left:0;top:0;width:100%;fill:none;stroke-width:1.4;stroke-linejoin:round;
+.k8s-lines{{left:0;top:0;width:100%;height:100%;fill:none;stroke-width:1.4;stroke-linejoin:round;
  stroke-linecap:round;pointer-events:none}}
 .k8s-lines .k8s-idle{{stroke-dasharray:1 4}}
 .k8s-lines .k8s-lit{{stroke-width:2.4}}
