@@ -11,12 +11,11 @@ from k8slab.course.check import Verdict
 from k8slab.course.predict import marked
 from k8slab.course.steps import Step as NextStep
 from k8slab.i18n import N_, _, translate
+from k8slab.views.result_box import block, check_mark, code_block, collapsed, result_box
 
 START_AGAIN = N_("To start again with a new cluster, run the first code cell of this notebook.")
 
-_GREEN, _RED = "#009E73", "#D55E00"
 _ENGLISH = re.compile(r"(?:an?|another|after|it|its|no|not|nothing|the|there|these|when|while|with|two|expected) ")
-_INDENT = "margin:.15rem 0 .15rem 1.6em"
 
 
 class Feedback:
@@ -108,35 +107,25 @@ class Feedback:
         return "\n".join([*lines, self._shown(self._footer)] if self._footer else lines)
 
     def _repr_html_(self) -> str:
-        colour = _GREEN if self.passed else _RED if self.verdicts else "#888888"
-        parts = [f'<div style="font-size:1.15em;font-weight:600">{self._headline()}</div>'] if self.verdicts else []
+        parts = [block("title", self._headline())] if self.verdicts else []
         if self.warning:
             warning = marked(self._shown(self.warning))
-            parts.insert(0, f'<div style="margin:0 0 .5rem;font-weight:600">{warning}</div>')
+            parts.insert(0, block("row strong", warning))
         parts += [_row(*row) for row in self._details()]
-        parts += [f'<div style="margin:.35rem 0;opacity:.65">○&nbsp; {marked(one)}</div>' for one in self._locked()]
-        parts += [f'<div style="margin:.35rem 0">{marked(self._shown(note))}</div>' for note in self.notes]
+        parts += [block("row muted", f"○&nbsp; {marked(one)}") for one in self._locked()]
+        parts += [block("row", marked(self._shown(note))) for note in self.notes]
         for name, text in self.manifests.items():
             title = _("What will be graded") + (f" ({escape(name)})" if len(self.manifests) > 1 else "")
-            parts.append(
-                f'<details style="margin:.35rem 0"><summary style="cursor:pointer">{title}</summary>'
-                f'<pre style="margin:.3rem 0;padding:.5rem;max-height:20rem;overflow:auto">{escape(text)}</pre>'
-                "</details>"
-            )
+            parts.append(block("row", collapsed(title, code_block(text))))
         if self.next_step:
             link = f'<a href="{escape(self.next_step.link)}">{escape(self.next_step.title)}</a>'
-            parts.append(f'<div style="margin:.5rem 0 0;font-weight:600">{_("Next: {title}").format(title=link)}</div>')
+            parts.append(block("row strong", _("Next: {title}").format(title=link)))
         if self._footer:
             # The workbench has no cells, and hides this class.
             hidden = ' class="k8slab-notebook-only"' if self._footer == START_AGAIN else ""
             footer = marked(self._shown(self._footer))
-            parts.append(f'<div{hidden} style="opacity:.8;font-size:.9em;margin:.4rem 0 0">{footer}</div>')
-        return (
-            f'<div class="k8slab-feedback" data-passed="{str(self.passed).lower()}" '
-            'style="font-family:var(--jp-ui-font-family,system-ui);max-width:46rem;'
-            f"padding:.6rem .9rem;border-left:4px solid {colour};border-radius:4px;background:{colour}1a;"
-            f'overflow-wrap:anywhere">{"".join(parts)}</div>'
-        )
+            parts.append(f"<div{hidden}>{block('row muted small', footer)}</div>")
+        return result_box("feedback", self.passed if self.verdicts else None, *parts)
 
 
 def _capitalized(reason: str) -> str:
@@ -145,14 +134,11 @@ def _capitalized(reason: str) -> str:
 
 
 def _row(passed: bool, title: str, reason: str, hints: list[str]) -> str:
-    mark, colour = ("✓", _GREEN) if passed else ("✗", _RED)
-    more = ""
+    details = []
     if not passed:
-        more = f'<div style="{_INDENT}">{marked(_capitalized(reason))}</div>'
-        more += "".join(f'<div style="{_INDENT}"><b>{_("Hint:")}</b> {marked(hint)}</div>' for hint in hints[:1])
         folded = ""
         for hint in reversed(hints[1:]):
-            summary = f'<summary style="cursor:pointer">{_("More help")}</summary>'
-            folded = f"<details>{summary}{marked(hint)}{folded}</details>"
-        more += f'<div style="{_INDENT}">{folded}</div>' if folded else ""
-    return f'<div style="margin:.35rem 0"><b style="color:{colour}">{mark}</b>&nbsp; {marked(title)}{more}</div>'
+            folded = collapsed(_("More help"), marked(hint) + folded)
+        details = [marked(_capitalized(reason)), *(f"<b>{_('Hint:')}</b> {marked(one)}" for one in hints[:1]), folded]
+    more = "".join(block("indented", one) for one in details if one)
+    return block("row", f"{check_mark(passed)}&nbsp; {marked(title)}{more}")

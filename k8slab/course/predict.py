@@ -9,15 +9,12 @@ from typing import Any
 
 from k8slab.errors import K8sLabError
 from k8slab.i18n import N_, _
+from k8slab.views.result_box import block, result_box
 
 #: The choices made since the kernel started, by question, so that running a question again keeps the choice.
 _CHOSEN: dict[tuple[str, ...], str] = {}
-#: The headline and colour for a correct, a wrong and a missing prediction.
-_VERDICTS = {
-    True: (N_("✓ Correct"), "#009E73"),
-    False: (N_("✗ Not quite"), "#D55E00"),
-    None: (N_("You did not make a prediction"), "#808891"),
-}
+#: The headline for a correct, a wrong and a missing prediction.
+_VERDICTS = {True: N_("✓ Correct"), False: N_("✗ Not quite"), None: N_("You did not make a prediction")}
 
 
 class ChoiceError(K8sLabError, ValueError):
@@ -127,8 +124,10 @@ class Prediction:
         widget = self._repr_mimebundle_()
         static = {kind: widget.pop(kind) for kind in ("text/plain", "text/html")}
         if widget:
+            from k8slab.widgets.static_fallback import saved_picture
+
             self._card.kept = self._card.model_id
-            static["text/html"] = f'<div data-k8slab-kept="{self._card.kept}">{static["text/html"]}</div>'
+            static["text/html"] = saved_picture(static["text/html"], self._card.kept)
         display(static, raw=True)
         if widget:
             display(widget, raw=True)
@@ -197,18 +196,11 @@ class Reveal:
 
     def __repr__(self) -> str:
         lines = [line for label, choice, why in self._rows() for line in (f"{label} {choice}", why) if line]
-        return "\n".join([_(_VERDICTS[self.correct][0]), *lines])
+        return "\n".join([_(_VERDICTS[self.correct]), *lines])
 
     def _repr_html_(self) -> str:
-        verdict, colour = _VERDICTS[self.correct]
-        rows = "".join(
-            f'<div style="margin-top:.4em"><b>{label}</b> {marked(choice)}<br>{marked(why)}</div>'
-            for label, choice, why in self._rows()
-        )
-        return (
-            f'<div style="max-width:44rem;padding:.5em .8em;border-left:4px solid {colour};background:{colour}1f">'
-            f'<b style="font-size:1.1em">{_(verdict)}</b>{rows}</div>'
-        )
+        rows = (block("row", f"<b>{label}</b> {marked(one)}<br>{marked(why)}") for label, one, why in self._rows())
+        return result_box("prediction", self.correct, block("title", _(_VERDICTS[self.correct])), *rows)
 
 
 def predict(question: str, choices: Sequence[str]) -> Prediction:

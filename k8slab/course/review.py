@@ -20,6 +20,7 @@ from k8slab.course.short_tasks import TaskResult
 from k8slab.errors import K8sLabError
 from k8slab.i18n import _, ngettext
 from k8slab.lab import Lab
+from k8slab.views.result_box import block, code_block
 from k8slab.widgets.answer_box import AnswerBox
 from k8slab.widgets.dock import dock_of
 
@@ -91,7 +92,7 @@ class Review:
         due = self._round[index]
         place = _("Item {number} of {total}, from lesson {title}")
         place = place.format(number=index + 1, total=len(self._round), title=due.lesson.title)
-        heading = _html(f'<span style="opacity:.8">{escape(place)}</span>')
+        heading = _html(block("muted", escape(place)))
         self.panel.children = [heading, _html(_("Preparing the cluster…"))]
         draw = f"{due.name}/{self._schedule.now.date()}"
         onward = _button(_("Next item"), lambda: self._show_item(index + 1), True)
@@ -113,7 +114,7 @@ class Review:
         def run() -> None:
             run_button.disabled = True
             verdict = variant.prediction.reveal()
-            output.value = _pre("\n".join(variant.experiment), "opacity:.8") + _pre(variant.run())
+            output.value = code_block("\n".join(variant.experiment), "muted") + code_block(variant.run(), "limited")
             self._follow_lab()
             headline = _("✓ Correct") if verdict.correct else _("✗ Not quite")
             outcome.value = TaskResult(verdict.correct, headline, (self._note(due, verdict.correct),)).html()
@@ -136,10 +137,10 @@ class Review:
                 result = result._replace(footer=self._note(due, result.passed))
                 buttons.children = [onward] if result.passed else [check, onward]
                 onward.button_style = "primary" if result.passed else ""
-            outcome.value = _pre(attempt.output) + result.html()
+            outcome.value = code_block(attempt.output, "limited") + result.html()
 
         def give_up() -> None:
-            outcome.value = _pre(variant.task.answer) + TaskResult(None, self._note(due, False)).html()
+            outcome.value = code_block(variant.task.answer) + TaskResult(None, self._note(due, False)).html()
             buttons.children, onward.button_style = [check, onward], ""
 
         check = _button(_("Run and check"), lambda: submit(box.value), True)
@@ -161,12 +162,7 @@ class Review:
 
 
 def _html(html: str) -> Any:
-    return ipywidgets.HTML(f'<div style="font-size:14px;line-height:1.5">{html}</div>' if html else "")
-
-
-def _pre(text: str, style: str = "") -> str:
-    look = f"margin:.3em 0 .6em;line-height:1.35;max-height:20em;overflow:auto;{style}"
-    return f'<pre tabindex="0" style="{look}">{escape(text.strip())}</pre>' if text.strip() else ""
+    return ipywidgets.HTML(block("text", html) if html else "")
 
 
 def _button(label: str, action: Callable[[], None], is_primary: bool = False) -> Any:

@@ -6,7 +6,6 @@ import re
 import shlex
 from collections.abc import Mapping
 from contextlib import redirect_stderr, redirect_stdout, suppress
-from html import escape
 from io import StringIO
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any, Literal, NamedTuple
@@ -21,6 +20,7 @@ from k8slab.course.predict import marked
 from k8slab.course.variants import Edit, Replay, edited
 from k8slab.errors import K8sLabError
 from k8slab.i18n import _, translate
+from k8slab.views.result_box import block, code_block, collapsed, result_box
 
 if TYPE_CHECKING:
     from k8slab.lab import Lab
@@ -35,7 +35,6 @@ BLANK = "___"
 _COMMENT = re.compile(r"(?:^|[ \t])#.*", re.M)
 #: This loader reads every scalar as a string, so that `is: 1.10` keeps its zero.
 _LOADER = getattr(yaml, "CBaseLoader", yaml.BaseLoader)
-_GREEN, _RED, _GREY = "#009E73", "#D55E00", "#808891"
 
 
 class TaskError(K8sLabError):
@@ -161,22 +160,12 @@ class TaskResult(NamedTuple):
 
     def html(self) -> str:
         """Return the message as HTML."""
-        colour = {True: _GREEN, False: _RED, None: _GREY}[self.passed]
         parts = [f"<b>{marked(self.headline)}</b>&ensp;{marked(' '.join(self.lines))}"]
         if self.footer:
-            parts.append(f'<div style="opacity:.8;font-size:.9em">{marked(self.footer)}</div>')
+            parts.append(block("muted small", marked(self.footer)))
         if self.answer:
-            summary = f'<summary style="cursor:pointer">{_("Show the answer")}</summary>'
-            code = (
-                f'<pre style="margin:.3em 0;background:none;white-space:pre-wrap">{escape(self.answer.strip())}</pre>'
-            )
-            parts.append(f"<details>{summary}{code}</details>")
-        return (
-            f'<div class="k8slab-task" data-passed="{str(self.passed).lower()}" style="max-width:44rem;line-height:1.5;'
-            f"margin-top:.4em;padding:.4em .8em;border-left:4px solid {colour};background:{colour}1f;"
-            'overflow-wrap:anywhere">'
-            f"{''.join(parts)}</div>"
-        )
+            parts.append(collapsed(_("Show the answer"), code_block(self.answer, "wrapped")))
+        return result_box("task", self.passed, *parts)
 
 
 def typed(source: str) -> str:

@@ -70,9 +70,7 @@ def sweep_text(runs: Sequence[Run]) -> str:
     """Return a text table with one row for each run."""
     names = _result_names(runs)
     has_errors = any(run.error is not None for run in runs)
-    rows = [
-        [*run.setting.values(), *(_shown(run.results.get(name)) for name in names), _error(run)] for run in runs
-    ]
+    rows = [[*run.setting.values(), *(_shown(run.results.get(name)) for name in names), _error(run)] for run in runs]
     return columns([[*runs[0].setting, *names, ERROR if has_errors else ""], *rows])
 
 

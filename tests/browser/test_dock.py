@@ -66,6 +66,14 @@ def test_a_click_on_a_sweeps_run_opens_it_in_the_dock_until_the_next_cell(notebo
     wait_for_dock(notebook, "2 Running")
 
 
+def test_the_error_of_a_widget_without_a_kernel_is_hidden_beside_its_still_picture(notebook):
+    for widget in (".k8slab-sweep", ".k8slab-question"):
+        # Without its class, the output looks like one that holds only JupyterLab's error.
+        displays = notebook.page.locator(widget).evaluate("""widget => ["", widget.className].map(name => {
+            widget.className = name; return getComputedStyle(widget.closest(".jp-OutputArea-child")).display; })""")
+        assert displays[0] == "none" != displays[1], widget
+
+
 def test_the_terminal_opens_below_the_board(notebook):
     toggle = notebook.page.locator(".k8slab-dock-toggle")
     toggle.click()

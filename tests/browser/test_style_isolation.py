@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from k8slab.course.short_tasks import TaskResult
 from k8slab.views.interactive import INTERACTIVE
 from k8slab.widgets.options import MODES
 from tests.browser.live import LivePage
@@ -44,6 +45,7 @@ def still_pictures(lab):
 def test_no_view_changes_the_style_of_another(chromium):
     lab = build_broken_shop()
     view, stills = lab.view(), still_pictures(lab.fork())
+    stills["task"] = TaskResult(False, "Not yet").html()
     for view.mode in ("board", *INTERACTIVE):
         stills[view.mode] = view.html
     blank, alone = chromium.new_page(), {}

@@ -267,7 +267,9 @@ def test_an_exam_gets_no_problems(shop):
     shop.hints_enabled = False
     shown = draw(shop, is_live=True, detail="problems 1", hide="healthy")
     assert LOGIN not in shown.graph and "Deployment/api" in shown.text
-    assert not re.search("login|wbe|broken|Show problems|Problems only", shown.text + shown.svg + shown.html.partition("</style>")[2])
+    assert not re.search(
+        "login|wbe|broken|Show problems|Problems only", shown.text + shown.svg + shown.html.partition("</style>")[2]
+    )
 
 
 def test_an_incident_shows_problems_on_request_and_counts_a_hint():
