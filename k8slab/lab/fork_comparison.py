@@ -38,7 +38,9 @@ def still_comparison(
         lines = _own_marks(own, others)
         boards.append(board)
         texts.append("\n".join([name, board_text(board), *lines]))
-        columns.append(div("", heading(name), board_html(board, theme, _BOARD_WIDTH), *(line("", each) for each in lines)))
+        columns.append(
+            div("", heading(name), board_html(board, theme, _BOARD_WIDTH), *(line("", each) for each in lines))
+        )
     return Display("\n\n".join(texts), panel(div("sides", *columns), css=_CSS, theme=theme), boards), time
 
 

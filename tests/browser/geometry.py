@@ -113,7 +113,7 @@ return faults;
 
 _SMALL = """
 return [...new Set(lines(root).flatMap(({ node, element }) => {
-  const matrix = element.getScreenCTM?.(), scale = matrix ? Math.hypot(matrix.a, matrix.b) : 1;
+  const matrix = element.getScreenCTM?.(), scale = matrix ? Math.hypot(matrix.a, matrix.b) : element.currentCSSZoom;
   const size = parseFloat(getComputedStyle(element).fontSize) * scale;
   return size < least - 0.05 ? [`${quote(node.data)} is only ${size.toFixed(1)} px high`] : [];
 }))];
