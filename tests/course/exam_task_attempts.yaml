@@ -75,6 +75,10 @@ kustomize_overlay:
   the base is edited:
     replace: [kubectl apply, "sed -i s/1.28/1.29/ {app}/base/deployment.yaml; kubectl apply"]
     fails: [settings]
+helm_install:
+  another release is rendered: {replace: ["template {app}", "template {app}-web"], fails: [rendered]}
+  ten times the replicas are rendered: {replace: ["$VALUES >", "$VALUES --set replicaCount={replicas}0 >"], fails: [rendered]}
+  the installed manifests are saved: {after: "helm get manifest {app} -n {ns2} > /root/{app}.yaml"}
 helm_upgrade:
   the old values are lost: {replace: [" -f values.yaml", ""], fails: [upgraded]}
   the values are reused: {replace: ["-f values.yaml", "--reuse-values --install --wait"]}
@@ -120,6 +124,8 @@ gateway_split:
   the header is not matched: {replace: ["- headers:\n      - {name: X-Channel, value: {channel}}", "- path: {value: /}"], fails: [header, weights]}
   no weights: {replace: [", weight: {rest}", ""], fails: [weights]}
 rolling_update:
+  a longer ticket number: {replace: ["{ticket}", "{ticket}x"], fails: [change_cause]}
+  the ticket with a description: {replace: ["{ticket}", "'{ticket}: new image'"]}
   a percentage that rounds down: {replace: ['"maxUnavailable":0', '"maxUnavailable":"10%"']}
 rollback:
   one step back: {lines: "kubectl -n {ns} rollout undo deployment {app}", fails: [named, rolled_back]}
@@ -139,6 +145,9 @@ config_map:
   literal variables: {replace: ["--from=configmap/{app}-env", "LOG_LEVEL={level} WORKERS={workers}"], fails: [variables]}
 retained_volume:
   the claim gets the empty volume: {replace: ["volumeName: {volume}", "volumeName: {spare}"], fails: [bound, data]}
+init_container:
+  a longer text: {replace: ["{token}", "{token}x"], fails: [page]}
+  the text in a heading: {replace: ["{app} {token}", "'<h1>{app} {token}</h1>'"]}
 sidecar:
   tail starts before the file exists: {replace: ["[tail, -F,", "[tail, -n+1, -f,"]}
   the file is printed once: {replace: ["[tail, -F, /var/log/app/{app}.log]", '[sh, -c, "sleep 15; cat /var/log/app/*; sleep 9999"]'], fails: [streams]}
@@ -178,6 +187,9 @@ forbidden_requests:
     after: kubectl -n {ns} create rolebinding more --role=more --serviceaccount={ns}:{app}
     fails: [permission]
 user_certificate:
+  a certificate for a longer user name:
+    replace: [kubectl apply, "openssl req -new -key user/user.key -subj /CN={app}-developer -out user/user.csr; kubectl apply"]
+    fails: [authenticates]
   every user gets the permission: {replace: ["--user={app}-dev", "--group=system:authenticated"], fails: [permission]}
 ephemeral_volume:
   another command: {replace: ['"86400"', '"3600"'], fails: [runs]}

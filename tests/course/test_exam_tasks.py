@@ -53,6 +53,13 @@ def test_the_working_revision_is_hard_to_guess():
     assert len({TEMPLATES["rollback"].draw(seed).own["good"] for seed in range(20)}) >= 5
 
 
+def test_a_binary_answer_is_quoted_as_valid_text():
+    task = TEMPLATES["custom_resource"].draw(2)
+    lab = task.lab()
+    type_lines(lab, r"printf 'a\xffb' > /root/crds.txt")
+    assert "a\ufffdb" in task.judge(lab)[0].reason
+
+
 def test_an_expanded_claim_passes_before_the_file_system_is_resized():
     task = TEMPLATES["expand_claim"].draw(2)
     lab = task.lab()

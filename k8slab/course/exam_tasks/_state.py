@@ -15,6 +15,7 @@ from k8slab.course import observe
 from k8slab.course.exam_tasks._changes import Key, changes
 from k8slab.course.exam_tasks._setup import BUSYBOX, CONTROL_PLANE
 from k8slab.course.task import filled
+from k8slab.runtime.numbers_text import valid_utf8
 
 if TYPE_CHECKING:
     from k8slab.course.check import Case
@@ -45,7 +46,12 @@ class State:
 
     def expect(self, condition: object, reason: str) -> None:
         """Require that a condition is true."""
-        self._case.expect(condition, self.fill(reason))
+        # The reason may quote a candidate's binary file.
+        self._case.expect(condition, valid_utf8(self.fill(reason)))
+
+    def contains(self, text: str, wanted: str) -> bool:
+        """Return whether `text` contains `wanted`, other than as a part of a longer name or number."""
+        return re.search(rf"(?<![\w-]){re.escape(self.fill(wanted))}(?![\w-])", text) is not None
 
     def equal(self, field: str, found: Any, wanted: Any) -> None:
         """Require that `found` equals `wanted`. `field` names the field in the failure message."""

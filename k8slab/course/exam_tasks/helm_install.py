@@ -62,4 +62,4 @@ def rendered(case: Case) -> None:
     state = State(case)
     text = state.file("/root/{app}.yaml")
     for line in ("name: {app}", "replicas: {replicas}", "port: {port}", "nginx:{image}"):
-        state.expect(state.fill(line) in text, f"`/root/{{app}}.yaml` does not contain `{line}`")
+        state.expect(state.contains(text, line), f"`/root/{{app}}.yaml` does not contain `{line}`")

@@ -61,7 +61,7 @@ def page(case: Case) -> None:
     state.image(container, BUSYBOX)
     state.recreate_pods()
     page = state.curl(f"http://{state.available()[0].status.podIP}/")
-    state.expect(state.fill("{app} {token}") in page, "nginx does not serve the text `{app} {token}`")
+    state.expect(state.contains(page, "{app} {token}"), "nginx does not serve the text `{app} {token}`")
 
 
 @check("The web server's mount is read-only", points=1, answers=("journal",))

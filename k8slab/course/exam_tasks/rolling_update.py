@@ -73,5 +73,6 @@ def image(case: Case) -> None:
 def change_cause(case: Case) -> None:
     state = State(case)
     newest = state.kubectl("rollout history deployment {app}").stdout.strip().splitlines() or [""]
-    state.expect(case.own["ticket"] in newest[-1], "the newest revision does not have the change cause `{ticket}`")
+    is_shown = state.contains(newest[-1], "{ticket}")
+    state.expect(is_shown, "the newest revision does not have the change cause `{ticket}`")
     state.image(state.template().containers[0], NGINX)

@@ -72,7 +72,8 @@ def authenticates(case: Case) -> None:
     login = "--client-certificate=/root/user/user.crt --client-key=/root/user/user.key"
     state.sh(f"cp /etc/kubernetes/admin.conf /tmp/c; kubectl --kubeconfig /tmp/c config set-credentials u {login}")
     found = state.sh("kubectl --kubeconfig /tmp/c --user u auth whoami").stdout
-    state.expect(state.fill("{app}-dev") in found, "the API server does not accept `user.crt` for the user `{app}-dev`")
+    is_user = state.contains(found, "{app}-dev")
+    state.expect(is_user, "the API server does not accept `user.crt` for the user `{app}-dev`")
 
 
 @check("The user may list Pods", points=1, answers=("journal",))
