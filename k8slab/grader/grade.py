@@ -115,10 +115,14 @@ def finish(result: Result, one: Submission, settings: Settings) -> Result:
         result.flags.append(N_("This is the submission of your group, {group}.").format(group=group))
     settings.by_hand.apply(result, partial(charge, result, settings.deadline(result.exercise)))
     result.flags += activity.time_notes(result)
-    # Any string may contain learner input, which must not prevent the results from being written.
-    result = msgspec.convert(clean_all(msgspec.to_builtins(result)), Result)
+    result = _cleaned(result)
     title = settings.rubrics[result.exercise].title if result.exercise in settings.rubrics else result.exercise
     return write_feedback(result, title, one, settings)
+
+
+def _cleaned(result: Result) -> Result:
+    """Return a result that can be written as UTF-8. Any of its strings may contain learner input."""
+    return msgspec.convert(clean_all(msgspec.to_builtins(result)), Result)
 
 
 def write_feedback(result: Result, title: str, one: Submission, settings: Settings) -> Result:
@@ -220,7 +224,7 @@ def run(task: Task, settings: Settings, template: Template) -> Result:
         best[0].login = ""
     (settings.out / best[0].executed).write_bytes(best[1])
     best[0].isolation = jail.weakest(tiers)
-    return best[0]
+    return _cleaned(best[0])
 
 
 def _run_for(learner: str, task: Task, settings: Settings, template: Template) -> tuple[Result, bool]:

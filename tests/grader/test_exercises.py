@@ -97,3 +97,10 @@ twice: {cells: {manifest: {replace: [hello, bye]}}, points: 0, told: x}
     assert "- name: hello\\n    image: httpd:1.29" in json.dumps(once.notebook(notebook))
     with pytest.raises(K8sLabError, match="once in the cell manifest, not 2 times"):
         twice.notebook(notebook)
+
+
+def test_feedback_that_quotes_binary_data_does_not_stop_the_batch(made, template):
+    path, lines = made / "grading/slow-starter/checks.py", []
+    path.write_text(path.read_text().replace("running Pod, found", "running Pod \\udcff, found"))
+    assert check_exercise(made / "exercises/slow-starter", made / "grading", lines.append, template, public=False) == 0
+    assert "running Pod ?, found 0" in "\n".join(lines)
