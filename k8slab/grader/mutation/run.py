@@ -27,8 +27,10 @@ from k8slab.grader.sandbox.session import Template
 FILE = "accepted.yaml"
 #: The number of lines of a diff that the report shows.
 MAX_DIFF = 8
-#: The errors of the API server, of kubectl's and Helm's own validation, and of a parser.
-_REJECTION = re.compile(r"(?m)^[Ee]rror: |Error from server|\" is invalid|^(Syntax|Indentation)Error|syntax error")
+#: The errors of the API server, of kubectl's and Helm's own validation, and of a parser. A timeout is none of them.
+_REJECTION = re.compile(
+    r"(?m)^[Ee]rror: (?!timed out|.*progress deadline)|Error from server|\" is invalid|^(Syntax|Indentation)Error|syntax error"
+)
 
 
 class Options(NamedTuple):
