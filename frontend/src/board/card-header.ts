@@ -93,7 +93,7 @@ export function shorten(text: string, room: number, width: (text: string) => num
   return shown;
 }
 
-/** Shorten a name. If another of `names` would look the same, show the words in which they differ. */
+/** Shorten a name. If that hides its difference from another of `names`, show the words in which they differ. */
 export function shortenName(
   name: string,
   names: () => string[],
@@ -103,8 +103,10 @@ export function shortenName(
   const shown = shorten(name, room, width);
   if (shown === name) return name;
   const [head, tail] = shown.split("…");
-  const alike = [...new Set(names())].filter((other) => other?.startsWith(head) && other.endsWith(tail));
-  if (alike.length < 2) return shown;
+  const start = name.slice(0, -tail.length);
+  const differsInGap = (other: string) => !other.startsWith(start) || (other !== name && other.endsWith(tail));
+  const alike = names().filter((other) => other?.startsWith(head) && differsInGap(other));
+  if (!alike.length) return shown;
   const split = (text: string) => text.split(/(?<=[-.])/);
   const others = alike.map(split);
   const own = split(name).map((word, at) => (others.every((words) => words[at] === word) ? "…" : word));
