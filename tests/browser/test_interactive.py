@@ -142,3 +142,16 @@ def test_a_tall_map_grows_fits_zooms_filters_and_exports(live):
     image = download.value.path().read_text(encoding="utf-8")
     assert "app-l" in image and "app-a" not in image
     view.close()
+
+
+def test_the_board_keeps_the_word_in_which_long_names_differ(live):
+    lab = Lab(workers=1)
+    for place in ("asia", "europe"):
+        lab.kubectl(f"run billing-settlement-worker-{place}-east-zone-one-blue-canary --image=nginx", echo=False)
+    lab.run("10s")
+    view = lab.view()
+    live.resize(360, 768)
+    live.show(board=view)
+    shortened = " ".join(word for word in live.drawing().words() if "…" in word)
+    assert "asia" in shortened and "europe" in shortened
+    view.close()

@@ -109,9 +109,12 @@ export function shortenName(
   if (!alike.length) return shown;
   const split = (text: string) => text.split(/(?<=[-.])/);
   const others = alike.map(split);
-  const own = split(name).map((word, at) => (others.every((words) => words[at] === word) ? "…" : word));
-  const words = own.join("").replace(/[-.]?…+/g, "…");
-  if (width(words) <= room) return words;
+  const own = split(name);
+  for (let at = own.length - 1; at >= 0; at--) {
+    if (others.every((words) => words[at] === own[at])) own[at] = "…";
+    const label = own.join("").replace(/[-.]?…+/g, "…");
+    if (width(label) <= room) return label;
+  }
   const first = [...name].findIndex((letter, at) => alike.some((other) => other[at] !== letter));
   return shorten(`…${name.slice(first)}`, room, width);
 }
