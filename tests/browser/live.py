@@ -70,7 +70,7 @@ class LivePage:
         self._messages: list[Any] = []
 
     def show(self, html: str = "<div id=here></div>", **widgets: Any) -> None:
-        """Replace the page's content, and render ``slides``, ``board`` and ``comparison`` into its element ``#here``."""
+        """Replace the page's content, and render ``slides``, ``board`` and ``comparison`` into ``#here``."""
         self.page.evaluate("html => { outbox.length = 0; document.querySelector('main').innerHTML = html; }", html)
         self._widgets, self._player = widgets, player_of(widgets["board"].lab)
         self._player._start = lambda: None
