@@ -147,6 +147,14 @@ def test_generated_objects(kubectl, line, text):
     assert (result.stderr, result.exit_code) == ("", 0)
 
 
+def test_a_budget_takes_a_set_based_selector(kubectl):
+    kubectl("create pdb p --min-available=1 --selector='tier in (b, a),app==shop,!old'")
+    assert kubectl("get pdb p -o jsonpath={.spec.selector}").stdout == (
+        '{"matchExpressions":[{"key":"old","operator":"DoesNotExist"},'
+        '{"key":"tier","operator":"In","values":["a","b"]}],"matchLabels":{"app":"shop"}}'
+    )
+
+
 def test_json_keeps_the_order_of_gos_structs(kubectl):
     lines = kubectl("create job j --image=i --dry-run=client -o json").stdout.splitlines()
     assert lines[1:4] == ['    "kind": "Job",', '    "apiVersion": "batch/v1",', '    "metadata": {']
@@ -161,6 +169,8 @@ def test_json_keeps_the_order_of_gos_structs(kubectl):
         ("role r --verb=get", "at least one resource must be specified"),
         ("role r --resource=pods", "at least one verb must be specified"),
         ("quota q --hard=pods", "Invalid argument syntax pods, expected <resource>=<value>"),
+        ("pdb p --min-available=1 --selector=a!=b", '"!=" is not a valid label selector operator'),
+        ("pdb p --min-available=1 --selector='a>1'", '"gt" isn\'t supported in label selectors'),
         ("pdb p", "a selector must be specified"),
         ("pdb p --selector=a=b", "one of min-available or max-unavailable must be specified"),
         ("cm x --dry-run=foo", 'Invalid dry-run value (foo). Must be "none", "server", or "client".'),

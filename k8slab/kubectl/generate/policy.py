@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from k8slab.api import quantity
+from k8slab.api.selector import EQUAL, GREATER, LESS, NOT_EQUAL, parse_labels
 from k8slab.errors import ApiError
 from k8slab.kubectl.command import Command
 from k8slab.kubectl.failure import CommandError
@@ -61,15 +62,35 @@ def _budget(inv: Any) -> Object:
         raise CommandError("min-available and max-unavailable cannot be both specified")
     number = least or most
     bound = {"minAvailable" if least else "maxUnavailable": int(number) if number.isdigit() else number}
-    labels = dict(part.replace("==", "=").partition("=")[::2] for part in selector.split(","))
     status = {"disruptionsAllowed": 0, "currentHealthy": 0, "desiredHealthy": 0, "expectedPods": 0}
     return {
         "apiVersion": "policy/v1",
         "kind": "PodDisruptionBudget",
         "metadata": meta(one_name(inv), inv),
-        "spec": {**bound, "selector": {"matchLabels": labels}},
+        "spec": {**bound, "selector": _label_selector(selector)},
         "status": status,
     }
+
+
+def _label_selector(given: str) -> Object:
+    """Convert a selector to a LabelSelector, as apimachinery's `ParseToLabelSelector` does."""
+    try:
+        requirements = parse_labels(given).requirements
+    except ApiError as error:
+        raise CommandError(f'couldn\'t parse the selector string "{given}": {error.message}') from None
+    labels: dict[str, str] = {}
+    expressions: list[Object] = []
+    for one in requirements:
+        if one.operator in (GREATER, LESS):
+            raise CommandError(f'"{one.operator.lower()}" isn\'t supported in label selectors')
+        if one.operator == NOT_EQUAL:
+            raise CommandError('"!=" is not a valid label selector operator')
+        if one.operator in (EQUAL, "=="):
+            labels[one.key] = one.values[0]
+        else:
+            values = {"values": list(one.values)} if one.values else {}
+            expressions.append({"key": one.key, "operator": one.operator, **values})
+    return {name: part for name, part in (("matchLabels", labels), ("matchExpressions", expressions)) if part}
 
 
 def _priority_class(inv: Any) -> Object:
