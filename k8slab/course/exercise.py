@@ -29,7 +29,7 @@ from k8slab.course.content import find, nearest
 from k8slab.course.feedback import START_AGAIN
 from k8slab.course.feedback import Feedback as Feedback
 from k8slab.course.learner_values import Task, learner_here, own_values
-from k8slab.course.predict import Prediction
+from k8slab.course.predict import Prediction, Reveal
 from k8slab.course.prepared import prepare, scenario_of
 from k8slab.course.progress import Progress, course_root
 from k8slab.course.questions import Question, load_questions
@@ -337,6 +337,7 @@ class Lesson(Exercise):
     def __init__(self, name: str, folder: str | Path | None = None, learner: str = "", language: str = "") -> None:
         super().__init__(name, folder, learner, language)
         self._records = records.Records(self._progress.root)
+        self._asked: dict[str, Prediction] = {}
         if (shell := running_shell()) is not None:
             tasks = {name: task.translated(self.folder) for name, task in load_tasks(self.folder).items()}
             TaskCells(shell, name, tasks, self._records).attach()
@@ -355,12 +356,27 @@ class Lesson(Exercise):
             name: The question's name in the lesson's ``questions.yaml``.
 
         Returns:
-            The question. Call its ``reveal()`` to show the right answer.
+            The question. ``lesson.reveal(name)``, or its own ``reveal()``, shows the right answer.
 
         Raises:
             ExerciseError: The lesson has no such question.
         """
-        return self._recorded(_question(self.folder, name).asked(self.folder), name)
+        self._asked[name] = self._recorded(_question(self.folder, name).asked(self.folder), name)
+        return self._asked[name]
+
+    def reveal(self, name: str) -> Reveal:
+        """Show the answer to a prediction question.
+
+        Args:
+            name: The question's name, as for ``predict``.
+
+        Returns:
+            The right answer, compared with the learner's prediction.
+
+        Raises:
+            ExerciseError: The lesson has no such question.
+        """
+        return (self._asked.get(name) or self.predict(name)).reveal()
 
     def recall(self, lesson: str, name: str) -> Prediction | None:
         """Ask a question from an earlier lesson. Choosing an answer reveals the right one.

@@ -87,7 +87,7 @@ def test_the_first_lesson_of_each_part_runs_under_papermill(learners_copy, tmp_p
     done = papermill.execute_notebook(
         str(tmp_path / "in.ipynb"), None, cwd=folder, progress_bar=False, request_save_on_cell_execute=False
     )
-    shown = [cell for cell in done.cells if re.search(r"lesson\.check\(\)|\.reveal\(\)", cell.source)]
+    shown = [cell for cell in done.cells if re.search(r"lesson\.check\(\)|\.reveal\(", cell.source)]
     assert len(shown) > len(lessons) > 1
     for cell in shown:
         assert CHINESE.search(cell.outputs[-1]["data"]["text/plain"]), cell.source

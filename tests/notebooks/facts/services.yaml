@@ -6,7 +6,7 @@ spread:
   probe: no_interface_has_the_cluster_ip
 rules:
 - says: one rule for each Pod
-  output: default/web ->
+  output: default/web\S* ->
   times: 3
 - says: a probability of one third
   output: (?s)probability 0\.333.*probability 0\.5
