@@ -102,7 +102,8 @@ class TaskVariant(Variant):
         attempt = run_code(self._shell, source)
         self._before = before if moment(self.lab) != start and self.task.undo else None
         result = self.task.judge(self.lab, attempt, self._shell.user_ns)
-        has_effect = _inputs(self.lab) != inputs or attempt.has_error or any(one.cell for one in self.task.checks)
+        asks_to_read = any(one.cell or one.sent for one in self.task.checks)
+        has_effect = _inputs(self.lab) != inputs or attempt.has_error or asks_to_read
         self.was_answer = bool(result.passed) or (has_effect and source.strip() != self.start.strip())
         return attempt, result if self.was_answer else TaskResult(None, _("Not solved yet."))
 

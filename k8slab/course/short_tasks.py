@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 import shlex
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from contextlib import redirect_stderr, redirect_stdout, suppress
 from html import escape
 from io import StringIO
@@ -17,10 +17,17 @@ import yaml
 from k8slab import textfile
 from k8slab.course import observe
 from k8slab.course.check import QUIET, SETTLING
+from k8slab.course.equivalence import is_image, same_schedule
 from k8slab.course.predict import marked
 from k8slab.course.variants import Edit, Replay, edited
 from k8slab.errors import K8sLabError
 from k8slab.i18n import _, translate
+from k8slab.lazy import lazy_imports
+from k8slab.sim.request_log import Entry, Kind
+
+with lazy_imports(globals()):
+    from k8slab.course.role_comparison import compare_roles
+    from k8slab.course.sent_requests import as_text
 
 if TYPE_CHECKING:
     from k8slab.lab import Lab
@@ -43,18 +50,26 @@ class TaskError(K8sLabError):
 
 
 class Attempt(NamedTuple):
-    """A run of a learner's cell: its source, what it printed, its last value, and whether it showed an error."""
+    """A run of a learner's cell: its source, what it printed, its last value, any error, and its requests."""
 
     source: str = ""
     output: str = ""
     result: Any = None
     has_error: bool = False
+    requests: Sequence[Entry] = ()
+
+    def sent(self, kind: str) -> str:
+        """Return the cell's requests of one kind, one on each line."""
+        return as_text(self.requests, kind)
 
 
 class Expectation(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
-    """One check of a task: a subject, conditions on its value, and the hint to show if they do not hold."""
+    """One check of a task: a subject, conditions on its value, and the hint to show if they do not hold.
 
-    hint: str
+    The check also passes if its `alternative` holds. If it fails, the first of its `causes` that holds adds a hint.
+    """
+
+    hint: str = ""
     get: str = ""
     run: str = ""
     python: str = ""
@@ -63,10 +78,16 @@ class Expectation(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     has: str | None = None
     lacks: str | None = None
     wrong: Edit | None = None
+    sent: Kind | None = None
+    image: str | None = None
+    alternative: Expectation | None = msgspec.field(default=None, name="or")
+    causes: tuple[Expectation, ...] = ()
 
     def __post_init__(self) -> None:
-        if sum(map(bool, (self.get, self.run, self.python, self.cell))) != 1:
-            raise ValueError("a check needs exactly one of `get`, `run`, `python` and `cell`")
+        if sum(map(bool, (self.get, self.run, self.python, self.sent, self.cell))) != 1:
+            raise ValueError("a check needs exactly one of `get`, `run`, `python`, `sent` and `cell`")
+        if any(one and (one.causes or one.wrong is not None) for one in (self.alternative, *self.causes)):
+            raise ValueError("put `wrong` and `causes` on the check itself, not inside `or` or `causes`")
         try:
             re.compile(self.has or "")
             re.compile(self.lacks or "")
@@ -74,8 +95,15 @@ class Expectation(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
         except (re.error, SyntaxError) as error:
             raise ValueError(f"invalid expression: {error}") from None
 
+    @property
+    def needs_lab(self) -> bool:
+        """Whether the check reads the cluster, and not only the cell."""
+        return not (self.cell or self.sent) or any(one and one.needs_lab for one in (self.alternative, *self.causes))
+
     def value(self, lab: Lab, attempt: Attempt, variables: Mapping[str, Any]) -> Any:
         """Return the value of the check's subject, or "" if it has none."""
+        if self.sent:
+            return attempt.sent(self.sent)
         if self.cell:
             return attempt.output if self.cell == "output" else typed(attempt.source)
         if self.get:
@@ -87,16 +115,29 @@ class Expectation(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
             return lab.node(next(iter(lab.cluster.kubelets))).sh(self.run, echo=False).stdout
         # A wrong answer may leave an object or a variable missing, which can raise any exception.
         with suppress(Exception), redirect_stdout(StringIO()), redirect_stderr(StringIO()):
-            return eval(self.python, {**variables, "lab": lab, "observe": observe, "result": attempt.result})
+            names = {"attempt": attempt, "compare_roles": compare_roles, "same_schedule": same_schedule, **variables}
+            return eval(self.python, names | {"lab": lab, "observe": observe, "result": attempt.result})
         return ""
+
+    def evaluate(self, lab: Lab, attempt: Attempt, variables: Mapping[str, Any]) -> tuple[bool, str]:
+        """Return whether the check or its alternative holds, and the hint with `{found}` filled in."""
+        value, other = self.value(lab, attempt, variables), self.alternative
+        holds = self.accepts(value) or (other is not None and other.evaluate(lab, attempt, variables)[0])
+        return holds, self.hint.replace("{found}", " ".join(str(value).split())[:200] or _("(none)"))
+
+    def translated(self, *folders: Path) -> Expectation:
+        """Return the check with its hints translated with the catalogues in these folders."""
+        causes = tuple(one.translated(*folders) for one in self.causes)
+        return msgspec.structs.replace(self, hint=translate(self.hint, *folders), causes=causes)
 
     def accepts(self, value: Any) -> bool:
         """Return whether a value meets the conditions. Without conditions, it must be true or non-empty."""
         text = (str(value).lower() if isinstance(value, bool) else str(value)).strip()
-        if self.equals is self.has is self.lacks is None:
+        if self.equals is self.has is self.lacks is self.image is None:
             return bool(value) and bool(text)
         return (
             self.equals in (None, text)
+            and (self.image is None or is_image(text, self.image))
             and (self.has is None or bool(re.search(self.has, text, re.M)))
             and (self.lacks is None or not re.search(self.lacks, text, re.M))
         )
@@ -114,6 +155,8 @@ class ShortTask(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 
     def __post_init__(self) -> None:
         self.wrong_answers()
+        if not all(one.hint for check in self.checks for one in (check, *check.causes)):
+            raise ValueError("each check and each of its `causes` needs a `hint`")
         if self.review is not None:
             edited(self.review.answer or self.answer, self.review.start)
             if not self.review.ask:
@@ -125,24 +168,25 @@ class ShortTask(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 
     def judge(self, lab: Lab, attempt: Attempt, variables: Mapping[str, Any]) -> TaskResult:
         """Check an attempt on a fork of the lab, and return the result with the hint of the first failed check."""
-        if not all(one.cell for one in self.checks):
+        if any(one.needs_lab for one in self.checks):
             lab = lab.fork()
             if self.wait:
                 lab.run(self.wait)
             else:
                 lab.settle(QUIET, SETTLING)
         for one in self.checks:
-            if not one.accepts(value := one.value(lab, attempt, variables)):
-                hint = one.hint.replace("{found}", " ".join(str(value).split())[:200] or _("(none)"))
+            holds, hint = one.evaluate(lab, attempt, variables)
+            if not holds:
+                causes = (cause.evaluate(lab, attempt, variables) for cause in one.causes)
+                advice = [text for applies, text in causes if applies][:1]
                 error = [_("Read the error message above.")] if attempt.has_error else []
-                return TaskResult(False, _("✗ Not correct yet"), (*error, hint), self.answer, one)
+                return TaskResult(False, _("✗ Not correct yet"), (*error, hint, *advice), self.answer, one)
         return TaskResult(True, _("✓ Correct"), (self.done,))
 
     def translated(self, *folders: Path) -> ShortTask:
         """Return the task with its prose translated with the catalogues in these folders."""
-        replace = msgspec.structs.replace
-        checks = tuple(replace(one, hint=translate(one.hint, *folders)) for one in self.checks)
-        return replace(self, checks=checks, done=translate(self.done, *folders))
+        checks = tuple(one.translated(*folders) for one in self.checks)
+        return msgspec.structs.replace(self, checks=checks, done=translate(self.done, *folders))
 
 
 class TaskResult(NamedTuple):

@@ -18,9 +18,15 @@ from k8slab.course.release import read_notebook
 from k8slab.course.short_tasks import BLANK, MARKER, Attempt, ShortTask, TaskResult, typed
 from k8slab.errors import K8sLabError
 from k8slab.i18n import _
+from k8slab.sim import request_log
+from k8slab.sim.clock import SECOND
+from k8slab.sim.duration import parse_duration
 
 if TYPE_CHECKING:
     from k8slab.lab import Lab
+
+#: A line of a cell that only lets lab time pass.
+_WAIT = re.compile(r'^lab\.run\("((?:\d+[smh])+)"\)$', re.M)
 
 
 class _Copying:
@@ -44,6 +50,8 @@ class _Visit:
     def __init__(self, name: str, before: Lab | None) -> None:
         self.name, self.before = name, before
         self.attempt, self.is_solved, self.has_changed_lab = Attempt(), False, False
+        #: The seconds of lab time that the attempt took, if it solved the task.
+        self.took = 0.0
 
 
 class TaskCells:
@@ -123,6 +131,10 @@ class TaskCells:
         """Run a task's answer, unless the learner has solved the task in its cell or elsewhere."""
         task, self._open = self._tasks[visit.name], None
         if visit.is_solved or task.judge(self._lab, visit.attempt, self._shell.user_ns).passed:
+            # Later cells rely on the time that the answer waits, which the learner's own answer may leave out.
+            waits = sum(map(parse_duration, _WAIT.findall(task.answer))) / SECOND
+            if (rest := round(waits - visit.took)) > 0:
+                self._lab.run(rest)
             return
         self._undo(visit)
         run_code(self._shell, task.answer)
@@ -144,6 +156,7 @@ class TaskCells:
         start, parts, streams = moment(self._lab), [], ExitStack()  # type: ignore[var-annotated]
         errors = streams.enter_context(redirect_stderr(_Copying(sys.stderr, parts)))
         streams.enter_context(redirect_stdout(_Copying(sys.stdout, parts)))
+        requests, started = streams.enter_context(request_log.recording()), self._lab.now
 
         def finish(ran: Any) -> None:
             streams.close()
@@ -151,7 +164,7 @@ class TaskCells:
             if is_on_copy:
                 self._shell.user_ns["lab"] = live
             has_error = errors.is_used or not getattr(ran, "success", False)
-            attempt = Attempt(source, "".join(parts) + _text_of(value), value, has_error)
+            attempt = Attempt(source, "".join(parts) + _text_of(value), value, has_error, requests)
             result = task.judge(lab, attempt, self._shell.user_ns)
             # Running a cell as it was handed out is no attempt, unless the task was solved in the terminal.
             if result.passed or all(cell[1] != source.strip() for cell in self._cells):
@@ -159,6 +172,7 @@ class TaskCells:
             footer = _("This ran on a copy of the cluster as it was before the task.") if is_on_copy else ""
             if not is_on_copy:
                 visit.attempt, visit.is_solved = attempt, bool(result.passed)
+                visit.took = getattr(lab, "now", started) - started if result.passed else 0.0
                 visit.has_changed_lab = moment(lab) != start
                 if not result.passed and visit.has_changed_lab and visit.before is not None:
                     footer = _("Edit the cell and run it again. The lab undoes this attempt first.")
@@ -181,7 +195,7 @@ def run_code(shell: Any, code: str) -> Attempt:
     """Run the source of a cell without showing its output, and without triggering IPython's hooks."""
     parts: list[str] = []
     errors, value = _Copying(StringIO(), parts), None
-    with redirect_stdout(_Copying(StringIO(), parts)), redirect_stderr(errors):
+    with redirect_stdout(_Copying(StringIO(), parts)), redirect_stderr(errors), request_log.recording() as sent:
         # A widget's callback has no input box, so an interactive command must see the end of its input.
         stdin, sys.stdin = sys.stdin, StringIO()
         try:
@@ -194,7 +208,7 @@ def run_code(shell: Any, code: str) -> Attempt:
             errors.write(f"{type(error).__name__}: {error}\n")
         finally:
             sys.stdin = stdin
-    return Attempt(code, "".join(parts) + _text_of(value), value, errors.is_used)
+    return Attempt(code, "".join(parts) + _text_of(value), value, errors.is_used, sent)
 
 
 def _text_of(value: Any) -> str:

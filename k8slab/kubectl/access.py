@@ -11,6 +11,7 @@ from k8slab.api.wire import to_wire
 from k8slab.errors import ApiError, ConnectionRefused
 from k8slab.kubectl.failure import CommandError, is_lost
 from k8slab.lazy import lazy_imports
+from k8slab.sim import request_log
 
 with lazy_imports(globals()):
     from k8slab.kubectl.verbose_log import Talk, method_of, path_of
@@ -72,6 +73,7 @@ class Access:
         if self.talk is not None:
             self.talk.sent(request, resource)
         response = self.client.request(request)
+        request_log.note("api", request, response)
         if self.talk is not None:
             self.talk.answered(request, resource, response)
         for text in response.warnings:

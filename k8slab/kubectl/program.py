@@ -15,6 +15,7 @@ from k8slab.kubectl.streams import ErrorStream
 from k8slab.kubectl.verbs import ROOT
 from k8slab.kubectl.waiting import Steps, complete
 from k8slab.lazy import lazy_imports
+from k8slab.sim import request_log
 
 with lazy_imports(globals()):
     from k8slab.kubectl.help import help_text, options_text
@@ -103,6 +104,7 @@ def _execute(argv: list[str], session: Any, stdin: str, out: list[str], err: lis
             if flag.deprecated
         ]
         yield from command.run(inv) or ()
+        request_log.note("kubectl", parsed)
 
 
 def _check_timeout(text: str) -> None:

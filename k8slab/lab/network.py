@@ -11,6 +11,7 @@ from k8slab.lab.core import Duration
 from k8slab.lab.naming import CommandError, split
 from k8slab.lab.objects import Objects
 from k8slab.network.names import CLUSTER_DOMAIN
+from k8slab.sim import request_log
 from k8slab.sim.duration import parse_duration
 from k8slab.views.display import Display
 
@@ -59,7 +60,9 @@ class Networked(Objects):
 
         with self.lock:
             node, sender = self._sender(source, namespace)
-            return journey_display(self._help.journey(follow(self.cluster.cni, node, sender, target)))
+            journey = follow(self.cluster.cni, node, sender, target)
+            request_log.note("packet", journey)
+            return journey_display(self._help.journey(journey))
 
     def traffic(
         self,

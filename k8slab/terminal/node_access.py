@@ -27,6 +27,7 @@ from k8slab.runtime import node_queries, queries
 from k8slab.runtime.exchange import LOOPBACK
 from k8slab.runtime.filesystem import MARK, Attributes
 from k8slab.runtime.queries import Query
+from k8slab.sim import request_log
 from k8slab.terminal.background import Background
 
 if TYPE_CHECKING:
@@ -169,7 +170,9 @@ class NodeAccess:
             case queries.RootFiles(pid):
                 return dict(theirs.files_at(cluster.clock.now)) if (theirs := numbered(kubelet, pid)) else {}
             case queries.PortQuery():
-                return self._connect(query)
+                answer = self._connect(query)
+                request_log.note("http", f"node/{self.machine.name}", query, answer)
+                return answer
         return kubelet.world.ask(None, query)
 
     def _connect(self, query: queries.PortQuery[Any]) -> Any:

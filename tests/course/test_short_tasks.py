@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from k8slab.course import records
+from k8slab.course import Lesson, records
 from k8slab.course.short_tasks import TaskError, load_tasks
 from tests.notebooks.conftest import run_cell, shell  # noqa: F401
 
@@ -74,6 +74,46 @@ def test_a_task_can_be_solved_elsewhere_and_tried_again_on_a_copy(run):
     assert "junk" not in run("later")
 
 
+def test_a_request_is_checked_whatever_the_cell_prints_and_only_a_cause_that_holds_is_named(run, tmp_path):
+    (tmp_path / "support/mine/tasks.yaml").write_text("""
+make:
+  answer: kubectl get services
+  checks:
+  - sent: api
+    has: ^list services default kubernetes$
+    or: {sent: api, has: ^get services}
+    hint: No Service was read.
+    causes: [{sent: api, has: ^list nodes, hint: Those are nodes.}]
+""")
+    run("setup")
+    assert "✓ Correct" in run("task-make", "kubectl get svc -o json | wc -l")
+    assert "✓ Correct" in run("task-make", "kubectl get svc/kubernetes")
+    assert run("task-make", "kubectl get svc/missing").count("No Service was read.") == 1
+    assert "Those are nodes." in run("task-make", "kubectl get no")
+    assert run("task-make", "print('list services default kubernetes')").endswith("No Service was read.\n")
+
+
+@pytest.mark.parametrize("own_wait", ["", 'lab.run("10s")', 'lab.run("30s")'])
+def test_later_cells_get_the_time_that_the_answer_waits(run, shell, tmp_path, own_wait):  # noqa: F811
+    tasks = TASKS.replace("answer: ", "answer: |\n    ").replace("  checks:", '    lab.run("30s")\n  checks:')
+    (tmp_path / "support/mine/tasks.yaml").write_text(tasks)
+    run("setup")
+    run("task-make", f"{answer('1.10')}\n{own_wait}")
+    run("later")
+    run("later")
+    assert round(shell.user_ns["lab"].now) == 30
+
+
+def test_a_question_is_revealed_by_its_name_after_a_later_one_was_asked(shell):  # noqa: F811
+    lesson = Lesson("first-cluster")
+    first, later = lesson.predict("deleted-pod"), lesson.predict("dead-node")
+    first.choose(1)
+    shown = lesson.reveal("deleted-pod")
+    first.preselect(0)
+    assert shown.predicted == first.choices[0]
+    assert shown.actual in set(first.choices) - set(later.choices)
+
+
 def test_a_notebook_without_task_cells_is_left_alone(run, tmp_path):
     cells = [{"cell_type": "code", "id": name, "source": CELLS[name]} for name in ("setup", "later")]
     (tmp_path / "03-mine.ipynb").write_text(json.dumps({"cells": cells}))
@@ -106,6 +146,8 @@ def test_the_opening_question_is_revealed_by_a_click_and_restored(run, shell, mo
         ("is: 1.10", "cell: output", "exactly one of"),
         ("is: 1.10", "wrong: {secret: x}", "the answer does not contain 'secret'"),
         ("  checks:", "  review: {vary: {menu: name}}\n  checks:", "needs `ask`"),
+        ("is: 1.10", "causes: [{cell: source}]", "needs a `hint`"),
+        ("is: 1.10", "or: {cell: source, wrong: x}", "on the check itself"),
         ("make:", "- [", "cannot read"),
     ],
 )

@@ -150,6 +150,9 @@ def test_facts_quote_the_lesson_and_cover_its_questions(name):
     said = {fact["says"] for listed in facts(name).values() for fact in listed}
     assert set(facts(name)) <= {cell["id"] for cell in cells(name, "code")}
     assert asked
+    code = "\n".join(map(source, cells(name, "code")))
+    revealed = re.findall(r'lesson\.reveal\("(.*?)"\)', code)
+    assert len(asked) == 1 or revealed == re.findall(r'predict\("(.*?)"\)', code), "reveal each question by its name"
     assert answers <= said
     assert [words for words in said - answers if words not in text] == []
 

@@ -34,6 +34,7 @@ from k8slab.runtime.titles import Task
 from k8slab.runtime.versions import version_told
 from k8slab.shell.commandline import command_node
 from k8slab.shell.endless import endless
+from k8slab.sim import request_log
 from k8slab.sim.clock import MILLISECOND, SECOND
 
 FIRST_PID, PID_STEP = 7, 6
@@ -186,9 +187,12 @@ class Exec(Session):
             for path, text in written[self.told :]:
                 main.touch(path, text, self.clock.now)
             self.told = len(written)
-            return self.worker.ask(
+            answer = self.worker.ask(
                 queries.FromProcess(main, query) if isinstance(query, queries.ProcessQuery) else query
             )
+            metadata = self.worker.pod.metadata
+            request_log.note("http", f"pod/{metadata.namespace}/{metadata.name}", query, answer)
+            return answer
         others = [(each.pid, each) for each in self.container.sessions if isinstance(each, Exec)]
         there = [*others, *((number, each) for number, each in self._guests() if number != self._own(each))]
         return [*seen(self.worker, main), *([number, " ".join(title_of(each))] for number, each in there)]

@@ -15,9 +15,15 @@ policy:
       - expression: "object.spec.containers.all(c, !c.image.endsWith(':latest'))"
         message: Use a fixed image tag instead of latest.
   checks:
+  - get: validatingadmissionpolicy/no-latest
+    hint: '`validatingadmissionpolicy/no-latest` does not exist.'
   - get: validatingadmissionpolicy/no-latest .spec.matchConstraints.resourceRules[0].resources[*]
     is: pods
-    hint: The policy matches {found}. A resource is named in lower case and in the plural, unlike a kind.
+    hint: The policy matches {found}, but must match only Pods.
+    causes:
+    - cell: source
+      has: '"(Pods?|pod)"'
+      hint: A resource is named in lower case and in the plural, unlike a kind.
     wrong:
       '"pods"': '"Pod"'
 
@@ -35,14 +41,24 @@ policy-binding:
           matchLabels:
             kubernetes.io/metadata.name: shop
   checks:
+  - get: validatingadmissionpolicybinding/no-latest
+    hint: '`validatingadmissionpolicybinding/no-latest` does not exist.'
+    causes:
+    - cell: source
+      has: deny|DENY
+      hint: Values are case-sensitive.
   - get: validatingadmissionpolicybinding/no-latest .spec.validationActions[*]
     has: Deny
-    hint: The binding must have the action `Deny`, with a capital D.
+    hint: The binding must have the action `Deny`.
     wrong:
       Deny: Warn
   - run: kubectl run probe -n shop --image=nginx:latest --dry-run=server 2>&1
     has: denied request
-    hint: A Pod with `nginx:latest` is still accepted in `shop`. `policyName` must be the policy's name, `no-latest`.
+    hint: A Pod with `nginx:latest` is still accepted in `shop`.
+    causes:
+    - cell: source
+      lacks: 'policyName: *\W?no-latest\W?$'
+      hint: '`policyName` must be the policy''s name, `no-latest`.'
     wrong:
       'policyName: no-latest': 'policyName: latest'
 
@@ -60,6 +76,9 @@ fixed-tag:
     hint: '`web` has no ready Pod. Use `kubectl set image` with `-n shop` and `nginx=nginx:1.29`.'
     wrong:
       web -n shop: web
+  - get: deployment/web -n shop .spec.template.spec.containers[0].image
+    has: :(?!latest$)
+    hint: The image `{found}` has no fixed tag. An image without a tag also means `latest`.
   review:
     ask: An admission policy rejects the Pods of the Deployment `web` in `shop`. Get it running without changing the policy.
     setup:

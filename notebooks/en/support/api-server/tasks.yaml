@@ -1,16 +1,21 @@
 raw:
   answer: kubectl get --raw /api/v1/namespaces/default/services
   checks:
-  - cell: output
-    has: '"kind": ?"ServiceList"'
-    hint: The response is not a list of Services. In a path, the resource is plural and in lower case, like `pods`.
+  - sent: api
+    has: '^list services default '
+    hint: The cell did not list the Services in `default`.
+    causes:
+    - cell: source
+      lacks: namespaces/default/
+      hint: The name of the namespace follows `namespaces/`.
+    - cell: source
+      lacks: /services\b
+      hint: In a path, the resource is plural and in lower case, like `pods`.
     wrong:
       services: service
-  - cell: output
-    has: '"namespace": ?"default"'
-    hint: The list has no Service from `default`. The namespace comes before the resource.
-    wrong:
-      default: web
+  - sent: kubectl
+    has: --raw=
+    hint: Request the path with `kubectl get --raw`.
 
 accepted:
   answer: |
@@ -20,7 +25,7 @@ accepted:
   wait: 0s
   checks:
   - get: deployment/shop .spec.template.spec.containers[0].image
-    is: nginx:1.29
+    image: nginx:1.29
     hint: There is no Deployment `shop` with the image `nginx:1.29`. Use `kubectl create deployment` with `--image`.
     wrong:
       --image=: ''
@@ -39,17 +44,28 @@ grant:
   checks:
   - get: rolebindings .items[*].subjects[*].name
     has: \bmonitor\b
-    hint: 'No RoleBinding names `monitor`. `--serviceaccount` needs the namespace too: `default:monitor`.'
+    hint: No RoleBinding names `monitor`.
+    causes:
+    - cell: source
+      has: --serviceaccount[= ]monitor
+      hint: '`--serviceaccount` needs the namespace too: `default:monitor`.'
     wrong:
       =default:monitor: =monitor
   - run: kubectl auth can-i list pods --as=system:serviceaccount:default:monitor
     is: 'yes'
-    hint: '`monitor` cannot list Pods yet. `--role` takes the Role''s name, and the account''s namespace is `default`.'
+    hint: '`monitor` cannot list Pods yet.'
+    causes:
+    - get: rolebindings .items[*].subjects[*].namespace
+      lacks: default
+      hint: The account's namespace is `default`.
+    - run: kubectl get role $(kubectl get rolebindings -o jsonpath={..roleRef.name}) 2>&1
+      has: not found
+      hint: '`--role` takes the Role''s name.'
     wrong:
       --role=pod-reader: --role=pods
-  - run: kubectl auth can-i delete pods --as=system:serviceaccount:default:monitor
-    is: 'no'
-    hint: '`monitor` can also delete Pods. Grant only `get`, `list` and `watch`.'
+  - run: for verb in create update patch delete deletecollection; do kubectl auth can-i $verb pods --as=system:serviceaccount:default:monitor; done
+    lacks: ^yes
+    hint: '`monitor` can also change Pods. Grant only `get`, `list` and `watch`.'
     wrong:
       get,list,watch: get,list,delete
   review:
@@ -66,6 +82,16 @@ logs:
   checks:
   - run: kubectl auth can-i get pods --subresource=log --as=system:serviceaccount:default:monitor
     is: 'yes'
-    hint: '`monitor` cannot read logs yet. The Role needs the verb `get` on `pods/log`.'
+    hint: '`monitor` cannot read logs yet.'
+    causes:
+    - get: roles .items[*].rules[*]
+      lacks: '"pods/log".*"get"'
+      hint: The Role needs the verb `get` on `pods/log`.
     wrong:
       pods/log: pods/logs
+  - run: for verb in create update patch delete deletecollection; do kubectl auth can-i $verb pods --as=system:serviceaccount:default:monitor; done
+    lacks: ^yes
+    hint: '`monitor` can also change Pods. Grant only `get`, `list` and `watch`.'
+  - run: kubectl auth can-i get secrets --as=system:serviceaccount:default:monitor; kubectl auth can-i get pods --subresource=exec --as=system:serviceaccount:default:monitor
+    lacks: ^yes
+    hint: '`monitor` can also read other resources. Name only `pods/log`.'

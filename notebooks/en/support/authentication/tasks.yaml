@@ -23,7 +23,11 @@ context:
   checks:
   - run: kubectl --context=anna auth whoami
     has: Username +anna
-    hint: The API server does not recognize Anna. Her key is `anna.key`. Her certificate is `anna.crt`, not the request `anna.csr`.
+    hint: The API server does not recognize Anna. Her key is `anna.key`. Her certificate is `anna.crt`.
+    causes:
+    - cell: source
+      has: anna\.csr
+      hint: '`anna.csr` is only the request.'
     wrong:
       anna.crt: anna.csr
 
@@ -36,7 +40,11 @@ own-account:
   checks:
   - get: deployment/reporter -n shop .spec.template.spec.serviceAccountName
     is: reporter
-    hint: The Pod template names the account {found}. Write both names, and add `-n shop`.
+    hint: The Pod template names the account {found}, but must name `reporter`.
+    causes:
+    - cell: source
+      lacks: 'set .*\bshop|shop.* set '
+      hint: Add `-n shop`.
     wrong:
       reporter reporter -n shop: reporter reporter
 
@@ -47,7 +55,10 @@ create-account:
     kubectl exec -n shop deploy/reporter -- kubectl auth whoami
   checks:
   - get: serviceaccount/reporter -n shop
-    hint: There is no ServiceAccount `reporter` in `shop`. A Pod can use only an account in its own namespace.
+    hint: There is no ServiceAccount `reporter` in `shop`.
+    causes:
+    - get: serviceaccount/reporter
+      hint: A Pod can use only an account in its own namespace.
     wrong:
       reporter -n shop: reporter
   review:

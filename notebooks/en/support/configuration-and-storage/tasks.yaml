@@ -31,6 +31,8 @@ menu:
         configMap:
           name: menu
   checks:
+  - get: pod/web
+    hint: '`pod/web` does not exist.'
   - get: pod/web .spec.containers[0].env[0].valueFrom.configMapKeyRef.name
     is: menu
     hint: '`name` must be the ConfigMap''s `metadata.name`.'
@@ -43,7 +45,11 @@ menu:
                   key
   - run: kubectl exec web -- printenv PRICE
     is: 4
-    hint: '`PRICE` is not 4 in the container. `key` must be a key under `data`, and keys are case-sensitive.'
+    hint: '`PRICE` is not 4 in the container. Use the key under `data` that holds the price.'
+    causes:
+    - cell: source
+      has: 'key: *(PRICE|Price)'
+      hint: Keys are case-sensitive.
     wrong:
       'key: price': 'key: PRICE'
 
@@ -56,7 +62,14 @@ secret:
   checks:
   - get: secret/db .data.password
     is: dG9tYXRv
-    hint: The Secret `db` does not hold that password. `--from-literal` takes `KEY=VALUE`, and kubectl encodes the value for you.
+    hint: The Secret `db` needs the key `password` with the value `tomato`.
+    causes:
+    - cell: source
+      has: dG9tYXRv
+      hint: kubectl encodes the value for you.
+    - cell: source
+      has: literal[= ][^=\s]*(\s|$)
+      hint: '`--from-literal` takes `KEY=VALUE`.'
     wrong:
       password=tomato: tomato
   review:
@@ -96,9 +109,15 @@ guestbook:
               claimName: guests
   wait: 0s
   checks:
+  - get: deployment/guestbook
+    hint: '`deployment/guestbook` does not exist.'
   - get: deployment/guestbook .spec.template.spec.volumes[*].persistentVolumeClaim.claimName
     is: guests
-    hint: The volume refers to `{found}`. Use the name of the PersistentVolumeClaim above, not that of its StorageClass.
+    hint: The volume refers to `{found}`. Use the name of the PersistentVolumeClaim above.
+    causes:
+    - cell: source
+      has: 'claimName: *disk'
+      hint: '`disk` is the name of its StorageClass.'
     wrong:
       'claimName: guests': 'claimName: disk'
 
@@ -112,9 +131,19 @@ replace:
     hint: The Deployment is gone, so nothing replaces the Pod. Delete only the Pod.
     wrong:
       pods -l app=guestbook: deployment guestbook
+  - get: deployment/guestbook .spec.replicas
+    is: 1
+    hint: The guestbook must keep one replica.
+  - get: pvc/guests {.status.phase}{.metadata.deletionTimestamp}
+    is: Bound
+    hint: Keep the claim `guests`.
   - get: pods -l app=guestbook .items[*].status.containerStatuses[*].restartCount
     is: 0
-    hint: The same Pod is still running. Its name has a random suffix, so select it with `-l app=guestbook`.
+    hint: The same Pod is still running.
+    causes:
+    - cell: source
+      lacks: app=guestbook
+      hint: Its name has a random suffix, so select it with `-l app=guestbook`.
     wrong:
       -l app=guestbook: guestbook
 
@@ -134,6 +163,8 @@ photos:
   done: A claim's class cannot be changed. On a real cluster, delete the claim and create it again.
   wait: 30s
   checks:
+  - get: pvc/photos
+    hint: '`pvc/photos` does not exist.'
   - get: pvc/photos .status.phase
     is: Bound
     hint: The claim is not bound. `kubectl describe pvc photos` says why, and `kubectl get storageclasses` lists the classes that exist.

@@ -6,7 +6,11 @@ stop-scheduler:
   checks:
   - run: ls /etc/kubernetes/manifests
     has: \Aetcd\.yaml\s+kube-apiserver\.yaml\s+kube-controller-manager\.yaml\Z
-    hint: 'The directory holds: {found}. Remove only the scheduler''s file, with its full name.'
+    hint: 'The directory holds: {found}. Only the scheduler''s file must be missing.'
+    causes:
+    - cell: source
+      has: scheduler *$
+      hint: Use the file's full name.
     wrong:
       .yaml: ''
 
@@ -19,7 +23,11 @@ stop-controller-manager:
   checks:
   - run: ls /etc/kubernetes/manifests
     has: \Aetcd\.yaml\s+kube-apiserver\.yaml\s+kube-scheduler\.yaml\Z
-    hint: 'The directory holds: {found}. Only the controller manager''s file must be missing. Give `rm` its full path.'
+    hint: 'The directory holds: {found}. Only the controller manager''s file must be missing.'
+    causes:
+    - cell: source
+      has: rm +(-f +)?kube
+      hint: Give `rm` its full path.
     wrong:
       -f /etc/kubernetes/manifests/: '-f '
   - run: ls ~
@@ -32,8 +40,8 @@ start-controller-manager:
     cp ~/kube-controller-manager.yaml /etc/kubernetes/manifests/
   wait: 0s
   checks:
-  - run: ls /etc/kubernetes/manifests
-    has: ^kube-controller-manager\.yaml$
+  - run: cat /etc/kubernetes/manifests/*
+    has: ^ *- kube-controller-manager$
     hint: The controller manager's manifest is still missing. Copy it from `~` to `/etc/kubernetes/manifests/`.
     wrong: |
       %%node control-plane-1
@@ -64,7 +72,16 @@ crictl:
   checks:
   - cell: output
     has: Running +nginx
-    hint: No running container is listed. `kubectl` needs the API server, so use `crictl`, as in the section on static Pods.
+    or:
+      python: any(pod.status.containerStatuses[0].containerID.split("//")[1][:13] in attempt.output for pod in observe.pods(lab, ready=True))
+    hint: No running container is listed.
+    causes:
+    - cell: source
+      has: kubectl
+      hint: '`kubectl` needs the API server, so use `crictl`, as in the section on static Pods.'
+    - cell: source
+      lacks: crictl.* ps\b
+      hint: '`crictl ps` lists the containers.'
     wrong:
       crictl ps: kubectl get pods
 
@@ -74,8 +91,8 @@ start-api-server:
     cp ~/kube-apiserver.yaml /etc/kubernetes/manifests/
   wait: 0s
   checks:
-  - run: ls /etc/kubernetes/manifests
-    has: ^kube-apiserver\.yaml$
+  - run: cat /etc/kubernetes/manifests/*
+    has: ^ *- kube-apiserver$
     hint: The kubelet runs static Pods only from `/etc/kubernetes/manifests/`. The API server's manifest is not there.
     wrong:
       manifests/: manifest

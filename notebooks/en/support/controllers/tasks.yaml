@@ -3,16 +3,20 @@ scale:
     kubectl scale replicaset -l app=web --replicas=1
     lab.run("30s")
     kubectl get pods
-  wait: 0s
+  wait: 5s
   checks:
   - get: deployment/web .spec.replicas
     is: 4
     hint: You scaled the Deployment. Scale the object between the Deployment and its Pods instead.
     wrong:
       replicaset: deployment
-  - cell: output
-    has: ^replicaset\S+ scaled
-    hint: No ReplicaSet was scaled. Write its kind as one word.
+  - get: events --field-selector reason=ScalingReplicaSet .items[*].message
+    has: from 1 to 4
+    hint: The ReplicaSet was not scaled to 1.
+    causes:
+    - cell: source
+      has: (?i)replica[ _-]set
+      hint: Write its kind as one word.
     wrong:
       replicaset: replicas
 
@@ -24,15 +28,19 @@ resume:
   checks:
   - python: len(observe.pods(lab, "app=web", ready=True))
     is: 4
-    hint: '{found} of 4 Pods are ready. Pass the name of the paused controller, in quotes.'
+    hint: '{found} of 4 Pods are ready.'
+    causes:
+    - cell: source
+      lacks: '["'']replicaset-controller["'']'
+      hint: Pass the name of the paused controller, in quotes.
     wrong:
       '"replicaset-controller"': replicaset-controller
 
 events:
   answer: kubectl describe replicaset -l app=web --show-events | grep -m 1 "Error creating"
   checks:
-  - cell: output
-    has: exceeded quota
+  - sent: api
+    has: ^list events\S* default web-\w+\.
     hint: These events do not mention the quota. The ReplicaSet controller creates Pods, so describe the ReplicaSet.
     wrong:
       replicaset: deployment
@@ -74,6 +82,10 @@ menu:
     kubectl exec page-menu -- curl -s localhost
   checks:
   - get: pod/page-menu
-    hint: There is no Pod `page-menu`. The controller looks for a label whose key is `page`.
+    hint: There is no Pod `page-menu`.
+    causes:
+    - get: configmaps -l page
+      is: ''
+      hint: The controller looks for a label whose key is `page`.
     wrong:
       page=yes: pages=yes

@@ -43,7 +43,14 @@ definition:
           jsonPath: .spec.keep
   checks:
   - get: crd/backups.example.com
-    hint: The CRD was not created. Its name is the plural, a dot, and the group. The table lists the scopes.
+    hint: The CRD was not created.
+    causes:
+    - cell: source
+      lacks: 'name: *\W?backups\.example\.com\b'
+      hint: Its name is the plural, a dot, and the group.
+    - cell: source
+      lacks: 'scope: *\W?(Namespaced|Cluster)\b'
+      hint: The table lists the scopes.
     wrong:
       'name: backups.': 'name: backup.'
   - get: crd/backups.example.com .spec.scope
@@ -71,9 +78,15 @@ explore:
     kubectl get crds
     kubectl explain certificate.spec.issuerRef
   checks:
-  - cell: output
-    has: '^FIELD: +issuerRef'
-    hint: Use `kubectl explain`, with a path that starts with the kind, `certificate`.
+  - sent: kubectl
+    has: ^kubectl explain (?i:cert(ificate)?s?)(\.cert-manager\.io)?\.spec\.issuerRef\.?( |$)
+    or:
+      python: '"issuerRef\t<" in attempt.output and any(f"explain {kind}.spec" in attempt.sent("kubectl").lower() for kind in ("cert", "certs", "certificate", "certificates"))'
+    hint: The cell did not show the documentation of a Certificate's `spec.issuerRef`.
+    causes:
+    - cell: source
+      lacks: (?i)explain.* cert(ificate)?s?\b
+      hint: Use `kubectl explain`, with a path that starts with the kind, `certificate`.
     wrong:
       certificate.spec: spec
 
@@ -93,9 +106,15 @@ released:
     kubectl patch backup nightly --type=merge -p '{"metadata": {"finalizers": null}}'
     kubectl get backups
   checks:
+  - get: crd/backups.example.com
+    hint: '`crd/backups.example.com` does not exist.'
   - get: backups
     lacks: nightly
-    hint: The Backup still exists. Set `"finalizers"` to `null` inside braces, and keep `--type=merge`.
+    hint: The Backup still exists. Set `"finalizers"` to `null` inside braces.
+    causes:
+    - cell: source
+      lacks: --type
+      hint: A custom resource needs `--type=merge`.
     wrong:
       'null': '"null"'
   review:

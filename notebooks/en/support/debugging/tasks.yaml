@@ -8,15 +8,21 @@ secret:
     hint: The Pod still lacks its Secret. The warning above gives its name in quotes.
     wrong:
       smtp: mailer
+  - python: observe.deployed(lab, "mailer")
+    hint: '`mailer` still does not start. Keep the key `PASSWORD`.'
 
 previous:
   answer: |
     kubectl logs deployment/checkout --previous
     kubectl describe pod -l app=checkout | grep -A 2 "Last State"
   checks:
-  - cell: output
-    has: FATAL
-    hint: This is not the log of the crashed container. Add `--previous` to the command above.
+  - sent: api
+    has: ^get pods/log default checkout-.*previous=true
+    hint: This is not the log of the crashed container.
+    causes:
+    - cell: source
+      lacks: --previous|\s-p\b
+      hint: Add `--previous` to the command above.
     wrong:
       ' --previous': ''
   review:
@@ -29,27 +35,32 @@ top:
     kubectl top pods --sort-by=cpu
     kubectl top pods -l app=catalog --containers
   checks:
-  - cell: output
-    has: CPU\(cores\) +MEMORY\(bytes\) *\ncatalog-\S+ +\d+m.*\n(checkout|mailer|search)
-    hint: '`--sort-by` takes `cpu` or `memory`, in lower case.'
+  - sent: kubectl
+    has: ^kubectl top pods? .*--sort-by=cpu(?!.*--sort-by)
+    hint: The Pods are not sorted by CPU usage.
+    causes:
+    - cell: source
+      lacks: sort-by[= ](cpu|memory)\b
+      hint: '`--sort-by` takes `cpu` or `memory`, in lower case.'
+    - cell: source
+      has: memory
+      hint: Sort by `cpu`, not by `memory`.
     wrong:
       =cpu: =CPU
-  - cell: source
-    lacks: memory
-    hint: Sort by `cpu`, not by `memory`.
-    wrong:
-      =cpu: =memory
 
 debug:
   answer: |
     kubectl debug search -qi --image=busybox:1.37 --target=search -- sh -c "ps; netstat -ltn"
     kubectl describe service search | grep TargetPort
   checks:
-  - cell: output
-    has: /app/search
-    hint: The output does not list the application's process. `--image` brings the tools, and `--target` names the application's container.
+  - get: pod/search .spec.ephemeralContainers[-1:].targetContainerName
+    is: search
+    hint: The Pod has no debug container that targets the container `search`.
     wrong:
       --target=search: --target=busybox
+  - get: pod/search .spec.ephemeralContainers[-1:].image
+    image: busybox:1.37
+    hint: The image is `{found}`, but must be `busybox:1.37`.
 
 fix-service:
   answer: |

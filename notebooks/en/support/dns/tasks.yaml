@@ -3,16 +3,15 @@ names:
     kubectl exec client -- wget -T 3 -qO- http://stock
     kubectl exec client -- wget -T 3 -qO- http://stock.warehouse | grep title
   checks:
-  - cell: output
-    has: Welcome to nginx
-    hint: The second request fails too. Write the Service's name first, then a dot and its namespace.
+  - sent: http
+    has: ^pod/default/client stock\.warehouse(\.svc(\.cluster\.local\.?)?)?:80/\S* 200$
+    hint: No request from `client` reached `stock` by its name.
+    causes:
+    - cell: source
+      lacks: stock\.warehouse
+      hint: Write the Service's name first, then a dot and its namespace.
     wrong:
       stock.warehouse: warehouse.stock
-  - cell: source
-    has: stock\.warehouse
-    hint: That page came from another address. Use a name from the table.
-    wrong:
-      stock.warehouse: web
   review:
     ask: From the Pod `client` in `default`, request the page of the Service `stock` in the namespace `warehouse`.
     setup: |
@@ -28,10 +27,13 @@ names:
 trailing-dot:
   answer: lab.packet("pod/client", "http://example.com.")
   checks:
-  - cell: output
-    has: asks.*example\.com
-    lacks: example\.com\.(default|svc|cluster)
-    hint: Use `lab.packet` as above, and end the name with a dot.
+  - sent: packet
+    has: '^pod/default/client example\.com\.:'
+    hint: Use `lab.packet` to trace a request from `pod/client` to `example.com`, with only one lookup.
+    causes:
+    - cell: source
+      lacks: \.com\.
+      hint: End the name with a dot.
     wrong:
       com.: com
 
@@ -41,9 +43,16 @@ edit:
   checks:
   - get: configmap/coredns -n kube-system .data.Corefile
     has: ^ *cache 10\b
-    hint: The Corefile does not say `cache 10`. In vim, press `Esc`, type `:wq`, and press Enter to save.
+    hint: The Corefile does not say `cache 10`.
+    causes:
+    - get: configmap/coredns -n kube-system .data.Corefile
+      has: cache 30\b
+      hint: In vim, press `Esc`, type `:wq`, and press Enter to save.
     wrong:
       cache 10: cache 1030
+  - run: kubectl delete pods -n kube-system -l k8s-app=kube-dns; sleep 30; kubectl exec client -- wget -T 3 -qO- http://web
+    has: Welcome
+    hint: CoreDNS cannot resolve names with this Corefile. Change only the number after `cache`.
 
 scale-up:
   answer: |
@@ -54,7 +63,11 @@ scale-up:
   checks:
   - get: deployment/coredns -n kube-system .spec.replicas
     is: 2
-    hint: CoreDNS has {found} replicas, but needs 2. Its Deployment is in the namespace `kube-system`.
+    hint: CoreDNS has {found} replicas, but needs 2.
+    causes:
+    - cell: source
+      lacks: kube-system
+      hint: Its Deployment is in the namespace `kube-system`.
     wrong:
       ' -n kube-system': ''
 
@@ -93,9 +106,15 @@ headless:
   checks:
   - get: service/db .spec.clusterIP
     is: None
-    hint: The Service `db` is not headless. Set `clusterIP` to `None`, with a capital N.
+    hint: There is no headless Service `db`. Set `clusterIP` to `None`.
+    causes:
+    - cell: source
+      has: none|NONE|ClusterIP:|clusterIp
+      hint: Field names and values are case-sensitive.
     wrong:
       None: none
+  - get: statefulset/db
+    hint: '`statefulset/db` does not exist.'
   - get: statefulset/db .spec.serviceName
     is: db
     hint: '`serviceName` is `{found}`, but must be the name of the Service.'

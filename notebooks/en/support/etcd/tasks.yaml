@@ -5,7 +5,11 @@ prices:
   checks:
   - get: configmap/prices {.data.apple} {.data.pear}
     is: 3 2
-    hint: The price list needs `apple=3` and `pear=2`. Write `KEY=VALUE`, without spaces.
+    hint: The price list needs `apple=3` and `pear=2`.
+    causes:
+    - cell: source
+      lacks: (?s)(literal=\w+=\w.*){2}
+      hint: Write `KEY=VALUE`, without spaces.
     wrong:
       pear=2: pear:2
 
@@ -13,8 +17,15 @@ then:
   answer: lab.etcd.get("/registry/configmaps/default/prices", revision=before).data
   checks:
   - python: result["apple"]
-    is: '3'
-    hint: This is not the old price. Pass the variable `before`, without quotes.
+    is: 3
+    or:
+      python: result.data["apple"]
+      is: 3
+    hint: This is not the old price. The variable `before` holds the saved revision.
+    causes:
+    - cell: source
+      has: '["'']before'
+      hint: Pass the variable `before`, without quotes.
     wrong:
       =before: =lab.etcd.revision
 
@@ -22,10 +33,14 @@ patch:
   answer: 'kubectl patch configmap prices -p ''{"data": {"pear": "5"}}'''
   checks:
   - get: configmap/prices .data.pear
-    is: '5'
-    hint: Pears cost {found}. Use `kubectl patch` as above. The value is a string, so it needs quotes.
+    is: 5
+    hint: Pears cost {found}. Use `kubectl patch` as above.
+    causes:
+    - cell: source
+      has: 'pear"?: *\d'
+      hint: The value is a string, so it needs quotes.
     wrong:
-      '"5"': '5'
+      '"5"': 5
   - get: configmap/prices .data.apple
     is: '6'
     hint: Apples cost {found}, so your colleague's change is lost. Send only the key `pear`.
@@ -41,7 +56,11 @@ backup:
     etcdutl snapshot status /opt/backup.db -w table
   checks:
   - run: etcdutl snapshot status /opt/backup.db
-    hint: There is no snapshot at `/opt/backup.db`. Write the full path after `snapshot save`.
+    hint: There is no snapshot at `/opt/backup.db`.
+    causes:
+    - cell: source
+      lacks: save +/opt/
+      hint: Write the full path after `snapshot save`.
     wrong:
       save /opt/: 'save '
   review:
@@ -60,8 +79,8 @@ restore:
     sed -i 's#path: /var/lib/etcd$#path: /var/lib/etcd-restored#' /etc/kubernetes/manifests/etcd.yaml
   wait: 2m
   checks:
-  - run: 'grep "path: /var/lib" /etc/kubernetes/manifests/etcd.yaml'
-    has: /var/lib/etcd-
+  - run: 'grep "path: /" /etc/kubernetes/manifests/etcd.yaml'
+    lacks: /var/lib/etcd/?$
     hint: The manifest still names the old directory. Change only the part after the second `#`.
     wrong:
       'path: /var/lib/etcd-restored#': 'path: /var/lib/etcd#'

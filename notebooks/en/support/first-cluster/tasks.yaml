@@ -9,7 +9,7 @@ create:
     hint: You asked for `--replicas={found}`, but the task needs 3.
     wrong: {"=3": "=1"}
   - get: deployment/hello .spec.template.spec.containers[0].image
-    is: nginx:1.29
+    image: nginx:1.29
     hint: The image is `{found}`, but must be `nginx:1.29`.
   review:
     ask: Create a Deployment named `hello` with 3 replicas of the image `nginx:1.29`.
@@ -19,14 +19,20 @@ nodes:
   answer: kubectl get nodes
   done: The fourth node is the control plane, which manages the cluster.
   checks:
-  - cell: output
-    lacks: ^NAME +READY
-    hint: Those are not the nodes. Put `nodes` after `kubectl get`.
+  - sent: api
+    lacks: ^(create|update|patch|delete)
+    hint: This command changes the cluster, but the task only asks you to read from it.
+  - sent: api
+    has: ^(get|list) nodes \* control-plane-1.*(\n.* nodes \* worker-.*){3}
+    hint: The cell did not list all nodes.
+    causes:
+    - sent: api
+      has: ' nodes '
+      hint: Leave out names and selectors.
+    - cell: source
+      lacks: kubectl +get +(no|nodes?)\b
+      hint: Put `nodes` after `kubectl get`.
     wrong: kubectl get pods
-  - cell: output
-    has: worker-3
-    hint: Start with `kubectl get`, and add what you want to list.
-    wrong: get nodes
 
 fork:
   answer: |
@@ -36,13 +42,21 @@ fork:
     what_if.kubectl("get pods -o wide")
   wait: 0s
   checks:
-  - cell: output
-    has: ^NAME +READY
-    hint: Write a number of seconds, without a unit. The time must not be in the future.
-    wrong: {"120": 2m}
+  - python: not attempt.has_error and what_if.now > 0
+    hint: The cell did not create the fork `what_if`.
+    causes:
+    - cell: source
+      has: \+ *"?\d+[a-z]
+      hint: Write a number of seconds, without a unit.
+    - cell: source
+      has: \+ *\d+ *\)
+      hint: The time must not be in the future.
+    wrong:
+      120: 2m
+  - python: sum(entry.kind == "fault" for entry in what_if.cluster.journal) > sum(entry.kind == "fault" for entry in lab.cluster.journal)
+    hint: That is too early. `worker-2` had not failed yet. Use a positive number.
+    wrong:
+      failed_at + 120: 20
   - python: any(pod.spec.nodeName == "worker-2" for pod in observe.pods(what_if))
     hint: That is too late. The Pod had already been replaced, so nothing runs on `worker-2`. How long does Kubernetes wait?
     wrong: {"120": "400"}
-  - python: any(map(observe.restarts, observe.pods(what_if)))
-    hint: That is too early. `worker-2` had not failed yet. Use a positive number.
-    wrong: {failed_at + 120: "20"}

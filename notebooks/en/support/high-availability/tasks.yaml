@@ -5,28 +5,51 @@ shop:
     lab.run("30s")
   checks:
   - get: service/shop .spec.ports[0].nodePort
-    is: '30080'
-    hint: The node port must be 30080. Port 80 is outside the allowed range, 30000 to 32767.
+    is: 30080
+    hint: The node port must be 30080.
+    causes:
+    - cell: source
+      has: node-port=80\b
+      hint: Port 80 is outside the allowed range, 30000 to 32767.
     wrong:
       =30080: =80
+  - get: deployment/shop
+    hint: Later cells need what the other lines of this cell create. Keep them as they were.
 
 still-serving:
   answer: |
     %%node worker-1
     curl -sI localhost:30080 | head -1
   checks:
-  - cell: output
-    has: 200 OK|Welcome to nginx
-    hint: The shop did not answer. On a node, use `localhost` and the node port, not the name of the Service.
+  - sent: http
+    has: ^node/worker-1 (\S+:30080|10\.[\d.]+:80)/\S* 200$
+    hint: No request from `worker-1` got a page from the shop.
+    causes:
+    - cell: source
+      has: '[ /]shop\b'
+      hint: On a node, use `localhost` and the node port, not the name of the Service.
+    - cell: source
+      lacks: :30080\b
+      hint: The node port is 30080.
     wrong:
       localhost:30080: shop
 
 leases:
   answer: kubectl get leases -n kube-system kube-scheduler kube-controller-manager
   checks:
-  - cell: output
-    has: control-plane-\d_
-    hint: The output shows no holder. Use `kubectl get leases` with `-n kube-system`.
+  - sent: api
+    lacks: ^(create|update|patch|delete)
+    hint: This command changes the cluster, but the task only asks you to read from it.
+  - sent: api
+    has: ^(get|list) leases\S* \S+ kube-scheduler\b
+    hint: The cell did not read the scheduler's Lease.
+    causes:
+    - cell: source
+      lacks: (?i)lease
+      hint: Use `kubectl get leases`.
+    - cell: source
+      lacks: kube-system
+      hint: Add `-n kube-system`.
     wrong: kubectl get leases
   review:
     ask: Find out which instance of the scheduler is the leader.
@@ -54,6 +77,14 @@ recover:
     lab.etcd
   checks:
   - get: deployment/shop
-    hint: etcd still has no quorum. Two of its three members must run. Put the name of a failed node in quotes.
+    hint: etcd still has no quorum. Two of its three members must run.
+    causes:
+    - cell: source
+      has: node\(\w
+      hint: Put the name of a failed node in quotes.
     wrong:
       control-plane-1: worker-1
+  - python: lab.cluster.kubelets["control-plane-1"].powered
+    hint: '`control-plane-1` still has no power.'
+    wrong:
+      plane-1: plane-2

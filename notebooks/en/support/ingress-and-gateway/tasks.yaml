@@ -37,6 +37,8 @@ ingress:
                 port:
                   number: 80
   checks:
+  - get: ingress/shop
+    hint: '`ingress/shop` does not exist.'
   - get: ingress/shop {.spec.rules[0].http.paths[?(@.path=="/api")].backend.service.name}
     is: api
     hint: '`/api` goes to {found}, but must go to the Service `api`.'
@@ -44,7 +46,11 @@ ingress:
       'name: api': 'name: shop'
   - get: ingress/shop .spec.rules[0].http.paths[*].backend.service.port.number
     is: 80 80
-    hint: A backend names the Service's port, 80, not the Pod's port.
+    hint: Each backend needs the Service's port, 80.
+    causes:
+    - cell: source
+      has: 5678
+      hint: A backend names the Service's port, 80, not the Pod's port.
     wrong:
       'number: 80': 'number: 5678'
 
@@ -55,7 +61,11 @@ right-class:
   checks:
   - get: ingress/shop .spec.ingressClassName
     is: traefik
-    hint: The class is {found}. Repeat the patch above with `traefik`, in lower case.
+    hint: The class is {found}. Repeat the patch above with `traefik`.
+    causes:
+    - cell: source
+      has: Traefik
+      hint: Values are case-sensitive.
     wrong:
       traefik: Traefik
   review:
@@ -88,14 +98,24 @@ route:
         - name: api
           port: 80
   checks:
+  - get: httproute/shop
+    hint: '`httproute/shop` does not exist.'
   - get: httproute/shop .spec.parentRefs[*].name
     is: public
-    hint: '`parentRefs` names {found}. It needs the name of the Gateway, `public`, not its class.'
+    hint: '`parentRefs` names {found}. It needs the name of the Gateway, `public`.'
+    causes:
+    - cell: source
+      has: 'name: traefik'
+      hint: '`traefik` is its class.'
     wrong:
       public: traefik
   - get: httproute/shop .spec.rules[*].matches[*].path.value
-    has: /api/?$
-    hint: The path must be `/api`. `PathPrefix` needs no `*`.
+    has: (^| )/api/?$
+    hint: The path must be `/api`.
+    causes:
+    - cell: source
+      has: \*
+      hint: '`PathPrefix` needs no `*`.'
     wrong:
       /api: /api/*
 
@@ -114,6 +134,8 @@ blog:
     hint: The Service needs `--port=80` and `--target-port=5678`.
     wrong:
       ' --target-port=5678': ''
+  - python: observe.sent_to(lab, "blog", "blog")
+    hint: The Service has no endpoints. It must select the blog's Pods.
 
 allow-all:
   answer: |
@@ -139,6 +161,13 @@ allow-all:
   checks:
   - run: curl -s http://blog.example.com
     is: blog
-    hint: The blog's route is still not attached. `Same`, the default, allows only the Gateway's own namespace.
+    hint: The blog's route is still not attached.
+    causes:
+    - cell: source
+      has: 'from: *Same'
+      hint: '`Same`, the default, allows only the Gateway''s own namespace.'
+    - cell: source
+      has: 'from: *(all|ALL)'
+      hint: Values are case-sensitive.
     wrong:
       'from: All': 'from: Same'

@@ -34,7 +34,11 @@ join:
     kubectl get nodes
   checks:
   - get: node/worker-1
-    hint: '`worker-1` has not joined. The command in `$JOIN` must run on the worker: use `ssh NODE COMMAND`.'
+    hint: '`worker-1` has not joined.'
+    causes:
+    - cell: source
+      lacks: ssh.*worker-1.*\$\{?JOIN
+      hint: 'The command in `$JOIN` must run on the worker: use `ssh NODE COMMAND`.'
     wrong:
       $JOIN | tail: JOIN | tail
 
@@ -44,8 +48,15 @@ certificates:
     kubeadm certs check-expiration
   checks:
   - cell: output
-    has: apiserver +\w+ \d+, \d+
-    hint: The output does not list the API server's certificate. Run the command on the control plane node.
+    has: apiserver +\w+ \d+, \d+|expirationDate
+    hint: The output does not list the API server's certificate.
+    causes:
+    - cell: source
+      lacks: ^%%node +control-plane
+      hint: Run the command on the control plane node.
+    - cell: source
+      lacks: certs +check-expiration
+      hint: The command is `kubeadm certs check-expiration`.
     wrong:
       certs check: check
   review:

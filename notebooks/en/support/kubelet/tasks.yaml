@@ -1,24 +1,29 @@
 events:
   answer: kubectl describe pod liveness | grep -E "Unhealthy|Killing"
   checks:
-  - cell: output
-    has: failed liveness probe
-    hint: No probe event is shown. `get` and `logs` leave out the events, but `describe` lists them.
+  - sent: api
+    has: ^list events\S* default liveness\.
+    hint: No probe event is shown.
+    causes:
+    - cell: source
+      has: kubectl +(get|logs)
+      hint: '`get` and `logs` leave out the events, but `describe` lists them.'
     wrong:
       describe: get
 
 previous:
   answer: kubectl logs liveness --previous --tail=5
   checks:
-  - cell: source
-    has: (--previous|\s-p)\b
-    hint: Without `--previous`, you get the log of the current container.
-    wrong:
-      ' --previous': ''
-  - cell: output
-    has: \S
-    lacks: (?i)^error
-    hint: 'No log is shown. Name the Pod that was restarted: `liveness`.'
+  - sent: api
+    has: ^get pods/log default liveness .*previous=true
+    hint: The cell did not read the log of the stopped container.
+    causes:
+    - cell: source
+      lacks: \bliveness\b
+      hint: 'Name the Pod that was restarted: `liveness`.'
+    - sent: api
+      has: '^get pods/log default liveness '
+      hint: Without `--previous`, you get the log of the current container.
     wrong:
       liveness: readiness
 
@@ -47,9 +52,16 @@ with-startup:
   wait: 2m
   checks:
   - get: pod/slow-fixed
-    hint: The Pod `slow-fixed` was not created. `failureThreshold` is a number of attempts, without a unit.
+    hint: The Pod `slow-fixed` was not created.
+    causes:
+    - cell: source
+      has: 'Threshold: *\d+[a-z]'
+      hint: '`failureThreshold` is a number of attempts, without a unit.'
     wrong:
       'Threshold: 30': 'Threshold: 60s'
+  - get: pod/slow-fixed {..startupProbe.periodSeconds},{..livenessProbe.periodSeconds}
+    has: \d,\d
+    hint: Keep the startup probe and the liveness probe.
   - get: pod/slow-fixed {.status.containerStatuses[0].restartCount} {.status.containerStatuses[0].ready}
     is: 0 true
     hint: The container is stopped before it has started. `failureThreshold` times `periodSeconds` must be well over 60 seconds.
@@ -84,7 +96,11 @@ memory:
   checks:
   - get: pod/roomy .spec.containers[0].resources.limits.memory
     has: ([kMG]i?|\d{8})$
-    hint: '`roomy` needs a memory limit with a unit, such as `Mi` or `Gi`. A small `m` would mean thousandths of a byte.'
+    hint: '`roomy` needs a memory limit with a unit, such as `Mi` or `Gi`.'
+    causes:
+    - cell: source
+      has: \dm\b
+      hint: A small `m` would mean thousandths of a byte.
     wrong:
       300Mi: 300m
   - get: pod/roomy {.status.containerStatuses[0].restartCount} {.status.containerStatuses[0].ready}
@@ -92,3 +108,6 @@ memory:
     hint: '`roomy` does not keep running. Its limit must be above the 250 MiB that it allocates, and must fit on a node.'
     wrong:
       300Mi: 200Mi
+  - get: pod/roomy .spec.containers[0].command
+    has: '"250M"'
+    hint: Keep the command, and change only the limit.

@@ -21,7 +21,11 @@ overlay:
   checks:
   - run: kubectl kustomize shop/staging
     has: 'kind: Deployment'
-    hint: Kustomize cannot build the overlay. Paths are relative to its own directory, and `..` is the parent directory.
+    hint: Kustomize cannot build the overlay.
+    causes:
+    - cell: source
+      lacks: \.\./base\b
+      hint: Paths are relative to its own directory, and `..` is the parent directory.
     wrong:
       ../base: shop/base
   - run: kubectl kustomize shop/staging
@@ -36,9 +40,15 @@ install:
     lab.run("30s")
     kubectl exec deployment/news -- curl -s http://news
   checks:
+  - get: deployment/news
+    hint: '`deployment/news` does not exist.'
   - get: deployment/news .spec.replicas
-    is: '2'
-    hint: '`news` has {found} replicas. This chart calls the value `replicaCount`, and Helm ignores names that a chart does not use.'
+    is: 2
+    hint: '`news` has {found} replicas, but needs 2.'
+    causes:
+    - cell: source
+      lacks: replicaCount
+      hint: This chart calls the value `replicaCount`, and Helm ignores names that a chart does not use.
     wrong:
       replicaCount: replicas
   review:
@@ -62,11 +72,18 @@ values-file:
   checks:
   - run: helm template news lab/web -f news.yaml
     has: 'replicas: 2$'
-    hint: 'The file does not set two replicas. In YAML, write `replicaCount: 2`, with a colon and a space.'
+    hint: The file does not set two replicas.
+    causes:
+    - cell: source
+      has: replicaCount *(=|:\S)
+      hint: 'In YAML, write `replicaCount: 2`, with a colon and a space.'
+    - cell: source
+      lacks: replicaCount
+      hint: This chart calls the value `replicaCount`, and Helm ignores names that a chart does not use.
     wrong:
       ': ': '='
-  - run: helm template news lab/web -f news.yaml
-    has: Headlines
+  - run: helm upgrade news lab/web --version 1.1.0 -f news.yaml > /dev/null; helm get values news
+    has: '^message: Headlines$'
     hint: The file must also set `message` to `Headlines`.
     wrong:
       ? |
@@ -82,7 +99,11 @@ rollback:
   checks:
   - run: helm history news | tail -1
     has: Rollback to 1
-    hint: The release is not back at revision 1. Without a number, Helm goes back only one revision.
+    hint: The release is not back at revision 1.
+    causes:
+    - cell: source
+      has: rollback +news *$
+      hint: Without a number, Helm goes back only one revision.
     wrong:
       news 1: news
 
@@ -99,6 +120,10 @@ new-version:
           app.kubernetes.io/instance: news
   checks:
   - get: pdb/news
-    hint: The budget does not exist yet. Copy the whole value of the `APIVERSION` column, including the group.
+    hint: The budget does not exist yet.
+    causes:
+    - cell: source
+      lacks: policy/v1\b
+      hint: Copy the whole value of the `APIVERSION` column, including the group.
     wrong:
       policy/v1: v1

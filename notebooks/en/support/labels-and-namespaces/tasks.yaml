@@ -13,7 +13,11 @@ service:
         targetPort: 80
   checks:
   - get: service/web
-    hint: 'The Service `web` was not created. In YAML, write a label as `key: value`, not `key=value`.'
+    hint: The Service `web` was not created.
+    causes:
+    - cell: source
+      has: \w=\w
+      hint: 'In YAML, write a label as `key: value`, not `key=value`.'
     wrong:
       'app: web': app=web
   - get: service/web .spec.selector
@@ -25,16 +29,19 @@ service:
 find:
   answer: kubectl get pods -l app=debug
   checks:
-  - cell: output
-    has: web-\w+-\w{5}
-    hint: No Pod is listed. Use `kubectl get pods` with `-l` and the Pod's new label.
+  - sent: api
+    lacks: ^(create|update|patch|delete)
+    hint: This command changes the cluster, but the task only asks you to read from it.
+  - python: observe.pods(lab, "app=debug")[0].metadata.name in attempt.sent("api")
+    hint: The relabeled Pod is not listed. Use `kubectl get pods` with `-l` and the Pod's new label.
     wrong:
       app=debug: debug
-  - cell: output
-    lacks: web-\w+-\w{5}.*\n.*web-\w+-\w{5}
+  - python: '[pod.metadata.labels["app"] for pod in observe.pods(lab) if pod.metadata.name in attempt.sent("api")] == ["debug"]'
+    or:
+      python: '[pod.metadata.labels["app"] for pod in observe.pods(lab) if pod.metadata.name in attempt.output] == ["debug"]'
     hint: Several Pods are listed. Only the relabeled one has `app=debug`.
     wrong:
-      =debug: =web
+      =debug: ''
 
 fix:
   answer: |
@@ -47,6 +54,9 @@ fix:
     hint: The Service `web` has {found} endpoints, but needs 4. Use `kubectl patch` to set `app` in its selector to the Pods' label.
     wrong:
       '"web"': '"debug"'
+  - get: service/web .spec.selector
+    has: '"app":"web"'
+    hint: The selector is `{found}`, but the Pods of `web` have the label `app=web`.
   review:
     ask: The Service `web` has no endpoints, although its 4 Pods are ready. Find the cause, and fix it.
     setup: |
@@ -68,10 +78,17 @@ namespace:
     lab.run("15s")
     kubectl get pods -A -l app=db
   checks:
-  - cell: output
-    has: ^shop +(pod/)?db-
-    hint: The list must have a `NAMESPACE` column with `shop` in it. The flag for all namespaces is a capital letter.
-    wrong:
-      -A: -n shop
   - get: service/db -n shop
     hint: The Service `db` is missing in `shop`. Keep the other commands as they are.
+  - sent: api
+    has: ^list pods \* db-
+    hint: The cell did not search all namespaces for the Pod.
+    causes:
+    - cell: source
+      has: pods.* -a\b
+      hint: The flag for all namespaces is a capital letter.
+    - cell: source
+      has: get pods.* (-n|--namespace)
+      hint: '`-n` chooses only one namespace.'
+    wrong:
+      -A: -n shop

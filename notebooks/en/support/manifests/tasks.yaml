@@ -3,23 +3,45 @@ read-back:
     lab.run("10s")
     kubectl get deployment web -o yaml
   checks:
-  - cell: output
-    has: "^kind: Deployment"
-    hint: Manifests are written in YAML. kubectl expects that name in lower case.
-    wrong: {yaml: wide}
+  - sent: kubectl
+    has: (?i)^kubectl get .*--output=k?yaml
+    hint: Manifests are written in YAML.
+    causes:
+    - cell: source
+      has: YAML|Yaml
+      hint: kubectl expects that name in lower case.
+    wrong:
+      yaml: wide
+  - sent: api
+    has: ^(get|list) deployments\.apps default web\b
+    hint: The cell did not read the Deployment `web`.
 
 explain:
   answer: kubectl explain deployment.spec.replicas
   done: The default is 1.
   checks:
-  - cell: output
-    has: ^KIND:\s+Deployment
-    hint: Use `kubectl explain`, with a path that starts with the kind, `deployment`.
+  - sent: kubectl
+    has: (?i)^kubectl explain deploy
+    hint: The cell did not explain a field of a Deployment.
+    causes:
+    - cell: source
+      lacks: (?i)explain.* deploy
+      hint: Use `kubectl explain`, with a path that starts with the kind, `deployment`.
+    - cell: source
+      lacks: \.spec
+      hint: In the manifest, that field is inside `spec`.
     wrong: kubectl explain replicas
-  - cell: output
-    has: "^FIELD: replicas"
-    hint: The path must lead to `replicas`. In the manifest, that field is inside `spec`.
-    wrong: {.spec.replicas: .spec}
+  - sent: kubectl
+    has: ^kubectl explain \w+(\.apps)?\.spec\.replicas\.?( |$)
+    or:
+      python: attempt.sent("kubectl").endswith(".spec") and "replicas\t<" in attempt.output
+    hint: The cell did not show the documentation of `spec.replicas`.
+    causes:
+    - cell: source
+      lacks: \.spec
+      hint: In the manifest, that field is inside `spec`.
+    wrong:
+      .spec.: .status.
   review:
     ask: Show the documentation of a Deployment's `replicas` field.
     vary: {replicas: [replicas, strategy, selector, template]}
@@ -36,8 +58,16 @@ typo:
         image: nginx:1.29
   checks:
   - get: pod/demo
-    hint: The cluster does not accept the Pod `demo` yet. Check the spelling of the field that the error names.
-    wrong: {image: Image}
+    hint: The cluster does not accept the Pod `demo` yet.
+    causes:
+    - cell: output
+      has: unknown field
+      hint: Check the spelling of the field that the error names.
+    wrong:
+      image: Image
+  - get: pod/demo .status.containerStatuses[*].ready
+    is: 'true'
+    hint: The Pod `demo` does not start. Keep the image `nginx:1.29`.
 
 type:
   answer: |
@@ -54,12 +84,18 @@ type:
           value: "30"
   checks:
   - get: pod/timer
-    hint: The cluster does not accept the Pod `timer` yet. How do you make YAML read a number as a string?
-    wrong: {'"30"': "30"}
-  - get: pod/timer .spec.containers[0].env[0].value
+    hint: The cluster does not accept the Pod `timer` yet.
+    causes:
+    - cell: source
+      has: 'value: *\d'
+      hint: How do you make YAML read a number as a string?
+    wrong:
+      '"30"': 30
+  - get: pod/timer {.spec.containers[0].env[?(@.name=="TIMEOUT")].value}
     is: 30
-    hint: "`TIMEOUT` is `{found}`, but must stay 30. Put the number in quotes."
-    wrong: {'"30"': thirty}
+    hint: '`TIMEOUT` is `{found}`, but must stay 30.'
+    wrong:
+      '"30"': thirty
   review:
     ask: Fix this manifest, so that the Pod `timer` gets the variable `TIMEOUT` with the value 30.
     start: {'"30"': "30"}
@@ -77,8 +113,16 @@ indentation:
         image: nginx:1.29
   checks:
   - get: pod/page
-    hint: The cluster does not accept the Pod `page` yet. The fields of one list item must start in the same column.
-    wrong: {"    image": "  image"}
+    hint: The cluster does not accept the Pod `page` yet.
+    causes:
+    - cell: source
+      lacks: ^( *)- \w+:.*\n\1  \w
+      hint: The fields of one list item must start in the same column.
+    wrong:
+      '    image': '  image'
+  - get: pod/page .status.containerStatuses[*].ready
+    is: 'true'
+    hint: The Pod `page` does not start. Keep the image `nginx:1.29`.
 
 selector:
   answer: |
@@ -100,8 +144,13 @@ selector:
             image: nginx:1.29
   checks:
   - get: deployment/blog
-    hint: The cluster does not accept the Deployment `blog` yet. Compare the two lines that begin with `app:`.
-    wrong: {"        app: blog": "        app: web"}
+    hint: The cluster does not accept the Deployment `blog` yet.
+    causes:
+    - cell: output
+      has: selector
+      hint: Compare the two lines that begin with `app:`.
+    wrong:
+      '        app: blog': '        app: web'
   - get: deployment/blog .spec.template.spec.containers[0].name
     is: blog
     hint: The container is named `{found}`. Keep its name `blog`, and change only a label.
@@ -120,7 +169,7 @@ fix:
     hint: The Deployment `blog` is gone. Change its image instead of deleting it.
     wrong: kubectl delete deployment blog
   - get: deployment/blog .spec.template.spec.containers[0].image
-    is: nginx:1.29
+    image: nginx:1.29
     hint: The Deployment's image is `{found}`. `lab.diagnose()` shows the command that corrects it.
     wrong: kubectl delete pods -l app=blog
   review:

@@ -6,7 +6,11 @@ job:
   wait: 0s
   checks:
   - get: job/hello
-    hint: There is no Job `hello`. `kubectl run` creates only a Pod, so use `kubectl create` with the kind.
+    hint: There is no Job `hello`.
+    causes:
+    - cell: source
+      has: kubectl +run
+      hint: '`kubectl run` creates only a Pod, so use `kubectl create` with the kind.'
     wrong:
       create job: run
 
@@ -19,13 +23,20 @@ account:
     kubectl get serviceaccounts -n team
   wait: 2s
   checks:
-  - cell: output
-    has: serviceaccount\W+default"? deleted
-    hint: No ServiceAccount was deleted. `kubectl delete` needs the kind, and then the name `default`.
-    wrong:
-      serviceaccount default: serviceaccount team
+  - get: namespace/team
+    hint: '`namespace/team` does not exist.'
   - python: lab.get("serviceaccount/default", namespace="team").metadata.creationTimestamp > lab.get("namespace/team").metadata.creationTimestamp
-    hint: The account in `team` is still the original. Without `-n`, kubectl uses the namespace `default`.
+    or:
+      sent: api
+      has: ^delete serviceaccounts team default
+    hint: The account in `team` is still the original.
+    causes:
+    - sent: api
+      has: '^delete serviceaccounts default '
+      hint: Without `-n`, kubectl uses the namespace `default`.
+    - cell: source
+      lacks: delete.* (sa|serviceaccounts?)[ /]default\b
+      hint: '`kubectl delete` needs the kind, and then the name `default`.'
     wrong:
       default -n team: default
 
@@ -68,7 +79,7 @@ turn-on:
   wait: 0s
   checks:
   - run: grep controllers= /etc/kubernetes/manifests/kube-controller-manager.yaml
-    has: tokencleaner(,endpointslice-controller)?$
+    has: =\*,bootstrapsigner,tokencleaner(,endpointslice-controller)?$
     hint: The flag is now `{found}`. Remove the whole entry, with the comma and the `-` before it.
     wrong:
       ',-endpointslice': endpointslice
@@ -87,6 +98,12 @@ public:
       - port: 80
         targetPort: 80
   checks:
+  - get: service/public
+    hint: '`service/public` does not exist.'
+    causes:
+    - cell: source
+      lacks: LoadBalancer
+      hint: The cloud acts only on the type `LoadBalancer`, written exactly like this.
   - get: service/public .spec.type
     is: LoadBalancer
     hint: The type of `public` is {found}. The cloud acts only on the type `LoadBalancer`, written exactly like this.
@@ -96,6 +113,8 @@ public:
     hint: '`public` has no endpoints. Its selector must be `app: web`.'
     wrong:
       'app: web': 'app: public'
+  - python: '{port for _, port in observe.endpoints(lab, "public", 80)} == {80}'
+    hint: The Service must forward port 80 to port 80 of the Pods.
   review:
     ask: Create a Service `public` with an external IP address, for port 80 of the Deployment `web`.
     setup:

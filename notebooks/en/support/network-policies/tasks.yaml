@@ -19,6 +19,8 @@ allow-web:
         - port: 80
           protocol: TCP
   checks:
+  - get: networkpolicy/api-from-web
+    hint: '`networkpolicy/api-from-web` does not exist.'
   - get: networkpolicy/api-from-web .spec.podSelector.matchLabels.app
     is: api
     hint: 'The first `podSelector` selects {found}. It must select the Pods to protect: the server, `api`.'
@@ -32,6 +34,9 @@ allow-web:
   - run: kubectl exec web -- wget -T 3 -qO- http://api
     has: Welcome
     hint: '`web` cannot reach `api`. Keep TCP port 80.'
+  - run: kubectl exec blog -- wget -T 3 -qO- http://api
+    lacks: Welcome
+    hint: '`blog` can still reach `api`. Allow only `web`.'
 
 deny:
   answer: |
@@ -44,16 +49,28 @@ deny:
       policyTypes:
       - Ingress
   checks:
-  - get: networkpolicy/default-deny .spec.podSelector
-    is: '{}'
-    hint: The policy must select all Pods. Write the empty selector `{}`, without quotes.
+  - get: networkpolicy/default-deny
+    hint: '`networkpolicy/default-deny` does not exist.'
+    causes:
+    - cell: source
+      lacks: 'podSelector: *\{'
+      hint: Write the empty selector `{}`, without quotes.
+    - cell: source
+      lacks: \b(In|E)gress
+      hint: Incoming connections are `Ingress`.
     wrong:
       '{}': all
+  - get: networkpolicy/default-deny {.spec.podSelector.matchLabels.*}{.spec.podSelector.matchExpressions[*]}
+    is: ''
+    hint: The policy must select all Pods.
   - get: networkpolicy/default-deny .spec.policyTypes[*]
     is: Ingress
     hint: The policy restricts {found}. Incoming connections are `Ingress`.
     wrong:
       Ingress: Egress
+  - get: networkpolicy/default-deny .spec.ingress[*]
+    is: ''
+    hint: A rule allows connections, so this policy must have none.
 
 both:
   answer: |
@@ -78,7 +95,11 @@ both:
   checks:
   - run: kubectl exec toolbox -n monitoring -- wget -T 3 -qO- http://api.default
     lacks: Welcome
-    hint: '`toolbox` still gets through. Replace the dash before `podSelector` with a space, so that both selectors are in one item.'
+    hint: '`toolbox` still gets through.'
+    causes:
+    - cell: source
+      has: (?s)- namespaceSelector.*- podSelector
+      hint: Replace the dash before `podSelector` with a space, so that both selectors are in one item.
     wrong: |
       apiVersion: networking.k8s.io/v1
       kind: NetworkPolicy
@@ -100,24 +121,35 @@ both:
                 app: scraper
   - run: kubectl exec scraper -n monitoring -- wget -T 3 -qO- http://api.default
     has: Welcome
-    hint: '`scraper` is blocked too. Without `namespaceSelector`, the rule selects only Pods in `default`.'
+    hint: '`scraper` is blocked.'
+    causes:
+    - cell: source
+      lacks: namespaceSelector
+      hint: Without `namespaceSelector`, the rule selects only Pods in `default`.
     wrong:
       ? "namespaceSelector:\n        matchLabels:\n          kubernetes.io/metadata.name: monitoring\n      "
       : ''
+  - run: kubectl label pod blog app=scraper --overwrite; sleep 2; kubectl exec blog -- wget -T 3 -qO- http://api
+    lacks: Welcome
+    hint: A Pod outside `monitoring` gets through if it has the label `app=scraper`. Select both the namespace and the Pod.
 
 only-scraper:
   answer: |
     kubectl exec scraper -n monitoring -- wget -T 3 -qO- http://api.default | grep title
     kubectl exec toolbox -n monitoring -- wget -T 3 -qO- http://api.default
   checks:
-  - cell: output
-    lacks: bad address
-    hint: From another namespace, the Service is named `api.default`.
-    wrong:
-      api.default: api
-  - cell: output
-    has: timed out
-    hint: No request timed out. Run `wget` in `toolbox`, with `-n monitoring`.
+  - sent: http
+    has: ^pod/monitoring/toolbox api\.default(\.svc(\.cluster\.local\.?)?)?:80(/\S*)? timeout$
+    or:
+      python: any(f"toolbox {address}:80/ timeout" in attempt.sent("http") for address in (lab.get("pod/api").status.podIP, lab.get("service/api").spec.clusterIP))
+    hint: No request from `toolbox` to port 80 of `api` timed out.
+    causes:
+    - cell: output
+      has: bad address
+      hint: From another namespace, the Service is named `api.default`.
+    - sent: http
+      lacks: '/toolbox '
+      hint: Run `wget` in `toolbox`, with `-n monitoring`.
     wrong:
       toolbox -n monitoring: toolbox
 
@@ -147,14 +179,24 @@ dns:
         - port: 53
           protocol: TCP
   checks:
-  - get: networkpolicy/web-to-dns .spec.egress[*].ports[*].port
-    has: \b53\b
-    hint: The policy must allow port 53, written as a number.
+  - get: networkpolicy/web-to-dns
+    hint: '`networkpolicy/web-to-dns` does not exist.'
+    causes:
+    - cell: source
+      has: '["'']53'
+      hint: Write the number without quotes.
+  - get: networkpolicy/web-to-dns {range .spec.egress[*].ports[*]}{.port}/{.protocol} {end}
+    has: ^(?=.*\b(53|dns)/UDP)(?=.*\b(53|dns-tcp)/TCP)
+    hint: The policy allows {found}, but DNS needs port 53 with both UDP and TCP.
     wrong:
-      '53': '80'
+      53: 80
   - run: kubectl exec web -- wget -T 3 -qO- http://api
     has: Welcome
-    hint: '`web` still cannot resolve names. CoreDNS runs in the namespace `kube-system`.'
+    hint: '`web` still cannot resolve names.'
+    causes:
+    - cell: source
+      lacks: kube-system
+      hint: CoreDNS runs in the namespace `kube-system`.
     wrong:
       kube-system: default
   review:

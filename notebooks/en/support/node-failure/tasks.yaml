@@ -6,16 +6,30 @@ fail:
   wait: 0s
   checks:
   - python: '[name for name, kubelet in lab.cluster.kubelets.items() if not kubelet.powered] == [node]'
-    hint: Only the database's node must lose power. Pass the variable `node`, without quotes.
+    hint: Only the database's node must lose power.
+    causes:
+    - cell: source
+      has: '["'']node["'']'
+      hint: Pass the variable `node`, without quotes.
     wrong:
       (node): ("node")
 
 tolerations:
   answer: kubectl describe pod db-0 | grep -A 1 Tolerations
   checks:
+  - sent: api
+    lacks: ^(create|update|patch|delete)
+    hint: This command changes the cluster, but the task only asks you to read from it.
+  - sent: api
+    has: ^(get|list) pods \S+ db-0\b
+    hint: The cell did not read the Pod `db-0`.
   - cell: output
-    has: tolerationSeconds|op=Exists for 300s
-    hint: 'The output shows no tolerations. They belong to the Pod: use `kubectl describe pod`.'
+    has: tolerationSeconds|for 300s|\b300 300\b
+    hint: The output shows no tolerations.
+    causes:
+    - cell: source
+      lacks: describe
+      hint: 'They belong to the Pod: use `kubectl describe pod`.'
     wrong: kubectl get pod db-0
 
 out-of-service:
@@ -27,7 +41,11 @@ out-of-service:
   checks:
   - get: nodes -l test=failure {.items[0].spec.taints[?(@.key=="node.kubernetes.io/out-of-service")].effect}
     has: NoExecute
-    hint: The taint needs the effect `NoExecute`. `NoSchedule` only keeps new Pods away.
+    hint: The taint needs the effect `NoExecute`.
+    causes:
+    - cell: source
+      has: NoSchedule
+      hint: '`NoSchedule` only keeps new Pods away.'
     wrong:
       NoExecute: NoSchedule
 
@@ -40,9 +58,16 @@ recover:
   checks:
   - get: nodes .items[*].spec.taints[*].key
     lacks: out-of-service
-    hint: The taint is still there. Repeat `kubectl taint` with a minus sign after the key.
+    hint: The taint is still there.
+    causes:
+    - cell: source
+      lacks: out-of-service\S*-(\s|$)
+      hint: Repeat `kubectl taint` with a minus sign after the key.
     wrong:
       service-: service
+  - run: kubectl get nodes | grep -cE "^worker\S+ +Ready "
+    is: 3
+    hint: All three workers must be `Ready` again.
   review:
     ask: '`worker-2` has been repaired. Remove its taint `node.kubernetes.io/out-of-service`.'
     setup: kubectl taint node worker-2 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute

@@ -7,7 +7,11 @@ requests:
   checks:
   - get: deployment/web .spec.template.spec.containers[0].resources.requests.cpu
     is: 2
-    hint: The CPU request is {found}, but must be 2. The resource is named `cpu`, and its amount needs no unit.
+    hint: The CPU request is {found}, but must be 2.
+    causes:
+    - cell: source
+      lacks: cpu=[\d.]+\s
+      hint: The resource is named `cpu`, and its amount needs no unit.
     wrong:
       cpu=2: cpu=2m
 
@@ -20,7 +24,11 @@ no-execute:
   checks:
   - get: node/worker-3 .spec.taints[*].effect
     is: NoExecute
-    hint: '`worker-3` needs one taint, with the effect `NoExecute`. A `-` at the end would remove a taint instead of adding it.'
+    hint: '`worker-3` needs one taint, with the effect `NoExecute`.'
+    causes:
+    - cell: source
+      has: NoExecute-
+      hint: A `-` at the end would remove a taint instead of adding it.
     wrong:
       NoExecute --overwrite: NoExecute-
   - get: node/worker-3 {.spec.taints[0].key}={.spec.taints[0].value}
@@ -28,6 +36,9 @@ no-execute:
     hint: The taint is `{found}`, but must be `team=reports`.
     wrong:
       reports:NoExecute: report:NoExecute
+  - get: nodes .items[*].spec.taints[*].key
+    lacks: team.*team
+    hint: Taint only `worker-3`.
   review:
     ask: Taint `worker-3` with `team=reports`, so that its running Pods are evicted.
     setup: kubectl create deployment web --image=nginx:1.29 --replicas=3
@@ -66,9 +77,18 @@ reports:
           - name: reports
             image: nginx:1.29
   checks:
+  - get: deployment/reports
+    hint: '`deployment/reports` does not exist.'
+  - get: deployment/reports ..tolerationSeconds
+    is: ''
+    hint: '`tolerationSeconds` ends the toleration after that time. Leave it out.'
   - python: len(observe.deployed(lab, "reports"))
     is: 2
-    hint: '{found} of 2 replicas are ready. The toleration must match the taint `team=reports:NoExecute`, including its effect.'
+    hint: '{found} of 2 replicas are ready.'
+    causes:
+    - get: deployment/reports ..tolerations[*]
+      lacks: NoExecute.*"team".*"reports"
+      hint: The toleration must match the taint `team=reports:NoExecute`, including its effect.
     wrong:
       NoExecute: NoSchedule
   - get: pods -l app=reports .items[*].spec.nodeName
@@ -76,3 +96,6 @@ reports:
     hint: The Pods run on {found}. Keep the `nodeSelector` for `worker-3`.
     wrong:
       worker-3: worker-1
+  - get: deployment/reports {..nodeSelector}{..affinity}
+    has: worker-3
+    hint: Keep the `nodeSelector` for `worker-3`.

@@ -3,17 +3,18 @@ db:
     kubectl run db --image=redis:8.2
     lab.run("15s")
     kubectl get pods -o wide
-  wait: 0s
+  wait: 15s
   checks:
   - get: pod/db
     hint: There is no Pod named `db`. The name comes directly after `kubectl run`.
     wrong: {run db: run redis}
   - get: pod/db .spec.containers[0].image
-    is: redis:8.2
+    image: redis:8.2
     hint: The image is `{found}`, but must be `redis:8.2`. The part after the colon is its version.
-    wrong: {"redis:8.2": redis}
-  - get: pod/db .status.podIP
-    hint: The Pod has not started yet. Add the line `lab.run("15s")`.
+    wrong:
+      redis:8.2: redis
+  - python: observe.pods(lab, ready=True)
+    hint: The Pod `db` does not start.
   review:
     ask: Start a standalone Pod named `db` from the image `redis:8.2`, and let 15 seconds pass.
     vary: {db: name, "redis:8.2": ["redis:8.2", "nginx:1.29", "nginx:1.28"]}
@@ -25,16 +26,21 @@ logs:
     kubectl logs shop-1
   done: With `--tail=3`, you get only the last three lines.
   checks:
-  - cell: output
-    lacks: Ready to accept connections
-    hint: That is the database's log. The shop's Pod is named `shop-1`.
-    wrong: {logs shop-1: logs db}
-  - cell: output
+  - run: kubectl logs shop-1
     has: order saved
-    hint: "`kubectl logs` needs the exact name of the Pod, which is `shop-1`. Keep the lines above it."
-    wrong: {logs shop-1: logs shop}
-  - get: pod/shop-1
-    hint: The Pod `shop-1` does not exist. Keep the line that starts it.
+    hint: Later cells need what the other lines of this cell create. Keep them as they were.
+  - sent: api
+    has: '^get pods/log default shop-1 '
+    hint: The cell did not read the log of `shop-1`.
+    causes:
+    - sent: api
+      has: '^get pods/log default db '
+      hint: That is the database's log.
+    - cell: source
+      lacks: logs.*shop-1\b
+      hint: '`kubectl logs` needs the exact name of the Pod, which is `shop-1`.'
+    wrong:
+      logs shop-1: logs shop
 
 declare:
   answer: |
@@ -50,14 +56,26 @@ declare:
     is: 6379
     hint: The database needs a Service named `db`, with port 6379. Use `kubectl expose`.
     wrong: {"6379": "80"}
-  - get: deployment/shop .spec.template.spec.containers[0].env[0].value
+  - get: deployment/shop {.spec.template.spec.containers[0].env[?(@.name=="DB")].value}
     lacks: ^[\d.]+$
-    hint: "`DB` is the IP address `{found}`, but a new Pod gets a new address. What does a Service give you that never changes?"
-    wrong: {DB=db: DB=10.244.2.2}
-  - get: deployment/shop .spec.template.spec.containers[0].env[0].value
-    has: ^db(\.default(\.svc(\.cluster\.local)?)?)?$
-    hint: "`DB` is `{found}`, but must be the name of the Service, without a port."
-    wrong: {DB=db: DB=redis}
+    hint: '`DB` is the IP address `{found}`. What does a Service give you that never changes?'
+    causes:
+    - get: deployment/shop {.spec.template.spec.containers[0].env[?(@.name=="DB")].value}
+      has: ^10\.244\.
+      hint: A new Pod gets a new address.
+    wrong:
+      DB=db: DB=10.244.2.2
+  - get: deployment/shop {.spec.template.spec.containers[0].env[?(@.name=="DB")].value}
+    has: (?i)^db(\.default(\.svc(\.cluster\.local\.?)?)?)?$
+    hint: '`DB` is `{found}`, but must be the name of the Service.'
+    causes:
+    - get: deployment/shop {.spec.template.spec.containers[0].env[?(@.name=="DB")].value}
+      has: :\d
+      hint: Leave out the port.
+    wrong:
+      DB=db: DB=redis
+  - python: '[port for _, port in observe.endpoints(lab, "db", 6379)] == [6379]'
+    hint: The Service `db` does not reach Redis. Check its selector and its `targetPort`.
   review:
     ask: The Deployment `shop` reads its database's address from the variable `DB`. The Deployment `db` runs Redis on port 6379. Connect them in a way that survives a restart of the database.
     setup: |

@@ -2,19 +2,31 @@ hpa:
   answer: kubectl get hpa
   wait: 0s
   checks:
-  - cell: output
-    has: \d+%.*60%
+  - sent: api
+    lacks: ^(create|update|patch|delete)
+    hint: This command changes the cluster, but the task only asks you to read from it.
+  - sent: api
+    has: ^(get|list) horizontalpodautoscalers\S* \S+ shop\b
     hint: Use `kubectl get` with the resource type `hpa`.
-    wrong: {hpa: deployments}
+    wrong:
+      hpa: deployments
 
 events:
   answer: kubectl describe hpa shop | grep "New size"
   wait: 0s
   checks:
-  - cell: output
-    has: 'New size: 4'
-    hint: The Events belong to the autoscaler, not to the Deployment. Describe `hpa shop`.
-    wrong: {hpa: deployment}
+  - sent: api
+    has: ^list events.*kind=HorizontalPodAutoscaler
+    or:
+      cell: output
+      has: 'SuccessfulRescale.*New size: 4'
+    hint: The cell did not read the autoscaler's Events. Describe `hpa shop`.
+    causes:
+    - cell: source
+      has: deploy
+      hint: The Events belong to the autoscaler, not to the Deployment.
+    wrong:
+      hpa: deployment
 
 minimum:
   answer: |
@@ -25,8 +37,13 @@ minimum:
   checks:
   - get: hpa/shop .spec.minReplicas
     is: 6
-    hint: 'The minimum is {found}. Write `"minReplicas": 6`, with quotes around the name only.'
-    wrong: {minReplicas: maxReplicas}
+    hint: 'The minimum is {found}. Write `"minReplicas": 6`.'
+    causes:
+    - cell: source
+      has: '"\d+"'
+      hint: Write the number without quotes.
+    wrong:
+      minReplicas: maxReplicas
   review:
     ask: A sale starts in ten minutes. Make the autoscaler `shop` keep at least 6 replicas.
     setup:

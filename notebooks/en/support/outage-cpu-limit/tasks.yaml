@@ -4,19 +4,28 @@ top:
     kubectl top pods
   wait: 0s
   checks:
-  - cell: output
-    has: ^(default +)?api-\S+ .*\d+m
-    hint: '`kubectl get` does not show usage. Use `kubectl top` with `pods`.'
-    wrong: {top pods: get pods}
+  - sent: api
+    has: ^(get|list) pods\.metrics\.k8s\.io \S+ api-
+    hint: The cell did not read the usage of the `api` Pods. Use `kubectl top` with `pods`.
+    causes:
+    - cell: source
+      has: kubectl +get
+      hint: '`kubectl get` does not show usage.'
+    wrong:
+      top pods: get pods
 
 stat:
   answer: kubectl exec deployment/api -- cat /sys/fs/cgroup/cpu.stat
   wait: 0s
   checks:
+  - sent: api
+    has: ^\w+ pods/exec default api-
+    hint: The cell did not run a command in a container of `api`.
   - cell: output
-    has: nr_throttled \d+
+    has: nr_throttled\s+\d+
     hint: Run `cat` with the path `/sys/fs/cgroup/cpu.stat`.
-    wrong: {cat: ls}
+    wrong:
+      cat: ls
   review:
     ask: The Pods of the Deployment `api` are slow. Print the cgroup file that shows how often one of them was throttled.
     setup:
@@ -31,8 +40,13 @@ limit:
   checks:
   - get: deployment/api .spec.template.spec.containers[0].resources.limits.cpu
     is: 500m
-    hint: The CPU limit is {found}. Use `--limits=cpu=500m`. Without the `m`, the number counts whole CPUs.
-    wrong: {500m: "500"}
+    hint: The CPU limit is {found}. Use `--limits=cpu=500m`.
+    causes:
+    - cell: source
+      has: cpu=\d+(\s|$)
+      hint: Without the `m`, the number counts whole CPUs.
+    wrong:
+      500m: 500
   - get: deployment/api .spec.template.spec.containers[0].resources.requests.cpu
     is: 100m
     hint: The CPU request is {found}. Change only the limit.

@@ -2,19 +2,39 @@ probe:
   answer: kubectl describe deployment shop | grep Liveness
   wait: 0s
   checks:
-  - cell: output
-    has: timeout=1s
-    hint: '`kubectl get` prints only a summary. `kubectl describe` also lists the probes.'
-    wrong: {describe: get}
+  - sent: kubectl
+    has: '^kubectl describe '
+    hint: The cell did not describe an object.
+    causes:
+    - cell: source
+      has: kubectl +get
+      hint: '`kubectl get` prints only a summary. `kubectl describe` also lists the probes.'
+    wrong:
+      describe: get
+  - sent: api
+    has: ^(get|list) (deployments\.apps|pods) default shop\b
+    hint: The cell did not read the Deployment `shop`.
 
 events:
   answer: kubectl get events --field-selector reason=Killing
   wait: 0s
   checks:
-  - cell: output
-    has: failed liveness probe
-    hint: The reason is `Killing`, with a capital K.
-    wrong: {Killing: killing}
+  - sent: api
+    has: ^list events.* fieldSelector=(\S*,)?reason==?Killing\b
+    or:
+      cell: output
+      has: 'Normal +Killing '
+      lacks: (Normal|Warning) +(?!Killing)\w
+    hint: The cell must list the events with the reason `Killing`, and no others.
+    causes:
+    - cell: source
+      has: killing
+      hint: Values are case-sensitive.
+    - cell: source
+      lacks: reason!?=
+      hint: A field selector has the form `FIELD=VALUE`, and the field is `reason`.
+    wrong:
+      Killing: killing
 
 timeout:
   answer: |
@@ -25,8 +45,13 @@ timeout:
   checks:
   - get: deployment/shop .spec.template.spec.containers[0].livenessProbe.timeoutSeconds
     is: 5
-    hint: "The probe's timeout is {found}. Write `timeoutSeconds: 5`, with a space after the colon."
-    wrong: {timeoutSeconds: periodSeconds}
+    hint: 'The probe''s timeout is {found}. Write `timeoutSeconds: 5`.'
+    causes:
+    - cell: source
+      has: Seconds:\S
+      hint: YAML needs a space after the colon.
+    wrong:
+      timeoutSeconds: periodSeconds
   review:
     ask: Busy Pods of the Deployment `shop` fail their liveness probe. Make the probe of the container `shop` wait 5 seconds for a response.
     setup: lab = lesson.lab()
@@ -45,6 +70,11 @@ replicas:
     """, replicas=[4, 5], at="1m", measure=["lost", "restarts"])
   wait: 0s
   checks:
-  - python: '{4, 5} <= {row["replicas"] for row in result.rows}'
-    hint: List both numbers, with a comma between them.
-    wrong: {"[4, 5]": "[]"}
+  - python: '{"4", "5"} <= {str(row["replicas"]) for row in result.rows}'
+    hint: The sweep needs a run with 4 replicas and one with 5.
+    causes:
+    - cell: source
+      has: \d +\d
+      hint: Put a comma between the values.
+    wrong:
+      '[4, 5]': '[]'

@@ -2,11 +2,22 @@ events:
   answer: kubectl get events --field-selector reason=Preempted
   done: Each event names the victim, and the UID of the Pod that took its place.
   checks:
-  - cell: output
-    has: Preempted by pod
-    lacks: Scheduled|Pulling
-    hint: A field selector has the form `FIELD=VALUE`. The field is `reason`, and its value starts with a capital letter.
-    wrong: {=Preempted: =preempted}
+  - sent: api
+    has: ^list events.* fieldSelector=(\S*,)?reason==?Preempted\b
+    or:
+      cell: output
+      has: 'Normal +Preempted '
+      lacks: (Normal|Warning) +(?!Preempted)\w
+    hint: The cell must list the events with the reason `Preempted`, and no others.
+    causes:
+    - cell: source
+      has: preempted
+      hint: Values are case-sensitive.
+    - cell: source
+      lacks: reason!?=
+      hint: A field selector has the form `FIELD=VALUE`, and the field is `reason`.
+    wrong:
+      =Preempted: =preempted
 
 suspend:
   answer: |
@@ -16,9 +27,14 @@ suspend:
   wait: 0s
   checks:
   - get: job/tonight .spec.suspend
-    is: true
-    hint: The Job `tonight` is not suspended. The field takes a boolean without quotes.
-    wrong: {"true": "false"}
+    is: 'true'
+    hint: The Job `tonight` is not suspended.
+    causes:
+    - cell: source
+      lacks: ': *(true|false)\b'
+      hint: The field takes a boolean without quotes.
+    wrong:
+      'true': 'false'
 
 production:
   answer: |

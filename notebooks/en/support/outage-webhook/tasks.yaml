@@ -2,10 +2,15 @@ events:
   answer: kubectl describe replicaset -l app=shop
   done: The API server failed to call the webhook, so it rejected each Pod.
   checks:
-  - cell: output
-    has: failed calling webhook
-    hint: A Deployment does not create Pods itself. Describe the kind of object that it creates for this.
-    wrong: {replicaset: deployment}
+  - sent: api
+    has: ^list events\S* default shop-\w+\.
+    hint: The cell did not read the events of the object that creates the shop's Pods.
+    causes:
+    - cell: source
+      has: deploy
+      hint: A Deployment does not create Pods itself. Describe the kind of object that it creates for this.
+    wrong:
+      replicaset: deployment
 
 emergency:
   answer: |
@@ -17,8 +22,15 @@ emergency:
   checks:
   - get: deployment/shop .status.readyReplicas
     is: 3
-    hint: The API server still rejects the shop's Pods. Delete the webhook's configuration, not its server.
-    wrong: {"validatingwebhookconfiguration policy": "deployment policy -n policy"}
+    hint: The shop does not have its 3 ready Pods.
+    causes:
+    - cell: source
+      has: delete +(deploy|po|svc|service|ns|namespace)
+      hint: Delete the webhook's configuration, not its server.
+    - get: validatingwebhookconfiguration/policy
+      hint: The `validatingwebhookconfiguration` named `policy` still exists.
+    wrong:
+      validatingwebhookconfiguration policy: deployment policy -n policy
   review:
     ask: The API server rejects the Pods of `shop`, because the webhook `policy` does not answer. Bring the shop back.
     setup:
@@ -73,11 +85,16 @@ exempt:
           values: [kube-system, policy]
   wait: 0s
   checks:
-  - get: validatingwebhookconfiguration/policy .webhooks[0].namespaceSelector.matchExpressions[0].values
-    has: '"policy"'
+  - run: kubectl run test -n policy --image=nginx:1.29 --dry-run=server 2>&1
+    has: created
+    lacks: placeholder
     hint: The policy server's own Pods still need the webhook. In which namespace do they run?
-    wrong: {"kube-system, policy": "kube-system, default"}
+    wrong:
+      kube-system, policy: kube-system, default
   - run: kubectl run test --image=nginx:1.29 --dry-run=server 2>&1
     has: placeholder
     hint: The webhook must still apply to the shop's namespace, `default`.
     wrong: {"kube-system, policy": "kube-system, policy, default"}
+  - run: kubectl run test -n kube-system --image=nginx:1.29 --dry-run=server 2>&1
+    lacks: placeholder
+    hint: Keep `kube-system` exempt.

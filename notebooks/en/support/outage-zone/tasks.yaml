@@ -2,14 +2,28 @@ zones:
   answer: kubectl get nodes -L topology.kubernetes.io/zone
   done: "`worker-1` and `worker-2`, which run all six Pods, are both in zone `a`."
   checks:
-  - cell: output
-    has: VERSION +\S+ *$|^worker-2 .* a *$
-    hint: The option `-L LABEL` adds a column. The lower-case `-l` only selects nodes.
-    wrong: {"-L": "-l"}
-  - cell: output
-    has: ^worker-2 .* a *$
-    hint: The new column shows no zones. Use the label's full name, `topology.kubernetes.io/zone`.
-    wrong: {topology.kubernetes.io/zone: zone}
+  - sent: api
+    has: '^(get|list) nodes '
+    hint: The cell did not list any nodes.
+    causes:
+    - cell: source
+      has: ' -l\b'
+      hint: The option `-L LABEL` adds a column. The lower-case `-l` only selects nodes.
+    wrong: kubectl get pods
+  - python: all(any({node.metadata.name, node.metadata.labels["topology.kubernetes.io/zone"]} <= set(line.split()) for line in attempt.output.splitlines()) for node in lab.list("nodes") if "worker" in node.metadata.name)
+    hint: No column shows the zone of each worker.
+    causes:
+    - cell: source
+      has: ' -l\b'
+      hint: The option `-L LABEL` adds a column. The lower-case `-l` only selects nodes.
+    - cell: source
+      has: (-L|--label-columns)[ =]+(?!\S*topology\.kubernetes\.io/zone\b)
+      hint: Use the label's full name, `topology.kubernetes.io/zone`.
+    - cell: source
+      lacks: -L|columns
+      hint: The option `-L LABEL` adds a column.
+    wrong:
+      topology.kubernetes.io/zone: zone
 
 allow:
   answer: |
@@ -63,9 +77,10 @@ spread:
   wait: 30s
   checks:
   - get: deployment/shop .spec.template.spec.topologySpreadConstraints[*].topologyKey
-    has: topology.kubernetes.io/zone
-    hint: "`topologyKey` is the node label whose values the Pods are spread over. Use the label for zones."
-    wrong: {topology.kubernetes.io/zone: kubernetes.io/hostname}
+    has: (^| )topology\.kubernetes\.io/zone( |$)
+    hint: '`topologyKey` is the node label whose values the Pods are spread over. Use the label for zones.'
+    wrong:
+      topology.kubernetes.io/zone: kubernetes.io/hostname
   - python: sorted(observe.spread(lab, observe.deployed(lab, "shop")).values())
     is: "[2, 2, 2]"
     hint: The zones have {found} ready replicas, but each needs two. Change only the blank.

@@ -26,16 +26,25 @@ db:
                     operator: In
                     values: ["ssd", "nvme"]
   checks:
+  - get: deployment/db
+    hint: '`deployment/db` does not exist.'
+    causes:
+    - cell: source
+      has: ssd nvme|nvme ssd
+      hint: Put a comma between the values.
   - get: deployment/db ..matchExpressions[*].key
     is: disk
-    hint: '`key` is the name of the label, `disk`, without a value.'
+    hint: '`key` is `{found}`, but must be the name of the label, `disk`.'
     wrong:
       'key: disk': 'key: ssd'
   - get: deployment/db ..matchExpressions[*].values[*]
     has: ^(ssd nvme|nvme ssd)$
-    hint: '`values` needs two separate items, `ssd` and `nvme`, with a comma between them.'
+    hint: '`values` needs exactly two items, `ssd` and `nvme`.'
     wrong:
       '"ssd", "nvme"': '"ssd"'
+  - get: pods -l app=db .items[*].spec.nodeName
+    has: ^worker-[12] worker-[12]$
+    hint: The Pods run on {found}, but only `worker-1` and `worker-2` have fast disks.
 
 restart:
   answer: |
@@ -45,9 +54,16 @@ restart:
   checks:
   - get: pods -l app=db .items[*].spec.nodeName
     is: worker-2 worker-2
-    hint: 'The Pods run on {found}. Name the kind and the object: `deployment db`.'
+    hint: The Pods run on {found}.
+    causes:
+    - cell: source
+      lacks: deploy\S*[ /]db\b
+      hint: 'Name the kind and the object: `deployment db`.'
     wrong:
       deployment db: db
+  - get: nodes .items[*].spec.unschedulable
+    lacks: 'true'
+    hint: A node is cordoned. Leave all workers in service.
 
 unstuck:
   answer: |
@@ -59,7 +75,14 @@ unstuck:
   checks:
   - get: deployment/web .status.conditions[*].reason
     has: NewReplicaSetAvailable
-    hint: 'The update is still stuck. More new Pods do not help: an old Pod has to leave first. Put the field''s name in quotes.'
+    hint: The update is still stuck.
+    causes:
+    - cell: source
+      has: \{ *max
+      hint: Put the field's name in quotes.
+    - cell: source
+      has: maxSurge
+      hint: 'More new Pods do not help: an old Pod has to leave first.'
     wrong:
       maxUnavailable: maxSurge
   review:
@@ -120,6 +143,10 @@ limit-range:
   checks:
   - get: limitrange/defaults -n team {.spec.limits[0].defaultRequest.cpu} {.spec.limits[0].defaultRequest.memory} {.spec.limits[0].default.cpu} {.spec.limits[0].default.memory}
     is: 300m 64Mi 500m 128Mi
-    hint: A request cannot exceed its limit. `defaultRequest` needs 300m and 64Mi, and `default` needs 500m and 128Mi.
+    hint: '`defaultRequest` needs 300m and 64Mi, and `default` needs 500m and 128Mi.'
+    causes:
+    - cell: output
+      has: greater than
+      hint: A request cannot exceed its limit.
     wrong:
       64Mi: 256Mi

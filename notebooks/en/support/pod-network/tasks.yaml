@@ -41,13 +41,26 @@ pods:
     hint: '`far` must name its node. Add `nodeName: worker-2` to its `spec`, as in the Pods above it.'
     wrong:
       worker-2: worker2
+  - get: pods client near .items[*].spec.nodeName
+    is: worker-1 worker-1
+    hint: Later cells need what the other lines of this cell create. Keep them as they were.
 
 plugin:
   answer: kubectl get daemonsets -n kube-system
   checks:
-  - cell: output
-    has: kindnet( +\d|$)
-    hint: The DaemonSet `kindnet` is not listed. Use `kubectl get daemonsets`, and choose the namespace with `-n`.
+  - sent: api
+    lacks: ^(create|update|patch|delete)
+    hint: This command changes the cluster, but the task only asks you to read from it.
+  - sent: api
+    has: ^(get|list) daemonsets\.apps \S+ kindnet\b
+    hint: The DaemonSet `kindnet` is not listed.
+    causes:
+    - cell: source
+      lacks: (?i)\b(ds|daemonsets?)\b
+      hint: Use `kubectl get daemonsets`.
+    - cell: source
+      lacks: kube-system
+      hint: Add `-n kube-system`.
     wrong:
       ' -n kube-system': ''
   review:
@@ -56,10 +69,15 @@ plugin:
 trace-broken:
   answer: lab.packet("pod/client", far_ip)
   checks:
-  - cell: output
-    has: (?s)no route|worker-1.*does not arrive
-    lacks: far_ip|does not exist|NXDOMAIN
-    hint: This is not the request that hangs. Call `lab.packet` as before, with the variable `far_ip`, without quotes.
+  - python: '"pod/default/client " + lab.get("pod/far").status.podIP + ":" in attempt.sent("packet")'
+    or:
+      sent: packet
+      has: ^pod/default/client (web(\.default(\.svc(\.cluster\.local\.?)?)?)?|10\.(9[6-9]|1[01]\d)\.\d+\.\d+):80$
+    hint: This is not the request that hangs. Call `lab.packet` with `"pod/client"` and the variable `far_ip`.
+    causes:
+    - cell: source
+      has: '["''/]far_ip'
+      hint: Write a variable without quotes.
     wrong:
       far_ip: '"far_ip"'
 
@@ -71,6 +89,10 @@ restore:
   checks:
   - run: kubectl exec client -- wget -T 3 -qO- http://$(kubectl get pod far -o jsonpath={.status.podIP})
     has: Welcome to nginx
-    hint: '`client` still cannot reach `far`. A route has a direction: first name the node that lacks it, then its destination.'
+    hint: '`client` still cannot reach `far`.'
+    causes:
+    - cell: source
+      has: route\(.worker-2
+      hint: 'A route has a direction: first name the node that lacks it, then its destination.'
     wrong:
       '"worker-1", "worker-2"': '"worker-2", "worker-1"'

@@ -22,14 +22,24 @@ compare:
           capabilities:
             drop: ["ALL"]
   checks:
-  - get: pod/compare .spec.containers[1].securityContext.runAsUser
-    is: '1000'
-    hint: '`runAsUser` must be the number 1000, without quotes.'
+  - get: pod/compare
+    hint: '`pod/compare` does not exist.'
+    causes:
+    - cell: source
+      has: 'runAsUser: *["'']'
+      hint: Write the number without quotes.
     wrong:
       'runAsUser: 1000': 'runAsUser: "1000"'
+  - get: pod/compare .spec.containers[1].securityContext.runAsUser
+    is: 1000
+    hint: '`runAsUser` is {found}, but must be 1000.'
   - get: pod/compare .spec.containers[2].securityContext.capabilities.drop[*]
     is: ALL
-    hint: The third container drops {found}. Write `ALL` in capital letters.
+    hint: The third container drops {found}, but must drop `ALL`.
+    causes:
+    - cell: source
+      has: '"(all|All)"'
+      hint: Write `ALL` in capital letters.
     wrong:
       '"ALL"': '"*"'
 
@@ -62,7 +72,11 @@ writable:
   checks:
   - run: kubectl exec deployment/site -- curl -s localhost:8080
     has: Welcome
-    hint: nginx still crashes. It creates several directories, so mount the volume at their parent, `/tmp`.
+    hint: nginx still crashes. Its log above names the path that it could not write to.
+    causes:
+    - cell: source
+      has: 'mountPath: */tmp/\w'
+      hint: It creates several directories, so mount the volume at their parent, `/tmp`.
     wrong:
       'mountPath: /tmp': 'mountPath: /var/tmp'
   - get: deployment/site .spec.template.spec.containers[0].securityContext.readOnlyRootFilesystem
@@ -100,23 +114,39 @@ mailer:
           - key: signing-key
             path: signing.key
   checks:
+  - get: pod/mailer
+    hint: '`pod/mailer` does not exist.'
   - run: kubectl exec mailer -- printenv MAIL_PASSWORD
     is: tomato
-    hint: The variable does not hold the mail password. Under `secretKeyRef`, `key` must be the Secret's key `password`.
+    hint: The variable does not hold the mail password.
+    causes:
+    - cell: source
+      lacks: 'key: *password\b'
+      hint: Under `secretKeyRef`, `key` must be the Secret's key `password`.
     wrong:
       'key: password': 'key: admin-password'
   - run: kubectl exec mailer -- ls /etc/mail
     is: signing.key
     hint: Keep the volume as it was.
+  - get: pod/mailer ..secretKeyRef.key
+    has: password
+    hint: The manifest must not contain the password. Keep `secretKeyRef`.
 
 enforce:
   answer: kubectl label namespace secure pod-security.kubernetes.io/enforce=restricted
   checks:
   - get: namespace/secure .metadata.labels.pod-security\.kubernetes\.io/enforce
     is: restricted
-    hint: The namespace enforces {found}. Use `kubectl label namespace`, with `enforce` as the mode in the label above.
+    hint: The namespace enforces {found}, but must enforce `restricted`.
+    causes:
+    - cell: source
+      lacks: pod-security\.kubernetes\.io/enforce=
+      hint: Use `kubectl label namespace`, with `enforce` as the mode in the label above.
     wrong:
       /enforce: /warn
+  - get: namespaces -l pod-security.kubernetes.io/enforce
+    is: namespace/secure
+    hint: Label only the namespace `secure`.
   review:
     ask: Make the namespace `secure` enforce the Pod Security Standard `restricted`.
     setup: kubectl create namespace secure
@@ -129,8 +159,8 @@ enforce:
 violations:
   answer: kubectl describe replicaset -n secure --show-events | grep -m 1 -o "must set[^)]*"
   checks:
-  - cell: output
-    has: must set securityContext
+  - sent: api
+    has: ^list events\S* secure web-\w+\.
     hint: These events do not contain the reason. The ReplicaSet creates the Pods, so it receives the error.
     wrong:
       replicaset: deployment

@@ -26,7 +26,11 @@ job:
             command: ["echo", "hi"]
   checks:
   - get: job/greeting
-    hint: The Job `greeting` was not created. A Job rejects the policy `Always`, and values are case-sensitive.
+    hint: The Job `greeting` was not created.
+    causes:
+    - cell: source
+      lacks: 'restartPolicy: *\W?(Never|OnFailure)\b'
+      hint: A Job rejects the policy `Always`, and values are case-sensitive.
     wrong:
       Never: never
   - get: job/greeting .spec.template.spec.restartPolicy
@@ -46,9 +50,9 @@ localhost:
     kubectl exec site -c clock -- wget -qO- http://localhost/
     kubectl exec site -c clock -- wget -qO- http://localhost/time.html
   checks:
-  - cell: output
-    has: UTC 20\d\d
-    hint: The output shows no time. Copy the first command, and add `time.html` to the end of its URL.
+  - sent: http
+    has: ^pod/default/site \S+/time\.html\S* 200$
+    hint: No request from the Pod `site` got `time.html`. Copy the first command, and add `time.html` to the end of its URL.
     wrong:
       localhost/time.html: time.html
 
@@ -59,13 +63,17 @@ free-port:
     kubectl get pod clash
   wait: 3m
   checks:
-  - get: pod/clash .spec.containers[*].image
-    has: redis
-    hint: No container of `clash` uses `redis:8.2`. The command is `kubectl set image pod NAME CONTAINER=IMAGE`.
+  - get: pod/clash .spec.containers[1].image
+    image: redis:8.2
+    hint: The failing container, `second`, has the image `{found}`, but needs `redis:8.2`.
+    causes:
+    - cell: source
+      lacks: set image +po\w*[ /]clash +(first|second)=
+      hint: The command is `kubectl set image pod NAME CONTAINER=IMAGE`.
     wrong:
       second=: clash=
   - get: pod/clash .status.containerStatuses[*].ready
     is: true true
-    hint: Both containers must be ready. Check the image's name and tag.
+    hint: Both containers must be ready. Change only `second`.
     wrong:
-      '8.2': '82'
+      second=: first=redis:8.2 second=

@@ -6,14 +6,28 @@ bind:
   checks:
   - get: rolebinding/support -n shop .roleRef.name
     is: inspector
-    hint: The binding must refer to the ClusterRole `inspector`. kubectl does not check that a role exists.
+    hint: The binding must refer to the ClusterRole `inspector`.
+    causes:
+    - run: kubectl get clusterrole $(kubectl get rolebinding support -n shop -o jsonpath={.roleRef.name}) 2>&1
+      has: not found
+      hint: kubectl does not check that a role exists.
     wrong:
       =inspector: =support
   - run: kubectl auth can-i list pods -n shop --as=colleague --as-group=support
     is: 'yes'
-    hint: Members of `support` cannot list Pods in `shop`. Bind the group, not the user `anna`.
+    hint: Members of `support` cannot list Pods in `shop`.
+    causes:
+    - cell: source
+      has: anna
+      hint: Bind the group, not the user `anna`.
+    - cell: source
+      lacks: --group[= ]support\b
+      hint: Bind the group with `--group=support`.
     wrong:
       =support: =anna
+  - run: kubectl auth can-i list pods -n shop --as=stranger
+    has: ^no
+    hint: Other users get these permissions too. Bind only the group `support`.
 
 fix:
   answer: |
@@ -23,16 +37,40 @@ fix:
   checks:
   - run: kubectl auth can-i get secrets -n kube-system --as=anna --as-group=support
     has: ^no
-    hint: Anna can still read Secrets in `kube-system`. A new binding takes nothing away, so delete the ClusterRoleBinding.
+    hint: Anna can still read Secrets in `kube-system`.
+    causes:
+    - sent: api
+      has: ^create clusterrolebindings
+      hint: A ClusterRoleBinding applies in every namespace, even with `-n`.
+    - get: clusterrolebinding/support-edit
+      hint: A new binding takes nothing away, so delete the ClusterRoleBinding.
     wrong:
       ? |
         kubectl delete clusterrolebinding support-edit
       : ''
   - run: kubectl auth can-i create deployments -n shop --as=colleague --as-group=support
     is: 'yes'
-    hint: The group `support` cannot edit objects in `shop`. Create a RoleBinding with `-n shop` and `--clusterrole=edit`.
+    hint: The group `support` cannot edit objects in `shop`.
+    causes:
+    - get: rolebindings -n shop .items[*].roleRef
+      lacks: '"ClusterRole","name":"edit"'
+      hint: Create a RoleBinding with `-n shop` and `--clusterrole=edit`.
+    - cell: source
+      lacks: '--group[= ]\W?support\b|kind: Group'
+      hint: Bind the group with `--group=support`.
     wrong:
       ' -n shop': ''
+  - python: 'compare_roles(lab, {"inspector": "shop", "edit": "shop"}, "anna", ["support"]).extra'
+    is: ''
+    hint: Anna can also `{found}`, which `edit` in `shop` does not allow.
+    wrong:
+      =edit: =admin
+  - python: 'compare_roles(lab, {"edit": "shop"}, "colleague", ["support"]).missing'
+    is: ''
+    hint: The group cannot `{found}`, which `edit` allows.
+  - run: kubectl auth can-i create pods -n shop --as=stranger
+    has: ^no
+    hint: Other users get these permissions too. Bind only the group `support`.
 
 nodes:
   answer: |
@@ -41,14 +79,27 @@ nodes:
     kubectl get nodes --as=anna --as-group=support
   checks:
   - get: nodes --as=colleague --as-group=support
-    hint: The group cannot list nodes. They are cluster-scoped, so only a ClusterRoleBinding can grant access to them.
+    hint: The group cannot list nodes.
+    causes:
+    - get: rolebindings -A .items[*].roleRef.name
+      has: node-reader
+      hint: They are cluster-scoped, so only a ClusterRoleBinding can grant access to them.
+    - cell: source
+      lacks: '--group[= ]\W?support\b|kind: Group'
+      hint: Bind the group with `--group=support`.
+    - cell: source
+      lacks: --clusterrole[= ]node-reader\b
+      hint: Use the role `node-reader`.
     wrong:
       clusterrolebinding: rolebinding
-  - run: kubectl auth can-i list pods -n kube-system --as=anna --as-group=support
-    has: ^no
+  - python: 'compare_roles(lab, {"inspector": "shop", "edit": "shop", "node-reader": ""}, "anna", ["support"]).extra'
+    is: ''
     hint: This binding grants more than nodes. Use the role `node-reader`.
     wrong:
       =node-reader: =inspector
+  - run: kubectl auth can-i list nodes --as=stranger
+    has: ^no
+    hint: Other users get these permissions too. Bind only the group `support`.
 
 own-account:
   answer: |
@@ -62,9 +113,21 @@ own-account:
       shop:reporter: default:reporter
   - run: kubectl auth can-i list deployments -n default --as=system:serviceaccount:shop:reporter
     has: ^no
-    hint: The account can also read other namespaces. Use a RoleBinding.
+    hint: The account can also read other namespaces.
+    causes:
+    - cell: source
+      has: (?i)clusterrolebinding
+      hint: Use a RoleBinding.
     wrong:
       rolebinding: clusterrolebinding
+  - python: 'compare_roles(lab, {"view": "shop"}, "system:serviceaccount:shop:reporter").extra'
+    is: ''
+    hint: The account can also `{found}`, which `view` in `shop` does not allow.
+    wrong:
+      =view: =edit
+  - run: kubectl auth can-i list pods -n shop --as=system:serviceaccount:shop:default
+    has: ^no
+    hint: Other users get these permissions too. Bind only the account `reporter`.
   review:
     ask: Grant the ClusterRole `view` to the ServiceAccount `reporter` of the namespace `shop`, in that namespace only.
     setup: |

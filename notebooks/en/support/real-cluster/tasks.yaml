@@ -6,18 +6,33 @@ web:
     lab.run("20s")
     kubectl get pods
   checks:
+  - get: pdb/web
+    hint: '`pdb/web` does not exist.'
   - get: pdb/web .spec.minAvailable
     has: ^(2|100%)$
     hint: '`--min-available` is {found}, but both of the two replicas must stay available.'
     wrong:
       available=2: available=1
+  - get: deployment/web secret/db
+    has: web\s+secret/db
+    hint: Later cells need what the other lines of this cell create. Keep them as they were.
 
 decode:
   answer: kubectl get secret db -o jsonpath='{.data.password}' | base64 -d
   checks:
+  - sent: api
+    has: ^(get|list) secrets default db\b
+    or:
+      cell: source
+      has: \bbase64\b
+    hint: The cell did not read the Secret `db`.
   - cell: output
     has: swordfish
-    hint: The output is not the password. Pipe the value into `base64 -d`. Without `-d`, it is encoded again.
+    hint: The output is not the password. Pipe the value into `base64 -d`.
+    causes:
+    - cell: source
+      has: base64 *$
+      hint: Without `-d`, it is encoded again.
     wrong:
       ' -d': ''
   review:
@@ -32,6 +47,8 @@ uncordon:
     kubectl uncordon worker-1
     kubectl get nodes
   checks:
+  - get: node/worker-1
+    hint: '`node/worker-1` does not exist.'
   - get: node/worker-1 .spec.unschedulable
     lacks: 'true'
     hint: 'The node is still cordoned. A drain does not undo that when it fails: use `kubectl uncordon`.'

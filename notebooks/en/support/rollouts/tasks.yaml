@@ -7,7 +7,14 @@ bounds:
   checks:
   - get: deployment/shop .spec.strategy.rollingUpdate.maxUnavailable
     has: ^0%?$
-    hint: '`maxUnavailable` is {found}. It counts the Pods that may be missing, so it must be 0, without quotes.'
+    hint: '`maxUnavailable` is {found}. It counts the Pods that may be missing, so it must be 0.'
+    causes:
+    - cell: source
+      has: '"\d+"'
+      hint: Write the number without quotes.
+    - cell: source
+      has: 'Surge": *0,"maxUnavailable": *0'
+      hint: The two bounds cannot both be 0.
     wrong:
       '"maxUnavailable":0': '"maxUnavailable":4'
   - get: deployment/shop .spec.strategy.rollingUpdate.maxSurge
@@ -15,6 +22,9 @@ bounds:
     hint: '`maxSurge` is {found}. It counts only the extra Pods, so use 1.'
     wrong:
       '"maxSurge":1': '"maxSurge":5'
+  - get: deployment/shop .spec.template.spec.containers[0].image
+    is: shop:1.0
+    hint: Later cells need what the other lines of this cell create. Keep them as they were.
 
 undo:
   answer: |
@@ -24,7 +34,11 @@ undo:
   checks:
   - get: deployment/shop .spec.template.spec.containers[0].image
     is: shop:1.2
-    hint: '`shop` runs {found}. Pass the number from the `REVISION` column, not the image''s version.'
+    hint: '`shop` runs {found}, but revision 5 has `shop:1.2`.'
+    causes:
+    - cell: source
+      has: revision[= ]\S*\d\.\d
+      hint: Pass the number from the `REVISION` column, not the image's version.
     wrong:
       =5: =1.2
 
@@ -55,9 +69,15 @@ canary:
                 port: 80
               initialDelaySeconds: 5
   checks:
+  - get: deployment/shop-canary
+    hint: '`deployment/shop-canary` does not exist.'
+    causes:
+    - cell: output
+      has: does not match
+      hint: The selector and the template must have the same labels.
   - get: deployment/shop-canary .spec.template.metadata.labels.app
     is: shop
-    hint: 'The canary''s Pods need `app: shop`, or the Service ignores them. The selector and the template must have the same labels.'
+    hint: 'The canary''s Pods need `app: shop`, or the Service ignores them.'
     wrong:
       ? |
         app: shop
@@ -76,22 +96,36 @@ no-canary:
   checks:
   - get: deployments
     lacks: shop-canary
-    hint: The Deployment `shop-canary` still exists. If you delete only its Pod, it creates another.
+    hint: The Deployment `shop-canary` still exists.
+    causes:
+    - sent: api
+      has: '^delete pods '
+      hint: If you delete only its Pod, it creates another.
     wrong: kubectl delete pods -l track=canary
   - get: deployment/shop
     hint: Keep the Deployment `shop`.
+  - python: not observe.pods(lab, "track=canary")
+    hint: The canary's Pod still runs. Delete it together with its Deployment.
+  - get: service/shop
+    hint: Keep the Service `shop`.
 
 pin:
   answer: kubectl set selector service shop app=shop,track=stable
   checks:
   - get: service/shop .spec.selector.track
     is: stable
-    hint: The old Pods have the label `track=stable`. "Blue" is only a name for their role.
+    hint: The old Pods have the label `track=stable`.
+    causes:
+    - cell: source
+      has: (?i)blue
+      hint: '"Blue" is only a name for their role.'
     wrong:
       stable: blue
   - get: service/shop .spec.selector.app
     is: shop
     hint: Keep `app=shop` in the selector.
+  - python: observe.sent_to(lab, "shop") == {pod.metadata.name for pod in observe.deployed(lab, "shop")}
+    hint: The Service must select exactly the Pods of `shop`.
 
 switch:
   answer: |
@@ -112,6 +146,8 @@ switch:
     hint: The green Pods have the label `app=shop`.
     wrong:
       app=shop,: app=shop-green,
+  - python: observe.sent_to(lab, "shop") == {pod.metadata.name for pod in observe.deployed(lab, "shop-green")}
+    hint: The Service must select exactly the Pods of `shop-green`.
   review:
     ask: Switch the Service `shop` to the Pods of `shop-green`, which have the labels `app=shop` and `track=green`.
     setup:

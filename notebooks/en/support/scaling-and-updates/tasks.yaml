@@ -44,10 +44,20 @@ probe:
     hint: The container has no HTTP readiness probe. Nest `path` and `port` under `httpGet`, and `httpGet` under `readinessProbe`.
     wrong:
       readinessProbe: livenessProbe
+  - get: deployment/shop ..readinessProbe.httpGet.path
+    is: /
+    hint: The probe requests `{found}`, but must request `/`.
   - python: observe.rolled_out(lab, "shop")
-    hint: The new Pods do not become ready. Check the probe's port.
+    hint: The new Pods do not become ready.
+    causes:
+    - get: deployment/shop ..readinessProbe.httpGet.port
+      lacks: ^80$
+      hint: Check the probe's port.
     wrong:
       'port: 80': 'port: 8080'
+  - get: deployment/shop ..readinessProbe.periodSeconds
+    is: 1
+    hint: 'Keep `periodSeconds: 1` in the readiness probe.'
 
 undo:
   answer: |
@@ -59,7 +69,11 @@ undo:
   checks:
   - get: deployment/shop .spec.template.spec.containers[0].image
     is: shop:1.3
-    hint: The image is `{found}`, but the last working one was `shop:1.3`. Give `undo` the Deployment's kind and name.
+    hint: The image is `{found}`, but the last working one was `shop:1.3`.
+    causes:
+    - cell: source
+      lacks: undo.* deploy\S*[ /]shop
+      hint: Give `undo` the Deployment's kind and name.
     wrong:
       undo deployment shop: undo shop
   review:
@@ -84,13 +98,19 @@ budget:
     kubectl get poddisruptionbudgets
   wait: 5s
   checks:
+  - get: pdb/shop
+    hint: '`pdb/shop` does not exist.'
   - get: pdb/shop .status.expectedPods
     has: ^[1-9]
-    hint: The budget covers no Pods. The selector is the Pods' label, written as `KEY=VALUE`.
+    hint: The budget covers no Pods. `kubectl get pods --show-labels` shows their labels.
     wrong:
       app=shop: name=shop
   - get: pdb/shop .spec.maxUnavailable
     is: 1
-    hint: The budget allows {found} unavailable Pods, but must allow 1. With 0, no drain could ever finish.
+    hint: The budget allows {found} unavailable Pods, but must allow 1.
+    causes:
+    - get: pdb/shop .spec.maxUnavailable
+      has: ^0
+      hint: With 0, no drain could ever finish.
     wrong:
       able=1: able=0

@@ -7,9 +7,13 @@ realistic:
   checks:
   - get: deployment/web .spec.template.spec.containers[0].resources.requests.cpu
     is: 500m
-    hint: The CPU request is {found}, but must be `500m`. A number without `m` counts whole CPUs.
+    hint: The CPU request is {found}, but must be `500m`.
+    causes:
+    - cell: source
+      has: cpu=\d+(\s|$)
+      hint: A number without `m` counts whole CPUs.
     wrong:
-      500m: '500'
+      500m: 500
   review:
     ask: Some Pods of `web` are `Pending`. Lower their CPU request to half a CPU.
     setup: |
@@ -29,10 +33,20 @@ drain:
     lab.run("30s")
     kubectl uncordon worker-2
   checks:
+  - get: deployment/web .spec.replicas
+    is: 6
+    hint: '`web` has {found} replicas, but must keep 6.'
   - get: pods -l app=web .items[*].spec.nodeName
     has: worker-1
     lacks: worker-2
-    hint: Pods of `web` still run on `worker-2`. Use `kubectl drain` with `--ignore-daemonsets`. Cordoning alone evicts nothing.
+    hint: Pods of `web` still run on `worker-2`.
+    causes:
+    - cell: source
+      has: \bcordon
+      hint: Cordoning alone evicts nothing.
+    - cell: source
+      lacks: --ignore-daemonsets
+      hint: Use `kubectl drain` with `--ignore-daemonsets`.
     wrong:
       ' --ignore-daemonsets': ''
   - get: node/worker-2 .spec.unschedulable
@@ -40,6 +54,9 @@ drain:
     hint: '`worker-2` is still cordoned. Keep the last line.'
     wrong:
       kubectl uncordon worker-2: ''
+  - get: node/worker-2 .spec.taints[*].key
+    is: ''
+    hint: '`worker-2` must accept Pods again, but has the taint `{found}`.'
 
 rebalance:
   answer: |
@@ -59,6 +76,12 @@ rebalance:
   - get: nodes .items[*].spec.unschedulable
     lacks: 'true'
     hint: A node is cordoned. Leave both workers in service.
+  - get: deployment/web {..nodeSelector}{..nodeName}{..nodeAffinity}
+    is: ''
+    hint: Do not pin the Pods to a node, because the next cells need both workers.
+  - get: nodes worker-1 worker-2 .items[*].spec.taints[*].key
+    is: ''
+    hint: A worker has the taint `{found}`. Leave both workers in service.
 
 payment:
   answer: |
@@ -78,7 +101,11 @@ payment:
   checks:
   - get: pod/payment .spec.priority
     is: 1000
-    hint: '`payment` needs the priority 1000. `priorityClassName` must name the class that you just created.'
+    hint: '`payment` needs the priority 1000.'
+    causes:
+    - cell: source
+      lacks: 'priorityClassName: *\W?urgent'
+      hint: '`priorityClassName` must name the class that you just created.'
     wrong:
       ? |2
           priorityClassName: urgent

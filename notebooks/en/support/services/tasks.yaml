@@ -5,10 +5,14 @@ web:
     kubectl run client --image=busybox:1.37 -- sh -c "while sleep 1; do wget -T 3 -qO- http://web; done"
     lab.run("20s")
     kubectl get service web
-  wait: 0s
+  wait: 20s
   checks:
   - get: service/web
-    hint: There is no Service `web`. The command that creates one for a Deployment is `kubectl expose`.
+    hint: There is no Service `web`.
+    causes:
+    - cell: source
+      lacks: expose
+      hint: The command that creates one for a Deployment is `kubectl expose`.
     wrong:
       expose: create service
   - get: service/web .spec.ports[0].port
@@ -16,21 +20,36 @@ web:
     hint: The Service has port {found}, but nginx listens on port 80.
     wrong:
       port=80: port=8080
+  - python: '[port for _, port in observe.endpoints(lab, "web", 80)] == [80] * 3 and (spec := lab.get("service/web").spec).clusterIP != "None" and [one.protocol for one in spec.ports] == ["TCP"]'
+    hint: The Service must forward its cluster IP to port 80 of all three Pods, over TCP.
+  - get: service/web .spec.sessionAffinity
+    is: None
+    hint: Leave out the session affinity, because the next cell needs requests to spread over the Pods.
+  - get: pod/client
+    hint: Later cells need what the other lines of this cell create. Keep them as they were.
 
 still-works:
   answer: kubectl exec client -- wget -T 3 -qO- http://web | grep title
   checks:
-  - cell: output
-    has: Welcome to nginx
-    hint: The output does not show nginx's page. Use `kubectl exec client --`, followed by the client's `wget` command from above.
+  - sent: http
+    has: ^pod/default/client (web(\.default(\.svc(\.cluster\.local\.?)?)?)?|10\.(9[6-9]|1[01]\d)\.\d+\.\d+):80/\S* 200$
+    hint: No request from `client` got a page from the Service `web`.
+    causes:
+    - sent: http
+      has: '^pod/default/client '
+      lacks: ' web:80/ '
+      hint: Request `http://web`.
+    - sent: http
+      lacks: '^pod/default/client '
+      hint: Use `kubectl exec client --`, followed by the client's `wget` command from above.
     wrong:
       http://web: http://localhost
 
 trace:
   answer: lab.packet("pod/client", "http://web")
   checks:
-  - cell: output
-    has: are out of date
+  - sent: packet
+    has: ^pod/default/client (web(\.default(\.svc(\.cluster\.local\.?)?)?)?|10\.(9[6-9]|1[01]\d)\.\d+\.\d+):80$
     hint: This is not the request that failed. It went from the Pod `client` to `http://web`.
     wrong:
       pod/client: internet
@@ -78,6 +97,10 @@ public:
   checks:
   - get: service/public .spec.ports[0].nodePort
     is: 30080
-    hint: No Service `public` has the node port 30080. The type is `NodePort`, but field names begin with a small letter.
+    hint: No Service `public` has the node port 30080.
+    causes:
+    - cell: source
+      has: 'NodePort:'
+      hint: The type is `NodePort`, but field names begin with a small letter.
     wrong:
       nodePort: NodePort

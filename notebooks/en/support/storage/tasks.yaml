@@ -40,9 +40,15 @@ gallery:
     hint: The claim is not bound to one of your volumes. It needs their class, `manual`.
     wrong:
       manual: local
+  - get: deployment/gallery
+    hint: '`deployment/gallery` does not exist.'
   - get: deployment/gallery .spec.template.spec.volumes[0].persistentVolumeClaim.claimName
     is: photos
-    hint: A Pod names the claim, `photos`, not the volume.
+    hint: The Pod mounts the claim `{found}`, but needs `photos`.
+    causes:
+    - cell: source
+      has: 'claimName: *(large|small)'
+      hint: A Pod names the claim, `photos`, not the volume.
     wrong:
       'claimName: photos': 'claimName: large'
 
@@ -51,12 +57,21 @@ delete:
     kubectl scale deployment gallery --replicas=0
     kubectl delete pvc photos
   checks:
+  - get: deployment/gallery
+    hint: '`deployment/gallery` does not exist.'
   - get: pvc
     lacks: photos
-    hint: The claim still exists. `pvc` is the claim, and `pv` is the volume.
+    hint: The claim still exists.
+    causes:
+    - cell: source
+      has: delete +(pv|persistentvolumes?)\b
+      hint: '`pvc` is the claim, and `pv` is the volume.'
+    - get: pvc/photos .metadata.deletionTimestamp
+      hint: A Pod still uses it, so keep the first line.
     wrong:
       pvc photos: pv photos
-  - get: pv/large
+  - get: pv/large {.metadata.name}{.metadata.deletionTimestamp}
+    is: large
     hint: Delete only the claim, and keep the volume.
 
 reuse:
@@ -67,9 +82,16 @@ reuse:
   checks:
   - get: pvc/photos .status.phase
     is: Bound
-    hint: The claim is still {found}. Set `"claimRef"` to `null` inside braces. `{}` would change nothing.
+    hint: The claim is still {found}. Set `"claimRef"` to `null` inside braces.
+    causes:
+    - cell: source
+      has: \{ *\}
+      hint: '`{}` would change nothing.'
     wrong:
       'null': '{}'
+  - get: pvc/photos .spec.volumeName
+    is: large
+    hint: The claim is bound to `{found}`, but its data is on `large`.
   review:
     ask: The claim `photos` was deleted and created again, and stays `Pending`. Bind it to its old volume, `large`.
     setup:
@@ -165,9 +187,15 @@ class:
   checks:
   - get: storageclass/disk .volumeBindingMode
     is: WaitForFirstConsumer
-    hint: The mode must be `WaitForFirstConsumer`. With `Immediate`, the disk could end up in a zone where the Pod cannot run.
+    hint: The mode must be `WaitForFirstConsumer`.
+    causes:
+    - cell: source
+      has: Immediate
+      hint: With `Immediate`, the disk could end up in a zone where the Pod cannot run.
     wrong:
       WaitForFirstConsumer: Immediate
+  - get: pvc/albums
+    hint: Later cells need what the other lines of this cell create. Keep them as they were.
 
 expand:
   answer: |
@@ -177,7 +205,11 @@ expand:
         -o custom-columns=STATUS:.status.phase,CAPACITY:.status.capacity.storage
   checks:
   - get: pvc/albums .spec.resources.requests.storage
-    is: 5Gi
-    hint: The claim requests {found}. Write `5Gi`. `GB` is not a unit in Kubernetes, and `G` is smaller than `Gi`.
+    has: ^(5Gi|5368709120)$
+    hint: The claim requests {found}. Write `5Gi`.
+    causes:
+    - cell: source
+      has: \dGB?\b
+      hint: '`GB` is not a unit in Kubernetes, and `G` is smaller than `Gi`.'
     wrong:
       5Gi: 5G

@@ -35,17 +35,22 @@ identity:
     kubectl delete pod db-1
     lab.run("30s")
     kubectl exec db-1 -- ls /data
-  wait: 0s
+  wait: 30s
   checks:
   - get: statefulset/db
     hint: The StatefulSet is gone, so nothing replaces the Pod. Delete only `db-1`.
     wrong:
       pod db-1: statefulset db
-  - cell: output
-    has: ^pod\W+db-1"? deleted
-    hint: '`db-1` was not deleted. `kubectl delete` needs the kind before the name.'
+  - python: lab.get("pod/db-1").metadata.creationTimestamp > lab.get("pvc/data-db-1").metadata.creationTimestamp
+    hint: '`db-1` was not replaced by a new Pod with the same claim.'
+    causes:
+    - cell: source
+      has: delete +db-1
+      hint: '`kubectl delete` needs the kind before the name.'
     wrong:
       pod db-1: db-1
+  - python: lab.get("pod/db-0").metadata.creationTimestamp <= lab.get("pvc/data-db-1").metadata.creationTimestamp
+    hint: '`db-0` was replaced too. Delete only `db-1`.'
 
 resize:
   answer: |
@@ -67,7 +72,11 @@ resize:
   checks:
   - get: job/resize {.spec.completions} {.spec.parallelism}
     is: 4 2
-    hint: The Job needs 4 successes, with 2 Pods at once. A Job has `completions` and `parallelism`, but no `replicas`.
+    hint: The Job needs 4 successes, with 2 Pods at once.
+    causes:
+    - cell: source
+      has: replicas
+      hint: A Job has `completions` and `parallelism`, but no `replicas`.
     wrong:
       completions: replicas
   review:
@@ -108,12 +117,22 @@ backup:
   wait: 0s
   checks:
   - get: cronjob/backup
-    hint: The CronJob was not created. The schedule needs five fields, and quotes, because `*` has a special meaning in YAML.
+    hint: The CronJob was not created.
+    causes:
+    - cell: source
+      has: 'schedule: *\*'
+      hint: The schedule needs quotes, because `*` has a special meaning in YAML.
+    - cell: output
+      has: 5 fields
+      hint: The schedule needs five fields.
     wrong:
       '"* * * * *"': '* * * * *'
-  - get: cronjob/backup .spec.schedule
-    has: ^(\*|0-59|\*/1|0/1)( +\*(/1)?){4}$
-    hint: '`{found}` does not mean every minute. A number in the first field means once an hour, at that minute.'
+  - python: any(same_schedule(lab.get("cronjob/backup").spec.schedule, one) for one in ("* * * * *", "@every 1m"))
+    hint: The schedule does not mean every minute.
+    causes:
+    - cell: source
+      has: 'schedule: *\W?\d+ '
+      hint: A number in the first field means once an hour, at that minute.
     wrong:
       '"* *': '"1 *'
 
@@ -127,5 +146,9 @@ forbid:
   - get: cronjob/backup .spec.concurrencyPolicy
     is: Forbid
     hint: The policy is `{found}`. Choose the one that waits for the running Job.
+    causes:
+    - cell: source
+      has: forbid|FORBID
+      hint: Values are case-sensitive.
     wrong:
       Forbid: forbid

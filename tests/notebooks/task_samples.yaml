@@ -1,0 +1,317 @@
+# Sample answers to the lessons' short tasks. An answer is a whole cell, or replacements in the task's `answer`.
+# `right` answers must pass and leave the later cells working.
+# A `wrong` sample is [answer, words that its hint must have, words that it must not have (optional)].
+first-cluster:
+  create:
+    right: [{nginx: docker.io/library/nginx}]
+  nodes:
+    right: [kubectl get no -o name, "kubectl get pods,nodes", "kubectl get nodes -o jsonpath={..podCIDR}"]
+    wrong:
+    - [kubectl get pods -o wide --no-headers, Put `nodes`]
+    - [kubectl label nodes --all seen=yes, changes the cluster]
+    - [kubectl get node worker-3, Leave out names, Put `nodes`]
+  fork:
+    right: [{-o wide: -o name}, {"120": "1"}]
+    wrong:
+    - [{failed_at + 120: "0"}, too early]
+    - [{"120": "9999"}, future, unit]
+orchestration:
+  db:
+    right: ["kubectl run db --image=docker.io/redis:8.2"]
+  logs:
+    right: [{logs shop-1: logs pod/shop-1 | wc -l}]
+    wrong: [[{logs shop-1: logs db}, database's log]]
+  declare:
+    right: [{DB=db: A=1 DB=db.default.svc.cluster.local.}]
+    wrong:
+    - [{DB=db: HOST=db}, name of the Service, port]
+    - [{"=6379": =6379 --target-port=80}, does not reach]
+manifests:
+  read-back:
+    right: [{yaml: yaml | grep -A3 status}, {web -o yaml: -oyaml}]
+    wrong: [[{yaml: json}, YAML, lower case]]
+  explain:
+    right: [kubectl explain deployments.spec | grep -A3 replicas, kubectl explain Deployment.spec.replicas | tail -4]
+    wrong:
+    - [kubectl explain deploy.status | grep replicas, inside `spec`]
+    - [kubectl explain deploy.spec --recursive, did not show, inside `spec`]
+    - [kubectl explain deployment.replicas, inside `spec`, starts with the kind]
+    - [kubectl explain rs.spec.replicas, starts with the kind]
+  type:
+    wrong: [[{'"30"': '"60"'}, must stay 30, quotes]]
+  fix:
+    right: [kubectl rollout undo deployment blog]
+pods:
+  localhost:
+    right: [kubectl exec site -c web -- curl -sI 127.0.0.1/time.html]
+    wrong:
+    - [kubectl exec site -c clock -- date, No request]
+    - [kubectl exec site -c clock -- cat /page/time.html, No request]
+  free-port:
+    wrong: [[{second=: first=}, failing container, The command is]]
+nodes:
+  requests:
+    right: [kubectl set resources deploy/web --requests=cpu=2000m]
+    wrong: [[{cpu=2: cpu=1}, must be 2, unit]]
+  no-execute:
+    wrong: [[{NoExecute: PreferNoSchedule}, NoExecute, at the end]]
+  reports:
+    right: [{"effect: NoExecute": ""}]
+labels-and-namespaces:
+  find:
+    right: [kubectl get po -l app!=web -o yaml, kubectl get pods --show-labels | grep debug]
+    wrong:
+    - [kubectl get pods -l app=web | tail -1, not listed]
+    - ["kubectl get pods -o jsonpath={..metadata.name}", Several]
+  fix:
+    right: [kubectl set selector svc web app=web]
+    wrong: [[kubectl label pods -l app=web app=wbe --overwrite, The selector is]]
+  namespace:
+    right: [{-A: -A -o json}]
+    wrong: [[{-A: -n shop}, only one namespace, capital]]
+control-plane:
+  start-controller-manager:
+    right: [{manifests/: manifests/manager.yaml}]
+    wrong: [["%%node control-plane-1\ntouch /etc/kubernetes/manifests/kube-controller-manager.yaml", missing]]
+  crictl:
+    right: [{ps: ps -q}, {ps: ps -o json}]
+    wrong: [[{ps: images}, crictl ps, kubectl]]
+api-server:
+  raw:
+    right: [{services: services | wc -c}]
+    wrong: [[{default: kube-system}, name of the namespace, plural]]
+  grant:
+    wrong:
+    - [{watch: patch}, change Pods]
+    - [{"=default:": "=shop:"}, namespace is, --role]
+  logs:
+    wrong: [[{pods/log: "pods/log,secrets"}, other resources]]
+scheduler:
+  realistic:
+    right: [{500m: "0.5"}]
+    wrong: [[{500m: 50m}, must be, whole CPUs]]
+  drain:
+    wrong: [[{drain worker-2: drain worker-1}, still run, Cordoning]]
+  rebalance:
+    right: [kubectl rollout restart deployment web]
+controllers:
+  scale:
+    right: [{replicaset: rs -o name}]
+    wrong: [[{replicaset: rs --dry-run=server}, not scaled, one word]]
+  events:
+    right: [kubectl describe rs | grep -c quota]
+    wrong: [[{replicaset: pods}, ReplicaSet]]
+kubelet:
+  events:
+    right: [kubectl events --for pod/liveness]
+  previous:
+    right: [kubectl logs -pc web pod/liveness]
+    wrong:
+    - [kubectl logs liveness --previous=false, current container, Name the Pod]
+    - [kubectl logs --previous --help, Name the Pod]
+  memory:
+    right: [{300Mi: 0.5Gi}]
+    wrong: [[{250M: 50M, 300Mi: 100Mi}, Keep the command]]
+more-controllers:
+  account:
+    right: [{serviceaccount default: sa --all -o name}]
+    wrong: [[{default -n team: default -n team --dry-run=client}, original, Without]]
+  public:
+    wrong: [[{"targetPort: 80": "targetPort: 8080"}, must forward]]
+configuration-and-storage:
+  guestbook:
+    wrong: [[{"claimName: guests": "claimName: data"}, refers to, StorageClass]]
+  replace:
+    right: [{pods -l app=guestbook: rs --all}]
+    wrong: [[kubectl scale deployment guestbook --replicas=0, one replica, still running]]
+scaling-and-updates:
+  probe:
+    wrong: [[{"path: /": "path: /healthz"}, must request, port]]
+  budget:
+    right: [{app=shop: "'app in (shop)'"}]
+    wrong: [[{able=1: able=2}, must allow 1, With 0]]
+workload-resources:
+  identity:
+    right: [{pod db-1: po/db-1 -o name}, {pod db-1: pod db-1 --force}]
+    wrong:
+    - [{pod db-1: pod db-1 --dry-run=client}, not replaced, the kind]
+    - [{pod db-1: pods -l app=db}, replaced too]
+  backup:
+    right: [{"* * * * *": "*/1 0-23 ? * *"}, {"* * * * *": "@every 60s"}]
+    wrong: [[{'"* ': '"*/5 '}, every minute, once an hour]]
+services:
+  web:
+    right:
+    - {expose deployment web --port=80: create service clusterip web --tcp=80}
+    - {"=80": =80 --type=NodePort}
+    wrong:
+    - [{"=80": =80 --target-port=8080}, must forward]
+    - [{"=80": =80 --cluster-ip=None}, must forward]
+    - [{"=80": =80 --protocol=UDP}, must forward]
+  still-works:
+    right:
+    - kubectl exec client -- wget -q --spider web.default
+    - kubectl exec client -- wget -qO- $(kubectl get svc web -o jsonpath={.spec.clusterIP})
+    wrong:
+    - [kubectl exec deploy/web -- curl -s web, kubectl exec client]
+    - [kubectl logs client, No request]
+    - [kubectl exec client -- sleep 5, No request]
+    - ["kubectl exec client -- wget -qO- $(kubectl get pods -l app=web -o jsonpath='{.items[0].status.podIP}')", Request `http]
+  trace:
+    right: ['path = lab.packet("pod/client", "web.default:80")']
+    wrong: [[{pod/client: deployment/web}, not the request]]
+dns:
+  names:
+    right: [{warehouse | grep title: warehouse.svc.cluster.local. | wc -l}]
+    wrong: [[{stock.warehouse: "web/?stock.warehouse"}, No request]]
+  trailing-dot:
+    right: ['path = lab.packet("pod/client", "example.com.:80")']
+    wrong: [[{pod/client: node/worker-1}, pod/client, with a dot]]
+  edit:
+    wrong: [[{cache 10/: cache 10/; s/errors/errorsi/}, cannot resolve]]
+  scale-up:
+    wrong: [[{"=2": =1}, needs 2, namespace]]
+pod-network:
+  plugin:
+    right: [kubectl get ds -A -o json]
+    wrong: [[kubectl get serviceaccounts -n kube-system, get daemonsets, -n]]
+  trace-broken:
+    right: [{far_ip: 'f"http://{far_ip}/"'}]
+    wrong: [[{pod/client: pod/near}, not the request, quotes]]
+network-policies:
+  deny:
+    right: [{"{}": "{matchLabels: {}}"}]
+    wrong: [[{Ingress: ingress}, Incoming, selector]]
+  both:
+    wrong: [[{"kubernetes.io/metadata.name: monitoring": "{}"}, outside `monitoring`]]
+  only-scraper:
+    right:
+    - {"toolbox -n monitoring -- wget -T 3 -qO- http://api.default": toolbox -n monitoring -- nc -zvw 2 api.default 80}
+    wrong:
+    - [{toolbox -n monitoring: blog}, in `toolbox`]
+    - [{api.default: api}, is named]
+  dns:
+    wrong: [[{"53\n      protocol: TCP": "80\n      protocol: TCP"}, both UDP and TCP]]
+ingress-and-gateway:
+  route:
+    right: [{/api: /api/}]
+    wrong: [[{/api: /v1/api}, must be `/api`, "*"]]
+  blog:
+    right: [{expose deployment: create service clusterip, --port=80 --target-port=: "--tcp=80:"}]
+rbac-and-admission:
+  fix:
+    right: [{create rolebinding support-edit: create rolebinding editors}]
+    wrong:
+    - [{edit --group=support: edit --user=anna}, --group=support, Create a RoleBinding]
+    - [{edit --group=support: "edit --group=system:authenticated"}, Other users]
+    - [{create rolebinding: create clusterrolebinding}, every namespace, delete the]
+  nodes:
+    wrong:
+    - [{" --group=support": " --user=support"}, --group=support, ClusterRoleBinding]
+    - [{=node-reader: =view}, node-reader, ClusterRoleBinding]
+    - [{=node-reader: "=system:node-proxier"}, grants more]
+  own-account:
+    right: [{--serviceaccount=: "--user=system:serviceaccount:"}]
+    wrong: [[{"--serviceaccount=shop:reporter": "--group=system:serviceaccounts:shop"}, Other users]]
+admission-control:
+  fixed-tag:
+    right: [{"1.29": "1.28"}]
+    wrong: [[{"nginx:1.29": nginx}, no fixed tag]]
+pod-security:
+  compare:
+    wrong: [[{"runAsUser: 1000": "runAsUser: 100"}, must be 1000, quotes]]
+  enforce:
+    wrong: [[{=restricted: =baseline}, must enforce, mode]]
+  violations:
+    wrong: [[{replicaset: pods}, ReplicaSet]]
+node-failure:
+  tolerations:
+    right: [kubectl describe po/db-0]
+    wrong: [[kubectl describe pods -l app=web, did not read]]
+  recover:
+    wrong: [[kubectl delete node -l test=failure, three workers]]
+etcd:
+  patch:
+    wrong: [[{'"5"': '"7"'}, cost 7, quotes]]
+  restore:
+    right: [{/var/lib/etcd-restored: /opt/restored}]
+high-availability:
+  still-serving:
+    right: [{"-sI localhost:30080 | head -1": "-sI -o /dev/null -w '%{http_code}' worker-1:30080"}]
+    wrong:
+    - [{"localhost:30080": example.com}, No request]
+    - [{":30080": ""}, node port is, name of the Service]
+  leases:
+    right: [kubectl get lease -A]
+kustomize-and-helm:
+  install:
+    wrong: [[{Count=2: Count=3}, needs 2, replicaCount]]
+  rollback:
+    wrong: [[{news 1: news 2}, not back, Without a number]]
+crds-and-operators:
+  explore:
+    right: [kubectl explain certificates.spec.issuerRef | tail -20, kubectl explain certificate.spec | grep -A3 issuerRef]
+    wrong: [[{issuerRef: secretName}, did not show, starts with the kind]]
+  released:
+    right: [{"null": "[]"}]
+storage:
+  expand:
+    right: [{5Gi: 5120Mi}]
+    wrong: [[{5Gi: 6Gi}, requests 6Gi, GB]]
+rollouts:
+  undo:
+    wrong: [[{"=5": =4}, revision 5, image's version]]
+  no-canary:
+    wrong: [[{shop-canary: shop-canary --cascade=orphan}, still runs]]
+  switch:
+    right: [{"app=shop,": ""}]
+    wrong: [[{track=green: "track=green,version=2"}, exactly the Pods]]
+placement-and-limits:
+  db:
+    wrong: [[{"operator: In": "operator: NotIn"}, fast disks]]
+  unstuck:
+    right: [{": 1": ': "50%"'}]
+    wrong: [[{": 1": ": 0"}, stuck, quotes]]
+debugging:
+  previous:
+    right: [{deployment/checkout --previous: -p -l app=checkout}]
+    wrong: [[{deployment/checkout: deployment/mailer}, not the log, Add `--previous`]]
+  top:
+    right: [{"pods --sort-by=cpu": po -A --containers --sort-by cpu}]
+    wrong: [[{=cpu: =memory}, not by `memory`, lower case]]
+  debug:
+    wrong: [[{"busybox:1.37": "nginx:1.29"}, The image is, targets]]
+outage-liveness:
+  events:
+    right: [{Killing: Killing --no-headers}, kubectl get events | grep Killing]
+    wrong:
+    - [kubectl get events, no others]
+    - [{Killing: Unhealthy}, no others, case]
+outage-cpu-limit:
+  top:
+    right: [{top pods: top po -A --containers --no-headers}]
+  stat:
+    right: [{cat: grep nr_}]
+outage-autoscaler:
+  hpa:
+    right: [kubectl get hpa shop -o yaml]
+  events:
+    right: [{describe hpa shop: get events}]
+outage-webhook:
+  events:
+    right: [{replicaset: rs}]
+    wrong: [[{replicaset: pods}, did not read, A Deployment]]
+  exempt:
+    wrong: [[{"kube-system, ": ""}, Keep `kube-system`]]
+outage-priority:
+  events:
+    right: [{=Preempted: "==Preempted,type=Normal -o name"}]
+    wrong: [[{reason=Preempted: type=Normal}, no others, case]]
+outage-zone:
+  zones:
+    right: [{/zone: "/zone,kubernetes.io/os --no-headers"}]
+    wrong: [[{-L: -l}, only selects, full name]]
+real-cluster:
+  decode:
+    right: ["kubectl get secret db -o go-template='{{.data.password | base64decode}}'"]
+    wrong: [['print("swordfish")', did not read]]
