@@ -56,6 +56,7 @@ MARKED = {
         "locales/test_chinese.py::test_the_first_lesson_of_each_part_runs_under_papermill",
         "notebooks/test_lessons.py::test_every_cell_can_be_run_twice_after_wrong_answers",
         "notebooks/test_pasted_commands.py",
+        "notebooks/test_task_samples.py::test_the_other_samples",
     ),
 }
 

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from typing import Any
 
 from k8slab.api.request import ListBody, Request, Response
+from k8slab.cluster.gate import READ_VERBS
 from k8slab.network.request_trace import PORTS, Journey, parse
 from k8slab.runtime import queries
 from k8slab.runtime.exchange import NO_ANSWER, NO_NAME, REFUSED
@@ -14,9 +15,14 @@ from k8slab.sim.request_log import Entry
 _FAILURES = {NO_ANSWER: "timeout", NO_NAME: "unresolved", REFUSED: "refused"}
 
 
-def as_text(entries: Iterable[Entry], kind: str) -> str:
+def as_text(entries: Sequence[Entry], kind: str) -> str:
     """Return the sorted, distinct lines for the requests of one kind. `docs/course.md` shows their formats."""
-    return "\n".join(sorted({line for one, details in entries if one == kind for line in _LINES[one](*details)}))
+    found = [details for one, details in entries if one == kind]
+    if kind == "api":
+        # A read counts only if its command succeeded. The hint for a failed command reads from the cluster too.
+        succeeded = {details[0] for one, details in entries if one == "kubectl"}
+        found = [(sent, reply) for client, sent, reply in found if client in succeeded or sent.verb not in READ_VERBS]
+    return "\n".join(sorted({line for details in found for line in _LINES[kind](*details)}))
 
 
 def _api(request: Request, response: Response) -> list[str]:
@@ -62,7 +68,7 @@ def _packet(journey: Journey) -> list[str]:
 
 _LINES: dict[str, Callable[..., list[str]]] = {
     "api": _api,
-    "kubectl": lambda parsed: [parsed.line],
+    "kubectl": lambda _client, parsed: [parsed.line],
     "http": _http,
     "packet": _packet,
 }

@@ -73,7 +73,7 @@ class Access:
         if self.talk is not None:
             self.talk.sent(request, resource)
         response = self.client.request(request)
-        request_log.note("api", request, response)
+        request_log.note("api", self, request, response)
         if self.talk is not None:
             self.talk.answered(request, resource, response)
         for text in response.warnings:

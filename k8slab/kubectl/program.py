@@ -104,7 +104,7 @@ def _execute(argv: list[str], session: Any, stdin: str, out: list[str], err: lis
             if flag.deprecated
         ]
         yield from command.run(inv) or ()
-        request_log.note("kubectl", parsed)
+        request_log.note("kubectl", inv.access, parsed)
 
 
 def _check_timeout(text: str) -> None:

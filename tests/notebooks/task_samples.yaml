@@ -5,10 +5,12 @@ first-cluster:
   create:
     right: [{nginx: docker.io/library/nginx}]
   nodes:
-    right: [kubectl get no -o name, "kubectl get pods,nodes", "kubectl get nodes -o jsonpath={..podCIDR}"]
+    right: [kubectl get no -o name, "kubectl get pods,nodes | head -20", kubectl get nodes -w, "kubectl get nodes -o jsonpath={..podCIDR}"]
     wrong:
     - [kubectl get pods -o wide --no-headers, Put `nodes`]
     - [kubectl label nodes --all seen=yes, changes the cluster]
+    - [kubectl get node worker, did not list]
+    - ["kubectl get nodes -o jsonpath='{.items[9]}'", did not list]
     - [kubectl get node worker-3, Leave out names, Put `nodes`]
   fork:
     right: [{-o wide: -o name}, {"120": "1"}]
@@ -19,7 +21,7 @@ orchestration:
   db:
     right: ["kubectl run db --image=docker.io/redis:8.2"]
   logs:
-    right: [{logs shop-1: logs pod/shop-1 | wc -l}]
+    right: [{logs shop-1: logs pod/shop-1 | wc -l}, {logs shop-1: logs -f shop-1}, {logs shop-1: logs shop-1 | head -1}]
     wrong: [[{logs shop-1: logs db}, database's log]]
   declare:
     right: [{DB=db: A=1 DB=db.default.svc.cluster.local.}]

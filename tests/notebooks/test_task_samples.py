@@ -9,17 +9,17 @@ from k8slab.course.short_tasks import load_tasks, with_answer
 from k8slab.course.variants import edited
 from tests.notebooks.lessons import COURSE, contradicted, facts, tags, task_of
 from tests.notebooks.trial import Learner
-from tests.sampling import THOROUGH
+from tests.sampling import sample
 
 SAMPLES = yaml.load((Path(__file__).parent / "task_samples.yaml").read_text(encoding="utf-8"), yaml.BaseLoader)
-#: CI runs only these lessons, which together use every kind of check.
+#: CI runs only these lessons.
 QUICK = ("manifests", "services", "rbac-and-admission")
 #: Run N of a lesson answers each task with its Nth right sample.
 RUNS = [
     (name, number)
     for name, tasks in SAMPLES.items()
     for number in range(max(1, *(len(one.get("right", ())) for one in tasks.values())))
-    if THOROUGH or (name in QUICK and number == 0)
+    if name not in QUICK or number > 0
 ]
 
 
@@ -37,8 +37,17 @@ def verdict_on(learner, cell, edit):
     return learner.verdict
 
 
-@pytest.mark.parametrize(("name", "number"), RUNS)
-def test_samples_get_their_verdicts_and_later_cells_work(name, number, shell):
+@pytest.mark.parametrize("name", QUICK)
+def test_samples_get_their_verdicts_and_later_cells_work(name, shell):
+    run_samples(name, 0, shell)
+
+
+@pytest.mark.parametrize(("name", "number"), sample(RUNS, 10))
+def test_the_other_samples(name, number, shell):
+    run_samples(name, number, shell)
+
+
+def run_samples(name, number, shell):
     learner = Learner(name, shell)
     for cell in learner.cells:
         if not task_of(cell):
