@@ -39,7 +39,7 @@ steps:
     kubectl auth can-i list pods -n default --as=system:serviceaccount:shop:ci: "no"
 - view: {mode: access, subject: serviceaccount/shop/ci, namespace: default, detail: list pods}
   say: In the namespace `default`, the RoleBinding grants nothing.
-- view: {mode: request-path, request: create pod/}
+- view: {mode: request-path, request: pod 403}
   predict:
     question: The namespace now enforces the `baseline` Pod Security level. Can an administrator create a privileged Pod in it?
     choices:
