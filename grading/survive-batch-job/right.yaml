@@ -66,3 +66,12 @@ with-a-budget:
       kind: PodDisruptionBudget
       metadata: {name: shop}
       spec: {maxUnavailable: 1, selector: {matchLabels: {app: shop}}}
+with-kubectl-and-experiments:
+  thought: I patch the shop, and try the report and payments on my own cluster.
+  cells:
+    manifest: |
+      kubectl create priorityclass production --value=500
+      kubectl patch deployment shop -p '{"spec": {"template": {"spec": {"priorityClassName": "production"}}}}'
+      kubectl run client --image=busybox:1.37 -- sleep 1h
+      kubectl create job tonight --from=cronjob/report
+      kubectl scale deployment payments --replicas=3

@@ -111,3 +111,37 @@ small-requests:
             containers: [{name: shop, image: 'shop:1.0', resources: {requests: {cpu: 500m}}}]
   points: 0
   told: CPU request has changed
+autoscaler:
+  thought: The budget counts only the replicas that run now.
+  cells:
+    manifest:
+      replace:
+      - "apiVersion: apps/v1"
+      - |-
+        apiVersion: autoscaling/v2
+        kind: HorizontalPodAutoscaler
+        metadata: {name: shop}
+        spec:
+          scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: shop}
+          minReplicas: 4
+          maxReplicas: 6
+        ---
+        apiVersion: apps/v1
+  points: 0
+  told: can request 18 CPUs
+sidecar-request:
+  thought: A sidecar is outside the budget.
+  cells:
+    manifest:
+      replace:
+      - "containers:"
+      - |-
+        initContainers:
+              - name: logs
+                image: busybox:1.37
+                command: [sleep, infinity]
+                restartPolicy: Always
+                resources: {requests: {cpu: 500m}}
+              containers:
+  points: 0
+  told: CPU request has changed

@@ -169,3 +169,41 @@ no-limit:
     try: ''
   points: 0
   told: no CPU limit
+late-liveness:
+  thought: A container does not hang soon after its start.
+  cells:
+    manifest:
+      replace:
+      - "initialDelaySeconds: 25"
+      - "initialDelaySeconds: 100"
+    try: ""
+  points: 4
+  told: had not been restarted
+rare-liveness:
+  thought: A rare probe misses the burst.
+  cells:
+    manifest:
+      replace:
+      - "periodSeconds: 3\n          failureThreshold: 3"
+      - |-
+        periodSeconds: 90
+                  failureThreshold: 1
+    try: ""
+  points: 4
+  told: had not been restarted
+unlimited-sidecar:
+  thought: A sidecar needs no limit.
+  cells:
+    manifest:
+      replace:
+      - "containers:"
+      - |-
+        initContainers:
+              - name: logs
+                image: busybox:1.37
+                command: [sleep, infinity]
+                restartPolicy: Always
+              containers:
+    try: ""
+  points: 0
+  told: no CPU limit

@@ -156,3 +156,37 @@ high-maximum:
     try: ''
   points: 4
   told: must not be more than 8
+low-minimum:
+  thought: One replica serves the normal traffic.
+  cells:
+    manifest:
+      replace:
+      - "minReplicas: 3"
+      - "minReplicas: 1"
+    try: ""
+  points: 1
+  told: after a quiet period
+starts-with-twelve:
+  thought: The autoscaler corrects the number anyway.
+  cells:
+    manifest:
+      replace:
+      - "selector:"
+      - |-
+        replicas: 12
+          selector:
+    try: ""
+  points: 4
+  told: starts with 12 replicas
+slow-scale-down:
+  thought: The replicas can stay for the next sale.
+  cells:
+    manifest:
+      replace:
+      - "maxReplicas: 8"
+      - |-
+        maxReplicas: 8
+          behavior: {scaleDown: {stabilizationWindowSeconds: 3600}}
+    try: ""
+  points: 4
+  told: replicas still run

@@ -26,7 +26,7 @@ many-small:
                 requests: {cpu: 20m}
                 limits: {cpu: 50m}
     try: ''
-  points: 3
+  points: 0
   told: median response time
 
 large-metrics:
@@ -172,3 +172,32 @@ no-metrics:
     try: ''
   points: 0
   told: each Pod must run
+autoscaler:
+  thought: An autoscaler adds replicas when they are needed.
+  cells:
+    manifest:
+      replace:
+      - "apiVersion: apps/v1"
+      - |-
+        apiVersion: autoscaling/v2
+        kind: HorizontalPodAutoscaler
+        metadata: {name: quotes}
+        spec:
+          scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: quotes}
+          minReplicas: 1
+          maxReplicas: 3
+        ---
+        apiVersion: apps/v1
+    try: ""
+  points: 0
+  told: requests were lost
+unused-budget:
+  thought: Three replicas of 500m are enough.
+  cells:
+    manifest:
+      replace:
+      - "cpu: 600m"
+      - "cpu: 500m"
+    try: ""
+  points: 2
+  told: requests were lost

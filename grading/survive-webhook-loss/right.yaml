@@ -111,3 +111,12 @@ match-condition:
       kind: PodDisruptionBudget
       metadata: {name: policy, namespace: policy}
       spec: {selector: {matchLabels: {app: policy}}, maxUnavailable: 1}
+graceful-shutdown:
+  thought: The server finishes its requests before it stops.
+  cells:
+    manifest:
+      replace:
+      - "readinessProbe:"
+      - |-
+        lifecycle: {preStop: {sleep: {seconds: 15}}}
+                readinessProbe:

@@ -181,3 +181,43 @@ three-replicas:
       spec: {selector: {matchLabels: {app: policy}}, maxUnavailable: 1}
   points: 0
   told: your budget is two
+opt-out-label:
+  thought: Important Pods can skip the policy.
+  cells:
+    manifest:
+      replace:
+      - "sideEffects: None"
+      - |-
+        sideEffects: None
+          objectSelector: {matchExpressions: [{key: skip-policy, operator: DoesNotExist}]}
+  points: 4
+  told: skip-policy=true
+exempts-controllers:
+  thought: Controllers must always be able to replace Pods.
+  cells:
+    manifest:
+      replace:
+      - "sideEffects: None"
+      - |-
+        sideEffects: None
+          matchConditions: [{name: users, expression: "!request.userInfo.username.startsWith('system:')"}]
+  points: 4
+  told: a Pod is admitted
+exempts-staging:
+  thought: A future staging namespace needs no policy.
+  cells:
+    manifest:
+      replace:
+      - "[kube-system, policy]"
+      - "[kube-system, policy, staging]"
+  points: 4
+  told: in the namespace `staging`
+other-probe:
+  thought: Only the delay of the probe matters.
+  cells:
+    manifest:
+      replace:
+      - "tcpSocket:\n            port: 443"
+      - "exec: {command: [\"true\"]}"
+  points: 0
+  told: readiness probe has changed

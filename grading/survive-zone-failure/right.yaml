@@ -83,3 +83,13 @@ also-over-nodes:
       kind: PodDisruptionBudget
       metadata: {name: shop}
       spec: {selector: {matchLabels: {app: shop}}, minAvailable: 5, unhealthyPodEvictionPolicy: AlwaysAllow}
+no-toleration-period:
+  thought: Pods leave a failed node at once.
+  cells:
+    manifest:
+      replace:
+      - "containers:"
+      - |-
+        tolerations:
+              - {key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 0}
+              containers:

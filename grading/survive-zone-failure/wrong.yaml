@@ -134,3 +134,39 @@ nine-replicas:
       spec: {selector: {matchLabels: {app: shop}}, minAvailable: 5, unhealthyPodEvictionPolicy: AlwaysAllow}
   points: 0
   told: your budget is six
+preference:
+  thought: A preference spreads the replicas too.
+  cells:
+    manifest:
+      replace:
+      - "DoNotSchedule"
+      - "ScheduleAnyway"
+  points: 4
+  told: the shop lost
+counts-old-pods:
+  thought: The constraint can count the Pods of all revisions.
+  cells:
+    manifest:
+      replace:
+      - "matchLabelKeys: [pod-template-hash]"
+      - ""
+  points: 4
+  told: the shop lost
+autoscaler:
+  thought: The budget counts only the replicas that run now.
+  cells:
+    manifest:
+      replace:
+      - "apiVersion: apps/v1"
+      - |-
+        apiVersion: autoscaling/v2
+        kind: HorizontalPodAutoscaler
+        metadata: {name: shop}
+        spec:
+          scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: shop}
+          minReplicas: 6
+          maxReplicas: 12
+        ---
+        apiVersion: apps/v1
+  points: 0
+  told: can have 12 replicas
