@@ -10,7 +10,7 @@ import pytest
 from k8slab import Lab
 from k8slab.cli import main
 from k8slab.course import Exercise
-from k8slab.course.shell import make_shell
+from k8slab.course.shell import make_shell, plain_answers
 from k8slab.lab.recorded_cell import RecordingError
 from k8slab.lab.recorder import recorder_of
 from k8slab.widgets.actions import perform
@@ -60,6 +60,19 @@ def test_ssh_and_vi_get_full_points(scheduler_cells, warm, tmp_path):
     table = (tmp_path / "out/grades.csv").read_text("utf-8-sig").splitlines()
     rows = {row["student_id"]: row for row in csv.DictReader(table)}
     assert float(rows["solved"]["score"]) == float(rows["solved"]["max_score"]) > float(rows["untouched"]["score"])
+
+
+def test_an_edit_in_the_terminal_is_part_of_a_manifest_answer():
+    def edit_the_limit(lab):
+        user = User(lab, "control-plane-1")
+        user.type("kubectl edit deployment quotes")
+        user.edit("cpu: 200m", "cpu: 600m")
+
+    shell = make_shell()
+    for cell in recorded("survive-throttling", edit_the_limit):
+        shell.run_cell(cell).raise_error()
+    (deployment,) = Lab(workers=1).apply(plain_answers(shell.user_ns, ["manifest"])[0]["manifest"], echo=False)
+    assert deployment.spec.template.spec.containers[0].resources.limits["cpu"] == "600m"
 
 
 def test_a_rehearsal_replays_the_cell(scheduler_cells, tmp_path, monkeypatch):
