@@ -13,7 +13,10 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from k8slab.api.core_v1 import Namespace, Pod, PodSpec, PodStatus
 from k8slab.api.meta_v1 import ObjectMeta
 from k8slab.api.podphase import is_terminal
-from k8slab.api.request import UserInfo
+from k8slab.api.rbac_v1 import PolicyRule
+from k8slab.apiserver.authorization import Attributes
+from k8slab.apiserver.rbac.rules import allows
+from k8slab.diagnosis.behaviour.rbac import USER, Subject, requests_of
 
 if TYPE_CHECKING:
     from k8slab.lab import Lab
@@ -60,22 +63,24 @@ def permissions(lab: Lab, user: str, groups: Iterable[str] = ()) -> list[Permiss
     permission is listed once with the namespace "", and once for each namespace. A ServiceAccount is the user
     ``system:serviceaccount:NAMESPACE:NAME``; its groups are added.
     """
-    groups = (*groups, "system:authenticated")
-    if user.startswith("system:serviceaccount:"):
-        groups += ("system:serviceaccounts", f"system:serviceaccounts:{user.split(':')[2]}")
-    operations = list(_operations(lab))
+    identity = Subject.of(USER, user).user(tuple(groups))
+    operations = [
+        (Attributes(user=identity, verb=verb, group=group, resource=resource, subresource=part), namespaced)
+        for group, resource, part, verb, namespaced in _operations(lab)
+    ]
     found: dict[Permission, None] = {}
     for namespace in ("", *(one.metadata.name for one in lab.list("namespaces"))):
-        rules = lab.cluster.server.authorizer.rules(UserInfo(name=user, groups=groups), namespace)
-        for rule, (group, resource, subresource, verb, namespaced) in product(rules.resources, operations):
-            if (namespaced or not namespace) and _allows(rule, group, resource, subresource, verb):
-                target = f"{resource}.{group}".rstrip(".") + (f"/{subresource}" if subresource else "")
-                for name in rule.get("resourceNames") or ("",):
-                    found[Permission(verb, target, namespace, name)] = None
-        for rule in () if namespace else rules.paths:
-            for verb, url in product(rule["verbs"], rule["nonResourceURLs"]):
-                if verb != "get" or not url.startswith(_PUBLIC_URLS):
-                    found[Permission(verb, url)] = None
+        rules = lab.cluster.server.authorizer.rules(identity, namespace)
+        for rule in rules.resources:
+            for_any_name = PolicyRule(**rule).replace(resourceNames=None)
+            for one, namespaced in operations:
+                if (namespaced or not namespace) and allows(for_any_name, one):
+                    target = f"{one.resource}.{one.group}".rstrip(".") + f"/{one.subresource}".rstrip("/")
+                    for name in rule.get("resourceNames") or ("",):
+                        found[Permission(one.verb, target, namespace, name)] = None
+        for one in (one for rule in rules.paths for one in requests_of(PolicyRule(**rule), namespace)):
+            if one.verb != "get" or not one.path.startswith(_PUBLIC_URLS):
+                found[Permission(one.verb, one.path)] = None
     return list(found)
 
 
@@ -87,12 +92,6 @@ def _operations(lab: Lab) -> Iterator[tuple[str, str, str, str, bool]]:
                 yield from ((one.group, one.plural, subresource, verb, one.namespaced) for verb in verbs)
     for (group, resource), verbs in _SPECIAL_VERBS.items():
         yield from ((group, resource, "", verb, resource in ("roles", "serviceaccounts")) for verb in verbs)
-
-
-def _allows(rule: dict[str, Any], group: str, resource: str, subresource: str, verb: str) -> bool:
-    names = ("*", f"{resource}/{subresource}", f"*/{subresource}") if subresource else ("*", resource)
-    wanted = (("verbs", ("*", verb)), ("apiGroups", ("*", group)), ("resources", names))
-    return all(any(value in values for value in rule.get(field, ())) for field, values in wanted)
 
 
 class Connection(NamedTuple):

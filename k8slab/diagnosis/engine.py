@@ -61,7 +61,7 @@ def _behind(
 def find(lab: Subject, key: Key | None = None) -> Diagnosis:
     """Diagnose an object or the cluster quickly, without running diagnostic commands or testing fixes."""
     with lab.cluster.gate.lock:
-        view = Observer(lab, examine)
+        view = Observer(lab, examine, is_quick=True)
         return _examined(view, view.graph.objects.get(key), None)
 
 

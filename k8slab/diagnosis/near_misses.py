@@ -144,3 +144,11 @@ def changed_lines(text: str, reference: str) -> Iterator[tuple[str, str]]:
     for line in own:
         if line and line not in usual and (similar := closest(line, absent, 0.6)):
             yield line, similar
+
+
+def intended_port(service: Any, wanted: object) -> tuple[int, bool]:
+    """Return the port of a Service that a client with a wrong port may mean, and whether there is evidence for it."""
+    ports = service.spec.ports
+    # A client often uses the Pod's port instead of the Service's.
+    meant = [one for one in ports if one.targetPort == wanted or len(ports) == 1]
+    return (meant or ports)[0].port, bool(meant)

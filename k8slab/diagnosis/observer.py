@@ -92,6 +92,7 @@ class Observer:
         rule: The function that examines one object.
         target: The object that the user asked about, if any.
         since: The lab time before which the logs of running containers do not count, as after a fix.
+        is_quick: Whether the answer is for a view that redraws often. Clients without errors are then not watched.
 
     Attributes:
         is_live: Whether programs, packets and machines can be examined. In a twin they are placeholders, and a mirror
@@ -99,10 +100,12 @@ class Observer:
         mask: Hides the values of Secrets. Logs, warnings and the output of commands have already passed through it.
     """
 
-    def __init__(self, lab: Subject, rule: Rule, target: Key | None = None, since: int | None = None) -> None:
+    def __init__(
+        self, lab: Subject, rule: Rule, target: Key | None = None, since: int | None = None, is_quick: bool = False
+    ) -> None:
         self._lab, self.cluster, self._rule, self.target = lab, lab.cluster, rule, target
         self._found: dict[Key, list[Finding]] = {}
-        self._depth, self._since = 0, since
+        self._depth, self._since, self.is_quick = 0, since, is_quick
         self.cache: dict[Any, Any] = {}
         self.mask = SecretMask(self.cluster)
         self._unmasked: dict[str, str] = {}
@@ -196,8 +199,7 @@ class Observer:
         )
 
     def _worker(self, pod: Any) -> Any:
-        kubelet = self.cluster.kubelets.get(pod.spec.nodeName) if self.is_live else None
-        return kubelet.workers.get(pod.metadata.uid) if kubelet else None
+        return requests.worker_of(self.cluster, pod) if self.is_live else None
 
     def overloads(self, pod: Any) -> list[Overload]:
         """Return a Pod's containers that load has made slow, as long as a ``lab.traffic`` load is running."""
@@ -257,8 +259,7 @@ class Observer:
         if not self.is_live or self._scratch is None:
             return found
         fork = self._scratch.fork()
-        for load in fork.cluster.senders.running:
-            fork.cluster.senders.stop(load)
+        requests.stop_loads(fork)
         look_up = fork.cluster.cni.names.look_up
 
         def recorded(source: Any, files: Any, host: str, *rest: Any) -> Any:

@@ -155,7 +155,7 @@ def _is_same_request(granted: Attributes, needed: Attributes) -> bool:
 def _requests(requests: list[Attributes]) -> str:
     verbs: dict[str, dict[str, None]] = {}
     for one in requests:
-        target = "/".join(filter(None, (one.resource, one.subresource, one.name)))
+        target = "/".join(filter(None, (one.path, one.resource, one.subresource, one.name)))
         verbs.setdefault(f"{target} -n {one.namespace}" if one.namespace else f"{target} -A", {})[one.verb] = None
     # Secrets come first, so that a long list that is cut still shows them.
     targets = sorted(verbs, key=lambda target: not target.startswith(("*", "secrets")))

@@ -7,6 +7,7 @@ from enum import IntEnum
 from itertools import product
 from typing import NamedTuple
 
+from k8slab.diagnosis.behaviour.requests import stop_loads
 from k8slab.diagnosis.behaviour.table import CALL, Table
 from k8slab.diagnosis.findings import EXPECTED, Finding, Fix, problems
 from k8slab.diagnosis.graph import Key, key_of, named_by
@@ -71,8 +72,8 @@ class Trials:
     def _fork(self, finding: Finding) -> Subject:
         """Fork the lab. Its loads are stopped to save time, unless the symptom needs them."""
         fork = self._lab.fork()
-        for load in () if finding.under_load else fork.cluster.senders.running:
-            fork.cluster.senders.stop(load)
+        if not finding.under_load:
+            stop_loads(fork)
         return fork
 
     def _observed(self, fork: Subject, seconds: int) -> Table:

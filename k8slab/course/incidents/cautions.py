@@ -9,10 +9,10 @@ import contextlib
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from k8slab.course.incidents import users
 from k8slab.course.incidents.effects import Effect, written
 from k8slab.course.incidents.plan import ENTRY_NODE, Plan
 from k8slab.course.task import Task, type_lines
+from k8slab.diagnosis.behaviour.requests import stop_loads
 from k8slab.errors import K8sLabError
 
 if TYPE_CHECKING:
@@ -75,7 +75,7 @@ def _named(verb: str, changes: list[str]) -> list[str]:
 
 def _deleted_by_reference(task: Task) -> list[str]:
     lab = task.lab()
-    users.stop_all(lab)
+    stop_loads(lab)
     revision = lab.history.revision
     # A repair of etcd can compact the revision that the comparison starts from.
     with contextlib.suppress(K8sLabError):

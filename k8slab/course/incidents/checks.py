@@ -9,6 +9,7 @@ from k8slab.course import observe
 from k8slab.course.check import Case, Failed, check
 from k8slab.course.incidents import users
 from k8slab.course.incidents.plan import plan
+from k8slab.diagnosis.behaviour.requests import stop_loads
 
 if TYPE_CHECKING:
     from k8slab.lab import Lab
@@ -31,7 +32,7 @@ def _served(case: Case) -> Lab:
     """Return a copy of the learner's lab, once all requests succeed on it."""
     values = plan(case.own).values
     lab = case.replay()
-    users.stop_all(lab)
+    stop_loads(lab)
     share = users.eventual_rate(lab, values)
     try:
         _expect(case, share > 0, f"requests to `{values['url']}` still fail")

@@ -16,6 +16,7 @@ from k8slab.course.incidents.commands import CommandLog
 from k8slab.course.incidents.plan import Plan
 from k8slab.course.incidents.state import State
 from k8slab.diagnosis.behaviour.differences import differences
+from k8slab.diagnosis.behaviour.requests import stop_loads
 from k8slab.errors import K8sLabError
 from k8slab.sim.journal import Entry
 
@@ -69,7 +70,7 @@ def measure(start: Lab, plan: Plan, actions: list[Action]) -> list[Effect]:
 
     `start` is the lab at the time of the alert. Commands that changed nothing are omitted.
     """
-    users.stop_all(start)
+    stop_loads(start)
     meter = _Meter(plan, actions)
     effects = [meter.step(start, index) for index in range(len(actions))]
     return [effect for effect in meter.complete(effects) if effect.changes or effect.verdict in (HELPED, HARMED)]

@@ -18,6 +18,7 @@ from k8slab.course.incidents.scenario import NOTE
 from k8slab.course.predict import marked
 from k8slab.course.steps import lesson_titles
 from k8slab.course.task import Task, filled
+from k8slab.diagnosis.behaviour.requests import stop_loads
 from k8slab.i18n import _, ngettext, translate, translate_engine
 from k8slab.network.tally import Tally
 from k8slab.sim.clock import SECOND
@@ -152,7 +153,7 @@ def _finished(lab: Lab, plan: Plan) -> Tally:
     seconds = users.period(plan.values) or 15
     if users.rate(load, seconds) != 1:
         ahead = lab.fork()
-        users.stop_all(ahead)
+        stop_loads(ahead)
         if users.eventual_rate(ahead, plan.values) == 1:
             while users.rate(load, seconds) != 1 and lab.clock.now < ahead.clock.now:
                 lab.cluster.advance(10 * SECOND)

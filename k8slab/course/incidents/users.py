@@ -43,12 +43,6 @@ def period(values: Mapping[str, Any]) -> int:
     return parse_schedule(values["traffic"][0])[-1][0] // SECOND if "traffic" in values else 0
 
 
-def stop_all(lab: Lab) -> None:
-    """Stop all load generators on a copy of a lab, so that its time advances faster."""
-    for load in lab.cluster.senders.running:
-        lab.cluster.senders.stop(load)
-
-
 def rate(load: Load, seconds: int) -> float | None:
     """Return the share of requests that succeeded in the last seconds, or None if there were none."""
     recent = load.result().seconds[-seconds:]

@@ -9,6 +9,7 @@ from k8slab.course.incidents import users
 from k8slab.course.incidents.diagnosis import diagnose
 from k8slab.course.incidents.plan import plan
 from k8slab.course.task import type_lines
+from k8slab.diagnosis.behaviour.requests import stop_loads
 
 if TYPE_CHECKING:
     from k8slab.course.incidents.incident import Incident
@@ -25,7 +26,7 @@ def problems(incident: Incident, show: Callable[[str], object] | None = None) ->
     if incident.success_rate() == 1:
         found.append("no request fails at the time of the alert")
     other = lab.fork()
-    users.stop_all(other)
+    stop_loads(other)
     diagnoses = diagnose(other, planned)
     for one in diagnoses:
         if show:

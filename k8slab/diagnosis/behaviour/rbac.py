@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from functools import cache
+from itertools import product
 from typing import Any, NamedTuple
 
 from k8slab.api.request import UserInfo
@@ -21,6 +23,25 @@ VERBS = ("get", "list", "watch", "create", "update", "patch", "delete")
 COMMON = ("pods", "pods/log", "pods/exec", "deployments.apps", "services", "configmaps", "secrets", "nodes")
 #: The actors that create the bindings of a new cluster.
 _INSTALLERS = ("kube-apiserver", "kubeadm")
+
+
+def is_system(binding: Any) -> bool:
+    """Return whether a binding has a name that Kubernetes or kubeadm reserves."""
+    return bool(binding.metadata.name.startswith(("system:", "kubeadm:")))
+
+
+def requests_of(rule: Any, namespace: str) -> Iterator[Attributes]:
+    """Yield the requests that an RBAC rule names. They keep its wildcards."""
+    user, verbs = UserInfo(name=""), rule.verbs or ()
+    for verb, group, target, name in product(
+        verbs, rule.apiGroups or (), rule.resources or (), rule.resourceNames or ("",)
+    ):
+        resource, _slash, part = target.partition("/")
+        yield Attributes(
+            user=user, verb=verb, group=group, resource=resource, subresource=part, namespace=namespace, name=name
+        )
+    for verb, url in () if namespace else product(verbs, rule.nonResourceURLs or ()):
+        yield Attributes(user=user, verb=verb, path=url)
 
 
 class Subject(NamedTuple):
@@ -161,9 +182,7 @@ class Policy:
         namespace = obj.metadata.namespace or ""
         role = self.peek(f"{obj.roleRef.kind.lower()}s", obj.roleRef.name, namespace)
         write = cluster.trace.write(int(obj.metadata.resourceVersion))
-        is_built_in = obj.metadata.name.startswith(("system:", "kubeadm:")) or bool(
-            write and write.actor in _INSTALLERS
-        )
+        is_built_in = is_system(obj) or bool(write and write.actor in _INSTALLERS)
         subjects = tuple(Subject.of(*one) for one in subjects_of(obj, namespace))
         return Binding(obj, subjects, None if role is None else role.rules or (), is_built_in)
 

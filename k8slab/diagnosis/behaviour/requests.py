@@ -50,6 +50,18 @@ class Route(NamedTuple):
     is_conditional: bool = False
 
 
+def stop_loads(lab: Any) -> None:
+    """Stop all load generators on a fork, so that its time advances faster."""
+    for load in lab.cluster.senders.running:
+        lab.cluster.senders.stop(load)
+
+
+def worker_of(cluster: Any, pod: Any) -> Any:
+    """Return the kubelet's worker that runs a Pod, or None."""
+    kubelet = cluster.kubelets.get(pod.spec.nodeName)
+    return kubelet.workers.get(pod.metadata.uid) if kubelet else None
+
+
 def ask(cluster: Any, pod: Any, port: int, path: str = "/", host: str = "localhost") -> Reply:
     """Send a GET request straight to a Pod."""
     request = HTTPRequest(path, host=host, port=port, tls=port in _TLS_PORTS, unheard=1)

@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
+from k8slab.diagnosis.behaviour.requests import worker_of
 from k8slab.runtime.mounts import mount_of
 from k8slab.sim.clock import SECOND
 
@@ -18,8 +19,7 @@ _SET_UP = 10 * SECOND
 
 
 def _processes(cluster: Any, pod: Any) -> Iterator[tuple[Any, Any]]:
-    kubelet = cluster.kubelets.get(pod.spec.nodeName)
-    worker = kubelet.workers.get(pod.metadata.uid) if kubelet else None
+    worker = worker_of(cluster, pod)
     yield from ((one.spec, one.process) for one in getattr(worker, "containers", ()) if one.process is not None)
 
 

@@ -10,10 +10,9 @@ from functools import cached_property
 from itertools import product
 from typing import Any, NamedTuple
 
-from k8slab.api.request import UserInfo
 from k8slab.apiserver.authorization import Attributes
 from k8slab.diagnosis.behaviour import reachability, requests, stored_data
-from k8slab.diagnosis.behaviour.rbac import ACCOUNT, Binding, Policy, Subject
+from k8slab.diagnosis.behaviour.rbac import ACCOUNT, Binding, Policy, Subject, is_system, requests_of
 from k8slab.diagnosis.fields import field, matches
 from k8slab.diagnosis.graph import POD_SPECS, Key, key_of
 from k8slab.diagnosis.help_policy import HelpPolicy
@@ -135,7 +134,7 @@ class Table:
     @cached_property
     def bindings(self) -> dict[Key, list[Binding]]:
         """The bindings of each workload and of each other subject, except those that every cluster has."""
-        own = [one for one in Policy(self._cluster, self.view.snapshot).bindings if not _is_built_in(one)]
+        own = [one for one in Policy(self._cluster, self.view.snapshot).bindings if not is_system(one.obj)]
         by_subject: dict[Subject, list[Binding]] = {}
         for binding in own:
             for subject in binding.subjects:
@@ -158,11 +157,7 @@ class Table:
         """Yield what a workload or a subject may do. A request can have the wildcards of its rule."""
         for binding in self.bindings.get(key, ()):
             for rule in binding.rules or ():
-                parts = (rule.verbs, rule.apiGroups or (), rule.resources or (), rule.resourceNames or ("",))
-                for verb, group, target, name in product(*parts):
-                    resource, _slash, subresource = target.partition("/")
-                    where = {"group": group, "resource": resource, "subresource": subresource, "name": name}
-                    yield Attributes(user=UserInfo(name=""), verb=verb, namespace=binding.namespace, **where)
+                yield from requests_of(rule, binding.namespace)
 
     def may(self, key: Key, request: Attributes) -> bool:
         """Return whether a workload or a subject may make a request."""
@@ -185,7 +180,3 @@ class Table:
             for _path, one in matches(pod.spec, "containers[]")
             if self.view.is_placeholder(pod, one.name)
         ]
-
-
-def _is_built_in(binding: Binding) -> bool:
-    return binding.obj.metadata.name.startswith(("system:", "kubeadm:"))

@@ -10,7 +10,7 @@ from k8slab.diagnosis.commands import choice, create, fix, guess, listing, logs
 from k8slab.diagnosis.fields import field
 from k8slab.diagnosis.findings import Evidence, Finding, because, problem, problems
 from k8slab.diagnosis.graph import key_of
-from k8slab.diagnosis.near_misses import absence, closest, elsewhere, is_misspelling, listed, names
+from k8slab.diagnosis.near_misses import absence, closest, elsewhere, intended_port, is_misspelling, listed, names
 from k8slab.diagnosis.observer import Observer
 from k8slab.diagnosis.rules import client_settings, dns, network_policies, rbac, storage
 from k8slab.diagnosis.rules.addresses import Address, addresses
@@ -18,18 +18,13 @@ from k8slab.diagnosis.rules.client_settings import REFUSAL
 from k8slab.diagnosis.rules.configuration import LESSON, outdated_values, rewrite
 from k8slab.diagnosis.rules.template import Template, declared_ports, is_ready
 from k8slab.i18n import _, translate_engine
+from k8slab.runtime.exchange import LOOPBACK
 
-_ERROR = re.compile(
-    r"\berror\b|fatal|emerg|refused|timed? ?out|bad address|resolve|NXDOMAIN|not known|unreachable|fail"
-    r'|" 5\d\d |HTTP/1\.1 5',
-    re.IGNORECASE,
-)
+_UNREACHED = r"refused|timed? ?out|bad address|resolve|NXDOMAIN|not known|unreachable"
 #: The errors of a connection that was not made.
-_NO_CONNECTION = re.compile(
-    r"refused|timed? ?out|bad address|resolve|NXDOMAIN|not known|unreachable|connect", re.IGNORECASE
-)
+_NO_CONNECTION = re.compile(rf"{_UNREACHED}|connect", re.IGNORECASE)
 _SERVER_ERROR = re.compile(r'" 5\d\d |HTTP/1\.1 5')
-_LOCAL = ("localhost", "127.0.0.1")
+_ERROR = re.compile(rf"\berror\b|fatal|emerg|fail|{_UNREACHED}|{_SERVER_ERROR.pattern}", re.IGNORECASE)
 
 
 def errors_of(view: Observer, pod: Any) -> list[str]:
@@ -89,17 +84,19 @@ def _uses_api(pod: Any, container: Any) -> bool:
 def _is_called(view: Observer, pod: Any, address: Address, errors: list[str], is_stuck: bool) -> bool:
     """Check whether a Pod names a host in an error, waits for it in its command, or is seen to look it up."""
     is_named = any(re.search(rf"(?<![\w.-]){re.escape(address.host)}(?![\w-])", line) for line in errors)
-    if is_named or (is_stuck and not address.value.name) or (errors and address.host in _LOCAL):
+    if is_named or (is_stuck and not address.value.name) or (errors and address.host in LOOPBACK):
         return True
     # A container that has crashed, or a proxy that resolved the name when it started, makes no further lookup.
     is_hidden = is_stuck or address.value.name.startswith("/")
     has_failed = any(pattern.search(line) for pattern in (_NO_CONNECTION, REFUSAL, _SERVER_ERROR) for line in errors)
-    return (is_hidden and has_failed and address.service in view.graph.objects) or view.calls(pod, address.host)
+    if is_hidden and has_failed and address.service in view.graph.objects:
+        return True
+    return (bool(errors) or not view.is_quick) and view.calls(pod, address.host)
 
 
 def _connection(template: Template, pod: Any, address: Address, evidence: Evidence) -> list[Finding]:
     view, service = template.view, template.view.graph.objects.get(address.service)
-    if address.host in _LOCAL:
+    if address.host in LOOPBACK:
         return _localhost(template, pod, address, evidence)
     ports = [one.port for one in field(service, "spec.ports", ())]
     port = address.port or next(iter(ports), 80)
@@ -120,16 +117,14 @@ def _connection(template: Template, pod: Any, address: Address, evidence: Eviden
             name=service.metadata.name, port=port, ports=listed(ports)
         )
         value = address.port_value
-        # A client often uses the Pod's port instead of the Service's.
-        meant = [one.port for one in service.spec.ports if one.targetPort == port or len(ports) == 1]
-        right = (meant or ports)[0]
+        right, is_evident = intended_port(service, port)
         text = (
             re.sub(rf"\b{port}\b", str(right), value.text)
             if str(port) in value.text
             else _renamed(address, f"{address.host}:{right}")
         )
         use = fix(_("Connect to the port {port}.").format(port=right), rewrite(template, value, text))
-        use = choice(f"{address.host}:{right}", bool(meant), use)
+        use = choice(f"{address.host}:{right}", is_evident, use)
         return [
             problem(
                 value.source,

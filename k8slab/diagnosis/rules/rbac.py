@@ -9,6 +9,7 @@ from typing import Any
 from k8slab.api.request import UserInfo
 from k8slab.apiserver.authorization import Attributes
 from k8slab.apiserver.rbac.rules import allows
+from k8slab.diagnosis.behaviour.rbac import is_system
 from k8slab.diagnosis.commands import choice, describe, fix, guess, kubectl, listing, logs, merge, patch, shown
 from k8slab.diagnosis.fields import field, matches
 from k8slab.diagnosis.findings import Finding, Fix, because, problem
@@ -56,12 +57,7 @@ def refused(template: Template, pod: Any, container: Any, log: list[str]) -> lis
 
 def _forbidden(template: Template, account: Key, wanted: Attributes, evidence: Any) -> list[Finding]:
     view, graph, retry = template.view, template.view.graph, template.restart()
-    bindings = [
-        one
-        for kind in ("RoleBinding", "ClusterRoleBinding")
-        for one in graph.all(kind)
-        if not one.metadata.name.startswith(("system:", "kubeadm:"))
-    ]
+    bindings = [one for kind in ("RoleBinding", "ClusterRoleBinding") for one in graph.all(kind) if not is_system(one)]
     own = [one for one in bindings if account in (each.target for each in named_by(one))]
     in_scope = [one for one in bindings if one.metadata.namespace in (None, "", wanted.namespace)]
     granting = [one for one in bindings if any(allows(rule, wanted) for rule in field(_role(view, one), "rules", ()))]
@@ -217,7 +213,7 @@ def _missing_role(view: Observer, obj: Any, evidence: Any, then: list[str]) -> l
 
 def binding(view: Observer, obj: Any) -> list[Finding]:
     """Diagnose a RoleBinding or ClusterRoleBinding whose role or ServiceAccounts are missing."""
-    if obj.metadata.name.startswith(("system:", "kubeadm:")):
+    if is_system(obj):
         return []
     missing = [one for one in named_by(obj) if view.graph.is_missing(one.target)]
     if missing and missing[0].field == "roleRef.name":

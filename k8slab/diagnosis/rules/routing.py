@@ -11,7 +11,7 @@ from k8slab.diagnosis.commands import choice, create, describe, fix, guess, list
 from k8slab.diagnosis.fields import field, matches
 from k8slab.diagnosis.findings import Finding, because, problem, problems
 from k8slab.diagnosis.graph import Key, Reference, named_by
-from k8slab.diagnosis.near_misses import absence, closest, elsewhere, is_misspelling, listed, names
+from k8slab.diagnosis.near_misses import absence, closest, elsewhere, intended_port, is_misspelling, listed, names
 from k8slab.diagnosis.observer import Observer
 from k8slab.diagnosis.rules import network_policies
 from k8slab.diagnosis.rules.template import is_ready
@@ -197,11 +197,10 @@ def _backend(view: Observer, obj: Any, path: str, service: Any) -> list[Finding]
         cause = _("the Service `{name}` has no port {port}, only {ports}").format(
             name=service.metadata.name, port=wanted, ports=listed(one.port for one in ports)
         )
-        meant = [one.port for one in ports if one.targetPort == wanted or len(ports) == 1]
-        right = meant[0] if meant else ports[0].port
+        right, is_evident = intended_port(service, wanted)
         value = {"number": right} if obj.kind == "Ingress" else right
         use = fix(_("Connect to the port {port}.").format(port=right), patch(obj, {f"{path}.port": value}))
-        use = choice(f"{service.metadata.name}:{right}", bool(meant), use)
+        use = choice(f"{service.metadata.name}:{right}", is_evident, use)
         return [problem(obj, f"{path}.port", cause, _LESSON, describe(service, "Port:"), use)]
     proxies = [pod for one in view.proxies for pod in view.graph.pods(one) if is_ready(pod)][:1]
     denied = [one for pod in proxies if match for one in network_policies.to_service(view, pod, service, match.port)]

@@ -4,9 +4,10 @@ import re
 
 import pytest
 
-from k8slab.course.incidents import Incident, users
+from k8slab.course.incidents import Incident
 from k8slab.course.incidents.catalogue import bundled_faults
 from k8slab.course.incidents.validation import problems
+from k8slab.diagnosis.behaviour.requests import stop_loads
 from k8slab.diagnosis.engine import find
 from tests.sampling import sample
 
@@ -31,7 +32,7 @@ def test_it_fails_until_the_reference_repair(seed, kind):
     first = find(lab).findings[0]
     assert is_changed_by(incident.task.solution, first.key) or first.key.kind == OTHER_REPAIRS.get(kind), str(first)
     assert problems(incident) == []
-    users.stop_all(lab)
+    stop_loads(lab)
     # A node keeps the condition DiskPressure for five minutes.
     lab.run("6m" if kind == "disk-pressure" else "90s")
     assert find(lab).findings == []
