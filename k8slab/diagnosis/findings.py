@@ -76,6 +76,11 @@ class Fix:
         return _("tried on a copy of the cluster, but not enough") if self.tried else _("not verified")
 
     @property
+    def is_rollback(self) -> bool:
+        """Whether the commands restore a workload's previous revision."""
+        return any("rollout undo" in one for one in self.commands)
+
+    @property
     def text(self) -> str:
         """The question, if there is one, and the description."""
         return f"{self.question} {self.description}".strip()

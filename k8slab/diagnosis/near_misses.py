@@ -31,18 +31,49 @@ def similarity(one: str, other: str) -> float:
 
 
 def is_misspelling(one: str, other: str) -> bool:
-    """Check whether two names differ only by a typing error, or by words such as ``svc`` that name no application.
+    """Check whether two names differ only by a typo, or by words such as ``svc`` that name no application.
 
     >>> [is_misspelling("orders", name) for name in ("odrers", "order", "Orders-svc", "orders-prod", "orders2")]
     [True, True, True, False, False]
     """
-    words = [_words(one), _words(other)]
-    first, second = ("".join(each) for each in words)
-    if re.sub(r"\d", "", first) == re.sub(r"\d", "", second) or sorted(words[0]) == sorted(words[1]):
-        return sorted(first) == sorted(second) and bool(first)
-    longest = max(len(first), len(second))
-    shared = sum(block.size for block in SequenceMatcher(None, first, second).get_matching_blocks())
-    return longest > 2 and longest - shared <= (1 if longest < 10 else 2)
+    if re.findall(r"\d+", one) != re.findall(r"\d+", other):
+        return False
+    return any(_are_alike(_words(one, ignored), _words(other, ignored)) for ignored in (_GENERIC, frozenset[str]()))
+
+
+def _are_alike(first: list[str], second: list[str]) -> bool:
+    if "".join(first) == "".join(second) or (len(first) == 2 and first == second[::-1]):
+        return bool(first)
+    pairs = [(one, other) for one, other in zip(first, second, strict=False) if one != other]
+    # A very short word in a longer name usually marks a region or an environment.
+    return len(first) == len(second) and len(pairs) == 1 and _is_typo(*pairs[0], 3 if len(first) > 1 else 2)
+
+
+def _is_typo(one: str, other: str, shortest: int) -> bool:
+    """Check whether two different words differ by one missing, swapped or wrong letter."""
+    short, long = sorted((one, other), key=len)
+    at = next((index for index, letter in enumerate(short) if letter != long[index]), len(short))
+    # A letter after a digit counts zones or replicas, as in `east1a`.
+    if len(short) < shortest or len(long) < 3 or long[:at][-1:].isdigit():
+        return False
+    if len(short) < len(long):
+        return short[at:] == long[at + 1 :]
+    if short[at:] == long[at : at + 2][::-1] + long[at + 2 :]:
+        return True
+    # One other letter often makes another name: `cart` and `card`, `reader` and `leader`, `zonea` and `zoneb`.
+    is_other_name = len(long) < 5 or at == 0 or {short[at:], long[at:]} <= set("abcd")
+    return not is_other_name and short[at + 1 :] == long[at + 1 :]
+
+
+def is_only_spelling(name: str, meant: str, others: Iterable[str]) -> bool:
+    """Check whether a name is a misspelling of ``meant``, and of no other name."""
+    return {one for one in others if is_misspelling(name, one)} == {meant}
+
+
+def is_variant(one: str, other: str) -> bool:
+    """Check whether two names share a word but are no misspelling, as ``web-v1`` and ``web-v2``."""
+    first, second = ({word.rstrip("0123456789") for word in _words(text)} for text in (one, other))
+    return bool(first & second) and not is_misspelling(one, other)
 
 
 def closest(name: str, others: Iterable[str], cutoff: float = 0.7) -> str:
@@ -127,14 +158,14 @@ def similar_pods(graph: Graph, namespace: str, words: Iterable[str]) -> list[Any
 
 
 def _spellings(text: str) -> list[str]:
-    """Return a name without its generic words, and also without each one letter. A typing error shares one of them."""
+    """Return a name without its generic words, and also without each one letter. A typo shares one of them."""
     name = "".join(_words(text))
     return [name, *(name[:index] + name[index + 1 :] for index in range(len(name)))]
 
 
-def _words(text: str) -> list[str]:
+def _words(text: str, ignored: frozenset[str] = _GENERIC) -> list[str]:
     words = re.findall(r"[^\W_]+", text.lower()[:300])
-    return [word for word in words if word not in _GENERIC] or words
+    return [word for word in words if word not in ignored] or words
 
 
 def changed_lines(text: str, reference: str) -> Iterator[tuple[str, str]]:

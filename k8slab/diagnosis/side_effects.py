@@ -10,6 +10,7 @@ from k8slab.api.codec import to_dict
 from k8slab.apiserver.authorization import Attributes
 from k8slab.diagnosis.behaviour import table
 from k8slab.diagnosis.behaviour.differences import changed_fields, one_line
+from k8slab.diagnosis.behaviour.protections import changed_protections
 from k8slab.diagnosis.behaviour.table import Row, Table
 from k8slab.diagnosis.findings import Finding, Fix, problems
 from k8slab.diagnosis.graph import Graph, Key, key_of
@@ -46,14 +47,14 @@ def lost_data(unchanged: Table, fixed: Table) -> list[str]:
     return [text.format(name=key.name, paths=listed(paths)) for key, paths in losses if paths]
 
 
-def failures_after_restart(unchanged: Table, fixed: Table, users: list[Key]) -> Iterator[str]:
-    """Yield a sentence for each restarted workload that fails only with the fix."""
+def failures_after_restart(unchanged: Table, fixed: Table, users: list[Key], finding: Finding) -> Iterator[str]:
+    """Yield a sentence for each restarted workload that fails only with the fix, or has the same problem again."""
     for key in users:
         old, new = (
             problems(each.view.examine(each.view.graph.objects[key])) if key in each.workloads else []
             for each in (unchanged, fixed)
         )
-        if new and not old:
+        if new and (not old or new[0].identity == finding.identity):
             yield _("`{name}` fails once it restarts, because {cause}.").format(name=key, cause=new[0].chain[-1])
 
 
@@ -80,7 +81,7 @@ def _worse_rows(unchanged: Table, fixed: Table) -> Iterator[str]:
         new = fixed.rows.get(row)
         if old.works and new is not None and not new.works:
             yield _failure(row)
-        elif old.works and new is not None and old.servers and new.servers - old.servers:
+        elif row.kind == table.SERVICE and old.works and new is not None and old.servers and new.servers - old.servers:
             text = _("The Service `{name}` now sends requests to {servers}.")
             yield text.format(name=row.key.name, servers=listed(sorted(one.name for one in new.servers - old.servers)))
 
@@ -167,9 +168,12 @@ def _removals(unchanged: Table, new: Graph, key: Key, finding: Finding, fix: Fix
     if key not in new.objects:
         yield _("It deletes `{name}`.").format(name=key)
         return
-    changes = [*changed_fields(_written(unchanged.view.graph.objects[key]), _written(new.objects[key]))]
+    versions = _written(unchanged.view.graph.objects[key]), _written(new.objects[key])
+    protections = {path: line for path, line in changed_protections(key.kind, *versions) if key.kind != "Secret"}
+    for line in protections.values():
+        yield _("It changes a security or availability setting of `{name}`: `{change}`.").format(name=key, change=line)
+    changes = [one for one in changed_fields(*versions) if one[0] not in protections]
     added = {word for _path, _old, value in changes for word in _words(value)}
-    is_rollback = any("rollout undo" in one for one in fix.commands)
     for path, old, value in changes:
         is_inside = key == finding.key and bool(finding.field) and path.startswith(finding.field)
         if _COMMAND.search(path):
@@ -183,7 +187,7 @@ def _removals(unchanged: Table, new: Graph, key: Key, finding: Finding, fix: Fix
                 _words(old)
             ) <= added
         else:
-            is_removed = is_rollback and not is_inside and old is not None
+            is_removed = fix.is_rollback and not is_inside and old is not None
         if is_removed and not _GENERATED.search(f"{path} {old}"):
             place = path.removeprefix("spec.template.spec.")
             shown = path if key.kind == "Secret" else f"{place}: {unchanged.view.mask.log(one_line(old))}"

@@ -98,15 +98,19 @@ class Trials:
         control, unchanged = self._control(fork.cluster.clock.now, finding)
         losses, is_needed = lost_data(unchanged, fixed), self._outcome(finding, unchanged) != Outcome.CURED
         # A container reads its configuration when it starts, so a change can break other workloads much later.
-        if users := _users(unchanged, fixed):
+        users = _users(unchanged, fixed)
+        # A rollback can return to Pods that still run, although no new one could start.
+        users += [finding.key] if fix.is_rollback and finding.key in fixed.workloads else []
+        if users:
             forks = (control.fork(), fork)
             restarts = [one for key in users for one in Template(fixed.view, fixed.view.graph.objects[key]).restart()]
             for each, command in product(forks, restarts):
                 run(each, command)
             unchanged, fixed = (self._observed(each, RECENT) for each in forks)
         effects = (
+            *fix.effects,
             *losses,
-            *failures_after_restart(unchanged, fixed, users),
+            *failures_after_restart(unchanged, fixed, users, finding),
             *side_effects(unchanged, fixed, finding, fix),
         )
         is_verified = is_needed and not effects and not fix.question

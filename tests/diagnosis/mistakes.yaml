@@ -93,20 +93,22 @@ node-affinity:
   cause: Deployment/web
   says: [zone]
 taints:
+  question: worker-1
   steps: ["taint node worker-1 worker-2 team=db:NoSchedule", rollout restart deployment/web]
   cause: Deployment/web tolerations
   says: ["team=db:NoSchedule"]
 node-name: {pod: {nodeName: worker1}, cause: Deployment/web nodeName, says: [worker-1], effect: nodeName}
 anti-affinity:
+  effect: podAntiAffinity
   replicas: 3
   pod: {affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: web}}}]}}}
   cause: Deployment/web podAntiAffinity
-spread: {pod: {topologySpreadConstraints: [{maxSkew: 1, topologyKey: rack, whenUnsatisfiable: DoNotSchedule}]}, cause: Deployment/web topologySpreadConstraints, says: [rack]}
+spread: {pod: {topologySpreadConstraints: [{maxSkew: 1, topologyKey: rack, whenUnsatisfiable: DoNotSchedule}]}, cause: Deployment/web topologySpreadConstraints, says: [rack], effect: DoNotSchedule}
 host-port: {replicas: 3, container: {ports: [{containerPort: 80, hostPort: 8080}]}, cause: Deployment/web hostPort, says: ["8080"], effect: hostPort}
 scheduling-gate: {pod: {schedulingGates: [{name: example.com/quota}]}, cause: Deployment/web schedulingGates, effect: schedulingGates}
 runtime-class: {pod: {runtimeClassName: gvisor}, cause: RuntimeClass/gvisor, verified: false}
 service-account: {pod: {serviceAccountName: app}, cause: ServiceAccount/app}
-quota-exceeded: {replicas: 3, objects: [{kind: ResourceQuota, name: team, spec: {hard: {pods: 2}}}], cause: ResourceQuota/team pods}
+quota-exceeded: {replicas: 3, objects: [{kind: ResourceQuota, name: team, spec: {hard: {pods: 2}}}], cause: ResourceQuota/team pods, effect: spec.hard.pods}
 quota-needs-limits: {objects: [{kind: ResourceQuota, name: team, spec: {hard: {limits.memory: 1Gi, requests.cpu: 2}}}], cause: Deployment/web resources, says: [limits.memory]}
 limit-range:
   objects: [{kind: LimitRange, name: small, spec: {limits: [{type: Container, max: {cpu: 500m}}]}}]
@@ -119,6 +121,7 @@ default-limit:
   cause: Deployment/web cpu
   says: [small]
 pod-security:
+  effect: 'privileged: true'
   container: {securityContext: {privileged: true}}
   steps: [label namespace default pod-security.kubernetes.io/enforce=baseline, rollout restart deployment/web]
   cause: Deployment/web securityContext
@@ -153,6 +156,7 @@ suspended:
   ask: cronjob/tick
   cause: CronJob/tick suspend
 stateful-set-class:
+  question: standard
   objects:
   - kind: StatefulSet
     name: db
@@ -176,7 +180,7 @@ autoscaler-target:
   objects: [{kind: HorizontalPodAutoscaler, name: web, spec: {maxReplicas: 3, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web-app}}}]
   ask: hpa/web
   cause: HorizontalPodAutoscaler/web scaleTargetRef
-strict-budget: {steps: [create pdb web --selector=app=web --min-available=1], ask: pdb/web, cause: PodDisruptionBudget/web minAvailable}
+strict-budget: {steps: [create pdb web --selector=app=web --min-available=1], ask: pdb/web, cause: PodDisruptionBudget/web minAvailable, effect: minAvailable}
 selector: {steps: ["create service clusterip front --tcp=80:80"], ask: service/front, cause: Service/front selector, says: [app=web], question: web}
 misspelled-selector: {steps: [expose deployment web --name=front --port=80, set selector service front app=wbe], ask: service/front, cause: Service/front selector}
 misspelled-label: {steps: [expose deployment web --name=front --port=80, set selector service front ap=web], ask: service/front, cause: Service/front selector}
@@ -244,6 +248,7 @@ route-from-another-namespace:
   ask: httproute/web
   cause: Gateway/main allowedRoutes
 small-volume:
+  question: disk
   objects:
   - {kind: PersistentVolume, name: disk, spec: {storageClassName: manual, capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /mnt}}}
   - {kind: PersistentVolumeClaim, name: data, spec: {storageClassName: manual, accessModes: [ReadWriteOnce], resources: {requests: {storage: 5Gi}}}}
@@ -251,6 +256,7 @@ small-volume:
   cause: PersistentVolumeClaim/data storage
   says: [5Gi, 1Gi]
 no-provisioner:
+  question: standard
   objects:
   - {kind: StorageClass, name: fast, provisioner: example.com/fast}
   - {kind: PersistentVolumeClaim, name: data, spec: {storageClassName: fast, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
@@ -280,6 +286,7 @@ missing-role:
   steps: ["create role reader --verb=list,watch --resource=deployments", "create rolebinding reader --role=raeder --serviceaccount=default:default"]
   cause: RoleBinding/reader roleRef
 finalizer:
+  effect: example.com/cleanup
   objects: [{kind: Namespace, name: old}, {kind: ConfigMap, name: held, namespace: old, finalizers: [example.com/cleanup]}]
   steps: [delete namespace old --wait=false]
   ask: namespace/old
@@ -334,6 +341,7 @@ deliberate-policy:
   steps: [expose deployment web --port=80, "run client --image=busybox:1.37 -- sleep 1d"]
   ask: service/web
 webhook-blocks-its-server:
+  effect: NotIn
   container: {image: "registry.example.com/policy:1.0", ports: [{containerPort: 443}]}
   objects:
   - {kind: Service, name: web, spec: {selector: {app: web}, ports: [{port: 443}]}}

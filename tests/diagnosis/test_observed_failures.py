@@ -54,7 +54,8 @@ def test_a_refused_client_is_compared_with_its_server(password, changes, cause, 
     diagnosis = lab.diagnose()
     (finding,), text = diagnosis.findings, str(diagnosis)
     assert finding.object == cause and all(word in text for word in words), text
-    assert "fig-11" not in text and "yam-22" not in text and finding.fix.verified, text
+    assert "fig-11" not in text and "yam-22" not in text, text
+    assert finding.fix.verified == (not finding.fix.question) == ("PGUSER" not in changes), text
     apply(lab, finding.fix)
     assert kubectl(lab, "exec deployment/app -- psql -tAc 'select 1'") == "1"
 

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 from k8slab.course.incidents.effects import Effect, written
 from k8slab.course.incidents.plan import ENTRY_NODE, Plan
 from k8slab.course.task import Task, type_lines
+from k8slab.diagnosis.behaviour.protections import ADMISSION_KINDS
 from k8slab.diagnosis.behaviour.requests import stop_loads
 from k8slab.errors import K8sLabError
 
@@ -21,11 +22,7 @@ if TYPE_CHECKING:
 #: The systemd units without which a node does not become Ready.
 _UNITS = ("containerd", "kubelet")
 _STORAGE = ("PersistentVolumeClaim", "PersistentVolume", "Namespace", "Secret", "ConfigMap")
-_POLICIES = (
-    *("NetworkPolicy", "ResourceQuota", "LimitRange", "PodDisruptionBudget"),
-    *("ValidatingWebhookConfiguration", "MutatingWebhookConfiguration"),
-    *("ValidatingAdmissionPolicy", "ValidatingAdmissionPolicyBinding"),
-)
+_POLICIES = ("NetworkPolicy", "PodDisruptionBudget", *ADMISSION_KINDS)
 #: Deleting these kinds is routine, because controllers usually replace them.
 _REPLACED = ("Pod", "ReplicaSet", "ControllerRevision", "EndpointSlice", "Endpoints")
 

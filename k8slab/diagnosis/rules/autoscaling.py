@@ -10,7 +10,7 @@ from k8slab.diagnosis.commands import choice, describe, fix, guess, listing, mer
 from k8slab.diagnosis.fields import condition, field, matches
 from k8slab.diagnosis.findings import Finding, because, problem, problems, waiting
 from k8slab.diagnosis.graph import POD_SPECS, key_of, named_by
-from k8slab.diagnosis.near_misses import absence, closest, label_text
+from k8slab.diagnosis.near_misses import absence, closest, is_misspelling, label_text
 from k8slab.diagnosis.observer import Observer
 from k8slab.diagnosis.rules.services import intended_pods
 from k8slab.diagnosis.rules.template import Template, is_ready
@@ -34,6 +34,7 @@ def autoscaler(view: Observer, obj: Any) -> list[Finding]:
         use = meant and guess(
             _("Use the {kind} `{name}`.").format(**reference), patch(obj, {"spec.scaleTargetRef": reference})
         )
+        use = use and choice(meant.metadata.name, is_misspelling(key.name, meant.metadata.name), use)
         cause = _("the {kind} `{name}` does not exist").format(kind=key.kind, name=key.name)
         return because(
             symptom,

@@ -12,10 +12,10 @@ from shlex import quote
 from typing import Any, NamedTuple
 from urllib.parse import unquote
 
-from k8slab.diagnosis.commands import compact, describe, fix, kubectl
+from k8slab.diagnosis.commands import choice, compact, describe, fix, kubectl
 from k8slab.diagnosis.fields import field, matches
 from k8slab.diagnosis.findings import Evidence, Finding, problem
-from k8slab.diagnosis.near_misses import listed
+from k8slab.diagnosis.near_misses import is_misspelling, listed
 from k8slab.diagnosis.rules.configuration import LESSON, Value, mounted_files, rewrite, variables
 from k8slab.diagnosis.rules.template import Template
 from k8slab.i18n import _
@@ -215,7 +215,11 @@ def _difference(
     # An expanded value can contain parts of Secrets, which neither a command nor a sentence may show.
     if any("$(" in _written(each, one.value) for each, one in ((client, own), (server, theirs)) if one):
         commands, details = [], [*details[:2], *(client.view.mask.log(one) for one in details[2:] if one)]
-    parts = (*details, evidence, describe(template.source, wrong.value.name), fix(text, commands))
+    use = fix(text, commands)
+    # Another user may have more privileges, and another database holds other data.
+    if right and commands and own.role != PASSWORD and not _expansion(template, wrong):
+        use = choice(right.value.name if right.is_secret else right.text, is_misspelling(wrong.text, right.text), use)
+    parts = (*details, evidence, describe(template.source, wrong.value.name), use)
     return problem(wrong.value.source, wrong.value.path, cause, LESSON, *parts)
 
 

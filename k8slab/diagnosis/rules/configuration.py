@@ -13,7 +13,14 @@ from k8slab.diagnosis.commands import choice, describe, fix, guess, kubectl, lis
 from k8slab.diagnosis.fields import field, matches
 from k8slab.diagnosis.findings import Finding, Fix, because, problem, problems
 from k8slab.diagnosis.graph import Key, Reference, named_by
-from k8slab.diagnosis.near_misses import absence, closest, elsewhere, is_misspelling, listed, names
+from k8slab.diagnosis.near_misses import (
+    absence,
+    closest,
+    elsewhere,
+    is_only_spelling,
+    listed,
+    names,
+)
 from k8slab.diagnosis.rules.template import Template
 from k8slab.i18n import _
 
@@ -130,7 +137,7 @@ def missing(template: Template, reference: Reference, evidence: Any, lesson: str
         }
         changes |= {"serviceAccount": None} if key.kind == "ServiceAccount" else {}
         use = guess(_("Use the {kind} `{name}`.").format(kind=key.kind, name=meant), template.change(changes))
-        use = choice(meant, meant == earlier or is_misspelling(key.name, meant), use)
+        use = choice(meant, meant == earlier or is_only_spelling(key.name, meant, others), use)
         return template.problem(path, cause, lesson, *parts, use, _creation(template, key))
     return problem(key, "", cause, lesson, *parts, _creation(template, key))
 
@@ -179,10 +186,12 @@ def _missing_keys(template: Template, pod: Any, reference: Reference) -> Iterato
         similar = closest(name, [key for key in data if key not in used], 0.5)
         detail = _("Its keys are {keys}.").format(keys=listed(data)) if data else ""
         use = similar and guess(_("Use the key `{key}`.").format(key=similar), template.change({path: similar}))
+        is_evident = is_only_spelling(name, similar, data) or similar == template.earlier(path)
+        use = use and choice(similar, is_evident, use)
         entries = "stringData" if source.kind == "Secret" else "data"
         value = data[similar] if similar and source.kind == "ConfigMap" else "VALUE"
         text = " ".join((_("Add the key."), placeholder() if value == "VALUE" else "")).strip()
-        add = fix(text, merge(source, {entries: {name: value}}))
+        add = choice(similar, is_evident or value == "VALUE", fix(text, merge(source, {entries: {name: value}})))
         parts = (detail, describe(pod, name), describe(source, similar or "Data"))
         # A key that earlier Pods used was renamed or removed, so the reference is not the mistake.
         if not similar or (template.history and not template.has_changed(path)):

@@ -10,7 +10,16 @@ from k8slab.diagnosis.commands import choice, create, fix, guess, listing, logs
 from k8slab.diagnosis.fields import field
 from k8slab.diagnosis.findings import Evidence, Finding, because, problem, problems
 from k8slab.diagnosis.graph import key_of
-from k8slab.diagnosis.near_misses import absence, closest, elsewhere, intended_port, is_misspelling, listed, names
+from k8slab.diagnosis.near_misses import (
+    absence,
+    closest,
+    elsewhere,
+    intended_port,
+    is_misspelling,
+    is_only_spelling,
+    listed,
+    names,
+)
 from k8slab.diagnosis.observer import Observer
 from k8slab.diagnosis.rules import client_settings, dns, network_policies, rbac, storage
 from k8slab.diagnosis.rules.addresses import Address, addresses
@@ -193,7 +202,7 @@ def _unknown_name(template: Template, address: Address, evidence: Evidence) -> l
     namespace = "" if servers else elsewhere(graph, key)
     others = [] if servers else names(graph, "Service", key.namespace)
     similar = next((one for one in others if is_misspelling(key.name, one)), "")
-    is_evident = bool(similar)
+    is_evident = is_only_spelling(key.name, similar, others)
     # The only Service with the configured port is a good guess, but it may belong to another application.
     serving = [
         one for one in others if address.port in (each.port for each in graph.get(*key[:2], one).spec.ports or ())

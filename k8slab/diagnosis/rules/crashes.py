@@ -5,16 +5,17 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Callable
+from dataclasses import replace
 from shlex import join
 from typing import Any, NamedTuple
 
 from msgspec import structs
 
 from k8slab.api import quantity
-from k8slab.diagnosis.commands import describe, fix, guess, logs
+from k8slab.diagnosis.commands import choice, describe, fix, guess, logs
 from k8slab.diagnosis.fields import field
 from k8slab.diagnosis.findings import Evidence, Finding, Fix, problem
-from k8slab.diagnosis.near_misses import closest
+from k8slab.diagnosis.near_misses import closest, is_misspelling
 from k8slab.diagnosis.rules import client_settings, configuration, connections, images, probes, rbac
 from k8slab.diagnosis.rules.template import Template
 from k8slab.i18n import _
@@ -26,6 +27,8 @@ _UNSET = re.compile(
     re.IGNORECASE,
 )
 _VARIABLE = re.compile(r"\b[A-Z][A-Z0-9]*(?:_[A-Z0-9]+)+\b|\b(?:PORT|HOST|TOKEN|PASSWORD|SECRET|URL|MODE|USER)\b")
+#: The images whose own command is a shell, and which are often run only for `kubectl exec`.
+_SHELL_IMAGE = re.compile(r"(?:^|/)(?:busybox|alpine|ubuntu|debian|fedora|centos|bash|netshoot)(?:[:@]|$)")
 _COMMANDS = (
     "sh bash sleep echo cat tail python python3 node nginx wget curl httpd redis-server redis-cli postgres psql mysqld "
     "mysql mongod memcached haproxy kubectl"
@@ -170,6 +173,7 @@ def _variable(crash: Crash) -> list[Finding]:
     rename = None
     for index in (index for index, entry in enumerate(entries) if entry.name == similar):
         rename = guess(_("Rename the variable."), crash.change(**{f"env[{index}].name": name}))
+        rename = choice(name, is_misspelling(similar, name), rename)
     added = {f"{crash.path}.env": [*entries, {"name": name, "value": "VALUE"}]}
     add = fix(
         _("Set `{name}`. Replace `VALUE` with your own value, and keep a password in a Secret.").format(name=name),
@@ -295,7 +299,9 @@ def _finished(crash: Crash) -> list[Finding]:
         "args" if crash.container.args else "command",
     )
     if not words:
-        fixes = [guess(text, crash.change(command=["sleep", "infinity"]))]
+        is_shell = _SHELL_IMAGE.search(crash.container.image) and not crash.container.ports
+        effects = () if is_shell else (_("The container then only sleeps, and runs no application."),)
+        fixes = [replace(guess(text, crash.change(command=["sleep", "infinity"])), effects=effects)]
     elif words[-1].rstrip().endswith("&"):
         foreground = [*words[:-1], words[-1].rstrip(" \n&")]
         fixes = [guess(_("Run the last program in the foreground, without `&`."), crash.change(**{path: foreground}))]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any
 
 from k8slab.diagnosis.commands import describe, fix, kubectl, merge, shown
@@ -64,5 +65,6 @@ def _causes(view: Observer, obj: Any) -> list[Finding]:
     cause = _("no controller removes its finalizer `{name}`").format(name=finalizers[0])
     text = _("Start the controller that handles it. If that is gone, remove the finalizer, which skips its cleanup.")
     remove = fix(text, merge(obj, {"metadata": {"finalizers": None}}))
+    effect = _("It removes `{field}` from `{name}`.").format(field=f"finalizers: {', '.join(finalizers)}", name=key)
     evidence = shown(kubectl("get", obj, "-o", "yaml"), f"- {finalizers[0]}", "deletionTimestamp")
-    return [problem(obj, "metadata.finalizers", cause, _LESSON, evidence, remove)]
+    return [problem(obj, "metadata.finalizers", cause, _LESSON, evidence, replace(remove, effects=(effect,)))]

@@ -7,14 +7,15 @@ from collections.abc import Iterator
 from typing import Any
 
 from k8slab.containers import catalog
-from k8slab.diagnosis.commands import describe, fix, guess, kubectl, listing
+from k8slab.diagnosis.commands import choice, describe, fix, guess, kubectl, listing
 from k8slab.diagnosis.fields import field, matches
 from k8slab.diagnosis.findings import Finding, Fix, problem
 from k8slab.diagnosis.graph import Key
-from k8slab.diagnosis.near_misses import absence, closest
+from k8slab.diagnosis.near_misses import absence, closest, is_misspelling
 from k8slab.diagnosis.rules.template import Template
 from k8slab.i18n import _
 
+_TAG_WORDS = ("latest", "alpine", "stable", "slim")
 _PULL_SECRETS = ("kubernetes.io/dockerconfigjson", "kubernetes.io/dockercfg")
 
 
@@ -77,11 +78,21 @@ def set_image(template: Template, container: str, image: str) -> Fix:
 def _other_images(template: Template, container: Any, similar: str) -> Iterator[Fix]:
     repository, tag = _split(container.image)
     version = re.search(r"\d+(\.\d+)?", tag)
-    tags = (tag.lstrip("v"), closest(tag, ("latest", "alpine", "stable")), version and version[0], tag[:-1], "latest")
+    respelled = re.sub(r"[a-zA-Z]{3,}", lambda word: closest(word[0], _TAG_WORDS) or word[0], tag)
+    tags = (tag.lstrip("v"), respelled, version and version[0], tag[:-1], "latest")
     earlier = template.earlier(f"{template.at(container.name)}.image")
     for image in dict.fromkeys((similar, earlier, *(f"{repository}:{one}" for one in tags if one))):
         if image and image != container.image:
-            yield set_image(template, container.name, image)
+            is_evident = image == earlier or _is_same_image(container.image, image)
+            yield choice(image, is_evident, set_image(template, container.name, image))
+
+
+def _is_same_image(written: str, image: str) -> bool:
+    """Check whether an image corrects a spelling, and does not choose another application or version."""
+    (old_name, old), (name, tag) = _split(written.strip()), _split(image)
+    is_same_version = old == tag or is_misspelling(old.lstrip("v"), tag) or ("." in tag and old.startswith(tag))
+    # Some official images shorten their product's name, as `postgres` and `mongo` do.
+    return is_same_version and (is_misspelling(old_name, name) or (old_name.isalpha() and old_name.startswith(name)))
 
 
 def _credentials(template: Template, pod: Any, image: str, evidence: Any) -> Finding | None:
@@ -95,7 +106,13 @@ def _credentials(template: Template, pod: Any, image: str, evidence: Any) -> Fin
     refused = _("the registry refuses to send `{image}`").format(image=image)
     unused = [name for name in usable if name not in named]
     uses = [
-        guess(_("Use the Secret `{name}`.").format(name=name), template.change({"imagePullSecrets": [{"name": name}]}))
+        choice(
+            name,
+            is_misspelling(named[0], name) if named else len(unused) == 1,
+            guess(
+                _("Use the Secret `{name}`.").format(name=name), template.change({"imagePullSecrets": [{"name": name}]})
+            ),
+        )
         for name in unused[:2]
     ]
     key = Key("Secret", namespace, named[0] if named else "registry-credentials")

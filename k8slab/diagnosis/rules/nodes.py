@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from dataclasses import replace
 from shlex import join
 from typing import Any
 
@@ -214,9 +215,10 @@ def _pressure(view: Observer, obj: Any) -> Iterator[Finding]:
         paths = (view.output(search) or "").splitlines() if kind == "DiskPressure" and view.machine(name) else []
         for path in [one for one in paths if one.startswith("/")][:1]:
             text = _("Delete the large file `{path}`, if it is not needed.").format(path=path)
+            remove = fix(text, ssh(name, join(["rm", path])), ssh(name, "systemctl restart kubelet"))
             parts += [
                 shown(search, path),
-                fix(text, ssh(name, join(["rm", path])), ssh(name, "systemctl restart kubelet")),
+                replace(remove, effects=(_("It deletes `{name}`.").format(name=path),)),
             ]
         yield problem(
             obj,

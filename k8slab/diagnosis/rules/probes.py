@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from shlex import join
 from typing import Any
 
-from k8slab.diagnosis.commands import describe, fix, guess, logs
+from k8slab.diagnosis.commands import choice, describe, fix, guess, logs
 from k8slab.diagnosis.fields import field
 from k8slab.diagnosis.findings import Finding, Fix, because, problems
 from k8slab.diagnosis.near_misses import listed
@@ -97,7 +97,10 @@ def _explained(template: Template, pod: Any, container: Any, kind: str, message:
     if port and number not in ports and not status and (ports or isinstance(number, str)):
         detail = ports and _("The application's ports are {ports}.").format(ports=listed(ports))
         cause = _("its `{probe}` checks the port {port}, on which nothing listens")
-        return found(f"{handler}.port", cause, detail, *setting(f"{handler}.port", *ports), advice)
+        # A sidecar's port would make the probe pass without testing this container.
+        meant = [one.containerPort for one in container.ports or () if one.containerPort in ports] or ports
+        uses = (choice(str(one), len(meant) == 1, use) for one in meant for use in setting(f"{handler}.port", one))
+        return found(f"{handler}.port", cause, detail, *uses, advice)
     if causes := problems(connections.outgoing(template, pod, container)):
         return because(_("its `{probe}` fails").format(probe=kind), causes)
     if open_ports and open_ports.get(number, "").startswith("127."):

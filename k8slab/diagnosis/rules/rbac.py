@@ -14,7 +14,13 @@ from k8slab.diagnosis.commands import choice, describe, fix, guess, kubectl, lis
 from k8slab.diagnosis.fields import field, matches
 from k8slab.diagnosis.findings import Finding, Fix, because, problem
 from k8slab.diagnosis.graph import Key, key_of, named_by
-from k8slab.diagnosis.near_misses import absence, closest, elsewhere, is_misspelling, names
+from k8slab.diagnosis.near_misses import (
+    absence,
+    closest,
+    elsewhere,
+    is_misspelling,
+    names,
+)
 from k8slab.diagnosis.observer import Observer
 from k8slab.diagnosis.rules.template import Template
 from k8slab.i18n import _
@@ -206,7 +212,7 @@ def _missing_role(view: Observer, obj: Any, evidence: Any, then: list[str]) -> l
             *absence(view.graph, key),
             evidence,
             describe(obj, key.name),
-            use if meant.name else None,
+            choice(meant.name, is_misspelling(key.name, meant.name), use) if meant.name else None,
         )
     ]
 

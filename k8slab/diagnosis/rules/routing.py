@@ -11,7 +11,15 @@ from k8slab.diagnosis.commands import choice, create, describe, fix, guess, list
 from k8slab.diagnosis.fields import field, matches
 from k8slab.diagnosis.findings import Finding, because, problem, problems
 from k8slab.diagnosis.graph import Key, Reference, named_by
-from k8slab.diagnosis.near_misses import absence, closest, elsewhere, intended_port, is_misspelling, listed, names
+from k8slab.diagnosis.near_misses import (
+    absence,
+    closest,
+    elsewhere,
+    intended_port,
+    is_only_spelling,
+    listed,
+    names,
+)
 from k8slab.diagnosis.observer import Observer
 from k8slab.diagnosis.rules import network_policies
 from k8slab.diagnosis.rules.template import is_ready
@@ -165,7 +173,7 @@ def _wrong_name(view: Observer, obj: Any, reference: Reference, cause: str) -> F
     use = meant and guess(_("Use the {kind} `{name}`.").format(kind=key.kind, name=meant), patch(obj, {path: meant}))
     # A cluster's only controller is the one that an Ingress is meant for.
     use = use and choice(
-        meant, is_misspelling(key.name, meant) or (key.kind.endswith("Class") and len(others) == 1), use
+        meant, is_only_spelling(key.name, meant, others) or (key.kind.endswith("Class") and len(others) == 1), use
     )
     namespace = elsewhere(view.graph, key) if key.kind == "Gateway" else ""
     move = namespace and guess(

@@ -13,11 +13,17 @@ from k8slab.api.nodeselector import NodeRequirement, node_matches
 from k8slab.api.resources import amounts, pod_requests
 from k8slab.api.selector import from_label_selector, selector_text
 from k8slab.api.taints import untolerated
-from k8slab.diagnosis.commands import describe, fix, guess, kubectl, listing, merge
+from k8slab.diagnosis.commands import choice, describe, fix, guess, kubectl, listing, merge
 from k8slab.diagnosis.fields import condition, field, matches
 from k8slab.diagnosis.findings import Finding, Fix, because, problem, problems, waiting
 from k8slab.diagnosis.graph import Key, key_of, named_by
-from k8slab.diagnosis.near_misses import absence, corrected_labels, label_text, listed
+from k8slab.diagnosis.near_misses import (
+    absence,
+    corrected_labels,
+    is_misspelling,
+    label_text,
+    listed,
+)
 from k8slab.diagnosis.observer import Observer
 from k8slab.diagnosis.rules import configuration, control_plane
 from k8slab.diagnosis.rules.template import Template, containers, has_ended
@@ -172,6 +178,9 @@ def untolerated_taint(template: Template, node: Any, taint: Any, *evidence: Any)
         _("Add a toleration, if these Pods belong on that node."),
         template.change({"tolerations": [*(template.spec.tolerations or ()), *added]}),
     )
+    # A taint reserves its node, so something must show that these Pods are meant to run there.
+    is_meant = similar or template.spec.nodeSelector or field(template.spec, "affinity.nodeAffinity")
+    tolerate = choice(node.metadata.name, bool(is_meant) or template.owner.kind == "DaemonSet", tolerate)
     return template.problem("tolerations", cause, _LESSON, detail, *evidence, describe(node, taint.key), tolerate)
 
 
@@ -209,6 +218,7 @@ def unmatched_nodes(template: Template, nodes: list[Any], pod: Any = None, neede
         if similar
         else None
     )
+    use = use and choice(label_text(similar), all(map(is_misspelling, wanted.values(), similar.values())), use)
     remove = fix(_("Label a suitable node, or remove the requirement."), template.change({path: None}))
     evidence = (pod and _report(pod), listing("Node", "", option=f"-L {','.join(keys) or 'kubernetes.io/os'}"))
     return template.problem(path, cause, _LESSON, detail, *evidence, use, remove)

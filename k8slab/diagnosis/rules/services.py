@@ -16,6 +16,7 @@ from k8slab.diagnosis.graph import POD_SPECS, Key, key_of
 from k8slab.diagnosis.near_misses import (
     corrected_labels,
     is_misspelling,
+    is_variant,
     label_text,
     listed,
     names,
@@ -106,6 +107,7 @@ def intended_pods(view: Observer, obj: Any, selector: Mapping[str, str]) -> tupl
     best: tuple[tuple[bool, float], Any, dict[str, str]] = ((False, 0.55), None, {})
     ports, name = {one.targetPort for one in field(obj, "spec.ports", ())}, obj.metadata.name
     pods = similar_pods(view.graph, obj.metadata.namespace, [name, *selector.values()])
+    spelled: list[dict[str, str]] = []
     for pod in pods:
         own, actual = view.graph.workload(pod).metadata.name, pod.metadata.labels or {}
         score, labels = corrected_labels(selector, actual)
@@ -115,13 +117,22 @@ def intended_pods(view: Observer, obj: Any, selector: Mapping[str, str]) -> tupl
         score += 0.6 * (len(pods) == 1)
         # Another value of a further label, as in `env: prod`, may mark another application with the same name.
         is_spelled = all(any(is_misspelling(value, one) for one in actual.values()) for value in selector.values())
-        differs = any(key in actual and not is_misspelling(value, actual[key]) for key, value in selector.items())
-        is_evident = (is_spelled and bool(selector)) or (
-            is_misspelling(own, name) and not (differs and len(selector) > 1)
+        differs = any(
+            len(selector) > 1 or not key.endswith(("app", "name", "run")) or is_variant(value, actual[key])
+            for key, value in selector.items()
+            if key in actual and not is_misspelling(value, actual[key])
         )
+        is_evident = (is_spelled and bool(selector)) or (is_misspelling(own, name) and not differs)
+        spelled += [labels] if is_spelled else []
         if (is_evident, score) > best[0]:
             best = (is_evident, score), pod, Template(view, pod).labels or labels
-    return best[1], best[2], best[0][0]
+    (is_evident, _score), pod, labels = best
+    if selector and len(spelled) > 1:
+        # The corrected selector may be meant for several workloads, such as a stable and a canary Deployment.
+        if spelled[0] and all(one == spelled[0] for one in spelled):
+            return pod, spelled[0], True
+        is_evident = is_misspelling(view.graph.workload(pod).metadata.name, name)
+    return pod, labels, is_evident
 
 
 def _no_pods(view: Observer, obj: Any) -> list[Finding]:
@@ -212,7 +223,7 @@ def _port(view: Observer, obj: Any, path: str, pod: Any) -> Finding | None:
     def wrong(name: str, cause: str, values: list[Any], *details: str) -> Finding:
         text, place = _("Set `{field}` to `{value}`."), f"{path}.{name}"
         # Of several ports, the one that resembles the Service's own is meant. Another may be for administrators.
-        alike = [one for one in values if one == port.port or is_misspelling(str(one), str(port.targetPort))]
+        alike = [one for one in values if one == port.port or _is_mistyped(one, port.targetPort)]
         meant = (
             alike
             or [one for one in values if one in numbers and len(numbers) == 1]
@@ -244,6 +255,10 @@ def _port(view: Observer, obj: Any, path: str, pod: Any) -> Finding | None:
         cause = _("its `targetPort` is {port}, but the Pods listen on {ports}")
         return wrong("targetPort", cause.format(port=port.targetPort, ports=listed(listeners)), [*listeners])
     return _no_server(Template(view, pod), obj, number, listeners)
+
+
+def _is_mistyped(port: int | str, written: int | str) -> bool:
+    return sorted(str(port)) == sorted(str(written)) or is_misspelling(str(port), str(written))
 
 
 def _no_server(template: Template, obj: Any, number: int, listeners: dict[int, str]) -> Finding | None:

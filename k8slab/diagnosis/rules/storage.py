@@ -8,11 +8,11 @@ from typing import Any
 from k8slab.api import quantity
 from k8slab.api.selector import from_label_selector
 from k8slab.api.storageclasses import default_class
-from k8slab.diagnosis.commands import describe, fix, guess, kubectl, listing, merge, patch, shown
+from k8slab.diagnosis.commands import choice, describe, fix, guess, kubectl, listing, merge, patch, shown
 from k8slab.diagnosis.fields import field
 from k8slab.diagnosis.findings import Finding, because, expected, problem, waiting
 from k8slab.diagnosis.graph import Key, key_of, named_by
-from k8slab.diagnosis.near_misses import absence, closest, listed, names
+from k8slab.diagnosis.near_misses import absence, closest, is_misspelling, is_only_spelling, listed, names
 from k8slab.diagnosis.observer import Observer
 from k8slab.diagnosis.rules.template import Template, containers
 from k8slab.i18n import _
@@ -63,6 +63,7 @@ def _unbound(view: Observer, obj: Any) -> list[Finding]:
             patch(obj, {"spec.storageClassName": other}),
         )
     )
+    use = use and choice(other, is_only_spelling(wanted, other, classes), use)
     parts = (evidence, listing("StorageClass", "", other), use)
     if storage_class is None:
         key = Key("StorageClass", "", wanted)
@@ -145,7 +146,7 @@ def _mismatches(obj: Any, volume: Any) -> Iterator[Finding]:
                 cause.format(field=path, name=name, wanted=_text(wanted), offered=_text(offered)),
                 _LESSON,
                 evidence,
-                match,
+                choice(name, obj.spec.volumeName == name or is_misspelling(_text(wanted), _text(offered)), match),
             )
 
 

@@ -9,7 +9,7 @@ maintenance:
   times: 3
 diagnose:
 - says: the policy server needs a new Pod, and a new Pod needs the policy server
-  output: (?s)must admit the Pods of its own server.*verified on a copy
+  output: (?s)must admit the Pods of its own server.*works, with side effects
 task-emergency:
 - says: The shop is back
   output: shop +3/3
