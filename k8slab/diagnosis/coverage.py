@@ -6,6 +6,7 @@ from collections import Counter
 from typing import Any
 
 from k8slab.diagnosis.behaviour.table import CALL, HOST_PORT, READY, ROUTE, SERVICE, Table
+from k8slab.diagnosis.findings import Finding
 from k8slab.diagnosis.graph import POD_SPECS, Key, key_of
 from k8slab.diagnosis.near_misses import listed
 from k8slab.i18n import _
@@ -41,6 +42,19 @@ def coverage(table: Table, namespace: str | None) -> tuple[str, ...]:
     ]:
         found.append(_("Not tested: requests to {objects}.").format(objects=listed(others)))
     return tuple(found)
+
+
+def failed_tests(table: Table, namespace: str | None) -> list[Finding]:
+    """Return a note for each object that fails a test, so that an all-clear never rests on the rules alone."""
+    view, found = table.view, list[Finding]()
+    for key in _examined(table, namespace):
+        if failed := [row.detail or "Ready" for row, result in table.rows_of(key) if not result.works]:
+            text = _("`{name}` fails the test for {tests}, and no rule explains why").format(
+                name=key, tests=listed(failed)
+            )
+            own = [one for one in view.examine(view.graph.objects[key]) if one.is_failure]
+            found += [one.note() for one in own or [Finding(key, "", (text,))]]
+    return found
 
 
 def _examined(table: Table, namespace: str | None) -> list[Key]:

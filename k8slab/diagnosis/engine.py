@@ -8,7 +8,7 @@ from dataclasses import replace
 from typing import Any
 
 from k8slab.diagnosis.behaviour.table import Table
-from k8slab.diagnosis.coverage import coverage
+from k8slab.diagnosis.coverage import coverage, failed_tests
 from k8slab.diagnosis.findings import PROBLEM, Diagnosis, Evidence, Finding, problems
 from k8slab.diagnosis.graph import POD_SPECS, Key, key_of
 from k8slab.diagnosis.near_misses import absence
@@ -31,7 +31,9 @@ def diagnose(lab: Subject, target: str | None, namespace: str | None, verify: bo
         result = _examined(view, _resolve(lab, view, target, namespace or "default") if target else None, namespace)
         table, found = Table(view), result.findings
         if not found:
-            return replace(result, coverage=coverage(table, namespace))
+            is_explained = any(one.is_failure for one in result.notes)
+            notes = [*result.notes, *(() if is_explained else failed_tests(table, namespace))]
+            return replace(result, notes=notes, coverage=coverage(table, namespace))
         trials, further = Trials(lab, table), list[Finding]()
         for index, one in enumerate(found[:MAX_SHOWN]):
             found[index] = _with_evidence(view, one)

@@ -8,9 +8,10 @@ from __future__ import annotations
 import os
 import re
 from collections import defaultdict
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import cached_property, partial
+from itertools import pairwise
 from typing import Any, NamedTuple, Protocol, Self
 
 from k8slab.api import timestamps
@@ -180,6 +181,16 @@ class Observer:
         self._unmasked.update(lines)
         return [masked for masked, _line in lines]
 
+    def is_repeating(self, pod: Any, container: str, line: str) -> bool | None:
+        """Return whether a container still logs a line at its usual interval; None if it has not repeated the line."""
+        kubelet, wanted = self.cluster.kubelets[pod.spec.nodeName], re.sub(r"\d+", "", self.unmasked(line))[:200]
+        text = kubelet.logs(pod.metadata.namespace, pod.metadata.name, container, tail=200, timestamps=True)
+        entries = (one.partition(" ") for one in text.splitlines())
+        ages = [self.age(f"{time[:19]}Z") for time, _space, rest in entries if wanted in re.sub(r"\d+", "", rest)]
+        interval = max((older - newer for older, newer in pairwise(ages)), default=0)
+        # A client may double its pause after each failure.
+        return ages[-1] <= 2 * interval + 5 if interval else None
+
     def unmasked(self, line: str) -> str:
         """Return a log line with the values of Secrets, for a rule that searches it. Never quote the result."""
         return self._unmasked.get(line, line).strip()[:400]
@@ -191,7 +202,12 @@ class Observer:
     def is_placeholder(self, pod: Any, container: str) -> bool:
         """Return whether a container runs a placeholder or gives fixed answers, instead of a simulated program."""
         program = field(self._process(pod, container), "program")
-        return program is not None and bool(program.stand_in or (program.ports and program.server is None))
+        is_proxy = any(one in self.proxies for one in self.services_of(pod))
+        return (
+            program is not None
+            and not is_proxy
+            and bool(program.stand_in or (program.ports and program.server is None))
+        )
 
     def _process(self, pod: Any, container: str) -> Any:
         return next(
@@ -242,9 +258,13 @@ class Observer:
         """
         return int(requests.ask(self.cluster, pod, port, path).answer.status)
 
-    def server_errors(self, pod: Any) -> list[str]:
-        """Request ``/`` from a Pod's ports, and return the status, page and log lines of each server error."""
-        answers = (requests.ask(self.cluster, pod, port).answer for port in self.listeners(pod) or ())
+    def server_errors(self, pod: Any, paths: Sequence[str] = ()) -> list[str]:
+        """Request ``/`` and other paths from a Pod, and return the status, page and log lines of each server error."""
+        answers = (
+            requests.ask(self.cluster, pod, port, path).answer
+            for port in self.listeners(pod) or ()
+            for path in ("/", *paths)
+        )
         failed = (one for one in answers if one.status >= 500)
         return [text for one in failed for text in (f"HTTP/1.1 {one.status}", one.body[:2000], *one.log)]
 

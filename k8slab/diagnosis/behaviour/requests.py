@@ -86,6 +86,12 @@ def ask_address(cluster: Any, node: str, address: str, port: int) -> list[Reply]
     return found
 
 
+def ask_host_port(cluster: Any, pod: Any, port: Any) -> list[Reply]:
+    """Send a GET request to the host port of a container's port, if it has one for TCP."""
+    is_tested = port.hostPort and port.protocol == "TCP" and pod.spec.nodeName in cluster.cni.stacks
+    return ask_address(cluster, pod.spec.nodeName, pod.status.hostIP, port.hostPort) if is_tested else []
+
+
 def routes(obj: Any) -> list[Route]:
     """Return the hosts and paths of an Ingress or an HTTPRoute, except regular expressions."""
     found = _ingress_routes(obj) if obj.kind == "Ingress" else _gateway_routes(obj)

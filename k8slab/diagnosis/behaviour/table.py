@@ -17,7 +17,7 @@ from k8slab.diagnosis.fields import field, matches
 from k8slab.diagnosis.graph import POD_SPECS, Key, key_of
 from k8slab.diagnosis.help_policy import HelpPolicy
 from k8slab.diagnosis.observer import Observer
-from k8slab.diagnosis.rules import routing
+from k8slab.diagnosis.rules import routing, services
 from k8slab.diagnosis.rules.addresses import addresses
 from k8slab.diagnosis.rules.network_policies import target_port
 from k8slab.diagnosis.rules.template import Template, containers, declared_ports, has_ended, is_ready
@@ -89,8 +89,7 @@ class Table:
         if pod is None or not self.view.is_live or not field(pod, "status.podIP") or key.namespace == "kube-system":
             return
         for port in declared_ports(pod.spec):
-            if port.hostPort and port.protocol == "TCP" and pod.spec.nodeName in self._cluster.cni.stacks:
-                replies = requests.ask_address(self._cluster, pod.spec.nodeName, pod.status.hostIP, port.hostPort)
+            if replies := requests.ask_host_port(self._cluster, pod, port):
                 yield Row(HOST_PORT, key, str(port.hostPort)), self._result(replies)
         template = Template(self.view, pod)
         for address in (one for _path, each in containers(pod.spec) for one in addresses(template, each)):
@@ -99,6 +98,8 @@ class Table:
                 yield Row(CALL, key, address.shown), Result(way.arrived)
 
     def _service(self, obj: Any) -> Iterator[tuple[Row, Result]]:
+        for number, replies in services.manual_replies(self.view, obj).items():
+            yield Row(SERVICE, key_of(obj), str(number)), self._result(replies)
         ready = [pod for pod in self._graph.pods(obj) if is_ready(pod) and pod.spec.nodeName in self._cluster.kubelets]
         for port in obj.spec.ports or () if obj.spec.selector and obj.spec.type != "ExternalName" else ():
             if port.protocol != "TCP":

@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 
 from k8slab.diagnosis.fields import matches
 from k8slab.diagnosis.graph import Key
+from k8slab.diagnosis.rules.client_settings import is_literal, values
 from k8slab.diagnosis.rules.configuration import Value, mounted_files, variables
 from k8slab.diagnosis.rules.template import Template
 from k8slab.network.request_trace import PORTS
@@ -19,8 +20,15 @@ _PAIR = re.compile(rf"(?<![\w./:@$-]){_HOST}:(?P<port>\d{{2,5}})(?![\w.:])")
 _COMMANDS = (
     re.compile(rf"\bnc{_OPTIONS} +{_HOST} +(?P<port>\d+)"),
     re.compile(rf"\b(?:nslookup|getent hosts|wget|curl){_OPTIONS} +{_HOST}(?![\w:.$-])"),
-    re.compile(rf"\b(?:psql|pg_isready|mysql\w*|redis-cli|mongosh)\b[^;|&]{{0,80}}? (?:-h ?|--host[= ]){_HOST}"),
+    re.compile(
+        rf"\b(?:psql|pg_isready|redis-cli|(?P<mysql>mysql)\w*|mongosh)\b"
+        rf"(?=(?:[^;|&]{{0,80}}? (?:(?(mysql)-P|-p) ?|--port[= ])(?P<port>\d+))?)"
+        rf"[^;|&]{{0,80}}? (?:-h ?|--host[= ]){_HOST}"
+    ),
 )
+#: The variables whose values only look like a host and a port, such as `postgres:16` or `app:1000`.
+_NO_ADDRESS = re.compile(r"(?:IMAGE|VERSION|TAG|USER|OWNER|PASSWORD|AUTH)$")
+_LOCATION = re.compile(r"\blocation\s+(?:=\s*|\^~\s*)?(/[\w./-]+)\s*\{[^{}]*proxy_pass")
 _HOST_VARIABLE = re.compile(r"(.*?)(?:HOST|HOSTNAME|SERVER|ADDR|ADDRESS)")
 
 
@@ -52,17 +60,47 @@ def addresses(template: Template, container: Any) -> list[Address]:
         for place, text in matches(container, f"{name}[]", path)
     ]
     found: dict[tuple[str, int], Address] = {}
+
+    def add(host: str, port: int, value: Value, port_value: Value) -> None:
+        if (service := _service(template, host)) and port < 65536:
+            found.setdefault((host, port), Address(host, port, service, value, port_value))
+
     for value in (*env.values(), *words, *mounted_files(template, container)):
         for host, port, port_value in _in_value(value, env):
-            if (service := _service(template, host)) and port < 65536:
-                found.setdefault((host, port), Address(host, port, service, value, port_value))
-    line = " ".join(one.text for one in words)
-    for match in (match for pattern in _COMMANDS for match in pattern.finditer(line[:20_000])):
-        host, port = match["host"], int(match.groupdict().get("port") or 0)
-        value = next(one for one in words if host in one.text)
-        if (service := _service(template, host)) and port < 65536:
-            found.setdefault((host, port), Address(host, port, service, value, value))
+            add(host, port, value, port_value)
+    # An address can be put together from variables. Each part is attributed to the value that contains it.
+    for parts, text in _expanded_texts(template, container, env, words):
+        for match in (match for pattern in (_URL, *_COMMANDS) for match in pattern.finditer(text[:20_000])):
+            host, port = match["host"], _port(match)
+            source = next((one for one in parts if host in one.text), None)
+            if source and (port or all(host != known for known, _number in found)):
+                found.pop((host, 0), None)
+                add(host, port, source, next((one for one in parts if port and str(port) in one.text), source))
     return list(found.values())[:20]
+
+
+def _expanded_texts(
+    template: Template, container: Any, env: dict[str, Value], words: list[Value]
+) -> Iterator[tuple[list[Value], str]]:
+    """Yield the command line and the variables that refer to others: their parts, and the text that a program gets."""
+    found = values(template, container)
+    texts = {one.name: one.text for one in found if one.name}
+    line = " ".join(one.text for one in found if not one.name)
+    if words and not is_literal(words[0], container):
+        line = re.sub(r"(?m)^\s*#.*|\"", "", re.sub(r"\$\{?(\w+)\}?", lambda one: texts.get(one[1], one[0]), line))
+    for parts, text in ((words, line), *(([one], texts[name]) for name, one in env.items() if texts[name] != one.text)):
+        used = [env[name] for one in parts for name in re.findall(r"\$[({]?(\w+)", one.text) if name in env]
+        yield [*sorted(used, key=lambda one: len(one.text)), *parts], text
+
+
+def _port(match: re.Match[str]) -> int:
+    groups = match.groupdict()
+    return int(groups.get("port") or PORTS.get(groups.get("scheme", ""), 0))
+
+
+def proxied_paths(template: Template, container: Any) -> list[str]:
+    """Return the paths other than ``/`` that a mounted nginx configuration passes on to another server."""
+    return [path for one in mounted_files(template, container) for path in _LOCATION.findall(one.text[:20_000])][:10]
 
 
 def _in_value(value: Value, env: dict[str, Value]) -> Iterator[tuple[str, int, Value]]:
@@ -70,9 +108,9 @@ def _in_value(value: Value, env: dict[str, Value]) -> Iterator[tuple[str, int, V
     if (named := _HOST_VARIABLE.fullmatch(value.name)) and re.fullmatch(_HOST, text):
         port = env.get(f"{named[1]}PORT")
         yield (text, int(port.text), port) if port and port.text.isdecimal() else (text, 0, value)
-    for match in (*_URL.finditer(text), *_PAIR.finditer(text)):
+    for match in (*_URL.finditer(text), *(() if _NO_ADDRESS.search(value.name) else _PAIR.finditer(text))):
         if not re.search(rf"upstream\s+{re.escape(match['host'])}\s*{{", text):
-            yield match["host"], int(match["port"] or PORTS.get(match.groupdict().get("scheme"), 0)), value
+            yield match["host"], _port(match), value
 
 
 def _service(template: Template, host: str) -> Key | None:

@@ -114,6 +114,23 @@ def oddity(text: str, value: Value, container: Any) -> str:
     return ""
 
 
+def involved(template: Template, container: Any, lines: list[str]) -> list[tuple[Value, str]]:
+    """Return the settings whose values or hosts are in some log lines, each with a remark on what is odd about it."""
+    errors, found = " ".join(map(template.view.unmasked, lines)), []
+    for value in values(template, container):
+        hosts = re.findall(r"://(?:[^/@\s]*@)?([^/:\s\"';]+)", value.text[:20_000])
+        odd, text = oddity(value.text, value, container), value.text.strip()
+        texts = [*hosts, text] if (odd and text) or (value.name and len(text) > 2) else hosts
+        if any(re.search(rf"(?<![\w-]){re.escape(one)}(?![\w-])", errors) for one in texts):
+            found.append((value, odd))
+    return sorted(found, key=lambda pair: not pair[1])[:3]
+
+
+def remarks(settings: list[tuple[Value, str]]) -> list[str]:
+    """Return a sentence for each result of `involved`."""
+    return [odd or _("The error quotes a value from {setting}.").format(setting=origin(one)) for one, odd in settings]
+
+
 def _settings(template: Template, container: Any) -> Iterator[Setting]:
     """Yield a container's settings. One that ``$(NAME)`` has inserted is attributed to that variable."""
     found = values(template, container)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any
 
@@ -21,8 +22,8 @@ from k8slab.diagnosis.near_misses import (
     names,
 )
 from k8slab.diagnosis.observer import Observer
-from k8slab.diagnosis.rules import client_settings, dns, network_policies, rbac, storage
-from k8slab.diagnosis.rules.addresses import Address, addresses
+from k8slab.diagnosis.rules import client_settings, dns, failed_requests, network_policies, rbac, storage
+from k8slab.diagnosis.rules.addresses import Address, addresses, proxied_paths
 from k8slab.diagnosis.rules.client_settings import REFUSAL
 from k8slab.diagnosis.rules.configuration import LESSON, outdated_values, rewrite
 from k8slab.diagnosis.rules.template import Template, declared_ports, is_ready
@@ -37,10 +38,17 @@ _ERROR = re.compile(rf"\berror\b|fatal|emerg|fail|{_UNREACHED}|{_SERVER_ERROR.pa
 
 
 def errors_of(view: Observer, pod: Any) -> list[str]:
-    """Return the failed connections and logins that a running Pod has logged last, and its own server errors."""
-    lines = (view.unmasked(line) for one in pod.spec.containers for line in view.log(pod, one.name)[-3:])
-    failed = [one for one in lines if REFUSAL.search(one) or (_ERROR.search(one) and _NO_CONNECTION.search(one))]
-    return failed + view.server_errors(pod)
+    """Return the failed requests and logins that a running Pod has logged last, and its own server errors."""
+    found = []
+    for container in pod.spec.containers:
+        lines = view.log(pod, container.name)[-3:]
+        found += failed_requests.logged(view, pod, lines)
+        found += [
+            one
+            for one in map(view.unmasked, lines)
+            if REFUSAL.search(one) or (_ERROR.search(one) and _NO_CONNECTION.search(one))
+        ]
+    return found + view.server_errors(pod)
 
 
 def outgoing(template: Template, pod: Any, stuck: Any = None, log: list[str] | None = None) -> list[Finding]:
@@ -49,40 +57,64 @@ def outgoing(template: Template, pod: Any, stuck: Any = None, log: list[str] | N
     Configuration can be unused, so an address that the Pod was not seen to call gives only a note. ``stuck`` is the
     container to examine, if it has crashed or does not get ready.
     """
-    view, found, name = template.view, list[Finding](), template.owner.metadata.name
+    found: list[Finding] = []
     for container in [stuck] if stuck else pod.spec.containers:
         known = addresses(template, container)
-        if not known and not template.is_asked and not _uses_api(pod, container):
+        has_command = (container.command or container.args) and template.namespace != "kube-system"
+        if not (known or has_command or template.is_asked or _uses_api(pod, container)):
             continue
-        lines = view.log(pod, container.name) if log is None else log
-        found += rbac.refused(template, pod, container, lines[-6:])
-        logged = [
-            line for line in lines[-8:] if _ERROR.search(view.unmasked(line)) or REFUSAL.search(view.unmasked(line))
-        ]
-        answers = view.server_errors(pod) if known and not stuck else []
-        errors = [*map(view.unmasked, logged), *answers]
-        evidence = logs(pod, container.name, *(line[-50:] for line in logged[-2:]))
-        for address in known:
-            causes = _connection(template, pod, address, evidence) or _use(
-                template, pod, container, address, errors, evidence
-            )
-            if causes and _is_called(view, pod, address, errors, bool(stuck)):
-                symptom = _("the requests of `{name}` to `{address}` fail").format(name=name, address=address.shown)
-                causes = because(symptom, causes)
-                if answers and not logged:
-                    symptom = _("`{name}` answers with the status {status}")
-                    causes = because(symptom.format(name=name, status=answers[0].split()[1]), causes)
-                    causes = [
-                        replace(one, evidence=tuple(each for each in one.evidence if each != evidence))
-                        for one in causes
-                    ]
-                found += [replace(one, client=one.client or key_of(template.owner)) for one in causes]
-            elif causes and template.namespace != "kube-system":
-                symptom = _(
-                    "`{name}` is configured with `{address}`, which it was not seen to call, and which does not work"
-                )
-                found += [one.note() for one in because(symptom.format(name=name, address=address.shown), causes)]
+        lines = template.view.log(pod, container.name) if log is None else log
+        own = rbac.refused(template, pod, container, lines[-6:])
+        own += _calls(template, pod, container, known, lines, bool(stuck)) if known else []
+        if log is None and not problems(own):
+            own += failed_requests.unexplained(template, pod, container, lines)
+        found += own
     return found if stuck is None else problems(found)
+
+
+def _calls(
+    template: Template, pod: Any, container: Any, known: list[Address], lines: list[str], is_stuck: bool
+) -> Iterator[Finding]:
+    view, name = template.view, template.owner.metadata.name
+    logged = [line for line in lines[-8:] if _ERROR.search(view.unmasked(line)) or REFUSAL.search(view.unmasked(line))]
+    answers = [] if is_stuck else view.server_errors(pod, proxied_paths(template, container))
+    errors = [*map(view.unmasked, logged), *answers]
+    evidence = logs(pod, container.name, *(line[-50:] for line in logged[-2:]))
+    for address in (_with_port(one, errors) for one in known):
+        names = {"name": name, "address": address.shown}
+        if address.host in LOOPBACK:
+            causes = _localhost(template, pod, address, errors, evidence)
+        else:
+            causes = _connection(template, pod, address, evidence)
+        if not causes and (causes := _use(template, pod, container, address, errors, evidence)):
+            is_quiet = not is_stuck and not answers and view.is_repeating(pod, container.name, logged[-1]) is False
+            if is_quiet and not problems(view.examine(view.graph.objects[address.service])):
+                symptom = _("earlier requests of `{name}` to `{address}` failed").format(**names)
+                detail = _("It no longer logs this error, so it has either recovered or given up.")
+                yield from (replace(one, details=(detail,)).note() for one in because(symptom, causes))
+                continue
+        if causes and _is_called(view, pod, address, errors, is_stuck):
+            causes = because(_("the requests of `{name}` to `{address}` fail").format(**names), causes)
+            if answers and not logged:
+                symptom = _("`{name}` answers with the status {status}").format(name=name, status=answers[0].split()[1])
+                causes = [
+                    replace(one, evidence=tuple(each for each in one.evidence if each != evidence))
+                    for one in because(symptom, causes)
+                ]
+            yield from (replace(one, client=one.client or key_of(template.owner)) for one in causes)
+        elif template.namespace != "kube-system":
+            symptom = _(
+                "`{name}` is configured with `{address}`, which it was not seen to call, and which does not work"
+            )
+            yield from (one.note() for one in because(symptom.format(**names), causes))
+
+
+def _with_port(address: Address, errors: list[str]) -> Address:
+    """Complete an address with the port that an error names, which is usually the client's default."""
+    found = re.search(
+        rf"(?<![\w.-]){re.escape(address.host)}(?::|[^,\n]{{0,25}},? port )(\d{{2,5}})\b", "\n".join(errors)
+    )
+    return address._replace(port=int(found[1])) if found and not address.port and int(found[1]) < 65536 else address
 
 
 def _uses_api(pod: Any, container: Any) -> bool:
@@ -105,8 +137,6 @@ def _is_called(view: Observer, pod: Any, address: Address, errors: list[str], is
 
 def _connection(template: Template, pod: Any, address: Address, evidence: Evidence) -> list[Finding]:
     view, service = template.view, template.view.graph.objects.get(address.service)
-    if address.host in LOOPBACK:
-        return _localhost(template, pod, address, evidence)
     ports = [one.port for one in field(service, "spec.ports", ())]
     port = address.port or next(iter(ports), 80)
     way = view.packet(pod, address.host, port)
@@ -132,7 +162,9 @@ def _connection(template: Template, pod: Any, address: Address, evidence: Eviden
             if str(port) in value.text
             else _renamed(address, f"{address.host}:{right}")
         )
-        use = fix(_("Connect to the port {port}.").format(port=right), rewrite(template, value, text))
+        # A variable for only the host cannot take a port.
+        commands = [] if value.text == address.host else rewrite(template, value, text)
+        use = fix(_("Connect to the port {port}.").format(port=right), commands)
         use = choice(f"{address.host}:{right}", is_evident, use)
         return [
             problem(
@@ -177,18 +209,24 @@ def _correction(
     ]
 
 
-def _localhost(template: Template, pod: Any, address: Address, evidence: Evidence) -> list[Finding]:
+def _localhost(template: Template, pod: Any, address: Address, errors: list[str], evidence: Evidence) -> list[Finding]:
     services = [
         one
         for one in template.view.graph.all("Service", template.namespace)
         if address.port in (port.port for port in one.spec.ports or ())
     ]
     own = [*(template.view.listeners(pod) or ()), *(one.containerPort for one in declared_ports(pod.spec))]
-    if address.port in own or not services or not evidence.words:
+    is_named = is_ready(pod) and any(
+        re.search(rf"[: ]{address.port}\b", one) for one in errors if _NO_CONNECTION.search(one)
+    )
+    if not address.port or address.port in own or not (is_named or (services and evidence.words)):
         return []
     cause = _("`{host}` is the Pod itself, in which nothing listens on the port {port}").format(
         host=address.host, port=address.port
     )
+    if not services:
+        detail = own and _("The application's ports are {ports}.").format(ports=listed(own))
+        return [problem(address.port_value.source, address.port_value.path, cause, "pods", detail, evidence)]
     return _correction(template, address, cause, services[0].metadata.name, len(services) == 1, evidence)
 
 

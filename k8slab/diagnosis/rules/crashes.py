@@ -16,7 +16,7 @@ from k8slab.diagnosis.commands import choice, describe, fix, guess, logs
 from k8slab.diagnosis.fields import field
 from k8slab.diagnosis.findings import Evidence, Finding, Fix, problem
 from k8slab.diagnosis.near_misses import closest, is_misspelling
-from k8slab.diagnosis.rules import client_settings, configuration, connections, images, probes, rbac
+from k8slab.diagnosis.rules import client_settings, configuration, connections, failed_requests, images, probes, rbac
 from k8slab.diagnosis.rules.template import Template
 from k8slab.i18n import _
 
@@ -331,19 +331,6 @@ def _service_link(crash: Crash) -> list[Finding]:
     return []
 
 
-def _involved(crash: Crash) -> list[tuple[configuration.Value, str]]:
-    """Return the variables and arguments that the last errors quote, each with a remark on what is odd about it."""
-    view, container = crash.template.view, crash.container
-    errors = " ".join(view.unmasked(line) for line in crash.log[-4:])
-    quoted = (
-        one
-        for one in client_settings.values(crash.template, container)
-        if len(text := one.text.strip()) > 2 and re.search(rf"(?<![\w-]){re.escape(text)}(?![\w-])", errors)
-    )
-    found = ((one, client_settings.oddity(one.text, one, container)) for one in quoted)
-    return sorted(((one, odd) for one, odd in found if one.name or odd), key=lambda pair: not pair[1])[:3]
-
-
 def _any_error(crash: Crash) -> list[Finding]:
     """Return a fallback finding with a crashed container's exit code and last error line.
 
@@ -364,9 +351,13 @@ def _any_error(crash: Crash) -> list[Finding]:
     earlier = template.earlier(f"{crash.path}.image")
     back = images.set_image(template, crash.container.name, earlier) if earlier else None
     evidence = (describe(crash.pod, "Exit Code", "Warning"), crash.evidence(line))
-    cause, involved = cause.format(code=code, line=line), _involved(crash)
-    text = _("The error contains the value of {setting}.")
-    remarks = [odd or text.format(setting=client_settings.origin(one)) for one, odd in involved]
+    cause, involved = (
+        cause.format(code=code, line=line),
+        client_settings.involved(template, crash.container, crash.log[-4:]),
+    )
+    remarks = client_settings.remarks(involved)
+    if not involved and failed_requests.logged(template.view, crash.pod, crash.log):
+        remarks = failed_requests.configured_urls(template, crash.container)[1]
     if involved and (involved[0][1] or not changed):
         return [problem(involved[0][0].source, involved[0][0].path, cause, "debugging", *remarks, *evidence)]
     return crash.problem(path, cause, "debugging", detail, *remarks, advice, *evidence, back)

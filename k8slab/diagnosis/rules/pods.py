@@ -14,7 +14,17 @@ from k8slab.diagnosis.fields import field, matches
 from k8slab.diagnosis.findings import Finding, because, problem, problems, waiting
 from k8slab.diagnosis.graph import key_of
 from k8slab.diagnosis.observer import PATIENCE, Observer
-from k8slab.diagnosis.rules import configuration, connections, crashes, dns, images, probes, rbac, scheduling
+from k8slab.diagnosis.rules import (
+    configuration,
+    connections,
+    crashes,
+    dns,
+    failed_requests,
+    images,
+    probes,
+    rbac,
+    scheduling,
+)
 from k8slab.diagnosis.rules.control_plane import outages
 from k8slab.diagnosis.rules.template import Template, containers, is_ready
 from k8slab.i18n import _
@@ -55,16 +65,20 @@ def pod(view: Observer, obj: Any) -> list[Finding]:
 
 def _running(template: Template, obj: Any) -> list[Finding]:
     """Examine a ready Pod. If the user asked about it, also check what it needs to reach Services and the API."""
-    found = connections.outgoing(template, obj)
+    view, found = template.view, connections.outgoing(template, obj)
+    is_system = template.namespace == "kube-system"
+    if not is_system and not problems(found):
+        found += failed_requests.host_ports(template, obj)
     if found or not template.is_asked:
         return found
-    account = template.view.graph.get("ServiceAccount", template.namespace, obj.spec.serviceAccountName or "")
+    account = view.graph.get("ServiceAccount", template.namespace, obj.spec.serviceAccountName or "")
+    # A server that has no address to call may need no DNS.
+    is_server = bool(view.listeners(obj) and (obj.spec.hostNetwork or view.services_of(obj)))
+    lookups = [] if is_system else dns.client_policy(template) or dns.lookup(view, obj)
     return (
         configuration.outdated_values(template, obj)
-        or (
-            [] if template.namespace == "kube-system" else dns.client_policy(template) or dns.lookup(template.view, obj)
-        )
-        or (problems(rbac.service_account(template.view, account)) if account else [])
+        or [one.note(unless=not is_server or one.namespace != template.namespace) for one in lookups]
+        or (problems(rbac.service_account(view, account)) if account else [])
     )
 
 

@@ -9,6 +9,7 @@ from contextlib import suppress
 from itertools import product
 from typing import Any
 
+from k8slab.diagnosis.behaviour import requests
 from k8slab.diagnosis.commands import choice, describe, fix, guess, kubectl, listing, logs, merge, patch, shown
 from k8slab.diagnosis.fields import field, matches
 from k8slab.diagnosis.findings import EXPECTED, Finding, because, problem, problems, waiting
@@ -30,6 +31,8 @@ from k8slab.diagnosis.rules.template import Template, declared_ports, has_ended,
 from k8slab.i18n import _
 
 _LESSON = "services"
+#: The labels that tell the releases of one application apart.
+_RELEASE_LABEL = re.compile(r"(?:^|/)(?:track|version|canary|variant|slot|colou?r)$")
 
 
 def service(view: Observer, obj: Any) -> list[Finding]:
@@ -52,7 +55,7 @@ def service(view: Observer, obj: Any) -> list[Finding]:
     if view.is_asked(obj) and obj.spec.ports and not problems(found):
         found += network_policies.from_namespace(view, obj, servers[0], dns.lookup)
     if obj.spec.ports and not problems(found):
-        found += _responses(view, obj, servers)
+        found += _responses(view, obj, servers, ready[: requests.MAX_ENDPOINTS])
     return found + _exposure(view, obj)
 
 
@@ -72,6 +75,13 @@ def _without_selector(view: Observer, obj: Any) -> list[Finding]:
             cause = _("no port of the EndpointSlice `{name}` has the name of a port of its Service")
             rename = fix(_("Give the ports the same name."), patch(one, {"ports[0].name": min(wanted)}))
             return [problem(one, "ports", cause.format(name=one.metadata.name), _LESSON, describe(obj, "Port"), rename)]
+    for number, replies in manual_replies(view, obj).items():
+        if not all(one.works for one in replies):
+            cause = _(
+                "requests to the port {port} of the Service `{name}` fail, whose endpoints no selector keeps up to date"
+            )
+            advice = fix(_("Correct the addresses and ports in its EndpointSlice, or give it a selector."))
+            return [problem(obj, "", cause.format(port=number, name=name), _LESSON, describe(obj, "Endpoints"), advice)]
     if target or _slices(view, obj) or not view.graph.knows("EndpointSlice") or name == "kubernetes":
         return []
     cause = _("the Service `{name}` has no endpoints, because it has no selector and no EndpointSlice").format(
@@ -87,6 +97,19 @@ def _without_selector(view: Observer, obj: Any) -> list[Finding]:
             unless=bool(selector) or view.target is not None
         )
     ]
+
+
+def manual_replies(view: Observer, obj: Any) -> dict[int, list[requests.Reply]]:
+    """Request each port of a Service without a selector, if all its endpoints are in the Pod network."""
+    if obj.spec.selector or not view.is_live or obj.spec.clusterIP in (None, "", "None") or view.is_new(obj, 10):
+        return {}
+    network, slices = view.cluster.cni, (one for one in _slices(view, obj) if one.addressType == "IPv4")
+    addresses = [address for one in slices for _path, address in matches(one, "endpoints[].addresses[]")]
+    node = next((name for name in network.stacks if view.machine(name)), "")
+    if not node or not addresses or not all(network.within(one, (network.pods,)) for one in addresses):
+        return {}
+    ports = (one.port for one in obj.spec.ports or () if one.protocol == "TCP")
+    return {one: found for one in ports if (found := requests.ask_address(view.cluster, node, obj.spec.clusterIP, one))}
 
 
 def _slices(view: Observer, obj: Any) -> list[Any]:
@@ -355,11 +378,12 @@ def _exposure(view: Observer, obj: Any) -> list[Finding]:
     return []
 
 
-def _responses(view: Observer, obj: Any, servers: list[Any]) -> list[Finding]:
+def _responses(view: Observer, obj: Any, servers: list[Any], replicas: list[Any]) -> list[Finding]:
     """Diagnose a Service's wrong responses: a server error, an empty site, or pages of another application."""
     # An Ingress controller passes on the errors of its routes, which have rules of their own.
     is_tested = view.is_live and obj not in view.proxies
-    for pod, port in product(servers if is_tested else (), obj.spec.ports):
+    asked = {pod.metadata.uid: pod for pod in (*servers, *replicas)}
+    for pod, port in product(asked.values() if is_tested else (), obj.spec.ports):
         number = target_port(port, pod) if port.protocol == "TCP" else None
         if number and (found := _status(Template(view, pod), view.status(pod, number))):
             return because(_("requests to the Service `{name}` fail").format(name=obj.metadata.name), [found])
@@ -372,7 +396,8 @@ def _responses(view: Observer, obj: Any, servers: list[Any]) -> list[Finding]:
     found = problem(
         obj, "spec.selector", cause.format(name=obj.metadata.name, images=listed(images)), _LESSON, evidence, narrow
     )
-    return [found.note(unless=view.is_asked(obj))]
+    is_release = any(_RELEASE_LABEL.search(key) for pod in servers for key in pod.metadata.labels)
+    return [found.note(unless=view.is_asked(obj) and not is_release, is_failure=False)]
 
 
 def _status(template: Template, status: int) -> Finding | None:

@@ -1,0 +1,98 @@
+"""Rules for requests that are seen to fail, although no other rule finds a cause."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+from typing import Any
+
+from k8slab.diagnosis.behaviour import requests
+from k8slab.diagnosis.commands import choice, describe, guess, logs
+from k8slab.diagnosis.fields import matches
+from k8slab.diagnosis.findings import Finding, problem
+from k8slab.diagnosis.graph import key_of
+from k8slab.diagnosis.near_misses import listed
+from k8slab.diagnosis.observer import Observer
+from k8slab.diagnosis.rules import client_settings
+from k8slab.diagnosis.rules.configuration import Value
+from k8slab.diagnosis.rules.template import Template
+from k8slab.diagnosis.secret_masking import MASK
+from k8slab.i18n import _
+
+#: The lines with which command-line clients report a failed request.
+_TOOL_ERROR = re.compile(r"^(?:wget: (?!note)|curl: \(\d+\)|nc: |psql: error|Could not connect to |ERROR \d{4} \()")
+#: These count only in a Pod that listens on no port, because a server also logs the mistakes of its clients.
+_CLIENT_ERROR = re.compile(
+    r"connection (?:refused|timed out)|name or service not known|no such host|urlopen error|HTTP Error [45]\d\d"
+    r"|ECONNREFUSED|ENOTFOUND|^ERROR:  |^(?:\(error\) )?(?-i:ERR|READONLY|NOPERM|OOM|NOAUTH|WRONGPASS) |^AUTH failed",
+    re.IGNORECASE,
+)
+
+
+def logged(view: Observer, pod: Any, lines: list[str]) -> list[str]:
+    """Return the last lines of a log that report a failed request."""
+    texts = ((line, view.unmasked(line)) for line in lines[-4:])
+    return [
+        line
+        for line, text in texts
+        if _TOOL_ERROR.search(text) or (_CLIENT_ERROR.search(text) and not view.listeners(pod))
+    ]
+
+
+def configured_urls(template: Template, container: Any) -> tuple[list[Value], list[str]]:
+    """Return the variables and arguments that contain a URL, and a sentence for each."""
+    found, sentences = [], []
+    for value in client_settings.values(template, container):
+        if url := re.search(r"\b([a-z]+://)(?:\S*@)?([^\s\"';?]+)", value.text[:20_000]):
+            shown = MASK if value.source.kind == "Secret" else template.view.mask.log(url[1] + url[2])
+            found.append(value)
+            sentences.append(
+                _("{setting} contains the URL `{url}`.").format(setting=client_settings.origin(value), url=shown)
+            )
+    return found, sentences[:3]
+
+
+def unexplained(template: Template, pod: Any, container: Any, lines: list[str]) -> list[Finding]:
+    """Report a running client that keeps logging a failed request. A single failure at the end of its log is a note."""
+    view = template.view
+    if not (failed := logged(view, pod, lines)):
+        return []
+    repeats = [view.is_repeating(pod, container.name, line) for line in failed]
+    if not any(repeats) and (False in repeats or failed[-1] != lines[-1]):
+        return []
+    involved = client_settings.involved(template, container, failed)
+    settings, details = [one for one, _odd in involved], client_settings.remarks(involved)
+    if not involved:
+        settings, details = configured_urls(template, container)
+    source, path = template.owner, f"{template.prefix}.{template.at(container.name)}"
+    if involved or len(settings) == 1:
+        source, path = settings[0].source, settings[0].path
+    cause = _("`{name}` logs a failed request: {line}").format(name=template.owner.metadata.name, line=failed[-1])
+    evidence = logs(pod, container.name, failed[-1][-50:])
+    found = problem(source, path, cause, "debugging", *(details or [_("No rule explains this error.")]), evidence)
+    return [replace(found, client=key_of(template.owner)).note(unless=any(repeats))]
+
+
+def host_ports(template: Template, pod: Any) -> list[Finding]:
+    """Report a host port that does not answer. With `hostNetwork`, a declared port may simply be unused."""
+    view = template.view
+    for path, port in matches(pod.spec, "containers[].ports[]") if view.is_live and not view.is_new(pod) else ():
+        if all(one.works for one in requests.ask_host_port(view.cluster, pod, port)):
+            continue
+        ports, place = [*(view.listeners(pod) or ())], f"{path}.containerPort"
+        cause = _("requests to the `hostPort` {port} fail; it leads to the `containerPort` {target}")
+        cause = cause.format(port=port.hostPort, target=port.containerPort)
+        detail = ports and _("The application's ports are {ports}.").format(ports=listed(ports))
+        text = _("Set `{field}` to `{value}`.")
+        uses = (
+            choice(
+                str(one),
+                len(ports) == 1,
+                guess(text.format(field="containerPort", value=one), template.change({place: one})),
+            )
+            for one in ports
+            if port.containerPort not in ports
+        )
+        found = template.problem(place, cause, "services", detail, describe(pod, "Port"), *uses)
+        return [found.note(unless=not pod.spec.hostNetwork)]
+    return []
