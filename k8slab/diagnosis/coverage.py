@@ -36,6 +36,10 @@ def coverage(table: Table, namespace: str | None) -> tuple[str, ...]:
                 images=listed(images)
             )
         )
+    text = _("Not tested: other paths of `{name}`, which answers `/` with the status {status}.")
+    refusing = {row.key: result.status for row, result in rows if result.status in (401, 403, 404)}
+    proxies = {key_of(one) for one in view.proxies}
+    found += [text.format(name=key, status=status) for key, status in refusing.items() if key not in proxies][:3]
     tested = {row.key for row, _result in rows}
     if others := [
         key for key in keys if key.kind in ("Service", "Ingress", "HTTPRoute", "GRPCRoute") and key not in tested

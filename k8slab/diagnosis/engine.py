@@ -54,7 +54,7 @@ def _behind(
     found = [
         one
         for one in found
-        if {*one.affected} & {*first.affected} and all(one.identity != each.identity for each in known)
+        if {*one.affected} & {*first.affected} and not any(each.is_same_cause(one) for each in known)
     ]
     detail = _("This shows only after the fix for {object}.").format(object=first.object)
     return [_with_evidence(view, replace(one, details=(*one.details, detail))) for one in found[:MAX_TRIED]]

@@ -130,6 +130,10 @@ class Finding:
         """The object, field and level, which are the same for the same finding at another time."""
         return self.key, self.field, self.level
 
+    def is_same_cause(self, other: Finding) -> bool:
+        """Check whether a finding of another time has this cause. One URL can have a wrong host and a wrong path."""
+        return self.identity == other.identity and (self.client is None or self.lesson == other.lesson)
+
     @property
     def object(self) -> str:
         """The object that must be changed to fix the problem, as ``Kind/name``."""

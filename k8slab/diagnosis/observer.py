@@ -268,14 +268,14 @@ class Observer:
         failed = (one for one in answers if one.status >= 500)
         return [text for one in failed for text in (f"HTTP/1.1 {one.status}", one.body[:2000], *one.log)]
 
-    def calls(self, pod: Any, host: str) -> bool:
-        """Return whether a Pod is seen to look up a host, as a capture of DNS queries on a fork would show."""
-        return (pod.metadata.uid, host.lower()) in self._lookups
+    def hosts_called(self, pod: Any) -> list[str]:
+        """Return the hosts that a Pod is seen to look up, as a capture of DNS queries on a fork would show."""
+        return sorted(self._lookups.get(pod.metadata.uid, ()))
 
     @cached_property
-    def _lookups(self) -> set[tuple[str, str]]:
+    def _lookups(self) -> dict[str, set[str]]:
         """The Pods' UIDs with the hosts that they look up within `RECENT` seconds, or for a request to their ports."""
-        found = set[tuple[str, str]]()
+        found = defaultdict[str, set[str]](set)
         if not self.is_live or self._scratch is None:
             return found
         fork = self._scratch.fork()
@@ -283,7 +283,7 @@ class Observer:
         look_up = fork.cluster.cni.names.look_up
 
         def recorded(source: Any, files: Any, host: str, *rest: Any) -> Any:
-            found.add((source.pod.metadata.uid if source.pod else "", host.lower()))
+            found[source.pod.metadata.uid if source.pod else ""].add(host.lower())
             return look_up(source, files, host, *rest)
 
         fork.cluster.cni.names.look_up = recorded

@@ -129,7 +129,7 @@ class Trials:
     def _outcome(self, finding: Finding, after: Table) -> Outcome:
         found = self._remaining(finding, after.view)
         if any(one.level != EXPECTED for one in found):
-            has_helped = problems(found) and all(one.identity != finding.identity for one in found)
+            has_helped = problems(found) and not any(map(finding.is_same_cause, found))
             return Outcome.HELPED if has_helped else Outcome.UNCHANGED
         return Outcome.CURED if self._rows_are_good(finding, after) else Outcome.UNCHANGED
 

@@ -40,10 +40,11 @@ class Row(NamedTuple):
 
 
 class Result(NamedTuple):
-    """Whether a test passed, and the workloads that answered."""
+    """Whether a test passed, the workloads that answered, and the highest HTTP status."""
 
     works: bool
     servers: frozenset[Key] = frozenset()
+    status: int = 0
 
 
 class Table:
@@ -114,7 +115,11 @@ class Table:
 
     def _result(self, replies: list[requests.Reply]) -> Result:
         servers = frozenset(key_of(self._graph.workload(one.pod)) for one in replies if one.pod is not None)
-        return Result(bool(replies) and all(one.works for one in replies), servers)
+        return Result(
+            bool(replies) and all(one.works for one in replies),
+            servers,
+            max((one.answer.status for one in replies), default=0),
+        )
 
     def connections(self, affected: Collection[Key]) -> dict[tuple[Key, Key, str], bool]:
         """Return whether NetworkPolicies allow each (client, server, port) that has one of some workloads at an end."""

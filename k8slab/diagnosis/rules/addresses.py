@@ -15,7 +15,7 @@ from k8slab.network.request_trace import PORTS
 
 _HOST = r"(?P<host>[a-zA-Z][\w.-]*\w|127\.0\.0\.1)"
 _OPTIONS = r"(?: +-\S+(?: +\d+| +-(?= ))?)*"
-_URL = re.compile(rf"\b(?P<scheme>[a-z]+)://(?:[^/@\s]*@)?{_HOST}(?::(?P<port>\d+))?(?![\w$({{-])")
+_URL = re.compile(rf"\b(?P<scheme>[a-z]+)://(?:[^/\s]*@)?{_HOST}(?::(?P<port>\d+))?(?![\w$({{-])")
 _PAIR = re.compile(rf"(?<![\w./:@$-]){_HOST}:(?P<port>\d{{2,5}})(?![\w.:])")
 _COMMANDS = (
     re.compile(rf"\bnc{_OPTIONS} +{_HOST} +(?P<port>\d+)"),
@@ -82,15 +82,20 @@ def addresses(template: Template, container: Any) -> list[Address]:
 def _expanded_texts(
     template: Template, container: Any, env: dict[str, Value], words: list[Value]
 ) -> Iterator[tuple[list[Value], str]]:
-    """Yield the command line and the variables that refer to others: their parts, and the text that a program gets."""
+    """Yield the parts and the expanded text of the command line, of each composed variable and of each script."""
     found = values(template, container)
     texts = {one.name: one.text for one in found if one.name}
     line = " ".join(one.text for one in found if not one.name)
     if words and not is_literal(words[0], container):
-        line = re.sub(r"(?m)^\s*#.*|\"", "", re.sub(r"\$\{?(\w+)\}?", lambda one: texts.get(one[1], one[0]), line))
+        # A script can give a variable another value.
+        kept = {name: text for name, text in texts.items() if not re.search(rf"\b{re.escape(name)}(?:=| in )", line)}
+        line = re.sub(r"(?m)^\s*#.*|\"", "", re.sub(r"\$\{?(\w+)\}?", lambda one: kept.get(one[1], one[0]), line))
     for parts, text in ((words, line), *(([one], texts[name]) for name, one in env.items() if texts[name] != one.text)):
         used = [env[name] for one in parts for name in re.findall(r"\$[({]?(\w+)", one.text) if name in env]
         yield [*sorted(used, key=lambda one: len(one.text)), *parts], text
+    for script in mounted_files(template, container):
+        if script.name.endswith(".sh"):
+            yield [script], re.sub(r"(?m)^\s*#.*", "", script.text[:20_000])
 
 
 def _port(match: re.Match[str]) -> int:

@@ -176,7 +176,7 @@ def refused(client: Template, container: Any, server: Template, errors: list[str
     # A server that gets its password as an argument ignores the variables.
     given = [one for one in theirs if one.role == PASSWORD and one.is_option]
     theirs = [one for one in theirs if one.role != PASSWORD or not given or one in given]
-    user, database = _BUILT_IN.get(main.image.rpartition("/")[2].partition(":")[0], ("", ""))
+    user, database = _built_in(main)
     is_root = any(one.role == USER and one.text == "root" for one in own)
     roles = (
         (DATABASE, USER, PASSWORD)
@@ -203,6 +203,24 @@ def refused(client: Template, container: Any, server: Template, errors: list[str
             path, cause = f"{client.at(container.name)}.env", cause.format(theirs=origin(offered[0].value))
             return [client.problem(path, cause, LESSON, evidence, advice)]
     return []
+
+
+def unset(client: Template, container: Any, server: Template, errors: list[str], evidence: Evidence) -> list[Finding]:
+    """Explain a refusal by a user or database that the client does not set, so that its program's default applies."""
+    main = server.spec.containers[0]
+    own, theirs = {one.role for one in _settings(client, container)}, {one.role: one for one in _settings(server, main)}
+    is_login = re.search("authentication failed|using password", " ".join(errors))
+    role = USER if USER not in own else DATABASE if DATABASE not in own and not is_login else ""
+    if not role or not _built_in(main)[0]:
+        return []
+    cause = _("it has no setting for the {role}, and `{server}` refuses its default")
+    cause = cause.format(role=_("user") if role == USER else _("database"), server=server.owner.metadata.name)
+    detail = role in theirs and _("The server's comes from {setting}.").format(setting=origin(theirs[role].value))
+    return [client.problem(f"{client.at(container.name)}.env", cause, LESSON, detail, evidence)]
+
+
+def _built_in(container: Any) -> tuple[str, str]:
+    return _BUILT_IN.get(container.image.rpartition("/")[2].partition(":")[0], ("", ""))
 
 
 def _difference(

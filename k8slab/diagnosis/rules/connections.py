@@ -28,6 +28,7 @@ from k8slab.diagnosis.rules.client_settings import REFUSAL
 from k8slab.diagnosis.rules.configuration import LESSON, outdated_values, rewrite
 from k8slab.diagnosis.rules.template import Template, declared_ports, is_ready
 from k8slab.i18n import _, translate_engine
+from k8slab.network.request_trace import PORTS
 from k8slab.runtime.exchange import LOOPBACK
 
 _UNREACHED = r"refused|timed? ?out|bad address|resolve|NXDOMAIN|not known|unreachable"
@@ -80,7 +81,7 @@ def _calls(
     answers = [] if is_stuck else view.server_errors(pod, proxied_paths(template, container))
     errors = [*map(view.unmasked, logged), *answers]
     evidence = logs(pod, container.name, *(line[-50:] for line in logged[-2:]))
-    for address in (_with_port(one, errors) for one in known):
+    for address in (_with_port(view, one, errors) for one in known):
         names = {"name": name, "address": address.shown}
         if address.host in LOOPBACK:
             causes = _localhost(template, pod, address, errors, evidence)
@@ -109,12 +110,18 @@ def _calls(
             yield from (one.note() for one in because(symptom.format(**names), causes))
 
 
-def _with_port(address: Address, errors: list[str]) -> Address:
-    """Complete an address with the port that an error names, which is usually the client's default."""
-    found = re.search(
-        rf"(?<![\w.-]){re.escape(address.host)}(?::|[^,\n]{{0,25}},? port )(\d{{2,5}})\b", "\n".join(errors)
-    )
-    return address._replace(port=int(found[1])) if found and not address.port and int(found[1]) < 65536 else address
+def _with_port(view: Observer, address: Address, errors: list[str]) -> Address:
+    """Complete a failing client's address with its default port: the one in an error, or that of the database."""
+    if address.port or not errors:
+        return address
+    pattern = rf"(?<![\w.-]){re.escape(address.host)}(?::|[^,\n]{{0,25}},? port )(\d{{2,5}})\b"
+    ports = [int(one) for one in re.findall(pattern, "\n".join(errors)) if int(one) < 65536]
+    if any("database connection" in one for one in errors):
+        is_local = address.host in LOOPBACK and "DB" in address.value.name
+        services = view.graph.all(*address.service[:2]) if is_local else [view.graph.objects.get(address.service)]
+        targets = (one.targetPort for each in services for one in field(each, "spec.ports", ()))
+        ports += [one for one in targets if one in (PORTS["mysql"], PORTS["postgres"])]
+    return address._replace(port=next(iter(ports), 0))
 
 
 def _uses_api(pod: Any, container: Any) -> bool:
@@ -132,7 +139,7 @@ def _is_called(view: Observer, pod: Any, address: Address, errors: list[str], is
     has_failed = any(pattern.search(line) for pattern in (_NO_CONNECTION, REFUSAL, _SERVER_ERROR) for line in errors)
     if is_hidden and has_failed and address.service in view.graph.objects:
         return True
-    return (bool(errors) or not view.is_quick) and view.calls(pod, address.host)
+    return (bool(errors) or not view.is_quick) and address.host.lower() in view.hosts_called(pod)
 
 
 def _connection(template: Template, pod: Any, address: Address, evidence: Evidence) -> list[Finding]:
@@ -219,7 +226,7 @@ def _localhost(template: Template, pod: Any, address: Address, errors: list[str]
     is_named = is_ready(pod) and any(
         re.search(rf"[: ]{address.port}\b", one) for one in errors if _NO_CONNECTION.search(one)
     )
-    if not address.port or address.port in own or not (is_named or (services and evidence.words)):
+    if not address.port or address.port in own or not (is_named or (services and errors)):
         return []
     cause = _("`{host}` is the Pod itself, in which nothing listens on the port {port}").format(
         host=address.host, port=address.port
@@ -279,7 +286,7 @@ def _use(
         return []
     server = Template(view, backend)
     if not any(map(REFUSAL.search, errors)):
-        return storage.moved_data(server)
+        return storage.moved_data(server) or failed_requests.missing_path(view, address, backend, errors, evidence)
     found = (
         client_settings.refused(template, container, server, errors, evidence)
         or outdated_values(template, pod)
@@ -292,4 +299,6 @@ def _use(
         name=server.owner.metadata.name
     )
     detail = _("A database reads its user, password and name only when it creates its data directory.")
-    return [server.problem("", cause, LESSON, detail, evidence)]
+    return client_settings.unset(template, container, server, errors, evidence) or [
+        server.problem("", cause, LESSON, detail, evidence)
+    ]

@@ -1,4 +1,4 @@
-"""Rules for requests that are seen to fail, although no other rule finds a cause."""
+"""Rules for requests that are seen to fail, although no Service, policy or login explains it."""
 
 from __future__ import annotations
 
@@ -9,22 +9,25 @@ from typing import Any
 from k8slab.diagnosis.behaviour import requests
 from k8slab.diagnosis.commands import choice, describe, guess, logs
 from k8slab.diagnosis.fields import matches
-from k8slab.diagnosis.findings import Finding, problem
+from k8slab.diagnosis.findings import Evidence, Finding, problem, waiting
 from k8slab.diagnosis.graph import key_of
 from k8slab.diagnosis.near_misses import listed
-from k8slab.diagnosis.observer import Observer
+from k8slab.diagnosis.observer import PATIENCE, Observer
 from k8slab.diagnosis.rules import client_settings
-from k8slab.diagnosis.rules.configuration import Value
+from k8slab.diagnosis.rules.addresses import Address
+from k8slab.diagnosis.rules.configuration import Value, outdated_values
+from k8slab.diagnosis.rules.network_policies import target_port
 from k8slab.diagnosis.rules.template import Template
 from k8slab.diagnosis.secret_masking import MASK
 from k8slab.i18n import _
+from k8slab.runtime.exchange import LOOPBACK
 
 #: The lines with which command-line clients report a failed request.
 _TOOL_ERROR = re.compile(r"^(?:wget: (?!note)|curl: \(\d+\)|nc: |psql: error|Could not connect to |ERROR \d{4} \()")
 #: These count only in a Pod that listens on no port, because a server also logs the mistakes of its clients.
 _CLIENT_ERROR = re.compile(
     r"connection (?:refused|timed out)|name or service not known|no such host|urlopen error|HTTP Error [45]\d\d"
-    r"|ECONNREFUSED|ENOTFOUND|^ERROR:  |^(?:\(error\) )?(?-i:ERR|READONLY|NOPERM|OOM|NOAUTH|WRONGPASS) |^AUTH failed",
+    r"|ECONNREFUSED|ENOTFOUND|^ERROR:  |^(?:\(error\) )?(?-i:ERR|DENIED|READONLY|NOPERM|OOM|NOAUTH|WRONGPASS) |^AUTH failed",
     re.IGNORECASE,
 )
 
@@ -58,8 +61,12 @@ def unexplained(template: Template, pod: Any, container: Any, lines: list[str]) 
     if not (failed := logged(view, pod, lines)):
         return []
     repeats = [view.is_repeating(pod, container.name, line) for line in failed]
-    if not any(repeats) and (False in repeats or failed[-1] != lines[-1]):
+    # A loop that failed only once has succeeded since, as after its server's start.
+    is_loop = re.search(r"\b(?:while|until)\b", " ".join((*(container.command or ()), *(container.args or ()))))
+    if not any(repeats) and (False in repeats or failed[-1] != lines[-1] or (is_loop and not view.is_new(pod))):
         return []
+    if outdated := outdated_values(template, pod):
+        return outdated
     involved = client_settings.involved(template, container, failed)
     settings, details = [one for one, _odd in involved], client_settings.remarks(involved)
     if not involved:
@@ -71,6 +78,41 @@ def unexplained(template: Template, pod: Any, container: Any, lines: list[str]) 
     evidence = logs(pod, container.name, failed[-1][-50:])
     found = problem(source, path, cause, "debugging", *(details or [_("No rule explains this error.")]), evidence)
     return [replace(found, client=key_of(template.owner)).note(unless=any(repeats))]
+
+
+def server_error(template: Template, status: int | str) -> Finding:
+    """Report a Pod that answers with a server error, and name the hosts that it calls."""
+    view, pod = template.view, template.source
+    if view.is_new(pod, PATIENCE / 3):
+        return waiting(pod, _("the Pod `{name}` is still starting").format(name=pod.metadata.name))
+    cause = _("the Pod `{name}` responds with the status {status}, and no rule explains why")
+    hosts = [] if view.is_quick else [one for one in view.hosts_called(pod) if "." not in one and one not in LOOPBACK]
+    unknown = [view.mask.log(one) for one in hosts if view.graph.get("Service", template.namespace, one) is None]
+    detail = unknown and _("It looks up {hosts}, and its namespace has no such Service.").format(hosts=listed(unknown))
+    evidence = (logs(pod, one.name) for one in pod.spec.containers[:3])
+    return template.problem("", cause.format(name=pod.metadata.name, status=status), "debugging", detail, *evidence)
+
+
+def missing_path(
+    view: Observer, address: Address, backend: Any, errors: list[str], evidence: Evidence
+) -> list[Finding]:
+    """Explain a client's errors by a path in its URL that the server answers with 404."""
+    value, service = address.value, view.graph.objects[address.service]
+    url = re.search(rf"http://{re.escape(address.host)}(?::\d+)?(/[\w./-]+)(?![\w./$-])", value.text)
+    port = next((target_port(one, backend) for one in service.spec.ports or () if one.port == address.port), None)
+    if (
+        not url
+        or not port
+        or not re.search(r"\b404\b|(?<!\d )failed", errors[-1])
+        or view.status(backend, port, url[1]) != 404
+    ):
+        return []
+    cause = _("`{name}` answers the path `{path}` from {setting} with the status 404").format(
+        name=service.metadata.name,
+        path=MASK if value.source.kind == "Secret" else url[1],
+        setting=client_settings.origin(value),
+    )
+    return [problem(value.source, value.path, cause, "debugging", evidence)]
 
 
 def host_ports(template: Template, pod: Any) -> list[Finding]:

@@ -69,6 +69,9 @@ def _running(template: Template, obj: Any) -> list[Finding]:
     is_system = template.namespace == "kube-system"
     if not is_system and not problems(found):
         found += failed_requests.host_ports(template, obj)
+        is_tested = template.is_asked and not any(one in view.proxies for one in view.services_of(obj))
+        if is_tested and (answers := view.server_errors(obj)):
+            found.append(failed_requests.server_error(template, answers[0].split()[1]))
     if found or not template.is_asked:
         return found
     account = view.graph.get("ServiceAccount", template.namespace, obj.spec.serviceAccountName or "")

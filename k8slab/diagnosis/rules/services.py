@@ -24,8 +24,8 @@ from k8slab.diagnosis.near_misses import (
     similar_pods,
     similarity,
 )
-from k8slab.diagnosis.observer import PATIENCE, Observer
-from k8slab.diagnosis.rules import control_plane, dns, network_policies, nodes
+from k8slab.diagnosis.observer import Observer
+from k8slab.diagnosis.rules import control_plane, dns, failed_requests, network_policies, nodes
 from k8slab.diagnosis.rules.network_policies import target_port
 from k8slab.diagnosis.rules.template import Template, declared_ports, has_ended, is_ready
 from k8slab.i18n import _
@@ -65,6 +65,22 @@ def _without_selector(view: Observer, obj: Any) -> list[Finding]:
     if len(labels) == 3 and labels[2] == "svc" and view.graph.is_missing(Key("Service", labels[1], labels[0])):
         cause = _("the namespace `{namespace}` has no Service `{name}`").format(namespace=labels[1], name=labels[0])
         return [problem(obj, "spec.externalName", cause, "dns", describe(obj, target))]
+    if len(labels) == 2 and view.graph.get("Service", labels[1], labels[0]):
+        cause = _("the `externalName` `{name}` is not a full name, and DNS adds no search domain to it").format(
+            name=target
+        )
+        full = f"{labels[0]}.{labels[1]}.svc.cluster.local"
+        text = _("Set `{field}` to `{value}`.").format(field="externalName", value=full)
+        return [
+            problem(
+                obj,
+                "spec.externalName",
+                cause,
+                "dns",
+                describe(obj, target),
+                fix(text, patch(obj, {"spec.externalName": full})),
+            )
+        ]
     if re.fullmatch(r"[\d.]+", target):
         cause = _("the `externalName` of the Service `{name}` is an IP address, but DNS treats it as a host name")
         advice = fix(_("Use a host name, or a Service without a selector and an EndpointSlice with that address."))
@@ -409,10 +425,4 @@ def _status(template: Template, status: int) -> Finding | None:
             return template.problem(
                 path, cause.format(path=mount.mountPath), "storage", describe(pod, mount.mountPath), advice
             )
-    if status < 500:
-        return None
-    if template.view.is_new(pod, PATIENCE / 3):
-        return waiting(pod, _("the Pod `{name}` is still starting").format(name=pod.metadata.name))
-    cause = _("the Pod `{name}` responds with the status {status}, and no rule explains why")
-    evidence = (logs(pod, one.name) for one in pod.spec.containers[:3])
-    return template.problem("", cause.format(name=pod.metadata.name, status=status), "debugging", *evidence)
+    return failed_requests.server_error(template, status) if status >= 500 else None
