@@ -39,9 +39,13 @@ def figures() -> Iterator[Figure]:
     for count, lab in labs.items():
         detail(f"{count} applications, without trying fixes", cpu(partial(lab.diagnose, verify=False), 3), "s CPU")
         yield Figure(f"diagnosing {count} applications and trying the fixes", cpu(lab.diagnose), "s CPU")
+    costs: dict[str, list[float]] = {"diagnosis": [], "map": []}
     for count in (30, 300):
         lab = _unmatched(count)
-        detail(f"{count} applications, a third without endpoints: the diagnosis", cpu(lab.diagnose), "s CPU")
-        detail(
-            f"{count} applications, a third without endpoints: the map", cpu(lambda lab=lab: str(lab.map())), "s CPU"
-        )
+        # The first map in a process imports the widgets, which would hide how its cost grows.
+        str(labs[10].map())
+        for name, function in (("diagnosis", lab.diagnose), ("map", lambda lab=lab: str(lab.map()))):
+            costs[name].append(cpu(function, 3))
+            detail(f"{count} applications, a third without endpoints: the {name}", costs[name][-1], "s CPU")
+    for name, (small, large) in costs.items():
+        detail(f"the cost of the {name} with ten times the applications", large / small, "times")

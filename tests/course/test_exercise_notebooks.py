@@ -7,7 +7,7 @@ import pytest
 
 from k8slab.course.release import release_notebook
 from k8slab.course.shell import make_shell
-from k8slab.diagnosis.engine import find
+from k8slab.diagnosis.engine import diagnose
 
 NOTEBOOKS = sorted((Path(__file__).parents[2] / "exercises").glob("*/exercise.ipynb"))
 
@@ -46,7 +46,8 @@ def test_the_solved_lab_has_no_false_finding(path, shell):
         shell.run_cell(source).raise_error()
     lab = shell.user_ns["lab"]
     lab.run("3m")
-    assert [one.object for one in find(lab).findings] == STILL_BROKEN.get(path.parent.name, [])
+    found = diagnose(lab, None, None, verify=False).findings
+    assert [one.object for one in found] == STILL_BROKEN.get(path.parent.name, [])
 
 
 def test_every_cell_can_be_run_twice(path, shell, capsys):

@@ -325,7 +325,60 @@ subject-in-another-namespace:
   steps: [create serviceaccount app, "create rolebinding reader --clusterrole=view --serviceaccount=kube-public:app"]
   ask: rolebinding/reader
   cause: RoleBinding/reader
+another-version: {container: {image: "nginx:99"}, cause: Deployment/web image, verified: false}
+misspelled-tag: {container: {image: "nginx:1.29-alpnie"}, cause: Deployment/web image, says: [1.29-alpine]}
+another-key:
+  objects: [{kind: Secret, name: login, stringData: {admin-password: hunter2}}]
+  container: {env: [{name: P, valueFrom: {secretKeyRef: {name: login, key: reader-password}}}]}
+  cause: Deployment/web key
+  question: admin-password
+another-region: {pod: {nodeSelector: {region: eu-west}}, steps: [label node worker-1 region=us-west], cause: Deployment/web nodeSelector, question: region=us-west}
+another-release: {steps: [expose deployment web --port=80 --selector=app=web-v2], ask: service/web, cause: Service/web selector, question: web}
+read-only-host-path:
+  container: {command: [sh, -c, touch /host/x && sleep 1d], volumeMounts: [{name: v, mountPath: /host, readOnly: true}]}
+  pod: {volumes: [{name: v, hostPath: {path: /etc}}]}
+  cause: Deployment/web volumeMounts
+  effect: readOnly
+stale-endpoint:
+  objects:
+  - {kind: Service, name: old, spec: {ports: [{port: 80}]}}
+  - {kind: Endpoints, name: old, subsets: [{addresses: [{ip: 10.244.1.99}], ports: [{port: 80}]}]}
+  ask: service/old
+  cause: Service/old
+  verified: false
+short-external-name:
+  steps: [expose deployment web --port=80, create service externalname alias --external-name=web.default]
+  ask: service/alias
+  cause: Service/alias externalName
+one-failing-replica:
+  replicas: 3
+  steps:
+  - expose deployment web --port=80
+  - rollout status deployment/web
+  - exec deployment/web -- sh -c "echo 'server { return 500; }' > /etc/nginx/conf.d/default.conf; nginx -s reload"
+  ask: service/web
+  cause: Deployment/web
+  verified: false
+proxied-path:
+  objects:
+  - {kind: ConfigMap, name: site, data: {default.conf: "server { location /api/ { proxy_pass http://127.0.0.1:9000; } }"}}
+  container: {volumeMounts: [{name: v, mountPath: /etc/nginx/conf.d}]}
+  pod: {volumes: [{name: v, configMap: {name: site}}]}
+  cause: ConfigMap/site
+  says: ["9000"]
+  verified: false
+port-option:
+  container: {image: "redis:8.2", env: [{name: CACHE, value: cache}], command: [sh, -c, "while true; do redis-cli -h $CACHE -p 6380 ping; sleep 20; done"]}
+  steps: ["run cache --image=redis:8.2 --port=6379 --expose"]
+  cause: Deployment/web command[2]
+default-user:
+  container: {image: "postgres:16", env: [{name: PGPASSWORD, value: x}], command: [psql, -h, db, -c, select 1]}
+  steps: ["run db --image=postgres:16 --env=POSTGRES_PASSWORD=x --port=5432 --expose"]
+  cause: Deployment/web env
+  says: [no setting for the user]
+  verified: false
 
+server-without-dns: {pod: {hostNetwork: true}, says: [dnsPolicy]}
 healthy-service: {replicas: 2, steps: [expose deployment web --port=80], ask: service/web}
 optional-configmap: {container: {envFrom: [{configMapRef: {name: extra, optional: true}}]}}
 scaled-to-zero: {replicas: 0, says: [scaled to zero]}

@@ -2,6 +2,7 @@
 
 import pytest
 
+from k8slab.diagnosis.engine import find
 from tests.diagnosis.applications import apply, caller, deployment, kubectl, secret, service, started
 
 SERVER = {"POSTGRES_USER": "shop", "POSTGRES_PASSWORD": ("server", "password"), "POSTGRES_DB": "stock"}
@@ -64,3 +65,52 @@ def test_evidence_says_how_many_lines_it_leaves_out():
     lab = started(deployment("web", script="seq 10; exit 1"))
     evidence = lab.diagnose(verify=False).findings[0].evidence[-1]
     assert len(evidence.lines) + evidence.omitted == 10 and str(evidence.omitted) in evidence.remark
+
+
+@pytest.mark.parametrize(("port", "works"), [(80, True), (8080, False)])
+def test_a_host_port_is_requested(port, works):
+    lab = started(deployment("web", ports=[{"containerPort": port, "hostPort": 8080}]))
+    address = kubectl(lab, "get pods -o jsonpath={.items[0].status.hostIP}")
+    assert ("nginx" in lab.node("control-plane-1").run(f"curl -s -m 2 {address}:8080").stdout) == works
+    diagnosis = lab.diagnose()
+    assert ("host ports that answer: 1" in str(diagnosis)) == works
+    assert [one.fix.verified for one in diagnosis.findings] == ([] if works else [True])
+
+
+@pytest.mark.parametrize(
+    ("url", "words"),
+    [
+        ("http://10.96.7.7", "timed out"),
+        ("http://api.shpo", "api.shpo"),
+        ("http://api/v2", "`/v2`"),
+        ("http://$(LATER)", "not expanded"),
+    ],
+)
+def test_a_client_that_keeps_failing_is_a_finding_that_names_its_setting(url, words):
+    client = caller("front", 'wget -qO- -T 2 "$API"', env={"API": url, "LATER": "api"})
+    (finding,) = started(deployment("api"), service("api"), client).diagnose(verify=False).findings
+    assert finding.field.endswith("env[0].value") and words in " ".join((finding.sentence, *finding.details))
+
+
+def test_a_failing_url_from_a_secret_is_not_shown():
+    client = caller("front", 'wget -qO- "$API"', env={"API": ("hook", "url")})
+    diagnosis = started(secret("hook", url="http://api/fig-11"), deployment("api"), service("api"), client).diagnose()
+    assert diagnosis.findings[0].object == "Secret/hook" and "fig-11" not in str(diagnosis)
+
+
+def test_errors_that_have_stopped_are_no_finding():
+    lab = started(deployment("api"), caller("front", "wget -qO /dev/null http://api"))
+    kubectl(lab, "expose deployment api --port=80")
+    lab.run("1m")
+    assert "bad address" in kubectl(lab, "logs deployment/front") and lab.diagnose().summary == "No problem found."
+
+
+def test_a_quick_diagnosis_does_not_fork_for_an_unused_address(monkeypatch):
+    lab = started(deployment("web", env={"TRACE_URL": "http://tracing"}))
+    monkeypatch.setattr(type(lab), "fork", lambda self: pytest.fail("forked"))
+    assert "tracing" in find(lab).notes[0].explanation
+
+
+def test_an_unused_address_behind_a_service_prevents_an_all_clear():
+    lab = started(deployment("web", env={"TRACE_URL": "http://tracing"}), service("web"))
+    assert lab.diagnose("service/web").summary.startswith("1 note")

@@ -109,9 +109,17 @@ def test_a_changed_secret_is_judged_after_its_other_users_restart():
     assert "fig-11" not in str(diagnosis) and "yam-22" not in str(diagnosis)
 
 
-@pytest.mark.parametrize(("name", "is_verified"), [("biling", True), ("billing-svc", True), ("billing-test", False)])
-def test_only_a_near_spelling_is_evidence_for_another_service(name, is_verified):
-    lab = started(deployment("billing"), service("billing"), caller("front", f"wget -qO- http://{name}"))
+@pytest.mark.parametrize(
+    ("name", "server", "is_verified"),
+    [
+        ("biling", "billing", True),
+        ("billing-svc", "billing", True),
+        ("payments-qa", "payments", False),
+        ("orders-eu", "orders-us", False),
+    ],
+)
+def test_only_a_near_spelling_is_evidence_for_another_service(name, server, is_verified):
+    lab = started(deployment(server), service(server), caller("front", f"wget -qO- http://{name}"))
     fix = first_fix(lab, "deployment/front")
     assert (fix.works, fix.verified, bool(fix.question)) == (True, is_verified, not is_verified)
 
@@ -121,3 +129,25 @@ def test_after_a_fix_that_is_not_enough_the_next_cause_is_named():
     first, second = lab.diagnose().findings
     assert first.field.endswith("image") and first.fix.tried and not first.fix.works
     assert "/up" in second.sentence and "only after the fix" in second.details[-1]
+
+
+def test_a_service_that_gains_another_workload_is_a_side_effect():
+    workloads = deployment("web"), deployment("draft", "ngnix:1.29")
+    for one in workloads:
+        one["spec"]["template"]["metadata"]["labels"]["tier"] = "front"
+    lab = started(*workloads, steps=["expose deployment web --port=80 --selector=tier=front"])
+    fix = first_fix(lab, "deployment/draft")
+    assert fix.effects == ("The Service `web` now sends requests to `draft`.",) and not fix.verified
+    apply(lab, fix)
+    assert "draft-" in kubectl(lab, "get endpoints web -o jsonpath={.subsets[*].addresses[*].targetRef.name}")
+
+
+def test_a_rollback_to_root_is_a_side_effect():
+    def as_user(user):
+        return deployment("web", "busybox:1.37", "chown 5 /etc/passwd && sleep 1d", securityContext={"runAsUser": user})
+
+    lab = started(as_user(0))
+    lab.apply(manifest(lab, as_user(1000)), echo=False)
+    lab.run("2m")
+    fix = first_fix(lab)
+    assert fix.works and not fix.verified and "runAsUser: 1000 → 0" in fix.effects[0]

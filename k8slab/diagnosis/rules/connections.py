@@ -137,6 +137,7 @@ def _is_called(view: Observer, pod: Any, address: Address, errors: list[str], is
     # A container that has crashed, or a proxy that resolved the name when it started, makes no further lookup.
     is_hidden = is_stuck or address.value.name.startswith("/")
     has_failed = any(pattern.search(line) for pattern in (_NO_CONNECTION, REFUSAL, _SERVER_ERROR) for line in errors)
+    has_failed = has_failed or (f"//{address.host}" in address.value.text and any(" 404" in one for one in errors))
     if is_hidden and has_failed and address.service in view.graph.objects:
         return True
     return (bool(errors) or not view.is_quick) and address.host.lower() in view.hosts_called(pod)

@@ -27,7 +27,8 @@ _TOOL_ERROR = re.compile(r"^(?:wget: (?!note)|curl: \(\d+\)|nc: |psql: error|Cou
 #: These count only in a Pod that listens on no port, because a server also logs the mistakes of its clients.
 _CLIENT_ERROR = re.compile(
     r"connection (?:refused|timed out)|name or service not known|no such host|urlopen error|HTTP Error [45]\d\d"
-    r"|ECONNREFUSED|ENOTFOUND|^ERROR:  |^(?:\(error\) )?(?-i:ERR|DENIED|READONLY|NOPERM|OOM|NOAUTH|WRONGPASS) |^AUTH failed",
+    r"|ECONNREFUSED|ENOTFOUND|^ERROR:  "
+    r"|^(?:\(error\) )?(?-i:ERR|DENIED|READONLY|NOPERM|OOM|NOAUTH|WRONGPASS) |^AUTH failed",
     re.IGNORECASE,
 )
 

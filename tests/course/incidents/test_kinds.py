@@ -8,7 +8,7 @@ from k8slab.course.incidents import Incident
 from k8slab.course.incidents.catalogue import bundled_faults
 from k8slab.course.incidents.validation import problems
 from k8slab.diagnosis.behaviour.requests import stop_loads
-from k8slab.diagnosis.engine import find
+from k8slab.diagnosis.engine import diagnose, find
 from tests.sampling import sample
 
 #: The kinds of object that the diagnosis names where the reference repair changes another one: it adds a second
@@ -35,4 +35,4 @@ def test_it_fails_until_the_reference_repair(seed, kind):
     stop_loads(lab)
     # A node keeps the condition DiskPressure for five minutes.
     lab.run("6m" if kind == "disk-pressure" else "90s")
-    assert find(lab).findings == []
+    assert diagnose(lab, None, None, verify=False).findings == []
