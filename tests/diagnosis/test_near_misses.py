@@ -1,4 +1,4 @@
-"""A typo is evidence of intent; another environment, region, version or replica is not. The pairs are model-labelled."""
+"""A typo is evidence of intent; another environment, region, version or replica is not. Pairs are model-labelled."""
 
 import pytest
 
