@@ -181,6 +181,8 @@ def _removals(unchanged: Table, new: Graph, key: Key, finding: Finding, fix: Fix
             # One word that gives way to another is a corrected spelling.
             gone = set(_words(old)) - added
             is_removed = len(gone) > bool(is_inside and set(_words(value)) - set(_words(old)))
+        elif path.startswith("spec.selector.") and not added:
+            is_removed = True
         elif value is None:
             # A switch such as `paused` disappears when it is turned off.
             is_removed = (not is_inside or (path == finding.field and old is not True)) and not set(

@@ -334,6 +334,7 @@ another-key:
   question: admin-password
 another-region: {pod: {nodeSelector: {region: eu-west}}, steps: [label node worker-1 region=us-west], cause: Deployment/web nodeSelector, question: region=us-west}
 another-release: {steps: [expose deployment web --port=80 --selector=app=web-v2], ask: service/web, cause: Service/web selector, question: web}
+extra-label: {steps: ["expose deployment web --port=80 --selector=app=web,env=test"], ask: service/web, cause: Service/web selector, effect: "env: test"}
 read-only-host-path:
   container: {command: [sh, -c, touch /host/x && sleep 1d], volumeMounts: [{name: v, mountPath: /host, readOnly: true}]}
   pod: {volumes: [{name: v, hostPath: {path: /etc}}]}

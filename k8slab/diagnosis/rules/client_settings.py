@@ -161,8 +161,8 @@ def _parsed(template: Template, container: Any, found: list[Value]) -> Iterator[
         if option := pattern.search(line[:20_000]):
             text = option[1].strip("'\"")
             value = next((one for one in reversed(parts) if text in one.text), parts[0])
-            variable = _VARIABLE.fullmatch(text) if not is_literal(value, container) else None
-            meant = variable and known.get(next(filter(None, variable.groups())))
+            variable = re.fullmatch(r"\$[({]?(\w+)[)}]?", text) if not is_literal(value, container) else None
+            meant = variable and known.get(variable[1])
             if meant or not variable:
                 yield Setting(role, meant.text, meant, True) if meant else Setting(role, text, value, True)
 
