@@ -13,10 +13,6 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from k8slab.api.core_v1 import Namespace, Pod, PodSpec, PodStatus
 from k8slab.api.meta_v1 import ObjectMeta
 from k8slab.api.podphase import is_terminal
-from k8slab.api.rbac_v1 import PolicyRule
-from k8slab.apiserver.authorization import Attributes
-from k8slab.apiserver.rbac.rules import allows
-from k8slab.diagnosis.behaviour.rbac import USER, Subject, requests_of
 
 if TYPE_CHECKING:
     from k8slab.lab import Lab
@@ -63,6 +59,12 @@ def permissions(lab: Lab, user: str, groups: Iterable[str] = ()) -> list[Permiss
     permission is listed once with the namespace "", and once for each namespace. A ServiceAccount is the user
     ``system:serviceaccount:NAMESPACE:NAME``; its groups are added.
     """
+    # These are imported late, because the grader loads checks without the API server.
+    from k8slab.api.rbac_v1 import PolicyRule
+    from k8slab.apiserver.authorization import Attributes
+    from k8slab.apiserver.rbac.rules import allows
+    from k8slab.diagnosis.behaviour.rbac import USER, Subject, requests_of
+
     identity = Subject.of(USER, user).user(tuple(groups))
     operations = [
         (Attributes(user=identity, verb=verb, group=group, resource=resource, subresource=part), namespaced)
