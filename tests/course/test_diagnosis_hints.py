@@ -28,7 +28,7 @@ def test_a_failed_check_names_the_cause_unless_finding_it_is_the_task():
 def test_grading_gives_the_same_hint_and_survives_a_bug_in_the_diagnosis(monkeypatch):
     from types import SimpleNamespace
 
-    question = SimpleNamespace(evidence=SimpleNamespace(language="en"), pictures=False)
+    question = SimpleNamespace(evidence=SimpleNamespace(language="en"), pictures=False, diagnoses=True)
     assert judge._run(crashes, Case({}), question).hint == crashes.run(Case({})).hint
     monkeypatch.setattr("k8slab.diagnosis.engine.find", lambda *_arguments: 1 / 0)
     answer = judge._run(crashes, Case({}), question)
