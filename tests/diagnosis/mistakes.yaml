@@ -93,20 +93,22 @@ node-affinity:
   cause: Deployment/web
   says: [zone]
 taints:
+  question: worker-1
   steps: ["taint node worker-1 worker-2 team=db:NoSchedule", rollout restart deployment/web]
   cause: Deployment/web tolerations
   says: ["team=db:NoSchedule"]
 node-name: {pod: {nodeName: worker1}, cause: Deployment/web nodeName, says: [worker-1], effect: nodeName}
 anti-affinity:
+  effect: podAntiAffinity
   replicas: 3
   pod: {affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: web}}}]}}}
   cause: Deployment/web podAntiAffinity
-spread: {pod: {topologySpreadConstraints: [{maxSkew: 1, topologyKey: rack, whenUnsatisfiable: DoNotSchedule}]}, cause: Deployment/web topologySpreadConstraints, says: [rack]}
+spread: {pod: {topologySpreadConstraints: [{maxSkew: 1, topologyKey: rack, whenUnsatisfiable: DoNotSchedule}]}, cause: Deployment/web topologySpreadConstraints, says: [rack], effect: DoNotSchedule}
 host-port: {replicas: 3, container: {ports: [{containerPort: 80, hostPort: 8080}]}, cause: Deployment/web hostPort, says: ["8080"], effect: hostPort}
 scheduling-gate: {pod: {schedulingGates: [{name: example.com/quota}]}, cause: Deployment/web schedulingGates, effect: schedulingGates}
 runtime-class: {pod: {runtimeClassName: gvisor}, cause: RuntimeClass/gvisor, verified: false}
 service-account: {pod: {serviceAccountName: app}, cause: ServiceAccount/app}
-quota-exceeded: {replicas: 3, objects: [{kind: ResourceQuota, name: team, spec: {hard: {pods: 2}}}], cause: ResourceQuota/team pods}
+quota-exceeded: {replicas: 3, objects: [{kind: ResourceQuota, name: team, spec: {hard: {pods: 2}}}], cause: ResourceQuota/team pods, effect: spec.hard.pods}
 quota-needs-limits: {objects: [{kind: ResourceQuota, name: team, spec: {hard: {limits.memory: 1Gi, requests.cpu: 2}}}], cause: Deployment/web resources, says: [limits.memory]}
 limit-range:
   objects: [{kind: LimitRange, name: small, spec: {limits: [{type: Container, max: {cpu: 500m}}]}}]
@@ -119,6 +121,7 @@ default-limit:
   cause: Deployment/web cpu
   says: [small]
 pod-security:
+  effect: 'privileged: true'
   container: {securityContext: {privileged: true}}
   steps: [label namespace default pod-security.kubernetes.io/enforce=baseline, rollout restart deployment/web]
   cause: Deployment/web securityContext
@@ -153,6 +156,7 @@ suspended:
   ask: cronjob/tick
   cause: CronJob/tick suspend
 stateful-set-class:
+  question: standard
   objects:
   - kind: StatefulSet
     name: db
@@ -176,7 +180,7 @@ autoscaler-target:
   objects: [{kind: HorizontalPodAutoscaler, name: web, spec: {maxReplicas: 3, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web-app}}}]
   ask: hpa/web
   cause: HorizontalPodAutoscaler/web scaleTargetRef
-strict-budget: {steps: [create pdb web --selector=app=web --min-available=1], ask: pdb/web, cause: PodDisruptionBudget/web minAvailable}
+strict-budget: {steps: [create pdb web --selector=app=web --min-available=1], ask: pdb/web, cause: PodDisruptionBudget/web minAvailable, effect: minAvailable}
 selector: {steps: ["create service clusterip front --tcp=80:80"], ask: service/front, cause: Service/front selector, says: [app=web], question: web}
 misspelled-selector: {steps: [expose deployment web --name=front --port=80, set selector service front app=wbe], ask: service/front, cause: Service/front selector}
 misspelled-label: {steps: [expose deployment web --name=front --port=80, set selector service front ap=web], ask: service/front, cause: Service/front selector}
@@ -244,6 +248,7 @@ route-from-another-namespace:
   ask: httproute/web
   cause: Gateway/main allowedRoutes
 small-volume:
+  question: disk
   objects:
   - {kind: PersistentVolume, name: disk, spec: {storageClassName: manual, capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /mnt}}}
   - {kind: PersistentVolumeClaim, name: data, spec: {storageClassName: manual, accessModes: [ReadWriteOnce], resources: {requests: {storage: 5Gi}}}}
@@ -251,6 +256,7 @@ small-volume:
   cause: PersistentVolumeClaim/data storage
   says: [5Gi, 1Gi]
 no-provisioner:
+  question: standard
   objects:
   - {kind: StorageClass, name: fast, provisioner: example.com/fast}
   - {kind: PersistentVolumeClaim, name: data, spec: {storageClassName: fast, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
@@ -280,6 +286,7 @@ missing-role:
   steps: ["create role reader --verb=list,watch --resource=deployments", "create rolebinding reader --role=raeder --serviceaccount=default:default"]
   cause: RoleBinding/reader roleRef
 finalizer:
+  effect: example.com/cleanup
   objects: [{kind: Namespace, name: old}, {kind: ConfigMap, name: held, namespace: old, finalizers: [example.com/cleanup]}]
   steps: [delete namespace old --wait=false]
   ask: namespace/old
@@ -318,7 +325,61 @@ subject-in-another-namespace:
   steps: [create serviceaccount app, "create rolebinding reader --clusterrole=view --serviceaccount=kube-public:app"]
   ask: rolebinding/reader
   cause: RoleBinding/reader
+another-version: {container: {image: "nginx:99"}, cause: Deployment/web image, verified: false}
+misspelled-tag: {container: {image: "nginx:1.29-alpnie"}, cause: Deployment/web image, says: [1.29-alpine]}
+another-key:
+  objects: [{kind: Secret, name: login, stringData: {admin-password: hunter2}}]
+  container: {env: [{name: P, valueFrom: {secretKeyRef: {name: login, key: reader-password}}}]}
+  cause: Deployment/web key
+  question: admin-password
+another-region: {pod: {nodeSelector: {region: eu-west}}, steps: [label node worker-1 region=us-west], cause: Deployment/web nodeSelector, question: region=us-west}
+another-release: {steps: [expose deployment web --port=80 --selector=app=web-v2], ask: service/web, cause: Service/web selector, question: web}
+extra-label: {steps: ["expose deployment web --port=80 --selector=app=web,env=test"], ask: service/web, cause: Service/web selector, effect: "env: test"}
+read-only-host-path:
+  container: {command: [sh, -c, touch /host/x && sleep 1d], volumeMounts: [{name: v, mountPath: /host, readOnly: true}]}
+  pod: {volumes: [{name: v, hostPath: {path: /etc}}]}
+  cause: Deployment/web volumeMounts
+  effect: readOnly
+stale-endpoint:
+  objects:
+  - {kind: Service, name: old, spec: {ports: [{port: 80}]}}
+  - {kind: Endpoints, name: old, subsets: [{addresses: [{ip: 10.244.1.99}], ports: [{port: 80}]}]}
+  ask: service/old
+  cause: Service/old
+  verified: false
+short-external-name:
+  steps: [expose deployment web --port=80, create service externalname alias --external-name=web.default]
+  ask: service/alias
+  cause: Service/alias externalName
+one-failing-replica:
+  replicas: 3
+  steps:
+  - expose deployment web --port=80
+  - rollout status deployment/web
+  - exec deployment/web -- sh -c "echo 'server { return 500; }' > /etc/nginx/conf.d/default.conf; nginx -s reload"
+  ask: service/web
+  cause: Deployment/web
+  verified: false
+proxied-path:
+  objects:
+  - {kind: ConfigMap, name: site, data: {default.conf: "server { location /api/ { proxy_pass http://127.0.0.1:9000; } }"}}
+  container: {volumeMounts: [{name: v, mountPath: /etc/nginx/conf.d}]}
+  pod: {volumes: [{name: v, configMap: {name: site}}]}
+  cause: ConfigMap/site
+  says: ["9000"]
+  verified: false
+port-option:
+  container: {image: "redis:8.2", env: [{name: CACHE, value: cache}], command: [sh, -c, "while true; do redis-cli -h $CACHE -p 6380 ping; sleep 20; done"]}
+  steps: ["run cache --image=redis:8.2 --port=6379 --expose"]
+  cause: Deployment/web command[2]
+default-user:
+  container: {image: "postgres:16", env: [{name: PGPASSWORD, value: x}], command: [psql, -h, db, -c, select 1]}
+  steps: ["run db --image=postgres:16 --env=POSTGRES_PASSWORD=x --port=5432 --expose"]
+  cause: Deployment/web env
+  says: [no setting for the user]
+  verified: false
 
+server-without-dns: {pod: {hostNetwork: true}, says: [dnsPolicy]}
 healthy-service: {replicas: 2, steps: [expose deployment web --port=80], ask: service/web}
 optional-configmap: {container: {envFrom: [{configMapRef: {name: extra, optional: true}}]}}
 scaled-to-zero: {replicas: 0, says: [scaled to zero]}
@@ -334,6 +395,7 @@ deliberate-policy:
   steps: [expose deployment web --port=80, "run client --image=busybox:1.37 -- sleep 1d"]
   ask: service/web
 webhook-blocks-its-server:
+  effect: NotIn
   container: {image: "registry.example.com/policy:1.0", ports: [{containerPort: 443}]}
   objects:
   - {kind: Service, name: web, spec: {selector: {app: web}, ports: [{port: 443}]}}

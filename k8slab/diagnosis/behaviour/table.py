@@ -10,15 +10,14 @@ from functools import cached_property
 from itertools import product
 from typing import Any, NamedTuple
 
-from k8slab.api.request import UserInfo
 from k8slab.apiserver.authorization import Attributes
 from k8slab.diagnosis.behaviour import reachability, requests, stored_data
-from k8slab.diagnosis.behaviour.rbac import ACCOUNT, Binding, Policy, Subject
+from k8slab.diagnosis.behaviour.rbac import ACCOUNT, Binding, Policy, Subject, is_system, requests_of
 from k8slab.diagnosis.fields import field, matches
 from k8slab.diagnosis.graph import POD_SPECS, Key, key_of
 from k8slab.diagnosis.help_policy import HelpPolicy
 from k8slab.diagnosis.observer import Observer
-from k8slab.diagnosis.rules import routing
+from k8slab.diagnosis.rules import routing, services
 from k8slab.diagnosis.rules.addresses import addresses
 from k8slab.diagnosis.rules.network_policies import target_port
 from k8slab.diagnosis.rules.template import Template, containers, declared_ports, has_ended, is_ready
@@ -41,10 +40,11 @@ class Row(NamedTuple):
 
 
 class Result(NamedTuple):
-    """Whether a test passed, and the workloads that answered."""
+    """Whether a test passed, the workloads that answered, and the highest HTTP status."""
 
     works: bool
     servers: frozenset[Key] = frozenset()
+    status: int = 0
 
 
 class Table:
@@ -90,8 +90,7 @@ class Table:
         if pod is None or not self.view.is_live or not field(pod, "status.podIP") or key.namespace == "kube-system":
             return
         for port in declared_ports(pod.spec):
-            if port.hostPort and port.protocol == "TCP" and pod.spec.nodeName in self._cluster.cni.stacks:
-                replies = requests.ask_address(self._cluster, pod.spec.nodeName, pod.status.hostIP, port.hostPort)
+            if replies := requests.ask_host_port(self._cluster, pod, port):
                 yield Row(HOST_PORT, key, str(port.hostPort)), self._result(replies)
         template = Template(self.view, pod)
         for address in (one for _path, each in containers(pod.spec) for one in addresses(template, each)):
@@ -100,6 +99,8 @@ class Table:
                 yield Row(CALL, key, address.shown), Result(way.arrived)
 
     def _service(self, obj: Any) -> Iterator[tuple[Row, Result]]:
+        for number, replies in services.manual_replies(self.view, obj).items():
+            yield Row(SERVICE, key_of(obj), str(number)), self._result(replies)
         ready = [pod for pod in self._graph.pods(obj) if is_ready(pod) and pod.spec.nodeName in self._cluster.kubelets]
         for port in obj.spec.ports or () if obj.spec.selector and obj.spec.type != "ExternalName" else ():
             if port.protocol != "TCP":
@@ -114,7 +115,11 @@ class Table:
 
     def _result(self, replies: list[requests.Reply]) -> Result:
         servers = frozenset(key_of(self._graph.workload(one.pod)) for one in replies if one.pod is not None)
-        return Result(bool(replies) and all(one.works for one in replies), servers)
+        return Result(
+            bool(replies) and all(one.works for one in replies),
+            servers,
+            max((one.answer.status for one in replies), default=0),
+        )
 
     def connections(self, affected: Collection[Key]) -> dict[tuple[Key, Key, str], bool]:
         """Return whether NetworkPolicies allow each (client, server, port) that has one of some workloads at an end."""
@@ -135,7 +140,7 @@ class Table:
     @cached_property
     def bindings(self) -> dict[Key, list[Binding]]:
         """The bindings of each workload and of each other subject, except those that every cluster has."""
-        own = [one for one in Policy(self._cluster, self.view.snapshot).bindings if not _is_built_in(one)]
+        own = [one for one in Policy(self._cluster, self.view.snapshot).bindings if not is_system(one.obj)]
         by_subject: dict[Subject, list[Binding]] = {}
         for binding in own:
             for subject in binding.subjects:
@@ -158,11 +163,7 @@ class Table:
         """Yield what a workload or a subject may do. A request can have the wildcards of its rule."""
         for binding in self.bindings.get(key, ()):
             for rule in binding.rules or ():
-                parts = (rule.verbs, rule.apiGroups or (), rule.resources or (), rule.resourceNames or ("",))
-                for verb, group, target, name in product(*parts):
-                    resource, _slash, subresource = target.partition("/")
-                    where = {"group": group, "resource": resource, "subresource": subresource, "name": name}
-                    yield Attributes(user=UserInfo(name=""), verb=verb, namespace=binding.namespace, **where)
+                yield from requests_of(rule, binding.namespace)
 
     def may(self, key: Key, request: Attributes) -> bool:
         """Return whether a workload or a subject may make a request."""
@@ -185,7 +186,3 @@ class Table:
             for _path, one in matches(pod.spec, "containers[]")
             if self.view.is_placeholder(pod, one.name)
         ]
-
-
-def _is_built_in(binding: Binding) -> bool:
-    return binding.obj.metadata.name.startswith(("system:", "kubeadm:"))
