@@ -141,7 +141,8 @@ def _answer_on(lab: Any, cells: Sequence[YamlCell], exercise: Any, end: int | No
 def _is_whole_answer(cell: YamlCell, objects: Sequence[Declared]) -> bool:
     """Return whether to grade the latest cell's own text, so that errors have its line numbers."""
     if own := cell.objects():
-        return own == [one.body for one in objects]
+        # A learner who cleans up the lab afterwards has not withdrawn the answer.
+        return not objects or own == [one.body for one in objects]
     # Invalid YAML is reported, unless the learner has gone on with commands.
     return cell.accepted is not None and all(one.position < cell.entries.stop for one in objects)
 

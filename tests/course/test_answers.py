@@ -157,6 +157,7 @@ def test_without_yaml_the_objects_created_with_kubectl_count(notebook):
             "ConfigMap/a PriorityClass/b Pod/web",
         ),
         ([SERVICE, "kubectl run a --image=nginx:1.29"], "Service/web Pod/a"),
+        ([JOB, "kubectl delete job hello"], "Job/hello"),
         ([SERVICE, JOB, "kubectl delete service web"], "Job/hello"),
         ([JOB, "kubectl create namespace a", f"%%apply -n a\n{SERVICE}", "kubectl delete namespace a"], "Job/hello"),
         ([NGINX, "kubectl run a --image=nginx:1.29\nkubectl run b --image=busybox:1.37 -- sleep 9"], "Pod/web"),
