@@ -76,6 +76,11 @@ class Fix:
         return _("tried on a copy of the cluster, but not enough") if self.tried else _("not verified")
 
     @property
+    def is_rollback(self) -> bool:
+        """Whether the commands restore a workload's previous revision."""
+        return any("rollout undo" in one for one in self.commands)
+
+    @property
     def text(self) -> str:
         """The question, if there is one, and the description."""
         return f"{self.question} {self.description}".strip()
@@ -124,6 +129,10 @@ class Finding:
     def identity(self) -> tuple[Key, str, str]:
         """The object, field and level, which are the same for the same finding at another time."""
         return self.key, self.field, self.level
+
+    def is_same_cause(self, other: Finding) -> bool:
+        """Check whether a finding of another time has this cause. One URL can have a wrong host and a wrong path."""
+        return self.identity == other.identity and (self.client is None or self.lesson == other.lesson)
 
     @property
     def object(self) -> str:

@@ -7,6 +7,7 @@ from enum import IntEnum
 from itertools import product
 from typing import NamedTuple
 
+from k8slab.diagnosis.behaviour.requests import stop_loads
 from k8slab.diagnosis.behaviour.table import CALL, Table
 from k8slab.diagnosis.findings import EXPECTED, Finding, Fix, problems
 from k8slab.diagnosis.graph import Key, key_of, named_by
@@ -71,8 +72,8 @@ class Trials:
     def _fork(self, finding: Finding) -> Subject:
         """Fork the lab. Its loads are stopped to save time, unless the symptom needs them."""
         fork = self._lab.fork()
-        for load in () if finding.under_load else fork.cluster.senders.running:
-            fork.cluster.senders.stop(load)
+        if not finding.under_load:
+            stop_loads(fork)
         return fork
 
     def _observed(self, fork: Subject, seconds: int) -> Table:
@@ -97,15 +98,19 @@ class Trials:
         control, unchanged = self._control(fork.cluster.clock.now, finding)
         losses, is_needed = lost_data(unchanged, fixed), self._outcome(finding, unchanged) != Outcome.CURED
         # A container reads its configuration when it starts, so a change can break other workloads much later.
-        if users := _users(unchanged, fixed):
+        users = _users(unchanged, fixed)
+        # A rollback can return to Pods that still run, although no new one could start.
+        users += [finding.key] if fix.is_rollback and finding.key in fixed.workloads else []
+        if users:
             forks = (control.fork(), fork)
             restarts = [one for key in users for one in Template(fixed.view, fixed.view.graph.objects[key]).restart()]
             for each, command in product(forks, restarts):
                 run(each, command)
             unchanged, fixed = (self._observed(each, RECENT) for each in forks)
         effects = (
+            *fix.effects,
             *losses,
-            *failures_after_restart(unchanged, fixed, users),
+            *failures_after_restart(unchanged, fixed, users, finding),
             *side_effects(unchanged, fixed, finding, fix),
         )
         is_verified = is_needed and not effects and not fix.question
@@ -124,7 +129,7 @@ class Trials:
     def _outcome(self, finding: Finding, after: Table) -> Outcome:
         found = self._remaining(finding, after.view)
         if any(one.level != EXPECTED for one in found):
-            has_helped = problems(found) and all(one.identity != finding.identity for one in found)
+            has_helped = problems(found) and not any(map(finding.is_same_cause, found))
             return Outcome.HELPED if has_helped else Outcome.UNCHANGED
         return Outcome.CURED if self._rows_are_good(finding, after) else Outcome.UNCHANGED
 

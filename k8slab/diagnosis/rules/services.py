@@ -9,6 +9,7 @@ from contextlib import suppress
 from itertools import product
 from typing import Any
 
+from k8slab.diagnosis.behaviour import requests
 from k8slab.diagnosis.commands import choice, describe, fix, guess, kubectl, listing, logs, merge, patch, shown
 from k8slab.diagnosis.fields import field, matches
 from k8slab.diagnosis.findings import EXPECTED, Finding, because, problem, problems, waiting
@@ -16,19 +17,22 @@ from k8slab.diagnosis.graph import POD_SPECS, Key, key_of
 from k8slab.diagnosis.near_misses import (
     corrected_labels,
     is_misspelling,
+    is_variant,
     label_text,
     listed,
     names,
     similar_pods,
     similarity,
 )
-from k8slab.diagnosis.observer import PATIENCE, Observer
-from k8slab.diagnosis.rules import control_plane, dns, network_policies, nodes
+from k8slab.diagnosis.observer import Observer
+from k8slab.diagnosis.rules import control_plane, dns, failed_requests, network_policies, nodes
 from k8slab.diagnosis.rules.network_policies import target_port
 from k8slab.diagnosis.rules.template import Template, declared_ports, has_ended, is_ready
 from k8slab.i18n import _
 
 _LESSON = "services"
+#: The labels that tell the releases of one application apart.
+_RELEASE_LABEL = re.compile(r"(?:^|/)(?:track|version|canary|variant|slot|colou?r)$")
 
 
 def service(view: Observer, obj: Any) -> list[Finding]:
@@ -51,7 +55,7 @@ def service(view: Observer, obj: Any) -> list[Finding]:
     if view.is_asked(obj) and obj.spec.ports and not problems(found):
         found += network_policies.from_namespace(view, obj, servers[0], dns.lookup)
     if obj.spec.ports and not problems(found):
-        found += _responses(view, obj, servers)
+        found += _responses(view, obj, servers, ready[: requests.MAX_ENDPOINTS])
     return found + _exposure(view, obj)
 
 
@@ -61,6 +65,22 @@ def _without_selector(view: Observer, obj: Any) -> list[Finding]:
     if len(labels) == 3 and labels[2] == "svc" and view.graph.is_missing(Key("Service", labels[1], labels[0])):
         cause = _("the namespace `{namespace}` has no Service `{name}`").format(namespace=labels[1], name=labels[0])
         return [problem(obj, "spec.externalName", cause, "dns", describe(obj, target))]
+    if len(labels) == 2 and view.graph.get("Service", labels[1], labels[0]):
+        cause = _("the `externalName` `{name}` is not a full name, and DNS adds no search domain to it").format(
+            name=target
+        )
+        full = f"{labels[0]}.{labels[1]}.svc.cluster.local"
+        text = _("Set `{field}` to `{value}`.").format(field="externalName", value=full)
+        return [
+            problem(
+                obj,
+                "spec.externalName",
+                cause,
+                "dns",
+                describe(obj, target),
+                fix(text, patch(obj, {"spec.externalName": full})),
+            )
+        ]
     if re.fullmatch(r"[\d.]+", target):
         cause = _("the `externalName` of the Service `{name}` is an IP address, but DNS treats it as a host name")
         advice = fix(_("Use a host name, or a Service without a selector and an EndpointSlice with that address."))
@@ -71,6 +91,13 @@ def _without_selector(view: Observer, obj: Any) -> list[Finding]:
             cause = _("no port of the EndpointSlice `{name}` has the name of a port of its Service")
             rename = fix(_("Give the ports the same name."), patch(one, {"ports[0].name": min(wanted)}))
             return [problem(one, "ports", cause.format(name=one.metadata.name), _LESSON, describe(obj, "Port"), rename)]
+    for number, replies in manual_replies(view, obj).items():
+        if not all(one.works for one in replies):
+            cause = _(
+                "requests to the port {port} of the Service `{name}` fail, whose endpoints no selector keeps up to date"
+            )
+            advice = fix(_("Correct the addresses and ports in its EndpointSlice, or give it a selector."))
+            return [problem(obj, "", cause.format(port=number, name=name), _LESSON, describe(obj, "Endpoints"), advice)]
     if target or _slices(view, obj) or not view.graph.knows("EndpointSlice") or name == "kubernetes":
         return []
     cause = _("the Service `{name}` has no endpoints, because it has no selector and no EndpointSlice").format(
@@ -86,6 +113,19 @@ def _without_selector(view: Observer, obj: Any) -> list[Finding]:
             unless=bool(selector) or view.target is not None
         )
     ]
+
+
+def manual_replies(view: Observer, obj: Any) -> dict[int, list[requests.Reply]]:
+    """Request each port of a Service without a selector, if all its endpoints are in the Pod network."""
+    if obj.spec.selector or not view.is_live or obj.spec.clusterIP in (None, "", "None") or view.is_new(obj, 10):
+        return {}
+    network, slices = view.cluster.cni, (one for one in _slices(view, obj) if one.addressType == "IPv4")
+    addresses = [address for one in slices for _path, address in matches(one, "endpoints[].addresses[]")]
+    node = next((name for name in network.stacks if view.machine(name)), "")
+    if not node or not addresses or not all(network.within(one, (network.pods,)) for one in addresses):
+        return {}
+    ports = (one.port for one in obj.spec.ports or () if one.protocol == "TCP")
+    return {one: found for one in ports if (found := requests.ask_address(view.cluster, node, obj.spec.clusterIP, one))}
 
 
 def _slices(view: Observer, obj: Any) -> list[Any]:
@@ -106,6 +146,7 @@ def intended_pods(view: Observer, obj: Any, selector: Mapping[str, str]) -> tupl
     best: tuple[tuple[bool, float], Any, dict[str, str]] = ((False, 0.55), None, {})
     ports, name = {one.targetPort for one in field(obj, "spec.ports", ())}, obj.metadata.name
     pods = similar_pods(view.graph, obj.metadata.namespace, [name, *selector.values()])
+    spelled: list[dict[str, str]] = []
     for pod in pods:
         own, actual = view.graph.workload(pod).metadata.name, pod.metadata.labels or {}
         score, labels = corrected_labels(selector, actual)
@@ -115,13 +156,22 @@ def intended_pods(view: Observer, obj: Any, selector: Mapping[str, str]) -> tupl
         score += 0.6 * (len(pods) == 1)
         # Another value of a further label, as in `env: prod`, may mark another application with the same name.
         is_spelled = all(any(is_misspelling(value, one) for one in actual.values()) for value in selector.values())
-        differs = any(key in actual and not is_misspelling(value, actual[key]) for key, value in selector.items())
-        is_evident = (is_spelled and bool(selector)) or (
-            is_misspelling(own, name) and not (differs and len(selector) > 1)
+        differs = any(
+            len(selector) > 1 or not key.endswith(("app", "name", "run")) or is_variant(value, actual[key])
+            for key, value in selector.items()
+            if key in actual and not is_misspelling(value, actual[key])
         )
+        is_evident = (is_spelled and bool(selector)) or (is_misspelling(own, name) and not differs)
+        spelled += [labels] if is_spelled else []
         if (is_evident, score) > best[0]:
             best = (is_evident, score), pod, Template(view, pod).labels or labels
-    return best[1], best[2], best[0][0]
+    (is_evident, _score), pod, labels = best
+    if selector and len(spelled) > 1:
+        # The corrected selector may be meant for several workloads, such as a stable and a canary Deployment.
+        if spelled[0] and all(one == spelled[0] for one in spelled):
+            return pod, spelled[0], True
+        is_evident = is_misspelling(view.graph.workload(pod).metadata.name, name)
+    return pod, labels, is_evident
 
 
 def _no_pods(view: Observer, obj: Any) -> list[Finding]:
@@ -212,7 +262,7 @@ def _port(view: Observer, obj: Any, path: str, pod: Any) -> Finding | None:
     def wrong(name: str, cause: str, values: list[Any], *details: str) -> Finding:
         text, place = _("Set `{field}` to `{value}`."), f"{path}.{name}"
         # Of several ports, the one that resembles the Service's own is meant. Another may be for administrators.
-        alike = [one for one in values if one == port.port or is_misspelling(str(one), str(port.targetPort))]
+        alike = [one for one in values if one == port.port or _is_mistyped(one, port.targetPort)]
         meant = (
             alike
             or [one for one in values if one in numbers and len(numbers) == 1]
@@ -244,6 +294,10 @@ def _port(view: Observer, obj: Any, path: str, pod: Any) -> Finding | None:
         cause = _("its `targetPort` is {port}, but the Pods listen on {ports}")
         return wrong("targetPort", cause.format(port=port.targetPort, ports=listed(listeners)), [*listeners])
     return _no_server(Template(view, pod), obj, number, listeners)
+
+
+def _is_mistyped(port: int | str, written: int | str) -> bool:
+    return sorted(str(port)) == sorted(str(written)) or is_misspelling(str(port), str(written))
 
 
 def _no_server(template: Template, obj: Any, number: int, listeners: dict[int, str]) -> Finding | None:
@@ -340,11 +394,12 @@ def _exposure(view: Observer, obj: Any) -> list[Finding]:
     return []
 
 
-def _responses(view: Observer, obj: Any, servers: list[Any]) -> list[Finding]:
+def _responses(view: Observer, obj: Any, servers: list[Any], replicas: list[Any]) -> list[Finding]:
     """Diagnose a Service's wrong responses: a server error, an empty site, or pages of another application."""
     # An Ingress controller passes on the errors of its routes, which have rules of their own.
     is_tested = view.is_live and obj not in view.proxies
-    for pod, port in product(servers if is_tested else (), obj.spec.ports):
+    asked = {pod.metadata.uid: pod for pod in (*servers, *replicas)}
+    for pod, port in product(asked.values() if is_tested else (), obj.spec.ports):
         number = target_port(port, pod) if port.protocol == "TCP" else None
         if number and (found := _status(Template(view, pod), view.status(pod, number))):
             return because(_("requests to the Service `{name}` fail").format(name=obj.metadata.name), [found])
@@ -357,7 +412,8 @@ def _responses(view: Observer, obj: Any, servers: list[Any]) -> list[Finding]:
     found = problem(
         obj, "spec.selector", cause.format(name=obj.metadata.name, images=listed(images)), _LESSON, evidence, narrow
     )
-    return [found.note(unless=view.is_asked(obj))]
+    is_release = any(_RELEASE_LABEL.search(key) for pod in servers for key in pod.metadata.labels)
+    return [found.note(unless=view.is_asked(obj) and not is_release, is_failure=False)]
 
 
 def _status(template: Template, status: int) -> Finding | None:
@@ -369,10 +425,4 @@ def _status(template: Template, status: int) -> Finding | None:
             return template.problem(
                 path, cause.format(path=mount.mountPath), "storage", describe(pod, mount.mountPath), advice
             )
-    if status < 500:
-        return None
-    if template.view.is_new(pod, PATIENCE / 3):
-        return waiting(pod, _("the Pod `{name}` is still starting").format(name=pod.metadata.name))
-    cause = _("the Pod `{name}` responds with the status {status}, and no rule explains why")
-    evidence = (logs(pod, one.name) for one in pod.spec.containers[:3])
-    return template.problem("", cause.format(name=pod.metadata.name, status=status), "debugging", *evidence)
+    return failed_requests.server_error(template, status) if status >= 500 else None
