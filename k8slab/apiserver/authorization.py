@@ -15,6 +15,8 @@ from k8slab.api.request import Request, UserInfo
 from k8slab.errors import ApiError, forbidden
 
 ALWAYS_ALLOW = "AlwaysAllow"
+COLLECTION_VERBS = ("list", "watch", "create", "deletecollection")
+"""The verbs whose request path names no object."""
 
 
 class Attributes(Struct, frozen=True, kw_only=True):
@@ -75,10 +77,16 @@ def attributes_of(request: Request) -> Attributes:
         version=request.version,
         resource=request.resource,
         subresource=request.subresource,
-        namespace=request.namespace or "",
+        namespace=request.namespace or _own_namespace(request),
         name=request.name or _selected_name(request),
         field_selector=request.options.field_selector,
     )
+
+
+def _own_namespace(request: Request) -> str:
+    """Return the Namespace object that a request's path names, which counts as its namespace (`RequestInfo`)."""
+    is_named = request.subresource or request.verb not in COLLECTION_VERBS
+    return request.name or "" if is_named and (request.group, request.resource) == ("", "namespaces") else ""
 
 
 def _selected_name(request: Request) -> str:
