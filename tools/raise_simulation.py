@@ -13,7 +13,7 @@ import re
 import tempfile
 from pathlib import Path
 
-from k8slab import Lab
+from k8slab import Lab, Program
 from k8slab.cluster.epoch import catch_up
 from k8slab.cluster.persistence import formats
 from k8slab.pki import ecdsa, request
@@ -80,6 +80,20 @@ def cloud() -> Lab:
     return lab
 
 
+def overload() -> Lab:
+    """Send a rising load to a throttled server, whose probe and autoscaler react to it."""
+    lab = Lab(workers=1, seed=2)
+    lab.images["shop"] = Program(cpu_per_request="20ms", backlog=20, ports=(80,))
+    container = {"name": "shop", "image": "shop", "resources": {"limits": {"cpu": "200m"}}}
+    probe = {"readinessProbe": {"httpGet": {"port": 80}, "periodSeconds": 1}}
+    template = {"metadata": {"labels": {"app": "shop"}}, "spec": {"containers": [container | probe]}}
+    spec = {"selector": {"matchLabels": {"app": "shop"}}, "template": template}
+    lab.apply(_object("apps/v1", "Deployment", "shop", spec=spec), echo=False)
+    _kubectl(lab, "expose deployment shop --port=80", "autoscale deployment shop --max=2 --cpu=80%")
+    lab.traffic("svc/shop", rps="0s=5,1m=20", retries=1, duration="1m")
+    return lab
+
+
 def _object(version: str, kind: str, name: str, **fields: object) -> dict:
     return {"apiVersion": version, "kind": kind, "metadata": {"name": name}, **fields}
 
@@ -93,7 +107,7 @@ def _kubectl(lab: Lab, *commands: str) -> None:
 
 def labs() -> list[Lab]:
     """Run the labs whose histories are compared."""
-    return [workloads(), credentials(), cloud()]
+    return [workloads(), credentials(), cloud(), overload()]
 
 
 def digest(finished: list[Lab]) -> str:

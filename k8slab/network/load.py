@@ -8,19 +8,22 @@ checks the routes then, and counts all requests since the last check together. A
 
 from __future__ import annotations
 
+from bisect import bisect_right
 from collections import deque
 from collections.abc import Callable, Mapping, Sequence
+from functools import partial
 from heapq import heappop, heappush
-from math import ceil, inf, log
+from math import ceil, inf, prod
 from typing import Any, NamedTuple
 from urllib.parse import SplitResult
 
 from k8slab.network.hops import REACHED, Source
+from k8slab.network.load_backends import Backends
 from k8slab.network.load_schedule import Schedule, rate_at
 from k8slab.network.network import Network
 from k8slab.network.tally import Tally
 from k8slab.runtime.exchange import EMPTY, NO_ANSWER, NO_NAME, OTHER, REFUSED, HTTPRequest
-from k8slab.runtime.response_time import TRIP, ResponseTime
+from k8slab.runtime.response_time import QUANTILES, TRIP, ResponseTime
 from k8slab.sim.clock import MILLISECOND, SECOND
 
 FINEST, USUAL, NAMES = 5 * MILLISECOND, 100 * MILLISECOND, 1 * SECOND
@@ -32,8 +35,6 @@ RELAXED = 10 * SECOND
 MOST = 100
 """Maximum number of endpoints that are tracked separately."""
 MIXED = 2_654_435_761
-EXPONENTIAL = tuple(-log(1 - (number + 0.5) / 1024) for number in range(1024))
-"""Quantiles of the exponential distribution with a mean of 1."""
 PROBLEMS = {REFUSED: "connection refused", NO_ANSWER: "timed out", OTHER: "no HTTP", EMPTY: "no reply"}
 CUT, TIMED_OUT = "connection cut", PROBLEMS[NO_ANSWER]
 
@@ -49,6 +50,8 @@ class Way(NamedTuple):
         since: the start time of the container's current run.
         problem: the reason for a failure; "" if the request succeeds.
         response: the distribution of its response times.
+        behind: the paths through a proxy's backends, each after its share of the requests. Other servers have one
+            empty path.
     """
 
     outcome: int
@@ -59,6 +62,37 @@ class Way(NamedTuple):
     since: int = 0
     problem: str = ""
     response: ResponseTime = ResponseTime()
+    behind: tuple[tuple[float, tuple[Any, ...]], ...] = ((1.0, ()),)
+
+    def path(self, mixed: int) -> tuple[Way, ...]:
+        """Return the servers that a request passes through, given its pseudo-random bits."""
+        left = mixed / 2**32
+        for share, rest in self.behind:
+            if (left := left - share) < 0:
+                return self, *rest
+        return self, *self.behind[-1][1]
+
+
+def _duration(path: Sequence[Way], timeout: int, rank: int) -> float:
+    """Return the response time at a rank for a request that passes through these servers."""
+    if len(path) == 1:
+        return path[0].response.at(rank)
+    took = sum(way.response.at(rank) for way in path)
+    if took <= timeout:
+        return took
+    # A server without a backlog completes its share of the requests in whatever time the others leave.
+    return max(timeout, sum(way.response.at(rank * (way.response.longest > timeout)) for way in path))
+
+
+def _success(path: Sequence[Way], timeout: int) -> float:
+    """Return the fraction of requests that pass through these servers within a timeout."""
+    duration = partial(_duration, path, timeout)
+    fast = QUANTILES if duration(QUANTILES - 1) <= timeout else bisect_right(range(QUANTILES), timeout, key=duration)
+    return prod(way.response.served for way in path) * fast / QUANTILES
+
+
+def _place(worker: Any) -> str:
+    return f"pod/{worker.pod.metadata.namespace}/{worker.pod.metadata.name}"
 
 
 class Request(NamedTuple):
@@ -141,6 +175,7 @@ class Load:
         self._ways: tuple[Way, ...] = ()
         self._places: dict[str, str] = {}
         self._statuses: dict[str, tuple[int, int]] = {}
+        self._backends = Backends(network)
         self._timer: Any = None
         self._seen = (0, 0)
         self._change = self._steady = 0
@@ -195,6 +230,7 @@ class Load:
         self._is_relaxed = now > self._input[1] + BUSY and (all(queues) if queues else self._is_relaxed)
         self._find_endpoints(now)
         self._ways = tuple(self._answering(way, now) for way in self._ways)
+        self.refresh()
         there = [way.container for way in self._ways if way.container is not None]
         changes = [container.process.next_change(now) for container in there]
         behind = self.network.rulebook.behind
@@ -220,7 +256,7 @@ class Load:
         """Set the request rate and the rate of retries for the next second."""
         self._count()
         now = self.clock.now
-        if self.retries or any(way.response.varying > USUAL or way.response.fixed > USUAL for way in self._ways):
+        if self.retries or any(way.response.mean > USUAL for way, _ in self.servers()):
             # The routes now affect the cluster's history, which must not depend on when they were last checked.
             self.clock.cancel(self._timer)
             self._check_routes()
@@ -230,7 +266,8 @@ class Load:
             self.rate = self._scheduled_rate()
         self.offered = self.rate
         if self.retries:
-            good = sum(way.response.success(self.timeout) for way in self._ways if not way.problem)
+            paths = ((share, (way, *rest)) for way in self._ways if not way.problem for share, rest in way.behind)
+            good = sum(share * _success(path, self.timeout) for share, path in paths)
             failing = 1 - good / len(self._ways)
             self.offered *= sum(failing**attempt for attempt in range(self.retries + 1))
 
@@ -241,9 +278,15 @@ class Load:
 
     def refresh(self) -> None:
         """Read the servers' response times after their queues have changed."""
-        self._ways = tuple(
-            way if way.container is None else way._replace(response=self._response(way.container)) for way in self._ways
-        )
+        responses = {way.container.id: self._response(way.container, rate) for way, rate in self.servers()}
+
+        def updated(way: Way) -> Way:
+            behind = way.behind
+            if behind[0][1]:
+                behind = tuple((share, tuple(map(updated, rest))) for share, rest in behind)
+            return way._replace(response=responses[way.container.id], behind=behind)
+
+        self._ways = tuple(way if way.container is None else updated(way) for way in self._ways)
 
     def ignore_timer(self) -> None:
         """Note that the timer that is firing changes no routes, so that it causes no check."""
@@ -259,9 +302,17 @@ class Load:
                 self._finish(inf)
 
     def servers(self) -> list[tuple[Way, float]]:
-        """Return the destinations at which a container receives requests, with the attempts per second."""
-        share = self.offered / len(self._ways)
-        return [(way, share) for way in self._ways if way.container is not None]
+        """Return each container that receives requests, directly or from a proxy, with the attempts per second."""
+        found: dict[str, tuple[Way, float]] = {}
+        for first in self._ways:
+            for share, rest in first.behind if first.container is not None else ():
+                rate = share * self.offered / len(self._ways)
+                for way in (first, *rest):
+                    name, queue = way.container.id, way.container.queue
+                    found[name] = way, rate + (found[name][1] if name in found else 0.0)
+                    if rest and queue is not None and queue.offered > queue.rate:
+                        rate *= queue.rate / queue.offered  # an overloaded proxy forwards only what it can serve
+        return list(found.values())
 
     def result(self) -> Tally:
         """Return the outcomes of the requests so far."""
@@ -310,12 +361,11 @@ class Load:
                 stack.proxy.keep(rule, source.address, kept)
 
     def _answering(self, way: Way, now: int) -> Way:
-        """Fill in the container that serves a destination, and how it responds."""
+        """Fill in the container that serves a destination, its status and its backends."""
         container, place = None, self._places.get(way.address, way.address)
         there: tuple[Any, ...] = self.network.at(way.address)
         for worker in (each for each in there if hasattr(each, "listener")):
-            metadata = worker.pod.metadata
-            place = self._places[way.address] = f"pod/{metadata.namespace}/{metadata.name}"
+            place = self._places[way.address] = _place(worker)
             container = worker.listener(way.port)
             if container is not None:
                 break
@@ -324,9 +374,12 @@ class Load:
         status = self._status(way, container, now)
         problem = PROBLEMS.get(status) or (f"status {status}" if status >= 400 else "")
         if container is None:
-            return way._replace(place=place, container=None, problem=problem, response=ResponseTime())
-        who = {"place": place, "container": container, "since": container.started_at}
-        return way._replace(**who, problem=problem, response=self._response(container))
+            return Way(REACHED, way.address, way.port, place, problem=problem)
+        behind = tuple(
+            (share, tuple(Way(REACHED, to.worker.ip, to.request.port, _place(to.worker), one) for to, one in chain))
+            for share, chain in self._backends.chains(container)
+        )
+        return Way(REACHED, way.address, way.port, place, container, container.started_at, problem, behind=behind)
 
     def _status(self, way: Way, container: Any, now: int) -> int:
         """Return the application's response status, queried at most once a second for each container run."""
@@ -341,7 +394,7 @@ class Load:
             request = HTTPRequest(
                 path, host=place.hostname or "", port=way.port, tls=place.scheme == "https", unheard=1
             )
-            status = self.network.reply(way.address, request).status
+            status = self._backends.ask(name, partial(self.network.reply, way.address), request)
             self._statuses[name] = status, now
         return status
 
@@ -354,10 +407,10 @@ class Load:
         is_well = self._is_relaxed and container is not None and 0 < self._statuses[container.id][0] < 400
         return asked + (QUIET if is_well or asked >= self._active[1] + NAMES else BUSY)
 
-    def _response(self, container: Any) -> ResponseTime:
+    def _response(self, container: Any, rate: float) -> ResponseTime:
         """Return a container's response times under this load and all others."""
         others, patience = self.others.get(container.id, (0.0, 0))
-        offered, queue = others + self.offered / len(self._ways), self.queue_of(container, self.clock.now)
+        offered, queue = others + rate, self.queue_of(container, self.clock.now)
         found: ResponseTime = queue.response(offered, max(patience, self.timeout))
         return found
 
@@ -384,12 +437,18 @@ class Load:
     def _send(self, request: Request) -> None:
         mixed = request.mixed
         way = self._ways[(mixed >> 8) % len(self._ways)]
-        fixed, varying, longest, served = way.response
-        took = min(fixed + varying * EXPONENTIAL[mixed >> 20 & 1023], longest)
         if way.problem:
             self._fail(request, way, way.problem, TRIP)
-        elif took > self.timeout or (mixed >> 4 & 1023) >= served * 1024:
-            self._fail(request, way, TIMED_OUT, self.timeout)
+            return
+        path, served = way.path(mixed), 1024.0
+        for server in path:
+            served *= server.response.served
+            if (mixed >> 4 & 1023) >= served:
+                self._fail(request, server, TIMED_OUT, self.timeout)
+                return
+        took = _duration(path, self.timeout, (mixed >> 20) % QUANTILES)
+        if took > self.timeout:
+            self._fail(request, max(path, key=lambda one: one.response.mean), TIMED_OUT, self.timeout)
         else:
             self._flying.append((request.sent + int(took), request, way))
 

@@ -56,6 +56,7 @@ class Network(CNI):
         view: the currently stored objects.
         names: the name resolver.
         tap: records traffic while a packet capture is running.
+        forwarded: while a load samples a server, the requests that proxies forward, each after its Pod's worker.
     """
 
     def __init__(self, streams: Any, store: Store, clock: Clock, kind: str = BUILTIN) -> None:
@@ -67,6 +68,7 @@ class Network(CNI):
         self.stacks: dict[str, Stack] = {}
         self._machines: dict[str, Stack] = {}
         self.links = Links()
+        self.forwarded: list[tuple[Any, HTTPRequest]] | None = None
         self.pods = f"{POD_NETWORK}/16"
         self.rulebook = Rulebook(store, clock)
         self.view = StoreView(store, self)

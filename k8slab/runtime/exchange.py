@@ -49,6 +49,8 @@ class HTTPRequest(NamedTuple):
         unheard: if not 0, the sequence number of a loop's request that is simulated only for an observer. It must have
             no side effects.
         version: the HTTP version. `2` is an offer, which the server accepts with the header TWO.
+        upstreams: on an `unheard` request that a proxy forwards, the host, port and weight of each server to which it
+            sends such requests. A server with the weight 0 gets them only if all others are down.
     """
 
     path: str = "/"
@@ -67,6 +69,7 @@ class HTTPRequest(NamedTuple):
     newest_tls: str = "1.3"
     oldest_tls: str = "1.0"
     version: str = "1.1"
+    upstreams: tuple[tuple[str, int, float], ...] = ()
 
     def header(self, name: str, default: str = "") -> str:
         """Return the value of a header, matching its name case-insensitively."""

@@ -26,7 +26,7 @@ from tests.network.busy_shop import (
 )
 
 #: A server that completes 20 requests per second, one at a time.
-SERVER = {"limit": "1", "cpu_per_request": "50ms", "latency": 0}
+SERVER = {"capacity": 20, "cpu_per_request": 0, "latency": "50ms"}
 
 
 def mean(load):
@@ -61,7 +61,7 @@ def test_response_times_are_those_of_mm1_queues(servers, use, backlog):
 
 
 def test_a_backlog_grows_and_drains_at_the_difference_of_the_rates():
-    lab = shop(backlog=1000, **SERVER)
+    lab = shop(backlog=1000, limit="1", cpu_per_request="50ms", latency=0)
     lab.traffic("svc/shop", rps=30, timeout="1m", duration="20s")
     script = "curl -s -o /dev/null -w '%{time_total}' " + pods(lab)[0].status.podIP
     # 200 requests wait, and they take 10 seconds. After that, a request takes only its own 50 ms.

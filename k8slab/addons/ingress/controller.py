@@ -139,6 +139,8 @@ class Controller:
             path=rewritten(route, request.path), headers=tuple(headers.items()), tls=secure, client="", trusts=None,
             hops=request.hops + 1,
         )  # fmt: skip
+        if request.unheard and not request.upstreams:
+            onward = onward._replace(upstreams=routing.upstreams(known, route))
         turn = request.unheard or site.served
         failed, took, address = REFUSED, 0, ""
         for number in range(min(TRIES, len(there))):

@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 from urllib.parse import parse_qs
 
 from k8slab.addons.ingress.attachment import ROUTES, Spec, gateways, is_granted, is_host, named, refusal
-from k8slab.addons.ingress.routing import Known, Route
+from k8slab.addons.ingress.routing import Known, Route, upstreams
 from k8slab.api.networking_v1 import IngressServiceBackend, ServiceBackendPort
 from k8slab.apps.web.nginx.matching import matched
 from k8slab.runtime.exchange import Answer, HTTPRequest
@@ -119,8 +119,16 @@ def _applied(known: Known, route: Any, rule: Spec, match: Spec, request: HTTPReq
     chosen = weighted[(turn * MIXED >> 8) % len(weighted)] if weighted else None
     if chosen is None or not is_granted(known, route, chosen):
         return Found(None, request, Answer(500, "Internal Server Error\n"))
-    service = IngressServiceBackend(name=chosen.get("name"), port=ServiceBackendPort(number=chosen.get("port")))
-    return Found(Route(route, "/", "Prefix", service, {}, False, chosen.get("namespace") or ""), request)
+    if request.unheard:
+        granted = (each for each in backends if is_granted(known, route, each))
+        shares = (one for each in granted for one in upstreams(known, _route(route, each), each.get("weight", 1)))
+        request = request._replace(upstreams=tuple(shares))
+    return Found(_route(route, chosen), request)
+
+
+def _route(route: Any, backend: Spec) -> Route:
+    service = IngressServiceBackend(name=backend.get("name"), port=ServiceBackendPort(number=backend.get("port")))
+    return Route(route, "/", "Prefix", service, {}, False, backend.get("namespace") or "")
 
 
 def _redirected(settings: Spec, prefix: str, request: HTTPRequest) -> Answer:

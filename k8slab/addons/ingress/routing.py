@@ -135,6 +135,12 @@ def _fits(route: Route, path: str, patterns: bool) -> bool:
     return path.startswith(route.path)
 
 
+def upstreams(known: Known, route: Route, weight: float = 1) -> tuple[tuple[str, int, float], ...]:
+    """Return the IP address and port of each endpoint of a route, with its share of the route's weight."""
+    there = endpoints(known, route.namespace, route.service)
+    return tuple((address, port, weight / len(there)) for address, port in there)
+
+
 def endpoints(known: Known, namespace: str, backend: Any) -> list[tuple[str, int]] | None:
     """Return the IP address and port of each Pod behind a backend, or None if the Service or port is missing."""
     service = known.service(namespace, backend.name) if backend is not None else None

@@ -102,6 +102,8 @@ class Caddy:
         if site.ask is None or request.hops >= MAX_HOPS:
             return Answer(502)
         onward = request._replace(host=host, port=int(port or 80), hops=request.hops + 1)
+        if request.unheard:
+            onward = onward._replace(upstreams=((host, onward.port, 1),))
         answer = Answer(*site.ask(queries.Exchange(host, onward.port, onward)))
         return Answer(502) if answer.status <= 0 else answer._replace(log=(), files=())
 

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.api import quantity
 from k8slab.kubelet.pod.container import RUNNING, Container
+from k8slab.kubelet.processes.cpu_quota import idle_time
 from k8slab.sim.clock import MILLISECOND
 
 if TYPE_CHECKING:
@@ -108,7 +109,7 @@ def service_time(container: Any) -> int:
     program, limit = container.process.program, limit_of(container)
     if program.cpu_per_request <= MILLISECOND:
         return 0
-    return int(program.latency + program.cpu_per_request * 1000 // min(limit or 1000, 1000))
+    return int(program.latency + idle_time(program.cpu_per_request, limit))
 
 
 def shares_of(container: Container) -> int:

@@ -61,7 +61,9 @@ class Callers:
         answer = answer._replace(took=answer.took + service_time(container) + waited)
         if request.unheard:
             return answer
-        container.demand.add(now, 1)
+        # nginx forwards a load's sample as an ordinary request, whose CPU time the backend's queue already counts.
+        if not (request.hops and getattr(self.worker.kubelet.cni, "forwarded", None)):
+            container.demand.add(now, 1)
         self.answered(container, answer)
         return answer
 

@@ -57,7 +57,9 @@ def ask(worker: Any, query: Query[Any]) -> Any:
 
 def _connect(worker: Any, sender: Any, query: queries.PortQuery[Any]) -> Any:
     if isinstance(query, queries.Exchange):
-        query = replaced(query, request=query.request._replace(client=worker.ip, port=query.port))
+        if query.request.upstreams and (forwarded := getattr(worker.kubelet.cni, "forwarded", None)) is not None:
+            forwarded.append((worker, query.request))
+        query = replaced(query, request=query.request._replace(client=worker.ip, port=query.port, upstreams=()))
     if is_own(worker, query.host, sender.etc()[HOSTS]):
         if not worker.pod.spec.hostNetwork:
             return _ask_itself(worker, query)

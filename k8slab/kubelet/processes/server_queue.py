@@ -9,11 +9,16 @@ from __future__ import annotations
 from math import inf, isclose, sqrt
 from typing import Any
 
-from k8slab.kubelet.processes.cpu_shares import ceiling, limit_of, service_time
-from k8slab.runtime.response_time import SPREAD, TRIP, ResponseTime
+from k8slab.kubelet.processes.cpu_quota import BUSIEST, CFS_PERIOD, CORE, idle_time, throttling
+from k8slab.kubelet.processes.cpu_shares import ceiling, limit_of
+from k8slab.kubelet.processes.erlang import steady_state
+from k8slab.runtime.response_time import TRIP, ResponseTime, Wait
 from k8slab.sim.clock import MILLISECOND, SECOND
 
-CFS_PERIOD = 100 * MILLISECOND
+ROOMY = 3
+"""The `Wait.decay` above which a backlog is so rarely full that it does not shape the waiting times."""
+HEAD_START = 0.8
+"""The part of one pause by which a busy container is ahead of an evenly slow CPU, fitted to a simulation."""
 SLOW = 500 * MILLISECOND
 """The response time from which probes run at every period, because they may time out."""
 
@@ -25,7 +30,7 @@ class ServerQueue:
         offered: the requests per second that arrive, including retries.
         patience: the longest timeout of the clients, in microseconds.
         node_rate: the requests per second that the container's share of a saturated node allows.
-        length: the mean number of requests in a server with a backlog.
+        length: in a server with a backlog, the mean number of requests that a new one waits for.
         delay: the microseconds that queueing adds to a single request, such as a probe.
         used: the CPU time spent on requests, in microseconds.
         throttled: the number of CFS periods in which requests exhausted the CPU limit.
@@ -42,7 +47,10 @@ class ServerQueue:
         """Read the program's costs and the CPU limit, which a resize can change."""
         program = self.container.process.program
         self._backlog, self._cost, self._limit = program.backlog, program.cpu_per_request, limit_of(self.container)
-        self._service = TRIP + (service_time(self.container) or program.latency + self._cost)
+        self._latency, self._idle = program.latency, idle_time(self._cost, self._limit)
+        self._service = TRIP + self._latency + self._idle
+        self._capacity = program.capacity or inf
+        self._has_quota = bool(self._cost) and 0 < self._limit < CORE
         self._ceiling = ceiling(self.container)
 
     @property
@@ -65,30 +73,66 @@ class ServerQueue:
         """The response time of a single request under the load, in microseconds; 0 if it does not have to wait."""
         return self._service + self.delay if self.delay else 0
 
+    def _workers(self) -> tuple[float, float]:
+        """Return the number of workers at the bottleneck, and the variation of their service times."""
+        if self.rate == self._capacity:
+            return max(1.0, self.rate * (self._latency + self._cost) / SECOND), 1.0
+        # One core serves a constant CPU time (M/D/1). The variation grows gradually to that of M/M/c, so that a higher
+        # limit is never slower.
+        cores = max(1.0, self.rate * self._cost / SECOND)
+        return cores, min(1.0, cores / 2)
+
+    def _steady(self, offered: float) -> tuple[Wait, float, float]:
+        """Return the waiting time, the accepted fraction and the `length` at which a constant load settles."""
+        if self.rate == inf:
+            return Wait(), 1.0, 0.0
+        workers, variation = self._workers()
+        wait, served = steady_state(offered, self.rate, workers, self._backlog, variation)
+        return wait, served, wait.mean * self.rate / SECOND
+
     def response(self, offered: float, patience: int) -> ResponseTime:
         """Return the distribution of response times at a request rate, for clients with this timeout."""
-        service, rate = self._service, self.rate
-        use = offered / rate
+        rate = self.rate
         if self._backlog:
-            # Requests wait in arrival order. The steady-state part of the queue is exponentially distributed, and
-            # every request waits for the rest, which an overload has left.
-            steady = min(self.length, use / (1 - use), self._backlog / 2) if use < 1 else 0.0
-            fixed = (1 - SPREAD) * service + (self.length - steady) * SECOND / rate
-            served = 1 / use if use > 1 and self.length >= self._backlog else 1.0
-            return ResponseTime(fixed, SPREAD * service + steady * SECOND / rate, inf, served)
-        served = 1 / use if use > 1 else 1.0
-        if service > patience:
-            return ResponseTime(service, 0.0, inf, served)
-        # Processor sharing. The server drops abandoned requests, so no response takes longer than the timeout.
-        mean = min(service / (1 - use), patience) if use < 1 else patience
-        fixed = (1 - SPREAD) * (service if mean < patience else mean)
-        return ResponseTime(fixed, mean - fixed, patience, served)
+            wait, served, settled = self._steady(offered)
+            if self.length < settled:
+                # The queue is still filling, so it loses only what does not fit in within the next second.
+                wait = wait._replace(mean=self.length * SECOND / rate)
+                served = max(served, min(1.0, (rate + settled - self.length) / offered))
+            found, left = self._with_cpu(wait, offered * served), max(0.0, self.length - settled) * SECOND / rate
+            return found._replace(backlog=left, mean=found.mean + left, served=served)
+        served = rate / offered if offered > rate else 1.0
+        if self._service > patience:
+            return ResponseTime(0, (self._service,), mean=self._service, served=served)
+        # The server drops abandoned requests, so no response takes longer than the timeout.
+        if offered >= rate:
+            return ResponseTime(patience, mean=patience, longest=patience, served=served)
+        found = self._with_cpu(self._steady(offered)[0], offered)
+        return found._replace(mean=min(found.mean, patience), longest=patience)
+
+    def _with_cpu(self, wait: Wait, accepted: float) -> ResponseTime:
+        """Return the response times of requests that wait for a worker and for the CPU quota."""
+        latency, cost, limit = TRIP + self._latency, self._cost, self._limit
+        if not self._has_quota:
+            return ResponseTime(latency, (cost,), wait, cost, mean=latency + cost + wait.mean)
+        turn, work = cost * CORE / limit, float(self._idle)
+        use = min(accepted * turn / SECOND, BUSIEST)
+        if self.is_limited and self.rate < self._capacity:
+            if wait.chance < BUSIEST + 0.005 and wait.decay > ROOMY:
+                # The sample includes the queue. Take the utilization at which an M/D/1 queue is as long as this one.
+                use, wait = min(wait.mean / (wait.mean + turn / 2), BUSIEST), Wait()
+            else:
+                # A busy container works like a slower CPU, except that it uses each quota at the start of the period.
+                use, work = 0.0, turn - CFS_PERIOD * (1 - limit / CORE) * HEAD_START
+        cpu = throttling(cost, limit, round(100 * use))
+        return ResponseTime(latency, cpu.times, wait, work, mean=latency + max(cpu.mean, wait.mean + work))
 
     def throughput(self, offered: float) -> float:
         """Return the requests per second that the server works on, including abandoned ones."""
-        rate = self.rate
-        draining = rate * self.length / (1 + self.length) if self.length else 0.0
-        return min(max(offered, draining), rate)
+        if self._backlog:
+            _, served, settled = self._steady(offered)
+            offered = offered * served + max(0.0, self.length - settled)
+        return min(offered, self.rate)
 
     def step(self, now: int, offered: float, patience: int, node_rate: float) -> None:
         """Account for the time since the last step, and set the load from now on."""
@@ -99,26 +143,40 @@ class ServerQueue:
         response = self.response(offered, patience or SECOND)
         # A single request has the typical outcome: it outlasts the clients' timeout if most requests do.
         waits = response.served < 0.5 and not self._backlog
-        self.delay = patience if waits else max(0, round(response.fixed + response.varying) - self._service)
+        self.delay = patience if waits else max(0, round(response.mean) - self._service)
         if self.is_slow or offered > self.rate:
             self.container.busy_at = now
         if self.is_slow and not was_slow:
             self.container.probe_again()
 
     def _advance(self, seconds: float) -> None:
-        rate = self.rate
-        work = self.throughput(self.offered) * self._cost
-        self.used += work * seconds
-        if self._limit and work:
+        rate, completed = self.rate, self.throughput(self.offered)
+        self.used += completed * self._cost * seconds
+        if self._limit and self._cost and completed:
+            self.throttled += self._throttled_fraction(completed) * seconds * SECOND / CFS_PERIOD
+        if not self._backlog:
+            return
+        _, served, settled = self._steady(self.offered)
+        if rate == inf:
+            self.length = 0.0
+        elif self.length >= settled:
+            self.length = max(settled, self.length - (rate - self.offered * served) * seconds)
+        else:
+            # An implicit Euler step of dN/dt = offered - rate * N / (variation + N), which is stable for any step size.
+            arrived, variation = self.length + self.offered * seconds, self._workers()[1]
+            linear = variation + rate * seconds - arrived
+            self.length = min((sqrt(linear * linear + 4 * variation * arrived) - linear) / 2, settled)
+
+    def _throttled_fraction(self, completed: float) -> float:
+        """Return the fraction of CFS periods that are throttled while the server completes requests at this rate."""
+        per_period = self._limit * CFS_PERIOD / CORE / self._cost
+        use = min(1.0, completed * CFS_PERIOD / SECOND / per_period)
+        if not self._has_quota:
             # A period is throttled if more requests are present than its quota can serve, which is geometric.
-            quota = self._limit * CFS_PERIOD / 1000
-            use = min(1.0, work / (self._limit * 1000))
-            self.throttled += use ** max(1.0, quota / self._cost) * seconds * SECOND / CFS_PERIOD
-        if self._backlog and rate < inf:
-            # An implicit Euler step of dN/dt = offered - rate * N / (1 + N), which is stable for any step size.
-            arrived = self.length + self.offered * seconds
-            linear = 1 + rate * seconds - arrived
-            self.length = min((sqrt(linear * linear + 4 * arrived) - linear) / 2, self._backlog)
+            return float(use ** max(1.0, per_period))
+        sampled = min(use, BUSIEST)
+        fraction = throttling(self._cost, self._limit, round(100 * sampled)).pauses * sampled * per_period
+        return float(fraction + (1 - fraction) * (use - sampled) / (1 - BUSIEST))
 
     def clear(self) -> None:
         """Reset the queue to idle, and keep the counters."""

@@ -90,6 +90,13 @@ def chosen(proxy: Proxy, servers: list[Member], request: HTTPRequest, site: Site
     return None
 
 
+def sharing(proxy: Proxy, servers: list[Member], member: Member, site: Site) -> list[Member]:
+    """Return the servers that share one client's requests, given the one that was `chosen` for one of them."""
+    if "backup" in member.options or proxy.get("balance") in ("first", "source", "uri"):
+        return [member]
+    return [one for one in servers if "backup" not in one.options and state(proxy, one, site) in ("UP", "no check")]
+
+
 def _in_turn(proxy: Proxy, servers: list[Member], request: HTTPRequest, site: Site) -> Iterator[Member]:
     """Yield the candidates in order: the cookie's server, the active ones as `balance` orders them, then backups."""
     cookies = request.header("Cookie").replace(" ", "").split(";")

@@ -60,9 +60,13 @@ class HAProxy:
         onward = changed if back is front else self._ruled(back, changed, site)
         if isinstance(onward, Answer):
             return onward, f"{back.name}/<NOSRV>"
-        member = balancing.chosen(back, balancing.members(back, dict(self.addresses), site), onward, site)
+        servers = balancing.members(back, dict(self.addresses), site)
+        member = balancing.chosen(back, servers, onward, site)
         if member is None or request.hops >= MAX_HOPS:
             return _unserved(back, request), f"{back.name}/<NOSRV>"
+        if request.unheard:
+            used = balancing.sharing(back, servers, member, site)
+            onward = onward._replace(upstreams=tuple((one.host, one.port or request.port, one.weight) for one in used))
         return _passed_on(front, back, member, onward, site), f"{back.name}/{member.name}"
 
     def _ruled(self, proxy: Proxy, request: HTTPRequest, site: Site) -> HTTPRequest | Answer:

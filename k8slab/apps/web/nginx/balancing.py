@@ -60,6 +60,14 @@ def in_turn(exchange: Exchange, host: str, known: list[Peer]) -> list[Peer]:
     return first + [peer for peer in rested if peer.backup]
 
 
+def shares(exchange: Exchange, host: str, ready: list[Peer]) -> tuple[tuple[str, int, float], ...]:
+    """Return the address, port and weight of the servers that share one client's requests, given `in_turn`."""
+    group = upstreams(exchange.chain[0]).get(host.lower())
+    is_sticky = group is not None and (group.all("ip_hash") or group.get("hash"))
+    spare = [peer.backup or (is_sticky and peer is not ready[0]) for peer in ready]
+    return tuple((one.address, one.port, 0 if idle else one.weight) for one, idle in zip(ready, spare, strict=True))
+
+
 def failed(exchange: Exchange, peer: Peer) -> None:
     """Mark a server as failed, so that it is skipped for `fail_timeout`."""
     if not exchange.request.unheard:

@@ -111,6 +111,8 @@ def _ask(exchange: Exchange, host: str, port: int, request: HTTPRequest, place: 
         exchange.complain(f"{host} could not be resolved (3: Host not found)")
     elif not ready:
         exchange.complain(f"no live upstreams {CONNECTING}", f'upstream: "{place.format(host)}{path}", ')
+    if exchange.request.unheard:
+        request = request._replace(upstreams=balancing.shares(exchange, host, ready))
     for peer in ready:
         answer, tried = _sent(exchange, peer, request._replace(host=peer.name)), f"{peer.address}:{peer.port}"
         status, why = _awaited(exchange, answer, request.tls)
