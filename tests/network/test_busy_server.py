@@ -1,6 +1,5 @@
 """The model of a busy server, compared with queueing theory, and the outages that emerge from it."""
 
-import random
 from math import log
 
 import pytest
@@ -39,25 +38,14 @@ def steady(lab, rps):
     return lab.traffic("svc/shop", rps=rps, timeout="1m", duration=1024 / rps)
 
 
-def simulated(rps, servers, rate=20, count=40_000):
-    """Return the sorted response times, in ms, of Poisson arrivals that each join a random first-come queue."""
-    draw, now, free, times = random.Random(1), 0.0, [0.0] * servers, []
-    for _ in range(count):
-        now, server = now + draw.expovariate(rps), draw.randrange(servers)
-        free[server] = max(free[server], now) + draw.expovariate(rate)
-        times.append(1000 * (free[server] - now))
-    return sorted(times)
-
-
 @pytest.mark.parametrize(("servers", "use", "backlog"), [(1, 0.5, 1000), (1, 0.8, 1000), (3, 0.8, 1000), (3, 0.8, 0)])
 def test_response_times_are_those_of_mm1_queues(servers, use, backlog):
     load = steady(shop(servers, backlog=backlog, **SERVER), rps=20 * use * servers)
     theory = 1000 / (20 * (1 - use))
     assert load.lost == 0 and mean(load) == approx(theory, rel=0.05)
     if use == 0.8:
-        assert load.percentile(99) == approx(theory * log(100), rel=0.15)
-        times = simulated(20 * use * servers, servers)
-        assert [load.percentile(50), load.percentile(95)] == approx([times[20_000], times[38_000]], rel=0.15)
+        for percent in (50, 95, 99):
+            assert load.percentile(percent) == approx(-theory * log(1 - percent / 100), rel=0.15)
 
 
 def test_a_backlog_grows_and_drains_at_the_difference_of_the_rates():
