@@ -97,7 +97,7 @@ class ServerQueue:
             wait, served, settled = self._steady(offered)
             if self.length < settled:
                 # The queue is still filling, so it loses only what does not fit in within the next second.
-                wait = wait._replace(mean=self.length * SECOND / rate)
+                wait = self._filling(wait, offered, self.length / settled)
                 served = max(served, min(1.0, (rate + settled - self.length) / offered))
             found, left = self._with_cpu(wait, offered * served), max(0.0, self.length - settled) * SECOND / rate
             return found._replace(backlog=left, mean=found.mean + left, served=served)
@@ -109,6 +109,14 @@ class ServerQueue:
             return ResponseTime(patience, mean=patience, longest=patience, served=served)
         found = self._with_cpu(self._steady(offered)[0], offered)
         return found._replace(mean=min(found.mean, patience), longest=patience)
+
+    def _filling(self, settled: Wait, offered: float, part: float) -> Wait:
+        """Return the waiting time in a queue that has reached a part of its settled length."""
+        # The length is a random walk, which varies less in relation to its mean the faster it drifts upwards. This
+        # decay gives about its variance, until the end of the backlog takes over.
+        drift = self.length * max(0.0, 1 - self.rate / offered) / (2 * self._workers()[1])
+        free = max(settled.decay, 2 - 1.6 * sqrt(drift))
+        return Wait(settled.chance, settled.mean * part, free + (settled.decay - free) * part**4)
 
     def _with_cpu(self, wait: Wait, accepted: float) -> ResponseTime:
         """Return the response times of requests that wait for a worker and for the CPU quota."""
