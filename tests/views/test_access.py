@@ -106,3 +106,29 @@ def test_many_subjects_and_resources_are_limited_and_can_be_found():
     assert shown.html.count("<option") < 320 and 'input data-trait="subject"' in shown.html
     assert shown.graph["delete", "pods"] and len({name for _, name in shown.graph}) <= 60
     assert {name for _, name in drawn(lab, "access", selector="pvc").graph} >= {"persistentvolumeclaims"}
+
+
+def test_a_rolebinding_reaches_its_own_namespace_object():
+    """The decisions and messages are those of kube-apiserver 1.34."""
+    lab = Lab(workers=0)
+    run(lab, "create namespace team")
+    run(lab, "create rolebinding owner -n team --clusterrole=cluster-admin --user=bob")
+    text = drawn(lab, "access", subject="bob", detail="get namespaces").text
+    assert "may get only these namespaces: team." in text and "only a ClusterRoleBinding" not in text
+    assert "can-i get namespaces/team -n team --as=bob" in text
+    for verb in ("list", "watch", "create"):
+        text = drawn(lab, "access", subject="bob", detail=f"{verb} namespaces").text
+        assert f"may not {verb}" in text and "only a ClusterRoleBinding" in text
+    for command, scope in {
+        "get namespace default -n team": 'in the namespace "default"',
+        "get namespaces -n team --field-selector=metadata.name=team": "at the cluster scope",
+        "create namespace team": "at the cluster scope",
+    }.items():
+        assert scope in lab.kubectl(f"{command} --as=bob", echo=False).stderr
+    for command in ("get namespace team", "label namespace team a=b", "delete namespace team --wait=false"):
+        assert not lab.kubectl(f"{command} --as=bob", echo=False).exit_code
+
+
+def test_the_labs_own_user_has_its_groups():
+    shown = drawn(Lab(workers=0), "access", subject="kubernetes-admin", detail="delete pods")
+    assert all(shown.graph.values()) and "--as-group=kubeadm:cluster-admins" in shown.text

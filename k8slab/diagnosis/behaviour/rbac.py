@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from k8slab.api.request import UserInfo
 from k8slab.api.scheme import Resource
-from k8slab.apiserver.authorization import Attributes, Decision
+from k8slab.apiserver.authorization import COLLECTION_VERBS, Attributes, Decision
 from k8slab.apiserver.impersonation import AUTHENTICATED, SERVICE_ACCOUNT, UNAUTHENTICATED
 from k8slab.apiserver.rbac.authorizer import subjects_of
 from k8slab.apiserver.rbac.rules import allows
@@ -112,15 +112,19 @@ class Target(NamedTuple):
         """The name with its API group, such as ``deployments.apps/scale``."""
         return self.resource.group_resource + (f"/{self.subresource}" if self.subresource else "")
 
+    def is_own_namespace(self, verb: str) -> bool:
+        """Return whether a request names a Namespace object, and is therefore authorized in that namespace."""
+        return self.resource.group_resource == "namespaces" and verb not in COLLECTION_VERBS
+
     def request(self, user: UserInfo, verb: str, namespace: str, name: str = "") -> Attributes:
-        """Return the attributes of a request. A request for a cluster-scoped resource has no namespace."""
+        """Return the attributes of a request. Of the cluster-scoped objects, only a Namespace has a namespace."""
         return Attributes(
             user=user,
             verb=verb,
             group=self.resource.group,
             resource=self.resource.plural,
             subresource=self.subresource,
-            namespace=namespace if self.resource.namespaced else "",
+            namespace=namespace if self.resource.namespaced else name if self.is_own_namespace(verb) else "",
             name=name,
         )
 
@@ -209,6 +213,9 @@ class Policy:
         # The request that creates an object or deletes a collection has no name for the authorizer to match.
         if decision.allowed or verb == "deletecollection" or (verb == "create" and not target.subresource):
             return Answer(decision)
+        if target.is_own_namespace(verb):
+            bound = (one.namespace for one in self.bindings if one.namespace and one.through(user))
+            names = sorted({*names, *bound})
         asked = (target.request(user, verb, namespace, name) for name in names)
         return Answer(decision, tuple(one.name for one in asked if self.authorizer.authorize(one).allowed))
 

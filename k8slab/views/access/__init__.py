@@ -5,6 +5,7 @@ from __future__ import annotations
 from shlex import join
 from typing import Any
 
+from k8slab.api.request import ADMIN
 from k8slab.apiserver.authorization import Attributes
 from k8slab.apiserver.rbac.authorizer import MASTERS
 from k8slab.diagnosis.behaviour.rbac import ACCOUNT, COMMON, GROUP, VERBS, Answer, Binding, Policy, Subject, Target
@@ -85,6 +86,10 @@ class _Page:
         home = view.namespace or view.lab.namespace
         named = [Subject.parse(text, home) for text in view.subject.split(",") if text.strip()]
         self.subject = (named or self.subjects or [Subject(GROUP, "system:authenticated")])[0]
+        if self.subject.key == f"user/{ADMIN.name}":
+            # Groups come from a user's credentials, and the lab knows only those of its own user.
+            groups = (Subject(GROUP, name) for name in ADMIN.groups if name not in self.subject.user().groups)
+            named = list(dict.fromkeys((self.subject, *named, *groups)))
         self.user = self.subject.user(tuple(one.name for one in named[1:]))
         self.bindings = [one for one in self.policy.bindings if one.through(self.user)]
         # Every user has a few built-in bindings through groups such as system:authenticated.
@@ -175,7 +180,9 @@ class _Page:
         else:
             lines = [_("{subject} may not {verb} {resource}.").format(**facts)]
             lines += [_("No rule allows it, so RBAC forbids it."), answer.decision.reason]
-        if not self.target.resource.namespaced:
+        if self.target.is_own_namespace(self.verb):
+            lines.append(_("Namespaces are cluster-scoped, but a RoleBinding can grant this for its own namespace."))
+        elif not self.target.resource.namespaced:
             lines.append(_("This resource is cluster-scoped, so only a ClusterRoleBinding can grant it."))
         elif self.answer(self.verb, self.target, "").decision.allowed:
             lines.append(_("It is allowed in all namespaces."))
@@ -192,9 +199,10 @@ class _Page:
         implied = self.subject.user().groups if name else self.user.groups[-1:]
         # kubectl's --as-group replaces the groups that a ServiceAccount's name implies.
         groups = self.user.groups[:-1] if self.user.groups != implied else ()
-        words = ["kubectl", "auth", "can-i", self.verb, resource.group_resource]
+        own = self.answer(self.verb, self.target).names[:1] if self.target.is_own_namespace(self.verb) else ()
+        words = ["kubectl", "auth", "can-i", self.verb, "/".join((resource.group_resource, *own))]
         words += [f"--subresource={self.target.subresource}"] if self.target.subresource else []
-        words += ["-n", self.namespace] if resource.namespaced else ["-A"]
+        words += ["-n", self.namespace] if resource.namespaced else ["-n", *own] if own else ["-A"]
         return join([*words, f"--as={name or 'any-member'}", *(f"--as-group={group}" for group in groups)])
 
     def explanation(self) -> str:
