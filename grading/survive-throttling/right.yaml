@@ -28,7 +28,7 @@ two-large:
     try: ''
 
 four:
-  thought: Four replicas are the most that stay fast enough.
+  thought: Four replicas leave each request more than enough quota.
   cells:
     manifest: |
       apiVersion: apps/v1
@@ -48,6 +48,34 @@ four:
               resources:
                 requests: {cpu: 100m}
                 limits: {cpu: 450m}
+            - name: metrics
+              image: metrics:1.0
+              resources:
+                requests: {cpu: 20m}
+                limits: {cpu: 50m}
+    try: ''
+
+five:
+  thought: The metrics container gives up its share.
+  cells:
+    manifest: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: quotes}
+      spec:
+        replicas: 5
+        selector:
+          matchLabels: {app: quotes}
+        template:
+          metadata:
+            labels: {app: quotes}
+          spec:
+            containers:
+            - name: quotes
+              image: quotes:1.0
+              resources:
+                requests: {cpu: 100m}
+                limits: {cpu: 350m}
             - name: metrics
               image: metrics:1.0
               resources:

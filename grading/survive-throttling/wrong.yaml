@@ -7,7 +7,7 @@ many-small:
       kind: Deployment
       metadata: {name: quotes}
       spec:
-        replicas: 6
+        replicas: 10
         selector:
           matchLabels: {app: quotes}
         template:
@@ -19,14 +19,14 @@ many-small:
               image: quotes:1.0
               resources:
                 requests: {cpu: 100m}
-                limits: {cpu: 283m}
+                limits: {cpu: 150m}
             - name: metrics
               image: metrics:1.0
               resources:
                 requests: {cpu: 20m}
                 limits: {cpu: 50m}
     try: ''
-  points: 3
+  points: 0
   told: median response time
 
 large-metrics:

@@ -14,8 +14,8 @@ from k8slab.errors import K8sLabError
 #: The layout of saved labs and data directories. Format 1, from the first release, has no header.
 FORMAT = 2
 #: Increases whenever a seed's history changes. `tools/raise_simulation.py` detects that with a digest of sample labs.
-SIMULATION = 9
-HISTORY = "93169f4cd0020a7a"
+SIMULATION = 10
+HISTORY = "4bc642b4a9ccf116"
 #: The kind of a saved lab's first line.
 KIND = "lab"
 

@@ -1,6 +1,6 @@
 healthy:
-- says: No request is lost, but look at the response times. The median, `p50`, is over 100 ms
-  output: 'none lost.*\n.* p50 1[3-9]\d ms'
+- says: No request is lost, but look at the response times. The median, `p50`, is close to the 20 ms of work, but the slowest 5%, `p95`, take about ten times as long
+  output: 'none lost.*\n.* p50 2\d(\.\d)? ms, p95 (1[89]|2[0-4])\d ms'
 burst:
 - says: the service recovers by itself
   probe: the_queues_have_drained
@@ -23,13 +23,13 @@ diagnose:
 - says: This is a *retry storm*
   output: (?s)throttled at its CPU limit of 200m.*Clients retry
 burst-again:
-- says: no request is lost. The median response time is also less than half of what it was
-  output: 'none lost.*\n.* p50 [1-6]\d(\.\d)? ms'
+- says: no request is lost. Even with the burst, `p95` is less than half of what it was in normal traffic
+  output: 'none lost.*\n.* p95 [2-8]\d(\.\d)? ms'
 sweep:
 - says: At 200m, retries increase the losses
   output: 200m +0 +2\d\d .*\n200m +2 +[4-9]\d\d
 - says: retries hide the few timeouts
-  output: 250m +0 +[1-9] .*\n250m +2 +0 +1,?\d{3}
+  output: 250m +0 +([1-9]|1\d) .*\n250m +2 +0 +\d,?\d{3}
 - says: Only 500m leaves a real margin
   output: 500m +\d +0 +\d{3}\b
   times: 2
