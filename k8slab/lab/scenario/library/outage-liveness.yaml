@@ -50,7 +50,7 @@ steps:
   notes: The application never crashed. The first Pod that comes back gets all the traffic, and fails its probe again.
   do: [&delete kubectl delete $(kubectl get pods -o name | head -n 1), wait 90s, traffic]
   expect:
-    kubectl get pods: CrashLoopBackOff
+    kubectl get pods: " 2 ("  # a second restart
 - say: We change one setting. The probe now waits 10 seconds, and the shop recovers.
   do: >-
     kubectl patch deployment shop -p
