@@ -189,7 +189,7 @@ autoscaler:
         ---
         apiVersion: apps/v1
     try: ""
-  points: 0
+  points: 2
   told: requests were lost
 unused-budget:
   thought: Three replicas of 500m are enough.
