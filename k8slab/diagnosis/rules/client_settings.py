@@ -12,10 +12,10 @@ from shlex import quote
 from typing import Any, NamedTuple
 from urllib.parse import unquote
 
-from k8slab.diagnosis.commands import compact, describe, fix, kubectl
+from k8slab.diagnosis.commands import choice, compact, describe, fix, kubectl
 from k8slab.diagnosis.fields import field, matches
 from k8slab.diagnosis.findings import Evidence, Finding, problem
-from k8slab.diagnosis.near_misses import listed
+from k8slab.diagnosis.near_misses import is_misspelling, listed
 from k8slab.diagnosis.rules.configuration import LESSON, Value, mounted_files, rewrite, variables
 from k8slab.diagnosis.rules.template import Template
 from k8slab.i18n import _
@@ -114,6 +114,23 @@ def oddity(text: str, value: Value, container: Any) -> str:
     return ""
 
 
+def involved(template: Template, container: Any, lines: list[str]) -> list[tuple[Value, str]]:
+    """Return the settings whose values or hosts are in some log lines, each with a remark on what is odd about it."""
+    errors, found = " ".join(map(template.view.unmasked, lines)), []
+    for value in values(template, container):
+        hosts = re.findall(r"://(?:[^/@\s]*@)?([^/:\s\"';]+)", value.text[:20_000])
+        odd, text = oddity(value.text, value, container), value.text.strip()
+        texts = [*hosts, text] if (odd and text) or (value.name and len(text) > 2) else hosts
+        if any(re.search(rf"(?<![\w-]){re.escape(one)}(?![\w-])", errors) for one in texts):
+            found.append((value, odd))
+    return sorted(found, key=lambda pair: not pair[1])[:3]
+
+
+def remarks(settings: list[tuple[Value, str]]) -> list[str]:
+    """Return a sentence for each result of `involved`."""
+    return [odd or _("The error quotes a value from {setting}.").format(setting=origin(one)) for one, odd in settings]
+
+
 def _settings(template: Template, container: Any) -> Iterator[Setting]:
     """Yield a container's settings. One that ``$(NAME)`` has inserted is attributed to that variable."""
     found = values(template, container)
@@ -144,8 +161,8 @@ def _parsed(template: Template, container: Any, found: list[Value]) -> Iterator[
         if option := pattern.search(line[:20_000]):
             text = option[1].strip("'\"")
             value = next((one for one in reversed(parts) if text in one.text), parts[0])
-            variable = _VARIABLE.fullmatch(text) if not is_literal(value, container) else None
-            meant = variable and known.get(next(filter(None, variable.groups())))
+            variable = re.fullmatch(r"\$[({]?(\w+)[)}]?", text) if not is_literal(value, container) else None
+            meant = variable and known.get(variable[1])
             if meant or not variable:
                 yield Setting(role, meant.text, meant, True) if meant else Setting(role, text, value, True)
 
@@ -159,7 +176,7 @@ def refused(client: Template, container: Any, server: Template, errors: list[str
     # A server that gets its password as an argument ignores the variables.
     given = [one for one in theirs if one.role == PASSWORD and one.is_option]
     theirs = [one for one in theirs if one.role != PASSWORD or not given or one in given]
-    user, database = _BUILT_IN.get(main.image.rpartition("/")[2].partition(":")[0], ("", ""))
+    user, database = _built_in(main)
     is_root = any(one.role == USER and one.text == "root" for one in own)
     roles = (
         (DATABASE, USER, PASSWORD)
@@ -186,6 +203,24 @@ def refused(client: Template, container: Any, server: Template, errors: list[str
             path, cause = f"{client.at(container.name)}.env", cause.format(theirs=origin(offered[0].value))
             return [client.problem(path, cause, LESSON, evidence, advice)]
     return []
+
+
+def unset(client: Template, container: Any, server: Template, errors: list[str], evidence: Evidence) -> list[Finding]:
+    """Explain a refusal by a user or database that the client does not set, so that its program's default applies."""
+    main = server.spec.containers[0]
+    own, theirs = {one.role for one in _settings(client, container)}, {one.role: one for one in _settings(server, main)}
+    is_login = re.search("authentication failed|using password", " ".join(errors))
+    role = USER if USER not in own else DATABASE if DATABASE not in own and not is_login else ""
+    if not role or not _built_in(main)[0]:
+        return []
+    cause = _("it has no setting for the {role}, and `{server}` refuses its default")
+    cause = cause.format(role=_("user") if role == USER else _("database"), server=server.owner.metadata.name)
+    detail = role in theirs and _("The server's comes from {setting}.").format(setting=origin(theirs[role].value))
+    return [client.problem(f"{client.at(container.name)}.env", cause, LESSON, detail, evidence)]
+
+
+def _built_in(container: Any) -> tuple[str, str]:
+    return _BUILT_IN.get(container.image.rpartition("/")[2].partition(":")[0], ("", ""))
 
 
 def _difference(
@@ -215,7 +250,11 @@ def _difference(
     # An expanded value can contain parts of Secrets, which neither a command nor a sentence may show.
     if any("$(" in _written(each, one.value) for each, one in ((client, own), (server, theirs)) if one):
         commands, details = [], [*details[:2], *(client.view.mask.log(one) for one in details[2:] if one)]
-    parts = (*details, evidence, describe(template.source, wrong.value.name), fix(text, commands))
+    use = fix(text, commands)
+    # Another user may have more privileges, and another database holds other data.
+    if right and commands and own.role != PASSWORD and not _expansion(template, wrong):
+        use = choice(right.value.name if right.is_secret else right.text, is_misspelling(wrong.text, right.text), use)
+    parts = (*details, evidence, describe(template.source, wrong.value.name), use)
     return problem(wrong.value.source, wrong.value.path, cause, LESSON, *parts)
 
 
