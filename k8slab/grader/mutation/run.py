@@ -29,7 +29,8 @@ FILE = "accepted.yaml"
 MAX_DIFF = 8
 #: The errors of the API server, of kubectl's and Helm's own validation, and of a parser. A timeout is none of them.
 _REJECTION = re.compile(
-    r"(?m)^[Ee]rror: (?!timed out|.*progress deadline)|Error from server|\" is invalid|^(Syntax|Indentation)Error|syntax error"
+    r"(?m)^[Ee]rror: (?!timed out|.*progress deadline)"
+    r"|Error from server|\" is invalid|^(Syntax|Indentation)Error|syntax error"
 )
 
 
