@@ -7,7 +7,7 @@ many-small:
       kind: Deployment
       metadata: {name: quotes}
       spec:
-        replicas: 6
+        replicas: 10
         selector:
           matchLabels: {app: quotes}
         template:
@@ -19,7 +19,7 @@ many-small:
               image: quotes:1.0
               resources:
                 requests: {cpu: 100m}
-                limits: {cpu: 283m}
+                limits: {cpu: 150m}
             - name: metrics
               image: metrics:1.0
               resources:
@@ -189,7 +189,7 @@ autoscaler:
         ---
         apiVersion: apps/v1
     try: ""
-  points: 0
+  points: 2
   told: requests were lost
 unused-budget:
   thought: Three replicas of 500m are enough.
