@@ -87,7 +87,8 @@ def _duration(path: Sequence[Way], timeout: int, rank: int) -> float:
 def _success(path: Sequence[Way], timeout: int) -> float:
     """Return the fraction of requests that pass through these servers within a timeout."""
     duration = partial(_duration, path, timeout)
-    fast = QUANTILES if duration(QUANTILES - 1) <= timeout else bisect_right(range(QUANTILES), timeout, key=duration)
+    limit = float(timeout)
+    fast = QUANTILES if duration(QUANTILES - 1) <= limit else bisect_right(range(QUANTILES), limit, key=duration)
     return prod(way.response.served for way in path) * fast / QUANTILES
 
 
