@@ -184,3 +184,39 @@ def test_mistakes_in_the_call_are_explained():
     ):
         with pytest.raises(K8sLabError, match=message):
             call()
+
+
+@pytest.mark.parametrize(("interval", "passes"), [("10s", True), ("10ms", False)])
+def test_a_heartbeat_is_rest_but_a_busy_loop_on_a_lease_is_not(only, monkeypatch, interval, passes):
+    def renew(client, request, now):
+        if request.name != "site":
+            return None
+        metadata = {"name": "agent", "namespace": "default"}
+        spec = {"renewTime": now.strftime("%Y-%m-%dT%H:%M:%S.%fZ")}
+        client.apply({"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": metadata, "spec": spec})
+        return interval
+
+    only("crash", "lag")
+    for module in ("k8slab.cluster.extensions.disturbances", "k8slab.lab.stress.runner"):
+        monkeypatch.setattr(f"{module}.MAX_WRITES", 20)
+    report = lab_of(renew).stress(site)
+    assert report.passed == passes
+    assert ("5 disturbed runs" if passes else "never comes to rest") in report.summary
+
+
+@pytest.mark.parametrize(("note", "passes"), [("default/site@{version}", True), ("{version} after {calls}", False)])
+def test_a_recorded_resource_version_may_differ_but_no_other_number(only, note, passes):
+    calls = []
+
+    def record(client, request):
+        if request.name == "site":
+            calls.append(client.get("configmaps", "site", "default").metadata.resourceVersion)
+            annotations = {"source": note.format(version=calls[-1], calls=len(calls))}
+            client.apply(SECRET | {"metadata": {"name": "copy", "namespace": "default", "annotations": annotations}})
+
+    def change(lab):
+        site(lab)
+        lab.kubectl("label configmap site team=shop")
+
+    only("conflict")
+    assert lab_of(record).stress(change).passed == passes

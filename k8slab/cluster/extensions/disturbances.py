@@ -28,6 +28,8 @@ EVENT_SPACING = 20 * MILLISECOND
 """The shortest time between two late events, so that a reconcile can run between them."""
 MAX_WRITES = 1_000
 """The number of writes after which a component counts as never coming to rest, and is paused."""
+MAX_RENEWALS = 5
+"""The number of updates of one Lease within a second that count as heartbeats. Further ones are a busy loop."""
 MAX_LINES = 1_000_000
 WRITE_VERBS = ("create", "update", "patch", "delete", "deletecollection")
 
@@ -71,6 +73,7 @@ class Written(Struct, frozen=True):
     changed: bool
     owner: str = ""
     siblings: int = 0
+    is_renewal: bool = False
 
 
 class Received(Struct, frozen=True):
@@ -88,6 +91,7 @@ class Interceptor:
 
     Attributes:
         writes: The component's write requests, without those for Events.
+        counted_writes: The number of those that do not renew a Lease.
         events: The watch events that were sent to it.
         crashed_at: The lab time of the injected crash, or None.
     """
@@ -95,10 +99,12 @@ class Interceptor:
     def __init__(self, cluster: Any, component: Any, disturbance: Disturbance | None) -> None:
         self.cluster, self.component, self.disturbance = cluster, component, disturbance
         self.writes: list[Written] = []
+        self.counted_writes = 0
         self.events: list[Received] = []
         self.crashed_at: int | None = None
         self.shared = SharedState(component.target)
         self._is_dead = False
+        self._lease_updates: dict[str, list[int]] = {}
         earlier = getattr(component.client.handle, "__self__", None)
         self._send: Callable[[Request], Response] = (
             earlier._send if isinstance(earlier, Interceptor) else component.client.handle
@@ -129,7 +135,8 @@ class Interceptor:
         else:
             response = self._send(request)
         self.writes.append(self._written(request, resource, response, len(self.cluster.trace.writes) > before))
-        if len(self.writes) == MAX_WRITES:
+        self.counted_writes += not self.writes[-1].is_renewal
+        if self.counted_writes == MAX_WRITES:
             self.component.loop.pause()
         if is_due and self.injects(TIMEOUT):
             return _failure(timeout("request did not complete within the allotted timeout"))
@@ -147,7 +154,14 @@ class Interceptor:
             siblings = sum(_owner(one) == owner and not one.metadata.deletionTimestamp for one in found)
         kind = self.cluster.server.scheme.resource(resource).kind
         now = self.cluster.clock.now
-        return Written(now, verb, kind, name, request.subresource, response.code, changed, owner, siblings)
+        is_renewal = kind == "Lease" and verb in ("update", "patch") and self._is_heartbeat(request)
+        return Written(now, verb, kind, name, request.subresource, response.code, changed, owner, siblings, is_renewal)
+
+    def _is_heartbeat(self, request: Request) -> bool:
+        """Record an update of a Lease, and return whether its updates are rare enough to be heartbeats."""
+        now, times = self.cluster.clock.now, self._lease_updates.setdefault(f"{request.namespace}/{request.name}", [])
+        times[:] = [time for time in (*times, now) if time > now - SECOND]
+        return len(times) <= MAX_RENEWALS
 
     def _kill(self) -> None:
         """Refuse all further writes, and stop the component as soon as its running call has returned."""

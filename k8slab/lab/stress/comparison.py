@@ -23,6 +23,8 @@ VOLATILE = re.compile(
     r"|\b\d{1,3}(\.\d{1,3}){3}\b|(?<=kube-api-access-)\w{5}"
 )
 _BOOKKEEPING = ("deployment.kubernetes.io/", "endpoints.kubernetes.io/")
+_NUMBER = re.compile(r"\d+")
+_VERSION_FIELD = re.compile(r"resource.?version$", re.IGNORECASE)
 Key = tuple[str, str, str]
 """An object's kind, namespace and name, with `*` in place of a generated suffix."""
 
@@ -48,6 +50,7 @@ class Outcome:
             if _is_compared(one.value) and one.value.metadata.generateName
         }
         self._generated = re.compile("|".join(map(re.escape, sorted(self._stems, key=len, reverse=True))) or "$^")
+        self._versions = {str(one.mod_revision): one.key for one in (*stored, *earlier) if _is_compared(one.value)}
         self._nodes = set(cluster.kubelets)
         self._plain: dict[str, tuple[Key, Any]] = {}
 
@@ -55,6 +58,9 @@ class Outcome:
         """Describe the most telling difference from the undisturbed run, or return "" if there is none."""
         keys = sorted(self.changed | expected.changed)
         got, wanted = self._grouped(keys), expected._grouped(keys)
+        for key in got.keys() & wanted.keys():
+            if (ours := got[key]) != (theirs := wanted[key]):
+                got[key] = self._aligned(ours, theirs, expected)
         written = {write.kind for write in (*self.writes, *expected.writes)}
         differing = [key for key in sorted(got.keys() | wanted.keys()) if got.get(key) != wanted.get(key)]
         if not differing:
@@ -75,6 +81,33 @@ class Outcome:
             "there is {n} {kind} instead of {expected}", "there are {n} {kind} instead of {expected}", count
         )
         return text.format(n=count, kind=_noun(kind, count), expected=len(theirs))
+
+    def _aligned(self, ours: Any, theirs: Any, expected: Outcome, field: str = "") -> Any:
+        """Return `ours` with the undisturbed run's values wherever only a recorded resourceVersion differs."""
+        if ours == theirs or type(ours) is not type(theirs):
+            return ours
+        if isinstance(ours, dict):
+            return {key: self._aligned(item, theirs.get(key), expected, key) for key, item in ours.items()}
+        if isinstance(ours, list):
+            options = [[self._aligned(item, other, expected, field) for other in theirs] for item in ours]
+            left, result = list(theirs), []
+            for item, aligned in zip(ours, options, strict=True):
+                result.append(next((one for one in aligned if one in left), aligned[0] if len(aligned) == 1 else item))
+                if result[-1] in left:
+                    left.remove(result[-1])
+            return sorted(result, key=_json)
+        if _NUMBER.split(str(ours)) != _NUMBER.split(str(theirs)):
+            return ours
+        if _VERSION_FIELD.search(field):
+            return theirs
+        # Under any other field name, two numbers in a string must be versions of the same object.
+        pairs = zip(_NUMBER.findall(str(ours)), _NUMBER.findall(str(theirs)), strict=True)
+        is_same = all(one == other or self._versioned(one) == expected._versioned(other) for one, other in pairs)
+        return theirs if is_same and isinstance(ours, str) else ours
+
+    def _versioned(self, number: str) -> str:
+        """Return the key of the object that had this resourceVersion, or the number itself if there is none."""
+        return self._text(self._versions.get(number, number))
 
     def _surplus(self, expected: Outcome) -> str:
         """Describe objects that were created in excess, even if they were deleted again."""

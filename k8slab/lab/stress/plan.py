@@ -57,8 +57,12 @@ def single_events(repeated: Disturbance, events: Iterable[Received]) -> Iterator
 
 
 def _disturbances(name: str, seen: Interceptor, steps: Sequence[int]) -> Iterator[Disturbance]:
+    renewed: set[str] = set()
     for number, write in enumerate(seen.writes, 1):
-        if write.changed:
+        # All renewals of a Lease test the same code, so only the first is disturbed.
+        if write.changed and not (write.is_renewal and write.name in renewed):
+            if write.is_renewal:
+                renewed.add(write.name)
             yield from (Disturbance(kind, name, number) for kind in (CRASH, CONFLICT, TIMEOUT))
     yield from (Disturbance(CRASH, name, at=time) for time in steps)
     for kind, type in dict.fromkeys((event.kind, event.type) for event in seen.events):

@@ -79,8 +79,9 @@ class Run:
 
     def _restlessness(self, quiet: int) -> str:
         for seen in self.interceptors.values():
-            last = next((write for write in reversed(seen.writes) if write.changed), None)
-            is_paused = len(seen.writes) >= MAX_WRITES
+            # A run does not wait for Leases to come to rest, so their writes count only towards `MAX_WRITES`.
+            last = next((write for write in reversed(seen.writes) if write.changed and write.kind != "Lease"), None)
+            is_paused = seen.counted_writes >= MAX_WRITES
             if is_paused or (last is not None and last.time > self.lab.cluster.clock.now - quiet):
                 self.is_final = is_paused
                 text = _("{name} never comes to rest: after {n} writes it is still {write}")
@@ -239,7 +240,7 @@ class Stress:
 
 
 def _write_counts(run: Run) -> list[int]:
-    return [sum(write.changed for write in seen.writes) for seen in run.interceptors.values()]
+    return [sum(write.changed and not write.is_renewal for write in seen.writes) for seen in run.interceptors.values()]
 
 
 def _described(error: Exception) -> str:
