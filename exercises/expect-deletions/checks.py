@@ -1,44 +1,19 @@
 """Public checks of this exercise. You can run them as often as you like."""
 
-from k8slab.cluster.extensions.disturbances import LAG, MISSED, Disturbance
-from k8slab.course import check, observe
-from k8slab.sim.clock import SECOND
-
-REPLICA_SET = """
-apiVersion: apps/v1
-kind: ReplicaSet
-metadata: {{name: {name}}}
-spec:
-  replicas: {replicas}
-  selector: {{matchLabels: {{app: {app}}}}}
-  template:
-    metadata: {{labels: {{app: {app}}}}}
-    spec: {{containers: [{{name: web, image: "nginx:1.29"}}]}}
-"""
-
-
-def started(case):
-    lab = case.extended(workers=1, network="builtin", allow=["replicasets/status"])
-    lab.faults.pause("replicaset")
-    lab.hints_enabled = False  # The diagnosis would blame the paused controller.
-    return lab
-
-
-def scale(lab, replicas, name="web", app="web", wait="1s"):
-    """Create or scale a ReplicaSet, and let time pass."""
-    lab.apply(REPLICA_SET.format(name=name, app=app, replicas=replicas), echo=False)
-    lab.run(wait)
-
-
-def disturb(lab, kind, seconds):
-    """Restart the controller with one disturbance of `lab.stress` on its Pod watch. Return the list of its writes."""
-    name = f"controller/{list(lab.controllers)[-1]}"
-    chosen = Disturbance(kind, name, at=lab.cluster.clock.now, duration=seconds * SECOND, resource="Pod")
-    return lab.cluster.extensions.start_stress_test([name], chosen).interceptors[name].writes
-
-
-def count(writes, verb):
-    return sum(write.verb == verb and write.kind == "Pod" for write in writes)
+from k8slab.cluster.extensions.disturbances import LAG, MISSED
+from k8slab.course.stages import expectations, replicaset
+from k8slab.course.stages.bystanders import (
+    SECOND_NAMESPACE,
+)
+from k8slab.course.stages.component_checks import (
+    active_pods,
+    add_finalizer,
+    component_check,
+    count,
+    disturb,
+    expect_steps,
+)
+from k8slab.course.stages.replicaset import scale, scenario, started
 
 
 def scaled_down(case):
@@ -50,8 +25,8 @@ def scaled_down(case):
         count(writes, "create") == 3, "the controller does not create exactly 3 Pods", "Keep the rules of stage 4."
     )
     # The finalizers keep the Pods terminating. The events about them reach the cache after the deletions are sent.
-    for pod in observe.pods(lab):
-        lab.client.patch("pods", pod.metadata.name, {"metadata": {"finalizers": ["example.com/slow"]}}, "default")
+    for pod in active_pods(lab):
+        add_finalizer(lab, pod.metadata.name)
     scale(lab, 1)
     is_stale = lab.get("replicaset/web").status.replicas == 3
     lab.run("15s")
@@ -64,44 +39,96 @@ def scaled_down(case):
     return lab
 
 
-@check("Each Pod is deleted once, and the controller continues while it terminates", answers=("journal",))
+def unseen_deletion(case, seconds):
+    """Return a lab and the controller's writes after scaling from 2 Pods to 1, and then to 3, with a broken watch."""
+    lab = started(case)
+    scale(lab, 2, wait="10s")
+    writes = disturb(lab, MISSED, seconds)
+    scale(lab, 1)
+    scale(lab, 3)
+    hint = "Neither create nor delete Pods of a ReplicaSet while you expect a deletion."
+    case.expect(not count(writes, "create"), "the ReplicaSet is scaled up before the cache shows a deletion", hint)
+    return lab, writes
+
+
+@component_check("Each Pod is deleted once, and the controller continues while it terminates")
 def deletes_once(case):
     lab = scaled_down(case)
     scale(lab, 2)
     case.expect(
-        len(observe.pods(lab)) == 2,
+        len(active_pods(lab)) == 2,
         "the ReplicaSet cannot be scaled up while its deleted Pods are still terminating",
         "An event in which the Pod has a `deletionTimestamp` fulfills the expectation.",
     )
+    lab, _ = unseen_deletion(case, 10)
+    scale(lab, 1, namespace=SECOND_NAMESPACE)
+    case.expect(
+        active_pods(lab, namespace=SECOND_NAMESPACE),
+        "an expected deletion also blocks another ReplicaSet",
+        "Store the ReplicaSet's UID with each expected deletion.",
+    )
+    lab.run("25s")
+    case.expect(
+        len(active_pods(lab)) == 3,
+        "a deleted Pod disappears while the watch is broken, and the controller still waits after the watch is back",
+        "A `DELETED` event fulfills the expectation, even if its Pod has no `deletionTimestamp`.",
+    )
 
 
-@check("An expectation expires after 5 minutes", points=2, answers=("journal",))
+@component_check("An expectation expires after 5 minutes", points=2)
 def expires(case):
     lab = started(case)
     disturb(lab, MISSED, 10)
     scale(lab, 1)
-    lab.kubectl("delete pods -l app=web --force --grace-period=0", echo=False)
+    for pod in active_pods(lab):
+        lab.client.delete("pods", pod.metadata.name, "default", grace_period_seconds=0)
     lab.run("290s")
     hint = "Store `now` with each expectation, and compare its age with `timedelta(minutes=5)`."
-    case.expect(not observe.pods(lab), "the controller stops waiting for a Pod before 5 minutes have passed", hint)
+    case.expect(not active_pods(lab), "the controller stops waiting for a Pod before 5 minutes have passed", hint)
     lab.run("75s")
     case.expect(
-        len(observe.pods(lab)) == 1,
+        len(active_pods(lab)) == 1,
         "a Pod is created and deleted while the watch is broken, and after 6 minutes it has not been replaced",
         f'No event starts the next reconcile, so return a delay such as `"30s"` while you expect something.\n{hint}',
     )
+    for has_events in (False, True):
+        expect_deletion_expires(case, has_events, hint)
 
 
-@check(
-    "The controller passes the stress test",
+def expect_deletion_expires(case, has_events, hint):
+    """Expect that a deletion expires on time, with or without events about the ReplicaSet."""
+    lab, writes = unseen_deletion(case, 600)
+
+    def wait(seconds):
+        lab.run(seconds)
+        if has_events:
+            lab.kubectl(f"label replicaset web waited={seconds} --overwrite", echo=False)
+        lab.run("1s")
+
+    wait(290)
+    case.expect(
+        not count(writes, "create"), "the controller stops waiting for a Pod before 5 minutes have passed", hint
+    )
+    wait(60 if has_events else 72)
+    case.expect(
+        count(writes, "create"),
+        "the cache never shows a deletion, and the controller does not stop waiting after 5 minutes",
+        "Expected deletions expire too, and also need another call of `reconcile`.",
+    )
+    before = count(writes, "create")
+    wait(40)
+    reason = "after one expectation has expired, the controller does not wait for the next one"
+    case.expect(count(writes, "create") == before <= 2, reason, hint)
+
+
+@component_check(
+    "The controller keeps the rules of stage 4, and passes the stress test",
     points=2,
-    answers=("journal",),
     hint="Expect a write only after its request has succeeded, and do not catch API errors.",
 )
 def survives(case):
-    def scenario(lab):
-        scale(lab, 2, wait="10s")
-        scale(lab, 1)
-
     scaled_down(case)
+    for stage in (expectations, replicaset):
+        expect_steps(case, stage, with_stress_test=False)
+    # Both stages end with this scenario, but try fewer disturbances.
     case.stress(started(case), scenario, max_runs=50)

@@ -1,43 +1,18 @@
 """Public checks of this exercise. You can run them as often as you like."""
 
-from k8slab.api.ownership import controller_of
-from k8slab.course import check, observe
-
-REPLICA_SET = """
-apiVersion: apps/v1
-kind: ReplicaSet
-metadata: {{name: {name}}}
-spec:
-  replicas: {replicas}
-  selector: {{matchLabels: {{app: {app}}}}}
-  template:
-    metadata: {{labels: {{app: {app}}}}}
-    spec: {{containers: [{{name: web, image: "nginx:1.29"}}]}}
-"""
-
-
-def started(case):
-    lab = case.extended(workers=1, network="builtin", allow=["replicasets/status"])
-    lab.faults.pause("replicaset")
-    lab.hints_enabled = False  # The diagnosis would blame the paused controller.
-    return lab
-
-
-def scale(lab, replicas, name="web", app="web", wait="1s"):
-    """Create or scale a ReplicaSet, and let time pass."""
-    lab.apply(REPLICA_SET.format(name=name, app=app, replicas=replicas), echo=False)
-    lab.run(wait)
-
-
-def owned(lab, name="web"):
-    """Return the names of a ReplicaSet's Pods, except terminating and finished ones."""
-    pods = observe.pods(lab)
-    return [pod.metadata.name for pod in pods if (owner := controller_of(pod)) and owner.name == name]
-
-
-def expect_pods(case, lab, wanted, hint, name="web"):
-    count = len(owned(lab, name))
-    case.expect(count == wanted, f"the number of Pods of the ReplicaSet `{name}` is {count} instead of {wanted}", hint)
+from k8slab.course.stages import replicaset
+from k8slab.course.stages.bystanders import (
+    UNREADY,
+)
+from k8slab.course.stages.component_checks import (
+    active_pods,
+    add_finalizer,
+    component_check,
+    create_pod,
+    created,
+    expect_steps,
+)
+from k8slab.course.stages.replicaset import expect_pods, expect_status, owned, scale, started
 
 
 def running(case, replicas):
@@ -47,32 +22,42 @@ def running(case, replicas):
     return lab
 
 
-def relabel(lab):
+def relabel(lab, label="app=debug"):
     """Change the label of one Pod, and return its name."""
     name = owned(lab)[0]
-    lab.kubectl(f"label pod {name} app=debug --overwrite", echo=False)
+    lab.kubectl(f"label pod {name} {label} --overwrite", echo=False)
     return name
 
 
-@check("A Pod that no longer matches the selector is released", answers=("journal",))
+@component_check("A Pod that no longer matches the selector is released")
 def releases(case):
     lab = running(case, 2)
-    name = relabel(lab)
+    for label in ("app=debug", "track=canary", "app-"):
+        expect_release(case, lab, label)
+    name = relabel(lab, "team=shop")
+    lab.run("1s")
+    hint = "Compare the labels with the selector, not with the template."
+    case.expect(name in owned(lab), "a Pod with an additional label is released, although it still matches", hint)
+
+
+def expect_release(case, lab, label):
+    add_finalizer(lab, owned(lab)[0])
+    name = relabel(lab, label)
     lab.run("1s")
     case.expect(
-        observe.pods(lab, "app=debug"),
+        any(pod.metadata.name == name for pod in active_pods(lab)),
         "a Pod whose label was changed is deleted",
         "Remove only its owner reference. The Pod must keep running.",
     )
     case.expect(
-        name not in owned(lab),
+        not lab.get(f"pod/{name}").metadata.ownerReferences,
         "a Pod whose labels no longer match the selector keeps its owner reference",
         'A list with the selector does not contain this Pod. Look for it in `client.owned(rs, "pods")`.',
     )
     expect_pods(case, lab, 2, "A released Pod does not count, and needs a replacement.")
 
 
-@check("A finished Pod is replaced", answers=("journal",))
+@component_check("A finished Pod is replaced")
 def replaces(case):
     lab = running(case, 2)
     for phase in ("Failed", "Succeeded"):
@@ -83,17 +68,21 @@ def replaces(case):
             f"a Pod in the phase `{phase}` is not replaced by exactly one Pod",
             "Skip finished Pods where you skip terminating ones.",
         )
+        expect_status(case, lab, replicas=2)
 
 
-@check("Unready Pods are deleted first", answers=("journal",))
+@component_check("Unready Pods are deleted first")
 def keeps_ready(case):
     lab = started(case)
     # The unready Pods are neither the first nor the last by name or age.
     for name in "abcde":
-        image = "nginx:1.29" if name in "ace" else "nginx:no-such-tag"
-        lab.kubectl(f"run {name} --image={image} --labels=app=web", echo=False)
+        spec = {"b": {"containers": [{"name": "web", "image": "nginx:no-such-tag"}]}, "d": UNREADY}.get(name, {})
+        create_pod(lab, name, labels={"app": "web"}, **spec)
         lab.run("2s")
     scale(lab, 5, wait="10s")
+    scale(lab, 4)
+    hint = "Delete only the surplus, even if more Pods are unready."
+    case.expect(not created(lab, "Pod"), "your controller deletes too many Pods, and then replaces them", hint)
     scale(lab, 3)
     case.expect(
         owned(lab) == ["a", "c", "e"],
@@ -102,10 +91,9 @@ def keeps_ready(case):
     )
 
 
-@check(
-    "The controller passes the stress test",
+@component_check(
+    "The controller keeps the rules of stage 3, and passes the stress test",
     points=2,
-    answers=("journal",),
     hint="Decide from the current state in every reconcile, and do not catch API errors.",
 )
 def survives(case):
@@ -115,4 +103,5 @@ def survives(case):
         scale(lab, 0)
 
     releases.function(case)
+    expect_steps(case, replicaset)
     case.stress(running(case, 1), scenario, max_runs=50)

@@ -1,50 +1,46 @@
 """Public checks of this exercise. You can run them as often as you like."""
 
-from k8slab.course import check, observe
-
-POD = """
-apiVersion: v1
-kind: Pod
-metadata: {{name: {name}}}
-spec:
-  nodeName: {node}
-  tolerations:
-  - {{key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: {seconds}}}
-  containers: [{{name: web, image: "nginx:1.29"}}]
-"""
-
-
-def started(case, workers=1, **tolerated):
-    """Return a lab with a Pod on worker-1 for each keyword, whose value is the Pod's `tolerationSeconds`."""
-    lab = case.extended(workers=workers, network="builtin", allow=["nodes/status", "pods/status"])
-    lab.hints_enabled = False
-    lab.faults.pause("node-lifecycle")
-    lab.faults.pause("taint-eviction")
-    # This built-in controller would remove terminating Pods from a node that is out of service.
-    lab.faults.pause("pod-garbage-collector")
-    for name, seconds in tolerated.items():
-        lab.apply(POD.format(name=name, node="worker-1", seconds=seconds), echo=False)
-    lab.run("10s")
-    return lab
+from k8slab.course import observe
+from k8slab.course.stages import node_controller
+from k8slab.course.stages.bystanders import (
+    SECOND_NAMESPACE,
+)
+from k8slab.course.stages.component_checks import (
+    component_check,
+    create_pod,
+    expect_steps,
+    stress,
+)
+from k8slab.course.stages.node_controller import is_evicted, ready, start_pod, started
 
 
-def is_evicted(lab, name):
-    pod = observe.find(lab, "pods", name)
-    return pod is None or bool(pod.metadata.deletionTimestamp)
-
-
-@check("Eviction stops while more than half of the nodes are unreachable", points=2, answers=("journal",))
+@component_check("Eviction stops while more than half of the nodes are unreachable", points=2)
 def large_outage(case):
-    lab = started(case, workers=3, web=20)
+    lab = started(case, workers=3, web=60)
+    for number in (1, 2, 3):
+        start_pod(lab, f"web-{number}", None, node=f"worker-{number}")
+    lab.run("10s")
     for number in (1, 2, 3):
         lab.fail_node(f"worker-{number}")
-    lab.run("85s")
+    lab.run("130s")
     hint = "Before you evict, count the nodes for which `unreachable_taint(node)` finds a taint."
     case.expect(not is_evicted(lab, "web"), "a Pod is evicted while 3 of 4 nodes are unreachable", hint)
+    case.expect(
+        all(ready(lab.get(f"pod/web-{number}")) == "False" for number in (1, 2, 3)),
+        "during a large outage, a Pod on a failed node is still ready",
+        "Stop only the eviction. Keep marking the nodes and their Pods.",
+    )
     lab.recover_node("worker-3")
     lab.run("40s")
     hint = "Exactly half is not more than half. Count the nodes again in every reconcile."
     case.expect(is_evicted(lab, "web"), "a Pod is not evicted while 2 of 4 nodes are unreachable", hint)
+    lab = started(case, workers=2, control_planes=3, web=20)
+    last = lab.list("nodes", selector="node-role.kubernetes.io/control-plane")[-1].metadata.name
+    for name in (last, "worker-1", "worker-2"):
+        lab.fail_node(name)
+    lab.run("100s")
+    hint = "One of them is a control plane node, which counts too."
+    case.expect(not is_evicted(lab, "web"), "a Pod is evicted while 3 of 5 nodes are unreachable", hint)
 
 
 def unreachable(case, workers=1, **tolerated):
@@ -54,36 +50,47 @@ def unreachable(case, workers=1, **tolerated):
     return lab
 
 
-def confirm(lab):
-    lab.kubectl("taint node worker-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute", echo=False)
+def confirm(lab, value_and_effect="nodeshutdown:NoExecute"):
+    lab.kubectl(f"taint node worker-1 node.kubernetes.io/out-of-service={value_and_effect}", echo=False)
     lab.run("10s")
 
 
 def left_over(lab):
-    names = [pod.metadata.name for pod in lab.list("pods", namespace="default")]
+    pods = [pod for namespace in ("default", SECOND_NAMESPACE) for pod in lab.list("pods", namespace)]
+    names = [pod.metadata.name for pod in pods if pod.spec.nodeName == "worker-1"]
     return f"the Pod `{names[0]}` still exists on a node that is out of service" if names else None
 
 
-@check("The Pods of a node that is out of service are force-deleted", points=2, answers=("journal",))
+@component_check("The Pods of a node that is out of service are force-deleted", points=2)
 def out_of_service(case):
-    lab = unreachable(case, workers=2, terminating=0, tolerant="null")
+    lab = unreachable(case, workers=2, terminating=0, tolerant=None)
     case.expect(
         observe.find(lab, "pods", "terminating"),
         "a Pod is force-deleted although its node is only unreachable",
         "The Pod may still be running. Use `grace_period_seconds=0` only if the node is out of service.",
     )
+    create_pod(lab, "agent", SECOND_NAMESPACE, nodeName="worker-1", tolerations=[{"operator": "Exists"}])
+    start_pod(lab, "elsewhere", None, node="worker-2")
     lab.fail_node("worker-2")
     lab.run("60s")
     confirm(lab)
     hint = "Force-delete terminating and tolerant Pods too. Test for this taint before you test for a large outage."
     case.expect(not left_over(lab), left_over(lab), hint)
+    hint = "Force-delete only the Pods of a node that is both unreachable and out of service."
+    case.expect(not is_evicted(lab, "elsewhere"), "a Pod is force-deleted although its node is only unreachable", hint)
+    lab = started(case, web=None)
+    confirm(lab, "off:NoSchedule")
+    case.expect(not is_evicted(lab, "web"), "a Pod is deleted although its node still sends heartbeats", hint)
+    lab.fail_node("worker-1")
+    lab.run("70s")
+    case.expect(not left_over(lab), left_over(lab), "Only the key of the taint matters, not its value or effect.")
 
 
-@check(
-    "The controller passes the stress test",
+@component_check(
+    "The controller keeps the rules of stage 7, and passes the stress test",
     points=2,
-    answers=("journal",),
     hint="Decide from the current state in every reconcile, and do not catch API errors.",
 )
 def survives(case):
-    case.stress(unreachable(case, a="null", b="null"), confirm, left_over, max_runs=24)
+    expect_steps(case, node_controller)
+    stress(case, unreachable(case, a=None, b=None), confirm, left_over, max_runs=24)

@@ -2,46 +2,60 @@
 
 from collections import Counter
 
-from k8slab.course import check, observe
-
-POD = """
-apiVersion: v1
-kind: Pod
-metadata: {{name: {name}, labels: {{app: web}}}}
-spec:
-  containers: [{{name: web, image: "nginx:1.29", ports: [{{name: metrics, containerPort: 9100}}, {port}]}}]
-"""
+from k8slab.api.ownership import is_controlled_by
+from k8slab.course import observe
+from k8slab.course.stages import endpointslices
+from k8slab.course.stages.bystanders import (
+    UNREADY,
+)
+from k8slab.course.stages.component_checks import (
+    component_check,
+    create_pod,
+    expect_steps,
+    new_lab,
+    stress,
+)
+from k8slab.course.stages.endpointslices import LABELS, expose, pod_names, slices
 
 
 def started(case, target, **ports):
-    """Return a lab with the Service `web` and one Pod for each keyword, whose value is the Pod's second port."""
-    lab = case.extended(workers=1, network="builtin")
-    lab.hints_enabled = False
-    lab.faults.pause("endpointslice")
-    for name, port in ports.items():
-        lab.apply(POD.format(name=name, port=port), echo=False)
+    """Return a lab with the Service `web` and one Pod for each keyword, whose value is a port's name and number."""
+    lab = new_lab(case, ["endpointslice"])
+    idle = {"image": "nginx:1.29", "command": ["sleep", "infinity"]}
+    for name, (port, number) in ports.items():
+        listed = [
+            {"name": "metrics", "containerPort": 9100},
+            {"name": port, "containerPort": number},
+            {"containerPort": 9200},
+        ]
+        containers = [idle | {"name": "first"}, idle | {"name": "web", "ports": listed}, idle | {"name": "last"}]
+        create_pod(lab, name, labels=LABELS, containers=containers)
     lab.run("10s")
-    lab.kubectl(f"create service clusterip web --tcp=80:{target}", echo=False)
-    lab.run("1s")
+    expose(lab, targetPort=target)
     return lab
 
 
 def three_pods(case):
-    return started(case, 80, **dict.fromkeys("abc", "{containerPort: 80}"))
+    return started(case, 80, **dict.fromkeys("abc", ("http", 80)))
 
 
-def problem(lab, **wanted):
-    """Describe how the EndpointSlices differ from the wanted port of each Pod, or return None."""
-    names = {pod.status.podIP: pod.metadata.name for pod in observe.pods(lab)}
+def problem(lab, unready=(), **wanted):
+    """Describe how the EndpointSlices differ from the wanted port of each ready Pod, or return None.
+
+    `unready` has the ports of the other Pods.
+    """
+    names = pod_names(lab)
     found = ", ".join(sorted(f"{names.get(ip, ip)}:{port}" for ip, port in observe.endpoints(lab, "web", 80)))
     right = ", ".join(f"{name}:{port}" for name, port in wanted.items())
     if found != right:
         return f"the ready endpoints are [{found}] instead of [{right}]"
-    slices = lab.list("endpointslices", namespace="default", selector="kubernetes.io/service-name=web")
-    if any(len(one.endpoints or ()) > 2 for one in slices):
+    if not all(is_controlled_by(one, lab.get("service/web")) for one in slices(lab)):
+        return "the EndpointSlice has no owner reference"
+    if any(len(one.endpoints or ()) > 2 for one in slices(lab)):
         return "an EndpointSlice has more than 2 endpoints"
-    fewest = sum((count + 1) // 2 for count in Counter(wanted.values()).values())
-    return f"the number of EndpointSlices is {len(slices)} instead of {fewest}" if len(slices) != fewest else None
+    fewest = sum((count + 1) // 2 for count in Counter([*wanted.values(), *unready]).values())
+    count = len(slices(lab))
+    return f"the number of EndpointSlices is {count} instead of {fewest}" if count != fewest else None
 
 
 def remove_pod(lab):
@@ -49,35 +63,53 @@ def remove_pod(lab):
     lab.run("1s")
 
 
-@check("The Pods fill as few EndpointSlices of 2 endpoints as possible", points=2, answers=("journal",))
+@component_check("The Pods fill as few EndpointSlices of 2 endpoints as possible", points=2)
 def sizes(case):
     lab = three_pods(case)
     found = problem(lab, a=80, b=80, c=80)
-    case.expect(not found, found, "Cut the list of Pods into parts of 2, and give each part its own name.")
+    case.expect(
+        not found, found, "Cut the list of the Service's Pods into parts of 2, and give each part its own name."
+    )
     remove_pod(lab)
     found = problem(lab, b=80, c=80)
     case.expect(
         not found, found, "A Pod has left the Service. Delete each owned EndpointSlice that you did not just apply."
     )
+    create_pod(lab, "d", labels=LABELS)
+    for name in "efg":
+        create_pod(lab, name, labels=LABELS, **UNREADY)
+    lab.run("10s")
+    found = problem(lab, [80] * 3, b=80, c=80, d=80)
+    case.expect(
+        not found, found, "Three Pods are not ready. They share the EndpointSlices, with `ready` set to `False`."
+    )
+    lab.kubectl("label pods b d e f g app-", echo=False)
+    lab.run("2s")
+    found = problem(lab, c=80)
+    case.expect(
+        not found, found, "A Pod has left the Service. Delete each owned EndpointSlice that you did not just apply."
+    )
 
 
-@check("A named target port is looked up in each Pod", points=2, answers=("journal",))
+@component_check("A named target port is looked up in each Pod", points=2)
 def named_ports(case):
-    http, admin = "{name: http, containerPort: %d}", "{name: admin, containerPort: 81}"
-    lab = started(case, "http", a=http % 80, b=http % 8080, c=admin, d=http % 80)
+    lab = started(case, "http", a=("http", 80), b=("http", 8080), c=("admin", 81), d=("http", 80))
     found = problem(lab, a=80, b=8080, d=80)
     hint = "Group the Pods by the number of their port `http`, and leave out the Pod `c`, which has no such port."
-    case.expect(not found, found, hint)
+    case.expect(not found, found, f"{hint}\nThe port can be in any container.")
+    for target, wanted in (("metrics", dict.fromkeys("abcd", 9100)), ("admin", {"c": 81})):
+        expose(lab, targetPort=target)
+        found = problem(lab, **wanted)
+        case.expect(not found, found, f"The `targetPort` is now `{target}`. Group the Pods again, in parts of 2.")
 
 
-@check(
-    "The controller passes the stress test",
+@component_check(
+    "The controller keeps the rules of stage 6, and passes the stress test",
     points=2,
-    answers=("journal",),
     hint="Decide from the current state in every reconcile, and do not catch API errors.",
 )
 def survives(case):
-    lab = three_pods(case)
-    found = problem(lab, a=80, b=80, c=80)
+    found = problem(three_pods(case), a=80, b=80, c=80)
     case.expect(not found, found)
-    case.stress(lab, remove_pod, lambda lab: problem(lab, b=80, c=80), max_runs=24)
+    expect_steps(case, endpointslices)
+    stress(case, three_pods(case), remove_pod, lambda lab: problem(lab, b=80, c=80), max_runs=24)

@@ -1,53 +1,18 @@
 """Public checks of this exercise. You can run them as often as you like."""
 
-from k8slab.course import check, observe
+from k8slab.course import observe
+from k8slab.course.stages import operator
+from k8slab.course.stages.bystanders import (
+    SECOND_NAMESPACE,
+)
+from k8slab.course.stages.component_checks import (
+    component_check,
+    expect_steps,
+    stress,
+)
+from k8slab.course.stages.operator import delete, expect_status, is_gone, records, started, website
 
-DEFINITION = """
-apiVersion: apiextensions.k8s.io/v1
-kind: CustomResourceDefinition
-metadata: {name: websites.example.com}
-spec:
-  group: example.com
-  scope: Namespaced
-  names: {kind: Website, plural: websites, singular: website}
-  versions:
-  - name: v1
-    served: true
-    storage: true
-    subresources: {status: {}}
-    schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}
-"""
-WEBSITE = """
-apiVersion: example.com/v1
-kind: Website
-metadata: {{name: {name}}}
-spec: {{host: {host}, replicas: {replicas}}}
-"""
-
-
-def started(case):
-    lab = case.extended(workers=1, network="builtin")
-    lab.kubectl("create namespace dns", echo=False)
-    lab.apply(DEFINITION, echo=False)
-    lab.run("10s")
-    return lab
-
-
-def website(lab, name="shop", host="shop.example", replicas=0, wait="1s"):
-    """Create or change a Website, and let time pass."""
-    lab.apply(WEBSITE.format(name=name, host=host, replicas=replicas), echo=False)
-    lab.run(wait)
-
-
-def delete(lab, name="shop", wait="1s"):
-    lab.kubectl(f"delete website {name} --wait=false", echo=False)
-    lab.run(wait)
-
-
-def records(lab):
-    """Return the data of each record by its name."""
-    found = lab.list("configmaps", namespace="dns")
-    return {one.metadata.name: one.data or {} for one in found if one.metadata.name != "kube-root-ca.crt"}
+ASK_AGAIN = "The waiting Website has not changed, so `reconcile` is not called for it. Ask for another call."
 
 
 def problem(lab, wanted):
@@ -72,12 +37,14 @@ def move(lab):
     website(lab, host="store.example")
 
 
-@check("A record follows the host of its Website", points=2, answers=("journal",))
+@component_check("A record follows the host of its Website", points=2)
 def follows(case):
     lab = published(case)
     move(lab)
     hint = "The spec no longer has the earlier host. List the records, and find those that name this Website."
     expect_records(case, lab, "store.example=default/shop", hint)
+    # The operator sees the next host only together with the deletion.
+    website(lab, host="last.example", wait="0s")
     delete(lab)
     expect_records(case, lab, "", hint)
     case.expect(
@@ -87,33 +54,76 @@ def follows(case):
     )
 
 
-def expect_published(case, lab, name, wanted):
-    found = (lab.get(f"website/{name}").status or {}).get("published")
+def expect_published(case, lab, name, wanted, namespace="default"):
+    found = (lab.client.get("websites", name, namespace).status or {}).get("published")
     reason = f"`status.published` of the Website `{name}` is {found} instead of {wanted}"
     case.expect(found is wanted, reason, "Set it in every reconcile, from the data of the record.")
 
 
-@check("The first Website keeps the host, and the next one waits", points=2, answers=("journal",))
+@component_check("The first Website keeps the host, and the next one waits", points=2)
 def conflicts(case):
     lab = published(case)
-    website(lab, "rival")
-    website(lab, "brief")
-    delete(lab, "brief")
-    hint = "Another Website asked for the same host. Change or delete a record only if its data names your Website."
-    expect_records(case, lab, "shop.example=default/shop", hint)
+    record = observe.find(lab, "configmaps", "shop.example", "dns")
+    # One Website has the same name in another namespace, and the name of the other is a part of that name.
+    for name, namespace in (("shop", SECOND_NAMESPACE), ("sho", "default")):
+        website(lab, name, namespace=namespace)
+        expect_record_kept(case, lab, record)
+        expect_published(case, lab, name, False, namespace)
+        delete(lab, name, namespace=namespace)
+        hint = "Remove your finalizer also from a Website that has no record."
+        case.expect(not observe.find(lab, "websites", name, namespace), "the Website is never deleted", hint)
+        expect_record_kept(case, lab, record)
+    website(lab, "rival", replicas=1, wait="121s")
+    lab.kubectl("label website shop team=shop", echo=False)
+    lab.run("1s")
+    expect_record_kept(case, lab, record)
     expect_published(case, lab, "shop", True)
     expect_published(case, lab, "rival", False)
+    hint = "A Website that waits for its host still needs its Deployment and its status."
+    case.expect(observe.find(lab, "deployments", "rival"), "the Website gets no Deployment", hint)
+    expect_status(case, lab, "rival", readyReplicas=1, observedGeneration=1)
     delete(lab, wait="31s")
-    hint = "The waiting Website has not changed, so `reconcile` is not called for it. Ask for another call."
-    expect_records(case, lab, "shop.example=default/rival", hint)
+    expect_records(case, lab, "shop.example=default/rival", ASK_AGAIN)
     expect_published(case, lab, "rival", True)
+    expect_move_to_taken_host(case)
 
 
-@check(
-    "The controller passes the stress test",
+def expect_record_kept(case, lab, record):
+    hint = "Another Website asked for the same host. Change or delete a record only if its data names your Website."
+    expect_records(case, lab, "shop.example=default/shop", hint)
+    is_same = observe.find(lab, "configmaps", "shop.example", "dns") == record
+    case.expect(is_same, "the record `shop.example` is changed or deleted while its Website keeps the host", hint)
+
+
+def expect_move_to_taken_host(case):
+    lab = published(case)
+    website(lab, host="test.example", namespace=SECOND_NAMESPACE)
+    hint = "Identify a Website by its namespace and its name."
+    expect_records(case, lab, f"shop.example=default/shop, test.example={SECOND_NAMESPACE}/shop", hint)
+    website(lab, namespace=SECOND_NAMESPACE)
+    expect_records(case, lab, "shop.example=default/shop", "Delete the earlier record even if the new host is taken.")
+    expect_published(case, lab, "shop", False, SECOND_NAMESPACE)
+    website(lab, host="store.example", wait="31s")
+    expect_records(case, lab, f"shop.example={SECOND_NAMESPACE}/shop, store.example=default/shop", ASK_AGAIN)
+
+
+@component_check(
+    "The controller keeps the rules of stage 8, and passes the stress test",
     points=2,
-    answers=("journal",),
     hint="Decide from the current state in every reconcile, and do not catch API errors.",
 )
 def survives(case):
-    case.stress(published(case), move, lambda lab: problem(lab, "store.example=default/shop"), max_runs=24)
+    def has_moved(lab):
+        expect_published(case, lab, "shop", True)
+        return problem(lab, "store.example=default/shop")
+
+    def move_and_delete(lab):
+        # A crashed operator is down for a second, so it misses the later steps.
+        for host in ("store.example", "last.example"):
+            website(lab, host=host, wait="400ms")
+        delete(lab)
+
+    published(case)
+    expect_steps(case, operator)
+    stress(case, published(case), move, has_moved, max_runs=24)
+    stress(case, published(case), move_and_delete, is_gone, max_runs=18)

@@ -37,8 +37,8 @@ by-uid-with-log:
               if ready != was_ready:
                   log(f"{obj.metadata.namespace} {list(self.namespace_of.values()).count(obj.metadata.namespace)}")
 
-ready-containers:
-  thought: A Pod is ready when its containers are.
+conditions-by-type:
+  thought: I look the condition up by its type.
   cells:
     controller:
     - &base |
@@ -64,5 +64,5 @@ ready-containers:
                   print(obj.metadata.namespace, len(names))
     - |
       def is_ready(pod):
-          statuses = pod.status.containerStatuses or []
-          return bool(statuses) and all(one.ready for one in statuses) and not pod.metadata.deletionTimestamp
+          statuses = {one.type: one.status for one in pod.status.conditions or []}
+          return statuses.get("Ready") == "True" and not pod.metadata.deletionTimestamp

@@ -64,6 +64,22 @@ prints-every-time:
   points: 4
   told: has not changed
 
+ready-containers:
+  thought: A Pod is ready when its containers are.
+  cells:
+    controller:
+      replace: ['any(one.type == "Ready" and one.status == "True" for one in conditions)', 'pod.status.containerStatuses and all(one.ready for one in pod.status.containerStatuses)']
+  points: 4
+  told: or its containers
+
+ignores-the-event-type:
+  thought: A deleted Pod always has a deletionTimestamp.
+  cells:
+    controller:
+      replace: ['type != "DELETED" and ', '']
+  points: 3
+  told: still looks ready
+
 deleted-only-once:
   thought: A Pod is deleted only once, so it is still in my dict.
   cells:

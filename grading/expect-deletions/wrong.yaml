@@ -98,6 +98,14 @@ no-retry:
   points: 3
   told: No event starts the next reconcile
 
+ignores-the-event-type:
+  thought: A deleted Pod always has a deletionTimestamp.
+  cells:
+    controller:
+      replace: ['type == "DELETED" or ', '']
+  points: 4
+  told: after the watch is back
+
 repeats-a-create:
   thought: If a request fails, I send it again.
   cells:

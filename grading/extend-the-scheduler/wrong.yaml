@@ -84,6 +84,14 @@ finished-pods-count:
   points: 4
   told: has finished
 
+own-namespace-only:
+  thought: Only the Pods of the same namespace use a node's resources.
+  cells:
+    controller:
+      replace: ['"pods", fields', '"pods", request.namespace, fields']
+  points: 2
+  told: any namespace
+
 swallows-conflicts:
   thought: A conflict means that the Pod is bound already.
   cells:

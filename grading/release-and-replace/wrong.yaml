@@ -83,6 +83,14 @@ sorted-the-wrong-way:
   points: 4
   told: Sort the Pods
 
+releases-every-pod:
+  thought: Every Pod that does not match must be released.
+  cells:
+    controller:
+      replace: ['client.owned(rs, "pods")', 'client.list("pods", request.namespace)']
+  points: 0
+  told: the Pod `default/database`
+
 releases-only-once:
   thought: I note each Pod before I release it, so that I never send the patch twice.
   cells:

@@ -60,6 +60,14 @@ trusts-the-status:
   points: 2
   told: leaves out terminating Pods
 
+each-keeps-enough:
+  thought: Each old ReplicaSet may keep all the Pods that are needed.
+  cells:
+    controller:
+      replace: ['needed -= keep', 'pass']
+  points: 4
+  told: step 4 of stage 5
+
 resizes-only-once:
   thought: I note each change before I send it, so that I never send it twice.
   cells:

@@ -42,6 +42,14 @@ skips-terminating-pods:
   points: 4
   told: Force-delete terminating
 
+only-workers-fail:
+  thought: A control plane node is never unreachable.
+  cells:
+    controller:
+      replace: ['for node in nodes)', 'for node in nodes if "worker" in node.metadata.name)']
+  points: 4
+  told: 3 of 5 nodes
+
 marks-the-node-first:
   thought: I label the node as done, so that I delete its Pods only once.
   cells:

@@ -54,6 +54,14 @@ default-port:
   points: 4
   told: leave out the Pod `c`
 
+cleans-the-namespace:
+  thought: Any EndpointSlice that I did not just apply is unused.
+  cells:
+    controller:
+      replace: ['client.owned(service, "endpointslices")', 'client.list("endpointslices", service.metadata.namespace)']
+  points: 0
+  told: the EndpointSlice `default/web-external`
+
 remembers-names:
   thought: I remember which EndpointSlices I applied the last time.
   cells:

@@ -60,6 +60,14 @@ last-one-wins:
   points: 4
   told: Another Website asked for the same host
 
+recreates-the-record:
+  thought: I delete all records of the Website, and then create the current one.
+  cells:
+    controller:
+      replace: [', keep=site.spec["host"]', '']
+  points: 4
+  told: while its Website keeps the host
+
 cleans-up-only-after-creating:
   thought: The host has changed only if its record is missing.
   cells:

@@ -60,7 +60,7 @@ build-node-controller:
   adds_taint: ["no_schedule, no_execute]", "no_execute]", no `NoSchedule` taint]
   marks_pods: ['set_ready(client, pod, "False", now)', pass, keep sending requests]
   evicts: ["waited >= tolerated_seconds(pod)", "True", evicted before]
-  removes_taint: ["if taint.key != UNREACHABLE", "if False", another taint]
+  removes_taint: ["if taint.key != UNREACHABLE", "if False", another controller's taint]
   survives: ["        else:\n", "        elif not unreachable_taint(node):\n", After a crash]
 build-operator:
   deploys: [", owner=site)", " | {'metadata': {'name': 'shop', 'namespace': 'default'}})", no owner reference]
