@@ -26,7 +26,7 @@ from k8slab.client.shared_state import SharedState
 from k8slab.cluster.extensions.components import CONTROLLER, PLUGIN
 from k8slab.cluster.gate import dump_request
 from k8slab.controllers.custom import Calls, calls_of, result_of
-from k8slab.controllers.learnerclient import LearnerClient, detached_copy
+from k8slab.controllers.learnerclient import LearnerClient
 from k8slab.errors import ApiError
 from k8slab.grader.sandbox import frames
 from k8slab.lab import Lab
@@ -34,7 +34,7 @@ from k8slab.scheduler.cache import Cache
 from k8slab.scheduler.custom_plugins import methods_of
 from k8slab.scheduler.framework import CycleState, PreFilterResult, Status
 
-#: The CPU time limit in seconds for all calls of the learner's code on one lab of a check, including its forks.
+#: The CPU time limit in seconds for all calls of the learner's code in one check.
 SECONDS = 6
 #: The number of lines after which one call counts as an endless loop. They take less than `SECONDS`.
 MAX_LINES = 3_000_000
@@ -82,7 +82,6 @@ class Lent:
         self._plugins: dict[str, Any] = {}
         self._scheduler = SimpleNamespace(clock=SimpleNamespace(now=0), cache=Cache(journalled=False))
         self._attempt: tuple[Any, dict[str, Any]] = (None, {})
-        self._decoded: dict[str, tuple[Any, Any]] = {}
         self._left: float = SECONDS
 
     def serve(self) -> None:
@@ -111,7 +110,6 @@ class Lent:
     def _begin(self, name: str) -> None:
         """Reset the controllers, plugins and time limit for the next check."""
         self._controllers, self._plugins, self._left = {}, {}, SECONDS
-        self._decoded = {}
 
     # -- controllers
 
@@ -167,13 +165,7 @@ class Lent:
             return ListBody(items=items, resourceVersion=data["resourceVersion"])
         if not isinstance(data, dict) or data.get("kind") == "Status":
             return data
-        # Most listed objects have not changed, and decoding them again would use up the learner's CPU time.
-        uid = data.get("metadata", {}).get("uid", "")
-        known, obj = self._decoded.get(uid, (None, None))
-        if known != data:
-            obj = from_dict(data, strict=False, scheme=self._lab.cluster.server.scheme, unstructured=True)
-            self._decoded[uid] = data, obj
-        return detached_copy(obj)
+        return from_dict(data, strict=False, scheme=self._lab.cluster.server.scheme, unstructured=True)
 
     # -- plugins
 
