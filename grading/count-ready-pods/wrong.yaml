@@ -48,7 +48,7 @@ names-are-unique:
               self.namespace_of[obj.metadata.name] = namespace if type != "DELETED" and is_ready(obj) else None
               if (count := list(self.namespace_of.values()).count(namespace)) != before:
                   print(namespace, count)
-  points: 4
+  points: 2
   told: Count each namespace separately
 
 prints-every-time:

@@ -100,8 +100,8 @@ releases-only-once:
       released = set()
 
       def release(client, pod):
-          if (pod.metadata.uid, pod.metadata.labels["app"]) not in released:
-              released.add((pod.metadata.uid, pod.metadata.labels["app"]))
+          if (pod.metadata.uid, str(pod.metadata.labels)) not in released:
+              released.add((pod.metadata.uid, str(pod.metadata.labels)))
               client.patch("pods", pod.metadata.name, {"metadata": {"ownerReferences": None}}, pod.metadata.namespace)
   points: 3
   told: conflict
