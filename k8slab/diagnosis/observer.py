@@ -8,9 +8,10 @@ from __future__ import annotations
 import os
 import re
 from collections import defaultdict
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import cached_property, partial
+from itertools import pairwise
 from typing import Any, NamedTuple, Protocol, Self
 
 from k8slab.api import timestamps
@@ -92,6 +93,7 @@ class Observer:
         rule: The function that examines one object.
         target: The object that the user asked about, if any.
         since: The lab time before which the logs of running containers do not count, as after a fix.
+        is_quick: Whether the answer is for a view that redraws often. Clients without errors are then not watched.
 
     Attributes:
         is_live: Whether programs, packets and machines can be examined. In a twin they are placeholders, and a mirror
@@ -99,10 +101,12 @@ class Observer:
         mask: Hides the values of Secrets. Logs, warnings and the output of commands have already passed through it.
     """
 
-    def __init__(self, lab: Subject, rule: Rule, target: Key | None = None, since: int | None = None) -> None:
+    def __init__(
+        self, lab: Subject, rule: Rule, target: Key | None = None, since: int | None = None, is_quick: bool = False
+    ) -> None:
         self._lab, self.cluster, self._rule, self.target = lab, lab.cluster, rule, target
         self._found: dict[Key, list[Finding]] = {}
-        self._depth, self._since = 0, since
+        self._depth, self._since, self.is_quick = 0, since, is_quick
         self.cache: dict[Any, Any] = {}
         self.mask = SecretMask(self.cluster)
         self._unmasked: dict[str, str] = {}
@@ -177,6 +181,16 @@ class Observer:
         self._unmasked.update(lines)
         return [masked for masked, _line in lines]
 
+    def is_repeating(self, pod: Any, container: str, line: str) -> bool | None:
+        """Return whether a container still logs a line at its usual interval; None if it has not repeated the line."""
+        kubelet, wanted = self.cluster.kubelets[pod.spec.nodeName], re.sub(r"\d+", "", self.unmasked(line))[:200]
+        text = kubelet.logs(pod.metadata.namespace, pod.metadata.name, container, tail=200, timestamps=True)
+        entries = (one.partition(" ") for one in text.splitlines())
+        ages = [self.age(f"{time[:19]}Z") for time, _space, rest in entries if wanted in re.sub(r"\d+", "", rest)]
+        interval = max((older - newer for older, newer in pairwise(ages)), default=0)
+        # A client may double its pause after each failure.
+        return ages[-1] <= 2 * interval + 5 if interval else None
+
     def unmasked(self, line: str) -> str:
         """Return a log line with the values of Secrets, for a rule that searches it. Never quote the result."""
         return self._unmasked.get(line, line).strip()[:400]
@@ -188,7 +202,12 @@ class Observer:
     def is_placeholder(self, pod: Any, container: str) -> bool:
         """Return whether a container runs a placeholder or gives fixed answers, instead of a simulated program."""
         program = field(self._process(pod, container), "program")
-        return program is not None and bool(program.stand_in or (program.ports and program.server is None))
+        is_proxy = any(one in self.proxies for one in self.services_of(pod))
+        return (
+            program is not None
+            and not is_proxy
+            and bool(program.stand_in or (program.ports and program.server is None))
+        )
 
     def _process(self, pod: Any, container: str) -> Any:
         return next(
@@ -196,8 +215,7 @@ class Observer:
         )
 
     def _worker(self, pod: Any) -> Any:
-        kubelet = self.cluster.kubelets.get(pod.spec.nodeName) if self.is_live else None
-        return kubelet.workers.get(pod.metadata.uid) if kubelet else None
+        return requests.worker_of(self.cluster, pod) if self.is_live else None
 
     def overloads(self, pod: Any) -> list[Overload]:
         """Return a Pod's containers that load has made slow, as long as a ``lab.traffic`` load is running."""
@@ -240,29 +258,32 @@ class Observer:
         """
         return int(requests.ask(self.cluster, pod, port, path).answer.status)
 
-    def server_errors(self, pod: Any) -> list[str]:
-        """Request ``/`` from a Pod's ports, and return the status, page and log lines of each server error."""
-        answers = (requests.ask(self.cluster, pod, port).answer for port in self.listeners(pod) or ())
+    def server_errors(self, pod: Any, paths: Sequence[str] = ()) -> list[str]:
+        """Request ``/`` and other paths from a Pod, and return the status, page and log lines of each server error."""
+        answers = (
+            requests.ask(self.cluster, pod, port, path).answer
+            for port in self.listeners(pod) or ()
+            for path in ("/", *paths)
+        )
         failed = (one for one in answers if one.status >= 500)
         return [text for one in failed for text in (f"HTTP/1.1 {one.status}", one.body[:2000], *one.log)]
 
-    def calls(self, pod: Any, host: str) -> bool:
-        """Return whether a Pod is seen to look up a host, as a capture of DNS queries on a fork would show."""
-        return (pod.metadata.uid, host.lower()) in self._lookups
+    def hosts_called(self, pod: Any) -> list[str]:
+        """Return the hosts that a Pod is seen to look up, as a capture of DNS queries on a fork would show."""
+        return sorted(self._lookups.get(pod.metadata.uid, ()))
 
     @cached_property
-    def _lookups(self) -> set[tuple[str, str]]:
+    def _lookups(self) -> dict[str, set[str]]:
         """The Pods' UIDs with the hosts that they look up within `RECENT` seconds, or for a request to their ports."""
-        found = set[tuple[str, str]]()
+        found = defaultdict[str, set[str]](set)
         if not self.is_live or self._scratch is None:
             return found
         fork = self._scratch.fork()
-        for load in fork.cluster.senders.running:
-            fork.cluster.senders.stop(load)
+        requests.stop_loads(fork)
         look_up = fork.cluster.cni.names.look_up
 
         def recorded(source: Any, files: Any, host: str, *rest: Any) -> Any:
-            found.add((source.pod.metadata.uid if source.pod else "", host.lower()))
+            found[source.pod.metadata.uid if source.pod else ""].add(host.lower())
             return look_up(source, files, host, *rest)
 
         fork.cluster.cni.names.look_up = recorded
