@@ -91,6 +91,14 @@ releases-every-pod:
   points: 0
   told: the Pod `default/database`
 
+always-has-conditions:
+  thought: Every Pod has conditions.
+  cells:
+    controller:
+      replace: ['conditions or ()', 'conditions']
+  points: 3
+  told: TypeError
+
 releases-only-once:
   thought: I note each Pod before I release it, so that I never send the patch twice.
   cells:

@@ -26,7 +26,7 @@ half-is-enough:
       def is_large_outage(client):
           nodes = client.list("nodes")
           return sum(bool(unreachable_taint(node)) for node in nodes) >= len(nodes) / 2
-  points: 4
+  points: 2
   told: Exactly half
 
 skips-terminating-pods:

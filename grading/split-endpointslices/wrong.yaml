@@ -38,7 +38,7 @@ never-deletes:
     - |
       def delete_unused(client, service, names):
           pass
-  points: 2
+  points: 0
   told: Delete each owned EndpointSlice
 
 default-port:
@@ -76,4 +76,4 @@ remembers-names:
               if name not in names:
                   client.delete("endpointslices", name, service.metadata.namespace)
   points: 4
-  told: instead of [b:80, c:80]
+  told: fails with a conflict

@@ -44,7 +44,7 @@ keeps-earlier-records:
       def delete_records(client, site, keep=None):
           if keep is None:
               delete_all(client, site)
-  points: 2
+  points: 0
   told: no longer has the earlier host
 
 last-one-wins:
@@ -83,5 +83,5 @@ cleans-up-only-after-creating:
                   delete_records(client, site, keep=site.spec["host"])
               client.set_status(site, published=is_published)
               self.retry = None if is_published else "10s"
-  points: 4
+  points: 2
   told: shop.example=default/shop, store.example

@@ -166,6 +166,7 @@ def reports(case: Case) -> None:
     create_pod(lab, "unready", labels={"app": "web"}, **UNREADY)
     scale(lab, 3, wait="10s")
     expect_status(case, lab, replicas=3, readyReplicas=2, availableReplicas=2, observedGeneration=2)
+    lab.faults.stop("kube-scheduler")  # The replacement Pod then has no conditions.
     delete_slowly(lab)
     expect_status(case, lab, replicas=3, readyReplicas=1, availableReplicas=1)
     # A new template changes the generation, but none of the numbers.
