@@ -83,6 +83,22 @@ sorted-the-wrong-way:
   points: 4
   told: Sort the Pods
 
+releases-every-pod:
+  thought: Every Pod that does not match must be released.
+  cells:
+    controller:
+      replace: ['client.owned(rs, "pods")', 'client.list("pods", request.namespace)']
+  points: 0
+  told: the Pod `default/database`
+
+always-has-conditions:
+  thought: Every Pod has conditions.
+  cells:
+    controller:
+      replace: ['conditions or ()', 'conditions']
+  points: 3
+  told: TypeError
+
 releases-only-once:
   thought: I note each Pod before I release it, so that I never send the patch twice.
   cells:
@@ -92,8 +108,8 @@ releases-only-once:
       released = set()
 
       def release(client, pod):
-          if (pod.metadata.uid, pod.metadata.labels["app"]) not in released:
-              released.add((pod.metadata.uid, pod.metadata.labels["app"]))
+          if (pod.metadata.uid, str(pod.metadata.labels)) not in released:
+              released.add((pod.metadata.uid, str(pod.metadata.labels)))
               client.patch("pods", pod.metadata.name, {"metadata": {"ownerReferences": None}}, pod.metadata.namespace)
   points: 3
   told: conflict

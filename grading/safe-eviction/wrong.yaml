@@ -26,7 +26,7 @@ half-is-enough:
       def is_large_outage(client):
           nodes = client.list("nodes")
           return sum(bool(unreachable_taint(node)) for node in nodes) >= len(nodes) / 2
-  points: 4
+  points: 2
   told: Exactly half
 
 skips-terminating-pods:
@@ -41,6 +41,14 @@ skips-terminating-pods:
                   client.delete("pods", pod.metadata.name, pod.metadata.namespace, grace_period_seconds=0)
   points: 4
   told: Force-delete terminating
+
+only-workers-fail:
+  thought: A control plane node is never unreachable.
+  cells:
+    controller:
+      replace: ['for node in nodes)', 'for node in nodes if "worker" in node.metadata.name)']
+  points: 4
+  told: 3 of 5 nodes
 
 marks-the-node-first:
   thought: I label the node as done, so that I delete its Pods only once.

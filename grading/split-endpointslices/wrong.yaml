@@ -38,7 +38,7 @@ never-deletes:
     - |
       def delete_unused(client, service, names):
           pass
-  points: 2
+  points: 0
   told: Delete each owned EndpointSlice
 
 default-port:
@@ -54,6 +54,14 @@ default-port:
   points: 4
   told: leave out the Pod `c`
 
+cleans-the-namespace:
+  thought: Any EndpointSlice that I did not just apply is unused.
+  cells:
+    controller:
+      replace: ['client.owned(service, "endpointslices")', 'client.list("endpointslices", service.metadata.namespace)']
+  points: 0
+  told: the EndpointSlice `default/web-external`
+
 remembers-names:
   thought: I remember which EndpointSlices I applied the last time.
   cells:
@@ -68,4 +76,4 @@ remembers-names:
               if name not in names:
                   client.delete("endpointslices", name, service.metadata.namespace)
   points: 4
-  told: instead of [b:80, c:80]
+  told: fails with a conflict
