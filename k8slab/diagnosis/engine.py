@@ -8,7 +8,7 @@ from dataclasses import replace
 from typing import Any
 
 from k8slab.diagnosis.behaviour.table import Table
-from k8slab.diagnosis.coverage import coverage
+from k8slab.diagnosis.coverage import coverage, failed_tests
 from k8slab.diagnosis.findings import PROBLEM, Diagnosis, Evidence, Finding, problems
 from k8slab.diagnosis.graph import POD_SPECS, Key, key_of
 from k8slab.diagnosis.near_misses import absence
@@ -31,7 +31,9 @@ def diagnose(lab: Subject, target: str | None, namespace: str | None, verify: bo
         result = _examined(view, _resolve(lab, view, target, namespace or "default") if target else None, namespace)
         table, found = Table(view), result.findings
         if not found:
-            return replace(result, coverage=coverage(table, namespace))
+            is_explained = any(one.is_failure for one in result.notes)
+            notes = [*result.notes, *(() if is_explained else failed_tests(table, namespace))]
+            return replace(result, notes=notes, coverage=coverage(table, namespace))
         trials, further = Trials(lab, table), list[Finding]()
         for index, one in enumerate(found[:MAX_SHOWN]):
             found[index] = _with_evidence(view, one)
@@ -52,7 +54,7 @@ def _behind(
     found = [
         one
         for one in found
-        if {*one.affected} & {*first.affected} and all(one.identity != each.identity for each in known)
+        if {*one.affected} & {*first.affected} and not any(each.is_same_cause(one) for each in known)
     ]
     detail = _("This shows only after the fix for {object}.").format(object=first.object)
     return [_with_evidence(view, replace(one, details=(*one.details, detail))) for one in found[:MAX_TRIED]]
@@ -61,7 +63,7 @@ def _behind(
 def find(lab: Subject, key: Key | None = None) -> Diagnosis:
     """Diagnose an object or the cluster quickly, without running diagnostic commands or testing fixes."""
     with lab.cluster.gate.lock:
-        view = Observer(lab, examine)
+        view = Observer(lab, examine, is_quick=True)
         return _examined(view, view.graph.objects.get(key), None)
 
 

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from functools import cache
+from itertools import product
 from typing import Any, NamedTuple
 
 from k8slab.api.request import UserInfo
 from k8slab.api.scheme import Resource
-from k8slab.apiserver.authorization import Attributes, Decision
+from k8slab.apiserver.authorization import COLLECTION_VERBS, Attributes, Decision
 from k8slab.apiserver.impersonation import AUTHENTICATED, SERVICE_ACCOUNT, UNAUTHENTICATED
 from k8slab.apiserver.rbac.authorizer import subjects_of
 from k8slab.apiserver.rbac.rules import allows
@@ -21,6 +23,25 @@ VERBS = ("get", "list", "watch", "create", "update", "patch", "delete")
 COMMON = ("pods", "pods/log", "pods/exec", "deployments.apps", "services", "configmaps", "secrets", "nodes")
 #: The actors that create the bindings of a new cluster.
 _INSTALLERS = ("kube-apiserver", "kubeadm")
+
+
+def is_system(binding: Any) -> bool:
+    """Return whether a binding has a name that Kubernetes or kubeadm reserves."""
+    return bool(binding.metadata.name.startswith(("system:", "kubeadm:")))
+
+
+def requests_of(rule: Any, namespace: str) -> Iterator[Attributes]:
+    """Yield the requests that an RBAC rule names. They keep its wildcards."""
+    user, verbs = UserInfo(name=""), rule.verbs or ()
+    for verb, group, target, name in product(
+        verbs, rule.apiGroups or (), rule.resources or (), rule.resourceNames or ("",)
+    ):
+        resource, _slash, part = target.partition("/")
+        yield Attributes(
+            user=user, verb=verb, group=group, resource=resource, subresource=part, namespace=namespace, name=name
+        )
+    for verb, url in () if namespace else product(verbs, rule.nonResourceURLs or ()):
+        yield Attributes(user=user, verb=verb, path=url)
 
 
 class Subject(NamedTuple):
@@ -112,15 +133,19 @@ class Target(NamedTuple):
         """The name with its API group, such as ``deployments.apps/scale``."""
         return self.resource.group_resource + (f"/{self.subresource}" if self.subresource else "")
 
+    def is_own_namespace(self, verb: str) -> bool:
+        """Return whether a request names a Namespace object, and is therefore authorized in that namespace."""
+        return self.resource.group_resource == "namespaces" and verb not in COLLECTION_VERBS
+
     def request(self, user: UserInfo, verb: str, namespace: str, name: str = "") -> Attributes:
-        """Return the attributes of a request. A request for a cluster-scoped resource has no namespace."""
+        """Return the attributes of a request. Of the cluster-scoped objects, only a Namespace has a namespace."""
         return Attributes(
             user=user,
             verb=verb,
             group=self.resource.group,
             resource=self.resource.plural,
             subresource=self.subresource,
-            namespace=namespace if self.resource.namespaced else "",
+            namespace=namespace if self.resource.namespaced else name if self.is_own_namespace(verb) else "",
             name=name,
         )
 
@@ -161,9 +186,7 @@ class Policy:
         namespace = obj.metadata.namespace or ""
         role = self.peek(f"{obj.roleRef.kind.lower()}s", obj.roleRef.name, namespace)
         write = cluster.trace.write(int(obj.metadata.resourceVersion))
-        is_built_in = obj.metadata.name.startswith(("system:", "kubeadm:")) or bool(
-            write and write.actor in _INSTALLERS
-        )
+        is_built_in = is_system(obj) or bool(write and write.actor in _INSTALLERS)
         subjects = tuple(Subject.of(*one) for one in subjects_of(obj, namespace))
         return Binding(obj, subjects, None if role is None else role.rules or (), is_built_in)
 
@@ -209,6 +232,9 @@ class Policy:
         # The request that creates an object or deletes a collection has no name for the authorizer to match.
         if decision.allowed or verb == "deletecollection" or (verb == "create" and not target.subresource):
             return Answer(decision)
+        if target.is_own_namespace(verb):
+            bound = (one.namespace for one in self.bindings if one.namespace and one.through(user))
+            names = sorted({*names, *bound})
         asked = (target.request(user, verb, namespace, name) for name in names)
         return Answer(decision, tuple(one.name for one in asked if self.authorizer.authorize(one).allowed))
 
