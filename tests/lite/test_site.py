@@ -47,8 +47,8 @@ def test_the_first_lesson_from_start_to_end(learner, shot):
     said = learner.outputs()
     assert [text for kind, text in said if kind in ("error", "streamstderr")] == []
     assert "3 of 3 replicas ready" in str(said)
-    page.locator(".k8slab-view").first.scroll_into_view_if_needed()
-    page.locator(".k8slab-legend").first.get_by_text("4 of 4 nodes Ready").wait_for()
+    page.locator(".k8slab-view:not(.k8slab-comparison)").first.scroll_into_view_if_needed()
+    page.locator(".k8slab-body .k8slab-legend").first.get_by_text("4 of 4 nodes Ready").wait_for()
     shot(page, "lite-lesson")
 
     learner.write("kubectl version  # mine")
