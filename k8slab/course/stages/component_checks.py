@@ -5,7 +5,9 @@
 from __future__ import annotations
 
 import functools
+import io
 from collections.abc import Callable, Collection, Sequence
+from contextlib import redirect_stdout
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
@@ -27,7 +29,9 @@ def component_check(title: str, points: float = 1, hint: str = "") -> Callable[[
         def guarded(case: Case) -> None:
             first = len(case.labs)
             try:
-                function(case)
+                # The component also prints in the check's labs, which would bury the result.
+                with redirect_stdout(io.StringIO()):
+                    function(case)
             finally:
                 # A write to a bystander replaces any other failure, because it is usually the cause.
                 if problem := next(filter(None, map(bystander_problem, case.labs[first:])), None):
