@@ -282,6 +282,22 @@ def test_pointer_selects_and_tells(page):
     assert shown.page.evaluate("model.get('selected')") == ""
 
 
+@pytest.mark.parametrize("nodes", [160, 400], ids=["squares", "density"])
+def test_a_board_of_blocks_grows_and_search_scrolls_the_page(page, nodes):
+    workers = [node(f"worker-{number}") for number in range(1, nodes + 1)]
+    feed = Feed(Cluster(*workers, *(pod(f"web-{number}", on="worker-1") for number in range(60))))
+    shown = page(answer=feed.snapshot(), viewport={"width": 1000, "height": 400})
+    shown.page.evaluate("model.set('height', null)")
+    field, board = shown.page.locator(".k8slab-search"), shown.page.locator(".k8slab-scroll")
+    field.fill(f"worker-{nodes}")
+    shown.settle()
+    assert 400 < board.evaluate("e => e.clientHeight") == board.evaluate("e => e.scrollHeight") <= 2000
+    field.press("Enter")
+    shown.settle()
+    margin = 20
+    assert board.evaluate("e => e.getBoundingClientRect().bottom") <= 400 + margin
+
+
 def test_search_lists_and_jumps(page):
     _, _, shown = start(page, healthy(30, 300))
     field = shown.page.locator(".k8slab-search")

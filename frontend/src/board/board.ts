@@ -1,7 +1,7 @@
 // The board: nodes and Pods on a canvas, with the pointer's actions and the hidden grid for keyboards.
 
 import { el } from "../../../k8slab/widgets/static/elements.js";
-import { blocks, CHIPS, detail, hit, TILES } from "../../../k8slab/widgets/static/layout.js";
+import { blocks, CHIPS, DENSITY, detail, hit, TILES } from "../../../k8slab/widgets/static/layout.js";
 import { Mirror, nodeText, podText } from "../../../k8slab/widgets/static/mirror.js";
 import { Painter } from "../../../k8slab/widgets/static/paint.js";
 import type { Session } from "../../../k8slab/widgets/static/session.js";
@@ -16,6 +16,8 @@ const TRAY_DELAY = 200;
 const SHRINK = 100;
 /** Up to this many Pods keep their names even if the board has to scroll. */
 const ALWAYS_NAMED = 12;
+/** A board of blocks grows to at most this height in pixels, because each frame repaints the whole canvas. */
+const MAX_BLOCKS_HEIGHT = 2000;
 
 /** How many spare pixels the cards may absorb. In the dock, that is any space too low for the events. */
 const STRETCH = { scroll: 0, grow: 0, shrink: 68, fill: Infinity };
@@ -30,7 +32,7 @@ interface BoardActions {
 export interface Space {
   /** The height in pixels that the board tries to stay within. */
   height: number;
-  /** `scroll` is for a page, `shrink` for the dock, `grow` never scrolls, and `fill` always takes the whole height. */
+  /** `scroll` is for a page, `shrink` for the dock, `grow` follows the picture, and `fill` takes the whole height. */
   fit: "scroll" | "shrink" | "grow" | "fill";
   scales: number[];
   /** The size in pixels that the Pods' text should have, on a slide. */
@@ -139,6 +141,9 @@ export class Board {
     } else {
       this.cardPlan = null;
       this.plan = blocks(replica, width, lod) as unknown as Plan;
+      if (space.fit === "grow" && lod !== DENSITY && this.plan.height > MAX_BLOCKS_HEIGHT) {
+        this.plan = blocks(replica, width, DENSITY) as unknown as Plan;
+      }
     }
     this.scale = this.cardPlan?.scale ?? 1;
     this.resize(width, Math.round(this.plan.height * this.scale), space, resized);
@@ -148,7 +153,7 @@ export class Board {
   private resize(width: number, whole: number, space: Space, resized: boolean): void {
     const { painter, scale } = this;
     let height = space.fit === "fill" ? space.height : Math.min(whole, space.limit ?? space.height);
-    if (space.fit === "grow" && this.cardPlan) height = whole;
+    if (space.fit === "grow" && (this.cardPlan || whole <= MAX_BLOCKS_HEIGHT)) height = whole;
     if (space.fit !== "shrink" && !resized && this.height - height < SHRINK) height = Math.max(height, this.height);
     const shrunk = height < this.height;
     this.height = height;
@@ -226,9 +231,22 @@ export class Board {
   }
 
   focusOn(thing: Thing | null): void {
+    const moved = thing?.kind !== this.focus?.kind || thing?.slot !== this.focus?.slot;
     this.focus = thing;
     this.reveal(thing);
+    if (moved && !this.cardPlan) this.revealInPage(thing);
     this.actions.refresh();
+  }
+
+  /** Scroll the page to a block or one of its Pods, because the board may be taller than the window. */
+  private revealInPage(thing: Thing | null): void {
+    const place: Rect | null = thing && this.plan && this.painter.placeOf(this.plan, thing);
+    if (!place) return;
+    const marker = document.createElement("div");
+    marker.style.cssText = `position: absolute; top: ${place.y}px; width: 1px; height: ${place.h}px`;
+    this.element.append(marker);
+    marker.scrollIntoView({ block: "nearest" });
+    marker.remove();
   }
 
   private reveal(thing: Thing | null): void {
