@@ -38,7 +38,7 @@ _CSS = """
 .k8s-summary table{table-layout:auto}
 .k8s-summary :is(td,th){white-space:normal}
 .k8s-summary th.num{min-width:7.5em;padding:.25em}
-.k8s-summary td.num{white-space:nowrap}
+.k8s-summary td.num{white-space:nowrap;padding-right:.25em}
 """
 
 
