@@ -6,20 +6,19 @@ from html import escape
 
 from k8slab.demo.story import Chapter, Story
 from k8slab.lab import Display
+from k8slab.views.theme import report_css
 
-_STYLE = """
-:root { color-scheme: light dark; --ink: #1b1b1f; --paper: #ffffff; --code: #f4f5f7; --line: #d9dce1; }
-@media (prefers-color-scheme: dark) { :root { --ink: #e6e6ea; --paper: #17181b; --code: #222428; --line: #3a3d43; } }
-body { font: 16px/1.55 system-ui, sans-serif; color: var(--ink); background: var(--paper);
+_STYLE = report_css("""
+body { font: 16px/1.55 system-ui, sans-serif; color: var(--k8s-ink); background: var(--paper);
        max-width: 68rem; margin: 2.5rem auto; padding: 0 1.25rem; }
 h1 { font-size: 1.7rem; margin-bottom: .2rem; } h2 { font-size: 1.25rem; margin-top: 2.4rem; }
-pre { background: var(--code); border: 1px solid var(--line); border-radius: 6px; padding: .8rem 1rem;
+pre { background: var(--card); border: 1px solid var(--k8s-line); border-radius: 6px; padding: .8rem 1rem;
       font: 12px/1.5 ui-monospace, "DejaVu Sans Mono", monospace; }
 pre span { display: block; min-height: 1.5em; white-space: pre-wrap; overflow-wrap: anywhere;
            padding-left: 4ch; text-indent: -4ch; }
 figure { margin: 1.2rem 0; overflow-x: auto; }
 footer { margin-top: 3rem; font-size: .85rem; opacity: .75; }
-"""
+""")
 
 
 def report(story: Story, title: str) -> str:

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Mapping
 from itertools import cycle
 from typing import Any
 
+from k8slab.views import theme
 from k8slab.views.panel import div, span
 
 _COLOURS = {
@@ -62,7 +63,8 @@ def score_row(
     for name, colour in colours.items():
         score = scores.get(name, 0)
         if score > 0 and best > 0:
-            ink = "#fff" if colour == "blue" else "#000"
+            # The bars are the same in both themes, and only the dark theme's text has 4.5:1 contrast on vermillion.
+            ink = theme.colour("on-dark" if colour == "blue" else "on-light", "dark")
             style = f"width:{100 * score / best:.2f}%;background:var(--k8s-{colour});color:{ink}"
             parts.append(div("part", span("points", f"{score:g}"), style=style, title=f"{name}: {score:g}"))
     return div("card scored" + " chosen" * chosen, span("", node), div("bar", *parts), div("", total))

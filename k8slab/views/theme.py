@@ -92,3 +92,13 @@ def theme_css(selector: str) -> str:
         f"{marked_light}{{{light}color-scheme:light}}"
         f"{marked_dark}{{{dark}color-scheme:dark}}"
     )
+
+
+def report_css(rules: str) -> str:
+    """Return the style sheet of a standalone HTML report: the system's theme, followed by ``rules``.
+
+    ``--paper`` is the background of the page, and ``--card`` is the background of a box on it.
+    """
+    light = f"{variables('light')}--paper:var(--k8s-card);--card:var(--k8s-panel)"
+    dark = f"{variables('dark')}--paper:var(--k8s-panel);--card:var(--k8s-card)"
+    return f":root{{color-scheme:light dark;{light}}}@media (prefers-color-scheme:dark){{:root{{{dark}}}}}{rules}"

@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+import re
+from pathlib import Path
+
 import pytest
 
 from k8slab.views.icons import layers, tokens
@@ -9,6 +12,12 @@ from k8slab.views.state import STATES
 from k8slab.views.theme import COLOURS, colour, theme_css
 
 OKABE_ITO = {"#0072b2", "#e69f00", "#009e73", "#d55e00", "#cc79a7", "#56b4e9", "#f0e442", "#999999"}
+ROOT = Path(__file__).parents[2]
+COLOUR_LITERAL = re.compile(
+    r"(?<![\w&])#(?:[0-9a-f]{3,4}|[0-9a-f]{6}|[0-9a-f]{8})(?![\w-])|\b(?:rgb|hsl)a?\(\s*\d", re.IGNORECASE
+)
+#: The theme itself, the terminal's ANSI palette, and the pages of simulated applications.
+OWN_COLOURS = ("k8slab/views/theme.py", "frontend/src/terminal/theme.ts", "k8slab/apps/")
 
 
 def luminance(code: str) -> float:
@@ -66,3 +75,17 @@ def test_auto_follows_the_page_and_falls_back_to_light():
     css = theme_css(".x")
     assert css.index("prefers-color-scheme:dark") < css.index('[data-jp-theme-light="true"] .x')
     assert '[data-jp-theme-light="false"] .x' in css
+
+
+def test_only_the_theme_defines_colours():
+    patterns = ("k8slab/**/*.py", "k8slab/widgets/static/*.*", "frontend/src/**/*.ts", "frontend/src/**/*.css")
+    names = [path.relative_to(ROOT).as_posix() for pattern in patterns for path in ROOT.glob(pattern)]
+    found = [
+        f"{name}: {line.strip()}"
+        for name in names
+        if not name.startswith(OWN_COLOURS)
+        for line in (ROOT / name).read_text(encoding="utf-8").splitlines()
+        if COLOUR_LITERAL.search(line)
+    ]
+    assert names
+    assert found == [], "use a token from k8slab/views/theme.py"

@@ -2,6 +2,7 @@
 
 import type { RenderProps } from "@anywidget/types";
 import { reconnecting } from "../reconnect";
+import { colour } from "../theme";
 
 interface State {
   value: string;
@@ -22,7 +23,7 @@ function render({ model, el }: RenderProps<State>): void {
   box.dataset.lmSuppressShortcuts = "true";
   box.style.cssText = `box-sizing: border-box; width: 100%; padding: 0.4em 0.6em; resize: vertical; color: inherit;
     font: 13px/1.4 var(--jp-code-font-family, monospace); background: var(--jp-cell-editor-background, transparent);
-    border: 1px solid #808891; border-radius: 4px`;
+    border: 1px solid ${colour("faint", false)}; border-radius: 4px`;
   box.addEventListener("input", () => {
     fit();
     model.set("value", box.value);

@@ -2,6 +2,7 @@
 
 import type { JupyterFrontEndPlugin } from "@jupyterlab/application";
 import { addStyle } from "../bundles";
+import { themeCss } from "../theme";
 import { backupPlugin } from "./backup/plugin";
 import { courseLinksPlugin } from "./course-links";
 import { dockPlugin } from "./dock";
@@ -30,7 +31,7 @@ import { workbenchPlugin } from "./workbench";
 const style: JupyterFrontEndPlugin<void> = {
   id: "k8slab:style",
   autoStart: true,
-  activate: () => addStyle(css),
+  activate: () => addStyle(themeCss("body", '[data-jp-theme-light="false"]') + css),
 };
 
 const plugins: JupyterFrontEndPlugin<unknown>[] = [

@@ -1,6 +1,7 @@
 // The terminal's colours, which follow the page's light or dark theme.
 
 import type { ITheme } from "@xterm/xterm";
+import { colour } from "../theme";
 
 const LIGHT = { red: "#b3261e", green: "#00795a", yellow: "#857a00", blue: "#005a8d", magenta: "#a34d7e" };
 const DARK = { red: "#ff7b72", green: "#1fc497", yellow: "#f0e442", blue: "#56b4e9", magenta: "#dd93bb" };
@@ -17,9 +18,11 @@ export function isDarkPage(): boolean {
 /** Return the xterm.js theme. Its background and foreground match those in `terminal.css`. */
 export function terminalTheme(dark: boolean): ITheme {
   const { red, green, yellow, blue, magenta } = dark ? DARK : LIGHT;
-  const [background, foreground, cyan] = dark ? ["#16181c", "#e8eaee", "#4fd1d9"] : ["#ffffff", "#1c2129", "#0b7285"];
+  const cyan = dark ? "#4fd1d9" : "#0b7285";
+  const [background, foreground] = [colour(dark ? "panel" : "card", dark), colour("ink", dark)];
+  const selectionBackground = `${colour("sky", dark)}66`;
   return {
-    ...{ background, foreground, cursor: foreground, cursorAccent: background, selectionBackground: "#56b4e966" },
+    ...{ background, foreground, cursor: foreground, cursorAccent: background, selectionBackground },
     ...{ red, green, yellow, blue, magenta, cyan },
     ...{ brightRed: red, brightGreen: green, brightYellow: yellow, brightBlue: blue },
     ...{ brightMagenta: magenta, brightCyan: cyan },

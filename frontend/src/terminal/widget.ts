@@ -6,6 +6,7 @@ import { keepCell, takePlace } from "../../../k8slab/widgets/static/host.js";
 import { addStyle, loadBundle } from "../bundles";
 import { _ } from "../i18n";
 import { retry } from "../reconnect";
+import { themeCss } from "../theme";
 import { Clock } from "./clock";
 import { button, containsFocus, element } from "./dom";
 import type { KernelMessage, TabUpdate, ViewMessage } from "./protocol";
@@ -16,7 +17,7 @@ import { isDarkPage, terminalTheme, watchTheme } from "./theme";
 /** Typing is reported to the kernel at most this often. */
 const USE_MILLISECONDS = 2000;
 
-addStyle(xtermCss + css);
+addStyle(xtermCss + themeCss(".k8slab-terminal", '[data-theme="dark"]') + css);
 
 class TerminalView {
   private readonly id = Math.random().toString(36).slice(2);

@@ -13,13 +13,12 @@ from markupsafe import Markup
 from k8slab.course.predict import marked
 from k8slab.grader.reports.result import NOT_SUBMITTED, WRONG_EXERCISE, Result
 from k8slab.i18n import N_, _, language, translate
+from k8slab.views.theme import report_css
 
 #: The CSS of all report pages, for light and dark mode.
-STYLE = """
-:root { color-scheme: light dark; --ink: #1b1b1f; --soft: #5b616b; --paper: #fff; --card: #f6f7f9; --line: #d9dce1;
-        --good: #00795a; --bad: #b34700; }
-@media (prefers-color-scheme: dark) { :root { --ink: #e6e6ea; --soft: #a6acb6; --paper: #17181b; --card: #222428;
-        --line: #3a3d43; --good: #35c79b; --bad: #ff9a57; } }
+STYLE = report_css("""
+:root { --ink: var(--k8s-ink); --soft: var(--k8s-muted); --line: var(--k8s-line);
+        --good: var(--k8s-green-line); --bad: var(--k8s-vermillion-line); }
 body { font: 16px/1.55 system-ui, sans-serif; color: var(--ink); background: var(--paper); max-width: 54rem;
        margin: 2.5rem auto; padding: 0 1.25rem; }
 h1 { font-size: 1.6rem; margin: 0; } .soft { color: var(--soft); }
@@ -40,7 +39,7 @@ footer { margin-top: 2.5rem; font-size: .82rem; color: var(--soft); overflow-wra
         figure > * { min-width: 34rem; } }
 @media print { body { max-width: none; margin: 0; print-color-adjust: exact; -webkit-print-color-adjust: exact; }
         article, tr, .columns { break-inside: avoid; } h2, h3, summary { break-after: avoid; } }
-"""
+""")
 
 _PAGE = """<!doctype html>
 <html lang="{{ language }}"><head><meta charset="utf-8">
