@@ -1,7 +1,7 @@
 """Public checks of this exercise. You can run them as often as you like."""
 
 from k8slab.course import observe
-from k8slab.course.stages import operator
+from k8slab.course.stages import website_operator
 from k8slab.course.stages.bystanders import (
     SECOND_NAMESPACE,
 )
@@ -10,7 +10,7 @@ from k8slab.course.stages.component_checks import (
     expect_steps,
     stress,
 )
-from k8slab.course.stages.operator import delete, expect_status, is_gone, records, started, website
+from k8slab.course.stages.website_operator import delete, expect_status, is_gone, records, started, website
 
 ASK_AGAIN = "The waiting Website has not changed, so `reconcile` is not called for it. Ask for another call."
 
@@ -124,6 +124,6 @@ def survives(case):
         delete(lab)
 
     published(case)
-    expect_steps(case, operator)
+    expect_steps(case, website_operator)
     stress(case, published(case), move, has_moved, max_runs=24)
     stress(case, published(case), move_and_delete, is_gone, max_runs=18)
