@@ -13,7 +13,7 @@ PYTEST := $(BIN)/python -m pytest -n $(WORKERS) --dist loadfile --no-loadscope-r
 PYTEST_WAITING := $(PYTEST) -n $$(($(WORKERS) + 1))
 FRONTEND := $(BIN)/python frontend/build.py --install-node
 # Installing builds the front end and copies the JupyterLab extension, so a change to it installs again.
-SOURCES := pyproject.toml constraints.txt frontend/package-lock.json $(wildcard frontend/src/*.* frontend/src/*/*.* k8slab/widgets/static/*)
+SOURCES := pyproject.toml constraints.txt k8slab/views/theme.py frontend/package-lock.json $(wildcard frontend/src/*.* frontend/src/*/*.* k8slab/widgets/static/*)
 
 .PHONY: lab demo docs reference pictures lite lite-serve frontend test-tools test integration thorough thorough-solutions thorough-lessons thorough-browser quick oldest conformance windows bench lint format clean
 
