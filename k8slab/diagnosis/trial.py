@@ -134,7 +134,7 @@ class Trials:
         return Outcome.CURED if self._rows_are_good(finding, after) else Outcome.UNCHANGED
 
     def _remaining(self, finding: Finding, view: Observer) -> list[Finding]:
-        """Examine a finding's objects on a fork. Those that were only indirectly affected may keep other problems."""
+        """Examine a finding's objects on a fork. Replaced and indirectly affected ones may keep other problems."""
         before = self._now.view
         earlier = {one.identity for one in outages(before)} - {finding.identity}
         found = [one for one in outages(view) if view.is_api_down or one.identity not in earlier]
@@ -142,7 +142,10 @@ class Trials:
             old = before.graph.objects[key]
             # The Pods of a workload are replaced by a fix, so the workload stands for them.
             obj = view.graph.objects.get(owner := key_of(before.graph.workload(old)))
-            known = {one.identity for one in before.examine(old)} - {finding.identity} if index else set()
+            leaving = [pod for pod in before.graph.pods(before.graph.workload(old)) if pod.metadata.deletionTimestamp]
+            is_replacement = key.kind == "Pod" and not old.metadata.deletionTimestamp
+            others = [old, *leaving] if index else leaving if is_replacement else []
+            known = {one.identity for each in others for one in before.examine(each)} - {finding.identity}
             found += [one for one in (view.examine(obj) if obj else ()) if one.identity not in known]
             # A workload that runs, but does not answer its Service, is not repaired.
             for service in before.services_of(old) if key.kind == "Pod" and owner == finding.key else ():

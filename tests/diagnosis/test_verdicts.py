@@ -151,3 +151,13 @@ def test_a_rollback_to_root_is_a_side_effect():
     lab.run("2m")
     fix = first_fix(lab)
     assert fix.works and not fix.verified and "runAsUser: 1000 → 0" in fix.effects[0]
+
+
+def test_a_replaced_pod_on_a_lost_node_does_not_hide_a_working_fix():
+    lab = started(deployment("web", "ngnix:1.29"))
+    lab.fail_node(lab.list("pods", selector="app=web")[0].spec.nodeName)
+    lab.run("7m")
+    found = {one.key.kind: one for one in lab.diagnose().findings}
+    assert "0 of 1 Pods ready" not in found["Node"].sentence and found["Deployment"].fix.verified
+    apply(lab, found["Deployment"].fix)
+    assert lab.get("deployment/web").status.readyReplicas == 1

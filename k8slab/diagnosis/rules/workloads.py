@@ -56,7 +56,10 @@ def _with_replicas(view: Observer, workload: Any, desired: int) -> list[Finding]
     ready = sum(map(is_ready, pods))
     evicted = [pod for pod in everything if is_controlled_by(pod, creator) and _will_fail_again(pod, ready < desired)]
     # The failures of an old revision do not count, because its Pods are being replaced.
-    found = of_pods(view, [*(newest or pods), *evicted[-1:], *(p for p in everything if p.metadata.deletionTimestamp)])
+    found = of_pods(view, [*(newest or pods), *evicted[-1:]])
+    # A terminating Pod is not the cause if its replacement has a node, and fails because of the workload's template.
+    if not (all(pod.spec.nodeName for pod in pods) and any(one.key == key_of(workload) for one in problems(found))):
+        found += of_pods(view, [pod for pod in everything if pod.metadata.deletionTimestamp])
     is_short = len(newest) < (desired if creator is workload else field(creator, "spec.replicas", 0))
     if is_short and not (workload.kind == "StatefulSet" and problems(found)):
         refusals = admission.rejected(view, creator)
