@@ -30,6 +30,7 @@ if TYPE_CHECKING:
 Object = dict[str, Any]
 #: These kinds describe one cluster, so they cannot be applied to another.
 _LOCAL_KINDS = ("Node", "Event")
+_DIRECTIVES = ("$retainKeys", "$setElementOrder/", "$deleteFromPrimitiveList/")
 _METADATA = ("name", "namespace", "labels", "annotations", "finalizers", "ownerReferences")
 _ASSIGNED_ANNOTATIONS = ("kubectl.kubernetes.io/last-applied", "deployment.kubernetes.io/revision", "pv.kubernetes.io/")
 
@@ -209,7 +210,7 @@ def _reapplied(old: Declared, body: Object, resource: Resource) -> Object:
         return merge_patch(old.body, merge_three_way(old.applied, body, old.body))
     try:
         patch = three_way(old.applied, body, old.body, resource.cls)
-        return strategic_merge(old.body, patch, resource.cls)
+        return dict(_without_directives(strategic_merge(old.body, patch, resource.cls)))
     except K8sLabError:
         return body
 
@@ -227,9 +228,16 @@ def _written(old: Object, body: Any, request: Object, resource: Resource) -> Obj
             return dict(json_patch(old, body))
         if request.get("content_type") == MERGE_PATCH or resource.custom:
             return merge_patch(old, body)
-        return strategic_merge(old, body, resource.cls)
+        return dict(_without_directives(strategic_merge(old, body, resource.cls)))
     except K8sLabError:
         return None
+
+
+def _without_directives(value: Any) -> Any:
+    """Remove a patch's directives, which stay in fields that only the stored object had, as defaults."""
+    if isinstance(value, dict):
+        return {key: _without_directives(item) for key, item in value.items() if not key.startswith(_DIRECTIVES)}
+    return list(map(_without_directives, value)) if isinstance(value, list) else value
 
 
 def _portable(body: Object, key: Key, resource: Resource) -> Object:

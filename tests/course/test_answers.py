@@ -209,6 +209,13 @@ def test_a_patch_of_a_default_value_gives_a_manifest_for_another_cluster(noteboo
     assert notebook.run("exercise.check()").passed
 
 
+@pytest.mark.parametrize("strategy", [{"rollingUpdate": {"maxUnavailable": 1}}, {"type": "Recreate"}])
+def test_kubectl_apply_can_set_a_field_that_had_a_default(notebook, strategy):
+    notebook.run(WEB)
+    notebook.run(f"kubectl apply -f - <<'EOF'\n{WEB}  strategy: {strategy}\nEOF")
+    assert notebook.objects()[0]["spec"]["strategy"] == strategy
+
+
 def test_a_cell_replaces_the_containers_of_an_attempt_with_kubectl(notebook):
     notebook.run("kubectl create deployment web --image=nginx:1.29")
     notebook.run(WEB)
