@@ -36,7 +36,7 @@ COLOURS: dict[str, tuple[str, str]] = {
     "orange": ("#e69f00", "#e69f00"),
     "orange-line": ("#a06c00", "#f0b429"),
     "vermillion": ("#d55e00", "#d55e00"),
-    "vermillion-line": ("#b84f00", "#ff7f2a"),
+    "vermillion-line": ("#b04b00", "#ff7f2a"),
     "purple": ("#cc79a7", "#cc79a7"),
     "purple-line": ("#a34d7e", "#dd93bb"),
     "blue": ("#0072b2", "#0072b2"),
