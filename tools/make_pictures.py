@@ -83,9 +83,7 @@ class Studio:
             if name == "diagnosis":
                 output.evaluate("output => output.querySelectorAll('details').forEach(step => step.open = true)")
             if name:
-                _save(
-                    notebook.page.screenshot(clip=_above_events(output)) if name == "map" else output.screenshot(), name
-                )
+                _save(output.screenshot(), name)
                 # A live view that stays open would be redrawn after every later cell.
                 notebook.page.evaluate("jupyterapp.commands.execute('notebook:clear-cell-output')")
         _close(notebook)
