@@ -48,6 +48,14 @@ class CommandError(K8sLabError):
     """A command failed; the message is what it wrote to standard error."""
 
 
+class DownloadError(CommandError):
+    """A download was refused or has failed. `status` is the HTTP status if the server responded, and otherwise 0."""
+
+    def __init__(self, reason: str, status: int = 0) -> None:
+        super().__init__(reason)
+        self.status = status
+
+
 class ApiError(K8sLabError):
     """A failed API request, with all fields of a `metav1.Status`.
 

@@ -46,7 +46,7 @@ from k8slab.cluster.sessions import Sessions
 from k8slab.cluster.standins.generated_secrets import Suppliers
 from k8slab.cluster.standins.operators import Operators
 from k8slab.cluster.standins.webhooks import WebhookServers
-from k8slab.cluster.topology import NodeShape, machines, pod_network
+from k8slab.cluster.topology import NodeShape, control_plane_names, machines, pod_network
 from k8slab.controllers import ControllerManager, StorageDrivers
 from k8slab.controllers.cloud import Cloud
 from k8slab.errors import K8sLabError
@@ -54,6 +54,7 @@ from k8slab.etcd.leases import Lessor
 from k8slab.etcd.members import Members
 from k8slab.etcd.store import Store
 from k8slab.kubelet import Kubelet
+from k8slab.kubelet.host.addon_manifests import ADDRESS
 from k8slab.kubelet.host.kubeadm_manifests import control_plane_manifests
 from k8slab.kubelet.node import KUBELET_PORT
 from k8slab.kubelet.volumes.backing_store import Storage
@@ -127,7 +128,7 @@ class Cluster:
     def __init__(
         self,
         workers: int | Sequence[NodeShape] = 3,
-        control_planes: int = 1,
+        control_planes: int | Sequence[str] = 1,
         seed: int = 7,
         *,
         worker: NodeShape | None = None,
@@ -145,8 +146,9 @@ class Cluster:
         cloud = cloud or CLOUD_MANAGER in (components or ())
         parts = chosen_parts(components, cloud)
         specs = machines(workers, control_planes, worker)
-        self.replicas = checked_replicas(replicas, parts, control_planes)
-        hosts = master_addresses(control_planes)
+        names = control_plane_names(control_planes)
+        self.replicas = checked_replicas(replicas, parts, len(names))
+        hosts = dict(zip(names, master_addresses(len(names)).values(), strict=False)) or master_addresses(0)
         self.setup = _setup(workers, control_planes, seed, worker, components, scheduler_config, epoch)
         self.setup |= ({"replicas": dict(replicas)} if replicas else {}) | ({"cloud": True} if cloud else {})
         self.setup |= {"images": images} if images != PLAUSIBLE else {}
@@ -167,7 +169,7 @@ class Cluster:
             enable_admission=("NodeRestriction",),
             advertise_addresses=tuple(hosts.values()),
             authorization_mode="Node,RBAC",
-            hostnames=[spec.name for spec in specs if spec.role == "control-plane"],
+            hostnames=names,
         )
         self.server.aggregator.resting = past is not None
         self.authority = (
@@ -198,9 +200,9 @@ class Cluster:
         self.etcd.on_slow, self.etcd.on_late = self.control_plane.warn_of, self.control_plane.record_late
         self.folders = Folders(self)
         self.lessor = Lessor(self.store, self.clock, self.trace)
-        self.masters = Masters(self, hosts) if control_planes > 1 else None
+        self.masters = Masters(self, hosts) if len(names) > 1 else None
         """The control plane nodes of a highly available cluster, or None if there is at most one."""
-        if control_planes == 1:
+        if len(names) == 1:
             for program in (ETCD, API_SERVER):
                 Alone(self, program, *hosts)
         self.kubelets: dict[str, Kubelet] = {}
@@ -229,7 +231,7 @@ class Cluster:
     def _compose(self, parts: Sequence[str], specs: list[Any]) -> None:
         network = self.cni.pods = pod_network(len(specs))
         for name, count in self.replicas.items():
-            for component, host in instances(name, count):
+            for component, host in instances(name, count, control_plane_names(self.setup["control_planes"])):
                 self.components[component] = self._make(name, host, network)
                 self.places[component] = (host, name)
         if DRIVERS in parts:
@@ -331,7 +333,7 @@ class Cluster:
     def _manifests(self, host: str, parts: Sequence[str]) -> dict[str, str]:
         """Return the static Pod manifests that kubeadm writes on a control plane node."""
         if self.masters is None:
-            return control_plane_manifests(parts)
+            return control_plane_manifests(parts, ADDRESS, {host: ADDRESS})
         addresses = {name: door.address for name, door in self.masters.doors.items()}
         return control_plane_manifests(parts, addresses[host], addresses)
 
@@ -559,7 +561,7 @@ def enter(cluster: Cluster, entry: Entry, until: int | None = None) -> None:
 
 def _setup(
     workers: int | Sequence[NodeShape],
-    control_planes: int,
+    control_planes: int | Sequence[str],
     seed: int,
     worker: NodeShape | None,
     components: Any,
@@ -568,7 +570,7 @@ def _setup(
 ) -> dict[str, Any]:
     setup: dict[str, Any] = {
         "workers": workers if isinstance(workers, int) else [dict(shape) for shape in workers],
-        "control_planes": control_planes,
+        "control_planes": control_planes if isinstance(control_planes, int) else list(control_planes),
         "seed": seed,
     }
     if worker:

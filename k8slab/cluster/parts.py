@@ -26,3 +26,4 @@ class System(Protocol):
     faults: Any
     provider: Cloud | None
     uplinks: Any
+    cni: Any

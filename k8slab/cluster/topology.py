@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping, Sequence
 from ipaddress import ip_network
 from typing import Any
@@ -52,7 +53,7 @@ class TopologyError(K8sLabError):
 
 
 def machines(
-    workers: int | Sequence[NodeShape], control_planes: int, worker: NodeShape | None = None
+    workers: int | Sequence[NodeShape], control_planes: int | Sequence[str], worker: NodeShape | None = None
 ) -> list[NodeSpec]:
     """Return the specifications of a cluster's nodes: control plane nodes first, then workers.
 
@@ -62,21 +63,27 @@ def machines(
     >>> [machine.name for machine in machines(2, 1)]
     ['control-plane-1', 'worker-1', 'worker-2']
     """
-    if isinstance(control_planes, bool) or control_planes not in MASTERS:
-        why = (
-            "; an even number tolerates no more failures than the odd number below it"
-            if control_planes in (2, 4, 6)
-            else ""
-        )
-        raise TopologyError(f"control_planes must be 1, 3, 5 or 7 (or 0 for none), not {control_planes!r}{why}")
+    specs = [_control_plane(name) for name in control_plane_names(control_planes)]
     shapes = _shapes(workers, worker)
-    specs = [_control_plane(number) for number in range(1, control_planes + 1)]
     specs += [_worker(number, shape) for number, shape in enumerate(shapes, 1)]
     names = [spec.name for spec in specs]
     doubles = sorted({name for name in names if names.count(name) > 1}) if len(set(names)) < len(names) else []
     if doubles:
         raise TopologyError(f"two nodes have the same name: {', '.join(doubles)}")
     return specs
+
+
+def control_plane_names(control_planes: int | Sequence[str]) -> list[str]:
+    """Return the names of the control plane nodes, given their number or their names. Raises TopologyError."""
+    names = list(control_planes) if isinstance(control_planes, list | tuple) else None
+    count = control_planes if names is None else len(names)
+    if isinstance(count, bool) or not isinstance(count, int) or count not in MASTERS:
+        why = "; an even number tolerates no more failures than the odd number below it" if count in (2, 4, 6) else ""
+        raise TopologyError(f"control_planes must be 1, 3, 5 or 7 (or 0 for none), not {count!r}{why}")
+    for name in names or ():
+        if not isinstance(name, str) or not re.fullmatch(r"[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?", name):
+            raise TopologyError(f"control_planes: {name!r} is no host name: use lower-case letters, digits and '-'")
+    return names or [f"control-plane-{number}" for number in range(1, count + 1)]
 
 
 def _shapes(workers: int | Sequence[NodeShape], worker: NodeShape | None) -> list[NodeShape]:
@@ -96,8 +103,8 @@ def _check_number(workers: int) -> None:
         raise TopologyError(f"a lab can simulate at most {MAX_NODES} workers, not {workers}")
 
 
-def _control_plane(number: int) -> NodeSpec:
-    return NodeSpec(name=f"control-plane-{number}", cpu="4", memory="8Gi", role="control-plane")
+def _control_plane(name: str) -> NodeSpec:
+    return NodeSpec(name=name, cpu="4", memory="8Gi", role="control-plane")
 
 
 def _worker(number: int, shape: NodeShape) -> NodeSpec:

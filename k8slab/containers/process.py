@@ -254,10 +254,14 @@ class Process(Consumption):
             self.note(answer, now)
         return answer._replace(steps=answer.steps + budget.steps) if budget.steps else answer
 
+    def server_on(self, port: int, now: int) -> Any:
+        """Return the simulated server that answers on a port, or None."""
+        program = self._acting(now, port)
+        return program.server if program is not None else None
+
     def places(self, port: int, now: int) -> list[str]:
         """Return the addresses to which the server's configuration binds a port, if it names any."""
-        program = self._acting(now, port)
-        found = getattr(program.server, "places", None) if program is not None else None
+        found = getattr(self.server_on(port, now), "places", None)
         return [address.replace("localhost", "127.0.0.1") for address in found(port)] if found else []
 
     def execute(

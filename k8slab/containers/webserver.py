@@ -75,7 +75,7 @@ def site_of(process: Execution, now: int, budget: Budget | None = None) -> Site:
 
     wall, files = process.wall + now - process.started, current_files(process, now)
     ask = partial(process.ask_with, files) if process.ask else None
-    env = settled(process.env, process.image)
+    env = settled(process.env, process.image, files)
     volumes = tuple(mount.path.rstrip("/") + "/" for mount in process.mounts if mount.whole)
     return Site(
         env, files, wall, process.wall, process.served, ask, process.kept, versions, volumes, before, read_only, budget

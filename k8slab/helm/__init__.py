@@ -1,5 +1,5 @@
 """Helm in Python: a fixed set of commands, with the output and the release records of Helm 4.
 
 `program.py` reads the command line. Helm reaches the API server through kubectl's client, so the journal records its
-requests like any others. docs/helm.md lists what is supported.
+requests like any others. docs/reference/helm.md lists what is supported.
 """

@@ -1,4 +1,4 @@
-"""Charts: loading one from a directory, an archive or the bundled repository, and the files of `helm create`."""
+"""Charts: loading one from a directory, an archive or a repository, and the files of `helm create`."""
 
 from __future__ import annotations
 
@@ -12,13 +12,13 @@ from pathlib import Path
 from typing import Any
 
 from k8slab.api import documents
-from k8slab.helm import archives, semver, values
+from k8slab.helm import archives, repositories, semver, values
 from k8slab.helm.archives import Budget
 from k8slab.helm.engine import glob
 from k8slab.helm.errors import HelmError, Unsupported
 from k8slab.helm.go_types import to_bytes, to_string
+from k8slab.helm.repositories import node_disk, write
 from k8slab.kubectl import goyaml
-from k8slab.kubectl.disk import InShell
 from k8slab.kubectl.failure import system_reason
 
 #: The URL of the bundled repository. Nothing is downloaded from it.
@@ -96,7 +96,7 @@ class Chart:
 def find(inv: Any, reference: str) -> Chart:
     """Return the chart that a path, `REPOSITORY/NAME` or `--repo` refers to. Raises HelmError and Unsupported."""
     if inv.flags.get("repo") or "://" in reference or not inv.disk.exists(reference):
-        return _from_repository(inv, reference)
+        return _from_repository(inv, reference)[0]
     budget = Budget()
     if not inv.disk.is_directory(reference):
         return _assemble(archives.unpack(_read_bytes(inv, reference), reference, budget), budget)
@@ -110,28 +110,38 @@ def find(inv: Any, reference: str) -> Chart:
     return chart
 
 
-def _from_repository(inv: Any, reference: str) -> Chart:
+def _from_repository(inv: Any, reference: str) -> tuple[Chart, bytes]:
+    """Return the chart at a URL or in a repository, and its archive. A bundled chart has no archive."""
+    budget = Budget()
     if "://" in reference:
-        raise Unsupported("charts from URLs", "Use a chart directory or archive, or a chart from `helm search repo`.")
+        data = repositories.download(inv, reference)
+    else:
+        url, name, entry = _look_up(inv, reference)
+        if is_bundled(url):
+            chart = _assemble(_bundled_files(name) | {"Chart.yaml": goyaml.dump(entry)}, budget)
+            chart.metadata = entry
+            return chart, b""
+        data = repositories.archive(inv, url, name, entry)
+    return _assemble(archives.unpack(data, reference, budget), budget), data
+
+
+def _look_up(inv: Any, reference: str) -> tuple[str, str, dict[str, Any]]:
+    """Return the URL of a chart's repository, the chart's name, and its entry in the index."""
     repository, slash, name = reference.partition("/")
-    if inv.flags.get("repo"):
-        repository, name = inv.flags["repo"], reference
-        check_url(repository)
+    if url := inv.flags.get("repo"):
+        repository, name = url, reference
     elif reference.startswith((".", "/")):
         raise HelmError(f'path "{reference}" not found')
     elif not slash:
         raise HelmError(f"non-absolute URLs should be in form of repo_name/path_to_chart, got: {reference}")
-    elif repository not in repositories(inv):
+    elif not (url := repositories.added(inv).get(repository)):
         raise HelmError(f"repo {repository} not found")
-    version = inv.flags.get("version", "")
-    entries = bundled_entries(name, version)
-    if not entries:
-        known = ", ".join(each["version"] for each in index().get(name, ()))
+    version, versions = inv.flags.get("version", ""), index_of(inv, url, bool(inv.flags.get("repo"))).get(name, [])
+    if not (entries := matching(versions, version)):
+        known = ", ".join(each["version"] for each in versions[:10]) + ", ..." * (len(versions) > 10)
         advice = f"Its versions are {known}." if known else "`helm search repo` lists the charts."
         raise HelmError(f'chart "{name}" matching {version} not found in {repository} index. {advice}')
-    chart = _assemble(_bundled_files(name) | {"Chart.yaml": goyaml.dump(entries[0])}, Budget())
-    chart.metadata = entries[0]
-    return chart
+    return url, name, entries[0]
 
 
 def read(inv: Any, path: str) -> str:
@@ -254,7 +264,7 @@ def _is_entry(entry: Any, needs_name: bool) -> bool:
     return has_lists and isinstance(alias := entry.get("alias") or "", str) and bool(re.fullmatch(r"[\w-]*", alias))
 
 
-# -- the bundled repository --------------------------------------------------------------------------------------------
+# -- repositories ------------------------------------------------------------------------------------------------------
 
 
 def index() -> dict[str, list[dict[str, Any]]]:
@@ -275,19 +285,24 @@ def index() -> dict[str, list[dict[str, Any]]]:
     }
 
 
-def bundled_entries(name: str, version: str) -> list[dict[str, Any]]:
+def matching(entries: list[dict[str, Any]], version: str) -> list[dict[str, Any]]:
     """Return the versions of a chart that are in a range such as `1.1.0` or `^1`, newest first. Raises HelmError."""
     try:
-        return [each for each in index().get(name, ()) if semver.satisfies(version or "*", each["version"])]
+        return [each for each in entries if semver.satisfies(version or "*", each["version"])]
     except ValueError as error:
         raise HelmError(str(error)) from None
 
 
-def check_url(url: str) -> None:
-    """Raise Unsupported for any repository but the bundled one."""
-    if url.rstrip("/") != REPOSITORY_URL:
-        advice = f"A lab has no Internet access. Its bundled repository is {REPOSITORY_URL}."
-        raise Unsupported(f"the repository {url}", advice)
+def is_bundled(url: str) -> bool:
+    """Return whether a URL is that of the bundled repository."""
+    return url.rstrip("/") == REPOSITORY_URL
+
+
+def index_of(inv: Any, url: str, updates: bool = False) -> repositories.Index:
+    """Return a repository's index. With `updates`, it is downloaded first. Raises HelmError and Unsupported."""
+    if is_bundled(url):
+        return index()
+    return repositories.update(inv, url) if updates else repositories.cached_index(inv, url)
 
 
 def _bundled_files(name: str) -> dict[str, str]:
@@ -296,44 +311,20 @@ def _bundled_files(name: str) -> dict[str, str]:
     return {path.relative_to(root).as_posix(): path.read_text("utf-8") for path in paths}
 
 
-def _node_disk(inv: Any) -> InShell:
-    """Return the node's disk. In a cell, `inv.disk` also has the real files that the user typed."""
-    return InShell(inv.session.shell)
-
-
-def _repository_file(inv: Any) -> str:
-    return f"{inv.disk.variable('HOME') or '/root'}/.config/helm/repositories.yaml"
-
-
-def repositories(inv: Any) -> list[str]:
-    """Return the names under which `helm repo add` has added the bundled repository on this node."""
-    try:
-        text = _node_disk(inv).read(_repository_file(inv))
-    except OSError:
-        return []
-    entries = values.parse(text, f"cannot load {_repository_file(inv)}").get("repositories")
-    entries = entries if isinstance(entries, list) else []
-    return [str(each.get("name")) for each in entries if isinstance(each, dict) and each.get("url") == REPOSITORY_URL]
-
-
-def set_repositories(inv: Any, names: list[str]) -> None:
-    """Store the names under which this node knows the bundled repository. Raises HelmError."""
-    entries = [{"name": each, "url": REPOSITORY_URL} for each in names]
-    _write(inv, _repository_file(inv), goyaml.dump({"repositories": entries}))
-
-
 def pull(inv: Any, reference: str) -> None:
-    """Write a bundled chart to the node as an archive, or with `--untar` as a directory. Raises HelmError."""
-    chart, folder = _from_repository(inv, reference), inv.flags["destination"]
-    files = {f"{chart.name}/{path}": text for path, text in chart.files.items()}
+    """Save a chart on the node as an archive, or with `--untar` as a directory. Raises HelmError."""
+    (chart, data), folder = _from_repository(inv, reference), inv.flags["destination"]
+    content = archives.unpack(data, reference, Budget()) if data else chart.files
+    files = {f"{chart.name}/{path}": text for path, text in content.items()}
     if not inv.flags["untar"]:
-        _write(inv, posixpath.join(folder, f"{chart.name}-{chart.metadata['version']}.tgz"), archives.pack(files))
+        name = f"{chart.name}-{chart.metadata['version']}.tgz"
+        write(inv, posixpath.join(folder, name), to_string(data) or archives.pack(files))
         return
     folder = posixpath.join(folder, inv.flags["untardir"])
-    if _node_disk(inv).exists(target := posixpath.normpath(posixpath.join(folder, chart.name))):
+    if node_disk(inv).exists(target := posixpath.normpath(posixpath.join(folder, chart.name))):
         raise HelmError(f"failed to untar: a file or directory with the name {target} already exists")
     for path, text in files.items():
-        _write(inv, posixpath.join(folder, path), text)
+        write(inv, posixpath.join(folder, path), text)
 
 
 # -- helm create -------------------------------------------------------------------------------------------------------
@@ -347,16 +338,8 @@ def create(inv: Any, path: str) -> None:
     if inv.disk.exists(path) and not inv.disk.is_directory(path):
         raise HelmError(f"file {path} already exists and is not a directory")
     for file, text in _bundled_files("starter").items():
-        if _node_disk(inv).exists(f"{path}/{file}"):
+        if node_disk(inv).exists(f"{path}/{file}"):
             inv.complain(f'WARNING: File "{path}/{file}" already exists. Overwriting.')
-        _write(inv, f"{path}/{file}", text.replace("<CHARTNAME>", name))
+        write(inv, f"{path}/{file}", text.replace("<CHARTNAME>", name))
     with suppress(OSError):
-        _node_disk(inv).make_folder(f"{path}/charts")
-
-
-def _write(inv: Any, path: str, text: str) -> None:
-    try:
-        _node_disk(inv).make_folder(posixpath.dirname(path))
-        inv.session.write_file(path, to_bytes(text))
-    except OSError as error:
-        raise HelmError(f"open {path}: {system_reason(error)}") from None
+        node_disk(inv).make_folder(f"{path}/charts")

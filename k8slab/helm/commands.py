@@ -8,10 +8,11 @@ from collections.abc import Callable
 from functools import partial
 from typing import NamedTuple
 
-from k8slab.helm import charts, dependencies, lint, output, semver, values
+from k8slab import textfile
+from k8slab.helm import charts, dependencies, lint, output, repositories, semver, values
 from k8slab.helm.actions import Actions, all_values, check_name, context_without_cluster
 from k8slab.helm.engine import BUILD, glob
-from k8slab.helm.errors import HelmError, Unsupported, prefixed
+from k8slab.helm.errors import HelmError, prefixed
 from k8slab.helm.objects import Objects
 from k8slab.helm.releases import Release, Releases
 from k8slab.helm.rendering import render, split
@@ -36,8 +37,9 @@ def _values(inv: Invocation) -> values.Values:
     found: values.Values = {}
     for path in inv.flags["values"]:
         if "://" in path:
-            raise Unsupported("values files from URLs", "Write the values into a file, and pass its path.")
-        content = inv.stdin if path == "-" else charts.read(inv, path)
+            content = textfile.decode(repositories.download(inv, path), path)
+        else:
+            content = inv.stdin if path == "-" else charts.read(inv, path)
         found = values.merged(found, values.parse(content, f"failed to parse {path}"))
     for flag in ("set", "set-string"):
         for line in inv.flags[flag]:
@@ -185,19 +187,27 @@ def _show(part: str, inv: Invocation) -> None:
 
 
 def _repo_add(inv: Invocation) -> None:
-    name, url = inv.args
-    charts.check_url(url)
+    (name, url), added = inv.args, repositories.added(inv)
     if "/" in name:
         raise HelmError(f"repository name ({name}) contains '/', please specify a different name without '/'")
-    if name in charts.repositories(inv):
+    is_same = added.get(name, "").rstrip("/") == url.rstrip("/")
+    if name in added and not is_same and not inv.flags["force-update"]:
+        raise HelmError(f"repository name ({name}) already exists, please specify a different name")
+    # A known repository is read again, because that allows its downloads in a lab that was loaded from a file.
+    try:
+        charts.index_of(inv, url, updates=True)
+    except HelmError as error:
+        advice = f"k8slab: the bundled repository {charts.REPOSITORY_URL} needs no download."
+        raise HelmError(f"{error}\n{advice}") from None
+    if is_same and not inv.flags["force-update"]:
         inv.print(f'"{name}" already exists with the same configuration, skipping')
         return
-    charts.set_repositories(inv, [*charts.repositories(inv), name])
+    repositories.set_added(inv, added | {name: url.rstrip("/")})
     inv.print(f'"{name}" has been added to your repositories')
 
 
 def _repo_list(inv: Invocation) -> None:
-    rows = [(name, charts.REPOSITORY_URL) for name in charts.repositories(inv)]
+    rows = list(repositories.added(inv).items())
     if rows or inv.flags["output"] != "table":
         inv.write(output.records("name url", rows, inv.flags["output"]))
     else:
@@ -205,7 +215,7 @@ def _repo_list(inv: Invocation) -> None:
 
 
 def _repo_update(inv: Invocation) -> None:
-    names = charts.repositories(inv)
+    names, failed = repositories.added(inv), []
     if not names:
         raise HelmError("no repositories found. You must add one before updating")
     for name in inv.args:
@@ -213,28 +223,35 @@ def _repo_update(inv: Invocation) -> None:
             raise HelmError(f"no repositories found matching '{name}'.  Nothing will be updated")
     inv.print("Hang tight while we grab the latest from your chart repositories...")
     for name in inv.args or names:
-        inv.print(f'...Successfully got an update from the "{name}" chart repository')
+        try:
+            charts.index_of(inv, names[name], updates=True)
+            inv.print(f'...Successfully got an update from the "{name}" chart repository')
+        except HelmError as error:
+            inv.print(f'...Unable to get an update from the "{name}" chart repository ({names[name]}):\n\t{error}')
+            failed.append(names[name])
+    if failed:
+        raise HelmError(f"failed to update the following repositories: [{' '.join(failed)}]")
     inv.print("Update Complete. ⎈Happy Helming!⎈")
 
 
 def _repo_remove(inv: Invocation) -> None:
     for name in inv.args:
-        names = charts.repositories(inv)
+        names = repositories.added(inv)
         if name not in names:
             raise HelmError(f'no repo named "{name}" found' if names else "no repositories configured")
-        charts.set_repositories(inv, [each for each in names if each != name])
+        repositories.set_added(inv, {each: url for each, url in names.items() if each != name})
         inv.print(f'"{name}" has been removed from your repositories')
 
 
 def _search_repo(inv: Invocation) -> None:
-    repositories, form = charts.repositories(inv), inv.flags["output"]
-    if not repositories:
+    added, form = repositories.added(inv), inv.flags["output"]
+    if not added:
         raise HelmError("no repositories configured")
     rows = [
         (f"{repository}/{name}", entry["version"], entry["appVersion"], entry["description"])
-        for repository in sorted(repositories)
-        for name in sorted(charts.index())
-        for entry in charts.bundled_entries(name, inv.flags["version"])[: None if inv.flags["versions"] else 1]
+        for repository, url in sorted(added.items())
+        for name, versions in sorted(charts.index_of(inv, url).items())
+        for entry in charts.matching(versions, inv.flags["version"])[: None if inv.flags["versions"] else 1]
     ]
     rows = [row for row in rows if " ".join(inv.args).lower() in f"{row[0]}\n{row[3]}".lower()]
     text = output.records(
@@ -313,7 +330,7 @@ COMMANDS = {
         "save a repository's chart",
         f"{_SOURCE} untar untardir destination",
     ),
-    "repo add": Command(_repo_add, "NAME URL", f"add the repository {charts.REPOSITORY_URL}", "force-update"),
+    "repo add": Command(_repo_add, "NAME URL", f"add a repository, such as {charts.REPOSITORY_URL}", "force-update"),
     "repo list": Command(_repo_list, "", "list the added repositories", "output"),
     "repo update": Command(_repo_update, "[NAME] [...]", "refresh the lists of charts"),
     "repo remove": Command(_repo_remove, "NAME [...]", "remove a repository"),

@@ -504,9 +504,9 @@ SHALLOW = frozenset(
 )
 #: Helm's other functions. A chart may mention them, and is refused only if it calls one.
 OTHERS = """
-    abbrev abbrevboth add1f ago b32dec b32enc bcrypt biggest buildCustomCert call camelcase chunk dateInZone dateModify
+    abbrev abbrevboth add1f ago b32dec b32enc biggest buildCustomCert call camelcase chunk dateInZone dateModify
     date_in_zone date_modify decryptAES derivePassword duration durationRound encryptAES fromToml genCAWithKey
-    genSelfSignedCertWithKey genSignedCertWithKey getHostByName hello html htmlDate htmlDateInZone htpasswd initials js
+    genSelfSignedCertWithKey genSignedCertWithKey getHostByName hello html htmlDate htmlDateInZone initials js
     mustChunk mustDateModify mustFromJson mustPush mustToDate mustToToml must_date_modify osBase osClean osDir osExt
     osIsAbs plural push seq swapcase toDate toDecimal toToml toYamlPretty trimall untitle urlJoin wrap wrapWith
 """.split()

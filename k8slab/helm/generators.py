@@ -12,7 +12,7 @@ from random import Random
 from typing import Any
 
 from k8slab.helm.errors import Unsupported
-from k8slab.helm.go_types import Struct
+from k8slab.helm.go_types import Struct, to_bytes
 from k8slab.pki import certificates, ecdsa, extensions, keyfiles, rsa
 from k8slab.pki.x509 import pem, subject
 from k8slab.sim.seed import Streams
@@ -62,6 +62,8 @@ class Generators:
             "now ": lambda: now,
             "date sa": self._date,
             "unixEpoch a": lambda _now: str(self._seconds),
+            "bcrypt s": self._bcrypt,
+            "htpasswd ss": self._htpasswd,
             "genPrivateKey s": lambda kind: self._key(kind).old(),
             "genCA si": lambda name, days: self._certificate(name, None, None, days, is_authority=True),
             "genSelfSignedCert saai": self._certificate,
@@ -76,6 +78,22 @@ class Generators:
 
     def _text(self, letters: str, count: int) -> str:
         return "".join(self._random.choices(letters, k=self._spend(count)))
+
+    def _htpasswd(self, user: str, password: str) -> str:
+        return f"invalid username: {user}" if ":" in user else f"{user}:{self._bcrypt(password)}"
+
+    def _bcrypt(self, password: str) -> str:
+        try:
+            from bcrypt import hashpw
+        except ImportError:
+            raise Unsupported("bcrypt and htpasswd in the browser") from None
+        self._keys_left -= 1
+        if self._keys_left < 0:
+            raise Unsupported(f"more than {MAX_KEYS} keys and password hashes in one chart")
+        if len(data := to_bytes(password)) > 72:
+            return "failed to encrypt string with bcrypt: bcrypt: password length exceeds 72 bytes"
+        # The last character of a salt holds only two bits.
+        return hashpw(data, f"$2a$10${self._text(_ALPHABETS['AlphaNum'], 21)}.".encode()).decode()
 
     def _date(self, layout: str, time: Any) -> str:
         return _format_time(datetime.fromtimestamp(time, UTC) if isinstance(time, int) else self._moment, layout)

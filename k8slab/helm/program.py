@@ -9,6 +9,7 @@ from typing import Any
 from k8slab.helm.commands import COMMANDS
 from k8slab.helm.errors import REAL_HELM, HelmError, Unsupported, prefixed
 from k8slab.helm.flags import CHOICES, FLAGS, describe
+from k8slab.helm.repositories import OCI_ADVICE
 from k8slab.kubectl import command as kubectl
 from k8slab.kubectl.flags import Flag
 from k8slab.kubectl.invocation import Invocation
@@ -23,6 +24,8 @@ _SEE_HELP = "Run `helm help` for the commands, and `helm COMMAND --help` for the
 #: Alternatives to the most commonly used unsupported commands and flags.
 _INSTEAD = {
     "dependency dep": "Put each dependency into the chart's `charts` directory, for example with `helm pull -d`.",
+    "registry push": f"The lab has no OCI registries. {OCI_ADVICE}",
+    "--username --password": "k8slab sends no credentials. Download the chart yourself, and install the archive.",
     "package": "Run `tar czf NAME.tgz DIRECTORY`, or install the directory.",
     "-g --generate-name": "Give the release a name.",
     "--set-json --set-file --set-literal": "Write the value into a file, and pass it with -f.",

@@ -34,7 +34,7 @@ _SEPARATE = (
     "there is no need to specify a resource type as a separate argument when passing arguments in resource/name form "
     "(e.g. '{root} get resource/<resource_name>' instead of '{root} get resource resource/<resource_name>'"
 )
-_WITH_FILES = "when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well"
+WITH_FILES = "when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well"
 _NAMED_WITH_FILES = "resource/name arguments cannot be provided when a path is specified"
 
 
@@ -131,7 +131,7 @@ def has_files(inv: Any) -> bool:
 def refuse(args: list[str]) -> None:
     """Raise CommandError if resource arguments are given in addition to manifests."""
     if args:
-        raise CommandError(_NAMED_WITH_FILES if any("/" in word for word in args) else _WITH_FILES)
+        raise CommandError(_NAMED_WITH_FILES if any("/" in word for word in args) else WITH_FILES)
 
 
 def local(inv: Any, validate: bool = False, unnamed: str = _LOCAL) -> tuple[list[Info], list[Exception]]:

@@ -249,11 +249,20 @@ class Source:
                 return _unquoted(word) if word[0] == '"' else word[1:-1].replace("\r", "")
             if re.fullmatch(r"'[^\\]'", word):
                 return ord(word[1])
-            if "." in word or ("e" in word and "x" not in word):
-                return Float(word)
-            return int(word, 8 if word.isdigit() and word[0] == "0" else 0)
-        except ValueError:
+            if re.fullmatch(r"'\\.+'", word):
+                return ord("'" if word == r"'\''" else _unquoted(f'"{word[1:-1]}"'))
+            return _number(word.lower())
+        except (ValueError, OverflowError, TypeError):
             raise self._error(f"unexpected {json.dumps(word)} in operand") from None
+
+
+def _number(word: str) -> int | Float:
+    """Return the value of a number literal in lower case. Raises ValueError or OverflowError."""
+    if "x" in word:
+        return Float(float.fromhex(word.replace("_", ""))) if "p" in word else int(word, 16)
+    if "." in word or "e" in word:
+        return Float(word)
+    return int(word, 8 if re.fullmatch(r"[-+]?0[\d_]+", word) else 0)
 
 
 def _unquoted(word: str) -> str:

@@ -9,16 +9,19 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from typing import Any
 
+from k8slab import textfile
 from k8slab.api import codec, gojson
 from k8slab.api.core_v1 import ConfigMap
 from k8slab.api.documents import DocumentTooLarge, refuse_large
 from k8slab.api.jsonpath import compact
 from k8slab.api.scheme import NoMatch, Resource
 from k8slab.api.size import TOO_LARGE
-from k8slab.errors import ApiError
+from k8slab.errors import ApiError, DownloadError
+from k8slab.i18n import _
 from k8slab.kubectl import goyaml, listcheck
 from k8slab.kubectl.disk import Disk
 from k8slab.kubectl.failure import CommandError
+from k8slab.runtime.internet import PLACEHOLDER_MANIFEST
 
 _SEPARATOR = re.compile(r"^---.*\n?", re.MULTILINE)
 _UNCHECKED = (
@@ -57,7 +60,7 @@ class Joined(str):
     def __new__(cls, parts: Iterable[tuple[str, str]]) -> Joined:
         """Join the texts as documents of one stream."""
         parts = tuple(parts)
-        joined = super().__new__(cls, "---\n".join(text for _, text in parts))
+        joined = super().__new__(cls, "---\n".join(text for _name, text in parts))
         joined.parts = parts
         return joined
 
@@ -93,10 +96,19 @@ class Manifests:
             for source, text in stdin.parts if isinstance(stdin, Joined) else [(STDIN, stdin)]:
                 self._stream(source, text)
             return
-        if path.startswith(("http://", "https://")):
-            raise CommandError(f'unable to read URL "{path}": the lab has no internet access')
+        if is_url(path):
+            self._stream(path, self._download(path))
+            return
         for name in files_of(path, self.inv.disk, self.inv.flags.get("recursive", False)):
             self._stream(name, self._read(name, path))
+
+    def _download(self, url: str) -> str:
+        if not hasattr(self.inv.session, "network"):
+            raise CommandError(f'unable to read URL "{url}": the lab has no internet access')
+        try:
+            return read_url(url, self.inv.session.network)
+        except DownloadError as error:
+            raise CommandError(str(error)) from None
 
     def _read(self, name: str, given: str) -> str:
         try:
@@ -109,6 +121,7 @@ class Manifests:
     def _stream(self, source: str, text: str) -> None:
         """Load the documents of one file, up to the first that cannot be parsed."""
         try:
+            refuse_placeholder(text, source)
             for document in documents(text, source):
                 self._document(document, source)
         except CommandError as error:
@@ -183,6 +196,29 @@ class Manifests:
                 f'the namespace from the provided object "{namespace}" does not match the namespace "{wanted}". '
                 f"You must pass '--namespace={namespace}' to perform this operation."
             )
+
+
+def is_url(path: str) -> bool:
+    """Return whether the value of `-f` is a URL."""
+    return path.startswith(("http://", "https://"))
+
+
+def read_url(url: str, network: Any) -> str:
+    """Return the manifest at a URL, from a `terminal.host_network.HostNetwork`. Raises DownloadError, EncodingError."""
+    try:
+        text = textfile.decode(network.read(url), url)
+        if text.lstrip()[:20].lower().startswith(("<!doctype html", "<html")):
+            raise DownloadError(_("This is a web page, not a manifest. Use the URL of the raw file."))
+    except DownloadError as error:
+        reason = f", server reported {error}, status code={error.status}" if error.status else f"\nk8slab: {error}"
+        raise DownloadError(f'unable to read URL "{url}"{reason}', error.status) from None
+    return text
+
+
+def refuse_placeholder(text: str, source: str) -> None:
+    """Raise CommandError for the placeholder of a download, which would otherwise count as an empty manifest."""
+    if text == PLACEHOLDER_MANIFEST:
+        raise CommandError(f"k8slab: {source} is a placeholder, because the manifest was not downloaded")
 
 
 def files_of(path: str, disk: Disk, recursive: bool = False) -> list[str]:

@@ -16,6 +16,7 @@ flags:
   api-version: Explain this version of the type, such as apps/v1.
   append-hash: Append a hash of the content to the name, so that the name changes with the content.
   append-server-path: Prefix each request's path with the path of the cluster's URL.
+  applyset: Not simulated. Use --prune with -l and --prune-allowlist.
   arguments-only: Treat everything after -- as arguments to the image's entrypoint, not as a command.
   as: Impersonate this user. You need the impersonate permission.
   as-current-user: Run functions in containers as the user who runs this command.

@@ -31,7 +31,17 @@ NOBODY = "\0"
 """A password that can never be entered."""
 
 
-def settled(env: Mapping[str, str], image: str) -> Mapping[str, str]:
+def ignored_settings(env: Mapping[str, str]) -> list[str]:
+    """Return a log line for each variable that asks a Bitnami database to be a replica. Only Redis obeys those."""
+    modes = (name for name in env if name.endswith(("_REPLICATION_MODE", "_REPLICA_SET_MODE")))
+    return [
+        f"k8slab: {name}={env[name]} is not simulated, so this server runs alone and copies no data"
+        for name in (modes if env.get(NAMED, "redis") != "redis" else ())
+        if env[name] not in ("", "master", "primary")
+    ]
+
+
+def settled(env: Mapping[str, str], image: str, files: Mapping[str, str] | None = None) -> Mapping[str, str]:
     """Return the environment with Bitnami's variables translated to those of the official image."""
     if MAKER not in image:
         return env
@@ -40,10 +50,10 @@ def settled(env: Mapping[str, str], image: str) -> Mapping[str, str]:
     known = {**found, **env}
     if version := plugins().version_variables.get(env.get(NAMED, "")):
         known[version] = env["APP_VERSION"]
-    return {**known, **_with_superuser(known)} if env.get(NAMED) == "postgresql" else known
+    return {**known, **_with_superuser(known, files or {})} if env.get(NAMED) == "postgresql" else known
 
 
-def _with_superuser(env: Mapping[str, str]) -> dict[str, str]:
+def _with_superuser(env: Mapping[str, str], files: Mapping[str, str]) -> dict[str, str]:
     """Return variables that keep the superuser `postgres`, as Bitnami does, and add any other configured user.
 
     The other user is passed in `SECOND_USER` and `SECOND_PASSWORD`.
@@ -52,11 +62,15 @@ def _with_superuser(env: Mapping[str, str]) -> dict[str, str]:
     user = env.get("POSTGRES_USER") or "postgres"
     if user == "postgres":
         return own
-    password = env.get("POSTGRESQL_POSTGRES_PASSWORD") or env.get("POSTGRES_POSTGRES_PASSWORD") or NOBODY
+
+    def secret(name: str) -> str:
+        return str(files.get(env.get(f"{name}_FILE", ""), "")).rstrip("\n") or env.get(name, "")
+
+    password = secret("POSTGRESQL_POSTGRES_PASSWORD") or secret("POSTGRES_POSTGRES_PASSWORD") or NOBODY
     return own | {
         "POSTGRES_USER": "postgres",
         "POSTGRES_PASSWORD": password,
         "POSTGRES_DB": env.get("POSTGRES_DB") or "postgres",
         "SECOND_USER": user,
-        "SECOND_PASSWORD": env.get("POSTGRES_PASSWORD", ""),
+        "SECOND_PASSWORD": secret("POSTGRES_PASSWORD"),
     }

@@ -188,6 +188,9 @@ class TerminalContext(Context, Protocol):
         The caller passes the loop's variables through that function.
         """
 
+    def report(self, line: object) -> None:
+        """Write a `k8slab:` line to standard error, whatever is redirected."""
+
     def secret(self, prompt: str) -> str | None:
         """Read a password from the terminal; None if there is no terminal."""
 

@@ -7,6 +7,9 @@ from __future__ import annotations
 
 import re
 
+from k8slab.runtime.exchange import HTTPRequest
+
+PLACEHOLDER_MANIFEST = "# k8slab: downloads are not simulated: write the manifest that belongs here yourself\n"
 DOMAINS = frozenset(
     "ai app biz ca ch cloud cn co com de dev edu es eu example fr gg gov in info int io it jp me mil net nl org ru sh "
     "tech uk us xyz ar at au be br cz dk fi hk ie il kr ly mx no nz pl pt ro se sg tr tv tw ua vn za aws cern google "
@@ -24,6 +27,12 @@ MADE_UP = re.compile(
 SPELT = re.compile(r"(?:.*[.-])?(\d{1,3})[.-](\d{1,3})[.-](\d{1,3})[.-](\d{1,3})\.(?:nip|sslip)\.io")
 LOCAL = ("localtest.me", "localdev.me", "lvh.me")
 """Domains whose names all resolve to localhost."""
+
+
+def placeholder_page(request: HTTPRequest) -> str:
+    """Return the page that a simulated public host serves."""
+    place = f"{'https' if request.tls else 'http'}://{request.host}{request.path}"
+    return f"<!doctype html>\n<html>\n<head><title>{place}</title></head>\n<body><h1>{place}</h1></body>\n</html>\n"
 
 
 def address_of(name: str, usual: str) -> str:

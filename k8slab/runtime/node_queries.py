@@ -4,11 +4,19 @@ from __future__ import annotations
 
 from typing import Any
 
+from k8slab.runtime.exchange import Answer
 from k8slab.runtime.queries import Query, T
 
 
 class NodeQuery(Query[T], frozen=True):
     """A query that the node answers."""
+
+
+class Download(NodeQuery[tuple[Answer | None, str]], frozen=True):
+    """Query for the real response at a URL, and the reason for a failure. The response is None if it is not allowed."""
+
+    url: str
+    follows: bool
 
 
 class ServiceStatus(NodeQuery[dict[str, Any] | None], frozen=True):
@@ -160,6 +168,12 @@ class SetPort(NodeQuery[None], frozen=True):
 
 class Reboot(NodeQuery[None], frozen=True):
     """Reboot the node."""
+
+
+class OpenView(NodeQuery[str], frozen=True):
+    """Show the user a URL in the lab's browser, or the board for "". The answer is a text to print."""
+
+    url: str
 
 
 class InitObjects(NodeQuery[Any], frozen=True):

@@ -11,6 +11,7 @@ from k8slab.runtime.filesystem import MARK, STANDARD, Attributes
 from k8slab.runtime.registry import plugins
 
 if TYPE_CHECKING:
+    from k8slab.runtime.identity import Identity
     from k8slab.runtime.process_files import Disk
 
 _PROCESS = re.compile(r"/proc/(\d+)(/root)?(?=/|$)")
@@ -49,14 +50,32 @@ def visit(shell: Disk, path: str) -> None:
         files = _told(pid, title, shell.ask(queries.Environment(pid)) or {}) if title else {}
         if files and shell.is_machine:
             files["/cgroup"] = f"0::{shell.ask(node_queries.Cgroup(pid))}\n"
-        if files and not shell.is_machine and isinstance(tasks := shell.ask(queries.Tasks()), dict) and pid in tasks:
-            numbers = {each[0]: each[1] for each in plugins().accounts.values()}
-            uid = f"\t{tasks[pid].uid or numbers.get(titles.owner(pid, title), 0)}" * 4
-            files["/status"] = files["/status"].replace("PPid:\t0", f"PPid:\t{tasks[pid].parent}\nUid:{uid}")
+        elif files:
+            files["/status"] = _container_status(shell, pid, title, files["/status"])
     if own_link:
         files = {name: text for name, text in files.items() if name.startswith(("/exe", "/cwd"))}
     for name, text in files.items():
         shell.files.put(place + name, text)
+
+
+def _container_status(shell: Disk, pid: int, title: str, status: str) -> str:
+    """Add the parent, user and privileges of a container's process to its status, as far as they are known."""
+    who, uid = shell.identity if pid == shell.pid else None, shell.identity.uid
+    if isinstance(tasks := shell.ask(queries.Tasks()), dict) and pid in tasks:
+        numbers = {each[0]: each[1] for each in plugins().accounts.values()}
+        who, uid = tasks[pid].identity or who, tasks[pid].uid or numbers.get(titles.owner(pid, title), 0)
+        status = status.replace("PPid:\t0", f"PPid:\t{tasks[pid].parent}\nUid:" + f"\t{uid}" * 4)
+    return status + (privileges(who, uid) if who else "")
+
+
+def privileges(who: Identity, uid: int) -> str:
+    """Return the capability and seccomp lines of `/proc/PID/status`, for a process that runs as `uid`."""
+    limits, bound, none = who.confinement, f"{who.capabilities:016x}", "0" * 16
+    caps = none if uid else bound
+    return (
+        f"CapInh:\t{none}\nCapPrm:\t{caps}\nCapEff:\t{caps}\nCapBnd:\t{bound}\nCapAmb:\t{none}\n"
+        f"NoNewPrivs:\t{int(limits.tight)}\nSeccomp:\t{2 * limits.filtered}\nSeccomp_filters:\t{int(limits.filtered)}\n"
+    )
 
 
 def foreign(path: str) -> tuple[int, str] | None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Container, Iterable
 
+from k8slab.runtime.bitnami import ignored_settings
 from k8slab.runtime.exchange import HTTPRequest, Server
 from k8slab.runtime.origin import Origin
 from k8slab.runtime.plugin import Env, Files
@@ -38,6 +39,8 @@ def prepared(program: Program, origin: Origin, env: dict[str, str], files: Files
 
     Returns None if the command line has to run in the shell instead.
     """
+    if notices := ignored_settings(env):
+        program = program.but(logs=(*((0, line) for line in notices), *program.logs))
     prepare = server_spec(program.server).prepare
     return prepare(program, origin, env, files) if prepare else program
 

@@ -15,7 +15,7 @@ from k8slab.runtime.users import group, living_at, passwd, shadow, user
 from k8slab.sim.clock import SECOND
 
 with lazy_imports(globals()):
-    from k8slab.runtime.procfs import name_of
+    from k8slab.runtime.procfs import name_of, privileges
 
 if TYPE_CHECKING:
     from k8slab.runtime.context import Context, JobContext
@@ -191,21 +191,17 @@ _SIZES = {
 """The memory fields of `/proc/PID/status`, in KiB."""
 
 
-def _status(shell: Context) -> str:
-    who = tasks_of(shell).get(1, titles.Task()).identity or shell.identity
+def _status(shell: Context, is_self: bool = False) -> str:
+    """Return /proc/1/status, or with `is_self` the same file with the reader's user and privileges."""
+    who = shell.identity if is_self else tasks_of(shell).get(1, titles.Task()).identity or shell.identity
     uid, gid, groups = who[:3]
-    if not uid and (server := user(shell, titles.owner(1, _first(shell)))):
+    if not uid and not is_self and (server := user(shell, titles.owner(1, _first(shell)))):
         uid, gid = server.uid, server.gid
-    limits = who.confinement
-    bound = f"{who.capabilities:016x}"
-    caps = "0" * 16 if uid else bound
     return (
         f"Name:\t{name_of(_first(shell))}\nUmask:\t0022\nState:\tS (sleeping)\nTgid:\t1\nPid:\t1\nPPid:\t0\n"
         f"Uid:\t{uid}\t{uid}\t{uid}\t{uid}\nGid:\t{gid}\t{gid}\t{gid}\t{gid}\nGroups:\t{' '.join(map(str, groups))} \n"
         + "".join(f"{name}:\t{size:>8} kB\n" for name, size in _SIZES.items())
-        + f"Threads:\t1\nCapInh:\t0000000000000000\nCapPrm:\t{caps}\n"
-        f"CapEff:\t{caps}\nCapBnd:\t{bound}\nCapAmb:\t0000000000000000\n"
-        f"NoNewPrivs:\t{int(limits.tight)}\nSeccomp:\t{2 * limits.filtered}\nSeccomp_filters:\t{int(limits.filtered)}\n"
+        + f"Threads:\t1\n{privileges(who, uid)}"
     )
 
 
@@ -422,7 +418,7 @@ _READERS: dict[str, Callable[[JobContext], str]] = {
     "/proc/self/mounts": mount_table,
     "/proc/1/mounts": mount_table,
     "/proc/1/status": _status,
-    "/proc/self/status": _status,
+    "/proc/self/status": partial(_status, is_self=True),
     **dict.fromkeys(
         ("/proc/1/attr/current", "/proc/self/attr/current"), lambda shell: f"{shell.identity.confinement.profile}\n"
     ),

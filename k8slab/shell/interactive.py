@@ -52,6 +52,7 @@ def interact(shell: Shell, name: str = "sh", begun: Node | None = None) -> int:
             shell.complain(f"{name}: {shell.worded(str(error))}")
             shell.status = 2
         else:
+            shell.note_command(text)
             _run(shell, node, prompting)
         text = ""
     if text:

@@ -569,6 +569,8 @@ class Surroundings(Disk):
         try:
             return self.ask_outside(query) if self.ask_outside else None
         except Exception as error:
+            if self.attended and isinstance(error, Horizon):
+                raise  # A command on a node waited past its `timeout`.
             return Unanswered(mistake(error))
 
     def execute(self, node: Any) -> int:

@@ -212,7 +212,10 @@ class Shell(Calls):
         from k8slab.shell.interactive import interact
 
         self.first = True
-        self.status = interact(self, self.name, node)
+        self.status = interact(self, self.name.rpartition("/")[2], node)
+
+    def note_command(self, text: str) -> None:
+        """Receive the text of a command that was read from standard input, before it runs."""
 
     def entered(self, node: Node) -> None:
         """Run a command that was typed at a prompt."""

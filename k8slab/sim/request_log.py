@@ -14,7 +14,7 @@ _entries: ContextVar[list[Entry] | None] = ContextVar("requests", default=None)
 
 
 def note(kind: Kind, *details: Any) -> None:
-    """Log a request if this thread is recording. `course/sent_requests.py` defines the details of each kind."""
+    """Log a request if this thread is recording. `course/checks/sent_requests.py` defines the details of each kind."""
     if (entries := _entries.get()) is not None:
         entries.append((kind, details))
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 if TYPE_CHECKING:
@@ -49,6 +50,12 @@ class Background:
         self.commands: dict[int, Held] = {}
         self.followers: dict[int, Follower] = {}
         self.started = 0
+        self.connections: Counter[int] = Counter()
+        """The number of connections to each local port that its command has not reported yet."""
+
+    def note_connection(self, port: int) -> None:
+        """Count a connection to a local port, which `kubectl port-forward` in a terminal then reports."""
+        self.connections[port] += 1
 
     @property
     def ports(self) -> dict[int, tuple[Any, int]]:
@@ -62,6 +69,8 @@ class Background:
         """
         pid = number or FIRST + self.started
         self.commands[pid] = held
+        for port in held.ports:
+            del self.connections[port]
         self.started += not number
         return pid
 

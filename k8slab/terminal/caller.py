@@ -1,4 +1,4 @@
-"""The context of a command line: its input source and the real files that it may access."""
+"""The context of a command line: its input source and the real files and URLs that it may access."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ from collections.abc import MutableSequence
 from typing import TYPE_CHECKING, NamedTuple
 
 from k8slab.terminal.host_disk import HostDisk
+from k8slab.terminal.host_network import IN_EXAM, OFF, HostNetwork, TypedUrls
 
 if TYPE_CHECKING:
     from k8slab.kubectl.terminal import Keyboard
@@ -20,16 +21,28 @@ class Caller(NamedTuple):
 
     Attributes:
         keyboard: The source of interactive input, or None if no user can type.
-        host: The real files that the user typed in the cell. With it, kubectl also uses the notebook's context. None
+        host: The real files that the user typed. With it, kubectl in a cell also uses the notebook's context. None
             limits the command to the node's own files and kubeconfig.
         is_live: Whether the command runs in a terminal, where it must not block or move the lab's clock.
         hints: Collects hints for the user; None if no user reads them.
+        network: The real URLs that the user typed, or None.
     """
 
     keyboard: Keyboard | None = None
     host: HostDisk | None = None
     is_live: bool = False
     hints: MutableSequence[str] | None = None
+    network: HostNetwork | None = None
+
+
+def download_refusal(lab: Lab) -> str:
+    """Return why a lab downloads nothing, or ""."""
+    return IN_EXAM if lab._is_exam else "" if lab._downloads else OFF
+
+
+def host_network(lab: Lab, typed: TypedUrls | None = None) -> HostNetwork:
+    """Return access to the URLs that a command names, if the lab allows downloads."""
+    return HostNetwork(typed, download_refusal(lab), lab._repositories)
 
 
 def host_disk(lab: Lab, paths: TypedPaths) -> HostDisk:

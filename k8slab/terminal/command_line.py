@@ -19,7 +19,7 @@ from k8slab.kubectl.output import Output
 from k8slab.kubectl.verbs import ROOT
 from k8slab.lazy import lazy_imports
 from k8slab.runtime.packages import commands_of, packages_of
-from k8slab.terminal.caller import Caller, host_disk
+from k8slab.terminal.caller import Caller, host_disk, host_network
 from k8slab.terminal.host_disk import HostDisk
 from k8slab.terminal.kubectl_session import COMMAND_TIME, HOME, Session
 from k8slab.terminal.typed_paths import Composed, in_script
@@ -87,6 +87,7 @@ def run_kubectl(lab: Lab, command: str | list[str], stdin: str = "", server: str
             session = Session(lab)
             session.server = server
             session.typed = in_script(command.typed) if isinstance(command, Composed) else None
+            session.may_download = not isinstance(command, Composed)
             result = run(command, session, stdin)
             output = Output(result.stdout, result.stderr, result.exit_code)
     if lab.history.revision != before:
@@ -100,10 +101,13 @@ def run_script(lab: Lab, line: str, stdin: str = "", hints: list[str] | None = N
     is_complete = is_own(line) or _was_defined(line, lab) or (first is not None and first[1] == "kubectl")
     script = line if is_complete else f"kubectl {line}"
     aliases = lab.terminal(first_machine(lab)).tables.get("aliases", {})
-    paths = in_script(line.typed if isinstance(line, Composed) else script, aliases)
+    typed = line.typed if isinstance(line, Composed) else script
+    paths, network = in_script(typed, aliases), host_network(lab, lab._typed_names.urls_in(typed))
     # A shell writes only to the node, so its output paths must not open real directories.
     host = host_disk(lab, paths._replace(writable=[]))
-    output = Machine(lab, first_machine(lab)).run(script, stdin, Caller(lab.keyboard, host, hints=hints))
+    output = Machine(lab, first_machine(lab)).run(
+        script, stdin, Caller(lab.keyboard, host, hints=hints, network=network)
+    )
     for path in _NO_FILE.findall(output.stderr)[:1]:
         if not host.permits(path) and HostDisk([path]).exists(path):
             output.stderr += _(NOT_IN_CELL).format(path=path) + "\n"
@@ -173,7 +177,11 @@ def _names_file(line: str, lab: Lab) -> bool:
     written = [path for path in files if path.startswith((HOME + "/", "/tmp/"))]
     if not written:
         return False
-    for name in (word.rpartition("=")[2] for word in line.split()):
+    names = [word.rpartition("=")[2] for word in line.split()]
+    if re.search(r"(^|\s)(-k|(--)?kustomize)[ =]+\./?(\s|$)", line):
+        # Both disks have a current directory, so its kustomization file decides.
+        names += ["kustomization.yaml", "kustomization.yml", "Kustomization"]
+    for name in names:
         full = posixpath.normpath(posixpath.join(HOME, name))
         there = full != HOME and any(path == full or path.startswith(full + "/") for path in written)
         changed = full in fetched and files.get(full) != fetched[full]

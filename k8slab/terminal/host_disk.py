@@ -15,7 +15,7 @@ from pathlib import Path
 from k8slab import textfile
 from k8slab.kubectl.disk import Disk
 
-NOT_TYPED = "k8slab uses only the paths that you type in the cell, and follows no link out of them"
+NOT_TYPED = "k8slab uses only the paths that you type in the command, and follows no link out of them"
 #: An overlay is usually two levels below its project, as in `overlays/production` with the base `../../base`.
 _PROJECT_LEVELS = 2
 _KUSTOMIZATIONS = ("kustomization.yaml", "kustomization.yml", "Kustomization")
@@ -141,6 +141,11 @@ class HostDisk(Disk):
         if not self.permits(path):
             raise PermissionError(errno.EACCES, NOT_TYPED, path)
         return path
+
+
+def is_beside_notebook(path: str) -> bool:
+    """Return whether a path is relative, or in the working directory. In a terminal, other paths mean the node."""
+    return not Path(path).anchor or _real(path).is_relative_to(_real("."))
 
 
 def _real(path: str) -> Path:

@@ -13,7 +13,7 @@ from k8slab.apiserver.tokens.issuer import TokenError
 from k8slab.cluster.controlplane.expiry import server_expiry_error
 from k8slab.pki.x509 import Authority
 from k8slab.sim.clock import MILLISECOND
-from k8slab.terminal.caller import host_disk
+from k8slab.terminal.caller import host_disk, host_network
 from k8slab.terminal.host_disk import HostDisk
 from k8slab.terminal.typed_paths import TypedPaths, in_command
 
@@ -33,6 +33,7 @@ class Session:
     Attributes:
         texts: The files that the command has read, by path, for hints.
         typed: The paths to grant instead of those in the command, if k8slab composed the command.
+        may_download: Whether the user typed the command's URLs.
     """
 
     def __init__(self, lab: Lab) -> None:
@@ -44,10 +45,15 @@ class Session:
         self.disk: Disk = HostDisk()
         self.texts: dict[str, str] = {}
         self.typed: TypedPaths | None = None
+        self.network, self.may_download = host_network(lab), False
 
     def grant(self, words: list[str]) -> None:
-        """Give access to the real files that the user typed in a command's arguments, and to no others."""
+        """Give access to the real files and URLs that the user typed in a command's arguments, and to no others."""
         self.disk = host_disk(self._lab, self.typed or in_command(words))
+        if self.may_download and any("://" in word for word in words):
+            from k8slab.terminal.typed_urls import urls_in_command
+
+            self.network = host_network(self._lab, urls_in_command(["kubectl", *words]))
 
     def for_reading(self) -> Self:
         """Return a copy of the session whose requests change neither the history nor the clock.

@@ -130,7 +130,7 @@ class _ScriptRun(NodeAccess):
 
     def __init__(self, machine: Machine, lab: Lab, caller: Caller) -> None:
         super().__init__(machine, lab)
-        self.caller = caller
+        self.caller, self.network = caller, caller.network
         self.started = lab.cluster.clock.now
         self.written = 0
         self.shell: Any = None
@@ -222,6 +222,8 @@ class _ScriptRun(NodeAccess):
                 return self._ssh(host, script, typed)
             case node_queries.TypedLine():
                 return self._read_answer()
+            case node_queries.OpenView(url):
+                return self.lab._open_view(url, is_cell=True)
             case queries.Helm(words, shell, stdin):
                 return self._helm(words, shell, stdin)
             case queries.Kubectl(words, shell, stdin):
@@ -230,9 +232,14 @@ class _ScriptRun(NodeAccess):
                 return self._duration_on_fork(words, stdin)
         return self.answer(query)
 
+    def _session(self, shell: Any) -> NodeSession:
+        session = NodeSession(self.lab, self.shell, self.caller)
+        session.deadline = None if shell.background else self.started + shell.limit
+        return session
+
     def _kubectl(self, words: list[str], shell: Any, stdin: str) -> tuple[Any, ...]:
         """Run kubectl, and return the answer to `queries.Kubectl`."""
-        session = NodeSession(self.lab, self.shell, self.caller)
+        session = self._session(shell)
         keyboard = ScriptKeyboard(session.keyboard, self, shell)
         session.keyboard = keyboard if session.keyboard is not None else None
         result = run(words, session, stdin)
@@ -254,7 +261,7 @@ class _ScriptRun(NodeAccess):
         """Run helm, and return its exit code, output and errors."""
         from k8slab.helm.program import steps
 
-        session, out, err = NodeSession(self.lab, self.shell, self.caller), list[str](), list[str]()
+        session, out, err = self._session(shell), list[str](), list[str]()
         code = complete(steps(words, session, stdin, out, err), session)
         if (waited := self.lab.cluster.clock.now - self.started - shell.now) > 0 and not shell.background:
             shell.sleep(waited)
@@ -307,7 +314,9 @@ class _ScriptRun(NodeAccess):
         if host not in self.lab.cluster.kubelets:
             return UNREACHABLE, "", login_error(self.lab, host)
         other = Machine(self.lab, host)
-        output = other.run(script, typed, self.caller._replace(host=None)) if script else self._prompt(other)
+        output = (
+            other.run(script, typed, self.caller._replace(host=None, network=None)) if script else self._prompt(other)
+        )
         self.started = self.lab.cluster.clock.now - self.shell.now
         return output.exit_code, output.stdout, output.stderr
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from functools import partial
 from operator import itemgetter
 from typing import TYPE_CHECKING, Any, NamedTuple
@@ -15,6 +16,7 @@ from k8slab.cluster.controlplane.etcd_endpoint import changes
 from k8slab.cluster.controlplane.kubeadm_init import founding
 from k8slab.cluster.gate import locked
 from k8slab.cluster.machine import MachineHandle
+from k8slab.errors import ApiError, DownloadError
 from k8slab.kubelet.host.installed_files import is_garbled
 from k8slab.kubelet.host.installed_files import network as network_files
 from k8slab.kubelet.host.journal import process_at
@@ -24,15 +26,17 @@ from k8slab.kubelet.host.runtime_files import live_files
 from k8slab.kubelet.processes.listeners import Listener
 from k8slab.kubelet.volumes.mounts import SECRET
 from k8slab.runtime import node_queries, queries
-from k8slab.runtime.exchange import LOOPBACK
+from k8slab.runtime.exchange import LOOPBACK, REFUSED, Answer
 from k8slab.runtime.filesystem import MARK, Attributes
 from k8slab.runtime.queries import Query
 from k8slab.sim import request_log
 from k8slab.terminal.background import Background
+from k8slab.terminal.caller import host_network
 
 if TYPE_CHECKING:
     from contextlib import AbstractContextManager
 
+    from k8slab.terminal.host_network import HostNetwork
     from k8slab.terminal.parts import Lab
 
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
@@ -73,6 +77,8 @@ class NodeAccess:
         self.host = Host(machine._kubelet, machine.services, order)
         self.terminal = lab.terminal(machine.name)
         self.background = lab.background.setdefault(machine.name, Background())
+        self.network: HostNetwork | None = None
+        """The real URLs that the user typed in the current command."""
 
     @property
     def lock(self) -> AbstractContextManager[object]:
@@ -152,6 +158,10 @@ class NodeAccess:
         match query:
             case node_queries.Reboot():
                 return self.machine.reboot()
+            case node_queries.Download(url, follows):
+                return self._download(url, follows)
+            case node_queries.OpenView(url):
+                return self.lab._open_view(url, is_cell=False)
             case node_queries.InitObjects():
                 return founding(cluster, kubelet)
             case node_queries.SetPort(verb, port):
@@ -175,21 +185,43 @@ class NodeAccess:
                 return answer
         return kubelet.world.ask(None, query)
 
+    def _download(self, url: str, follows: bool) -> tuple[Answer | None, str]:
+        network = self.network or host_network(self.lab)
+        try:
+            found = network.get(url, follows)
+        except DownloadError as error:
+            return None if network.refusal(url) else Answer(REFUSED), str(error)
+        headers = (("Content-Type", found.content_type), ("Location", found.location))
+        return Answer(found.status, found.data.decode("utf-8", "surrogateescape"), tuple(filter(all, headers))), ""
+
     def _connect(self, query: queries.PortQuery[Any]) -> Any:
         """Route a connection from the node to a forwarded port, etcd or the network, and return the reply.
 
         Writes to etcd are recorded in the journal.
         """
+        sessions: Any = self.lab.cluster.sessions
         if self._is_held(query.host, query.port):
             forward, port = self._open()[query.port]
-            return forward.worker.ask(replaced(query, host="127.0.0.1", port=port))
+            self.background.note_connection(query.port)
+            query = replaced(query, host="127.0.0.1", port=port)
+            # `kubectl proxy` has no Pod, and its API requests are journalled anyway.
+            if (pod := getattr(forward.worker, "pod", None)) and self._is_journalled(query):
+                with suppress(ApiError):  # the Pod has ended
+                    return sessions.send_from(pod.spec.nodeName, query, [pod.metadata.namespace, pod.metadata.name])
+            return forward.worker.ask(query)
         kubelet = self.machine._kubelet
         if query.host in ("localhost", self.machine.name):
             query = replaced(query, host="127.0.0.1" if query.host == "localhost" else kubelet.address)
         if isinstance(query, queries.Exchange) and query.request.protocol == "etcd" and changes(query.request.body):
             host, port, request = astuple(query)
             return self.lab.cluster.faults.tell_etcd(kubelet.node.name, host, str(port), request.body, str(request.tls))
+        if self._is_journalled(query):
+            return sessions.send_from(self.machine.name, query, [])
         return kubelet.world.ask(None, query)
+
+    def _is_journalled(self, query: queries.PortQuery[Any]) -> bool:
+        """Tell whether a request goes into the journal. The sandbox needs that to replay an application's data."""
+        return isinstance(query, queries.Exchange) and getattr(self.lab, "_journals_requests", False)
 
     def _is_held(self, host: str, port: int) -> bool:
         """Return whether a background command such as `kubectl port-forward` listens on a host and port."""

@@ -8,6 +8,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any, Self
 
+from k8slab import textfile
 from k8slab.errors import K8sLabError
 from k8slab.kubectl.disk import Disk, InShell
 from k8slab.kubectl.kubeconfig_storage import place
@@ -37,7 +38,10 @@ class NodeSession(Session):
         forwards: The ports that the command has opened, each with its target and the target's port.
         sequels: The watches that continue after the command returns; None if it does not run in the background.
         streams_output: Whether a terminal may show the output before the command ends.
+        deadline: The lab time at which `timeout` ends the command, or None.
     """
+
+    deadline: int | None = None
 
     def __init__(self, lab: Lab, shell: Any, caller: Caller) -> None:
         super().__init__(lab)
@@ -47,10 +51,11 @@ class NodeSession(Session):
         self.sequels: list[Sequel] | None = [] if caller.is_live or is_followed(shell) else None
         node = InShell(shell)
         self.disk = node if caller.host is None else _NodeAndHost(shell, caller.host)
+        self.network = caller.network or self.network
         paths = node.kubeconfigs()
         has_own = node.variable("KUBECONFIG") or any(map(node.exists, (paths[0], "/etc/kubernetes/pki/ca.key")))
         # Cells, and nodes without a kubeconfig such as workers, use the notebook's contexts.
-        self.kubeconfigs = paths if has_own and caller.host is None else []
+        self.kubeconfigs = paths if has_own and (caller.host is None or caller.is_live) else []
 
     def grant(self, words: list[str]) -> None:
         """Do nothing, so that a node's command line gains no access to the host's files.
@@ -82,6 +87,8 @@ class NodeSession(Session):
     def run_until(self, predicate: Callable[[], Any], timeout_us: int) -> bool:
         """Let lab time pass, while background commands keep reading the logs that they follow."""
         background = self.shell.login.background
+        if self.deadline is not None and (left := self.deadline - self._cluster.clock.now) >= 0:
+            timeout_us = min(timeout_us, left + 1)
 
         def read_logs_and_check() -> Any:
             background.gather()
@@ -101,6 +108,12 @@ class NodeSession(Session):
     def full_path(self, path: str) -> str:
         """Return the absolute path on the node."""
         return str(self.shell.path(path))
+
+    def read_file(self, path: str) -> str:
+        """Return the text of a file, which has a byte order mark if it was uploaded so. Raises like `Session`."""
+        if (text := super().read_file(path)).startswith(("\ufeff", "\udcff\udcfe", "\udcfe\udcff")):
+            text = self.texts[path] = textfile.decode(self.read_bytes(path), path)
+        return text
 
     def write_file(self, path: str, data: bytes) -> None:
         """Write a file on the node. Raises OSError."""

@@ -18,7 +18,9 @@ if TYPE_CHECKING:
     from k8slab.diagnosis.help_policy import HelpPolicy
     from k8slab.sim.clock import Clock
     from k8slab.terminal.background import Background
+    from k8slab.terminal.host_network import Repository
     from k8slab.terminal.shell_state import Terminal
+    from k8slab.terminal.typed_urls import TypedNames
 
 
 class Lab(Protocol):
@@ -29,11 +31,19 @@ class Lab(Protocol):
     contexts: Any
     keyboard: Any
     playing: bool
+    _downloads: bool
+    _is_exam: bool
     _credential_files: tuple[str, ...]
     background: dict[str, Background]
 
     @property
     def _help(self) -> HelpPolicy: ...
+
+    @property
+    def _typed_names(self) -> TypedNames: ...
+
+    @property
+    def _repositories(self) -> dict[str, Repository]: ...
 
     @property
     def client(self) -> Client: ...
@@ -48,6 +58,8 @@ class Lab(Protocol):
     def history(self) -> History: ...
 
     def terminal(self, machine: str) -> Terminal: ...
+
+    def _open_view(self, url: str, is_cell: bool) -> str: ...
 
     def _acting(self, description: str = "") -> AbstractContextManager[object]: ...
 

@@ -13,12 +13,13 @@ from k8slab.hints import fullwidth
 from k8slab.hints.commands import line_hint
 from k8slab.i18n import N_, _
 from k8slab.runtime.console import ALTERNATE, ERR, NORMAL, OUT, SavedAs
+from k8slab.terminal.interactive import file_transfer
 from k8slab.terminal.interactive.completion import Completion, complete
 from k8slab.terminal.interactive.pager import Pager
 from k8slab.terminal.interactive.screen import Screen, plain
 from k8slab.terminal.interactive.script import Script
 from k8slab.terminal.interactive.waits import Console, LineRequest, ScreenRequest
-from k8slab.terminal.node_access import login_error
+from k8slab.terminal.node_access import NodeAccess, login_error
 from k8slab.terminal.refusals import NOTE, refusals_in
 
 if TYPE_CHECKING:
@@ -79,7 +80,7 @@ class ShellSession:
             raise CommandError(_('this lab has no nodes, so it has no shell: add "kubelet" to Lab(components=...)'))
         self.lab, self.node = lab, MachineHandle(lab.cluster, node or next(iter(lab.cluster.kubelets))).name
         self._screen, self._is_helpful = Screen(), is_helpful
-        self._queue: deque[str] = deque()
+        self._queue: deque[tuple[str, bool]] = deque()
         self._request: LineRequest | ScreenRequest | None = None
         self._prompt = ""
         self._command = ""
@@ -107,26 +108,27 @@ class ShellSession:
 
     # -- input ------------------------------------------------------------------------------------------------------
 
-    def send_line(self, text: str) -> None:
+    def send_line(self, text: str, is_typed: bool = True) -> None:
         """Send a line of input to the shell.
 
         Lines that cannot be read yet are queued, and appear with their prompt when they are read.
+        Pass `is_typed=False` for a line that the user did not write, so that it reaches no real file or URL.
         """
         first, *rest = text.replace("\r\n", "\n").replace("\r", "\n").removesuffix("\n").split("\n")
         with self.lab.lock:
             is_read = isinstance(self._request, LineRequest) and not self._queue
-            self._queue.extend(rest if is_read else [first, *rest])
+            self._queue.extend((line, is_typed) for line in (rest if is_read else [first, *rest]))
             if is_read:
-                self._answer(first + "\n")
+                self._answer(first + "\n", is_typed)
 
     def end_of_input(self) -> None:
         """Press Ctrl-D."""
         with self.lab.lock:
             self._answer("")
 
-    def _answer(self, line: str) -> None:
+    def _answer(self, line: str, is_typed: bool = False) -> None:
         if isinstance(self._request, LineRequest):
-            self._request.text = line
+            self._request.text, self._request.is_typed = line, is_typed
             self._console.remember(line)
             self._check_line(line)
             self._step(plain(self._prompt) + line if line.strip() else "")
@@ -240,6 +242,22 @@ class ShellSession:
             request.is_closed = True
             self._step()
 
+    def upload(self, name: str, data: bytes) -> str:
+        """Write a file into the working directory, and return a confirmation. Raises CommandError."""
+        with self.lab._acting(f"(uploaded {plain(name)})"):
+            return file_transfer.upload(*self._at_prompt(), name, data)
+
+    def read_file(self, name: str) -> bytes:
+        """Return the content of a file that the user wants to save. Raises CommandError."""
+        with self.lab._acting():
+            return file_transfer.read(*self._at_prompt(), name)
+
+    def _at_prompt(self) -> tuple[NodeAccess, Shell]:
+        script = self._login.reader()
+        if script is None or not isinstance(self._request, LineRequest):
+            raise CommandError(_("Return to the node's prompt first, or open another tab."))
+        return script.access, self._request.shell()
+
     def complete(self, line: str, cursor: int) -> Completion:
         """Return the completions of the word before the cursor."""
         with self.lab.lock:
@@ -270,9 +288,9 @@ class ShellSession:
             for _line in range(LINES_PER_POLL):
                 if not self._queue or not isinstance(self._request, LineRequest):
                     break
-                line = self._queue.popleft()
+                line, is_typed = self._queue.popleft()
                 self._screen.write(f"{self._prompt}{plain(line)}\n")
-                self._answer(line + "\n")
+                self._answer(line + "\n", is_typed)
             output = self._screen.take()
             if self._login.code is not None:
                 return Update(output, "closed")

@@ -26,6 +26,7 @@ _WRITTEN = ("kubeconfig", "output-directory")
 _CHART_VERBS = (["create"], ["install"], ["upgrade"], ["template"], ["show"])
 #: Limits the words that several variables in one word can expand to.
 _MAX_VALUES = 200
+_MAX_LENGTH = 20_000
 
 
 class TypedPaths(NamedTuple):
@@ -68,7 +69,7 @@ def in_command(words: Sequence[str], program: str = "kubectl") -> TypedPaths:
     """
     found = TypedPaths([], [], [], [])
     try:
-        parsed = _parse(list(dropwhile(lambda word: not word, words)), program)
+        parsed = parse_command(list(dropwhile(lambda word: not word, words)), program)
     except CommandError:
         return found
     is_build, arguments = parsed.path == "kubectl kustomize", parsed.args
@@ -98,7 +99,7 @@ def in_command(words: Sequence[str], program: str = "kubectl") -> TypedPaths:
     return found
 
 
-def _parse(words: list[str], program: str) -> Parsed:
+def parse_command(words: list[str], program: str) -> Parsed:
     """Parse a command as kubectl does, but accept any value, because a shell variable's may be unknown."""
     if program == "kustomize":
         words = ["kustomize", *words[1:]] if words[:1] == ["build"] else []
@@ -121,7 +122,7 @@ def in_script(text: str, aliases: Mapping[str, str] = {}) -> TypedPaths:
     ['a.yaml', 'b.yaml']
     """
     found = TypedPaths([], [], [], [])
-    for words in _commands(text, {}):
+    for words in commands(text, {}, {}):
         # The program may follow `sudo`, `watch` or `xargs`.
         names = [posixpath.basename(aliases.get(word, word).strip()) for word in words]
         start = next((index for index, name in enumerate(names) if name in _PROGRAMS), None)
@@ -131,14 +132,18 @@ def in_script(text: str, aliases: Mapping[str, str] = {}) -> TypedPaths:
     return found
 
 
-def _commands(text: str, outer: dict[str, list[str]]) -> Iterator[list[str]]:
-    """Yield the words that the commands of a script can expand to, including those in `bash -c '...'`."""
+def commands(text: str, outer: dict[str, list[str]], assigned: dict[str, list[str]]) -> Iterator[list[str]]:
+    """Yield the words that the commands of a script can expand to, including those in `bash -c '...'`.
+
+    `outer` has the known values of variables, and `assigned` receives the last values that the script gives them.
+    """
     from k8slab.shell.syntax import BASH, script
 
     nodes = list(_nodes(script(text, BASH)))
     variables = dict(outer)
     for name, values in _assignments(nodes, variables):
         variables[name] = [*variables.get(name, ()), *values][:_MAX_VALUES]
+        assigned[name] = values
     for node in nodes:
         choices = [_fields(word, variables) or [[""]] for word in node[2]] if node[0] == "cmd" else []
         for fields in islice(product(*choices), _MAX_VALUES):
@@ -146,7 +151,7 @@ def _commands(text: str, outer: dict[str, list[str]]) -> Iterator[list[str]]:
             yield words
             # Each level is shorter than the last, so the recursion ends.
             if words[1:] and words[0] in _RUNNERS and len(words[-1]) < len(text):
-                yield from _commands(words[-1], variables)
+                yield from commands(words[-1], variables, {})
 
 
 def _nodes(tree: tuple[Any, ...]) -> Iterator[tuple[Any, ...]]:
@@ -188,4 +193,5 @@ def _values(word: Any, variables: dict[str, list[str]]) -> list[str]:
     for kind, value, *_rest in word:
         is_plain_variable = kind == "variable" and not any(value[1:])
         parts.append([value] if kind == "text" else variables.get(value[0], []) if is_plain_variable else [])
-    return ["".join(each) for each in islice(product(*parts), _MAX_VALUES)]
+    # Without a limit, a series of `a=$a$a` would fill the memory.
+    return ["".join(each) for each in islice(product(*parts), _MAX_VALUES) if sum(map(len, each)) <= _MAX_LENGTH]

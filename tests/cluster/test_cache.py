@@ -17,7 +17,7 @@ from pathlib import Path
 from k8slab import Lab
 from k8slab.cluster import shelf, stock
 from k8slab.cluster.cluster import Cluster
-from k8slab.course.prepared import prepare, since
+from k8slab.course.checks.prepared import prepare, since
 from k8slab.sim.journal import Journal
 SCENARIO = """
 from k8slab import Lab

@@ -330,3 +330,34 @@ def test_images_of_other_makers_keep_their_files_elsewhere():
     assert "INFO  ==> Welcome to the Bitnami redis container" in greeted and "done" in greeted
     logs = lab.kubectl("logs postgresql", echo=False).stdout
     assert "postgresql 00:00:" in logs and "** Starting PostgreSQL **" in logs and "stand-in" not in logs
+
+
+def bitnami_pod(name, image, env, script="true"):
+    image, mounts = f"bitnami/{image}", [{"name": "keys", "mountPath": "/keys"}]
+    variables = [{"name": key, "value": value} for key, value in env.items()]
+    spec = {
+        "initContainers": [{"name": "first", "image": image, "command": ["/bin/bash", "-ec", script]}],
+        "containers": [{"name": "c", "image": image, "env": variables, "volumeMounts": mounts}],
+        "volumes": [{"name": "keys", "secret": {"secretName": "keys", "optional": True}}],
+    }
+    return {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name}, "spec": spec}
+
+
+def test_init_containers_of_bitnami_charts_finish_without_the_servers_password():
+    lab, script = Lab(), ". /opt/bitnami/scripts/libfs.sh; info checking; is_dir_empty /none"
+    for name in ("mysql", "mariadb", "apache", "nginx"):
+        lab.apply(bitnami_pod(name, name, {"ALLOW_EMPTY_PASSWORD": "yes"}, script), echo=False)
+    lab.run(90)
+    assert [pod.status.phase for pod in lab.list("pods", namespace="default")] == ["Running"] * 4
+
+
+def test_bitnami_postgresql_reads_password_files_and_says_that_it_does_not_replicate():
+    lab = Lab()
+    lab.kubectl("create secret generic keys --from-literal=app=one --from-literal=root=two")
+    env = {"POSTGRES_USER": "app", "POSTGRES_PASSWORD_FILE": "/keys/app", "POSTGRES_REPLICATION_MODE": "slave"}
+    lab.apply(bitnami_pod("db", "postgresql:17.2.0", env | {"POSTGRES_POSTGRES_PASSWORD_FILE": "/keys/root"}))
+    lab.run(60)
+    logins = [(user, password) for user in ("app", "postgres") for password in ("one", "two")]
+    command = "exec db -- env PGPASSWORD={1} psql -U {0} -d postgres -c 'select 1'"
+    assert [lab.kubectl(command.format(*one)).exit_code for one in logins] == [0, 2, 2, 0]
+    assert "POSTGRES_REPLICATION_MODE=slave is not simulated" in lab.kubectl("logs db").stdout

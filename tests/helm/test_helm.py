@@ -8,9 +8,10 @@ import sys
 import tarfile
 import zlib
 
+import bcrypt
 import pytest
 
-from k8slab.course.task import type_lines
+from k8slab.course.checks.task import type_lines
 from k8slab.kernel.cells import speak_kubernetes
 from k8slab.lab import Lab
 from k8slab.terminal.command_line import run_script
@@ -133,12 +134,9 @@ def test_helm_is_imported_on_first_use():
         "search hub web",
         "--debug install a lab/web",
         "--set -n list",
-        "install a lab/web -f https://charts.example.com/values.yaml",
         "list --kube-context other",
-        "install a web --repo https://charts.example.org",
         "upgrade -ig lab/web",
         "install a oci://registry.example.com/web",
-        "repo add other https://charts.example.org",
     ],
 )
 def test_other_commands_point_to_real_helm(shared, line):
@@ -155,7 +153,7 @@ def test_a_refusal_says_what_to_do_in_the_lab_before_it_mentions_real_helm(share
 @pytest.mark.parametrize(
     "files",
     [
-        {"templates/a.yaml": '{{ htpasswd "a" "b" }}'},
+        {"templates/a.yaml": '{{ encryptAES "a" "b" }}'},
         {"templates/a.yaml": '{{ printf "%[1]s" "a" }}'},
         {"templates/a.yaml": "{{ (now).Weekday }}"},
         {"values.schema.json": '{"$ref": "file:///values.json"}'},
@@ -335,3 +333,14 @@ def test_damaged_release_records_are_skipped(shared):
     lab.kubectl("label secrets --all owner=helm", echo=False)
     output = run_script(lab, "helm list")
     assert (output.exit_code, len(output.stdout.splitlines())) == (0, 1)
+
+
+def test_number_literals_are_those_of_real_helm(shared, chart):
+    chart({"templates/a.yaml": r"""a: "{{ list 0x1p-2 0X1.8P1 1E3 -017 0xE 0b11 1_000 '\n' | join " " }}" """})
+    assert '"0.25 3 1000 -15 14 3 1000 10"' in run_script(shared, "helm template c ./c").text
+
+
+def test_htpasswd_makes_a_hash_that_bcrypt_accepts(shared, chart):
+    chart({"templates/a.yaml": 'a: {{ htpasswd "admin" "pw" }}'})
+    hashed = run_script(shared, "helm template c ./c").stdout.partition("admin:")[2].strip().encode()
+    assert hashed.startswith(b"$2a$10$") and bcrypt.checkpw(b"pw", hashed)

@@ -6,6 +6,7 @@ import re
 
 import pytest
 
+from k8slab import Lab
 from k8slab.kubectl.command import distance, find, parse, suggestions
 from k8slab.kubectl.failure import FlagError
 from k8slab.kubectl.flags import GLOBAL
@@ -146,3 +147,10 @@ def test_help_tells_what_each_flag_and_command_is_for(kubectl):
     # A column for all groups, as wide as the longest name needs.
     assert re.search(r"^  run             Run an image in a Pod$", kubectl("--help").stdout, re.MULTILINE)
     assert "--user='':\n\tThe user in the kubeconfig to act as." in kubectl("options").stdout
+
+
+def test_replace_ignores_a_type_and_name_unless_it_is_forced():
+    lab = Lab(workers=1)
+    manifest = lab.kubectl("create configmap a -o yaml").stdout
+    assert lab.kubectl("replace configmap b -f -", manifest).stdout == "configmap/a replaced\n"
+    assert "may not specify resource arguments" in lab.kubectl("replace --force configmap a -f -", manifest).stderr

@@ -54,7 +54,8 @@ def test_outdated_fields_are_named(lab):
         ("configMapGenerator: [{name: x, literals: [a=1, a=2]}]", "configmap x illegally repeats the key `a`"),
         (
             "resources: ['https://a.example/a.yaml']",
-            "accumulating resources from 'https://a.example/a.yaml': the lab has no internet access, so download it",
+            "accumulating resources from 'https://a.example/a.yaml': k8slab: remote resources are not simulated. "
+            "Download the files with `curl -LO`, and list their names",
         ),
         ("vars: [{name: A}]", "vars in a kustomization is not simulated: use replacements"),
     ],

@@ -49,6 +49,7 @@ def test_diff_shows_what_would_go(applied):
     ("flags", "message"),
     [
         ("--prune", "all resources selected for prune without explicitly passing --all."),
+        ("--prune --applyset=pair", "--applyset is not simulated"),
         ("--prune --all -l a=b", "cannot set --all and --selector at the same time"),
         (
             "--prune --all --server-side",
@@ -71,3 +72,7 @@ def test_labels_choose_among_manifests(applied):
     assert applied("delete -f - -l set=none", both).stdout == "No resources found\n"
     assert applied("delete -f - -l set=other", both).stdout == 'configmap "third" deleted from default namespace\n'
     assert applied("apply -f - -l set=none", both).stderr == "error: no objects passed to apply\n"
+
+
+def test_help_says_that_apply_sets_are_not_simulated(applied):
+    assert "--applyset='':\n\tNot simulated." in applied("apply --help").stdout

@@ -6,8 +6,8 @@ import pytest
 
 from k8slab import Lab, i18n
 from k8slab.course import Exam
-from k8slab.course.shell import make_shell
-from k8slab.course.task import type_lines
+from k8slab.course.checks.task import type_lines
+from k8slab.course.lessons.shell import make_shell
 from tests.terminal.terminal_user import User
 
 POD = "apiVersion: v1\nkind: Pod\nmetadata: {name: a}\nspec:\n  containers:\n  - name: a\n    imagee: nginx\n"

@@ -178,7 +178,7 @@ class Masters:
         self.open = frozenset(self.doors)
         cluster.server.entrance = BALANCER
         for name, act in ((ETCD, self._run_member), (API_SERVER, self._run_server)):
-            for component, host in instances(name, len(self.doors)):
+            for component, host in instances(name, len(self.doors), list(self.doors)):
                 cluster.components[component] = Process(act, host)
                 cluster.places[component] = (host, name)
 

@@ -51,10 +51,11 @@ def checked_replicas(replicas: Mapping[str, int] | None, parts: Sequence[str], m
     return {name: (replicas or {}).get(name, max(masters, 1)) for name in REPLICATED if name in parts}
 
 
-def instances(name: str, count: int) -> list[tuple[str, str]]:
+def instances(name: str, count: int, nodes: Sequence[str] = ()) -> list[tuple[str, str]]:
     """Return the name and node of each replica of a component.
 
     >>> instances("kube-scheduler", 2)
     [('kube-scheduler', 'control-plane-1'), ('kube-scheduler-2', 'control-plane-2')]
     """
-    return [(name if number == 1 else f"{name}-{number}", f"control-plane-{number}") for number in range(1, count + 1)]
+    hosts = [*nodes[:count], *(f"control-plane-{number + 1}" for number in range(len(nodes), count))]
+    return [(name if number == 1 else f"{name}-{number}", host) for number, host in enumerate(hosts, 1)]

@@ -70,6 +70,8 @@ class Senders:
         schedule: Schedule = (),
         retries: int = 0,
         repeats: bool = False,
+        address: str = "",
+        probes_gaps: bool = False,
     ) -> Load:
         """Start sending requests, and return the new load.
 
@@ -84,6 +86,8 @@ class Senders:
             schedule: the rate over time, if it is not constant.
             retries: how many times a failed request is sent again.
             repeats: whether the schedule starts again after its last time.
+            address: the IP address of the target's host, if the client does not look it up, as with `curl --resolve`.
+            probes_gaps: whether an endpoint gets one more request when it starts to fail or is removed.
         """
         cluster, place = self._cluster, parse(target)
         with cluster.gate.lock:
@@ -93,6 +97,8 @@ class Senders:
                 "schedule": [list(point) for point in schedule],
                 "retries": retries,
                 "repeats": repeats,
+                "address": address,
+                "probes_gaps": probes_gaps,
             }
             self._orders.append({**data, "timeout": timeout} | {name: each for name, each in options.items() if each})
             cluster.gate.record("traffic", self._orders[-1])
@@ -101,12 +107,14 @@ class Senders:
                 worker: Any = cluster.kubelets[node].workers.get(pod)
                 source = cluster.cni.stacks[node].source(worker)
                 files = worker.edited_etc() if worker is not None else files
+            if address:
+                files = {**files, "/etc/hosts": f"{address} {place.hostname}\n"}
             activity = self._activity if sparse else None
             load = Load(
                 cluster.cni, source, files, place, rate, timeout, queue_of, activity, schedule, retries, self._inputs
             )
             self._loads.append(load)
-            load.peers, load.repeats = self._loads, repeats
+            load.peers, load.repeats, load.probes_gaps = self._loads, repeats, probes_gaps
             self._distribute()
             return load
 

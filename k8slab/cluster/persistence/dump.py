@@ -1,6 +1,6 @@
 """Serialization of a cluster's state and history as implementation-independent records (format 2).
 
-ARCHITECTURE.md describes the records. The frozen engine of the first release also runs this module, with its own
+README.md describes the records. The frozen engine of the first release also runs this module, with its own
 classes. If you adapt it to a changed `Cluster`, give that engine its own copy (`frozen`).
 """
 

@@ -11,6 +11,7 @@ import hashlib
 import json
 import logging
 import os
+from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
@@ -33,13 +34,18 @@ from k8slab.sim.journal import Journal, JournalError
 LOG = logging.getLogger("k8slab.cluster")
 STATE = "state"
 #: The exceptions that a missing field or a value of the wrong type raises. Records are not validated one by one.
-_MALFORMED = (LookupError, TypeError, ValueError, AttributeError, ArithmeticError, RecursionError)
+MALFORMED = (LookupError, TypeError, ValueError, AttributeError, ArithmeticError, RecursionError)
 #: A journal that runs longer than this is not replayed, because that would not finish.
 MAX_YEARS = 100
 
 
 def write(cluster: Cluster, path: Path) -> None:
     """Save a cluster to a file atomically. Raise OSError on failure."""
+    replace(path, dumps(cluster).encode())
+
+
+def dumps(cluster: Cluster) -> str:
+    """Return the text of a saved lab."""
     with cluster.gate.lock:
         lines = cluster.dump_journal().splitlines()
         # A lab just opened from a saved state needs no new state, because its journal starts with that one.
@@ -49,7 +55,7 @@ def write(cluster: Cluster, path: Path) -> None:
         state = {"kind": STATE, "digest": digest(cluster), "records": records}
     body = "".join(f"{line}\n" for line in [*lines, json.dumps(state, separators=(",", ":"))])
     facts = {"version": version(), "lines": len(lines) + 1, "sha256": _checksum(body)}
-    replace(path, (json.dumps(header() | facts) + "\n" + body).encode())
+    return json.dumps(header() | facts) + "\n" + body
 
 
 def replace(path: Path, content: bytes) -> None:
@@ -78,7 +84,14 @@ def read(path: Path, library: Library) -> Cluster:
     Raises FormatError for a damaged or truncated file or a newer format, JournalError if learners' code is missing or
     the file is not a saved lab, and OSError if it cannot be read.
     """
-    text, name = decode(path.read_bytes()), str(path)
+    return loads(decode(path.read_bytes()), str(path), library)
+
+
+def loads(text: str, name: str, library: Library, replayer: Callable[..., Cluster] | None = None) -> Cluster:
+    """Load the cluster in a saved lab's text, as `read` does.
+
+    ``replayer`` takes the place of `replay`. If it raises K8sLabError, the saved state is restored instead.
+    """
     found = read_header(text, name)
     try:
         if found["format"] == 1:
@@ -86,15 +99,17 @@ def read(path: Path, library: Library) -> Cluster:
                 raise FormatError(f"it covers more than {MAX_YEARS} years of lab time")
             LOG.warning("%s was saved by an earlier release (format 1); its saved state is restored", name)
             return load(format1.records(text, library), library)
-        return _current(found, text.partition("\n")[2], library, name)
+        return _current(found, text.partition("\n")[2], library, name, replayer or replay)
     except FormatError as error:
         raise FormatError(f"{name} is damaged: {error}") from None
-    except _MALFORMED as error:
+    except MALFORMED as error:
         problem = f"a value is missing or invalid ({type(error).__name__}: {str(error)[:200]})"
         raise FormatError(f"{name} is damaged: {problem}") from error
 
 
-def _current(found: dict[str, Any], body: str, library: Library, name: str) -> Cluster:
+def _current(
+    found: dict[str, Any], body: str, library: Library, name: str, replayer: Callable[..., Cluster]
+) -> Cluster:
     lines = body.splitlines()
     if len(lines) < found["lines"]:
         raise FormatError(f"it is truncated after {len(lines)} of {found['lines']} lines")
@@ -102,7 +117,7 @@ def _current(found: dict[str, Any], body: str, library: Library, name: str) -> C
         raise FormatError("its contents do not match its checksum")
     state = json.loads(lines[-1])
     if found["simulation"] == SIMULATION:
-        cluster = _replayed("\n".join(lines[:-1]), library, state["digest"])
+        cluster = _replayed("\n".join(lines[:-1]), library, state["digest"], replayer)
         # Another release may reach the same objects although its programs write other files.
         is_own = found.get("version") == version() or not state["records"]
         if cluster is not None and (is_own or _has_same_files(cluster, state["records"])):
@@ -113,13 +128,13 @@ def _current(found: dict[str, Any], body: str, library: Library, name: str) -> C
     return load_packed(state["records"] or json.loads(lines[0])["records"], library)
 
 
-def _replayed(journal: str, library: Library, wanted: str) -> Cluster | None:
+def _replayed(journal: str, library: Library, wanted: str, replayer: Callable[..., Cluster]) -> Cluster | None:
     """Replay a journal and return the cluster, or None if the result differs from the saved digest."""
     try:
         entries = Journal.loads(journal)
         if _is_endless(entries):
             return None
-        cluster = replay(entries, library=library)
+        cluster = replayer(entries, library=library)
     except K8sLabError:
         return None  # if code is missing, loading the state reports that
     return cluster if digest(cluster) == wanted else None

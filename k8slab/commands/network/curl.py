@@ -10,6 +10,7 @@ from k8slab.commands.network import curl_request, curl_tls, http_client
 from k8slab.commands.network.curl_progress import Meter
 from k8slab.commands.network.curl_request import VERSION, Failure
 from k8slab.commands.network.http_client import MOVED, Options, Url
+from k8slab.commands.network.outside_hosts import final_answer
 from k8slab.runtime import http_wire, queries
 from k8slab.runtime.entrypoints import replaced
 from k8slab.runtime.exchange import (
@@ -185,6 +186,8 @@ class Transfer:
         meter = Meter(shell, options)
         for self.redirects in range((most if 0 <= most < MAX_REDIRECTS else MAX_REDIRECTS) + 1):
             answer = http_client.send(shell, self._connect_url(), request, self.wait, self.most, name=self.url.host)
+            if answer.status > 0 or self._connect_url() == self.url:
+                answer = final_answer(shell, self.url, request, answer, options.has("L", "location"), meter.report)
             if options.has("v", "verbose"):
                 self._print_verbose(request, answer)
             self.heads += "\r\n".join([*http_wire.head_of(answer, shell), "", ""]) if answer.status > 0 else ""

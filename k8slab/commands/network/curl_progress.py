@@ -32,6 +32,14 @@ class Meter:
         self._shown = not quiet and (in_file or not shell.on_screen)
         if self._shown:
             shell.write(HEAD + line(0, 0, 0), 2)
+        self._is_line_open = self._shown and shell.outputs.get(2) in ("out", "err")
+
+    def report(self, notice: str) -> None:
+        """Print a `k8slab:` notice on its own line."""
+        if self._is_line_open:
+            self._shell.write("\n", 2)
+            self._is_line_open = False
+        self._shell.report(notice)
 
     def end(self, received: int, sent: int) -> None:
         """Print the final line of the meter. Sizes are in bytes."""

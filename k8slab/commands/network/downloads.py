@@ -1,6 +1,6 @@
 """Simulated downloads of released tools: the files run the lab's own version of each tool.
 
-Courses install their tools from the Internet, but a lab downloads nothing. A simulated archive, package or installer
+Courses install their tools from the Internet, but a lab cannot run them. A simulated archive, package or installer
 provides copies of the lab's own programs, with the same paths and names as the real one.
 """
 
@@ -17,6 +17,7 @@ from urllib.parse import unquote
 
 from k8slab.commands.unix.compression import packed
 from k8slab.runtime.filesystem import BINARY
+from k8slab.runtime.internet import PLACEHOLDER_MANIFEST
 
 PACKAGE = "!<arch>\ndebian-binary   "
 """The first bytes of a Debian package."""
@@ -94,7 +95,7 @@ def published(path: str, host: str) -> str | None:
     if installed := _installed(path, file, host):
         return _installer(installed)
     if file.endswith((".yaml", ".yml")):
-        return f"# {NOTHING}: write the manifest that belongs here yourself\n"
+        return PLACEHOLDER_MANIFEST
     if re.search(r"^/repos/.*/releases/latest$", path):
         return '{\n  "tag_name": "v1.0.0",\n  "name": "v1.0.0"\n}\n'
     if file.endswith(".sh") or re.match(r"download[A-Z]", file):
@@ -105,6 +106,17 @@ def published(path: str, host: str) -> str | None:
     if known.form:
         return _archive(known)
     return program(known.name) if "." not in known.name and file and BUILT.search(path) else None
+
+
+def is_tool(path: str, host: str) -> bool:
+    """Return whether a URL is the program, installer or checksum of a tool that the lab has its own version of."""
+    from k8slab.runtime.packages import anywhere
+
+    path = SUMS.sub("", unquote(path.partition("?")[0]))
+    file = path.rpartition("/")[2]
+    is_built = BUILT.search(path) and not file.endswith((".yaml", ".yml", ".sh")) and published(path, host)
+    name = _installed(path, file, host) or (_read(file).name if is_built else "")
+    return bool(name) and (name in LAYOUTS or anywhere(name) is not None)
 
 
 def _archive(known: Published) -> str:

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from k8slab.commands.network import http_client
 from k8slab.commands.network.http_client import MOVED, Options, Url, url_of
+from k8slab.commands.network.outside_hosts import final_answer
 from k8slab.runtime import http_wire, queries
 from k8slab.runtime.exchange import EMPTY, NO_NAME, OTHER, REFUSED, UNTRUSTED, Answer, HTTPRequest
 from k8slab.runtime.options import is_musl
@@ -122,8 +123,9 @@ def _send_request(shell: Context, options: Options, url: Url) -> Answer:
         # Alpine's wget tries only the first address of a name, which is ::1 for localhost.
         shell.complain(f"Connecting to {url.written} ([::1]:{url.port})\n" * loud + f"{UNREACHED}: Connection refused")
         return Answer(REFUSED)
+    request = request_of(shell, options, url, "Wget")
     # BusyBox wget starts its timeout only after the name is resolved.
-    answer = http_client.send(shell, url, request_of(shell, options, url, "Wget"), wait, wait, False)
+    answer = final_answer(shell, url, request, http_client.send(shell, url, request, wait, wait, False))
     if answer.status == NO_NAME:
         shell.complain(f"wget: bad address '{url.shown}'")
         return answer

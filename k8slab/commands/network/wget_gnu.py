@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from k8slab.commands.network import http_client
 from k8slab.commands.network.http_client import MOVED, Options, Url, url_of
+from k8slab.commands.network.outside_hosts import final_answer
 from k8slab.commands.network.wget import MAX_REDIRECTS, parsed, request_of
 from k8slab.runtime import http_wire, queries
 from k8slab.runtime.exchange import NO_ANSWER, NO_NAME, OTHER, REFUSED, UNTRUSTED, Answer
@@ -108,18 +109,22 @@ class Download:
         """Send one request, and print its progress."""
         shell, options, url = self.shell, self.options, self.url
         address = shell.ask(queries.AddressOf(url.host))
+        request = request_of(shell, options, url, f"Wget/{VERSION}")
+        if not address and (answer := final_answer(shell, url, request, Answer(NO_NAME))).status > 0:
+            self._answered(answer)
+            return answer
         if not address:
             self._tell(f"Resolving {url.host} ({url.host})... failed: Name or service not known.")
             self._tell(f"wget: unable to resolve host address ‘{url.host}’", True)
             return Answer(NO_NAME)
         if address != url.host and first:
             self._tell(f"Resolving {url.host} ({url.host})... {address}")
-        request = request_of(shell, options, url, f"Wget/{VERSION}")
         request = request._replace(method="HEAD") if options.has("spider") else request
         wait = http_client.patience(options.value("connect-timeout", "T", "timeout"))
         answer = http_client.send(
             shell, url, request, wait, http_client.patience(options.value("read-timeout", "T", "timeout"))
         )
+        answer = final_answer(shell, url, request, answer)
         shown = f"{url.host} ({url.host})|{address}|:{url.port}" if address != url.host else f"{address}:{url.port}"
         if answer.status in (REFUSED, NO_ANSWER) and not answer.body:
             why = f"failed: Connection {'timed out' if answer.status else 'refused'}."

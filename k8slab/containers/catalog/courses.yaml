@@ -51,6 +51,7 @@ docker.io/bmuschko/nodejs-hello-world:
   tags: [latest, 1.0.0, 1.1.0]
   cmd: [node, /opt/web-app/app.js]
   binaries: [/opt/web-app/app.js, node]
+  packages: [full, node]
   program: {ports: [3000], memory: 30Mi, body: "Hello World", logs: [[400ms, "Magic happens on port 3000"]]}
 
 docker.io/katacoda/docker-http-server:

@@ -16,6 +16,7 @@ from typing import Any
 
 import msgspec
 
+from k8slab.containers.images.bitnami import with_libraries
 from k8slab.containers.images.repository import Image, Repository
 from k8slab.runtime.numbers_text import size
 from k8slab.runtime.program import Program
@@ -62,6 +63,8 @@ def load_repository(name: str, data: Any) -> Repository:
     image = load_image(name, {key: value for key, value in data.items() if key not in TAGS})
     if image.program.stand_in and not image.about and image.program.server is None:
         image = replace(image, about=STAND_IN)
+    if "/bitnami/" in name:
+        image = replace(image, program=with_libraries(image.program))
     try:
         versions = {
             major: _range(minors) for majors, minors in data.get("versions", {}).items() for major in _each(majors)

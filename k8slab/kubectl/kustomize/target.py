@@ -15,6 +15,7 @@ from k8slab.kubectl.kustomize.kustomization import Kustomization, SortOptions
 from k8slab.kubectl.kustomize.patches import apply_patch, apply_patches
 from k8slab.kubectl.kustomize.replacements import replace
 from k8slab.kubectl.kustomize.sorting import sort
+from k8slab.kubectl.manifests import refuse_placeholder
 from k8slab.textfile import decode
 
 Warn = Callable[[str], None]
@@ -34,6 +35,8 @@ def build(path: str, disk: Disk, warn: Warn, order: str = "legacy", confined: bo
 
     Raises CommandError.
     """
+    if not disk.exists(path):
+        _refuse_remote(path)
     folder = _Folder(path, warn, confined, disk.with_bases(path, confined))
     items = folder.build(Items())
     generators.add_hashes(items)
@@ -138,9 +141,10 @@ class _Folder:
         if self.disk.is_directory(full):
             self._take_folder(items, path)
             return
-        content = self._load(path, full)
+        text = decode(self._load(path, full), path)
+        refuse_placeholder(text, path)
         try:
-            found = read_documents(decode(content, path))
+            found = read_documents(text)
         except CommandError as error:
             raise CommandError(f"accumulating resources from '{path}': {error.text} in File: {path}") from None
         try:
@@ -212,4 +216,5 @@ def _missing(path: str, disk: Disk) -> str:
 def _refuse_remote(path: str) -> None:
     """Raise CommandError for a remote base or file: `https://...`, `git@...`, `github.com/...?ref=v1`."""
     if "://" in path or path.startswith(("git@", "github.com/", "git::")) or "?ref=" in path:
-        raise CommandError(f"accumulating resources from '{path}': the lab has no internet access, so download it")
+        advice = "k8slab: remote resources are not simulated. Download the files with `curl -LO`, and list their names"
+        raise CommandError(f"accumulating resources from '{path}': {advice}")

@@ -101,6 +101,8 @@ def _check(inv: Any) -> None:
         raise CommandError("--force-conflicts only works with --server-side")
     if inv.flags["server-side"] and inv.dry_run == "client":
         raise CommandError("--dry-run=client doesn't work with --server-side (did you mean --dry-run=server instead?)")
+    if inv.flags["applyset"]:
+        raise CommandError("--applyset is not simulated: use --prune with -l and --prune-allowlist")
     if inv.flags["selector"] and inv.flags["all"]:
         raise CommandError("cannot set --all and --selector at the same time")
     if inv.flags["prune"] and not inv.flags["selector"] and not inv.flags["all"]:
@@ -375,6 +377,7 @@ COMMAND = Command(
         RECORD,
         manager("kubectl-client-side-apply"),
         boolean("all"),
+        text("applyset"),
         text("cascade", default="background", implied="background"),
         boolean("force"),
         boolean("force-conflicts"),

@@ -6,6 +6,7 @@ the fields are shown, with a hint on how to install the descriptions.
 
 from __future__ import annotations
 
+import sys
 from typing import Any
 
 from k8slab.api import descriptions
@@ -43,7 +44,9 @@ def run(inv: Any) -> None:
     _header(inv, resource)
     page = _Page(Document(inv.access, resource), inv.flags["recursive"])
     inv.write(page.explained(path))
-    if not descriptions.available():
+    if not descriptions.available() and sys.platform == "emscripten":
+        inv.write("k8slab: the browser site has no field descriptions. The API reference on kubernetes.io has them\n")
+    elif not descriptions.available():
         from k8slab.installer import install_command
 
         inv.complain(

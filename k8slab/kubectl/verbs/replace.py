@@ -19,8 +19,9 @@ from k8slab.kubectl.waiting import Steps
 
 def run(inv: Any) -> Steps[None]:
     """Replace the live objects with those of `-f`. With --force, delete and recreate them."""
-    if inv.args:
-        raise inv.usage_error(f"Unexpected args: [{' '.join(inv.args)}]")
+    # Real kubectl reads TYPE NAME only for the deletion, and otherwise ignores the arguments.
+    if inv.args and inv.flags["force"] and builder.has_files(inv):
+        raise CommandError(builder.WITH_FILES)
     if inv.flags["raw"]:
         inv.write(raw_send(inv, "PUT", inv.flags["raw"]))
         return

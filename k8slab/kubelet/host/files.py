@@ -214,7 +214,7 @@ class Files(MutableMapping[str, str]):
             "/etc/shadow": "root:*:20430:0:99999:7:::\n",
             f"/etc/shadow{MARK}": str(Attributes(0o640)),
             configuration.PATH: configuration.text(machine.node),
-            **installed_files.files(machine.address),
+            **installed_files.files(machine.address, machine.world.first_control_plane or installed_files.SERVER),
             **self._of_plugin(machine.world.plugin),
         }
 

@@ -140,8 +140,8 @@ root ALL=(ALL:ALL) ALL
 """
 
 
-def files(address: str) -> dict[str, str]:
-    """Return a node's installed files, by path."""
+def files(address: str, server: str = SERVER) -> dict[str, str]:
+    """Return a node's installed files, by path. `server` is the first control plane node."""
     return {
         UNIT: _SERVICE,
         DROP_IN: _KUBEADM,
@@ -169,7 +169,7 @@ def files(address: str) -> dict[str, str]:
         "/sys/module/apparmor/parameters/enabled": "Y\n",
         "/etc/kubernetes/kubelet.conf": (
             "apiVersion: v1\nclusters:\n- cluster:\n    certificate-authority: /etc/kubernetes/pki/ca.crt\n"
-            f"    server: https://{SERVER}:6443\n  name: default-cluster\ncontexts:\n- context:\n"
+            f"    server: https://{server}:6443\n  name: default-cluster\ncontexts:\n- context:\n"
             "    cluster: default-cluster\n    namespace: default\n    user: default-auth\n  name: default-context\n"
             "current-context: default-context\nkind: Config\nusers:\n- name: default-auth\n  user:\n"
             f"    client-certificate: {CERTIFICATE}\n    client-key: {CERTIFICATE}\n"

@@ -58,7 +58,7 @@ def control_plane_manifests(
         components: the components to run besides etcd. The default is kube-apiserver, kube-controller-manager and
             kube-scheduler; cloud-controller-manager is optional.
         address: the node's IP address.
-        members: the names and IP addresses of all control plane nodes, if there are several.
+        members: the names and IP addresses of all control plane nodes.
     """
     manifests = {
         "etcd.yaml": _etcd(address, members or {}),

@@ -395,6 +395,7 @@ class Host:
         return json.dumps(facts)
 
     _HANDLERS: ClassVar[dict[type, Callable[..., Any]]] = {
+        node_queries.OpenView: lambda _host, _url: "k8slab: a container cannot open the browser or the board\n",
         node_queries.ServiceStatus: _service,
         node_queries.InstalledUnit: _unit,
         node_queries.ControlService: _control_service,

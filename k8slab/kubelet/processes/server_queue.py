@@ -1,6 +1,6 @@
 """The model of a busy server: the response time of a container, as a function of its load.
 
-`lab.traffic`, probes, single requests, CPU metrics and cpu.stat all read this model. docs/load.md states its formulas
+`lab.traffic`, probes, single requests, CPU metrics and cpu.stat all read this model. The manual states its formulas
 and limits.
 """
 

@@ -153,6 +153,9 @@ def fitted(program: Program, pod: core.Pod, container: Container, address: str, 
     asked = [*(spec.command or ()), *(spec.args or ())][-1:]
     finishes = container.kind == INIT or "Job" in owners or HELM_HOOK in (pod.metadata.annotations or {})
     finishes = finishes or (bool(asked) and asked[0] in QUESTIONS)
+    if finishes and spec.command and program.needs_env:
+        # The command replaces the entrypoint, which checks the server's variables and starts it.
+        program = program.but(needs_env=(), logs=(), server=None)
     return _made(program, ports if ports or elsewhere else None, page, finishes, limit)
 
 

@@ -207,7 +207,7 @@ class KubectlProcess(Process):
         self._is_watched = has_screen and self._console.is_helpful
         hints = self._console.hints if self._is_watched and ERR in self._direct and not is_helm else None
         keyboard: Any = self if has_keyboard else None  # `read` is never called, because a relay passes the input
-        caller = Caller(keyboard, is_live=True, hints=hints)
+        caller = Caller(keyboard, parent.host, is_live=True, hints=hints, network=parent.access.network)
         self._session = NodeSession(parent.console.lab, shell, caller)
         self._out: list[str] = []
         self._err = ErrorStream(self._out)
@@ -320,6 +320,9 @@ class KubectlProcess(Process):
         now, sequels = self._console.clock.now, self._session.sequels or []
         if self._held and self._held not in self._parent.access.background.commands:
             self._end(TERMINATED)
+        elif self._held and "port-forward" in self._words:
+            for port in self._session.forwards:
+                self.show(f"Handling connection for {port}\n" * self._parent.access.background.connections.pop(port, 0))
         elif sequels and now >= self._next_read:
             self._next_read = now + LOG_POLL * (sequels[0].is_over is not None)
             for sequel in sequels:

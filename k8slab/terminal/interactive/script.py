@@ -16,12 +16,16 @@ from k8slab.shell import Shell
 from k8slab.shell.commandline import command_node
 from k8slab.shell.interactive import interact
 from k8slab.shell.syntax import Node, script
+from k8slab.terminal.caller import host_network
+from k8slab.terminal.host_disk import HostDisk, is_beside_notebook
 from k8slab.terminal.interactive.kubectl_process import KubectlProcess
 from k8slab.terminal.interactive.live_shell import LiveShell, Wait, Wake
 from k8slab.terminal.interactive.replay_log import Cursor, Diverged, Log, Snapshot
 from k8slab.terminal.interactive.waits import Console, LineRequest, Process, ScreenRequest
 from k8slab.terminal.node_access import UNREACHABLE, NodeAccess, login_error
 from k8slab.terminal.ssh import with_logins
+from k8slab.terminal.typed_paths import in_script
+from k8slab.terminal.typed_urls import TypedNames
 
 MAX_JOBS, MAX_LOGINS = 50, 10
 """The maximum number of background jobs in one terminal, and the maximum nesting of logins."""
@@ -56,6 +60,7 @@ class Script(Process):
 
     Attributes:
         has_screen: whether it may open an editor or redraw the screen.
+        host: the real files that the user typed in the current command.
         started: the lab time from which its shell counts.
         waits, work: the number of waits, and of waits plus commands, in the current run.
     """
@@ -67,10 +72,12 @@ class Script(Process):
     def __init__(self, console: Console, node: str, program: Node | None = None, stdin: str | None = None) -> None:
         super().__init__()
         self.console, self.node, self._program = console, node, program
-        self.access = NodeAccess(MachineHandle(console.cluster, node), console.lab)
+        self.access: NodeAccess = NodeAccess(MachineHandle(console.cluster, node), console.lab)
         self.has_screen, self.depth = True, 0
         self.started, self._wall = console.clock.now, console.clock.unix_us
         self.waits = self.work = self._rests_until = 0
+        self.host: HostDisk | None = None
+        self._typed_lines, self._typed_names = list[str](), TypedNames()
         self._log = Log()
         self._pending: list[Wait] = []
         self._children: list[Process] = []
@@ -150,6 +157,17 @@ class Script(Process):
         self.shell.status = interact(self.shell, BASH, script(PROFILE, BASH))
 
     @unconfined
+    def grant(self, command: str) -> None:
+        """Give access to the real files and URLs that a command names, and end that of the previous command."""
+        typed, self._typed_lines = "".join(self._typed_lines), []
+        # A script can make the prompt read from a file, so the command must be what came from the keyboard.
+        command = command if f"\n{typed}".endswith(f"\n{command}") else ""
+        self.access.network = host_network(self.console.lab, self._typed_names.urls_in(command))
+        paths = in_script(command, self._typed_names.aliases)
+        readable = list(filter(is_beside_notebook, paths.readable))
+        self.host = HostDisk(readable, unrestricted=paths.unrestricted) if readable else None
+
+    @unconfined
     def wake(self, wait: Wait) -> Wake | None:
         """Return the result of a shell's wait if it is over; otherwise mark it pending and return None."""
         self._flush()
@@ -159,6 +177,8 @@ class Script(Process):
             self._is_interrupted, result = False, Interrupted
         elif wait.waitable.is_ready():
             result = wait.waitable.take()
+            if isinstance(wait.waitable, LineRequest) and wait.waitable.is_typed:
+                self._typed_lines.append(result)
         elif now >= wait.limit:
             result = Horizon
         else:
@@ -172,6 +192,11 @@ class Script(Process):
     def request(self) -> LineRequest | ScreenRequest | None:
         """Return the foreground command's pending request for user input, or None."""
         return next(filter(None, (wait.waitable.request() for wait in self._pending)), None)
+
+    def reader(self) -> Script | None:
+        """Return the script that is reading a line: this one, or a login on another node. None if there is none."""
+        awaited = self._pending[0].waitable if self._pending else None
+        return self if isinstance(awaited, LineRequest) else awaited.reader() if isinstance(awaited, Script) else None
 
     def interrupt(self) -> bool:
         """Pass Ctrl-C to the foreground command. A script without a prompt is killed by its parent instead."""
@@ -283,6 +308,7 @@ class Script(Process):
         own = {"jobs": [], "inherited": [], "traps": {}, "prompts": False, "limit": FOREVER, "job": pid}
         job._start = Snapshot(state.attributes | own, state.files, job._start.inputs)
         job.started, job.has_screen, job.depth = self.started, False, self.depth
+        job.host, job.access.network = self.host, self.access.network
         job.connect(dict.fromkeys((OUT, ERR), self.write))
         known = {each.pid for each in (*self.shell.jobs, *self.shell.inherited)}
         self._jobs = {number: each for number, each in self._jobs.items() if each.code is None or number in known}

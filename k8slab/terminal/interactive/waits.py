@@ -97,11 +97,13 @@ class LineRequest(Waitable):
     Attributes:
         shell: returns a copy of the shell that reads the line, for completion.
         text: the line with its newline, "" for Ctrl-D, None until then.
+        is_typed: whether the user wrote the line, so that it may name real files and URLs.
     """
 
     def __init__(self, shell: Callable[[], Shell]) -> None:
         self.shell = shell
         self.text: str | None = None
+        self.is_typed = False
 
     def is_ready(self) -> bool:
         """Return whether the line has been entered."""
