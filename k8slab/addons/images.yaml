@@ -228,3 +228,11 @@ docker.io/library/traefik:
     server: ingress
     client: ingress
     memory: 15Mi
+
+docker.io/k8slab/minikube-tunnel:
+  size: 1M
+  tags: [v1]
+  cmd: [/tunnel]
+  binaries: [/tunnel]
+  shell: false
+  program: {client: minikube-tunnel, ready_after: 0s, ports: []}

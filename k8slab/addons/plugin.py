@@ -19,6 +19,7 @@ PLUGIN = Plugin(
         "certgen": load("certgen:certgen"),
         "ingress": load("ingress.status:ingress"),
         "metallb": load("metallb:metallb"),
+        "minikube-tunnel": load("minikube_tunnel:tunnel"),
         "prometheus-operator": load("prometheus_operator.controller:prometheusoperator"),
     },
 )

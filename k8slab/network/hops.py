@@ -7,6 +7,8 @@ from typing import TYPE_CHECKING, NamedTuple
 from k8slab.lazy import lazy_imports
 
 with lazy_imports(globals()):
+    from k8slab.advice import Cause
+    from k8slab.advice.network import remedy
     from k8slab.network.failure_reasons import Reason
 
 if TYPE_CHECKING:
@@ -25,6 +27,7 @@ class Hop(NamedTuple):
         detail: the step as a readable sentence.
         rule: the deciding iptables rule, NetworkPolicy or DNS record, or "".
         remedy: the fix, if the packet is stopped here.
+        cause: why it is stopped, for code that acts on that.
     """
 
     place: str
@@ -32,6 +35,7 @@ class Hop(NamedTuple):
     detail: str
     rule: str = ""
     remedy: str = ""
+    cause: Cause | None = None
 
 
 class Source(NamedTuple):
@@ -74,4 +78,5 @@ class End(NamedTuple):
 
 def ended(place: str, reason: Reason, rule: str = "", **facts: object) -> Hop:
     """Return the final hop of a packet that is stopped before its destination."""
-    return Hop(place, reason.action, reason.detail.format(**facts), rule, reason.remedy.format(**facts))
+    cause = Cause.of(reason.cause, **facts)
+    return Hop(place, reason.action, reason.detail.format(**facts), rule, remedy(cause), cause)

@@ -131,12 +131,15 @@ class Load:
 
     Attributes:
         repeats: whether the schedule starts again after its last time.
+        probes_gaps: whether an endpoint gets one more request when it starts to fail or is removed, so that a
+            short gap is found at any rate.
         peers: the cluster's loads, including this one.
         offered: the attempts per second, including retries.
         others: the attempts per second of all other loads, and their longest timeout, by container ID.
     """
 
     activity: Callable[[], int] | None = None
+    probes_gaps = False
 
     def __init__(
         self,
@@ -229,8 +232,11 @@ class Load:
         # Experiments with overload run many forks, so they skip the checks that only an input is likely to change.
         queues = [way.container.process.program.backlog for way in self._ways if way.container is not None]
         self._is_relaxed = now > self._input[1] + BUSY and (all(queues) if queues else self._is_relaxed)
+        before = self._ways
         self._find_endpoints(now)
         self._ways = tuple(self._answering(way, now) for way in self._ways)
+        if self.probes_gaps:
+            self._probe_gaps(before, now)
         self.refresh()
         there = [way.container for way in self._ways if way.container is not None]
         changes = [container.process.next_change(now) for container in there]
@@ -242,6 +248,17 @@ class Load:
         is_steady = is_known and len(there) == len(self._ways) and not (self._rule and self._rule.affinity)
         self._steady = min(self._change, self._named + self._interval(NAMES), *due) if is_steady else now
         self._schedule_wake()
+
+    def _probe_gaps(self, before: Sequence[Way], now: int) -> None:
+        """Send a request to each endpoint that has started to fail, and a last one to each that was just removed."""
+        failing, present = {way.address for way in before if way.problem}, {way.address for way in self._ways}
+        for way in self._ways:
+            if way.problem and way.address not in failing:
+                self.tally.lose(now, way.place, way.problem)
+        for way in before:
+            if not way.problem and way.address not in present:
+                took = min(way.response.at(QUANTILES // 2), self.timeout)
+                self._flying.append((now + int(took), Request(now, now, 0, 0), way))
 
     def _interval(self, usual: int) -> int:
         return RELAXED if self._is_relaxed else usual
@@ -374,6 +391,8 @@ class Load:
             return way._replace(place=place, problem=way.problem or PROBLEMS[way.outcome])
         status = self._status(way, container, now)
         problem = PROBLEMS.get(status) or (f"status {status}" if status >= 400 else "")
+        if not self.target.scheme.startswith("http") and (status in (OTHER, EMPTY) or 400 <= status < 500):
+            problem = ""  # a target such as tcp://db:5432 asks only for a connection to a working server
         if container is None:
             return Way(REACHED, way.address, way.port, place, problem=problem)
         behind = tuple(
@@ -405,6 +424,14 @@ class Load:
             return min(asked + RELAXED, container.process.next_change(asked) or asked + RELAXED)
         if self.activity is None:
             return asked + NAMES
+        if self.probes_gaps and container is not None:
+            if container.process.program.unhealthy_after is not None:
+                return asked + NAMES
+            # The end of an error must be timed closely, so its interval grows only slowly after the last change.
+            is_failing = self._statuses[container.id][0] >= 400
+            return asked + min(
+                max((asked - self._active[1]) // (4 if is_failing else 1), NAMES if is_failing else BUSY), QUIET
+            )
         is_well = self._is_relaxed and container is not None and 0 < self._statuses[container.id][0] < 400
         return asked + (QUIET if is_well or asked >= self._active[1] + NAMES else BUSY)
 

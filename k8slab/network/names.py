@@ -162,7 +162,8 @@ class Names:
         elif found.error:
             last = ended(source.place, failure_reasons.NO_SERVER, host=found.host, why=found.error)
             # If the query itself did not arrive, that is the problem to fix.
-            hops.append(last._replace(remedy=way[-1].remedy or last.remedy) if way else last)
+            stop = way[-1] if way and way[-1].cause else last
+            hops.append(last._replace(remedy=stop.remedy, cause=stop.cause))
 
 
 # i18n: engine

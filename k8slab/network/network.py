@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping
 from functools import lru_cache
 from ipaddress import ip_address, ip_network
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from k8slab.etcd.store import Store
 from k8slab.lazy import lazy_imports
@@ -29,6 +29,9 @@ with lazy_imports(globals()):
     from k8slab.network import routes
     from k8slab.network.packet import Packet
     from k8slab.runtime.recent_requests import Sightings
+
+if TYPE_CHECKING:
+    from k8slab.network.external_client import Tracer
 
 MOST_PAST = 100
 """Maximum number of cached views of earlier revisions."""
@@ -57,7 +60,10 @@ class Network(CNI):
         names: the name resolver.
         tap: records traffic while a packet capture is running.
         forwarded: while a load samples a server, the requests that proxies forward, each after its Pod's worker.
+        tracer: while the browser loads a page, records the path of its request.
     """
+
+    tracer: Tracer | None = None
 
     def __init__(self, streams: Any, store: Store, clock: Clock, kind: str = BUILTIN) -> None:
         super().__init__(streams)
@@ -243,6 +249,8 @@ class Network(CNI):
             hops: collects the steps along the route.
             sightings: records which endpoint responds.
         """
+        tracer = self.tracer if request.protocol == "http" else None
+        hops = tracer.hops if tracer is not None else hops
         found = self.names.look_up(source, files, host, request.unheard, hops)
         if not found.addresses:
             return Answer(NO_NAME, took=found.took)
@@ -251,7 +259,10 @@ class Network(CNI):
             return Answer(end.outcome)
         if sightings is not None:
             sightings.led(end.address)
-        return self.reply(end.address, request._replace(port=end.port, client=end.client))
+        answer = self.reply(end.address, request._replace(port=end.port, client=end.client))
+        if tracer is not None:
+            tracer.delivered(end.address, end.port, answer)
+        return answer
 
     def _overhear(self, tap: Tap, address: str, request: HTTPRequest, answer: Answer) -> None:
         """Record a request for the packet capture, or stop the capture if it is no longer read."""
@@ -285,6 +296,8 @@ def _is_public(address: str) -> bool:
 
 def _page(request: HTTPRequest) -> Answer:
     """Return an Internet host's response: a simulated site, a download, or a placeholder page."""
+    from k8slab.runtime.internet import placeholder_page
+
     if request.protocol != "http":
         return Answer(REFUSED)
     if site := plugins().hosts.get(request.host.partition(":")[0].removeprefix("www.")):
@@ -294,6 +307,4 @@ def _page(request: HTTPRequest) -> Answer:
     for published in plugins().downloads.values():
         if (file := published(request.path, request.host)) is not None:
             return Answer(200, file, (("Content-Type", "application/octet-stream"),))
-    place = f"{'https' if request.tls else 'http'}://{request.host}{request.path}"
-    text = f"<!doctype html>\n<html>\n<head><title>{place}</title></head>\n<body><h1>{place}</h1></body>\n</html>\n"
-    return Answer(200, text, (("Content-Type", "text/html; charset=utf-8"),))
+    return Answer(200, placeholder_page(request), (("Content-Type", "text/html; charset=utf-8"),))

@@ -196,9 +196,10 @@ class Packet:
         if ranges and not network.within(self.client, ranges):
             self._note_end("internet", failure_reasons.NOT_ANNOTATED, client=self.client, service=port.full_name)
             return None
+        is_tunnel = self.address == port.address  # `minikube tunnel` also uses control plane nodes
         healthy = [
             each for each in network.stacks.values()
-            if is_balanced(each) and network.links.open(each.name, asked) and takes_requests(each, asked)
+            if (is_tunnel or is_balanced(each)) and network.links.open(each.name, asked) and takes_requests(each, asked)
         ]  # fmt: skip
         if not healthy:
             names = {"service": port.full_name, "namespace": port.namespace, "name": port.service}

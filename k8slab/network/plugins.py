@@ -216,7 +216,7 @@ def default_network(components: object = None) -> str:
 
 
 def plugin_manifest(network: str, pods: str = "10.244.0.0/16") -> str:
-    """Return a plugin's YAML manifest: kindnet for `routes`, Flannel for `vxlan`.
+    """Return a network plugin's YAML manifest: kindnet for `routes`, Flannel for `vxlan`.
 
     Raise UnknownPluginError otherwise.
     """

@@ -11,11 +11,13 @@ from k8slab.network.hops import REACHED, Hop, Source, ended
 from k8slab.network.names import MACHINE
 from k8slab.network.network import Network
 from k8slab.runtime import queries
-from k8slab.runtime.exchange import NO_ANSWER, OTHER, REFUSED, UNTRUSTED, HTTPRequest
+from k8slab.runtime.exchange import EMPTY, NO_ANSWER, OTHER, REFUSED, UNTRUSTED, Answer, HTTPRequest
 
 PORTS = {"http": 80, "https": 443, "tcp": 0, "redis": 6379, "mysql": 3306, "postgres": 5432, "postgresql": 5432}
 """The supported URL schemes and their default ports."""
 LOOPBACK = ("localhost", "127.0.0.1", "::1")
+EXTERNAL_ADDRESS = "198.51.100.99"
+"""The IP address of a client on the internet."""
 MOST = 100
 """The maximum number of a Service's endpoints that are tried."""
 
@@ -91,7 +93,7 @@ def follow(network: Network, node: str, sender: Sender | None, target: str) -> J
         target: the destination (see `parse`). Raises AddressError if it is invalid.
     """
     place = parse(target)
-    source = network.stacks[node].source(sender) if node else Source("", "198.51.100.99")
+    source = network.stacks[node].source(sender) if node else Source("", EXTERNAL_ADDRESS)
     files = sender.edited_etc() if sender is not None else network.stacks[node].etc() if node else MACHINE
     told: list[Hop] = []
     host, port = place.hostname or "", place.port or PORTS[place.scheme]
@@ -128,28 +130,34 @@ def _trace_path(
     return [*hops, *more], arrived
 
 
-# i18n: engine
 def _asked(
     network: Network, where: str, address: str, port: int, place: SplitResult, turn: int
 ) -> tuple[list[Hop], bool]:
     """Return the hop for the response of the program that a packet reaches, and whether it arrived."""
     path = (place.path or "/") + (f"?{place.query}" if place.query else "")
     request = HTTPRequest(path, host=place.hostname or "", port=port, tls=place.scheme == "https", unheard=turn)
-    answer = network.reply(address, request)
+    hop = response_hop(network, where, address, port, network.reply(address, request), place.scheme.startswith("http"))
+    return [hop], not hop.cause
+
+
+# i18n: engine
+def response_hop(network: Network, where: str, address: str, port: int, answer: Answer, is_http: bool = True) -> Hop:
+    """Return the hop that describes the response from an address. It has a cause if the request failed."""
     if answer.status == REFUSED:
         bound = [each.address for each in _listeners(network, address) if each.port == port]
         reason = failure_reasons.STARTING if bound else failure_reasons.NOT_LISTENING
         if bound and all(each.startswith(("127.", "[::1]")) for each in bound):
             reason = failure_reasons.LOOPBACK_ONLY
-        return [ended(where, reason, port=port, instead=_listening_ports_hint(network, address))], False
+        return ended(where, reason, port=port, instead=_listening_ports_hint(network, address))
     if answer.status == NO_ANSWER:
-        return [ended(where, failure_reasons.NOT_THERE, address=address)], False
-    if answer.status == OTHER or not place.scheme.startswith("http"):
-        return [Hop(where, "accept", f"accepts the connection to port {port}")], True
+        reason = failure_reasons.CLUSTER_IP if network.is_service(address) else failure_reasons.NOT_THERE
+        return ended(where, reason, address=address)
+    if answer.status in (OTHER, EMPTY) or not is_http:
+        return Hop(where, "accept", f"accepts the connection to port {port}")
     said = (
         "presents an untrusted certificate" if answer.status == UNTRUSTED else f"responds with status {answer.status}"
     )
-    return [Hop(where, "answer", said)], True
+    return Hop(where, "answer", said)
 
 
 # i18n: engine

@@ -95,6 +95,12 @@ class Stack:
         self.sightings: Sightings | None = None
 
     @property
+    def first_control_plane(self) -> str:
+        """The name of the first control plane node, or "" if the cluster has none."""
+        first = next(iter(self._network.stacks.values()))
+        return first.name if first._machine.node.role == "control-plane" else ""
+
+    @property
     def powered(self) -> bool:
         """Whether the machine is on."""
         return self._machine.powered

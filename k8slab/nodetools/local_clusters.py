@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from k8slab.runtime.context import Context
 
 Argv = list[str]
-MAKING = frozenset("build buildx tag push pull login logout save load import compose builder bake".split())
+MAKING = frozenset("build buildx bud tag push pull login logout save load import builder bake".split())
 """The docker subcommands that build or distribute images for a cluster."""
 STEPS = (
     " ✓ Ensuring node image 🖼\n ✓ Preparing nodes 📦\n ✓ Writing configuration 📜\n ✓ Starting control-plane 🕹️\n"
@@ -40,8 +40,8 @@ def stays(shell: Context, what: str) -> int:
 def loaded(shell: Context, what: str) -> int:
     """Print a notice that no image was built, but that Pods can still use its name."""
     shell.complain(
-        f"k8slab: `{what}` does not build an image here. Pods can still use the image name, and run a placeholder "
-        "server"
+        f"k8slab: `{what}` did nothing, because image builds and OCI registries are not simulated. Pods can still use "
+        "the image name, and run a placeholder server"
     )
     return 0
 
@@ -49,8 +49,8 @@ def loaded(shell: Context, what: str) -> int:
 def docker(shell: Context, argv: Argv) -> int:
     """Run `docker`. Image commands such as `build` only print a notice, and other commands fail."""
     verb = next((word for word in argv[1:] if not word.startswith("-")), "")
-    if verb in MAKING or argv[1:3] in (["image", "build"], ["image", "push"], ["image", "pull"]):
-        return loaded(shell, f"docker {verb}")
+    if verb in MAKING or argv[1:3] in (["image", "build"], ["image", "push"], ["image", "pull"], ["compose", "build"]):
+        return loaded(shell, f"{argv[0]} {verb}")
     shell.complain(
         f"k8slab: `{' '.join(argv[:2])}` is not available, because the nodes run containerd.\nUse `kubectl run` "
         "to start a container, and `crictl ps` to list containers"

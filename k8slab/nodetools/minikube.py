@@ -4,66 +4,33 @@ from __future__ import annotations
 
 import json
 import re
+from collections.abc import Callable
+from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
+from k8slab.nodetools import minikube_manifests as manifests
 from k8slab.nodetools.local_clusters import chosen, loaded, stays
 from k8slab.runtime import node_queries, queries
+from k8slab.runtime.outcome import Interrupted
+from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
     from k8slab.runtime.context import Context
 
 Argv = list[str]
 VERSION = "v1.37.0"
-ADDONS = ("default-storageclass", "ingress", "metrics-server", "storage-provisioner")
-"""The add-ons that can be enabled."""
+WAIT_SECONDS = 20
+ADDONS = {
+    "dashboard": ("", ""),
+    "default-storageclass": (manifests.STORAGE_CLASS, "storageclass standard"),
+    "ingress": (manifests.INGRESS, "deployment ingress-nginx-controller -n ingress-nginx"),
+    "metrics-server": (manifests.METRICS_SERVER, "deployment metrics-server -n kube-system"),
+    "storage-provisioner": ("", ""),
+}
+"""For each add-on, its manifest and the object that shows that it is enabled. Both are empty if it is built in."""
 STATUS = (
     "minikube\ntype: Control Plane\nhost: Running\nkubelet: Running\napiserver: Running\nkubeconfig: Configured\n\n"
 )
-INGRESS = """\
-apiVersion: v1
-kind: Namespace
-metadata: {name: ingress-nginx, labels: {app.kubernetes.io/name: ingress-nginx}}
----
-apiVersion: v1
-kind: ServiceAccount
-metadata: {name: ingress-nginx, namespace: ingress-nginx}
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRoleBinding
-metadata: {name: ingress-nginx}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
-subjects: [{kind: ServiceAccount, name: ingress-nginx, namespace: ingress-nginx}]
----
-apiVersion: networking.k8s.io/v1
-kind: IngressClass
-metadata: {name: nginx, annotations: {ingressclass.kubernetes.io/is-default-class: "true"}}
-spec: {controller: k8s.io/ingress-nginx}
----
-apiVersion: v1
-kind: Service
-metadata: {name: ingress-nginx-controller, namespace: ingress-nginx}
-spec:
-  type: NodePort
-  selector: {app.kubernetes.io/component: controller}
-  ports: [{name: http, port: 80, targetPort: 80}, {name: https, port: 443, targetPort: 443}]
----
-apiVersion: apps/v1
-kind: Deployment
-metadata: {name: ingress-nginx-controller, namespace: ingress-nginx}
-spec:
-  selector: {matchLabels: {app.kubernetes.io/component: controller}}
-  template:
-    metadata: {labels: {app.kubernetes.io/component: controller, app.kubernetes.io/name: ingress-nginx}}
-    spec:
-      serviceAccountName: ingress-nginx
-      nodeName: NODE
-      containers:
-      - name: controller
-        image: registry.k8s.io/ingress-nginx/controller:v1.13.2
-        args: [/nginx-ingress-controller, --ingress-class=nginx, --watch-ingress-without-class=true,
-          --publish-status-address=ADDRESS]
-        ports: [{containerPort: 80, hostPort: 80}, {containerPort: 443, hostPort: 443}]
-"""
 
 
 def minikube(shell: Context, argv: Argv) -> int:
@@ -88,9 +55,6 @@ def minikube(shell: Context, argv: Argv) -> int:
         "ip": f"{_address(shell)}\n", "status": STATUS, "version": f"minikube version: {VERSION}\n",
         "docker-env": "export MINIKUBE_ACTIVE_DOCKERD=\"minikube\"\n", "config": "", "update-context": "",
     }.get(verb)  # fmt: skip
-    if verb == "dashboard":
-        shell.complain("k8slab: the dashboard is not simulated: use lab.view() in a notebook to see the cluster")
-        return 1
     if said is None:
         shell.complain(f"k8slab: `minikube {verb}` is not simulated: use kubectl or lab.faults to change the cluster")
         return 1
@@ -101,6 +65,9 @@ def minikube(shell: Context, argv: Argv) -> int:
 def _start(shell: Context, argv: Argv, rest: Argv) -> int:
     shell.write(f'😄  minikube {VERSION}\n🏃  Updating the running "minikube" node ...\n')
     chosen(shell, "minikube")
+    for name in ",".join(re.findall(r"--addons[ =](\S+)", " ".join(argv))).split(","):
+        if name:
+            _addons(shell, argv, ["enable", name])
     shell.write('🏄  Done! kubectl is now configured to use "minikube" cluster and "default" namespace by default\n')
     return 0
 
@@ -154,15 +121,16 @@ def _service(shell: Context, argv: Argv, rest: Argv) -> int:
     listed = not names or names[0] == "list"
     asked = _asked(shell, "get", "services", *((scope or ["-A"]) if listed else [names[0], *scope]))
     services = asked.get("items", [asked]) if asked else []
-    if not services:
+    if not services and not listed:
         shell.complain(
             f"❌  Exiting due to SVC_NOT_FOUND: Service '{names[0]}' was not found in '{place or 'default'}' namespace."
         )
         return 1
+    scheme = "https" if "--https" in argv else "http"
     address, rows, urls = _address(shell), [], []
     for service in services:
-        about, ports = service["metadata"], service["spec"]["ports"]
-        own = [f"http://{address}:{port['nodePort']}" for port in ports if port.get("nodePort")]
+        about, ports = service["metadata"], service["spec"].get("ports", [])
+        own = [f"{scheme}://{address}:{port['nodePort']}" for port in ports if port.get("nodePort")]
         shown = [f"{port['name']}/{port['port']}" if port.get("name") else str(port["port"]) for port in ports]
         urls += own
         rows.append([about["namespace"], about["name"], shown[0] if own else "", own[0] if own else "No node port"])
@@ -177,37 +145,99 @@ def _service(shell: Context, argv: Argv, rest: Argv) -> int:
         shell.complain(f"😿  service {rows[0][0]}/{rows[0][1]} has no node port")
         return 1
     shell.write(f"🎉  Opening service {rows[0][0]}/{rows[0][1]} in default browser...\n")
+    _wait(shell, lambda: _has_endpoints(shell, *rows[0][:2]))
+    shell.sleep(2 * SECOND)  # without a readiness probe, a Pod is ready before its application listens
+    shell.write(shell.ask(node_queries.OpenView(urls[0])))
     return 0
+
+
+def _has_endpoints(shell: Context, namespace: str, name: str) -> bool:
+    slices = _asked(shell, "get", "endpointslices", "-n", namespace, "-l", f"kubernetes.io/service-name={name}")
+    endpoints = (endpoint for each in slices.get("items", ()) for endpoint in each.get("endpoints") or ())
+    return any(each.get("conditions", {}).get("ready", True) for each in endpoints)
+
+
+def _dashboard(shell: Context, argv: Argv, rest: Argv) -> int:
+    shell.write("k8slab: the Kubernetes Dashboard is not simulated, so the lab's board takes its place\n")
+    shell.write(shell.ask(node_queries.OpenView("")))
+    return 0
+
+
+def _wait(shell: Context, is_done: Callable[[], object]) -> None:
+    """Wait until a condition holds, for at most `WAIT_SECONDS`."""
+    for _ in range(WAIT_SECONDS):
+        shell.sleep(SECOND)
+        if is_done():
+            return
+
+
+def _change(shell: Context, manifest: str, is_wanted: bool) -> int:
+    """Apply or delete a manifest, and print kubectl's errors if that fails."""
+    node, address = next(iter(_nodes(shell)), ("", ""))
+    text = manifest.replace("NODE", json.dumps(node)).replace("ADDRESS", address)
+    verb = ["apply"] if is_wanted else ["delete", "--ignore-not-found", "--wait=false"]
+    code, _, errors, *_ = shell.ask(queries.Kubectl([*verb, "-f", "-"], shell, text, 0))
+    if code:
+        shell.write(errors, 2)
+    elif not is_wanted:
+        # kubectl's own wait would print its progress in the terminal.
+        remaining = queries.Kubectl(["get", "--ignore-not-found", "-o", "name", "-f", "-"], shell, text, 0)
+        _wait(shell, lambda: not shell.ask(remaining)[1])
+    return int(code)
 
 
 def _addons(shell: Context, argv: Argv, rest: Argv) -> int:
     if rest[:1] == ["list"]:
-        rows = [[name, "minikube", "enabled ✅" if name != "ingress" else "disabled"] for name in ADDONS]
+        enabled = {name: not sign or _asked(shell, "get", *sign.split()) for name, (_, sign) in ADDONS.items()}
+        rows = [[name, "minikube", "enabled ✅" if is_on else "disabled"] for name, is_on in enabled.items()]
         shell.write(framed(["ADDON NAME", "PROFILE", "STATUS"], rows))
         return 0
-    if rest[:1] != ["enable"] or len(rest) != 2 or rest[1] not in ADDONS:
-        shell.complain(f"k8slab: the available addons are {', '.join(ADDONS)}")
+    if len(rest) != 2 or rest[0] not in ("enable", "disable"):
+        shell.complain("k8slab: use minikube addons list, enable NAME or disable NAME; other forms are not simulated")
         return 1
-    if rest[1] == "ingress":
-        node = _nodes(shell)[0][0]
-        manifests = INGRESS.replace("NODE", node).replace("ADDRESS", _address(shell))
-        shell.ask(queries.Kubectl(["apply", "-f", "-"], shell, manifests, 0))
-    shell.write(f"🌟  The '{rest[1]}' addon is enabled\n")
+    name, is_wanted = rest[1], rest[0] == "enable"
+    if name not in ADDONS:
+        shell.complain(f"k8slab: the addon {name} is not simulated. The available addons are {', '.join(ADDONS)}")
+        return 1
+    manifest = ADDONS[name][0]
+    if not manifest and not is_wanted:
+        shell.complain(f"k8slab: {name} is built into the lab, so disabling it is not simulated")
+        return 1
+    if manifest and (code := _change(shell, manifest, is_wanted)):
+        return code
+    shell.write(f"🌟  The '{name}' addon is enabled\n" if is_wanted else f"🌑  The '{name}' addon is disabled\n")
     return 0
 
 
 def _tunnel(shell: Context, argv: Argv, rest: Argv) -> int:
-    """Give each pending LoadBalancer Service its cluster IP as its external IP, as `minikube tunnel` does."""
+    """Start or stop the tunnel. It runs as a Pod, so that it continues between cells, in forks and in saved labs."""
+    is_wanted = "--stop" not in argv
+    if code := _change(shell, manifests.TUNNEL, is_wanted):
+        return code
     for service in _asked(shell, "get", "services", "-A").get("items", []):
-        about, spec = service["metadata"], service["spec"]
-        if spec.get("type") != "LoadBalancer" or service["status"].get("loadBalancer"):
-            continue
-        status = json.dumps({"status": {"loadBalancer": {"ingress": [{"ip": spec["clusterIP"]}]}}})
-        words = ["patch", "service", about["name"], "-n", about["namespace"], "--subresource=status", "--type=merge"]
-        shell.ask(queries.Kubectl([*words, "-p", status], shell, "", 0))
-        shell.write(f"🏃  Starting tunnel for service {about['name']}.\n")
+        _route(shell, service, is_wanted)
+    if not is_wanted:
+        return 0
     shell.write("✅  Tunnel successfully started\n")
-    return 0
+    if not getattr(shell, "has_screen", False):
+        shell.complain("k8slab: the tunnel keeps running in the background. To stop it, run `minikube tunnel --stop`")
+        return 0
+    shell.complain("k8slab: the tunnel runs until you press Ctrl+C. To continue, open another tab with +")
+    with suppress(Interrupted):
+        shell.block()
+    return _tunnel(shell, ["--stop"], rest)
+
+
+def _route(shell: Context, service: dict[str, Any], is_wanted: bool) -> None:
+    """Give a pending LoadBalancer Service its cluster IP as its external IP, or remove that address."""
+    about, own = service["metadata"], service["spec"].get("clusterIP")
+    addresses = [each.get("ip") for each in service["status"].get("loadBalancer", {}).get("ingress", ())]
+    if service["spec"].get("type") != "LoadBalancer" or addresses != ([] if is_wanted else [own]):
+        return
+    status = json.dumps({"status": {"loadBalancer": {"ingress": [{"ip": own}] if is_wanted else None}}})
+    words = ["patch", "service", about["name"], "-n", about["namespace"], "--subresource=status", "--type=merge"]
+    shell.ask(queries.Kubectl([*words, "-p", status], shell, "", 0))
+    shell.write(f"{'🏃  Starting' if is_wanted else '✋  Stopped'} tunnel for service {about['name']}.\n")
 
 
 def _image(shell: Context, argv: Argv, rest: Argv) -> int:
@@ -236,5 +266,6 @@ def _node(shell: Context, argv: Argv, rest: Argv) -> int:
 ACTIONS = {
     "start": _start, "stop": _stop, "delete": _stop, "pause": _stop, "unpause": _start, "service": _service,
     "addons": _addons, "tunnel": _tunnel, "image": _image, "cache": _image, "profile": _profile, "node": _node,
+    "dashboard": _dashboard,
 }  # fmt: skip
 """Handlers for the subcommands that do more than print a fixed text."""

@@ -24,7 +24,7 @@ PLUGIN = Plugin(
                 "kustomize": "kustomize",
                 "local_clusters": """
                     docker podman=docker kind k3d microk8s k3s=microk8s kubens kubectx k=kubectl
-                    microk8s.kubectl=kubectl
+                    microk8s.kubectl=kubectl buildah=docker docker-compose=docker
                 """,
                 "minikube": "minikube",
                 "netfilter.conntrack": """

@@ -402,3 +402,14 @@ def test_a_server_keeps_its_rows_in_sqlite():
     box = Sandbox({"/s.py": script, "/tmp/x": ""})
     box.run(python, "python", "/s.py")
     assert [box.request(HTTPRequest()).body for _ in range(3)] == ["1", "2", "3"]
+
+
+def test_awaiting_a_cancelled_task_raises_and_says_that_its_cleanup_is_not_simulated():
+    script = (
+        "import asyncio\nasync def work():\n    await asyncio.sleep(9)\nasync def main():\n"
+        "    task = asyncio.create_task(work())\n    task.cancel()\n    await task\nasyncio.run(main())"
+    )
+    box = Sandbox()
+    code, _ = box.run(python, "python3", "-c", script)
+    first, *_, last = "".join(text for _, kind, text, _ in box.shell.effects if kind == "err").splitlines()
+    assert code == 1 and first.startswith("k8slab:") and last.endswith("CancelledError")

@@ -132,8 +132,9 @@ class Controller:
         if not there or site.ask is None or request.hops >= MAX_HOPS:
             return self._page(503, request), "-"
         headers = {key: value for key, value in request.headers if key.lower() not in ("host", "connection")}
-        headers = {"Host": host, **headers, "X-Real-IP": request.client, "X-Forwarded-For": request.client}
-        headers |= {"X-Forwarded-Host": host, "X-Forwarded-Proto": "https" if request.tls else "http"}
+        authority = request.header("Host") or host  # with its port, which backends need for redirects
+        headers = {"Host": authority, **headers, "X-Real-IP": request.client, "X-Forwarded-For": request.client}
+        headers |= {"X-Forwarded-Host": authority, "X-Forwarded-Proto": "https" if request.tls else "http"}
         secure = route.notes.get(f"{NOTE}backend-protocol", "").upper() == "HTTPS"
         onward = request._replace(
             path=rewritten(route, request.path), headers=tuple(headers.items()), tls=secure, client="", trusts=None,

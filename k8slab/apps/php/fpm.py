@@ -31,7 +31,8 @@ class PHPFPM:
             found = Answer(404, "File not found.\n", (("Content-Type", "text/html; charset=UTF-8"),))
         else:
             host, port = request.header("HTTP_HOST").partition(":")[0], request.header("SERVER_PORT")
-            asked = request._replace(host=host, port=int(port) if port.isdecimal() else 80)
+            headers = (("Host", request.header("HTTP_HOST")), *(one for one in request.headers if one[0] != "Host"))
+            asked = request._replace(host=host, port=int(port) if port.isdecimal() else 80, headers=headers)
             found = Apache(posixpath.dirname(script), "PHP", self.tag).script(script, str(text), asked, site)
         line = f'{request.client} -  {time_local(site.wall)} "{request.method} {posixpath.basename(script)}"'
         return found._replace(log=(*found.log, f"{line} {found.status}"))

@@ -101,6 +101,10 @@ class ScriptInterrupt(BaseException):
     """A script's `KeyboardInterrupt`. The real one belongs to the user of the lab, and no script can catch it."""
 
 
+class CancelledError(BaseException):
+    """The error of awaiting a cancelled task."""
+
+
 ScriptInterrupt.__name__ = ScriptInterrupt.__qualname__ = "KeyboardInterrupt"
 ScriptInterrupt.__module__ = "builtins"
 

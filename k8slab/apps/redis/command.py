@@ -67,9 +67,10 @@ def redis_server(shell: Context, argv: Argv) -> int:
         lines = INCLUDE.sub(
             lambda hit: str(shell.files.get(shell.path(hit[1]), "")), str(shell.files[path])
         ).splitlines()
-    options = " ".join(f"\n{word[2:]}" if word.startswith("--") else _quoted(word) for word in words)
+    # An argument may contain a line break, but never a null character.
+    options = " ".join(f"\0{word[2:]}" if word.startswith("--") else _quoted(word) for word in words)
     try:
-        given = read([*lines, *options.splitlines()])
+        given = read([*lines, *(options.split("\0") if options else ())])
     except BadSetting as error:
         shell.complain(f"\n*** FATAL CONFIG FILE ERROR (Redis {version}) ***\n{error}")
         return 1
@@ -90,7 +91,8 @@ def _watch(shell: Context, argv: Argv, given: dict[str, str], version: str) -> i
 
 
 def _quoted(word: str) -> str:
-    return f'"{word}"' if not word or " " in word else word
+    escaped = re.sub(r'["\\]', r"\\\g<0>", word)
+    return f'"{escaped}"' if not word or re.search(r"[\s'\"\\]", word) else word
 
 
 def resumed(program: Program, files: Mapping[str, str]) -> Program:

@@ -6,8 +6,10 @@ import json
 import re
 from collections.abc import Callable
 from typing import Any
-from urllib.parse import parse_qs, unquote
+from urllib.parse import parse_qs, quote, unquote
 
+from k8slab.apps.samples import web_pages
+from k8slab.apps.samples.course_shop import shop
 from k8slab.apps.samples.echo_servers import ECHOES
 from k8slab.apps.samples.httpbin import httpbin
 from k8slab.apps.samples.kuard import kuard
@@ -273,7 +275,10 @@ def guestbook_page(request: HTTPRequest, site: Site, origin: Origin) -> Answer:
     """Answer a request as the guestbook front end, which stores messages in the tutorial's Redis Services."""
     path = "/var/www/html/" + (request.route.strip("/") or "index.html")
     if request.route == "/guestbook.php":
-        answer = _guestbook_script(request, site, origin)
+        query = {name: each[0] for name, each in parse_qs(request.path.partition("?")[2]).items()}
+        answer = _guestbook_script(query, site, origin)
+    elif web_pages.wants_html(request) and 'ng-controller="RedisCtrl"' in str(site.files.get(path, "")):
+        answer = _guestbook_form(request, site, origin)
     elif path in site.files:
         page = str(site.files[path]).replace("  </body>", f"    <!-- {site.hostname} -->\n  </body>")
         answer = Answer(200, page, (*HTML, ("X-Served-By", site.hostname)))
@@ -282,11 +287,32 @@ def guestbook_page(request: HTTPRequest, site: Site, origin: Origin) -> Answer:
     return _logged(request, site, answer)
 
 
-def _guestbook_script(request: HTTPRequest, site: Site, origin: Origin) -> Answer:
+def _guestbook_form(request: HTTPRequest, site: Site, origin: Origin) -> Answer:
+    """Do on the server what the guestbook's script does in a browser, because `lab.browser` runs no scripts."""
+    reply = _guestbook_script({"cmd": "get"}, site, origin).body
+    if reply.startswith("{"):
+        messages = list(filter(None, json.loads(reply)["data"].split(",")))
+        if request.method != "POST":
+            return _guestbook_html(origin, web_pages.listing(messages, "No messages yet."))
+        value = ",".join([*messages, web_pages.posted(request, "message")])
+        reply = _guestbook_script({"cmd": "set", "value": value}, site, origin).body
+    if reply.startswith("{"):
+        return web_pages.see_page()
+    return _guestbook_html(origin, web_pages.error_box(reply.partition("Exception: ")[2]))
+
+
+def _guestbook_html(origin: Origin, messages: str) -> Answer:
+    form = (
+        '<form method="post"><input name="message" placeholder="Messages" aria-label="Message" required>'
+        "<button>Submit</button></form>"
+    )
+    return web_pages.page("Guestbook", origin.tag, "blue", {"Leave a message": form, "Messages": messages})
+
+
+def _guestbook_script(query: dict[str, str], site: Site, origin: Origin) -> Answer:
     """Answer a request to guestbook.php. As in PHP, an error appears in the page and the status stays 200."""
     from k8slab.apps.redis.client import asked
 
-    query = {name: each[0] for name, each in parse_qs(request.path.partition("?")[2]).items()}
     writing, is_old = query.get("cmd") == "set", origin.tag in ("v3", "v4")
     key = query.get("key", "messages") if is_old else "guestbook"
     role = (("slave", "master") if is_old else ("follower", "leader"))[writing]
@@ -322,6 +348,8 @@ def guestbook_go(request: HTTPRequest, site: Site, origin: Origin) -> Answer:
         return Answer(200, json.dumps(dict(sorted(site.env.items())), indent=2), JSON)
     actions = {"lrange": ("redis-slave", ["lrange", *parts[1:2], "-100", "100"]), "info": ("redis-master", ["info"]),
                "rpush": ("redis-master", ["rpush", *parts[1:3]])}  # fmt: skip
+    if parts[0] in ("", "index.html") and web_pages.wants_html(request):
+        return _guestbook_go_form(request, site, origin)
     if parts[0] not in actions:
         page = (
             "<html>\n  <head>\n    <title>Guestbook</title>\n  </head>\n  <body>\n    <h1>Guestbook</h1>\n  "
@@ -337,11 +365,23 @@ def guestbook_go(request: HTTPRequest, site: Site, origin: Origin) -> Answer:
     return Answer(200, reply if isinstance(reply, str) else json.dumps(reply or [], indent=2), JSON)
 
 
+def _guestbook_go_form(request: HTTPRequest, site: Site, origin: Origin) -> Answer:
+    """Do on the server what the Go guestbook's script does in a browser."""
+    message = web_pages.posted(request, "message")
+    path = f"/rpush/guestbook/{quote(message, safe='')}" if message else "/lrange/guestbook"
+    reply = guestbook_go(HTTPRequest(path), site, origin)
+    if reply.status != 200 or reply.body.startswith("{"):
+        return _guestbook_html(origin, web_pages.error_box(reply.body))
+    if message:
+        return web_pages.see_page()
+    return _guestbook_html(origin, web_pages.listing(json.loads(reply.body or "[]"), "No messages yet."))
+
+
 GREETERS: dict[str, Greeter] = {
     "hello-go": plain('{"message":"Hello"}\n'),
     "bootcamp": bootcamp, "hello-app": hello_app, "node-hello": node_hello, "kubia": kubia, "whoami": whoami,
     "i-am": i_am, "echoserver": echoserver, "http-echo": http_echo, "podinfo": podinfo, "httpbin": httpbin,
-    "monolith": monolith, "kuard": kuard,
+    "monolith": monolith, "kuard": kuard, "shop": shop,
     "server-address": server_address, "color": color, "hello-kubernetes": hello_kubernetes, "guestbook": guestbook_page,
     "guestbook-go": guestbook_go, **ECHOES, **SHOPS,
 }  # fmt: skip

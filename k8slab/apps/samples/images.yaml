@@ -540,3 +540,12 @@ docker.io/udacity/example-hello:
 
 docker.io/udacity/example-auth:
   like: docker.io/kelseyhightower/auth
+
+docker.io/k8slab/shop:
+  size: 12M
+  tags: [latest]
+  versions: {1-3: 0-9}
+  cmd: [/shop]
+  binaries: [/shop]
+  packages: [busybox, curl]
+  program: {server: shop, ready_after: 1s, ports: [80], memory: 20Mi, logs: [[1s, "listening on port 80"]]}

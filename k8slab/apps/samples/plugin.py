@@ -6,7 +6,7 @@ load = Loader(__package__)
 SAMPLE = ServerSpec(load("startup:create"))
 PLAIN = """
     hello-go bootcamp node-hello i-am echoserver httpbin server-address color hello-kubernetes guestbook guestbook-go
-    request-back http-https-echo circle myboot bookshop counting k8sbook sock-shop sock-catalogue yelb
+    request-back http-https-echo circle myboot bookshop counting k8sbook sock-shop sock-catalogue yelb shop
 """
 
 PLUGIN = Plugin(

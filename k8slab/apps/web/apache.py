@@ -48,6 +48,12 @@ SETTING_UP = """\
 </html>
 """
 """WordPress's setup page, shown while no database is configured."""
+NO_INSTALLER = "<p><small>WordPress is running. k8slab does not simulate its installation form.</small></p>"
+BROWSER_STYLE = (
+    "<style>html{color-scheme:light dark;background:var(--k8s-well);padding:24px 16px}h1{font:24px system-ui}"
+    "body{max-width:560px;margin:auto;padding:8px 24px;border:1px solid var(--k8s-line);background:var(--k8s-card)}"
+    "small{color:var(--k8s-muted)}</style>"
+)
 
 
 @dataclass(frozen=True)
@@ -76,7 +82,7 @@ class Apache:
             if not names and path != self.root and folder not in site.files:
                 return self._error(404, "Not Found", "The requested URL was not found on this server.")
             if not request.route.endswith("/"):
-                place = f"http://{request.host}{request.route}/"
+                place = f"http://{_authority(request)}{request.route}/"
                 moved = self._error(301, "Moved Permanently", f'The document has moved <a href="{place}">here</a>.')
                 return moved._replace(headers=(("Location", place), *moved.headers))
             index = next((name for name in ("index.php", "index.html") if name in names), "")
@@ -108,9 +114,17 @@ class Apache:
 
         if "WordPress" in text:
             found = _wordpress(request, site, self.tag)
+            if "text/html" in request.header("Accept"):
+                note = NO_INSTALLER if found.status == 200 else ""
+                found = found._replace(body=found.body.replace("</body>", f"{note}{BROWSER_STYLE}</body>"))
             about = (("X-Powered-By", f"PHP/{site.env.get('PHP_VERSION') or '8.3.28'}"), ("Content-Type", TYPES["php"]))
             return found._replace(headers=(*about, *found.headers))
         return page(path, text, request, site, self.root, self.name)
+
+
+def _authority(request: HTTPRequest) -> str:
+    """Return the host and port that the client used, which differ from the container's behind a Service."""
+    return request.header("Host") or request.host + (f":{request.port}" if request.port != 80 else "")
 
 
 def _setting(site: Site, name: str, default: str = "") -> str:
@@ -129,16 +143,15 @@ def _has_database(site: Site, tag: str) -> bool:
 
 def _wordpress(request: HTTPRequest, site: Site, tag: str) -> Answer:
     """Answer as a WordPress that is not installed yet, with an error page if it cannot use its database."""
-    port = f":{request.port}" if request.port != 80 else ""
     if "/var/www/html/wp-config.php" not in site.files:
         if request.route == SETUP:
             return Answer(200, SETTING_UP)
-        return Answer(302, "", (("Location", f"http://{request.host}{port}{SETUP}"),))
+        return Answer(302, "", (("Location", f"http://{_authority(request)}{SETUP}"),))
     if not _has_database(site, tag):
         return Answer(500, "<!DOCTYPE html>\n<html>\n<head><title>Database Error</title></head>\n<body><h1>Error "
                            "establishing a database connection</h1></body>\n</html>\n")  # fmt: skip
     if request.route != "/wp-admin/install.php":
-        place = f"http://{request.host}{port}/wp-admin/install.php"
+        place = f"http://{_authority(request)}/wp-admin/install.php"
         return Answer(302, "", (("X-Redirect-By", "WordPress"), ("Location", place)))
     return Answer(200, '<!DOCTYPE html>\n<html lang="en-US">\n<head>\n<title>WordPress &rsaquo; '
                        'Installation</title>\n</head>\n<body>'

@@ -655,9 +655,6 @@ docker.io/bitnami/nginx:
         }
       /opt/bitnami/nginx/tmp/: ""
       "/opt/bitnami/nginx/tmp\0": 775 1001 0
-      /opt/bitnami/scripts/libfs.sh: |
-        is_dir_empty() { [ -z "$(ls -A "$1" 2>/dev/null)" ]; }
-        ensure_dir_exists() { mkdir -p "$1"; }
       /opt/bitnami/nginx/logs/access.log: /dev/stdout
       "/opt/bitnami/nginx/logs/access.log\0": 120777 0 0
       /opt/bitnami/nginx/logs/error.log: /dev/stderr

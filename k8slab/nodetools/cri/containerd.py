@@ -155,7 +155,10 @@ def nerdctl(shell: TerminalContext, argv: Argv) -> int:
         shell.write("nerdctl version 2.2.0\n")
         return 0
     action = words[0]
-    if action in ("run", "build", "compose"):
+    if action in ("build", "push", "login"):
+        shell.complain("k8slab: image builds and OCI registries are not simulated")
+        return 1
+    if action in ("run", "compose"):
         shell.complain(ALONE.format("IMAGE"))
         return 1
     if action not in ("ps", "images"):

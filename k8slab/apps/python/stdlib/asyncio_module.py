@@ -7,10 +7,12 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from k8slab.apps.python.stdlib.threading_module import Event, Lock, Queue, Task
-from k8slab.apps.python.values import Module, ScriptInterrupt
+from k8slab.apps.python.values import CancelledError, Module
 
 if TYPE_CHECKING:
     from k8slab.apps.python.session import Session
+
+NO_CLEANUP = "k8slab: CancelledError inside a task is not simulated, so it stopped without any cleanup\n"
 
 
 class Coroutine:
@@ -33,7 +35,8 @@ class Awaited:
 
     ATTRIBUTES = frozenset("result done cancel exception add_done_callback cancelled".split())
 
-    def __init__(self, task: Task) -> None:
+    def __init__(self, task: Task, runs_script: bool = True) -> None:
+        self._runs_script = runs_script
         self.task, self.result, self._is_cancelled = task, task.result, False
 
     def done(self) -> bool:
@@ -45,7 +48,9 @@ class Awaited:
         if self.task.job is None or self.done():
             return False
         self.task.session.shell.end_job(self.task.job, 15)
-        self._is_cancelled = True
+        if self._runs_script:
+            self.task.session.stderr.write(NO_CLEANUP)
+        self._is_cancelled, self.task.error = True, CancelledError()
         return True
 
     def cancelled(self) -> bool:
@@ -89,7 +94,7 @@ def _asyncio(session: Session) -> Module:
 
     def start(value: Any, **_: Any) -> Awaited:
         return value if isinstance(value, Awaited) else Awaited(
-            Task(session, lambda: done(value), daemon=True).begin()
+            Task(session, lambda: done(value), daemon=True).begin(), getattr(value, "name", "") != "call"
         )  # fmt: skip
 
     def gather(*values: Any, return_exceptions: bool = False) -> list[Any]:
@@ -125,7 +130,7 @@ def _asyncio(session: Session) -> Module:
         set_event_loop=lambda _: None, Lock=Lock, Semaphore=lambda *_: Lock(),
         Queue=lambda *_, **__: awaiting(Queue(session), "get put join"), Future=later(for_ever),
         Event=lambda: awaiting(Event(session), "wait"),
-        TimeoutError=TimeoutError, CancelledError=ScriptInterrupt,
+        TimeoutError=TimeoutError, CancelledError=CancelledError,
     )  # fmt: skip
 
 

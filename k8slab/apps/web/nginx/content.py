@@ -61,6 +61,8 @@ def authorized(exchange: Exchange, path: str) -> bool:
         return False
     if fits(password, found):
         return True
+    if found.startswith("$") and not found.startswith("$apr1$"):
+        exchange.complain("k8slab: checking this kind of password hash is not simulated: use `openssl passwd -apr1`")
     exchange.complain(f'user "{user}": password mismatch')
     return False
 

@@ -1,0 +1,1 @@
+"""A web browser outside the cluster, without its front end."""

@@ -1,0 +1,1 @@
+"""The pages of `lab.browser`: sanitized, and drawn as text and HTML."""
