@@ -1,4 +1,4 @@
-"""Manifest loading for `k8slab demo`, from files, folders, kustomizations and standard input."""
+"""Manifest loading for `k8slab demo`, from files, URLs, folders, kustomizations and standard input."""
 
 from __future__ import annotations
 
@@ -10,8 +10,9 @@ from k8slab.errors import K8sLabError
 from k8slab.kubectl.failure import CommandError
 from k8slab.kubectl.kustomize import build
 from k8slab.kubectl.kustomize.kustomization import NAMES
-from k8slab.kubectl.manifests import files_of
+from k8slab.kubectl.manifests import files_of, is_url
 from k8slab.terminal.host_disk import HostDisk
+from k8slab.terminal.host_network import read_manifest
 from k8slab.textfile import decode, read
 
 CHART = "Chart.yaml"
@@ -21,7 +22,7 @@ def gather(names: Iterable[str], recursive: bool = False) -> str:
     """Return the YAML documents in files and folders, in order. `-` is standard input.
 
     Args:
-        names: paths. A folder with a kustomization is built first, as with `kubectl apply -k`.
+        names: paths and URLs. A folder with a kustomization is built first, as with `kubectl apply -k`.
         recursive: also read subfolders.
 
     Raises K8sLabError, and OSError if a file cannot be opened.
@@ -46,6 +47,8 @@ def _texts(name: str, recursive: bool) -> list[tuple[str, str]]:
     folder = Path(name)
     if name == "-":
         return [("standard input", decode(sys.stdin.buffer.read(), "standard input"))]
+    if is_url(name):
+        return [(name, read_manifest(name))]
     if not folder.is_dir():
         return [(name, read(name))]
     if (folder / CHART).is_file():

@@ -26,10 +26,15 @@ def report(story: Story, title: str) -> str:
     parts = [_chapter(chapter) for chapter in story.chapters]
     lab = story.lab
     foot = f"Simulated by k8slab with seed {lab.cluster.seed}; history {lab.history.digest()[:16]}."
+    return page(title, f"{''.join(parts)}<footer>{escape(foot)}</footer>")
+
+
+def page(title: str, body: str) -> str:
+    """Return an HTML page with a heading above some HTML."""
     return (
         f'<!doctype html>\n<html lang="en"><head><meta charset="utf-8"><title>{escape(title)}</title>'
         f'<meta name="viewport" content="width=device-width, initial-scale=1"><style>{_STYLE}</style></head>\n'
-        f"<body><h1>{escape(title)}</h1>\n{''.join(parts)}<footer>{escape(foot)}</footer></body></html>\n"
+        f"<body><h1>{escape(title)}</h1>\n{body}</body></html>\n"
     )
 
 

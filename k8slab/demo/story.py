@@ -91,7 +91,17 @@ def tell(
     """
     story = Story(lab, say)
     text = manifest if manifest is not None else files("k8slab.demo").joinpath("guestbook.yaml").read_text()
-    application = Application(text)
+    deploy(story, Application(text), timeout, machines)
+    victim = _busiest(lab)
+    if victim:
+        _fail(story, victim)
+        _recover(story, victim, timeout)
+    return story
+
+
+def deploy(story: Story, application: Application, timeout: float, machines: str = "") -> None:
+    """Apply an application with its prerequisites, and wait until it runs. Raises the errors of `tell`."""
+    lab = story.lab
     story.chapter("Create a cluster and deploy an application")
     story.kubectl("get nodes")
     if machines:
@@ -109,11 +119,6 @@ def tell(
     _wait(story, timeout, application.tests)
     if application.definitions:
         _tell_unsimulated(story)
-    victim = _busiest(lab)
-    if victim:
-        _fail(story, victim)
-        _recover(story, victim, timeout)
-    return story
 
 
 def _prepare(story: Story, application: Application) -> None:

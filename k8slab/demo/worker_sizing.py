@@ -59,6 +59,11 @@ def fitting(objects: list[dict[str, Any]], workers: int, cloud: bool = False) ->
     ]
 
 
+def lab_setup(shapes: list[NodeShape], workers: int, cloud: bool) -> dict[str, Any]:
+    """Return the arguments of `Lab` for the result of `fitting`. A cloud provider defines its own node shapes."""
+    return {"workers": shapes if any(shapes) else len(shapes) or workers, "cloud": cloud and not any(shapes)}
+
+
 def _order_by_hostname(workers: list[Labels]) -> list[Labels]:
     """Reorder the workers so that `worker-N` is at position N, because the others are named by position."""
     for place in range(len(workers)):

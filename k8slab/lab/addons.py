@@ -24,7 +24,7 @@ CONTROLLERS = ("traefik", "cert-manager")
 
 
 def manifest(name: str) -> str:
-    """Return the text of one bundled manifest."""
+    """Return the YAML of a bundled add-on, such as ``"cert-manager"``."""
     return (Path(__file__).parents[1] / "addons" / "manifests" / f"{name}.yaml").read_text(encoding="utf-8")
 
 

@@ -35,7 +35,9 @@ if TYPE_CHECKING:
     from k8slab.lab.etcd import Etcd
     from k8slab.lab.recorder import Recorder
     from k8slab.serve.server import Server
+    from k8slab.terminal.host_network import Repository
     from k8slab.terminal.shell_state import Terminal
+    from k8slab.terminal.typed_urls import TypedNames
 
 Duration = str | float
 """A string such as ``"30s"`` or ``"1h30m"``, or a number of seconds."""
@@ -49,6 +51,9 @@ class Core(LearnersCode):
 
     _credential_files: tuple[str, ...] = ()
     """The real certificate and key files that the user has named in kubectl commands."""
+    _downloads = _is_exam = False
+    _journals_requests = False
+    """Whether the requests of curl and other clients on a node are journalled. A task would count them as changes."""
     _recorder: Recorder | None = None
     _commands: Any = None
     """The log of commands that an incident keeps for its post-mortem (`course.incidents.commands.CommandLog`)."""
@@ -59,6 +64,18 @@ class Core(LearnersCode):
         from k8slab.diagnosis.help_policy import HelpPolicy
 
         return HelpPolicy()
+
+    @cached_property
+    def _typed_names(self) -> TypedNames:
+        """The shell variables and aliases that the user has spelled out in cells."""
+        from k8slab.terminal.typed_urls import TypedNames
+
+        return TypedNames()
+
+    @cached_property
+    def _repositories(self) -> dict[str, Repository]:
+        """The real chart repositories that the user has added. A saved lab does not store them."""
+        return {}
 
     def _begin(self, cluster: Cluster) -> None:
         self.cluster = cluster
@@ -95,6 +112,17 @@ class Core(LearnersCode):
     @hints_enabled.setter
     def hints_enabled(self, is_enabled: bool) -> None:
         self._help = self._help.switched(is_enabled)
+
+    @property
+    def downloads(self) -> bool:
+        """Whether the URLs that you type are really downloaded. A fork keeps this setting, and a saved lab does not."""
+        return self._downloads and not self._is_exam
+
+    @downloads.setter
+    def downloads(self, is_enabled: bool) -> None:
+        if not isinstance(is_enabled, bool):
+            raise CommandError(f"downloads must be True or False, not {is_enabled!r}")
+        self._downloads = is_enabled
 
     def _acting(self, description: str = "") -> AbstractContextManager[object]:
         """Return a context manager for a widget's action that locks the cluster and records the action."""

@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import pickle
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Self
 
@@ -26,6 +26,7 @@ with lazy_imports(globals()):
 
 if TYPE_CHECKING:
     from k8slab.cluster.cluster import Cluster
+    from k8slab.lab.chaos.report import ChaosReport
     from k8slab.lab.real_cluster.mirror import Mirror
     from k8slab.lab.sweep import Sweep
 
@@ -161,10 +162,57 @@ class Travel(Core):
 
         return run_sweep(self, experiment, parameters, at, seeds, measure, workload)
 
+    def chaos(
+        self,
+        target: str | Sequence[str] | None = None,
+        *,
+        experiments: str | Sequence[str | Callable[..., Any]] | None = None,
+        objectives: Mapping[str, Mapping[str, Any]] | None = None,
+        fixes: bool = True,
+        check: Callable[..., Any] | None = None,
+        namespace: str | None = None,
+        rps: float = 50,
+        progress: Callable[[int, int, str], object] | None = None,
+    ) -> ChaosReport:
+        """Test whether the application survives disruptions, each on a fork under traffic. This lab does not change.
+
+        Args:
+            target: The entry point, as a Service (``"svc/web"``) or a URL, or a list of them. The default is all.
+            experiments: Some of ``"delete-pod"``, ``"rollout"``, ``"bad-rollout"``, ``"drain"``, ``"node-failure"``
+                and ``"zone-failure"``, or functions that disrupt the fork that they get.
+            objectives: The allowed ``"lost"`` requests or ``"downtime"``, and ``"keep_data"``, for ``"all"``, an
+                experiment, a workload, ``"databases"``, or an experiment and a workload. An example is
+                ``{"drain statefulset/db": {"downtime": "1m"}}``.
+            fixes: Whether to suggest a change for each failed experiment, and to repeat the experiment with it.
+            check: A function that gets the fork after each run. It fails the run by returning False or a reason, or
+                by raising an error.
+            namespace: The namespace of the target. Without a target, only this namespace is tested.
+            rps: The requests per second for each entry point and Service.
+            progress: A function that gets the finished steps, their total and the current step, instead of a bar.
+
+        Returns:
+            The report, which a notebook shows as a scorecard.
+
+        Raises:
+            CommandError: An argument is invalid.
+
+        Examples:
+            >>> lab = Lab()
+            >>> _ = lab.kubectl("create deployment web --image=nginx", echo=False)
+            >>> _ = lab.kubectl("expose deployment web --port=80", echo=False)
+            >>> lab.chaos(experiments=["delete-pod"], fixes=False).passed
+            False
+        """
+        from k8slab.lab.chaos.options import parse_options
+        from k8slab.lab.chaos.suite import run_chaos
+
+        return run_chaos(self, parse_options(target, experiments, objectives, check, namespace, rps), fixes, progress)
+
     def _fork_with(self, replayed: Cluster) -> Self:
         """Return a lab with this lab's help policy, for a cluster that was replayed from its journal."""
         fork = self._of(replayed)
-        fork._help = self._help
+        fork._help, fork._downloads, fork._is_exam = self._help, self._downloads, self._is_exam
+        fork._repositories = dict(self._repositories)
         return fork
 
     def become(self, other: Core) -> None:
@@ -191,6 +239,7 @@ class Travel(Core):
             other.cluster.gate.lock = self.lock
             self.cluster, self.namespace = other.cluster, other.namespace
             self._help = self._help.stricter(other._help)
+            self._is_exam |= other._is_exam
 
     def save(self, path: str | Path) -> None:
         """Save the lab and its history to a file, which ``Lab.load`` opens in this and every later release.
@@ -258,8 +307,8 @@ class Travel(Core):
         containers. The real cluster is only read.
 
         Args:
-            source: The path of a kubeconfig, or several as in ``KUBECONFIG``, which needs the ``cluster`` extra. Or the
-                output of ``kubectl get ... -A -o yaml`` (or ``json``), as a path or as text. There is no default.
+            source: The path of a kubeconfig, or several as in ``KUBECONFIG``. Or the output of
+                ``kubectl get ... -A -o yaml`` (or ``json``), as a path or as text. There is no default.
             context: The kubeconfig's context. The default is its current one, unless that runs a credential plugin.
             namespace: Read only this namespace. The default is all, or the context's if you may read only that.
             seed: The seed of the twin's randomness.
@@ -295,7 +344,6 @@ class Travel(Core):
 
         Raises:
             RealClusterError: The kubeconfig is invalid, or the cluster cannot be read.
-            CommandError: The ``cluster`` extra is not installed.
         """
         from k8slab.lab.real_cluster.opening import connect
 

@@ -49,7 +49,7 @@ class Lab(Stage):
     Args:
         workers: The number of worker nodes, or a list with the settings of each, such as ``[{"cpu": "4", "memory":
             "8Gi", "zone": "a"}]``.
-        control_planes: The number of control plane nodes: 1, 3, 5 or 7, or 0 for none.
+        control_planes: The number of control plane nodes (1, 3, 5 or 7, or 0 for none), or a list of their names.
         seed: The seed of all randomness. The same seed and the same actions give the same history.
         worker: Settings for all workers. By default each has 8 CPUs, 16Gi of memory and room for 110 Pods.
         components: The components to run, such as ``["kube-scheduler", "kubelet"]``. By default all of them run.
@@ -67,6 +67,8 @@ class Lab(Stage):
             ``components``.
         storage_class: The name of the default StorageClass, ``"standard"`` by default. Pass ``""`` for none, as in a
             new kubeadm cluster.
+        downloads: Whether a URL that you type for ``kubectl -f``, ``helm``, ``curl``, ``wget`` or ``apply`` is really
+            downloaded. Containers, scripts and manifests never reach the real network.
 
     Attributes:
         namespace (str): The namespace that commands and methods use by default.
@@ -85,7 +87,7 @@ class Lab(Stage):
     def __init__(
         self,
         workers: int | Sequence[NodeShape] = 3,
-        control_planes: int = 1,
+        control_planes: int | Sequence[str] = 1,
         seed: int = 7,
         *,
         worker: NodeShape | None = None,
@@ -98,12 +100,14 @@ class Lab(Stage):
         history: Duration | None = None,
         network: str | None = None,
         storage_class: str | None = None,
+        downloads: bool = False,
     ) -> None:
         options: dict[str, Any] = {"worker": worker, "components": components, "scheduler_config": scheduler_config}
         options |= {"replicas": replicas, "cloud": cloud, "epoch": epoch, "images": images, "history": history}
         options["network"] = network or default_network(components)
         options["storage_class"] = default_storage_class(components) if storage_class is None else storage_class
         self._begin(new_cluster(workers=workers, control_planes=control_planes, seed=seed, **options))
+        self.downloads = downloads
 
     def install(self, name: str, echo: bool = True) -> None:
         """Install a bundled add-on, and advance lab time until its controller is ready.
@@ -278,7 +282,7 @@ class Lab(Stage):
         elif verb in _COMMANDS:
             namespace = (args or {}).get("namespace") or self.namespace
             command = f"{_COMMANDS[verb].format(shlex.quote(target))} --namespace={shlex.quote(str(namespace))}"
-            output = self.kubectl(command, echo=False)
+            output = self._kubectl_without_files(command)
             if output.exit_code:
                 raise CommandError(output.stderr.strip())
             return output.text

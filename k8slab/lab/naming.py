@@ -16,6 +16,7 @@ from k8slab.lazy import lazy_imports
 
 with lazy_imports(globals()):
     from k8slab.kubectl import failure, manifests
+    from k8slab.terminal import caller, host_network
     from k8slab.terminal.host_disk import HostDisk
 
 
@@ -40,15 +41,15 @@ def split(target: str, name: str | None) -> tuple[str, str]:
     return resource, name
 
 
-def stream(manifest: Any) -> manifests.Joined:
+def stream(manifest: Any, lab: Any = None) -> manifests.Joined:
     """Convert a path, YAML text, dict, typed object or list of these into input for ``kubectl apply -f -``.
 
-    Raises CommandError.
+    A URL is downloaded if ``lab`` allows it. Raises CommandError.
     """
-    return manifests.Joined(_parts(manifest))
+    return manifests.Joined(_parts(manifest, lab))
 
 
-def _parts(manifest: Any) -> Iterable[tuple[str, str]]:
+def _parts(manifest: Any, lab: Any) -> Iterable[tuple[str, str]]:
     """Yield each manifest as (file name, text)."""
     import msgspec
 
@@ -56,6 +57,9 @@ def _parts(manifest: Any) -> Iterable[tuple[str, str]]:
 
     if isinstance(manifest, Path):
         yield from _read_all(manifest)
+    elif isinstance(manifest, str) and manifests.is_url(manifest) and _names_path(manifest):
+        refusal = host_network.OFF if lab is None else caller.download_refusal(lab)
+        yield manifest, _ended(host_network.read_manifest(manifest.strip(), refusal))
     elif isinstance(manifest, str):
         yield from _read_all(manifest) if _names_path(manifest) else [(manifests.STDIN, _ended(manifest))]
     elif isinstance(manifest, (dict, msgspec.Struct)):
@@ -68,7 +72,7 @@ def _parts(manifest: Any) -> Iterable[tuple[str, str]]:
             raise CommandError(f"cannot apply this {type(manifest).__name__}: {str(error).lower()}") from None
     elif isinstance(manifest, (list, tuple)):
         for part in manifest:
-            yield from _parts(part)
+            yield from _parts(part, lab)
     else:
         raise CommandError(f"cannot apply {type(manifest).__name__}: pass a path, YAML text, a dict or an API object")
 

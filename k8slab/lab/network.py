@@ -16,6 +16,8 @@ from k8slab.sim.duration import parse_duration
 from k8slab.views.display import Display
 
 if TYPE_CHECKING:
+    from k8slab.lab.browser.session import Browser
+    from k8slab.widgets.browser import BrowserView
     from k8slab.widgets.load import Traffic
 
 INTERNET = "internet"
@@ -24,6 +26,55 @@ MOST_RETRIES = 10
 
 class Networked(Objects):
     """The network methods of `Lab`."""
+
+    def browser(self, url: str | None = None, auto_reload: bool = False) -> BrowserView | Browser:
+        """Open a web browser outside the cluster.
+
+        It reaches node ports, load balancers, Ingresses, Gateways and forwarded ports. A page's scripts do not run, and
+        no request leaves the simulation.
+
+        Args:
+            url: A URL, or a Service such as ``"svc/web"``. The default is a list of the cluster's entry points.
+            auto_reload: Whether to reload the page as lab time passes. These requests do not change the lab.
+
+        Returns:
+            The widget. Without the ``widgets`` extra, an object with the same methods that shows a still picture.
+
+        Raises:
+            AddressError: The URL is invalid.
+
+        Examples:
+            >>> lab = Lab()
+            >>> _ = lab.kubectl("run shop --image=k8slab/shop:1.0 --port=80", echo=False)
+            >>> _ = lab.kubectl("expose pod shop --type=NodePort", echo=False)
+            >>> lab.run("30s")
+            >>> page = lab.browser("svc/shop").submit({"item": "Tea"})
+            >>> page.status, page.pod, "#1 Tea" in page.text
+            (200, 'shop', True)
+        """
+        from k8slab.lab.browser.session import Browser
+
+        browser = Browser(self)
+        browser.open(url or "")
+        browser.auto_reload = bool(auto_reload)
+        return _as_widget(browser)
+
+    def _open_view(self, url: str, is_cell: bool) -> str:
+        """Show a command's URL in the browser, or the board for "". Return the text that the command prints."""
+        from k8slab.lab.browser.session import Browser
+        from k8slab.widgets.view_requests import HOSTS, show_below_cell
+
+        lab: Any = self
+        browser = Browser(lab)
+        page = browser.open(url)
+        if is_cell and show_below_cell(lambda: _as_widget(browser) if url else lab.view()):
+            return ""
+        if lab in HOSTS:
+            HOSTS[lab](*(("browser", browser) if url else ("board", None)))
+            return "k8slab: the page is open in the Browser tab\n" if url else ""
+        if url:
+            return f"{page!r}\n" + f'k8slab: to use this page, run lab.browser("{url}") in a cell\n'
+        return "k8slab: to see the board, run lab.view() in a cell\n"
 
     def packet(self, source: str, target: str, namespace: str | None = None) -> Display:
         """Show the path of a request, hop by hop.
@@ -168,3 +219,11 @@ class Networked(Objects):
             # i18n: engine "no Pod {name} is running in namespace {space} (running: none)"
             raise CommandError(f"no Pod {name!r} is running in namespace {space} (running: {names})")
         return alike[-1].kubelet.node.name, alike[-1]
+
+
+def _as_widget(browser: Browser) -> BrowserView | Browser:
+    try:
+        from k8slab.widgets.browser import BrowserView
+    except ImportError:
+        return browser
+    return BrowserView(browser)

@@ -26,6 +26,10 @@ if TYPE_CHECKING:
 class Objects(Core):
     """The methods of `Lab` for API objects."""
 
+    if TYPE_CHECKING:
+        # Commands call this method of the subclass `Networked`.
+        def _open_view(self, url: str, is_cell: bool) -> str: ...
+
     def kubectl(
         self, command: str | builtins.list[str], stdin: str = "", echo: bool = True, server: str = ""
     ) -> Output:
@@ -61,7 +65,8 @@ class Objects(Core):
         """Apply a manifest, like ``kubectl apply``.
 
         Args:
-            manifest: YAML text, the path of a file or directory, a dict, an API object, or a list of these.
+            manifest: YAML text, the path of a file or directory, a dict, an API object, or a list of these. With
+                ``Lab(downloads=True)``, also a URL.
             echo: Whether to print kubectl's output.
 
         Returns:
@@ -76,7 +81,7 @@ class Objects(Core):
             namespace/shop created
             [<Namespace shop>]
         """
-        text = stream(manifest)
+        text = stream(manifest, self)
         output = self.kubectl(["apply", "-f", "-"], text, echo=False)
         if echo:
             sys.stdout.write(output.stdout)

@@ -102,19 +102,37 @@ def run_sweep(
         return _("{done} of {whole} runs").format(done=done, whole=whole)
 
     with lab.lock, Progress(0, len(settings), describe=describe) as progress:
-        before, start = _state(lab), lab.fork(at)
+        start = lab.fork(at)
         for values, seed in settings:
-            fork, output = start.fork(), StringIO()
-            with redirect_stdout(output):
-                runs.append(_run(fork, function, values, seed, Measurement(fork, workload), names))
-            if _state(lab) != before:
-                raise CommandError(
-                    "the experiment changed the original lab: use only the fork that it gets as its first argument"
-                )
-            outputs.append(output.getvalue())
-            journals.append((fork.cluster.dump_journal(), Library(fork.cluster.extensions.brought)))
+            run, output, journal = run_on_fork(lab, start, function, values, seed, workload, names)
+            runs.append(run)
+            outputs.append(output)
+            journals.append(journal)
             progress.look(len(runs))
     return Sweep(start, runs, outputs, journals)
+
+
+def run_on_fork(
+    lab: Any,
+    start: Any,
+    function: Callable[..., Any],
+    values: dict[str, Any],
+    seed: int | None = None,
+    workload: str = "",
+    names: tuple[str, ...] = (),
+) -> tuple[Run, str, tuple[str, Library]]:
+    """Run an experiment on a fork of ``start``, and return the run, its output and its journal.
+
+    Raises CommandError if the experiment changes the user's ``lab``.
+    """
+    before, fork, output = _state(lab), start.fork(), StringIO()
+    with redirect_stdout(output):
+        run = _run(fork, function, values, seed, Measurement(fork, workload), names)
+    if _state(lab) != before:
+        raise CommandError(
+            "the experiment changed the original lab: use only the fork that it gets as its first argument"
+        )
+    return run, output.getvalue(), (fork.cluster.dump_journal(), Library(fork.cluster.extensions.brought))
 
 
 def _state(lab: Any) -> tuple[float, int]:

@@ -49,7 +49,7 @@ def changes_html(found: Sequence[Difference], rows: Sequence[tuple[str, str, lis
         return frame(_note(_("no difference")))
     fields = [(key, how, "\n".join(lines)) for key, how, lines in rows]
     every = details(
-        _("All {n} changed etcd keys").format(n=len(rows)),
+        _("All {n} changed objects").format(n=len(rows)),
         table((_("Key"), _("Change"), _("Fields")), fields, wide=(2,)),
     )
     listed = table(tuple(map(_, _HEAD)), found, wide=(2,)) if found else _note(_("only heartbeats and events"))

@@ -111,7 +111,7 @@ def _finding(finding: Finding, lessons: Lessons, is_first: bool) -> str:
             f"{div('reveal', *parts)}</details>"
             for number, (title, verdict, parts) in enumerate((step for step in steps if step[2]), 1)
         ),
-        _lesson(*lessons(finding.lesson)) if finding.lesson else "",
+        lesson_html(*lessons(finding.lesson)) if finding.lesson else "",
     )
 
 
@@ -139,6 +139,7 @@ def _fix(fix: Fix) -> list[str]:
     return [div("", prose(fix.text)), *effects, *(div("console", line("command", one)) for one in fix.commands)]
 
 
-def _lesson(title: str, link: str) -> str:
+def lesson_html(title: str, link: str) -> str:
+    """Return the line that names a lesson, as a link if there is one."""
     name = f'<a href="{esc(link)}" target="_blank">{esc(title)}</a>' if link else esc(title)
     return div("lesson", esc(_("Lesson: {name}")).format(name=name))

@@ -13,7 +13,7 @@ import pytest
 import k8slab
 from k8slab import K8sLabError, Lab
 from k8slab.course import Exam
-from k8slab.course.shell import make_shell
+from k8slab.course.lessons.shell import make_shell
 from k8slab.sim.deep_copy import Mould
 from k8slab.views.display import Display
 from k8slab.views.interactive import INTERACTIVE
@@ -169,6 +169,8 @@ BY_MODE = {
 VIEWS = {
     "access": (lambda lab: lab.access("serviceaccount/app"), "access namesake"),
     "at": (lambda lab: lab.at()._repr_mimebundle_(), ""),
+    "browser": (lambda lab: lab.fork().browser("svc/web").page, "packet"),
+    "chaos": (lambda lab: attempt(lab.chaos, "svc/web", fixes=False), "diagnosis"),
     "charts": (lambda lab: lab.charts().html, ""),
     "compare": (lambda lab: lab.compare(lab.fork()), ""),
     "compare_profiles": (lambda lab: lab.compare_profiles(ROLE, None, "MostAllocated", 1, timeout="1s"), ""),
@@ -197,9 +199,10 @@ REQUESTS = {
 INDIRECT = "become dock fork loads present stress sweep"
 #: The members that explain nothing: they act, give raw data, or create an unrelated lab.
 OTHERS = """
-apply audit client clock cloud controller controllers delete etcd fail_node faults form from_cluster get hints_enabled
-history images install keyboard list load lock metrics node now palette patch pause play plugin recover_node restore run
-run_until run_until_ready save scheduler serve session settle shutdown_node sliders submit terminal watch webhook
+apply audit client clock cloud controller controllers delete downloads etcd fail_node faults form from_cluster get
+hints_enabled history images install keyboard list load lock metrics node now palette patch pause play plugin
+recover_node restore run run_until run_until_ready save scheduler serve session settle shutdown_node sliders submit
+terminal watch webhook
 """
 
 

@@ -53,7 +53,7 @@ ALLOWED = frozenset(
 )
 #: The members that return no mirrored data, or that show the state of the connection themselves.
 _NO_WARNING = frozenset("clock dock hints_enabled keyboard lock now session shell view watch".split())
-_GUESSES = frozenset(("why", "explain", "packet", "traffic", "loads", "compare_profiles"))
+_GUESSES = frozenset(("why", "explain", "packet", "browser", "traffic", "loads", "compare_profiles"))
 _SHELL_WORDS = frozenset((">", ">>", "<", "&&", "||", ";"))
 
 

@@ -6,17 +6,16 @@ import contextlib
 import ssl
 import tempfile
 import threading
-from ipaddress import ip_address, ip_network
 from pathlib import Path
 from typing import Any
-from urllib.parse import quote, urlsplit
-from urllib.request import getproxies_environment, proxy_bypass_environment  # type: ignore[attr-defined]
+from urllib.parse import quote
 
 import httpx2 as httpx
 
 from k8slab.i18n import _
 from k8slab.lab.naming import missing_extra
 from k8slab.lab.real_cluster.credentials import Credential, Credentials, pem_of
+from k8slab.terminal.downloads.proxy import environment_proxy
 
 MAX_RETRIES = 10
 #: Seconds to wait after a connection was reset, and the longest wait that is not announced.
@@ -135,17 +134,3 @@ def _headers(user: dict[str, Any]) -> list[tuple[str, str]]:
     for key, values in user.get("as-user-extra", {}).items():
         headers += [(f"Impersonate-Extra-{quote(key, safe='')}", value) for value in values or ()]
     return headers
-
-
-def environment_proxy(server: str) -> str | None:
-    """Return the proxy that HTTPS_PROXY or HTTP_PROXY names for a server, unless it is local or in NO_PROXY."""
-    url, proxies = urlsplit(server), getproxies_environment()
-    proxy: str | None = proxies.get(url.scheme)
-    excluded = proxies.get("no", "").replace("*.", ".")
-    if not proxy or url.hostname == "localhost" or proxy_bypass_environment(url.netloc, {"no": excluded}):
-        return None
-    for network in ("127.0.0.0/8", "::1", *excluded.split(",")):
-        with contextlib.suppress(ValueError):  # Either may be a name instead of an address.
-            if ip_address(url.hostname) in ip_network(network.strip(), strict=False):
-                return None
-    return proxy if "://" in proxy else f"http://{proxy}"

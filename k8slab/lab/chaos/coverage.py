@@ -1,0 +1,96 @@
+"""What a chaos report assumed, and what it could not test."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from k8slab.diagnosis.behaviour.stored_data import processes
+from k8slab.diagnosis.behaviour.table import CALL
+from k8slab.diagnosis.fields import field
+from k8slab.diagnosis.graph import Key
+from k8slab.i18n import _
+from k8slab.lab.chaos import options
+from k8slab.lab.chaos.application import Application
+from k8slab.sim.clock import SECOND
+from k8slab.views.chaos import duration
+
+
+def assumptions(app: Application, experiments: list[str]) -> Iterator[str]:
+    """Yield the conditions under which the figures hold."""
+    text = _(
+        "A client inside the cluster sends {rps} requests per second to each of {names}, without retries. "
+        "A request is lost if it gets an error, or no answer within 5 seconds. "
+        "An endpoint gets one more request when it fails or is removed, so that no short gap is missed."
+    )
+    yield from _about(text.replace("{rps}", f"{app.options.rps:g}"), (one.name for one in app.destinations))
+    if app.policies:
+        yield _("Additional NetworkPolicies admit this client.")
+    if times := ", ".join(f"`{app.name(key)}` {duration(time)}" for key, time in _placeholders(app).items()):
+        yield _("Placeholders have these start-up times: {times}.").format(times=times)
+    if options.BAD_ROLLOUT in experiments:
+        yield _("The bad version never listens and exits after 5 seconds. It is rolled back after one minute.")
+    if options.DRAIN in experiments:
+        yield _("A drained node is uncordoned after at most 2 minutes.")
+    if {*options.OUTAGES} & {*experiments}:
+        yield _("A failed node returns after 7 minutes with its disk. The control plane keeps running.")
+
+
+def untested(app: Application, experiments: list[str]) -> Iterator[str]:
+    """Yield the parts of the application about which the report says nothing."""
+    proxies = {key for one in app.destinations for key in one.servers}
+    for text, keys in (
+        (_("The calls and data inside {names}: a placeholder runs instead of the real program."), _placeholders(app)),
+        (
+            _("The work of {names}: there is no Service to send requests to, so only the recovery was tested."),
+            [key for key in app.pods if not app.served_by(key)],
+        ),
+        (
+            _("The data of {names}: no test data could be written."),
+            [key for key in app.pods if _has_untested_data(app, key)],
+        ),
+        (
+            _("Two servers on one volume during a rolling update of {names}: the damage is not simulated."),
+            [
+                key
+                for key in app.records
+                if app.claims(key) and field(app.graph.objects[key], "spec.strategy.rollingUpdate.maxSurge")
+            ],
+        ),
+        (
+            _("Disruptions of {names}: these Pods are outside the tested application."),
+            [key for key in app.table.workloads if key not in app.pods and (key in app.candidates or key in proxies)],
+        ),
+        (_("Some routes of {names}: no controller answered them with a page."), app.unrouted),
+    ):
+        yield from _about(text, map(app.name, keys))
+    daemons = (app.name(key) for key in app.pods if key.kind == "DaemonSet" and options.DRAIN in experiments)
+    yield from _about(_("The eviction of {names}: a drain leaves the Pods of a DaemonSet running."), daemons)
+    plain = (
+        one.name for one in app.destinations if one.url.startswith("tcp") and not one.servers & app.databases.keys()
+    )
+    yield from _about(_("The pages of {names}: there is none at `/`, so only connections were tested."), plain)
+    yield from _about(_("The data in {names}: these files change all the time."), app.changing_files)
+    rows = [(row.detail, one.works) for key in app.pods for row, one in app.table.rows_of(key) if row.kind == CALL]
+    calls = (address for address, _works in rows if (address, True) not in rows)
+    yield from _about(_("Calls to {names}: these addresses are configured, but cannot be reached."), calls)
+
+
+def _about(text: str, names: Iterable[str]) -> Iterator[str]:
+    if joined := ", ".join(f"`{name}`" for name in dict.fromkeys(names)):
+        yield text.format(names=joined)
+
+
+def _placeholders(app: Application) -> dict[Key, float]:
+    """Return the start-up time in seconds of each workload that has a placeholder."""
+    view, found = app.table.view, dict[Key, float]()
+    for key, (pod, *_others) in app.pods.items():
+        for spec, process in processes(view.cluster, pod):
+            if process.program.stand_in or view.is_placeholder(pod, spec.name):
+                found[key] = max(found.get(key, 0), process.program.ready_after / SECOND)
+    return found
+
+
+def _has_untested_data(app: Application, key: Key) -> bool:
+    if key in app.databases:
+        return not app.records[key] and key not in app.followers
+    return bool(app.claims(key) or app.has_data_volume(key)) and not app.files[key]
