@@ -22,7 +22,7 @@ from pathlib import Path
 import yaml
 
 from k8slab import Lab
-from k8slab.course.prepared import prepare
+from k8slab.course.checks.prepared import prepare
 from k8slab.kernel.cells import is_manifest
 from tests.notebooks.lessons import COURSE, NAMES, STAGES, cells, source, tags
 from tests.real_cluster.control_plane import MISSING, VERSION, ControlPlane, eventually

@@ -1,0 +1,57 @@
+# Typical wrong solutions, with the points that they get and a part of the feedback that they must see.
+many-replicas:
+  thought: More replicas survive more.
+  cells:
+    web:
+      replace:
+      - '  replicas: 2'
+      - '  replicas: 4'
+  points: 17
+  told: but the budget is
+
+no-disruption-budget:
+  thought: Two replicas survive any drain.
+  cells:
+    api:
+      replace:
+      - |2-
+            targetPort: 8080
+        ---
+        apiVersion: policy/v1
+        kind: PodDisruptionBudget
+        metadata:
+          name: api
+        spec:
+          maxUnavailable: 1
+          selector:
+            matchLabels:
+              app: api
+      - '    targetPort: 8080'
+  points: 15
+  told: PodDisruptionBudget
+
+spread-over-nodes:
+  thought: Different nodes are enough.
+  cells:
+    web:
+      replace:
+      - '        topologyKey: topology.kubernetes.io/zone'
+      - '        topologyKey: kubernetes.io/hostname'
+  points: 16
+  told: stay in that zone
+
+renamed-service:
+  thought: The name of a Service does not matter.
+  cells:
+    web:
+      replace:
+      - |-
+        kind: Service
+        metadata:
+          name: web
+      - |-
+        kind: Service
+        metadata:
+          name: front
+  points: 0
+  told: has no Service `web`

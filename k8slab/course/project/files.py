@@ -1,0 +1,110 @@
+"""The project's YAML files: in the learner's folder, in a notebook cell, and in the references.
+
+``reference/N/`` has the files that milestone N changes. Submissions are compared with ``reference/0/code.yaml``, so a
+change to that code would fail every earlier submission.
+"""
+
+from __future__ import annotations
+
+import re
+from contextlib import suppress
+from itertools import count
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+from k8slab import textfile
+from k8slab.course.structure.block_yaml import BlockDumper
+from k8slab.errors import K8sLabError
+from k8slab.i18n import _
+
+#: The text of each file, by name.
+Files = dict[str, str]
+
+MILESTONES = ("project-run", "project-expose", "project-data", "project-update", "project-secure", "project-survive")
+#: The name of the answer that grading reads, and the ID of the ``%%recorded`` cell that sets it.
+ANSWER, CELL_ID = "project_files", "project-files"
+CODE = "code.yaml"
+#: The suffixes of the files that ``kubectl apply -f FOLDER`` reads.
+SUFFIXES = (".yaml", ".yml", ".json")
+MAX_FILES, MAX_SIZE = 100, 300_000
+#: A name from a notebook must not be a path, or a device on Windows.
+_UNSAFE_NAME = re.compile(r'[\x00-\x1f/\\:*?"<>|`]|^(con|prn|aux|nul|com\d|lpt\d) *\.|.{101}', re.IGNORECASE)
+
+
+class ProjectError(K8sLabError):
+    """The project's files cannot be read or written."""
+
+
+def reference(milestone: int) -> Files:
+    """Return files that complete a milestone from 1 to 5, or the starter files for 0."""
+    folders = (Path(__file__).parent / "reference" / str(number) for number in range(milestone + 1))
+    return {name: text for folder in folders for name, text in read_folder(folder).items()}
+
+
+def validated(files: Any) -> Files:
+    """Return untrusted data as files, sorted by name. Raises ProjectError."""
+    if not isinstance(files, dict) or not all(isinstance(one, str) for pair in files.items() for one in pair):
+        raise ProjectError(_("the notebook's copy of your files is damaged: run `exercise.check()` to replace it"))
+    _check_size([len(text) for text in files.values()])
+    for name in files:
+        if _UNSAFE_NAME.search(name) or not name.endswith(SUFFIXES):
+            raise ProjectError(_("rename the file {name}: use a name such as web.yaml").format(name=repr(name[:100])))
+    return dict(sorted(files.items()))
+
+
+def _check_size(sizes: list[int]) -> None:
+    if len(sizes) > MAX_FILES or sum(sizes) > MAX_SIZE:
+        message = _("the project may have {count} files with {size} kB in all: move other files out of its folder")
+        raise ProjectError(message.format(count=MAX_FILES, size=MAX_SIZE // 1000))
+
+
+def read_folder(folder: Path) -> Files:
+    """Return the manifests in a folder; none if it is missing. Raises K8sLabError."""
+    try:
+        paths = [path for path in folder.glob("[!.]*") if path.suffix in SUFFIXES and path.is_file()]
+        _check_size([path.stat().st_size for path in paths])
+        return validated({path.name: textfile.read(path).replace("\r\n", "\n") for path in paths})
+    except OSError as error:
+        raise ProjectError(_("cannot read the project's files: {error}").format(error=error)) from None
+
+
+def write_folder(folder: Path, files: Files) -> None:
+    """Write files into a folder, which is created if necessary. Raises ProjectError."""
+    try:
+        for name, text in validated(files).items():
+            folder.mkdir(exist_ok=True)
+            (folder / name).write_bytes(text.encode(errors="replace"))
+    except OSError as error:
+        raise ProjectError(_("cannot write the project's files: {error}").format(error=error)) from None
+
+
+def back_up(folder: Path, files: Files) -> Path:
+    """Save files in a numbered folder beside ``folder``, unless one has them already, and return that folder."""
+    backups = (folder.with_name(f"{folder.name}-backup-{number}") for number in count(1))
+    backup = next(one for one in backups if not one.exists() or _has(one, files))
+    if not backup.exists():
+        write_folder(backup, files)
+    return backup
+
+
+def _has(folder: Path, files: Files) -> bool:
+    with suppress(K8sLabError):
+        return read_folder(folder) == files
+    return False
+
+
+def to_cell(files: Files) -> str:
+    """Return the body of the cell that stores the files in a notebook."""
+    # The last line keeps the final line break of the last file, which an editor may trim from a cell.
+    return yaml.dump(files, Dumper=BlockDumper, allow_unicode=True) + "# end"
+
+
+def from_cell(body: str) -> Files:
+    """Return the files in the body of such a cell. Raises ProjectError."""
+    try:
+        data = yaml.safe_load(body) if len(body) <= 4 * MAX_SIZE else None
+    except (yaml.YAMLError, ValueError, RecursionError):
+        data = None
+    return validated(data)

@@ -1,0 +1,69 @@
+"""The project's panels in a notebook: the list of files, and the scorecard of the milestones."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from html import escape
+from pathlib import Path
+from urllib.parse import quote
+
+from k8slab.course.checks.check import Check
+from k8slab.course.lessons.exercise import running_shell
+from k8slab.course.lessons.predict import marked
+from k8slab.course.project.files import MILESTONES
+from k8slab.i18n import N_, _
+from k8slab.views.result_box import block, check_mark, result_box
+
+_TITLES = (N_("Running"), N_("Exposed"), N_("Persistent"), N_("Updatable"), N_("Locked down"), N_("Resilient"))
+
+
+class FileList:
+    """The project's files, as links that open them in JupyterLab's editor. ``path`` is relative to the notebook."""
+
+    def __init__(self, path: str, names: Iterable[str], notes: Sequence[str]) -> None:
+        self._path, self._names, self._notes = path, list(names), notes
+        self._title = _("Your files in `{folder}`").format(folder=path.rpartition("/")[2])
+
+    def __repr__(self) -> str:
+        return "\n".join([self._title, *(f"  {name}" for name in self._names), *self._notes])
+
+    def _repr_html_(self) -> str:
+        paths = {name: f"{self._path}/{name}" for name in self._names}
+        # Jupyter rewrites a link's address, so the site's editor reads the path from the title.
+        links = (f'<a href="{quote(path)}" title="{escape(path)}">{escape(name)}</a>' for name, path in paths.items())
+        notes = (block("row", marked(note)) for note in self._notes)
+        return result_box("files", None, block("strong", marked(self._title)), _row(links), *notes)
+
+
+def scorecard(states: Sequence[bool | None]) -> str:
+    """Return the milestones as HTML. Each has passed, has failed, or is still to do (None)."""
+    marks = ("○" if state is None else check_mark(state) for state in states)
+    items = (f"{mark} {_milestone(index)}" for index, mark in enumerate(marks))
+    title = _("Your shop: {count} of {total} milestones").format(count=states.count(True), total=len(states))
+    return result_box("milestones", None, block("strong", title), _row(items, "28%"))
+
+
+def _milestone(index: int) -> str:
+    """Return a milestone's title, as a link if the learner has its notebook."""
+    title, path = f"{index + 1}. {_(_TITLES[index])}", f"../{MILESTONES[index]}/exercise.ipynb"
+    return f'<a href="{path}">{title}</a>' if Path(path).is_file() else title
+
+
+def _row(items: Iterable[str], width: str = "0") -> str:
+    style = f"display:inline-block;min-width:{width};margin-right:1em"
+    return block("row", " ".join(f'<span style="{style}">{one}</span>' for one in items))
+
+
+def with_progress(checks: Sequence[Check]) -> Iterator[Check]:
+    """Yield checks while a notebook shows which one runs, because the experiments take a while."""
+    if getattr(running_shell(), "kernel", None) is None:
+        yield from checks
+        return
+    from IPython.display import display
+
+    line = display({"text/plain": ""}, raw=True, display_id=True)
+    for number, one in enumerate(checks, 1):
+        text = _("Running check {number} of {total}…").format(number=number, total=len(checks))
+        line.update({"text/plain": text}, raw=True)
+        yield one
+    line.update({"text/plain": ""}, raw=True)
