@@ -1,0 +1,104 @@
+// The command that opens the sandbox: a tab in JupyterLab, and the first page's `#sandbox` in the browser site.
+
+import { ILabShell, ILayoutRestorer, type JupyterFrontEnd, type JupyterFrontEndPlugin } from "@jupyterlab/application";
+import { WidgetTracker } from "@jupyterlab/apputils";
+import { PageConfig, PathExt } from "@jupyterlab/coreutils";
+import { ILauncher } from "@jupyterlab/launcher";
+import type { Contents } from "@jupyterlab/services";
+import { terminalIcon } from "@jupyterlab/ui-components";
+import type { Message } from "@lumino/messaging";
+import { Widget } from "@lumino/widgets";
+import { _, language, pgettext } from "../../i18n";
+import { FILE, type Storage } from "../../sandbox/autosave";
+import { Sandbox } from "../../sandbox/sandbox";
+import { sitePage } from "../notebook/notebooks";
+import { SandboxKernel } from "./kernel";
+
+const COMMAND = "k8slab:sandbox";
+
+function folderStorage(contents: Contents.IManager, folder: string): Storage {
+  const text = { type: "file", format: "text" } as const;
+  return {
+    id: `k8slab sandbox - ${PageConfig.getBaseUrl()}${folder}`,
+    async read(name) {
+      const files: Contents.IModel[] = (await contents.get(folder, { content: true })).content;
+      if (!files.some((file) => file.name === name)) return undefined;
+      const { content } = await contents.get(PathExt.join(folder, name), { ...text, content: true });
+      return content.replace(/^\ufeff/, "");
+    },
+    write: (name, content) => contents.save(PathExt.join(folder, name), { ...text, content }),
+  };
+}
+
+class SandboxTab extends Widget {
+  private readonly sandbox: Sandbox;
+
+  constructor(
+    { serviceManager, commands }: JupyterFrontEnd,
+    readonly folder: string,
+  ) {
+    super();
+    this.id = `k8slab-sandbox-${encodeURIComponent(folder)}`;
+    this.node.tabIndex = -1;
+    Object.assign(this.title, { label: _("Sandbox"), icon: terminalIcon, closable: true });
+    this.title.caption = PathExt.join(folder, FILE);
+    this.sandbox = new Sandbox({
+      storage: folderStorage(serviceManager.contents, folder),
+      connect: () => new SandboxKernel(serviceManager, PathExt.join(folder, FILE)),
+      isProminent: () => this.isVisible,
+    });
+    this.node.append(this.sandbox.node);
+    // The kernel's links to lessons are relative to its folder, and not to the page's address.
+    this.node.addEventListener("click", (event) => {
+      const href = (event.target as Element).closest('a[href$=".ipynb"]')?.getAttribute("href");
+      if (!href) return;
+      event.preventDefault();
+      void commands.execute("docmanager:open", { path: PathExt.join(folder, decodeURIComponent(href)) });
+    });
+    void this.sandbox.open();
+  }
+
+  protected override onActivateRequest(): void {
+    if (!this.node.contains(document.activeElement)) this.node.focus();
+  }
+
+  protected override async onCloseRequest(message: Message): Promise<void> {
+    if (!(await this.sandbox.close())) return;
+    super.onCloseRequest(message);
+    this.dispose();
+  }
+}
+
+export const sandboxPlugin: JupyterFrontEndPlugin<void> = {
+  id: COMMAND,
+  description: "Opens the sandbox.",
+  autoStart: true,
+  optional: [ILauncher, ILayoutRestorer, ILabShell],
+  activate(app, launcher: ILauncher | null, restorer: ILayoutRestorer | null, shell: ILabShell | null) {
+    const tracker = new WidgetTracker<SandboxTab>({ namespace: "k8slab-sandbox" });
+    app.commands.addCommand(COMMAND, {
+      label: _("Sandbox"),
+      caption: _("Open a saved cluster with a terminal, a board and a browser"),
+      icon: terminalIcon,
+      describedBy: { args: { type: "object", properties: { cwd: { type: "string" } } } },
+      execute({ cwd = "" }) {
+        const page = language() === "en" ? "index.html" : `index.${language()}.html`;
+        if (sitePage()) return location.assign(`${PageConfig.getBaseUrl()}${page}#sandbox`);
+        let tab = tracker.find(({ folder }) => folder === cwd);
+        if (!tab) {
+          tab = new SandboxTab(app, String(cwd));
+          void tracker.add(tab);
+          app.shell.add(tab, "main");
+          shell?.collapseLeft();
+        }
+        app.shell.activateById(tab.id);
+      },
+    });
+    void restorer?.restore(tracker, {
+      command: COMMAND,
+      args: ({ folder }) => ({ cwd: folder }),
+      name: ({ id }) => id,
+    });
+    launcher?.add({ command: COMMAND, category: pgettext("launcher", "Other"), rank: -2 });
+  },
+};

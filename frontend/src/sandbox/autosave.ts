@@ -1,0 +1,57 @@
+// Decides when the sandbox is written, and knows whether it has unsaved work.
+
+export const FILE = "sandbox.k8slab";
+/** The sandbox from before the last reset. */
+export const PREVIOUS_FILE = "sandbox-previous.k8slab";
+/** If only the clock runs, the sandbox is saved at this interval. */
+const CLOCK_MILLISECONDS = 5000;
+
+export interface Storage {
+  /** The same for all tabs that use these files. */
+  id: string;
+  /** Return a file's text, or undefined if it does not exist. */
+  read(name: string): Promise<string | undefined>;
+  write(name: string, text: string): Promise<unknown>;
+}
+
+/** The result of `Sandbox.status` in `k8slab/sandbox/session.py`, and the editor's text. */
+export interface Status {
+  models: Record<string, string>;
+  version: string;
+  time: number;
+  /** The number of writes to objects, without heartbeats. */
+  writes: number;
+  playing: boolean;
+  /** The pane that a command has asked for, or "". */
+  pane: string;
+  draft: string;
+}
+
+export class Autosave {
+  /** Whether the learner has changed something that is not stored. */
+  isDirty = false;
+  private clockDue = 0;
+  private lastWrites = 0;
+
+  /** `saved` is the status of the stored file. Without `write`, changes are only noted. */
+  constructor(
+    private saved: Status,
+    public write?: () => Promise<unknown>,
+  ) {}
+
+  /** Write the file if it is out of date. Throws if that fails, and tries again at the next call. */
+  async update(status: Status, isLeaving: boolean): Promise<void> {
+    const began = Date.now();
+    this.isDirty ||= status.version !== this.saved.version || status.draft !== this.saved.draft;
+    const hasSettled = status.writes !== this.saved.writes && status.writes === this.lastWrites;
+    this.lastWrites = status.writes;
+    const isClockDue =
+      status.time !== this.saved.time && (isLeaving || hasSettled || !status.playing || began > this.clockDue);
+    if (!this.write || !(this.isDirty || isClockDue)) return;
+    await this.write();
+    this.saved = status;
+    this.isDirty = false;
+    // A large cluster is saved less often, because the simulation waits meanwhile.
+    this.clockDue = began + Math.max(CLOCK_MILLISECONDS, 20 * (Date.now() - began));
+  }
+}

@@ -1,0 +1,107 @@
+// The sandbox's dialogs. They are plain <dialog> elements, because the site's first page has no JupyterLab.
+
+import { _ } from "../i18n";
+import { button, element } from "../terminal/dom";
+
+export type Choices = Record<"clusters" | "applications", Record<string, string>>;
+export type FaultMenu = { name: string; title: string; targets: string[] }[];
+export type Shared = { link: string; file: string; secrets: string[] };
+
+const paragraph = (text: string) => element("p", {}, text);
+const options = (titles: string[][]) => titles.map(([name, title = name]) => new Option(title, name));
+
+function field(label: string, titles: string[][]) {
+  const select = element("select", { "aria-label": label }, ...options(titles));
+  return { select, row: element("label", {}, label, select) };
+}
+
+export function download(name: string, text: string): void {
+  const href = URL.createObjectURL(new Blob([text], { type: "application/octet-stream" }));
+  element("a", { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60_000);
+}
+
+/** Show a dialog, and tell whether the learner pressed `accept`. Buttons in its place leave the dialog open. */
+function show(parent: HTMLElement, title: string, body: Node[], accept: string | HTMLElement[]): Promise<boolean> {
+  // A modal dialog in a hidden tab of JupyterLab would block the page without being visible.
+  if (!parent.offsetWidth) return Promise.resolve(false);
+  const dialog = element("dialog", { "aria-label": title }, element("h3", {}, title), ...body);
+  const isQuestion = typeof accept === "string";
+  const cancel = button(isQuestion ? _("Cancel") : _("Close"), () => dialog.close());
+  const actions = isQuestion ? [button(accept, () => dialog.close("yes"), { class: "is-primary" })] : accept;
+  dialog.append(element("div", { class: "k8slab-sandbox-row" }, cancel, ...actions));
+  parent.appendChild(dialog).showModal();
+  return new Promise((resolve) =>
+    dialog.addEventListener("close", () => {
+      dialog.remove();
+      resolve(dialog.returnValue === "yes");
+    }),
+  );
+}
+
+export const confirm = (parent: HTMLElement, action: string, text: string) =>
+  show(parent, action, [paragraph(text)], action);
+
+/** Ask for a cluster and a sample application. Returns their names, or undefined. */
+export async function choosePreset(parent: HTMLElement, choices: Choices, isFirst: boolean) {
+  const fields = [
+    field(_("Cluster"), Object.entries(choices.clusters)),
+    field(_("Sample application"), Object.entries(choices.applications)),
+  ];
+  const [title, accept] = isFirst ? [_("Set up your sandbox"), _("Start")] : [_("Reset the sandbox"), _("Reset")];
+  const about = isFirst
+    ? _("Try anything here. Your work is saved, and Reset lets you choose again.")
+    : _("A new cluster replaces this one and its files. Previous sandbox brings them back, until the next reset.");
+  const isAccepted = await show(parent, title, [paragraph(about), ...fields.map(({ row }) => row)], accept);
+  return isAccepted ? fields.map(({ select }) => select.value) : undefined;
+}
+
+/** Ask for a fault and its target. Returns their names, or undefined. */
+export async function chooseFault(parent: HTMLElement, menu: FaultMenu) {
+  const fault = field(
+    _("Fault"),
+    menu.map(({ name, title }) => [name, title]),
+  );
+  const target = field(_("Target"), []);
+  const offerTargets = () => {
+    const { targets } = menu[fault.select.selectedIndex];
+    target.select.replaceChildren(...options(targets.map((name) => [name])));
+    target.select.disabled = !targets.length;
+  };
+  fault.select.addEventListener("change", offerTargets);
+  offerTargets();
+  const isAccepted = await show(parent, _("Break something"), [fault.row, target.row], _("Apply"));
+  return isAccepted ? [fault.select.value, target.select.value] : undefined;
+}
+
+function secretWarning(secrets: string[]): HTMLElement {
+  const title = element("strong", {}, _("Secrets are included. Every recipient can read their values:"));
+  const list = element("ul", { tabindex: "0" }, ...secrets.map((name) => element("li", {}, name)));
+  return element("div", { class: "is-warning", role: "alert" }, title, list);
+}
+
+/** Offer a cluster as a file, and as a link if there is a `prefix` for links and the cluster fits into one. */
+export function offerShare(parent: HTMLElement, { link, file, secrets }: Shared, prefix?: string): Promise<boolean> {
+  const about = _("The recipient gets a copy of this cluster with its whole history, including the terminal's files.");
+  const body = [paragraph(about), ...(secrets.length ? [secretWarning(secrets)] : [])];
+  const actions = [button(_("Download file"), () => download("shared.k8slab", file))];
+  if (prefix && link) {
+    const input = element("input", { readonly: "", value: prefix + link, "aria-label": _("Link") });
+    const result = element("p", { role: "status" }, _("Nothing is uploaded: the link itself holds the cluster."));
+    const copy = async () => {
+      input.select();
+      const isCopied = await navigator.clipboard?.writeText(input.value).then(
+        () => true,
+        () => false,
+      );
+      result.textContent = isCopied ? _("The link is copied.") : _("Press Ctrl+C to copy the link.");
+    };
+    body.push(input, result);
+    actions.push(button(_("Copy link"), copy));
+  } else {
+    if (prefix) body.push(paragraph(_("A link to this cluster would be too long.")));
+    body.push(paragraph(_("Send the file. The recipient opens it with Open file in their sandbox.")));
+  }
+  actions.at(-1)?.classList.add("is-primary");
+  return show(parent, _("Share this cluster"), body, actions);
+}

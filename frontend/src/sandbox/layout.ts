@@ -1,0 +1,63 @@
+// The sandbox's elements: a toolbar, notices, and the panes or a message in their place.
+
+import { addStyle } from "../bundles";
+import { _ } from "../i18n";
+import { button, element } from "../terminal/dom";
+import { themeCss } from "../theme";
+import type { Panes } from "./panes";
+import css from "./sandbox.css";
+
+const row = (name: string, role = "status") => element("div", { class: `k8slab-sandbox-row ${name}`, role });
+
+let hasStyle = false;
+
+export class Layout {
+  readonly node = element("div", { class: "k8slab-sandbox", "data-lm-suppress-shortcuts": "true" });
+  /** Says whether the work is saved. */
+  readonly status = element("span", { class: "k8slab-sandbox-status" });
+  private readonly tools = element("span", { class: "k8slab-sandbox-row" });
+  private readonly banner = row("k8slab-sandbox-notice is-warning");
+  private readonly notice = row("k8slab-sandbox-notice");
+  private readonly message = row("k8slab-sandbox-message");
+
+  constructor(
+    private readonly panes: Panes,
+    tools: HTMLElement[],
+    navigation?: HTMLElement,
+  ) {
+    // JupyterLab's body has the colours already, and the first page follows the system's theme.
+    const colours = (dark: string) => themeCss("body:not([data-jp-theme-light]) .k8slab-sandbox", dark);
+    if (!hasStyle) addStyle(`${colours(":not(*)")}@media (prefers-color-scheme: dark){${colours("")}}${css}`);
+    hasStyle = true;
+    this.tools.append(panes.boardToggle(), ...tools);
+    const title = element("strong", {}, _("Sandbox"));
+    const bar = element("div", { class: "k8slab-sandbox-row k8slab-sandbox-bar" });
+    bar.append(title, navigation ?? "", this.status, this.tools);
+    this.node.append(bar, this.banner, this.notice, this.message, panes.node);
+  }
+
+  /** Show a message in place of the cluster. With no text, show the cluster again. */
+  cover(text: string, ...actions: HTMLElement[]): void {
+    fill(this.message, text, actions);
+    this.panes.node.hidden = this.tools.inert = Boolean(text);
+    for (const part of [this.banner, this.notice, this.status]) part.replaceChildren();
+  }
+
+  closeDialogs(): void {
+    for (const dialog of this.node.querySelectorAll("dialog")) dialog.close();
+  }
+
+  /** Show a warning that stays, or remove it. */
+  warn(text: string, ...actions: HTMLElement[]): void {
+    if (this.banner.firstChild?.textContent !== text) fill(this.banner, text, actions);
+  }
+
+  /** Show a notice that the learner can close. */
+  tell(text: string): void {
+    fill(this.notice, text, [button(_("Close"), () => this.tell(""))]);
+  }
+}
+
+function fill(place: HTMLElement, text: string, actions: HTMLElement[]): void {
+  place.replaceChildren(...(text ? [element("p", {}, text), ...actions] : []));
+}

@@ -1,0 +1,73 @@
+// The sandbox's panes: the board, the terminal, and tabs for the browser, the editor and the chaos experiments.
+
+import { _ } from "../i18n";
+import type { KernelClient } from "../site/kernel-client";
+import type { Cleanup } from "../site/widgets";
+import { button, element } from "../terminal/dom";
+
+const pane = (name: string) => element("div", { class: "k8slab-docked", "data-pane": name });
+
+export class Panes {
+  readonly node = element("div", { class: "k8slab-sandbox-panes" });
+  private readonly places: Record<string, HTMLElement> = { board: pane("board"), terminal: pane("terminal") };
+  private readonly tabs = new Map<string, HTMLElement>();
+  private readonly shown = new Map<string, { id: string; cleanup: Cleanup }>();
+  private readonly hasBoard = element("input", { type: "checkbox", checked: "" });
+  onSelect?: () => unknown;
+  private selected = "";
+
+  constructor(editor?: HTMLElement) {
+    const bar = element("div", { class: "k8slab-sandbox-tabs" });
+    const side = element("div", { class: "k8slab-sandbox-side" }, bar);
+    const titles = { browser: _("Browser"), ...(editor && { editor: "YAML" }), chaos: _("Chaos") };
+    for (const [name, title] of Object.entries(titles)) {
+      this.tabs.set(name, bar.appendChild(button(title, () => this.select(name))));
+      this.places[name] = side.appendChild(name === "editor" && editor ? editor : pane(name));
+    }
+    this.node.append(side, this.places.board, this.places.terminal);
+  }
+
+  /** The names of the visible widgets. The kernel creates a tab's widget when it is first shown. */
+  get wanted(): string[] {
+    return ["board", "terminal", this.selected].filter((name) => name !== "editor");
+  }
+
+  select(selected: string): void {
+    if (selected === "board") {
+      if (!this.hasBoard.checked) this.hasBoard.click();
+      return;
+    }
+    this.selected = selected;
+    for (const [name, tab] of this.tabs) {
+      tab.setAttribute("aria-pressed", String(name === selected));
+      this.places[name].hidden = name !== selected;
+    }
+    this.onSelect?.();
+  }
+
+  /** Return a checkbox that hides the board, which makes room for an editor in the terminal. */
+  boardToggle(): HTMLElement {
+    const box = this.hasBoard;
+    box.addEventListener("change", () => this.places.board.toggleAttribute("hidden", !box.checked));
+    return element("label", {}, box, _("Board"));
+  }
+
+  /** Render the widgets whose model IDs have changed. */
+  async show(kernel: KernelClient, models: Record<string, string>): Promise<void> {
+    for (const [name, id] of Object.entries(models)) {
+      if (this.shown.get(name)?.id === id) continue;
+      this.shown.get(name)?.cleanup();
+      const host = element("div");
+      this.places[name].replaceChildren(host);
+      this.shown.set(name, { id, cleanup: await kernel.show(id, host) });
+    }
+  }
+
+  clear(): void {
+    for (const [name, { cleanup }] of this.shown) {
+      cleanup();
+      this.places[name].replaceChildren();
+    }
+    this.shown.clear();
+  }
+}

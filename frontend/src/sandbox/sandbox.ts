@@ -1,0 +1,378 @@
+// The sandbox of JupyterLab and of the site. Its Python side is `k8slab/sandbox/session.py`.
+//
+// It shows the learner's own cluster, which only the tab with the lock saves, or a shared one, which is never saved.
+
+import { TabLock } from "../extension/notebook/tab-lock";
+import { _ } from "../i18n";
+import type { KernelClient } from "../site/kernel-client";
+import { button, element } from "../terminal/dom";
+import { Autosave, FILE, PREVIOUS_FILE, type Status, type Storage } from "./autosave";
+import { chooseFault, choosePreset, confirm, download, offerShare } from "./dialogs";
+import { Layout } from "./layout";
+import { Panes } from "./panes";
+
+const POLL_MILLISECONDS = 250;
+const MAX_BACKOFF_MILLISECONDS = 1500;
+/** The kernel gives up a replay sooner (`k8slab/sandbox/limits.py`), unless it is stuck within one step. */
+const OPEN_SECONDS = { shared: 45, own: 180 };
+const MAX_FILE_MEGABYTES = 30;
+
+export interface Host {
+  storage: Storage;
+  /** Return a kernel. This is called again after the kernel has ended. */
+  connect(): KernelClient;
+  /** Whether the learner has asked for the sandbox, rather than scrolled past it. */
+  isProminent(): boolean;
+  editor?: { node: HTMLElement; draft: string };
+  navigation?: HTMLElement;
+  /** The start of a share link. Only the site has one. */
+  linkPrefix?: string;
+  /** Remove a share link from the page's address. */
+  forgetLink?(): void;
+}
+
+function reasonOf(error: unknown): string {
+  if (!(error instanceof Error)) return String(error);
+  return error.name === "QuotaExceededError" ? _("the browser's storage is full") : error.message || error.name;
+}
+
+export class Sandbox {
+  readonly node: HTMLElement;
+  private readonly panes: Panes;
+  private readonly layout: Layout;
+  private readonly lock: TabLock;
+  private readonly disposed = new AbortController();
+  private readonly resetButton = this.action(_("Reset…"), () => this.reset());
+  private readonly previousButton = this.action(_("Previous sandbox"), () => this.undoReset());
+  private kernel!: KernelClient;
+  /** Undefined while no cluster is open. */
+  private autosave?: Autosave;
+  /** Actions and saves run one at a time, so that a save never sees a cluster that is being replaced. */
+  private queue: Promise<unknown> = Promise.resolve();
+  private hasLock = false;
+  /** Whether the learner has no stored sandbox yet. */
+  private isNew = false;
+  /** The times of the learner's last input, and of the start of the last complete check for changes. */
+  private times = { input: 0, check: 0 };
+
+  constructor(private readonly host: Host) {
+    const chooser = element("input", { type: "file", accept: ".k8slab", hidden: "" });
+    chooser.addEventListener("change", () => {
+      const [file] = chooser.files ?? [];
+      chooser.value = "";
+      if (file) void this.run(() => this.openFile(file));
+    });
+    const tools = [
+      this.action(_("Break something…"), () => this.breakSomething()),
+      this.resetButton,
+      this.previousButton,
+      button(_("Open file…"), () => chooser.click()),
+      this.action(_("Share…"), async () => offerShare(this.node, await this.kernel.call("share"), host.linkPrefix)),
+    ];
+    this.previousButton.hidden = true;
+    this.panes = new Panes(host.editor?.node);
+    this.panes.select(host.editor && !host.isProminent() ? "editor" : "browser");
+    this.layout = new Layout(this.panes, [...tools, chooser], host.navigation);
+    this.node = this.layout.node;
+    this.lock = new TabLock(
+      () => host.storage.id,
+      () => this.onLockLost(),
+    );
+    this.panes.onSelect = () => this.run(() => this.sync());
+    this.guardUnload();
+    void this.poll();
+  }
+
+  /** Open a share link, or else the learner's own sandbox. */
+  async open(link?: string): Promise<void> {
+    this.layout.closeDialogs();
+    await this.run(async () => {
+      if (await this.mayLeave()) await (link === undefined ? this.openOwn() : this.openShared("open_link", link));
+    });
+    await this.offerChoice();
+  }
+
+  /** Offer the clusters and sample applications to a learner who has no sandbox yet. */
+  offerChoice(): Promise<unknown> {
+    return this.run(async () => this.isNew && this.autosave?.write && this.host.isProminent() && this.reset());
+  }
+
+  /** Save, and end the kernel. Returns false if the learner stays because of unsaved work. */
+  async close(): Promise<boolean> {
+    this.layout.closeDialogs();
+    if (this.autosave && !(await this.run(() => this.mayLeave()))) return false;
+    this.disposed.abort();
+    this.panes.clear();
+    this.lock.release();
+    this.kernel?.end(_("The kernel has stopped."));
+    return true;
+  }
+
+  private run(task: () => Promise<unknown>): Promise<unknown> {
+    this.queue = this.queue
+      .then(() => this.disposed.signal.aborted || task())
+      .catch((error) => this.layout.tell(_("The action failed: {reason}", { reason: reasonOf(error) })));
+    return this.queue;
+  }
+
+  /** Return a button that saves, and then runs a task. It ignores clicks until the task has ended. */
+  private action(title: string, task: () => Promise<unknown>): HTMLButtonElement {
+    const node = button(title, async () => {
+      if (node.ariaBusy) return;
+      node.ariaBusy = "true";
+      await this.run(() => this.sync().then(task));
+      node.ariaBusy = null;
+    });
+    return node;
+  }
+
+  // -- saving --------------------------------------------------------------------------------------------------------
+
+  private guardUnload(): void {
+    const noteInput = () => Object.assign(this.times, { input: performance.now() });
+    this.panes.node.addEventListener("keydown", ({ key }) => key === "Enter" && noteInput(), true);
+    for (const name of ["click", "input", "paste", "drop"]) this.panes.node.addEventListener(name, noteInput, true);
+    const hasUnsavedWork = () => this.autosave && (this.autosave.isDirty || this.times.input > this.times.check);
+    addEventListener("beforeunload", (event) => hasUnsavedWork() && event.preventDefault(), {
+      signal: this.disposed.signal,
+    });
+  }
+
+  private async poll(): Promise<void> {
+    for (let pause = POLL_MILLISECONDS; !this.disposed.signal.aborted; ) {
+      await new Promise((resume) => setTimeout(resume, pause));
+      await this.run(async () => {
+        const began = performance.now();
+        await this.sync();
+        // A loop in the terminal changes the cluster all the time, and saving must leave time for the simulation.
+        pause = POLL_MILLISECONDS + Math.min(2 * (performance.now() - began), MAX_BACKOFF_MILLISECONDS);
+      });
+    }
+  }
+
+  private async status(): Promise<Status> {
+    const status = await this.kernel.call<Status>("status", this.panes.wanted);
+    if (status.pane) this.panes.select(status.pane);
+    await this.panes.show(this.kernel, status.models);
+    return { ...status, draft: this.host.editor?.draft ?? "" };
+  }
+
+  private dump(): Promise<string> {
+    return this.kernel.call("dump", this.host.editor?.draft ?? "");
+  }
+
+  private async write(name: string, text: string): Promise<void> {
+    if (!this.hasLock) throw new Error(_("Your sandbox is open in another tab. Close that tab first."));
+    await this.host.storage.write(name, text);
+    this.isNew = false;
+  }
+
+  /** Show new widgets, and save the changes. */
+  private async sync(isLeaving = false): Promise<void> {
+    const [{ autosave, layout }, began] = [this, performance.now()];
+    if (!autosave) return;
+    try {
+      await autosave.update(await this.status(), isLeaving);
+      this.times.check = began;
+      if (autosave.write) layout.warn("");
+      layout.status.textContent = autosave.write && !this.isNew ? _("Saved") : "";
+    } catch (error) {
+      if (this.kernel.ended)
+        return this.cover(
+          this.kernel.ended,
+          this.action(_("Continue here"), () => this.openOwn()),
+        );
+      layout.status.textContent = _("Not saved");
+      const reason = reasonOf(error);
+      const text = _("Your work is not saved ({reason}). Free some storage, or download the file.", { reason });
+      layout.warn(text, this.downloadButton());
+    }
+  }
+
+  private downloadButton(): HTMLElement {
+    return this.action(_("Download file"), async () => download(FILE, await this.dump()));
+  }
+
+  private async mayLeave(): Promise<boolean> {
+    await this.sync(true);
+    const lost = _("Your changes to this cluster are not saved. To keep them, cancel and download the file.");
+    return !this.autosave?.isDirty || confirm(this.node, _("Discard changes"), lost);
+  }
+
+  private onLockLost(): void {
+    this.hasLock = false;
+    this.layout.closeDialogs();
+    void this.run(async () => {
+      if (this.autosave) this.autosave.write = undefined;
+      await this.sync();
+      if (!this.autosave?.isDirty) return this.waitForLock();
+      const text = _("Another tab has taken over your sandbox, without the last changes that you made here.");
+      this.layout.warn(text, this.downloadButton(), this.backButton());
+    });
+  }
+
+  private waitForLock(): void {
+    const takeOver = button(_("Continue here"), () => this.lock.steal(), { class: "is-primary" });
+    this.cover(_("Your sandbox is open in another tab. Close it, or continue here with its work."), takeOver);
+    void this.lock.acquire().then(() => {
+      this.hasLock = true;
+      return this.open();
+    });
+  }
+
+  // -- opening -------------------------------------------------------------------------------------------------------
+
+  private cover(text: string, ...actions: HTMLElement[]): void {
+    this.autosave = undefined;
+    this.panes.clear();
+    this.layout.cover(text, ...actions);
+  }
+
+  /** Open a cluster with a method of the kernel's sandbox, and show it. A kernel that takes too long is ended. */
+  private async load(owner: "own" | "shared", method: string, ...args: string[]): Promise<void> {
+    const [{ editor, storage }, seconds, isOwn] = [this.host, OPEN_SECONDS[owner], owner === "own"];
+    this.cover(_("Starting the cluster…"));
+    if (!this.kernel || this.kernel.ended) this.kernel = this.host.connect();
+    // The first call downloads modules in the site, which must not count as replay time.
+    await this.kernel.call("choices");
+    const tooLong = _("This cluster takes more than {seconds} seconds to open.", { seconds });
+    const timer = setTimeout(() => this.kernel.end(tooLong), seconds * 1000);
+    try {
+      const { notice, draft } = await this.kernel.call<{ notice: string; draft?: string }>(method, ...args);
+      if (editor) editor.draft = draft ?? editor.draft;
+      this.resetButton.hidden = !isOwn;
+      this.previousButton.hidden = !isOwn || !(await storage.read(PREVIOUS_FILE).catch(() => ""));
+      this.layout.cover("");
+      this.layout.tell(notice);
+      const write = async () => this.write(FILE, await this.dump());
+      this.autosave = new Autosave(await this.status(), isOwn ? write : undefined);
+    } finally {
+      clearTimeout(timer);
+    }
+  }
+
+  private async openOwn(): Promise<void> {
+    this.host.forgetLink?.();
+    this.hasLock ||= await this.lock.tryAcquire();
+    if (!this.hasLock) return this.waitForLock();
+    let stored: string | undefined;
+    try {
+      stored = await this.host.storage.read(FILE);
+      this.isNew = stored === undefined;
+      if (this.host.editor) this.host.editor.draft = "";
+      await (stored === undefined ? this.load("own", "create") : this.load("own", "restore", stored));
+    } catch (error) {
+      this.offerRecovery(error, stored);
+    }
+  }
+
+  private offerRecovery(error: unknown, stored?: string): void {
+    const title = _("Your sandbox cannot be opened. Nothing has been changed.");
+    const actions = [this.action(_("Try again"), () => this.openOwn())];
+    if (stored === undefined) actions.push(this.action(_("Continue without saving"), () => this.openUnsaved()));
+    else {
+      actions.push(button(_("Download file"), () => download(FILE, stored)));
+      actions.push(this.action(_("Download it and start again"), () => this.abandon(stored)));
+    }
+    this.cover([title, reasonOf(error)].join("\n"), ...actions);
+  }
+
+  /** Replace a file that cannot be opened. A copy stays in the storage, and the previous sandbox is not touched. */
+  private async abandon(stored: string): Promise<void> {
+    download(FILE, stored);
+    await this.write(`sandbox-unreadable-${Date.now()}.k8slab`, stored);
+    await this.loadAndSave("create");
+  }
+
+  private async openUnsaved(): Promise<void> {
+    await this.openShared("create");
+    if (this.autosave) this.layout.warn(_("Not saved"), this.downloadButton(), this.backButton());
+  }
+
+  private backButton(): HTMLElement {
+    return button(_("Go to my sandbox"), () => this.open());
+  }
+
+  private async openShared(method: string, ...args: string[]): Promise<void> {
+    this.hasLock = false;
+    this.lock.release();
+    try {
+      await this.load("shared", method, ...args);
+      const text = _("This is a copy of a shared cluster. Changes are not saved, and the terminal cannot fetch URLs.");
+      const keep = this.action(_("Keep as my sandbox…"), () => this.keep());
+      this.layout.warn(text, this.downloadButton(), keep, this.backButton());
+    } catch (error) {
+      this.cover([reasonOf(error), _("Your own sandbox is unchanged.")].join("\n"), this.backButton());
+    }
+  }
+
+  private async openFile(file: File): Promise<void> {
+    const size = MAX_FILE_MEGABYTES;
+    if (file.size > size * 1e6) throw new Error(_("The file is over {size} MB. Open it with Lab.load().", { size }));
+    const reader = new FileReader();
+    await new Promise((onloadend) => Object.assign(reader, { onloadend }).readAsDataURL(file));
+    if (reader.error) throw reader.error;
+    if (!(await this.mayLeave())) return;
+    this.host.forgetLink?.();
+    await this.openShared("open_upload", String(reader.result).split(",")[1] ?? "");
+  }
+
+  // -- the toolbar's actions -----------------------------------------------------------------------------------------
+
+  private async loadAndSave(method: string, ...args: string[]): Promise<void> {
+    try {
+      await this.load("own", method, ...args);
+    } catch (error) {
+      await this.openOwn();
+      throw error;
+    }
+    if (this.autosave) this.autosave.isDirty = true;
+    await this.sync();
+  }
+
+  private async reset(): Promise<void> {
+    const preset = await choosePreset(
+      this.node,
+      await this.kernel.call("choices"),
+      this.isNew && !this.autosave?.isDirty,
+    );
+    if (!preset) return;
+    if (!this.isNew || this.autosave?.isDirty) await this.write(PREVIOUS_FILE, await this.dump());
+    if (preset[1]) this.panes.select("browser");
+    await this.loadAndSave("create", ...preset);
+  }
+
+  /** Swap the sandbox with the previous one. */
+  private async undoReset(): Promise<void> {
+    const [current, previous] = [await this.dump(), await this.host.storage.read(PREVIOUS_FILE)];
+    if (previous === undefined) return;
+    try {
+      // The previous file is overwritten only after its cluster has opened.
+      await this.load("own", "restore", previous);
+      await this.write(PREVIOUS_FILE, current);
+    } catch (error) {
+      await this.loadAndSave("restore", current);
+      throw error;
+    }
+    if (this.autosave) this.autosave.isDirty = true;
+    await this.sync();
+    this.layout.tell(_("This is your previous sandbox. Press the same button to switch back."));
+  }
+
+  private async keep(): Promise<void> {
+    const about = _(
+      "This cluster becomes your sandbox, with downloads on. Previous sandbox brings your own back, until the next reset.",
+    );
+    if (!(await confirm(this.node, _("Keep as my sandbox"), about))) return;
+    this.hasLock ||= await this.lock.tryAcquire();
+    const [shared, own] = [await this.dump(), await this.host.storage.read(FILE)];
+    if (own !== undefined) await this.write(PREVIOUS_FILE, own);
+    await this.write(FILE, shared);
+    await this.openOwn();
+  }
+
+  private async breakSomething(): Promise<void> {
+    const fault = await chooseFault(this.node, await this.kernel.call("fault_menu"));
+    if (fault) this.layout.tell(await this.kernel.call("inject", ...fault));
+  }
+}

@@ -1,0 +1,57 @@
+"""The sandbox in JupyterLab."""
+
+import pytest
+
+from k8slab import Lab
+from tests.browser.jupyter import PATIENCE
+from tests.browser.sandbox import SandboxPage
+
+
+@pytest.fixture
+def open_sandbox(chromium, server, folder, request):
+    """Return a function that opens one folder's sandbox in a new browser."""
+    (folder / request.node.name).mkdir()
+    pages, errors = [], []
+
+    def launch():
+        pages.append(page := chromium.new_page())
+        page.set_default_timeout(PATIENCE)
+        page.on("pageerror", lambda error: errors.append(error.stack))
+        sandbox = SandboxPage(page)
+        page.goto(f"{server.url}/lab/workspaces/sandbox{id(page)}")
+        page.locator(".jp-LauncherCard", has_text="Sandbox").wait_for()
+        page.evaluate("cwd => jupyterapp.commands.execute('k8slab:sandbox', {cwd})", request.node.name)
+        return sandbox
+
+    yield launch
+    for page in pages:
+        page.evaluate("jupyterapp.shell.currentWidget.close()")
+        page.wait_for_function("![...jupyterapp.serviceManager.sessions.running()].some(one => one.name == 'Sandbox')")
+        page.close()
+    assert errors == []
+
+
+def test_the_sandbox_is_saved_in_its_folder(open_sandbox, folder, request, shot):
+    sandbox = open_sandbox()
+    sandbox.press("Start")
+    sandbox.run("kubectl scale deploy/shop --replicas=5", "6 Running")
+    sandbox.press("Break something…", "Apply")
+    sandbox.sees("kubectl delete pod")
+    sandbox.wait_until_saved()
+    shot(sandbox.page, "sandbox-jupyterlab")
+    assert Lab.load(folder / request.node.name / "sandbox.k8slab").get("deployment/shop").spec.replicas == 5
+
+
+@pytest.mark.thorough
+def test_a_reload_and_another_browser_continue_the_work(open_sandbox):
+    first = open_sandbox()
+    first.press("Start")
+    first.run("echo $((6*7))mine > note; kubectl scale deploy/shop --replicas=5", "6 Running")
+    first.wait_until_saved()
+    first.page.reload()
+    first.run("cat note", "42mine")
+    second = open_sandbox()
+    second.run("kubectl scale deploy/shop --replicas=1", "2 Running")
+    second.wait_until_saved()
+    first.press("Continue here")
+    first.run("true", "2 Running")
