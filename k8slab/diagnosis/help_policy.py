@@ -1,4 +1,4 @@
-"""A lab's help policy, which decides which hints, advice and diagnoses are shown. `docs/assessment.md` has the rules.
+"""A lab's help policy, which decides which hints, advice and diagnoses are shown (`docs/reference/help-policy.md`).
 
 Views get findings only from here, and pass data that contains advice through it before they draw.
 """

@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from k8slab.api.podphase import is_terminal
 from k8slab.errors import K8sLabError
@@ -14,6 +14,9 @@ with lazy_imports(globals()):
     from k8slab.api.selector import from_labels
     from k8slab.diagnosis.fields import matches
     from k8slab.diagnosis.graph import key_of
+
+if TYPE_CHECKING:
+    from k8slab.diagnosis.findings import Finding
 
 _STUCK = ("ErrImagePull", "ImagePullBackOff", "InvalidImageName", "CreateContainerConfigError")
 
@@ -33,11 +36,12 @@ def for_cluster(lab: Any, own: str = "") -> str:
     except K8sLabError:
         return own
     pending = sorted((pod for pod in pods if not pod.spec.nodeName), key=lambda pod: not pod.spec.nodeSelector)
-    first = _hint(lab, [pod for pod in pods if _is_stuck(pod)])
-    last = _hint(lab, pending) or _hint(lab, [one for one in services if _selects_nothing(one, pods)])
-    if not first and pending and pending[0].spec.nodeSelector and "taint" in last:
-        first, last = last, ""
-    return "\n".join(filter(None, (first, own, last)))
+    first = _finding(lab, [pod for pod in pods if _is_stuck(pod)])
+    last = _finding(lab, pending) or _finding(lab, [one for one in services if _selects_nothing(one, pods)])
+    is_taint = last is not None and last.field.endswith(("tolerations", "taints"))
+    if not first and pending and pending[0].spec.nodeSelector and is_taint:
+        first, last = last, None
+    return "\n".join(filter(None, (_hint(first), own, _hint(last))))
 
 
 def _is_learners(one: Any) -> bool:
@@ -54,12 +58,18 @@ def _selects_nothing(service: Any, pods: list[Any]) -> bool:
     return bool(nearby) and not any(from_labels(service.spec.selector).matches(pod.metadata.labels) for pod in nearby)
 
 
-def _hint(lab: Any, objects: list[Any]) -> str:
-    """Return the cause of the first object's problem, or ""."""
+def _finding(lab: Any, objects: list[Any]) -> Finding | None:
+    """Return the cause of the first object's problem, if a hint may name it."""
     found = lab._help.find(lab, key_of(objects[0])) if objects else None
     findings = found.findings if found else []
     # A failure of the control plane or of a node's services is what a debugging task asks the learner to find.
     if not findings or not findings[0].affected or findings[0].lesson in ("control-plane", "node-failure"):
+        return None
+    return findings[0]
+
+
+def _hint(finding: Finding | None) -> str:
+    if finding is None:
         return ""
-    name, cause = findings[0].object, findings[0].chain[-1]
+    name, cause = finding.object, finding.chain[-1]
     return f"Look at `{name}`: {cause}."

@@ -51,7 +51,8 @@ def meant(errors: str, command: str, session: Any) -> str:
         namespace = _NAMESPACE.search(command)
         names = offers(f"get {namespace[0].strip() if namespace else ''} {found['type']} ")
         following = re.search(rf"(?<![\w.-]){re.escape(found['name'])} +(\w+)(?!\S)", command)
-        return _listed(_objects(found["name"], following[1] if following else "", names))
+        similar = _objects(found["name"], following[1] if following else "", names)
+        return _listed([name for name in similar if name != found["name"]])
     if found := _FILE.search(error):
         name = posixpath.basename(found["name"])
         near = nearest(name, session.disk.siblings(found["name"]))

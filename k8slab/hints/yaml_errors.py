@@ -42,6 +42,7 @@ _FOUND = {
     "object": N_("a map"),
     "array": N_("a list"),
 }
+_STRING_MAPS = ("selector", "nodeSelector", "labels", "matchLabels", "annotations", "data", "stringData")
 _WANTED = {
     "string": N_("a string"),
     "bool": N_("true or false"),
@@ -145,6 +146,11 @@ class _Locator:
         wanted = _WANTED.get(found["type"], "a list" if found["type"].startswith("[]") else "a map")
         for document in self.documents:
             for path, value in values(document, found["path"].split(".")):
+                if wanted == "a string" and isinstance(value, yaml.MappingNode):
+                    # Go's error names a map of strings, such as a Service's selector, and not the wrong value in it.
+                    nested = (pair for pair in value.value if isinstance(pair[1], yaml.MappingNode))
+                    if path.endswith(_STRING_MAPS) and (pair := next(nested, None)):
+                        path, value = f"{path}.{pair[0].value}", pair[1]
                 if value.tag.endswith(_TAGS.get(found["found"], "?")):
                     hint = (
                         _(": put it in quotes") if wanted == "a string" and isinstance(value, yaml.ScalarNode) else ""

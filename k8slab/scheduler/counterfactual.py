@@ -8,11 +8,11 @@ from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
-from k8slab.scheduler.advice import advice
 from k8slab.scheduler.cycle import Cycle
 from k8slab.scheduler.decisions import Attempt
 from k8slab.scheduler.explanation import Score, again
 from k8slab.scheduler.framework import PluginError
+from k8slab.scheduler.rejections import advice
 from k8slab.scheduler.runtime import run_filter
 
 if TYPE_CHECKING:

@@ -11,13 +11,13 @@ from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct, field
 
-from k8slab.scheduler.advice import advice
 from k8slab.scheduler.cycle import Cycle
 from k8slab.scheduler.decisions import FAILED, Attempt
 from k8slab.scheduler.framework import CycleState, PluginError, Status
 from k8slab.scheduler.nodeinfo import NodeInfo
 from k8slab.scheduler.nominator import Nominator
 from k8slab.scheduler.plugin_replay import recalled
+from k8slab.scheduler.rejections import advice
 from k8slab.scheduler.runtime import Framework
 from k8slab.scheduler.snapshot import rebuild
 

@@ -2,6 +2,7 @@
 #   pod:      fields of the Pod spec of a Deployment `web`; `container` has those of its nginx container
 #   objects:  manifests, which are applied before the Deployment; `steps` are kubectl commands that run after it
 #   ask:      the target (default: deployment/web); `cause` is the first finding's object and field, if there is one
+#   replicas: those of the Deployment; `install` names an add-on to install first
 #   says:     words in the diagnosis; `verified: false` if no fix can be known
 #   effect:   words in a side effect of the fix; `question` is the name that the fix asks about
 misspelled-image: {container: {image: "ngnix:1.29"}, cause: Deployment/web image, says: ["`nginx:1.29`"]}

@@ -6,7 +6,7 @@ import pytest
 
 pytest.importorskip("IPython")
 
-from k8slab.course.shell import make_shell
+from k8slab.course.lessons.shell import make_shell
 from k8slab.kernel import unrun
 
 CELLS = {
@@ -71,6 +71,18 @@ def test_kubectl_makes_no_empty_lab_where_a_cell_above_makes_one(shell):
     error = run(shell, CELLS["second"], "second")
     assert isinstance(error, unrun.NotYetRun)
     assert "lab" not in shell.user_ns
+
+
+def test_errors_repeat_the_restore_banner_while_it_is_shown(shell, monkeypatch):
+    # The browser site's kernel does not know its notebook.
+    monkeypatch.delenv("JPY_SESSION_NAME")
+    monkeypatch.setattr(unrun, "_lost", {})
+    unrun.note_restart("Click the button.", ["lab = Lab()", "guess = 1"])
+    for source in ("lab.run()", "guess", "kubectl get pods"):
+        assert run(shell, source, "second")._render_traceback_() == ["error: Click the button."]
+    assert not hasattr(run(shell, "labb.run()", "second"), "_render_traceback_")
+    unrun.note_restart("", [])
+    assert run(shell, "kubectl get pods", "second") is None
 
 
 def test_kubectl_makes_a_lab_where_nothing_else_does(shell):

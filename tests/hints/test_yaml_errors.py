@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from k8slab import Lab
-from k8slab.course.shell import make_shell
+from k8slab.course.lessons.shell import make_shell
 from k8slab.hints.yaml_errors import pointed
 
 POD = """\
@@ -58,6 +58,10 @@ def lab():
             POD + "  nodeSelector:\n    disk=ssd\n",
             'line 10, column 5: "spec.nodeSelector" must be a map, not a string: write "disk: ssd", with a colon '
             'instead of "="',
+        ),
+        (
+            POD + "  nodeSelector: {matchLabels: {a: b}}\n",
+            'line 9, column 31: "spec.nodeSelector.matchLabels" must be a string, not a map',
         ),
         (POD + "    env: {a: b}\n", 'line 9, column 10: "spec.containers[0].env" must be a list, not a map'),
         (

@@ -18,26 +18,27 @@ _START = 10
 _SET_UP = 10 * SECOND
 
 
-def _processes(cluster: Any, pod: Any) -> Iterator[tuple[Any, Any]]:
+def processes(cluster: Any, pod: Any) -> Iterator[tuple[Any, Any]]:
+    """Yield the spec and the process of each container that a Pod has started."""
     worker = worker_of(cluster, pod)
     yield from ((one.spec, one.process) for one in getattr(worker, "containers", ()) if one.process is not None)
 
 
-def unsaved(cluster: Any, pod: Any) -> dict[str, str]:
+def unsaved(cluster: Any, pod: Any, with_volumes: bool = False) -> dict[str, str]:
     """Return the files that would be lost with a Pod, by path: those that requests or ``kubectl exec`` have written.
 
-    A script's own files count if they are on a temporary volume. Files on persistent volumes do not count, and neither
-    do those that a program writes when it starts.
+    A script's own files count if they are on a temporary volume. Files on persistent volumes count only with
+    ``with_volumes``. Those that a program writes when it starts never count.
     """
     found: dict[str, str] = {}
     temporary = {one.name for one in pod.spec.volumes or () if one.emptyDir is not None or one.ephemeral}
-    for container, process in _processes(cluster, pod):
+    for container, process in processes(cluster, pod):
         volumes = {one.mountPath.rstrip("/"): one.name for one in container.volumeMounts or ()}
         last = {path: (process.started + at, text) for at, path, text in process.outside}
         for path, (time, text) in last.items():
             mount = mount_of(process.mounts, path)
             is_kept = mount is not None and mount.path in volumes and volumes[mount.path] not in temporary
-            if text and not is_kept and not _NO_DATA.search(path) and not _is_start(process, time):
+            if text and (with_volumes or not is_kept) and not _NO_DATA.search(path) and not _is_start(process, time):
                 found[path] = text
         folders = tuple(f"{path}/" for path, name in volumes.items() if name in temporary)
         writes = process.own_writes(cluster.clock.now) if folders else ()
@@ -60,5 +61,5 @@ def _is_start(process: Any, time: int) -> bool:
 
 def missing(files: dict[str, str], cluster: Any, pods: list[Any]) -> list[str]:
     """Return the paths of the files that none of the Pods has with the same contents."""
-    present = [process.files_at(cluster.clock.now) for pod in pods for _spec, process in _processes(cluster, pod)]
+    present = [process.files_at(cluster.clock.now) for pod in pods for _spec, process in processes(cluster, pod)]
     return [path for path, text in files.items() if not any(each.get(path) == text for each in present)]

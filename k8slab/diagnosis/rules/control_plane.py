@@ -82,7 +82,7 @@ def _key(component: str, node: str) -> Key:
 def _deviations(view: Observer, node: Any, component: str) -> list[tuple[str, str]]:
     """Return the lines in which a control plane static Pod manifest differs from kubeadm's."""
     address = next((one.address for one in field(node, "status.addresses", ()) if one.type == "InternalIP"), "")
-    usual = control_plane_manifests(None, address)[f"{component}.yaml"]
+    usual = control_plane_manifests(None, address, {node.metadata.name: address})[f"{component}.yaml"]
     text = view.machine(node.metadata.name).manifests.get(f"{component}.yaml", "")
     return [
         pair

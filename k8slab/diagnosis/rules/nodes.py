@@ -254,7 +254,8 @@ def way_to(view: Observer, service: Any, endpoints: int) -> list[Finding]:
         if hop is None or hop.action == "deny":
             continue
         cause, remedy = translate_engine(hop.detail), fix(as_sentence(translate_engine(hop.remedy)))
-        if "traffic policy" in hop.detail:
+        reason, facts = (hop.cause.name, dict(hop.cause.facts)) if hop.cause else ("", {})
+        if reason == "no-local-endpoint":
             found = problem(
                 service,
                 "spec.internalTrafficPolicy",
@@ -266,12 +267,12 @@ def way_to(view: Observer, service: Any, endpoints: int) -> list[Finding]:
                 ),
             )
             return [found.note(unless=view.target is not None)]
-        if "kube-proxy" in hop.remedy or "no ready endpoints" in hop.detail:
+        if reason in ("unknown-service", "no-backend", "old-rules", "no-endpoint"):
             return because(cause, _kube_proxy(view, sender, remedy))
-        firewall = re.search(r"firewall on (\S+) .*port (\d+)", hop.detail)
-        there = view.graph.get("Node", "", firewall[1] if firewall else hop.place.removeprefix("node/")) or sender
+        firewall = facts["there"] if reason in ("firewall", "no-tunnel") else ""
+        there = view.graph.get("Node", "", firewall or hop.place.removeprefix("node/")) or sender
         evidence = shown(ssh(there.metadata.name, "ufw status" if firewall else "ip route"))
-        allow = guess(remedy.description, ssh(firewall[1], f"ufw allow {firewall[2]}")) if firewall else None
+        allow = guess(remedy.description, ssh(firewall, f"ufw allow {facts['port']}")) if firewall else None
         own = problem(there, "firewall" if firewall else "routes", cause, "pod-network", evidence, allow, remedy)
         return problems(view.examine(there)) or [own]
     return []

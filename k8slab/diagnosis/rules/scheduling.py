@@ -8,6 +8,7 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
+from k8slab.advice.scheduling import fix_text
 from k8slab.api.conditions import is_true
 from k8slab.api.nodeselector import NodeRequirement, node_matches
 from k8slab.api.resources import amounts, pod_requests
@@ -28,7 +29,7 @@ from k8slab.diagnosis.observer import Observer
 from k8slab.diagnosis.rules import configuration, control_plane
 from k8slab.diagnosis.rules.template import Template, containers, has_ended
 from k8slab.i18n import _
-from k8slab.scheduler.advice import format_amount
+from k8slab.scheduler.rejections import format_amount
 
 _LESSON, _REQUIRED = "scheduler", "requiredDuringSchedulingIgnoredDuringExecution"
 #: The API server reserves higher values for the system's PriorityClasses.
@@ -47,9 +48,7 @@ def pending(template: Template, pod: Any) -> list[Finding]:
     view, unschedulable = template.view, condition(pod, "PodScheduled", "False")
     if pod.spec.schedulingGates:
         cause = _("it still has the scheduling gate `{name}`").format(name=pod.spec.schedulingGates[0].name)
-        remove = fix(
-            _("Run the controller that removes it, or remove the gate."), template.change({"schedulingGates": None})
-        )
+        remove = fix(fix_text("scheduling-gate"), template.change({"schedulingGates": None}))
         return [template.problem("schedulingGates", cause, _LESSON, describe(pod, "SchedulingGated"), remove)]
     if not unschedulable:
         return _ignored(template, pod)
@@ -99,7 +98,7 @@ def _ignored(template: Template, pod: Any) -> list[Finding]:
     if name == "default-scheduler":
         return because(_("no scheduler has tried to place it"), control_plane.silent(view, "kube-scheduler"))
     cause = _("no running scheduler has its `schedulerName`, `{name}`").format(name=name)
-    default = fix(_("Use the default scheduler."), template.change({"schedulerName": "default-scheduler"}))
+    default = fix(fix_text("scheduler-name"), template.change({"schedulerName": "default-scheduler"}))
     return [template.problem("schedulerName", cause, _LESSON, describe(pod, "Events:", "Node:"), default)]
 
 
@@ -144,7 +143,7 @@ def _unavailable(view: Observer, node: Any) -> list[Finding]:
     if is_true(field(node, "status.conditions"), "Ready") and node.spec.unschedulable and not problems(found):
         name = node.metadata.name
         cause = _("the node `{name}`, which could run it, is cordoned").format(name=name)
-        undo = fix(_("Uncordon the node when its maintenance is over."), f"kubectl uncordon {name}")
+        undo = fix(fix_text("cordon"), f"kubectl uncordon {name}")
         return [problem(node, "spec.unschedulable", cause, "nodes", listing("Node", "", "SchedulingDisabled"), undo)]
     return because(_("the node that could run it is unavailable"), found)
 
@@ -157,7 +156,7 @@ def _tainted(template: Template, pod: Any, node: Any, taint: Any) -> list[Findin
     )
     if not is_evicted:
         return [found]
-    text = _("Remove the taint if it is no longer needed.")
+    text = fix_text("evicting-taint")
     remove = fix(text, kubectl("taint", node, f"{taint.key}:{taint.effect}-"))
     return [problem(node, "spec.taints", found.chain[-1], _LESSON, *found.evidence, remove)]
 
@@ -175,7 +174,7 @@ def untolerated_taint(template: Template, node: Any, taint: Any, *evidence: Any)
     similar = [one for one in template.spec.tolerations or () if one.key == taint.key]
     detail = similar and _("Its toleration for `{key}` has another value or effect.").format(key=taint.key)
     tolerate = fix(
-        _("Add a toleration, if these Pods belong on that node."),
+        fix_text("taint"),
         template.change({"tolerations": [*(template.spec.tolerations or ()), *added]}),
     )
     # A taint reserves its node, so something must show that these Pods are meant to run there.
@@ -214,12 +213,12 @@ def unmatched_nodes(template: Template, nodes: list[Any], pod: Any = None, neede
     values = [label_text(similar)] if similar else values
     detail = _("Nodes have the labels {labels}.").format(labels=listed(values)) if values and not needed else ""
     use = (
-        guess(_("Select `{labels}`.").format(labels=label_text(similar)), template.change({path: similar}))
+        guess(fix_text("similar-labels", labels=label_text(similar)), template.change({path: similar}))
         if similar
         else None
     )
     use = use and choice(label_text(similar), all(map(is_misspelling, wanted.values(), similar.values())), use)
-    remove = fix(_("Label a suitable node, or remove the requirement."), template.change({path: None}))
+    remove = fix(fix_text("node-selector"), template.change({path: None}))
     evidence = (pod and _report(pod), listing("Node", "", option=f"-L {','.join(keys) or 'kubernetes.io/os'}"))
     return template.problem(path, cause, _LESSON, detail, *evidence, use, remove)
 
@@ -227,7 +226,7 @@ def unmatched_nodes(template: Template, nodes: list[Any], pod: Any = None, neede
 def missing_node(template: Template, name: str) -> Finding:
     """Return the diagnosis for a Pod whose ``nodeName`` names a node that does not exist."""
     cause = _("its `nodeName` is `{name}`, and no node has that name").format(name=name)
-    remove = fix(_("Let the scheduler choose a node."), template.change({"nodeName": None}))
+    remove = fix(fix_text("node-name"), template.change({"nodeName": None}))
     details = absence(template.view.graph, Key("Node", "", name))
     return template.problem("nodeName", cause, _LESSON, *details, listing("Node", ""), remove)
 
@@ -235,7 +234,7 @@ def missing_node(template: Template, name: str) -> Finding:
 def _volume_elsewhere(template: Template, pod: Any, volumes: list[Any]) -> list[Finding]:
     volume = next(one for one in volumes if field(one, "spec.nodeAffinity.required"))
     cause = _("the node affinity of the PersistentVolume `{name}` matches no node").format(name=volume.metadata.name)
-    advice = fix(_("Bring back the node that has the volume, or create the volume again with the right node affinity."))
+    advice = fix(fix_text("volume-affinity"))
     return [problem(volume, "spec.nodeAffinity", cause, "storage", _report(pod), describe(volume, "Term"), advice)]
 
 
@@ -243,11 +242,7 @@ def _too_large(template: Template, pod: Any, node: Any, resource: str) -> list[F
     view, text = template.view, partial(format_amount, resource)
     if resource == "pods":
         cause = _("the node `{name}` has reached its maximum number of Pods").format(name=node.metadata.name)
-        return [
-            problem(
-                template.owner, "spec.replicas", cause, _LESSON, _report(pod), fix(_("Run fewer Pods, or add a node."))
-            )
-        ]
+        return [problem(template.owner, "spec.replicas", cause, _LESSON, _report(pod), fix(fix_text("too-many-pods")))]
     wanted = amounts(pod_requests(pod))[resource]
     nodes = [one for one in view.graph.all("Node") if not is_control_plane(one)] or [node]
     sizes = {one.metadata.name: amounts(field(one, "status.allocatable")).get(resource, 0) for one in nodes}
@@ -270,14 +265,12 @@ def _too_large(template: Template, pod: Any, node: Any, resource: str) -> list[F
     ):
         changes = {f"{path}.resources.requests.{resource}": text(amount)}
         commands = template.set("resources", ["-c", container.name, f"--requests={resource}={text(amount)}"], changes)
-        fixes.append(
-            guess(_("Request {amount}, if that is enough for the application.").format(amount=text(amount)), commands)
-        )
+        fixes.append(guess(fix_text("large-request", amount=text(amount)), commands))
     detail = meant and _("The unit may be wrong: the request was probably meant to be {amount}.").format(
         amount=text(meant)
     )
     fixes = fixes if resource in ("cpu", "memory", "ephemeral-storage") else []
-    advice = fix(_("Lower the request, remove other Pods, or add a node that has enough."))
+    advice = fix(fix_text("full"))
     return [
         template.problem(
             f"{path}.resources.requests.{resource}",
@@ -310,7 +303,7 @@ def _without_surge(template: Template) -> list[Any]:
     ):
         return []
     commands = template.change({}, **_no_surge(template))
-    return [guess(_("Let the rollout remove an old Pod before it creates a new one."), commands)]
+    return [guess(fix_text("surge"), commands)]
 
 
 def _preempted(template: Template, pod: Any, resource: str) -> list[Finding]:
@@ -344,7 +337,7 @@ def _preempted(template: Template, pod: Any, resource: str) -> list[Finding]:
         for one in rival.metadata.ownerReferences or ()
         if one.kind == "Job"
     ]
-    text = _("Suspend the Job until there is room for it.")
+    text = fix_text("preempting-job")
     return [
         problem(
             other.owner,
@@ -356,7 +349,7 @@ def _preempted(template: Template, pod: Any, resource: str) -> list[Finding]:
             is_default and detail.format(priority=rival.spec.priorityClassName),
             *(fix(text, merge(job, {"spec": {"suspend": True}})) for job in jobs),
             _higher_priority(template, rival.spec.priority or 0),
-            fix(_("Lower the priority of that workload, or add a node.")),
+            fix(fix_text("preempted")),
         )
     ]
 
@@ -369,8 +362,8 @@ def _higher_priority(template: Template, rival: int) -> Fix | None:
     name = f"priority-{value}"
     exists = template.view.graph.get("PriorityClass", "", name) is not None
     create = [] if exists else [f"kubectl create priorityclass {name} --value={value}"]
-    text = _("Give `{name}` a higher priority, if it is more important. Its Pods then preempt others.")
-    return fix(text.format(name=owner), create, template.change({"priorityClassName": name}))
+    text = fix_text("low-priority", name=owner)
+    return fix(text, create, template.change({"priorityClassName": name}))
 
 
 def _between_pods(template: Template, pod: Any, message: str) -> list[Finding]:
@@ -386,9 +379,7 @@ def _between_pods(template: Template, pod: Any, message: str) -> list[Finding]:
                 port.hostPort for _path, one in containers(pod.spec) for port in one.ports or () if port.hostPort
             )
         )
-        remove = fix(
-            _("Remove `hostPort`, and use a Service instead."), template.change(dict.fromkeys([*ports, "hostNetwork"]))
-        )
+        remove = fix(fix_text("host-port"), template.change(dict.fromkeys([*ports, "hostNetwork"])))
         return [template.problem(next(iter(ports), "hostNetwork"), cause, lesson, _report(pod), remove)]
     if "ReadWriteOncePod" in message:
         cause = _("another Pod uses its claim, whose access mode is ReadWriteOncePod")
@@ -399,7 +390,7 @@ def _between_pods(template: Template, pod: Any, message: str) -> list[Finding]:
                 "storage",
                 _report(pod),
                 *_without_surge(template),
-                fix(_("Give each Pod its own claim, as a StatefulSet does.")),
+                fix(fix_text("shared-claim")),
             )
         ]
     if "topology spread" in message and spec.topologySpreadConstraints:
@@ -410,7 +401,7 @@ def _between_pods(template: Template, pod: Any, message: str) -> list[Finding]:
         soft = {
             f"{path}.whenUnsatisfiable": "ScheduleAnyway" for path, _one in matches(spec, "topologySpreadConstraints[]")
         }
-        relax = fix(_("Add or label nodes, or make the constraint a preference."), template.change(soft))
+        relax = fix(fix_text("skew"), template.change(soft))
         return [template.problem("topologySpreadConstraints", cause.format(keys=keys), lesson, _report(pod), relax)]
     for name, words in (("podAffinity", "pod affinity"), ("podAntiAffinity", "pod anti-affinity")):
         if words in message and (terms := field(spec, f"affinity.{name}.{_REQUIRED}")):
@@ -434,7 +425,7 @@ def _between_pods(template: Template, pod: Any, message: str) -> list[Finding]:
             # The old Pods' anti-affinity also repels the new ones, so the rollout must remove an old Pod first.
             is_rolling = name == "podAntiAffinity" and field(template.owner, "spec.strategy.rollingUpdate")
             commands = template.change({f"affinity.{name}": preferred}, **(_no_surge(template) if is_rolling else {}))
-            relax = fix(_("Correct the rule, or make it a preference."), commands)
+            relax = fix(fix_text("pod-affinity"), commands)
             cause = cause.format(labels=selector_text(terms[0].labelSelector), key=terms[0].topologyKey)
             return [template.problem(f"affinity.{name}", cause, lesson, _report(pod), *_without_surge(template), relax)]
     return []
