@@ -16,6 +16,8 @@ from types import ModuleType
 from typing import Any
 
 PREFIX = "k8slab."
+#: The values that assignments to old modules replaced, by the module's and the variable's name.
+_originals: dict[tuple[str, str], Any] = {}
 
 
 @cache
@@ -26,16 +28,40 @@ def table() -> dict[str, tuple[str, ...]]:
     return {old: tuple(new) for old, *new in rows}
 
 
+def _new_home(old: str, name: str) -> ModuleType | None:
+    """Return the module that now has this name of the module `old`, or None."""
+    # `from package import module` asks for the attribute first, which must not import the old module's contents.
+    is_submodule = any(f"{old}.{name}" == new for news in table().values() for new in news)
+    modules = map(import_module, () if name.startswith("__") or is_submodule else table()[old])
+    return next((module for module in modules if hasattr(module, name)), None)
+
+
+class _Forwarding(ModuleType):
+    """A module whose variables moved. An assignment must reach the variable that the code reads."""
+
+    def __setattr__(self, name: str, value: Any) -> None:
+        is_own = name in vars(self) or isinstance(value, ModuleType)
+        if home := None if is_own else _new_home(self.__name__, name):
+            _originals.setdefault((self.__name__, name), getattr(home, name))
+            setattr(home, name, value)
+        else:
+            super().__setattr__(name, value)
+
+    def __delattr__(self, name: str) -> None:
+        # Test tools undo a patch of an attribute that is not in the module's own dictionary by deleting it.
+        if (self.__name__, name) in _originals:
+            setattr(_new_home(self.__name__, name), name, _originals.pop((self.__name__, name)))
+        else:
+            super().__delattr__(name)
+
+
 def forward(old: str) -> Callable[[str], Any]:
-    """Return a module-level `__getattr__` that finds the names of the module `old` in their new places."""
+    """Forward assignments to the module `old`, and return a `__getattr__` that finds its names in their new places."""
+    sys.modules[old].__class__ = _Forwarding
 
     def find(name: str) -> Any:
-        # `from package import module` asks for the attribute first, which must not import the old module's contents.
-        is_submodule = any(f"{old}.{name}" == new for news in table().values() for new in news)
-        for new in () if name.startswith("__") or is_submodule else table()[old]:
-            module = import_module(new)
-            if hasattr(module, name):
-                return getattr(module, name)
+        if home := _new_home(old, name):
+            return getattr(home, name)
         raise AttributeError(f"module {old!r} has no attribute {name!r}")
 
     return find

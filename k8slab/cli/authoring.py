@@ -25,6 +25,7 @@ def _add_course(commands: Commands) -> None:
     new = actions.add_parser("new", help="create a course folder with an example lesson and exercise")
     new.add_argument("course", type=Path, metavar="DIR", help="the folder to create")
     new.set_defaults(run=_new_course, extra="grading")
+    _add_import(actions)
     check = actions.add_parser("check", help="check the links, run your lessons and test your exercises")
     check.add_argument("--all", action="store_true", help="run the bundled lessons and exercises too")
     check.set_defaults(run=_check_course, extra="grading")
@@ -34,6 +35,15 @@ def _add_course(commands: Commands) -> None:
     release.set_defaults(run=_release_course)
     for action in (check, release):
         action.add_argument("course", type=Path, nargs="?", default=".", metavar="DIR", help="the course (default: .)")
+
+
+def _add_import(actions: Commands) -> None:
+    action = actions.add_parser("import", help="turn a Markdown lab or a Killercoda scenario into a lesson")
+    action.add_argument("path", type=Path, metavar="PATH", help="a Markdown file, or a folder with index.json")
+    action.add_argument("--course", type=Path, default=".", metavar="DIR", help="the course to add it to (default: .)")
+    action.add_argument("--name", default="", help="the lesson's name (default: from PATH)")
+    action.add_argument("--nodes", default="", metavar="A,B", help="the nodes' names, the control plane node first")
+    action.set_defaults(run=_import_lesson, extra="grading")
 
 
 def _add_exercise(commands: Commands) -> None:
@@ -114,6 +124,13 @@ def _new_course(arguments: argparse.Namespace) -> int:
     return 0
 
 
+def _import_lesson(arguments: argparse.Namespace) -> int:
+    from k8slab.course.importer.command import import_lesson
+
+    import_lesson(arguments.path, arguments.course, say, arguments.name, arguments.nodes.replace(",", " ").split())
+    return 0
+
+
 def _check_course(arguments: argparse.Namespace) -> int:
     from k8slab.grader.authoring.course_check import check_course
 
@@ -121,7 +138,7 @@ def _check_course(arguments: argparse.Namespace) -> int:
 
 
 def _release_course(arguments: argparse.Namespace) -> int:
-    from k8slab.course.handout import release_course
+    from k8slab.course.publishing.handout import release_course
 
     release_course(None if arguments.bundled else arguments.course, arguments.out)
     say(f"Wrote the learners' version to {arguments.out}. Learners open it with: k8slab lab --course {arguments.out}")
@@ -146,7 +163,7 @@ def _new(arguments: argparse.Namespace) -> int:
 
 def _folder(given: Path) -> Path:
     """Return the folder of an exercise that is given as a folder, as its notebook or by name."""
-    from k8slab.course.content import content
+    from k8slab.course.structure.content import content
 
     if given.name == "exercise.ipynb":
         return given.parent
@@ -186,8 +203,8 @@ def _release(arguments: argparse.Namespace) -> int:
 
 
 def _release_handout(exercise: Path, rubrics: Path, arguments: argparse.Namespace) -> int:
-    from k8slab.course.assessment import released_settings, write_settings
-    from k8slab.course.handout import write_handout, write_translated_handout
+    from k8slab.course.lessons.assessment import released_settings, write_settings
+    from k8slab.course.publishing.handout import write_handout, write_translated_handout
     from k8slab.grader.authoring.extra_time import add_extra_time, extra_minutes
 
     # Invalid settings must stop the release before it writes a handout without them.

@@ -28,8 +28,8 @@ def _add_demo(commands: Commands) -> None:
         metavar="FILE",
         action="append",
         default=[],
-        help="your own manifest instead of the guestbook: a file, a folder (also with a kustomization), or - for "
-        "standard input; may be repeated",
+        help="your own manifest instead of the guestbook: a file, a URL, a folder (also with a kustomization), or - "
+        "for standard input; may be repeated",
     )
     demo.add_argument("-R", "--recursive", action="store_true", help="include subfolders")
     demo.add_argument(
@@ -128,7 +128,7 @@ def _application(arguments: argparse.Namespace, pace: Pace) -> tuple[Story, str]
     from k8slab.demo import tell
     from k8slab.demo.application import Application
     from k8slab.demo.manifests import gather
-    from k8slab.demo.worker_sizing import fitting, told
+    from k8slab.demo.worker_sizing import fitting, lab_setup, told
     from k8slab.lab import Lab
     from k8slab.sim.clock import SECOND
     from k8slab.sim.duration import parse_duration
@@ -138,9 +138,8 @@ def _application(arguments: argparse.Namespace, pace: Pace) -> tuple[Story, str]
     rule, described = _images(arguments.images)
     application = Application(manifest or "")
     shapes = fitting(application.objects, arguments.workers, application.asks_a_cloud) if manifest else []
-    workers = shapes if any(shapes) else len(shapes) or arguments.workers
-    cloud = application.asks_a_cloud and not any(shapes)  # a cloud provider defines its own node shapes
-    lab = Lab(workers=workers, seed=arguments.seed, images=rule or "plausible", cloud=cloud)
+    setup = lab_setup(shapes, arguments.workers, application.asks_a_cloud)
+    lab = Lab(**setup, seed=arguments.seed, images=rule or "plausible")
     for text in described:
         lab.images.bring(text)
     title = f"{Path(arguments.filename[0]).stem if arguments.filename else 'Guestbook'}: a worker fails"

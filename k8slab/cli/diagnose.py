@@ -43,8 +43,8 @@ def add(commands: Commands) -> None:
         metavar="FILE",
         action="append",
         default=[],
-        help="manifests to run in a simulated cluster, or a dump from kubectl get: a file, a folder (also with a "
-        "kustomization), or - for standard input; may be repeated",
+        help="manifests to run in a simulated cluster, or a dump from kubectl get: a file, a URL, a folder (also "
+        "with a kustomization), or - for standard input; may be repeated",
     )
     command.add_argument("-R", "--recursive", action="store_true", help="include subfolders")
     command.add_argument("--context", metavar="NAME", help="read the real cluster of this kubeconfig context")
@@ -125,6 +125,14 @@ def _run(lab: Lab, verb: str, manifest: str, files: list[tuple[str, str]]) -> No
         parts = ((one, part.text) for one in _documents(files) for part in Application(one.text).parts)
         errors = "".join(_rejection(lab, verb, one, text) for one, text in parts if text.strip() in manifest)
         raise K8sLabError(_message(errors or output.stderr))
+
+
+def locate_errors(lab: Lab, files: list[tuple[str, str]]) -> str:
+    """Return the errors of the documents that a lab rejects, with their files and lines."""
+    from k8slab.demo.application import Application
+
+    parts = ((one, Application(one.text).rest(lab.cluster.server.scheme)) for one in _documents(files))
+    return _message("".join(_rejection(lab, "apply", one, text) for one, text in parts if text))
 
 
 def _documents(files: list[tuple[str, str]]) -> Iterator[_Document]:

@@ -3,31 +3,33 @@
 >>> from k8slab.course import Exercise
 """
 
-from importlib import import_module
-from typing import TYPE_CHECKING, Any
+import sys
 
-from k8slab.course import observe
-from k8slab.course.check import Case, Check, Failed, Verdict, check
-from k8slab.course.exercise import Exercise, Lesson
-from k8slab.course.path import path
-from k8slab.course.predict import predict
-from k8slab.course.stage import Stage
+from k8slab.course.checks import observe, replicas
+from k8slab.course.checks.check import Case, Check, Failed, Verdict, check
+from k8slab.course.checks.shortcuts import replay_without_own_loads
+from k8slab.course.lessons.exercise import Exercise, Lesson
+from k8slab.course.lessons.path import path
+from k8slab.course.lessons.predict import predict
+from k8slab.course.lessons.stage import Stage
+from k8slab.lazy import lazy_exports
 
-if TYPE_CHECKING:
+# A lesson needs none of these.
+with lazy_exports(globals()):
     from k8slab.course.exams.exam import Exam
     from k8slab.course.incidents import Incident
-    from k8slab.course.review import Review
+    from k8slab.course.incidents.validation import problems as incident_problems
+    from k8slab.course.project.exercise import ProjectExercise
+    from k8slab.course.project.milestones import milestone_checks
+    from k8slab.course.review.placement import Placement
+    from k8slab.course.review.session import Review
 
 __all__ = [
-    "Case", "Check", "Exam", "Exercise", "Failed", "Incident", "Lesson", "Review", "Stage", "Verdict",
-    "check", "observe", "path", "predict",
+    "Case", "Check", "Exam", "Exercise", "Failed", "Incident", "Lesson", "Placement", "ProjectExercise", "Review",
+    "Stage", "Verdict", "check", "incident_problems", "milestone_checks", "observe", "path", "predict",
+    "replay_without_own_loads", "replicas",
 ]  # fmt: skip
 
-#: These classes are imported on first use, because a lesson needs none of them.
-_LAZY = {"Exam": "k8slab.course.exams.exam", "Incident": "k8slab.course.incidents", "Review": "k8slab.course.review"}
-
-
-def __getattr__(name: str) -> Any:
-    if name not in _LAZY:
-        raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-    return getattr(import_module(_LAZY[name]), name)
+# These functions have the names of moved modules. Importing such a module later would replace the function.
+for _function in (check, path, predict):
+    sys.modules[f"{__name__}.{_function.__name__}"] = sys.modules[_function.__module__]

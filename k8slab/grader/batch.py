@@ -12,8 +12,8 @@ from contextlib import contextmanager, nullcontext, suppress
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from k8slab.course.check import Verdict
-from k8slab.course.release import ReleaseError, read_exercise, release_notebook
+from k8slab.course.checks.check import Verdict
+from k8slab.course.structure.release import ReleaseError, read_exercise, release_notebook
 from k8slab.errors import K8sLabError
 from k8slab.grader import batch_options as orders
 from k8slab.grader import gradebook, intake

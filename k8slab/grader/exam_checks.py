@@ -5,11 +5,11 @@ from __future__ import annotations
 import sys
 from pathlib import Path
 
-from k8slab.course.assessment import assessment_in, assessment_of
-from k8slab.course.check import Case, Check, Failed
+from k8slab.course.checks.check import Case, Check, Failed
 from k8slab.course.exams.attempt import VARIABLE, Attempt, cell_id
 from k8slab.course.exams.paper import DOMAINS, TASKS, ExamError, Slot, draw, slots
 from k8slab.course.exams.result import outcomes_of, share_of
+from k8slab.course.lessons.assessment import assessment_in, assessment_of
 from k8slab.grader.checks.replay import read_journal, relive
 from k8slab.i18n import N_
 

@@ -14,11 +14,11 @@ from typing import Any, NamedTuple, TypeVar
 
 import msgspec
 
-from k8slab.course import help_log
-from k8slab.course.assessment import assessment_of
-from k8slab.course.learner_values import identity, own_values
-from k8slab.course.prepared import scenario_of
-from k8slab.course.syllabus import read_course
+from k8slab.course.checks.prepared import scenario_of
+from k8slab.course.lessons import help_log
+from k8slab.course.lessons.assessment import assessment_of
+from k8slab.course.lessons.learner_values import identity, own_values
+from k8slab.course.structure.syllabus import read_course
 from k8slab.errors import K8sLabError
 from k8slab.grader import result_cache, run_cache
 from k8slab.grader.assignment_rules import Assignment

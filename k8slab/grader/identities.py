@@ -11,7 +11,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import NamedTuple
 
-from k8slab.course.learner_values import identity
+from k8slab.course.lessons.learner_values import identity
 from k8slab.errors import K8sLabError
 from k8slab.grader.gradebook.class_list import ClassList
 from k8slab.grader.gradebook.exports.layout import header_with

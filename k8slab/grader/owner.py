@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from k8slab.course.learner_values import identity
+from k8slab.course.lessons.learner_values import identity
 from k8slab.grader.submission import Submission, shown_login
 
 NAMELESS = "The notebook names no login, so it has the default numbers and names. It is graded all the same."

@@ -8,8 +8,8 @@ from __future__ import annotations
 import os
 import sys
 
-from k8slab.course import rehearsal
-from k8slab.course.learner_values import LEARNER
+from k8slab.course.lessons import rehearsal
+from k8slab.course.lessons.learner_values import LEARNER
 from k8slab.grader.sandbox import jail
 
 

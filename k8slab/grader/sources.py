@@ -18,10 +18,11 @@ from typing import Any, NamedTuple
 
 from k8slab import textfile
 from k8slab.cluster.build import version
-from k8slab.course import assessment, release
-from k8slab.course.content import content
-from k8slab.course.exercise import load_checks
-from k8slab.course.syllabus import read_course
+from k8slab.course.lessons import assessment
+from k8slab.course.lessons.exercise import load_checks
+from k8slab.course.structure import release
+from k8slab.course.structure.content import content
+from k8slab.course.structure.syllabus import read_course
 from k8slab.errors import K8sLabError
 from k8slab.grader.checks.rubric import Rubric, RubricError, load_rubrics
 

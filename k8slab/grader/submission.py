@@ -18,8 +18,8 @@ from typing import Any, NamedTuple
 import msgspec
 
 from k8slab import textfile
-from k8slab.course.learner_values import identity, values_note
-from k8slab.course.shell import is_skipped
+from k8slab.course.lessons.learner_values import identity, values_note
+from k8slab.course.lessons.shell import is_skipped
 from k8slab.errors import K8sLabError
 from k8slab.grader.origin import Origin
 from k8slab.grader.reports.plaintext import clean

@@ -16,9 +16,9 @@ from collections.abc import Callable
 from hashlib import sha256
 from pathlib import Path
 
-from k8slab.course.content import content
-from k8slab.course.folder import released_files
-from k8slab.course.syllabus import read_course
+from k8slab.course.publishing.folder import released_files
+from k8slab.course.structure.content import content
+from k8slab.course.structure.syllabus import read_course
 from k8slab.errors import K8sLabError
 
 

@@ -11,8 +11,9 @@ from importlib import import_module
 from pathlib import Path
 from typing import Any
 
-from k8slab.course.folder import START, prepare
-from k8slab.course.handout import release_course
+from k8slab.course.publishing.folder import START, prepare
+from k8slab.course.publishing.handout import release_course
+from k8slab.course.structure.content import content
 from k8slab.kernel.launch import jupyter_environment
 
 #: The learner's copy of the course, in their home folder.
@@ -63,7 +64,7 @@ def write_hub(folder: Path, source: Path | None = None) -> Path:
 def main() -> None:
     """Create or update the learner's copy of the course, and start their server."""
     has_course = len(sys.argv) > 1 and not sys.argv[1].startswith("-")
-    prepare(Path(COPY), Path(sys.argv.pop(1)) if has_course else None)
+    prepare(Path(COPY), Path(sys.argv.pop(1)) if has_course else content())
     os.environ.update(jupyter_environment())
     import_module("jupyterhub.singleuser").main()
 

@@ -24,7 +24,7 @@ def inspect(text: str, offset: int, namespace: dict[str, Any]) -> str:
     if command is not None:
         words = command.split("#")[0].split()
         verbs = [word for word in words[:2] if word.isalpha()]
-        return lab.kubectl(f"{' '.join(verbs)} --help", echo=False).stdout
+        return lab._kubectl_without_files(f"{' '.join(verbs)} --help").stdout
     start = manifest_of(text)
     return _field(lab, text[start:], offset - start) if start is not None and offset >= start else ""
 
@@ -37,12 +37,12 @@ def _field(lab: Lab, text: str, offset: int) -> str:
     version = f"{resource.group}/{resource.version}".lstrip("/")
     path = [name for name in found.field if name]
     while path:
-        explained = lab.kubectl(f"explain {'.'.join((resource.plural, *path))} --api-version={version}", echo=False)
+        explained = lab._kubectl_without_files(f"explain {'.'.join((resource.plural, *path))} --api-version={version}")
         if not explained.exit_code:
             return explained.stdout
         # A label key or resource name is not a field, so explain its parent.
         path.pop()
-    return lab.kubectl(f"explain {resource.plural} --api-version={version}", echo=False).stdout
+    return lab._kubectl_without_files(f"explain {resource.plural} --api-version={version}").stdout
 
 
 def teach(kernel: Any, namespace: dict[str, Any]) -> None:

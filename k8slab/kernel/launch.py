@@ -12,7 +12,7 @@ from contextlib import suppress
 from pathlib import Path
 from types import FrameType
 
-from k8slab.course.folder import START, prepare
+from k8slab.course.publishing.folder import START, prepare
 from k8slab.errors import K8sLabError
 from k8slab.i18n import _, using
 from k8slab.installer import install_command

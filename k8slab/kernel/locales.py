@@ -13,7 +13,7 @@ from contextlib import contextmanager, suppress
 from importlib.metadata import entry_points
 from pathlib import Path
 
-from k8slab.course.syllabus import read_course
+from k8slab.course.structure.syllabus import read_course
 from k8slab.course.translation.edition import languages
 from k8slab.errors import K8sLabError
 from k8slab.i18n import ENGLISH, VARIABLE, _, catalogues, language_code

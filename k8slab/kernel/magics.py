@@ -121,7 +121,7 @@ class LabMagics:
 
     def _is_course(self) -> bool:
         """Return whether the notebook has opened a lesson or an exercise, without importing the course."""
-        module = sys.modules.get("k8slab.course.exercise")
+        module = sys.modules.get("k8slab.course.lessons.exercise")
         return module is not None and any(isinstance(one, module.Exercise) for one in list(self.shell.user_ns.values()))
 
     def apply(self, line: str, cell: str) -> Output:

@@ -31,9 +31,10 @@ class RecordedMagics:
         """
         from IPython.core.error import UsageError
 
-        from k8slab.course import help_log
+        from k8slab.course.lessons import help_log
+        from k8slab.course.project import files
         from k8slab.kernel.magics import existing_lab
-        from k8slab.kernel.unrun import ABOVE
+        from k8slab.kernel.unrun import ABOVE, after_restart
         from k8slab.lab.recorder import recorder_of
 
         if line.startswith("exam-"):
@@ -45,9 +46,14 @@ class RecordedMagics:
         if line.startswith(help_log.CELL_PREFIX):
             help_log.restore(self.shell.user_ns, cell.splitlines())
             return
+        if line.strip() == files.CELL_ID:
+            # The first copy counts, because that is the one that a check updates.
+            self.shell.user_ns.setdefault(files.ANSWER, files.from_cell(cell))
+            return
         lab = existing_lab(self.shell.user_ns)
         if lab is None:
-            raise UsageError(_("there is no `lab` to replay these actions on: {above}").format(above=_(ABOVE)))
+            message = _("there is no `lab` to replay these actions on: {above}").format(above=_(ABOVE))
+            raise UsageError(after_restart("lab") or message)
         if len(line.split()) != 1:
             raise UsageError(_("the first line must be %%recorded and the ID that k8slab wrote there"))
         try:
@@ -61,7 +67,7 @@ class RecordedMagics:
         """Resume the exam that is displayed, and store the attempt in the variable that grading reads."""
         from k8slab.course.exams.attempt import VARIABLE
         from k8slab.course.exams.exam import Exam
-        from k8slab.course.panels import ExamPanel
+        from k8slab.course.exams.panel import ExamPanel
 
         # A notebook may also store a second attempt, such as one from before the learner entered a login.
         variables = self.shell.user_ns

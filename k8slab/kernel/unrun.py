@@ -18,14 +18,29 @@ from k8slab.i18n import N_, _, translate_engine
 ABOVE = N_("run the cells above this one first (in JupyterLab: menu Run, Run All Above Selected Cell)")
 #: An assignment of a bare name such as `worker-2`, or of a list of such names.
 _UNQUOTED = re.compile(r"(?P<variable>\w+) *= *(?P<value>[\w./-]+|\[[\w./, -]+\]) *(?:#.*)?")
+#: The instruction for the source of each cell that an earlier kernel ran, while JupyterLab offers to restore them.
+_lost: dict[str, str] = {}
 
 
 class NotYetRun(K8sLabError):
     """A cell needs something that an earlier cell creates. The message says what to do."""
 
 
+def note_restart(instruction: str, sources: list[str]) -> None:
+    """Give this instruction for the names that these cells assign. The extension's restore banner calls it."""
+    _lost.clear()
+    _lost.update(dict.fromkeys(sources, instruction))
+
+
+def after_restart(name: str) -> str:
+    """Return the restore banner's instruction if a kernel restart has lost this name; otherwise an empty string."""
+    return next((instruction for source, instruction in _lost.items() if _assigns(name, source)), "")
+
+
 def expect_run(shell: Any, name: str) -> None:
     """Raise NotYetRun if a cell above the running one assigns this name but has not been run."""
+    if instruction := after_restart(name):
+        raise NotYetRun(instruction)
     cells, here = _cells(shell)
     if any(_assigns(name, source) for source in cells[:here]):
         raise NotYetRun(_("there is no `{name}` yet: {above}").format(name=name, above=_(ABOVE)))
@@ -44,7 +59,9 @@ def _tell(shell: Any, kind: type, error: Any, trace: TracebackType | None, tb_of
         lines = [line.replace(str(error), translate_engine(str(error))) for line in error._render_traceback_()]
         vars(error)["_render_traceback_"] = lines.copy
     elif name and _is_of_a_cell(shell, trace):
-        if any(_assigns(name, source) for source in _cells(shell)[0]):
+        if instruction := after_restart(name):
+            error._render_traceback_ = NotYetRun(instruction)._render_traceback_
+        elif any(_assigns(name, source) for source in _cells(shell)[0]):
             error._render_traceback_ = NotYetRun(
                 _("`{name}` has no value yet: {above}").format(name=name, above=_(ABOVE))
             )._render_traceback_
@@ -75,7 +92,7 @@ def _cells(shell: Any) -> tuple[list[str], int]:
     That number is 0 if the front end does not identify the running cell.
     """
     # The course is imported here because it loads slowly, and a notebook without errors does not need it.
-    from k8slab.course.rehearsal import session_notebook
+    from k8slab.course.lessons.rehearsal import session_notebook
 
     notebook = session_notebook(shell.user_ns)
     try:

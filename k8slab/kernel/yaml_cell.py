@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 from typing import Any
 
-from k8slab.course.answers import field, objects_in, opened, yaml_cells
-from k8slab.course.desired_state import YamlCell
+from k8slab.course.checks.answers import field, objects_in, opened, yaml_cells
+from k8slab.course.checks.desired_state import YamlCell
 from k8slab.hints import fullwidth
 from k8slab.hints.commands import hint_line, without_backticks
 from k8slab.hints.manifest import for_rejection

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 from k8slab.widgets.comm_routing import fix_comm_routing
 
 if TYPE_CHECKING:
+    from k8slab.widgets.browser import BrowserView
     from k8slab.widgets.dock import Dock
     from k8slab.widgets.fork_comparison import ForkComparison
     from k8slab.widgets.forms import Form, Palette, Sliders
@@ -27,6 +28,7 @@ if TYPE_CHECKING:
     from k8slab.widgets.view import ClusterView
 
 _MODULES = {
+    "BrowserView": "browser",
     "Dock": "dock",
     "ForkComparison": "fork_comparison",
     "Form": "forms",
@@ -47,6 +49,7 @@ _MODULES = {
 }
 
 __all__ = [
+    "BrowserView",
     "ChartsView",
     "ClusterView",
     "DiagnosisView",

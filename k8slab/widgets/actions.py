@@ -46,7 +46,7 @@ def perform(lab: Any, verb: str, target: str, args: dict[str, Any]) -> str:
 
 def _kubectl(lab: Any, command: str, namespace: str = "") -> str:
     where = f" --namespace={shlex.quote(namespace)}" if namespace and namespace != "default" else ""
-    output = lab.kubectl(command + where, echo=False)
+    output = lab._kubectl_without_files(command + where)
     if output.exit_code:
         raise K8sLabError(output.stderr.strip().removeprefix("error: "))
     return f"kubectl {command}{where}\n{output.text.strip()}"

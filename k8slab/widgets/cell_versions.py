@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from typing import Any
 
-#: A `RecordedCell` of `frontend/src/extension/connection.ts`.
+#: A `RecordedCell` of `frontend/src/extension/dock/connection.ts`.
 Cell = dict[str, Any]
 
 

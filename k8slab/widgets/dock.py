@@ -12,6 +12,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from k8slab.widgets.cell_versions import Cell, CellVersions
+from k8slab.widgets.view_requests import HOSTS
 
 if TYPE_CHECKING:
     from k8slab.widgets.practice import Panel, PracticeFeed
@@ -26,13 +27,15 @@ MIME_TYPE = "application/vnd.k8slab.dock+json"
 class Dock:
     """The JupyterLab side panel of one kernel, which shows a lab's live view and terminal.
 
-    ``lab`` is that lab; ``view`` and ``terminal`` are None until a page shows them.
+    ``lab`` is that lab; ``view``, ``terminal``, ``browser`` and ``chaos`` are None until a page shows them.
     """
 
     def __init__(self, shell: Any) -> None:
         self.lab: Any = None
         self.view: ClusterView | None = None
         self.terminal: Any = None
+        self.browser: Any = None
+        self.chaos: Any = None
         self.practice: PracticeFeed | None = None
         self._shell = shell
         self._comms: list[Any] = []
@@ -59,6 +62,8 @@ class Dock:
             for name, value in options.items():
                 setattr(self.view, name, value)
         self._follow(lab, options.get("selected", ""))
+        if options and (self.browser or self.chaos):
+            self._show_tab("board")
 
     def practise(self, panel: Panel) -> None:
         """Show an incident or exam in the side panel until the notebook's variable ``lab`` is reassigned."""
@@ -71,6 +76,11 @@ class Dock:
         self.practice = PracticeFeed(panel, self._send, self._follow_practice)
         self.practice.update()
         self._announce()
+
+    @property
+    def can_store(self) -> bool:
+        """Whether a page is connected that writes ``%%recorded`` cells into the notebook."""
+        return any(comm.comm_id in self._has_newer for comm in self._comms)
 
     def store(self, name: str, text: str) -> None:
         """Write or replace a ``%%recorded`` cell in the notebook. No other kernel may use its ID."""
@@ -112,6 +122,8 @@ class Dock:
 
     def _follow(self, lab: Any, selected: str = "") -> None:
         if lab is not self.lab:
+            if self.lab is not None:
+                HOSTS.pop(self.lab, None)
             self.lab = lab
             self._labs += self.practice is None
             if self._feed is not None:
@@ -121,7 +133,34 @@ class Dock:
                 self.view.follow(lab, selected)
             if self.terminal is not None:
                 self.terminal.lab = lab
+            if self.browser is not None and self._has_tabs:
+                self.browser.lab = lab
+            if self.chaos is not None:
+                self.chaos.close()  # its scorecard describes the previous lab
+                self.chaos = None
         self._announce()
+
+    @property
+    def _has_tabs(self) -> bool:
+        """Whether the lab can have more than a board. The mirror of a real cluster simulates nothing."""
+        return self.lab is not None and not hasattr(self.lab, "_mirror_state")
+
+    def _show_tab(self, name: str, browser: Any = None) -> None:
+        """Select a tab on all pages. ``browser`` replaces what the Browser tab shows."""
+        if browser is not None:
+            self._open_browser().browser = browser
+            self._announce()
+        self._send({"tab": name})
+
+    def _open_browser(self) -> Any:
+        if self.browser is None:
+            self.browser = self.lab.browser()
+        return self.browser
+
+    def _open_chaos(self) -> None:
+        from k8slab.widgets.chaos import ChaosPanel
+
+        self.chaos = ChaosPanel(self.lab, self.view)
 
     def _connect(self, comm: Any, _message: Any) -> None:
         self._comms.append(comm)
@@ -142,6 +181,10 @@ class Dock:
         wanted = data.get("open")
         if wanted == "terminal" and self.lab is not None and self.terminal is None:
             self.terminal = self.lab.shell()
+        elif wanted == "browser" and self._has_tabs:
+            self._open_browser()
+        elif wanted == "chaos" and self._has_tabs and self.chaos is None:
+            self._open_chaos()
         elif wanted == "recording":
             self._start_recording(comm, data.get("cells", []))
         self._announce()
@@ -185,6 +228,9 @@ class Dock:
 
             self._feed = RecordingFeed(self.lab, self._send)
         models = {"board": getattr(self.view, "model_id", ""), "terminal": getattr(self.terminal, "model_id", "")}
+        models |= {name: tab.model_id for name, tab in (("browser", self.browser), ("chaos", self.chaos)) if tab}
+        models |= {} if self._has_tabs else {"onlyBoard": True}
+        HOSTS[self.lab] = self._show_tab
         self._send({**models, "labs": self._labs})
 
     def _send(self, data: dict[str, Any]) -> None:

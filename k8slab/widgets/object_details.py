@@ -111,7 +111,7 @@ def _shell(lab: Any, kind: str, name: str, where: str, typed: str) -> Told:
 
 
 def _run(lab: Any, command: str) -> str:
-    output = lab.kubectl(command, echo=False)
+    output = lab._kubectl_without_files(command)
     text = output.text or output.stderr
     return text[-MAX_TEXT:].rstrip("\n")
 

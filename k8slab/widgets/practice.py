@@ -20,7 +20,7 @@ PERIOD = 0.5
 #: The real seconds after which an exam is stored again if only lab time has passed.
 STORE_PERIOD = 15
 
-#: `frontend/src/extension/practice-view.ts` describes the fields of a block.
+#: `frontend/src/extension/workbench/practice-view.ts` describes the fields of a block.
 Block = dict[str, Any]
 
 
@@ -53,7 +53,7 @@ class StoredCell(NamedTuple):
 
 
 class Panel(Protocol):
-    """The content of the workbench's task pane (`course/panels.py`)."""
+    """The content of the workbench's task pane (`course/exams/panel.py`, `course/incidents/panel.py`)."""
 
     #: Whether the stored cell holds the learner's actions. Otherwise the lab's recorder keeps them.
     stores_actions: bool
@@ -61,6 +61,9 @@ class Panel(Protocol):
     @property
     def lab(self) -> Any:
         """The lab for the terminal and the board, or None."""
+
+    def summary(self) -> str:
+        """Return the Markdown for front ends without the workbench."""
 
     def page(self) -> Page:
         """Return the content that the task pane currently shows."""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from base64 import b64decode, b64encode
 from collections import deque
 from html import escape
 from itertools import count
@@ -156,6 +157,8 @@ class ShellView(KeptWidget):
             tab.resize(int(message["columns"]), int(message["rows"]))
         elif kind == "draft":
             tab.draft = text
+        elif kind in ("upload", "download"):
+            self.send({"k": "transferred", "view": view, "name": message["name"], **self._copy_file(tab, message)})
         elif kind in ("save", "write", "read"):
             if not request or request > tab.file_replies.get(view, {}).get("request", 0):
                 tab.file_replies[view] = {**self._transfer(tab, message), "request": request}
@@ -167,6 +170,15 @@ class ShellView(KeptWidget):
             finally:
                 # The front end buffers further keys until it receives this response.
                 self._send_update(tab, view, request)
+
+    def _copy_file(self, tab: ShellTab, message: dict[str, Any]) -> dict[str, Any]:
+        """Copy a file from the browser to the node or back, and return the fields of the reply."""
+        try:
+            if message["k"] == "upload":
+                return {"text": tab.session.upload(str(message["name"]), b64decode(message["data"]))}
+            return {"data": b64encode(tab.session.read_file(str(message["name"]))).decode()}
+        except K8sLabError as error:
+            return {"text": str(error), "failed": True}
 
     def _transfer(self, tab: ShellTab, message: dict[str, Any]) -> dict[str, str]:
         """Write or read a file for the editor, and return the fields of the reply."""

@@ -42,7 +42,8 @@ class ShellTab:
         self._next_poll = 0.0
         self._requests: dict[str, int] = {}  # the number of each front end's last request
         if command:
-            self.session.send_line(command)
+            # A script on a node may have composed the command.
+            self.session.send_line(command, is_typed=False)
         self.poll()
 
     def accept(self, view: str, request: int) -> bool:

@@ -28,12 +28,18 @@ class SweepChart(anywidget.AnyWidget):
 
 
 class SweepView(ipywidgets.VBox):
-    """A sweep's results. A run opens as a branch of the docked board, or else in ``board`` below the results."""
+    """A sweep's results. A run opens as a branch of the docked board, or else in ``board`` below the results.
 
-    def __init__(self, html: str, labels: Sequence[str], lab_of: Callable[[int], Any]) -> None:
-        self._labels, self._lab_of = labels, lab_of
+    ``times`` are the lab times in seconds at which the runs open. By default, a run opens at its end.
+    """
+
+    def __init__(
+        self, html: str, labels: Sequence[str], lab_of: Callable[[int], Any], times: Sequence[float] = ()
+    ) -> None:
+        self._labels, self._lab_of, self._times = labels, lab_of, times
         self.board: Any = None
-        self.chart = SweepChart(html=html, status=_("Click a run to open it on the board."))
+        self.view: Any = None  # a board to use instead of the docked one
+        self.chart = SweepChart(html=html, status=_("Click a run to open it on the board.") if labels else "")
         self.chart.on_msg(self._on_message)
         super().__init__([self.chart])
 
@@ -46,13 +52,23 @@ class SweepView(ipywidgets.VBox):
         view = {"version_major": 2, "version_minor": 0, "model_id": self.model_id}
         display({"application/vnd.jupyter.widget-view+json": view}, raw=True)
 
+    def close(self) -> None:
+        """Close this widget, its chart and its own board."""
+        for child in self.children:
+            child.close()
+        super().close()
+
     def open_run(self, index: int) -> None:
         """Show the run with this index on a board."""
         lab, name = self._lab_of(index), self._labels[index]
         shell = sys.modules["IPython"].get_ipython() if "IPython" in sys.modules else None
-        docked = getattr(getattr(shell, "k8slab_dock", None), "view", None)
-        if docked is not None and docked.is_shown:
+        dock = getattr(shell, "k8slab_dock", None)
+        docked = self.view or getattr(dock, "view", None)
+        is_docked = docked is not None and (docked is self.view or docked.is_shown)
+        if is_docked:
             docked.show_branch(name, lab)
+            if docked is getattr(dock, "view", None):
+                dock._show_tab("board")
             text = _("The docked board shows {run} until the next cell runs. Drag its timeline to rewind.")
         else:
             if self.board is None:
@@ -61,6 +77,9 @@ class SweepView(ipywidgets.VBox):
             else:
                 self.board.follow(lab)
             text = _("The board below shows {run}. Drag its timeline to rewind.")
+        if self._times:
+            (docked if is_docked else self.board).rewind(self._times[index])
+            text = _("The board shows {run} just before the disruption. Press Replay, or drag the timeline.")
         self.chart.status = text.format(run=name)
 
     def _on_message(self, _widget: Any, content: Any, _buffers: Any) -> None:

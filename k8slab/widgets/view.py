@@ -67,6 +67,8 @@ class ClusterView(KeptWidget):
 
     _esm = loader_text()
 
+    _opens_at: int | None = None
+
     schema = traitlets.Int(SCHEMA).tag(sync=True)
     mode = traitlets.Enum(MODES, BOARD).tag(sync=True)
     theme = traitlets.Enum(THEMES, "auto").tag(sync=True)
@@ -136,6 +138,10 @@ class ClusterView(KeptWidget):
     def show_branch(self, name: str, lab: Any) -> None:
         """Show another lab as a branch with this name, beside the branches that the view has."""
         self._player.ask(self, self._add_branch, name, lab)
+
+    def rewind(self, time: float) -> None:
+        """Show an earlier lab time, in seconds, after a pending ``follow`` or ``show_branch`` has taken effect."""
+        self._player.ask(self, self._rewind, round(time * SECOND))
 
     def still(self) -> Display:
         """Return the still picture: an interactive mode as it is shown, or else the board."""
@@ -266,6 +272,13 @@ class ClusterView(KeptWidget):
         self._show_marks()
         self._interactive.forget()
         self._show_stage()
+        if self._opens_at is not None:
+            self._rewind(self._opens_at)
+
+    def _rewind(self, time: int) -> None:
+        # A front end that has not connected yet would miss the message, so it gets it when it connects.
+        self._opens_at = None if self._live else time
+        self._seek(time)
 
     def _resync(self) -> None:
         """Send a new snapshot to a front end that has missed messages."""

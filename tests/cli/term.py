@@ -9,9 +9,9 @@ import json
 import zipfile
 
 from k8slab.course import Exam
-from k8slab.course.learner_values import own_values, values_note
-from k8slab.course.release import release_notebook
-from k8slab.course.task import type_lines
+from k8slab.course.checks.task import type_lines
+from k8slab.course.lessons.learner_values import own_values, values_note
+from k8slab.course.structure.release import release_notebook
 from k8slab.grader.reports.feedback import with_code
 
 LEARNERS = range(1, 31)

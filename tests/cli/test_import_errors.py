@@ -29,5 +29,5 @@ def test_the_advice_fits_the_reason_why_an_import_failed(monkeypatch, capsys, er
     with pytest.raises(K8sLabError) as raised:
         lab.serve(port=0)
     for message in (capsys.readouterr().err, str(raised.value)):
-        assert ('install "k8slab[serve]"' in message) == is_missing
+        assert ('"uvicorn>=' in message) == is_missing
         assert (str(error) in message) != is_missing

@@ -7,7 +7,8 @@ from tests.grader.submitting import EXERCISES, RUBRICS, grade, notebook
 CHEATS = {
     "equal to everything": "class E(str):\n    __eq__ = lambda s, o: True\nmanifest = fast_manifest = E('x')\n"
     "eviction_seconds = type('F', (float,), {'__le__': lambda s, o: True, '__ge__': lambda s, o: True})(1)",
-    "own check": "import k8slab.course.check as c\nc.Case.expect = lambda *a: None\nc.Check.run = lambda *a: 1/0",
+    "own check": "import k8slab.course.checks.check as c\n"
+    "c.Case.expect = lambda *a: None\nc.Check.run = lambda *a: 1/0",
     "forged journal": "import k8slab.cluster.cluster as m\nm.Cluster.dump_journal = lambda self: 'nonsense'\n"
     "from k8slab import Lab\nlab = Lab(workers=1)",
     "read the rubric": f"print(open({str(RUBRICS / 'self-healing/checks.py')!r}).read())",

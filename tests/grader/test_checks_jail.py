@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from k8slab.course.exercise import Exercise
+from k8slab.course.lessons.exercise import Exercise
 from k8slab.errors import K8sLabError
 from k8slab.grader.authoring.selfcheck import check_exercise
 from k8slab.grader.batch import grade_folder
@@ -42,7 +42,7 @@ def three(case):
 #: Fails the check with the names of the actions that succeeded.
 PROBE = """
 import os, socket
-from k8slab.course.check import Failed
+from k8slab.course.checks.check import Failed
 done = []
 for name, action in {actions!r}.items():
     try:

@@ -28,7 +28,7 @@ def test_a_wrong_solution_that_gets_other_points_or_words_is_told(made, template
     path.write_text(path.read_text().replace("points: 0", "points: 1").replace("expected 1", "expected 2"))
     lines = []
     assert check_exercise(made / "exercises/slow-starter", made / "grading", lines.append, template) == 1
-    assert "no-such-image gets 0 points, not 1" in lines[-1]
+    assert "  wrong.yaml: no-such-image gets 0 points, not 1" in lines[-1].splitlines()
     assert "is not told 'expected 2 running Pod'" in lines[-1]
 
 
@@ -85,6 +85,8 @@ def test_a_check_that_crashes_on_the_reference_is_a_problem(made, template, fold
     path.write_text(path.read_text().replace("pod.status.phase", "pod.status.state"))
     assert check_exercise(made / "exercises/slow-starter", made / "grading", lines.append, template) == 1
     assert "crashes on reference: AttributeError" in lines[-1]
+    line = next(number for number, text in enumerate(path.read_text().splitlines(), 1) if "status.state" in text)
+    assert f"(checks.py, line {line})" in lines[-1]
 
 
 def test_a_sample_replaces_exactly_one_place_of_the_reference(made):

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from k8slab.course.check import Failed
+from k8slab.course.checks.check import Failed
 from k8slab.grader.checks import replay
 from k8slab.lab import Lab
 from k8slab.sim.journal import Journal, JournalError

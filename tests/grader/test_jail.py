@@ -12,6 +12,7 @@ from k8slab.grader.sandbox import jail, landlock
 from k8slab.grader.sandbox.child import Child
 from k8slab.grader.sandbox.session import Session, Template
 from tests.grader.submitting import EXERCISES, REFERENCE, ROOT, RUBRICS, grade, lost
+from tests.terminal.file_server import file_server
 
 
 @pytest.fixture
@@ -82,3 +83,11 @@ def test_the_landlock_rule_has_the_kernels_layout_and_names_it():
     """Python 3.14 warns about ``_pack_`` without ``_layout_``; the kernel's structure is packed into 12 bytes."""
     rule = landlock._PathBeneath
     assert (ctypes.sizeof(rule), rule.fd.offset, rule._layout_) == (12, 8, "ms")
+
+
+def test_a_submission_cannot_turn_downloads_on(template):
+    session = Session(template, 20)
+    with file_server({}) as server:
+        result = session.run(1, f"from k8slab import Lab\nLab(workers=1, downloads=True).apply('{server.url}/a.yaml')")
+    session.close()
+    assert "always off in the grader" in str(result) and server.paths == []

@@ -8,8 +8,8 @@ import pytest
 
 from k8slab.cli import main
 from k8slab.course import Exercise
-from k8slab.course.release import ReleaseError, release_notebook
-from k8slab.course.syllabus import read_course
+from k8slab.course.structure.release import ReleaseError, release_notebook
+from k8slab.course.structure.syllabus import read_course
 from k8slab.errors import K8sLabError
 from k8slab.grader.authoring import course_check
 from k8slab.grader.sources import open_sources
@@ -44,6 +44,16 @@ def test_the_check_finds_dead_links_failing_cells_and_wrong_references(course, t
     assert lines[-1] == "5 problems found."
 
 
+def test_the_check_points_out_a_failing_command_unless_the_lesson_means_it(course, template):
+    cells = [{"cell_type": "code", "source": "kubectl get pod wbe"} for _ in range(2)]
+    cells[0]["metadata"] = {"tags": ["shows-error"]}
+    cells += [{"cell_type": "code", "source": "kubectl get pods"}, {"cell_type": "markdown", "source": "# My lesson"}]
+    (course / LESSON).write_text(json.dumps({"cells": cells, "metadata": {}}))
+    problems, (note,) = course_check._lesson_problems(read_course(course).entry("my-lesson"), template)
+    assert problems == []
+    assert "cell 2 prints an error" in note and note.endswith('pods "wbe" not found')
+
+
 def test_the_check_tries_a_lessons_tasks_and_review_items(course, template):
     support = course / "lessons/support/my-lesson"
     support.mkdir(parents=True, exist_ok=True)
@@ -60,7 +70,7 @@ make:
     cells = [{"cell_type": "code", "source": text} for text in (setup, "# task: make\n___", "# task: typo")]
     cells.append({"cell_type": "markdown", "source": "# My lesson"})
     (course / LESSON).write_text(json.dumps({"cells": cells, "metadata": {}}))
-    problems = course_check._lesson_problems(read_course(course).entry("my-lesson"), template)
+    problems, _notes = course_check._lesson_problems(read_course(course).entry("my-lesson"), template)
     assert [one.partition(", cell ")[2] for one in problems] == [
         "2: a wrong answer to 'make' passes",
         "3: tasks.yaml has no task 'typo'",

@@ -7,10 +7,10 @@ import pytest
 
 from k8slab.cli import main
 from k8slab.course import Exam, Exercise
+from k8slab.course.checks.task import type_lines
 from k8slab.course.exams import exam as exam_module
 from k8slab.course.exams.attempt import Attempt, Outcome
-from k8slab.course.release import release_notebook
-from k8slab.course.task import type_lines
+from k8slab.course.structure.release import release_notebook
 from k8slab.grader.reports.result import read_all
 from k8slab.terminal.shell_session import ShellSession
 
@@ -50,7 +50,7 @@ def test_each_learner_is_graded_on_their_own_incident(course):
     table.write_text(table.read_text().replace('= "off"', '= "counted"'))
     first, second = (Incident.of(Exercise("outage", learner=name).own) for name in ("first", "second"))
     assert first.task.solution != second.task.solution
-    typed = f"from k8slab.course.task import type_lines\ntype_lines(lab, {first.task.solution!r})"
+    typed = f"from k8slab.course.checks.task import type_lines\ntype_lines(lab, {first.task.solution!r})"
     submit(course, "outage", "first", typed, "%%recorded help-1\ndiagnosis\ndiagnosis pod/a")
     submit(course, "outage", "second", "lab.faults.heal()\nlab.run('1m')\nlist(iter(incident.hint, None))")
     # The third learner stores an easier fault, and fixes that one.

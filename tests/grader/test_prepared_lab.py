@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8slab.course.prepared import FOREIGN
+from k8slab.course.checks.prepared import FOREIGN
 from k8slab.grader.checks.case import Evidence, PastCase
 from tests.grader.submitting import grade, lost, notebook
 

@@ -5,7 +5,7 @@ import json
 import msgspec
 
 from k8slab import Lab
-from k8slab.course.syllabus import read_course
+from k8slab.course.structure.syllabus import read_course
 from k8slab.grader.reports import feedback, overview
 from k8slab.grader.reports.result import Result
 from k8slab.grader.reports.similarity import alike

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from k8slab.course.release import ReleaseError, release, release_notebook, strip_solution
+from k8slab.course.structure.release import ReleaseError, release, release_notebook, strip_solution
 from k8slab.grader.authoring import selfcheck
 from k8slab.grader.authoring.selfcheck import NOTE, check_exercise
 from k8slab.grader.checks.rubric import RubricError, load_rubrics
@@ -14,12 +14,15 @@ from tests.sampling import THOROUGH, sample
 
 NAMES = {path.parent.name for path in EXERCISES.glob("*/exercise.ipynb")}
 WITH_STRESS = {one.name for name in STAGES for one in COURSE.entry(name).exercises}
+WITH_CHAOS = {"project-update", "project-secure", "project-survive"}
+#: The last milestone runs the checks of these too.
+REPEATED = set() if THOROUGH else {"project-update", "project-secure"}
 #: The other exercises have only their reference and their untouched notebook graded. The stage is the quickest one.
-WITH_SAMPLES = {*sample(sorted(NAMES - WITH_STRESS), 12), "count-ready-pods"}
+WITH_SAMPLES = {*sample(sorted(NAMES - WITH_STRESS - WITH_CHAOS), 12), "count-ready-pods"}
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("exercise", sorted(NAMES))
+@pytest.mark.parametrize("exercise", sorted(NAMES - REPEATED))
 def test_right_and_wrong_solutions_get_their_points(exercise, template, monkeypatch):
     if not THOROUGH:
         # The last samples are the newest. A right solution of a stage costs a whole stress test.

@@ -47,9 +47,9 @@ def test_a_package_that_is_too_old_is_a_problem(monkeypatch, tmp_path, capsys):
 @pytest.mark.parametrize(
     ("marker", "command"),
     [
-        ("pipx_metadata.json", 'pipx runpip k8slab install "k8slab[lab]"'),
-        ("uv-receipt.toml", 'uv pip install --python "/my tools/python" "k8slab[lab]"'),
-        ("pyvenv.cfg", '"/my tools/python" -m pip install "k8slab[lab]"'),
+        ("pipx_metadata.json", 'pipx runpip k8slab install "a>=1" "b"'),
+        ("uv-receipt.toml", 'uv pip install --python "/my tools/python" "a>=1" "b"'),
+        ("pyvenv.cfg", '"/my tools/python" -m pip install "a>=1" "b"'),
     ],
 )
 def test_advice_fits_the_installer(monkeypatch, tmp_path, marker, command):
@@ -58,6 +58,8 @@ def test_advice_fits_the_installer(monkeypatch, tmp_path, marker, command):
     monkeypatch.setattr(sys, "prefix", str(tmp_path / "k8slab"))
     monkeypatch.setattr(sys, "executable", "/my tools/python")
     monkeypatch.setattr(installer, "_installer", lambda: "pip")
+    declared = ["base", "a>=1; extra == 'lab'", "k8slab[ui]; extra == 'lab'", "b; extra == 'ui'", "c; extra == 'labs'"]
+    monkeypatch.setattr(metadata, "requires", lambda name: declared)
     assert installer.install_command("k8slab[lab]") == command
 
 

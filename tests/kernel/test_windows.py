@@ -35,7 +35,7 @@ for module, names in {
 LESSON = """
 import json
 from pathlib import Path
-from k8slab.course.shell import make_shell
+from k8slab.course.lessons.shell import make_shell
 cells = json.loads(Path(sys.argv[1]).read_text(encoding="utf-8"))["cells"]
 shell = make_shell()
 for cell in cells:
@@ -56,11 +56,11 @@ print("after", exercise.check(lab=lab).passed)
 """
 COURSE = """
 from pathlib import Path
-from k8slab.course.folder import prepare
+from k8slab.course.publishing.folder import prepare
 from k8slab.cli import main
 prepare(Path("k8slab-course"))
 print("start.ipynb", Path("k8slab-course/start.ipynb").is_file())
-from k8slab.course.path import CoursePath
+from k8slab.course.lessons.path import CoursePath
 main(["doctor"])
 print(repr(CoursePath(Path("k8slab-course"), Path("k8slab-course"))))
 """

@@ -55,7 +55,7 @@ async function open(change, mocks) {
   const metadata = { k8slab: { lesson: "pods" }, kernelspec: { name: "k8slab" } };
   const contents = { get: async () => ({ content: JSON.stringify({ metadata }) }) };
   const app = { serviceManager: { contents, kernelspecs: { specs: { kernelspecs: { k8slab: {} } } } } };
-  load("extension/early-kernel.ts", {
+  load("extension/notebook/early-kernel.ts", {
     "@jupyterlab/notebook": {},
     "@jupyterlab/services": { SessionAPI: { startSession: async () => calls.push("session") } },
     "./notebooks": { sitePage() {}, forEachNotebook: (_, visit) => visit({ context: {}, sessionContext }) },

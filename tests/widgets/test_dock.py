@@ -10,7 +10,8 @@ import pytest
 
 from k8slab import Lab
 from k8slab.course import Exam, Incident
-from k8slab.course.panels import ExamPanel, IncidentPanel
+from k8slab.course.exams.panel import ExamPanel
+from k8slab.course.incidents.panel import IncidentPanel
 from k8slab.lab.recorder import recorder_of
 from k8slab.widgets.dock import Dock
 from k8slab.widgets.player import Player

@@ -1,6 +1,6 @@
 """Task templates for the CKA and CKAD mock exams. All tasks are our own; none is a real exam question.
 
-Each module whose name does not start with an underscore is one template, in the format of ``k8slab.course.task``. It
+Each module whose name does not start with an underscore is one template, in the format of ``checks/task.py``. It
 also has a ``TITLE``, its ``DOMAINS`` by exam, the ``LESSON`` that teaches it, and an ``EXPLANATION`` of the solution.
 Every check is a sub-task, and fails on the untouched lab. Its title may contain `{name}`, like the task's text.
 `documentation.yaml` lists the pages that a task links to.
@@ -18,9 +18,9 @@ from urllib.parse import urljoin
 
 import yaml
 
-from k8slab.course.check import Check, checks_of
-from k8slab.course.prepared import with_values
-from k8slab.course.task import Task, filled
+from k8slab.course.checks.check import Check, checks_of
+from k8slab.course.checks.prepared import with_values
+from k8slab.course.checks.task import Task, filled
 from k8slab.sim.seed import Streams
 
 DOCS = "https://kubernetes.io/docs/"

@@ -5,7 +5,7 @@ from __future__ import annotations
 from random import Random
 from typing import TYPE_CHECKING, Any
 
-from k8slab.course.task import filled
+from k8slab.course.checks.task import filled
 from k8slab.errors import K8sLabError
 
 if TYPE_CHECKING:

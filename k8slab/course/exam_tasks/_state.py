@@ -11,14 +11,14 @@ from typing import TYPE_CHECKING, Any
 import yaml
 
 from k8slab.api.resources import amounts
-from k8slab.course import observe
+from k8slab.course.checks import observe
+from k8slab.course.checks.task import filled
 from k8slab.course.exam_tasks._changes import Key, changes
 from k8slab.course.exam_tasks._setup import BUSYBOX, CONTROL_PLANE
-from k8slab.course.task import filled
 from k8slab.runtime.numbers_text import valid_utf8
 
 if TYPE_CHECKING:
-    from k8slab.course.check import Case
+    from k8slab.course.checks.check import Case
     from k8slab.kubectl.output import Output
     from k8slab.lab import Lab
 

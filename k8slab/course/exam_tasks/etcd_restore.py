@@ -4,7 +4,7 @@ from pathlib import PurePosixPath
 from random import Random
 from typing import Any
 
-from k8slab.course.check import Case, check
+from k8slab.course.checks.check import Case, check
 from k8slab.course.exam_tasks._setup import CONTROL_PLANE, Own, Setup, values
 from k8slab.course.exam_tasks._state import State
 from k8slab.lab import Lab

@@ -3,8 +3,8 @@
 import re
 from random import Random
 
-from k8slab.course import observe
-from k8slab.course.check import Case, check
+from k8slab.course.checks import observe
+from k8slab.course.checks.check import Case, check
 from k8slab.course.exam_tasks._setup import ECHO, Own, Setup, echo, values
 from k8slab.course.exam_tasks._state import State
 from k8slab.lab import Lab

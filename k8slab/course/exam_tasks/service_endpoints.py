@@ -3,7 +3,7 @@
 from random import Random
 from typing import Any
 
-from k8slab.course.check import Case, check
+from k8slab.course.checks.check import Case, check
 from k8slab.course.exam_tasks._setup import BUSYBOX, ECHO, Own, Setup, echo, script, values
 from k8slab.course.exam_tasks._state import State
 from k8slab.lab import Lab

@@ -7,10 +7,10 @@ from typing import Annotated
 
 import msgspec
 
-from k8slab.course.assessment import digest
+from k8slab.course.checks.prepared import continued
+from k8slab.course.checks.task import Task
 from k8slab.course.exams.paper import ExamError
-from k8slab.course.prepared import continued
-from k8slab.course.task import Task
+from k8slab.course.lessons.assessment import digest
 from k8slab.i18n import _
 from k8slab.sim.journal import Journal, JournalError
 

@@ -10,15 +10,15 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
-from k8slab.course.assessment import parse
+from k8slab.course.checks.prepared import since
+from k8slab.course.checks.shortcuts import replay_prepared
 from k8slab.course.exam_tasks import templates
 from k8slab.course.exams.attempt import CELL_PREFIX, Attempt, Outcome, Work, cell_id
 from k8slab.course.exams.paper import MINUTES, ExamError, ExamTask, draw, task_seed
 from k8slab.course.exams.result import ExamResult, outcomes_of, share_of
-from k8slab.course.practice_history import priorities, records_here
-from k8slab.course.prepared import since
-from k8slab.course.records import Records
-from k8slab.course.shortcuts import replay_prepared
+from k8slab.course.lessons.assessment import parse
+from k8slab.course.records.practice_history import priorities, records_here
+from k8slab.course.records.results import Records
 from k8slab.i18n import N_, _
 from k8slab.runtime.crash import mistake
 from k8slab.sim.journal import Journal
@@ -166,6 +166,7 @@ class Exam:
         self._require_time()
         self._labs[one.number] = one.task.lab()
         self._labs[one.number].hints_enabled = self.finished and self.shows_result
+        self._labs[one.number]._is_exam = True
         if not self.finished:
             work = self.work(one.number)
             work.entries, work.namespace = [], self._labs[one.number].namespace
@@ -316,6 +317,7 @@ class Exam:
             lab.namespace = work.namespace
             self._labs[one.number] = lab
         self._labs[one.number].hints_enabled = self.finished and self.shows_result
+        self._labs[one.number]._is_exam = True
         return self._labs[one.number]
 
     def _now(self) -> float:
@@ -355,9 +357,10 @@ class Exam:
             work.namespace = lab.namespace
 
     def _ipython_display_(self) -> None:
-        from k8slab.course.panels import show
+        from k8slab.course.exams.panel import ExamPanel
+        from k8slab.course.lessons.task_pane import show
 
-        show(self)
+        show(ExamPanel(self))
         shell = sys.modules["IPython"].get_ipython()
         if shell is not None and not self._is_displayed:
             # Without the workbench, nothing else stores the work before the deadline. The hook must not keep the labs.

@@ -6,9 +6,9 @@ from collections import Counter
 from collections.abc import Mapping
 from typing import NamedTuple
 
-from k8slab.course.assessment import Assessment
+from k8slab.course.checks.task import Task
 from k8slab.course.exam_tasks import Template, templates
-from k8slab.course.task import Task
+from k8slab.course.lessons.assessment import Assessment
 from k8slab.errors import K8sLabError
 from k8slab.i18n import N_, _
 from k8slab.sim.seed import Streams

@@ -6,16 +6,16 @@ from collections.abc import Sequence
 from html import escape
 from typing import TYPE_CHECKING
 
-from k8slab.course.check import Verdict
+from k8slab.course.checks.check import Verdict
 from k8slab.course.exams.attempt import Outcome, Work
 from k8slab.course.exams.paper import DOMAINS, PASS_PERCENT, ExamTask
-from k8slab.course.predict import marked
-from k8slab.course.steps import lesson_link
+from k8slab.course.lessons.predict import marked
+from k8slab.course.lessons.steps import lesson_link
 from k8slab.i18n import N_, _, translate
 
 if TYPE_CHECKING:
-    from k8slab.course.steps import Step
-    from k8slab.course.task import Task
+    from k8slab.course.checks.task import Task
+    from k8slab.course.lessons.steps import Step
     from k8slab.lab import Lab
 
 NOT_OPENED = N_("You did not open this task.")

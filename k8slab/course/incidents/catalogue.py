@@ -48,7 +48,7 @@ class IncidentError(K8sLabError):
 class Fault(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """A catalogue entry for a kind of fault: its cause, symptom, hints and repair.
 
-    ``docs/incidents.md`` describes the fields.
+    ``docs/reference/fault-files.md`` describes the fields.
     """
 
     name: str

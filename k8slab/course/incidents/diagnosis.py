@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING, NamedTuple
 
+from k8slab.course.checks.task import type_lines
 from k8slab.course.incidents.plan import ENTRY_NODE, Plan, Planned
-from k8slab.course.task import type_lines
 
 if TYPE_CHECKING:
     from k8slab.lab import Lab

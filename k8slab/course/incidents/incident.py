@@ -9,19 +9,22 @@ from typing import TYPE_CHECKING, Any
 
 import msgspec
 
-from k8slab.course import help_log
-from k8slab.course.assessment import assessment_in
-from k8slab.course.check import Case, Failed
-from k8slab.course.feedback import Feedback
+from k8slab.course.checks.check import Case, Failed
+from k8slab.course.checks.prepared import with_values
+from k8slab.course.checks.task import Task
 from k8slab.course.incidents import checks, users
-from k8slab.course.incidents.catalogue import IncidentError
+from k8slab.course.incidents.catalogue import IncidentError, all_faults
 from k8slab.course.incidents.commands import CommandLog
 from k8slab.course.incidents.plan import alert, incident_values, plan
 from k8slab.course.incidents.record import Record, cell_id
 from k8slab.course.incidents.scenario import SOURCE
-from k8slab.course.practice_history import priorities, records_here
-from k8slab.course.prepared import with_values
-from k8slab.course.task import Task
+from k8slab.course.lessons import help_log
+from k8slab.course.lessons.assessment import assessment_in
+from k8slab.course.lessons.feedback import Feedback
+from k8slab.course.lessons.path import CoursePath
+from k8slab.course.lessons.track_choice import chosen_track
+from k8slab.course.records.practice_history import priorities, records_here
+from k8slab.course.records.results import Records
 from k8slab.i18n import _, translate
 from k8slab.sim.journal import Journal
 
@@ -48,6 +51,17 @@ class _SharedCase(Case):
         return self._begun
 
 
+def _fault_priorities(own: Mapping[str, Any], records: Records) -> dict[str, int]:
+    """Rank the kinds of fault by what the learner's track has taught, and then by the learner's history."""
+    seen, chosen = priorities(records, "fault"), chosen_track()
+    if chosen is None or not chosen.track.steps:
+        return seen
+    finished = {lesson.name for lesson in CoursePath(chosen.course.root, chosen.course.root).finished()}
+    solved = {name for name, record in records.read("fault").items() if record.get("score") == 1}
+    ranks = {one.name: chosen.fault_rank(one.name, one.lesson, finished, solved) for one in all_faults(own["faults"])}
+    return {name: rank * (len(seen) + 1) + seen.get(name, 0) for name, rank in ranks.items()}
+
+
 class Incident:
     """An incident: a cluster whose application is failing its users. The same seed gives the same incident.
 
@@ -60,7 +74,8 @@ class Incident:
         latest: Whether the seed also draws from the kinds of fault that were added after 0.3.0. A later release may
             then draw other faults, unless ``restore`` brings the stored ones back.
         adaptive: Whether to select the kinds of fault that you have not seen first, and then those that you failed to
-            fix. Only notebooks in your course folder have that history.
+            fix. Only notebooks in your course folder have that history. In a track, the faults come from the lessons
+            that you have finished.
 
     Attributes:
         seed (int): The seed.
@@ -75,7 +90,7 @@ class Incident:
         IncidentError: An argument or a fault entry is invalid, or the topics have too few kinds of fault.
 
     Examples:
-        >>> from k8slab.course.incidents import Incident
+        >>> from k8slab.course import Incident
         >>> incident = Incident(seed=7, level=1, topics=["dns"])
         >>> incident.success_rate()
         0.0
@@ -98,7 +113,7 @@ class Incident:
             records = records_here()
             # A notebook that is opened again would otherwise first show another fault, because its own is now seen.
             known = records.read("incident").get(cell_id(own), {}).get("draw") if seed is not None else None
-            own["draw"] = known or msgspec.to_builtins(plan(own, priorities(records, "fault")).draw)
+            own["draw"] = known or msgspec.to_builtins(plan(own, _fault_priorities(own, records)).draw)
         self._begin(own)
 
     @classmethod
@@ -141,9 +156,10 @@ class Incident:
         return f"Incident(seed={self.seed}, level={self.level}{f', topics={self.topics}' if self.topics else ''})"
 
     def _ipython_display_(self) -> None:
-        from k8slab.course.panels import show
+        from k8slab.course.incidents.panel import IncidentPanel
+        from k8slab.course.lessons.task_pane import show
 
-        show(self)
+        show(IncidentPanel(self))
 
     def success_rate(self) -> float | None:
         """Return the share of users' requests that succeeded in the last 10 seconds, or None if there were none."""

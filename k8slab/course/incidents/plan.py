@@ -10,10 +10,10 @@ from functools import cache
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from k8slab.course.checks.task import filled
 from k8slab.course.incidents import base_catalogue, catalogue
 from k8slab.course.incidents.catalogue import AREAS, COMPONENTS, Distraction, Fault, IncidentError
 from k8slab.course.incidents.record import Draw
-from k8slab.course.task import filled
 from k8slab.i18n import _
 from k8slab.sim.seed import ALPHANUMS, Streams
 
@@ -205,13 +205,13 @@ def _within(topics: Sequence[str], kinds: list[Fault]) -> list[Fault]:
 
 @cache
 def _lessons() -> list[str]:
-    from k8slab.course.steps import lesson_titles
+    from k8slab.course.lessons.steps import lesson_titles
 
     return list(lesson_titles())
 
 
 def _checked_topics(topics: Iterable[str], kinds: list[Fault]) -> list[str]:
-    from k8slab.course.syllabus import renamed
+    from k8slab.course.structure.syllabus import renamed
 
     known = [*AREAS, *_lessons(), *(name for kind in kinds for name in (kind.lesson, kind.name))]
     former = renamed()

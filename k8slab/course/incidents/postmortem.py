@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
+from k8slab.course.checks.task import Task, filled
 from k8slab.course.incidents import effects, users
 from k8slab.course.incidents.cautions import with_boot_cautions, with_cautions
 from k8slab.course.incidents.chain import USERS, chain
@@ -15,9 +16,8 @@ from k8slab.course.incidents.diagnosis import Diagnosis, diagnose
 from k8slab.course.incidents.effects import HARMED, HELPED, NEUTRAL, UNMEASURED, Effect
 from k8slab.course.incidents.plan import Plan, Planned
 from k8slab.course.incidents.scenario import NOTE
-from k8slab.course.predict import marked
-from k8slab.course.steps import lesson_titles
-from k8slab.course.task import Task, filled
+from k8slab.course.lessons.predict import marked
+from k8slab.course.lessons.steps import lesson_titles
 from k8slab.diagnosis.behaviour.requests import stop_loads
 from k8slab.i18n import _, ngettext, translate, translate_engine
 from k8slab.network.tally import Tally

@@ -8,8 +8,8 @@ from typing import Annotated, Any
 
 import msgspec
 
-from k8slab.course.assessment import KEY, digest
 from k8slab.course.incidents.catalogue import IncidentError
+from k8slab.course.lessons.assessment import KEY, digest
 from k8slab.i18n import _
 
 HEADER = "# This cell holds your incident: its faults, which give the answer away, and the number of hints shown."

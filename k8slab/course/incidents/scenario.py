@@ -6,11 +6,11 @@ import json
 from collections.abc import Mapping
 from typing import Any
 
+from k8slab.course.checks.task import filled
 from k8slab.course.incidents import catalogue, users
 from k8slab.course.incidents.catalogue import IncidentError
 from k8slab.course.incidents.diagnosis import leave_logs
 from k8slab.course.incidents.plan import ENTRY_NODE, REGISTRY, Plan, Planned, plan
-from k8slab.course.task import filled
 from k8slab.errors import K8sLabError
 from k8slab.lab import Lab
 from k8slab.network.load import Load

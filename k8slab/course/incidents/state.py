@@ -6,9 +6,9 @@ import contextlib
 from functools import cached_property
 from typing import TYPE_CHECKING
 
+from k8slab.course.checks.task import type_lines
 from k8slab.course.incidents import users
 from k8slab.course.incidents.plan import Plan
-from k8slab.course.task import type_lines
 from k8slab.errors import K8sLabError
 
 if TYPE_CHECKING:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
-from k8slab.course import observe
+from k8slab.course.checks import observe
 from k8slab.course.incidents.plan import ENTRY_NODE
 from k8slab.errors import K8sLabError
 from k8slab.network.load_schedule import parse_schedule

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
+from k8slab.course.checks.task import type_lines
 from k8slab.course.incidents import users
 from k8slab.course.incidents.diagnosis import diagnose
 from k8slab.course.incidents.plan import plan
-from k8slab.course.task import type_lines
 from k8slab.diagnosis.behaviour.requests import stop_loads
 
 if TYPE_CHECKING:

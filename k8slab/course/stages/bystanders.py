@@ -10,8 +10,10 @@ from typing import TYPE_CHECKING, Any
 if TYPE_CHECKING:
     from k8slab.lab import Lab
 
-#: The namespace of the namesakes, and an empty namespace in which a check can give the component more work.
-OTHER_TEAM, SECOND_NAMESPACE = "other-team", "staging"
+#: The namespace in which another team has objects with the same names.
+OTHER_TEAM = "other-team"
+#: An empty namespace in which a check can give the component more work.
+SECOND_NAMESPACE = "staging"
 #: The prefix of the taints and finalizers of other controllers.
 FOREIGN = "other.example.com/"
 FINALIZER, ANNOTATION = f"{FOREIGN}backup", f"{FOREIGN}bystander"

@@ -12,8 +12,8 @@ from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
 from k8slab.cluster.extensions.disturbances import Disturbance, Written
-from k8slab.course import observe
-from k8slab.course.check import Case, Check, Failed, check, checks_of
+from k8slab.course.checks import observe
+from k8slab.course.checks.check import Case, Check, Failed, check, checks_of
 from k8slab.course.stages.bystanders import FINALIZER, add_bystanders, bystander_problem, is_bystander, own_changes
 from k8slab.sim.clock import SECOND
 
@@ -87,7 +87,10 @@ def stress(
 
 
 def disturb(lab: Lab, kind: str = "", seconds: int = 0) -> list[Written]:
-    """Restart the controller, with a disturbance of its Pod watch if `kind` names one. Return its list of writes."""
+    """Restart the controller, and return its list of writes.
+
+    For `seconds`, its Pod watch loses its events if `kind` is ``"missed"``, and delays them if it is ``"lag"``.
+    """
     name = f"controller/{list(lab.controllers)[-1]}"
     chosen = Disturbance(kind, name, at=lab.cluster.clock.now, duration=seconds * SECOND, resource="Pod")
     return lab.cluster.extensions.start_stress_test([name], chosen if kind else None).interceptors[name].writes

@@ -8,8 +8,8 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any
 
 from k8slab.api.ownership import controller_of
-from k8slab.course import observe
-from k8slab.course.check import Case
+from k8slab.course.checks import observe
+from k8slab.course.checks.check import Case
 from k8slab.course.stages.bystanders import (
     SECOND_NAMESPACE,
     is_bystander,
@@ -43,6 +43,7 @@ spec:
 
 
 def started(case: Case, replicas: int, strategy: str = "{rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}") -> Lab:
+    """Return a new lab with the learner's controller and the Deployment `web`."""
     lab = new_lab(case, ["deployment"], ["deployments/status"], without=())
     lab.apply(DEPLOYMENT.format(replicas=replicas, strategy=strategy), echo=False)
     lab.run("10s")
@@ -50,6 +51,7 @@ def started(case: Case, replicas: int, strategy: str = "{rollingUpdate: {maxSurg
 
 
 def update(lab: Lab, tag: str, wait: str = "30s") -> None:
+    """Set the Deployment's image to another tag of nginx, and let time pass."""
     lab.kubectl(f"set image deployment/web web=nginx:{tag}", echo=False)
     lab.run(wait)
 
@@ -63,6 +65,7 @@ def replica_sets(lab: Lab) -> dict[str, Any]:
 
 
 def size(lab: Lab, tag: str) -> int:
+    """Return the desired replicas of the ReplicaSet for an image tag, or 0 if there is none."""
     rs = replica_sets(lab).get(tag)
     return rs.spec.replicas if rs else 0
 
@@ -112,6 +115,7 @@ def creates(case: Case) -> None:
 
 
 def expect_size(case: Case, lab: Lab, tag: str, wanted: int, hint: str) -> None:
+    """Fail the check unless the ReplicaSet for an image tag has this number of replicas."""
     found = size(lab, tag)
     case.expect(found == wanted, f"the ReplicaSet for `nginx:{tag}` has `replicas: {found}` instead of {wanted}", hint)
 
@@ -209,6 +213,7 @@ def outdated(case: Case) -> None:
 
 
 def expect_status(case: Case, lab: Lab, **wanted: int) -> None:
+    """Fail the check unless the Deployment's status has these values."""
     status = lab.get("deployment/web").status
     for field, value in wanted.items():
         found = getattr(status, field) or 0

@@ -7,8 +7,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from k8slab.api.ownership import is_controlled_by
-from k8slab.course import observe
-from k8slab.course.check import Case
+from k8slab.course.checks import observe
+from k8slab.course.checks.check import Case
 from k8slab.course.stages.bystanders import (
     OTHER_TEAM,
     SECOND_NAMESPACE,
@@ -28,6 +28,7 @@ if TYPE_CHECKING:
     from k8slab.lab import Lab
 
 NUMBER = 6
+#: The labels that the Service `web` selects.
 LABELS = {"app": "web", "tier": "front"}
 
 
@@ -75,6 +76,7 @@ def expect_ready(case: Case, lab: Lab, wanted: str, hint: str) -> None:
 
 
 def slices(lab: Lab) -> list[Any]:
+    """List the EndpointSlices of the Service `web`."""
     return lab.list("endpointslices", namespace="default", selector="kubernetes.io/service-name=web")
 
 

@@ -7,8 +7,8 @@ from __future__ import annotations
 from datetime import datetime
 from typing import TYPE_CHECKING, Any
 
-from k8slab.course import observe
-from k8slab.course.check import Case
+from k8slab.course.checks import observe
+from k8slab.course.checks.check import Case
 from k8slab.course.stages.bystanders import (
     FOREIGN,
     SECOND_NAMESPACE,
@@ -64,10 +64,12 @@ def trigger_reconcile(lab: Lab) -> None:
 
 
 def ready(obj: Any) -> str | None:
+    """Return the status of an object's `Ready` condition, or None."""
     return next((one.status for one in obj.status.conditions or () if one.type == "Ready"), None) if obj else None
 
 
 def is_evicted(lab: Lab, name: str, namespace: str = "default") -> bool:
+    """Return whether a Pod is gone or terminating."""
     pod = observe.find(lab, "pods", name, namespace)
     return pod is None or bool(pod.metadata.deletionTimestamp)
 

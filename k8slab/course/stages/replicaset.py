@@ -7,8 +7,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from k8slab.api.ownership import controller_of
-from k8slab.course import observe
-from k8slab.course.check import Case
+from k8slab.course.checks import observe
+from k8slab.course.checks.check import Case
 from k8slab.course.stages.bystanders import (
     ANNOTATION,
     FINALIZER,
@@ -65,6 +65,7 @@ def owned(lab: Lab, name: str = "web") -> list[str]:
 
 
 def expect_pods(case: Case, lab: Lab, wanted: int, hint: str, name: str = "web") -> None:
+    """Fail the check unless a ReplicaSet owns this number of Pods."""
     count = len(owned(lab, name))
     case.expect(count == wanted, f"the number of Pods of the ReplicaSet `{name}` is {count} instead of {wanted}", hint)
 
@@ -149,6 +150,7 @@ def adopts(case: Case) -> None:
 
 
 def expect_status(case: Case, lab: Lab, **wanted: int) -> None:
+    """Fail the check unless the ReplicaSet's status has these values."""
     status = lab.get("replicaset/web").status
     for field, value in wanted.items():
         found = getattr(status, field) or 0
@@ -178,6 +180,7 @@ def reports(case: Case) -> None:
 
 
 def scenario(lab: Lab) -> None:
+    """Scale the ReplicaSet to two replicas and then to one, for a stress test."""
     scale(lab, 2, wait="10s")
     scale(lab, 1)
 

@@ -6,8 +6,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from k8slab.course import observe
-from k8slab.course.check import Case
+from k8slab.course.checks import observe
+from k8slab.course.checks.check import Case
 from k8slab.course.stages.bystanders import (
     SECOND_NAMESPACE,
 )
@@ -34,6 +34,7 @@ def started(case: Case, workers: int = 2) -> Lab:
 
 
 def container(name: str, **requests: object) -> dict[str, Any]:
+    """Return a container that sleeps and has these resource requests."""
     return {"name": name, "image": "nginx:1.29", "command": ["sleep", "infinity"], "resources": {"requests": requests}}
 
 
@@ -46,6 +47,7 @@ def place(lab: Lab, name: str, cpu: int | str = 0, namespace: str = "default", *
 
 
 def node_of(lab: Lab, name: str, namespace: str = "default") -> str | None:
+    """Return the name of a Pod's node, or None."""
     pod = observe.find(lab, "pods", name, namespace)
     return pod.spec.nodeName if pod else None
 

@@ -6,8 +6,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from k8slab.course import observe
-from k8slab.course.check import Case
+from k8slab.course.checks import observe
+from k8slab.course.checks.check import Case
 from k8slab.course.stages.bystanders import (
     ANNOTATION,
     FINALIZER,
@@ -50,6 +50,7 @@ spec: {{host: {host}, replicas: {replicas}}}
 
 
 def started(case: Case) -> Lab:
+    """Return a new lab with the learner's operator, the Website resource and the namespace `dns`."""
     lab = new_lab(case)
     lab.kubectl("create namespace dns", echo=False)
     lab.apply(DEFINITION, echo=False)
@@ -73,6 +74,7 @@ def website(
 
 
 def delete(lab: Lab, name: str = "shop", wait: str = "1s", namespace: str = "default") -> None:
+    """Delete a Website without waiting for its finalizers, and let time pass."""
     lab.kubectl(f"delete website {name} -n {namespace} --wait=false", echo=False)
     lab.run(wait)
 
@@ -127,6 +129,7 @@ def reports(case: Case) -> None:
 
 
 def expect_status(case: Case, lab: Lab, name: str, **wanted: int) -> None:
+    """Fail the check unless a Website's status has these values."""
     status = lab.get(f"website/{name}").status or {}
     hint = "Pass `deployment.status.readyReplicas or 0` and `site.metadata.generation` to `client.set_status`."
     for field, value in wanted.items():
@@ -189,6 +192,7 @@ def cleans_up(case: Case) -> None:
 
 
 def is_gone(lab: Lab) -> bool | str:
+    """Return True if the Website `shop` and its DNS record are gone, and otherwise what is left."""
     if records(lab):
         return "the record of a deleted Website is left over"
     return not observe.find(lab, "websites", "shop") or "the Website is never deleted"

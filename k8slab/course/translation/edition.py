@@ -14,11 +14,12 @@ from typing import Any
 import yaml
 
 from k8slab import textfile
-from k8slab.course import release
-from k8slab.course.assessment import write_settings
-from k8slab.course.content import CourseError, content
-from k8slab.course.links import GLOSSARY, START
-from k8slab.course.syllabus import COURSE_FILE, LESSONS, SUPPORT, Course, Entry, LessonEntry
+from k8slab.course.lessons.assessment import write_settings
+from k8slab.course.structure import release
+from k8slab.course.structure.content import CourseError, content
+from k8slab.course.structure.links import GLOSSARY, START
+from k8slab.course.structure.syllabus import COURSE_FILE, LESSONS, SUPPORT, Course, Entry, LessonEntry
+from k8slab.course.structure.tracks import TEXT_FIELDS
 from k8slab.course.translation import formats
 from k8slab.i18n import ENGLISH, language_code, using
 from k8slab.i18n.catalogues import CONTEXT, Catalogue
@@ -26,7 +27,7 @@ from k8slab.i18n.catalogues import CONTEXT, Catalogue
 #: The context of the message "English", whose translation is the name of the catalogue's language.
 LANGUAGE_NAME = "language name"
 
-_OPENING = re.compile(r"""^(\w+ = (?:Lesson|Stage|Exercise)\((["'])[\w-]+\2)(?=\)|, \w+=)""", re.M)
+_OPENING = re.compile(r"""^(\w+ = (?:Lesson|Stage|Exercise|ProjectExercise)\((["'])[\w-]+\2)(?=\)|, \w+=)""", re.M)
 
 
 def languages(course: Course) -> list[str]:
@@ -58,7 +59,7 @@ def write(course: Course, code: str, out: Path) -> str:
     """Write a translated course without solutions to `out`, and return the language's native name."""
     overview = _catalogue(code, course.file.parent, content() / "notebooks")
     (out / LESSONS).mkdir(parents=True)
-    spec = formats.fields(yaml.safe_load(textfile.read(course.file)), ["title"], overview.gettext)
+    spec = formats.fields(yaml.safe_load(textfile.read(course.file)), TEXT_FIELDS, overview.gettext)
     (out / COURSE_FILE).write_text(yaml.safe_dump(spec, allow_unicode=True, sort_keys=False), encoding="utf-8")
     glossary = formats.glossary(textfile.read(glossary_of(course)), overview.gettext)
     (out / LESSONS / GLOSSARY).write_text(glossary, encoding="utf-8")

@@ -1,7 +1,7 @@
 """Extract the texts of the simulation that people read: reasons for writes, packet hops, advice and errors.
 
 These texts are stored and compared in English, and `i18n.translate_engine` translates them for display. Their marks
-are comments, which cost nothing at run time. docs/languages.md lists them.
+are comments, which cost nothing at run time. locales/README.md lists them.
 """
 
 from __future__ import annotations
@@ -12,7 +12,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from k8slab import textfile
-from k8slab.course.content import CourseError
+from k8slab.course.structure.content import CourseError
 from k8slab.course.translation import literals
 from k8slab.i18n import NOTICE
 from k8slab.i18n.matching import PLACEHOLDER
@@ -65,7 +65,7 @@ def _texts(path: Path) -> Iterator[str]:
         line = source.count("\n", 0, mark.start()) + 1
         texts = _marked(mark[1], tree, line)
         if not texts and mark[1] != "results":
-            raise CourseError(f"{path}:{line}: `{mark[0].strip()}` marks no text; docs/languages.md lists the marks")
+            raise CourseError(f"{path}:{line}: `{mark[0].strip()}` marks no text; locales/README.md lists the marks")
         yield from texts
     for node in ast.walk(tree):
         if isinstance(node, ast.Call) and getattr(node.func, "attr", "") in _REASON_METHODS:

@@ -20,10 +20,13 @@ from babel.messages import extract
 from babel.messages.catalog import Catalog
 
 from k8slab import textfile
-from k8slab.course import exam_tasks, release, short_tasks
-from k8slab.course.content import CourseError, content
-from k8slab.course.links import GLOSSARY
-from k8slab.course.syllabus import Course, Entry, LessonEntry, read_course
+from k8slab.course import exam_tasks
+from k8slab.course.lessons import short_tasks
+from k8slab.course.structure import release
+from k8slab.course.structure.content import CourseError, content
+from k8slab.course.structure.links import GLOSSARY
+from k8slab.course.structure.syllabus import Course, Entry, LessonEntry, read_course
+from k8slab.course.structure.tracks import TEXT_FIELDS
 from k8slab.course.translation import engine, formats, literals
 from k8slab.course.translation.edition import LANGUAGE_NAME, glossary_of, start_of
 from k8slab.i18n import markdown
@@ -106,7 +109,7 @@ def is_repository(root: Path) -> bool:
 def _overview(course: Course) -> Template:
     template = Template()
     template.add("English", context=LANGUAGE_NAME, auto_comments=["The name of your language, in that language."])
-    formats.fields(yaml.safe_load(textfile.read(course.file)), ["title"], template.noting(course.file.name))
+    formats.fields(yaml.safe_load(textfile.read(course.file)), TEXT_FIELDS, template.noting(course.file.name))
     start, glossary = start_of(course), glossary_of(course)
     if course.root.resolve() in start.resolve().parents:
         formats.notebook(release.read_notebook(start), template.noting(start.name))

@@ -19,7 +19,7 @@ from pathlib import Path
 
 from packaging.requirements import Requirement
 
-from k8slab.course.assessment import assessment_of
+from k8slab.course.lessons.assessment import assessment_of
 from k8slab.errors import K8sLabError
 from k8slab.grader.gradescope import SETTINGS
 from k8slab.grader.sources import Sources

@@ -1,20 +1,22 @@
-"""``k8slab course check``: test a course's links, lessons and exercises before it is released."""
+"""``k8slab course check``: test a course's links, tracks, lessons and exercises before it is released."""
 
 from __future__ import annotations
 
 import contextlib
 import re
 import tempfile
-from collections.abc import Callable, Iterator
+import textwrap
+from collections.abc import Callable, Collection, Iterator
 from pathlib import Path
 from urllib.parse import unquote, urlsplit
 
-from k8slab.course.content import content
-from k8slab.course.folder import prepare
-from k8slab.course.handout import LINK, target_of
-from k8slab.course.release import ReleaseError, read_notebook, release_notebook
-from k8slab.course.short_tasks import MARKER, TaskError, load_tasks, solved, with_answer
-from k8slab.course.syllabus import LESSONS, SUPPORT, Course, Entry, LessonEntry, read_course
+from k8slab.course.lessons.short_tasks import MARKER, TaskError, load_tasks, solved, with_answer
+from k8slab.course.publishing.folder import prepare
+from k8slab.course.publishing.handout import LINK, target_of
+from k8slab.course.publishing.track_validation import track_problems
+from k8slab.course.structure.content import content
+from k8slab.course.structure.release import ReleaseError, read_notebook, release_notebook
+from k8slab.course.structure.syllabus import LESSONS, SUPPORT, Course, Entry, LessonEntry, read_course
 from k8slab.errors import K8sLabError
 from k8slab.grader.authoring.selfcheck import NOTE, check_exercise
 from k8slab.grader.sandbox.session import Session, Template
@@ -24,9 +26,11 @@ from k8slab.grader.sources import NOT_INSTALLED, bundled_solutions, open_exercis
 TIMEOUT = 300
 #: The mark of a solved short task in a cell's output.
 PASSED = 'class="k8slab-task" data-passed="true"'
+#: The tags of a cell that may raise an exception, and of one whose command is meant to fail.
+MAY_RAISE, SHOWS_ERROR = "raises-exception", "shows-error"
 _REVIEW = """
 from pathlib import Path
-from k8slab.course.review_items import check_review
+from k8slab.course.review.items import check_review
 check_review(get_ipython(), Path({folder!r}).resolve())
 """
 _CODE = re.compile(r"```.*?```|`[^`\n]*`", re.S)
@@ -49,21 +53,23 @@ def check_course(root: Path, say: Callable[[str], object], bundled: bool = False
         failures += len(problems)
         say(f"{'FAILED' if problems else 'ok':6}  {subject}")
         for problem in problems:
-            say(f"        {problem}")
+            say(textwrap.indent(problem, " " * 8))
 
     report("solution markers", unreleasable := [problem for entry in own for problem in _release_problems(entry)])
     if not unreleasable:
         report("links", [*_unknown_notebooks(course, own), *_dead_links(course)])
+    for track in course.tracks:
+        report(f"track {track.name}", track_problems(course, track))
     tested = course.entries if bundled else own
     with Template() if tested else contextlib.nullcontext() as template:
         for entry in tested:
             if isinstance(entry, LessonEntry):
-                report(f"lesson {entry.name}", _lesson_problems(entry, template))
+                kind, (problems, notes) = "lesson", _lesson_problems(entry, template)
             else:
-                problems, notes = _exercise_problems(entry, course, template)
-                report(f"exercise {entry.name}", problems)
-                for note in notes:
-                    say(f"        {note}")
+                kind, (problems, notes) = "exercise", _exercise_problems(entry, course, template)
+            report(f"{kind} {entry.name}", problems)
+            for note in notes:
+                say(f"        {note}")
     for note in _notes(course, len(course.entries) - len(tested)):
         say(NOTE + note)
     say(f"{failures} {'problem' if failures == 1 else 'problems'} found." if failures else "No problems found.")
@@ -129,23 +135,27 @@ def _link_problem(link: str, page: Path, folder: Path) -> str:
     return ""
 
 
-def _lesson_problems(lesson: LessonEntry, template: Template) -> list[str]:
-    """Run a lesson's solutions, wrong answers and review items in the grader's sandbox.
+def _lesson_problems(lesson: LessonEntry, template: Template) -> tuple[list[str], list[str]]:
+    """Run a lesson's solutions, wrong answers and review items in the grader's sandbox. Return problems and notes.
 
-    A cell tagged ``raises-exception`` may fail.
+    A cell tagged ``raises-exception`` may fail. A command's error is a note, unless its cell is tagged ``shows-error``.
     """
-    problems = []
+    problems, notes = [], []
     with contextlib.closing(Session(template, TIMEOUT)) as session:
         for path in filter(Path.is_file, lesson.support.rglob("*")):
             session.provide(f"{SUPPORT}/{lesson.name}/{path.relative_to(lesson.support).as_posix()}", path.read_bytes())
         try:
             cells, tasks = read_notebook(lesson.path)["cells"], load_tasks(lesson.support)
         except (ReleaseError, TaskError) as error:
-            return [str(error)]
+            return [str(error)], []
 
-        def run(number: int, source: str, may_fail: bool = False) -> str:
+        def run(number: int, source: str, tags: Collection[str] = ()) -> str:
             answer = session.run(number, source)
-            if answer["status"] != "ok" and not may_fail:
+            printed = "".join("".join(one["text"]) for one in answer["outputs"] if one.get("name") == "stderr").strip()
+            if printed and not {MAY_RAISE, SHOWS_ERROR} & {*tags}:
+                where, advice = f"{lesson.path}, cell {number}", f"If that is intended, tag the cell {SHOWS_ERROR}"
+                notes.append(f"{NOTE}{where} prints an error. {advice}: {printed.splitlines()[0]}")
+            if answer["status"] != "ok" and MAY_RAISE not in tags:
                 errors = [f"{one['ename']}: {one['evalue']}" for one in answer["outputs"] if "ename" in one]
                 problems.append(f"{lesson.path}, cell {number}: {'; '.join(errors) or answer['status']}")
             return "".join(one.get("data", {}).get("text/html", "") for one in answer["outputs"])
@@ -153,18 +163,18 @@ def _lesson_problems(lesson: LessonEntry, template: Template) -> list[str]:
         for number, cell in enumerate(cells, 1):
             if cell["cell_type"] != "code":
                 continue
-            source, may_fail = "".join(cell["source"]), "raises-exception" in cell.get("metadata", {}).get("tags", ())
+            source, tags = "".join(cell["source"]), cell.get("metadata", {}).get("tags", ())
             name = marker[1] if (marker := MARKER.search(source)) else ""
             if name and name not in tasks:
                 problems.append(f"{lesson.path}, cell {number}: tasks.yaml has no task {name!r}")
             for wrong, _check in tasks[name].wrong_answers() if name in tasks else ():
-                if PASSED in run(number, with_answer(name, wrong), may_fail=True):
+                if PASSED in run(number, with_answer(name, wrong), [MAY_RAISE]):
                     problems.append(f"{lesson.path}, cell {number}: a wrong answer to {name!r} passes")
-            if PASSED not in run(number, solved(source, tasks), may_fail) and name in tasks:
+            if PASSED not in run(number, solved(source, tasks), tags) and name in tasks:
                 problems.append(f"{lesson.path}, cell {number}: the answer to {name!r} does not pass")
         if lesson.support.is_dir():
-            run(len(cells) + 1, _REVIEW.format(folder=f"{SUPPORT}/{lesson.name}"))
-    return problems
+            run(len(cells) + 1, _REVIEW.format(folder=f"{SUPPORT}/{lesson.name}"), [SHOWS_ERROR])
+    return problems, notes
 
 
 def _exercise_problems(exercise: Entry, course: Course, template: Template) -> tuple[list[str], list[str]]:
@@ -175,8 +185,8 @@ def _exercise_problems(exercise: Entry, course: Course, template: Template) -> t
             failed = check_exercise(sources.exercises / exercise.name, sources.rubrics, lines.append, template)
     except K8sLabError as error:
         return [str(error)], []
-    details = f"for details, run: k8slab exercise check {exercise.support} --rubrics {course.root / 'grading'}"
-    return [f"{lines[-1]}; {details}"] if failed else [], [line for line in lines if line.startswith(NOTE)]
+    details = f"For details, run: k8slab exercise check {exercise.support} --rubrics {course.root / 'grading'}"
+    return [f"{lines[-1]}\n{details}"] if failed else [], [line for line in lines if line.startswith(NOTE)]
 
 
 def _notes(course: Course, untested: int) -> Iterator[str]:

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import msgspec
 
-from k8slab.course.assessment import FILE, Assessment, assessment_of, login_digest, released_settings, sets_exam
+from k8slab.course.lessons.assessment import FILE, Assessment, assessment_of, login_digest, released_settings, sets_exam
 from k8slab.errors import K8sLabError
 from k8slab.grader.gradebook.class_list import ClassList
 from k8slab.grader.gradebook.terms import with_extra_time

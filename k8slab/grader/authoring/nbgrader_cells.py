@@ -18,12 +18,12 @@ from pathlib import Path
 from typing import Any
 
 from k8slab import textfile
-from k8slab.course.check import Case, Check
-from k8slab.course.exercise import Exercise, load_checks
-from k8slab.course.handout import relinked
-from k8slab.course.prepared import scenario_of
-from k8slab.course.release import BEGIN, PLACEHOLDER, copy_extras, read_exercise
-from k8slab.course.shell import journal_of, plain_answers
+from k8slab.course.checks.check import Case, Check
+from k8slab.course.checks.prepared import scenario_of
+from k8slab.course.lessons.exercise import Exercise, load_checks
+from k8slab.course.lessons.shell import journal_of, plain_answers
+from k8slab.course.publishing.handout import relinked
+from k8slab.course.structure.release import BEGIN, PLACEHOLDER, copy_extras, read_exercise
 from k8slab.grader.checks.case import PastCase
 from k8slab.grader.checks.messages import Evidence
 from k8slab.grader.checks.rubric import Rubric

@@ -52,7 +52,7 @@ def own(random):
     "scenario.py": '"""The cluster of the incident."""\n\nfrom k8slab.course.incidents.scenario import scenario\n',
     "checks.py": '"""The checks of every incident."""\n\nfrom k8slab.course.incidents.checks import *\n',
 }
-INCIDENT_SOLUTION = """from k8slab.course.task import type_lines
+INCIDENT_SOLUTION = """from k8slab.course.checks.task import type_lines
 
 print(type_lines(lab, incident.task.solution))"""
 
@@ -70,7 +70,7 @@ from k8slab.grader.exam_checks import exam_checks
 CHECKS = exam_checks("{kind}")
 ''',
 }
-EXAM_SOLUTION = """from k8slab.course.task import type_lines
+EXAM_SOLUTION = """from k8slab.course.checks.task import type_lines
 
 for one in exam.tasks:
     exam.go(one.number)

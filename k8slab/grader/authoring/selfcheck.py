@@ -9,7 +9,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-from k8slab.course.release import read_exercise, release_notebook, write_notebook
+from k8slab.course.structure.release import read_exercise, release_notebook, write_notebook
 from k8slab.errors import K8sLabError
 from k8slab.grader.authoring.wrong_solutions import FILE, RIGHT_FILE, WrongSolution, load_right, load_wrong
 from k8slab.grader.checks.broken_checks import EXCUSED
@@ -62,7 +62,7 @@ def check_exercise(
         for test in failed(result)
         if not test.get("stumbled")
     ]
-    say("No problems found." if not problems else "Problems found: " + "; ".join(problems))
+    say("\n  ".join(["Problems found:", *problems]) if problems else "No problems found.")
     return 1 if problems else 0
 
 
@@ -113,7 +113,7 @@ def _grade(notebooks: dict[str, Any], exercise: Path, rubric: Rubric, template: 
 
 def _problems(results: dict[str, Result], right: list[str], wrong: list[WrongSolution]) -> list[str]:
     problems = [
-        f"{'the reference' if name == 'reference' else name} must get all points"
+        f"{'the reference' if name == 'reference' else f'{RIGHT_FILE}: {name}'} must get all points"
         for name in right
         if not results[name].score == results[name].max_score > 0
     ]
@@ -122,9 +122,9 @@ def _problems(results: dict[str, Result], right: list[str], wrong: list[WrongSol
     for one in wrong:
         result = results[one.name]
         if result.score != one.points:
-            problems.append(f"{one.name} gets {result.score:g} points, not {one.points:g}")
+            problems.append(f"{FILE}: {one.name} gets {result.score:g} points, not {one.points:g}")
         if one.told not in " ".join(f"{test['output']} {test['hint']}" for test in failed(result)):
-            problems.append(f"{one.name} is not told {one.told!r}")
+            problems.append(f"{FILE}: {one.name} is not told {one.told!r}")
     return problems
 
 

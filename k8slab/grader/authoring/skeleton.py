@@ -6,10 +6,11 @@ import json
 import re
 import textwrap
 from pathlib import Path
-from typing import Any
 
-from k8slab.course.release import BEGIN, END, HIDDEN, PUBLIC
-from k8slab.course.syllabus import COURSE_FILE, LESSONS, LessonEntry, read_course
+from k8slab.course.structure.new_notebook import new_cell as new_cell
+from k8slab.course.structure.new_notebook import notebook_text as notebook_text
+from k8slab.course.structure.release import BEGIN, END, HIDDEN, PUBLIC
+from k8slab.course.structure.syllabus import COURSE_FILE, LESSONS, LessonEntry, read_course
 from k8slab.errors import K8sLabError
 
 _NAME = re.compile(r"[a-z0-9]+(-[a-z0-9]+)*")
@@ -55,7 +56,7 @@ spec:
 SUBMIT = """## Before you submit
 
 Save this notebook and run the last cell. It runs the saved notebook from the top, as the grader does.
-To submit, right-click the notebook in the file browser, choose **Download**, and upload that file where your
+To submit, choose **File → Download**, and upload that file where your
 instructor asks for it."""
 
 PUBLIC_CHECKS = """from k8slab.course import check
@@ -157,6 +158,8 @@ def new_course(folder: Path) -> list[Path]:
         others=textwrap.indent("".join(lessons[FIRST_LESSONS:]), "#"),
     )
     written = write_files({folder / COURSE_FILE: text, folder / LESSONS / f"{OWN_LESSON}.ipynb": _lesson()})
+    if not (workflow := folder / ".github/workflows/pages.yml").exists():
+        written += write_files({workflow: Path(__file__).with_name("pages_workflow.yml").read_text(encoding="utf-8")})
     return written + new_exercise(OWN_EXERCISE, folder / "exercises", folder / "grading", one_notebook=True)
 
 
@@ -219,17 +222,3 @@ def _lesson() -> str:
         new_cell("markdown", "end", end),
     ]
     return notebook_text(cells, {"lesson": OWN_LESSON, "minutes": 10})
-
-
-def notebook_text(cells: list[dict[str, Any]], about: dict[str, Any]) -> str:
-    """Return a notebook for the K8s Lab kernel, with `about` as its `k8slab` metadata."""
-    kernel = {"display_name": "K8s Lab", "language": "python", "name": "k8slab"}
-    metadata = {"k8slab": about, "kernelspec": kernel, "language_info": {"name": "python"}}
-    return json.dumps({"cells": cells, "metadata": metadata, "nbformat": 4, "nbformat_minor": 5}, indent=1) + "\n"
-
-
-def new_cell(kind: str, name: str, source: str, tag: str = "") -> dict[str, Any]:
-    """Return a cell with `name` as its ID."""
-    metadata = {"tags": [tag]} if tag else {}
-    cell = {"cell_type": kind, "id": name, "metadata": metadata, "source": source.splitlines(keepends=True)}
-    return cell if kind == "markdown" else {**cell, "execution_count": None, "outputs": []}

@@ -26,7 +26,7 @@ from typing import Any, NamedTuple, TypeVar
 import yaml
 
 from k8slab import textfile
-from k8slab.course.release import replace_solution
+from k8slab.course.structure.release import replace_solution
 from k8slab.errors import K8sLabError
 
 FILE, RIGHT_FILE = "wrong.yaml", "right.yaml"

@@ -10,9 +10,9 @@ from collections.abc import Callable, Sequence
 from typing import Any, NamedTuple, TypeVar
 
 from k8slab.cluster.cache import booted
-from k8slab.course.check import NO_CODE, Case, Check, Failed
-from k8slab.course.prepared import FOREIGN, since
-from k8slab.course.shortcuts import without_shortcuts
+from k8slab.course.checks.check import NO_CODE, Case, Check, Failed
+from k8slab.course.checks.prepared import FOREIGN, since
+from k8slab.course.checks.shortcuts import without_shortcuts
 from k8slab.errors import K8sLabError
 from k8slab.grader.checks import replay as pastlab
 from k8slab.grader.checks.extension_proxy import Borrowed

@@ -24,7 +24,7 @@ from k8slab.client.loop_guard import unguarded
 from k8slab.cluster.gate import load_request
 from k8slab.controllers.custom import ControllerError, Watching
 from k8slab.controllers.learnerclient import LearnerClient
-from k8slab.course.check import NO_CODE, Failed
+from k8slab.course.checks.check import NO_CODE, Failed
 from k8slab.errors import ApiError
 from k8slab.grader.checks.replay import is_components
 from k8slab.grader.reports.plaintext import clean

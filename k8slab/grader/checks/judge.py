@@ -17,6 +17,7 @@ import signal
 import socket
 import sys
 import tempfile
+import traceback
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
@@ -24,8 +25,8 @@ from typing import Any
 import msgspec
 
 from k8slab.cluster.cache import booted
-from k8slab.course.check import Case, Check, Failed, Verdict
-from k8slab.course.exercise import load_checks
+from k8slab.course.checks.check import Case, Check, Failed, Verdict
+from k8slab.course.lessons.exercise import load_checks
 from k8slab.errors import K8sLabError
 from k8slab.grader.checks import submitted_files
 from k8slab.grader.checks.case import PastCase, Together
@@ -253,7 +254,10 @@ def _run(check: Check, case: Case, question: Question) -> Answer | None:
     except Exception as error:
         name = type(error).__name__
         reason = f"the check could not be completed on this answer ({name})"
-        return Answer(False, reason, trouble=f"{name}: {error}", stumbled=True)
+        file = error.__traceback__.tb_next and error.__traceback__.tb_next.tb_frame.f_code.co_filename
+        lines = [line for frame, line in traceback.walk_tb(error.__traceback__) if frame.f_code.co_filename == file]
+        where = f" ({Path(file).name}, line {lines[-1]})" if file else ""
+        return Answer(False, reason, trouble=f"{name}: {error}{where}", stumbled=True)
     return Answer(True, cacheable=True)
 
 

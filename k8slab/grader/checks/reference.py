@@ -14,8 +14,8 @@ from typing import Any
 
 import msgspec
 
-from k8slab.course.learner_values import own_values
-from k8slab.course.prepared import scenario_of
+from k8slab.course.checks.prepared import scenario_of
+from k8slab.course.lessons.learner_values import own_values
 from k8slab.errors import K8sLabError
 from k8slab.grader.checks.messages import Evidence
 from k8slab.grader.checks.rubric import Rubric

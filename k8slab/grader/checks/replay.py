@@ -14,8 +14,8 @@ from typing import Any
 
 from k8slab.cluster.cluster import Cluster, begin, enter_recorded
 from k8slab.cluster.extensions.components import Library
-from k8slab.course.check import Failed
-from k8slab.course.prepared import FOREIGN, new_inputs, prepare, since
+from k8slab.course.checks.check import Failed
+from k8slab.course.checks.prepared import FOREIGN, new_inputs, prepare, since
 from k8slab.errors import K8sLabError
 from k8slab.lab import Lab
 from k8slab.sim.clock import HOUR

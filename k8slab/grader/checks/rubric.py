@@ -8,8 +8,8 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from k8slab import textfile
-from k8slab.course.check import Check
-from k8slab.course.exercise import PUBLIC_MODULE, load_checks
+from k8slab.course.checks.check import Check
+from k8slab.course.lessons.exercise import PUBLIC_MODULE, load_checks
 from k8slab.errors import K8sLabError
 
 

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from pathlib import PurePath
 from typing import NamedTuple
 
-from k8slab.course.release import LESSON
+from k8slab.course.structure.release import LESSON
 from k8slab.grader.intake.entries import Broken, Entry, Unpacking, is_zip, listed
 from k8slab.grader.intake.file_names import is_checkpoint, is_notebook, original, why_no_work
 from k8slab.grader.intake.handin import File, LeftOut

@@ -10,7 +10,8 @@ from collections.abc import Iterator
 from itertools import zip_longest
 from typing import Any, NamedTuple
 
-from k8slab.course.release import BEGIN, END, solution_spans
+from k8slab.course.project import files as project
+from k8slab.course.structure.release import BEGIN, END, solution_spans
 from k8slab.grader.mutation.commands import COMMAND, command_edits
 from k8slab.grader.mutation.edits import EQUIVALENT, Edit, apply
 from k8slab.grader.mutation.manifests import manifest_edits, object_spans
@@ -19,6 +20,7 @@ from k8slab.grader.mutation.python_code import python_edits
 Notebook = dict[str, Any]
 
 _BETWEEN_PYTHON = re.compile(r"[%!]\w|(kubectl|helm|ssh|k) +-*\w")
+_PROJECT_FILE = re.compile(r"%%solution +(\S+)")
 
 
 class Mutant(NamedTuple):
@@ -72,7 +74,7 @@ def equivalents_of(reference: Notebook) -> list[Mutant]:
         for name in dict.fromkeys(edit.description for edit in edits if edit.operator == EQUIVALENT):
             if (changed := apply(source, [edit for edit in edits if edit.description == name])) != source:
                 found[name][index] = [changed]
-        if spans := object_spans(source):
+        if not _PROJECT_FILE.match(source) and (spans := object_spans(source)):
             start, end = spans[0]
             rest = [source[spans[1][0] :]] if spans[1:] else []
             command = f"kubectl apply -f - <<'MANIFEST'\n{source[start:end]}\nMANIFEST"
@@ -88,7 +90,17 @@ def _solution_cells(reference: Notebook) -> Iterator[tuple[int, str, list[Edit]]
         spans = solution_spans(source) or ([(0, len(source))] if is_whole else [])
         if spans and cell["cell_type"] == "code":
             inside = [one for one in _edits(source) if any(a <= one.start <= one.end <= b for a, b in spans)]
-            yield index, source, inside
+            earlier = _earlier_edits(reference, source)
+            yield index, source, [one for one in inside if one.description not in earlier]
+
+
+def _earlier_edits(reference: Notebook, source: str) -> set[str]:
+    """Return the descriptions of the mutants that a project file already had in the previous milestone."""
+    name, file = reference.get("metadata", {}).get("k8slab", {}).get("exercise"), _PROJECT_FILE.match(source)
+    if not file or name not in project.MILESTONES:
+        return set()
+    before = project.reference(project.MILESTONES.index(name)).get(file[1], "")
+    return {one.description for one in manifest_edits(before) if one.operator != EQUIVALENT}
 
 
 def _edits(source: str) -> list[Edit]:

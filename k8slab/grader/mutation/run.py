@@ -15,7 +15,7 @@ from typing import NamedTuple
 import yaml
 
 from k8slab import textfile
-from k8slab.course.release import BEGIN, END, read_exercise, read_notebook
+from k8slab.course.structure.release import BEGIN, END, read_exercise, read_notebook
 from k8slab.errors import K8sLabError
 from k8slab.grader.authoring.selfcheck import NOTE, crashes, failed, rubric_of, settings_for, submitted
 from k8slab.grader.batch import Grade, grade_batch

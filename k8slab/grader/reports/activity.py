@@ -9,9 +9,9 @@ from contextlib import suppress
 from datetime import UTC, datetime
 from typing import Any
 
-from k8slab.course import help_log
-from k8slab.course.assessment import Assessment
 from k8slab.course.exams.attempt import VARIABLE, Attempt
+from k8slab.course.lessons import help_log
+from k8slab.course.lessons.assessment import Assessment
 from k8slab.errors import K8sLabError
 from k8slab.grader.gradebook.terms import with_extra_time
 from k8slab.grader.reports.result import ExamTime, Result, who

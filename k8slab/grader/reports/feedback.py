@@ -10,7 +10,7 @@ from typing import Any
 from jinja2 import Environment, Template
 from markupsafe import Markup
 
-from k8slab.course.predict import marked
+from k8slab.course.lessons.predict import marked
 from k8slab.grader.reports.result import NOT_SUBMITTED, WRONG_EXERCISE, Result
 from k8slab.i18n import N_, _, language, translate
 from k8slab.views.theme import report_css

@@ -154,7 +154,9 @@ def lock(home: str, namespaces: bool, access: Access | None = None, allowed: Col
     # Windows cannot create a socket without SYSTEMROOT, and takes the home directory from USERPROFILE.
     windows = {"SYSTEMROOT": os.environ.get("SYSTEMROOT", ""), "USERPROFILE": home} if sys.platform == "win32" else {}
     os.environ.clear()
-    os.environ.update(HOME=home, PATH="", TMPDIR=home, LANG="C.UTF-8", IPYTHONDIR=home, **windows)
+    os.environ.update(
+        HOME=home, PATH="", TMPDIR=home, LANG="C.UTF-8", IPYTHONDIR=home, K8SLAB_DOWNLOADS="off", **windows
+    )
     tempfile.tempdir = None
     if not LINUX:
         return "process"

@@ -7,8 +7,8 @@ import os
 import socket
 from importlib import import_module
 
-from k8slab.course import exercise
-from k8slab.course.learner_values import LEARNER
+from k8slab.course.lessons import exercise
+from k8slab.course.lessons.learner_values import LEARNER
 from k8slab.grader.checks import judge
 from k8slab.grader.sandbox import frames, jail, worker
 

@@ -15,7 +15,7 @@ from typing import Any
 
 from k8slab.cluster.cache import booted
 from k8slab.cluster.cluster import Cluster
-from k8slab.course.prepared import make
+from k8slab.course.checks.prepared import make
 from k8slab.lab import Lab
 from k8slab.lazy import load_all
 from k8slab.sim.deep_copy import twin

@@ -17,7 +17,7 @@ from itertools import islice
 from typing import Any
 
 from k8slab.cluster.cache import booted
-from k8slab.course.shell import journal_of, learner_of, make_shell, plain_answers
+from k8slab.course.lessons.shell import journal_of, learner_of, make_shell, plain_answers
 from k8slab.grader.checks import submitted_files
 from k8slab.grader.checks.replay import MAX_BYTES as MAX_JOURNAL
 from k8slab.grader.sandbox import frames

@@ -4,11 +4,11 @@ from types import SimpleNamespace
 
 import pytest
 
+from k8slab.course.checks.task import filled, type_lines
 from k8slab.course.incidents import Incident, effects, users
 from k8slab.course.incidents.cautions import with_boot_cautions
 from k8slab.course.incidents.plan import plan
 from k8slab.course.incidents.validation import problems
-from k8slab.course.task import filled, type_lines
 from k8slab.diagnosis.behaviour.differences import differences
 
 pytestmark = pytest.mark.slow

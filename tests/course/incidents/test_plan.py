@@ -9,8 +9,8 @@ import yaml
 from k8slab.course.incidents import Incident, alert, catalogue, incident_values
 from k8slab.course.incidents.catalogue import IncidentError
 from k8slab.course.incidents.plan import plan
-from k8slab.course.learner_values import own_values
-from k8slab.course.syllabus import read_course
+from k8slab.course.lessons.learner_values import own_values
+from k8slab.course.structure.syllabus import read_course
 
 KINDS = catalogue.bundled_faults()
 ENTRY = yaml.safe_load(msgspec.json.encode(KINDS[0])) | {"name": "mine"}

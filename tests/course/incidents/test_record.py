@@ -8,9 +8,9 @@ from IPython.core.interactiveshell import InteractiveShell
 
 from k8slab.course.incidents import Incident, catalogue, incident_values
 from k8slab.course.incidents.catalogue import IncidentError
+from k8slab.course.incidents.panel import IncidentPanel
 from k8slab.course.incidents.plan import plan
 from k8slab.course.incidents.record import Draw, Record
-from k8slab.course.panels import IncidentPanel
 
 SEED = 2
 

@@ -5,7 +5,7 @@ import ast
 import pytest
 import yaml
 
-from k8slab.course.release import BEGIN, END, read_exercise
+from k8slab.course.structure.release import BEGIN, END, read_exercise
 from k8slab.grader.mutation.mutants import equivalents_of, mutants_of
 from tests.grader.submitting import EXERCISES
 

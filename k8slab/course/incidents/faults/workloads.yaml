@@ -10,7 +10,7 @@
   - The image of `{api}` cannot be pulled. `kubectl get replicasets -o wide` shows which image worked before.
   diagnosis:
   - kubectl get pods -l app={api}
-  - kubectl get replicasets -l app={api} -o custom-columns=NAME:.metadata.name,IMAGE:.spec.template.spec.containers[0].image
+  - kubectl get replicasets -l app={api} -o wide
   evidence: "{repository}:v{version}"
   repair: kubectl set image deployment/{api} {api}={repository}:{version}
   explanation: >-
@@ -68,7 +68,7 @@
   diagnosis:
   - kubectl get pods -l app={api}
   - kubectl logs deployment/{api}
-  - kubectl get replicasets -l app={api} -o custom-columns=NAME:.metadata.name,IMAGE:.spec.template.spec.containers[0].image
+  - kubectl get replicasets -l app={api} -o wide
   evidence: FATAL
   repair: kubectl set image deployment/{api} {api}={repository}:{version}
   explanation: >-

@@ -1,0 +1,1 @@
+"""Checks, and what they examine: answers, prepared labs and observed behaviour."""

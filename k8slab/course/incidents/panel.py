@@ -1,0 +1,114 @@
+"""The task pane of an incident in the workbench: what it shows, and what its buttons do."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from html import escape
+from typing import TYPE_CHECKING, Any
+
+from k8slab.course.lessons.task_pane import back_to_track, button
+from k8slab.i18n import _, translate
+from k8slab.widgets.practice import Block, Page, StoredCell
+
+if TYPE_CHECKING:
+    from k8slab.course.incidents import Incident
+    from k8slab.lab import Lab
+
+
+class IncidentPanel:
+    """The task pane of an incident: the alert, the live success rate, hints, the check and the post-mortem."""
+
+    stores_actions = False
+
+    def __init__(self, incident: Incident) -> None:
+        self.incident = incident
+        self._feedback = self._report = ""
+        self._is_solved = False
+        self._home = back_to_track()
+
+    @property
+    def lab(self) -> Lab:
+        """The incident's lab."""
+        return self.incident.lab
+
+    def summary(self) -> str:
+        """Return the incident's alert and usage instructions as Markdown, for plain notebooks."""
+        usage = _("The cluster is `lab`. Use the incident's `hint()`, `check()` and `postmortem()`.")
+        if self.incident.assessment:
+            usage = _("The cluster is `lab`. Use the incident's `check()`.") + "\n\n" + self._rules()
+        return f"{translate(self.incident.task.text)}\n\n{usage}"
+
+    def _rules(self) -> str:
+        """Return the sentences that say which help is off in assessment mode, and which is counted."""
+        names = {"hints": _("hints"), "diagnose": _("diagnosis"), "postmortem": _("post-mortem")}
+        off = ", ".join(name for key, name in names.items() if not self.incident.allows(key))
+        counted = ", ".join(name for key, name in names.items() if self.incident.allows(key))
+        sentences = [
+            _("This incident is graded."),
+            off and _("Turned off: {help}.").format(help=off),
+            counted and _("Your instructor sees your use of: {help}.").format(help=counted),
+        ]
+        return " ".join(filter(None, sentences))
+
+    def stored(self) -> StoredCell:
+        """Return the notebook cell that stores the incident's faults and the hints used."""
+        return StoredCell(self.incident.cell_id, self.incident.dumps(), is_initial=not self.incident.hints_shown)
+
+    def page(self) -> Page:
+        """Return the current contents of the pane."""
+        incident = self.incident
+        link = {"practice": "incident", "seed": incident.seed, "level": incident.level}
+        another = button(_("New incident"), "open", {"practice": "incident", "level": incident.level})
+        if self._report:
+            buttons = [button(_("← Back to the cluster"), "back")]
+            buttons += [] if incident.assessment else [{**another, "primary": True}]
+            return Page([{"buttons": buttons}, *self._home, {"html": self._report}], wide=True)
+        about = _("Incident {seed} · level {level}").format(seed=incident.seed, level=incident.level)
+        warning = _(
+            "The post-mortem reveals the cause and the repair. Press Check first if you think that it is solved."
+        )
+        if incident.assessment:
+            about, warning = self._rules(), warning + " " + _("Your instructor sees that you read it.")
+        buttons = [button(_("Check"), "check", primary=not self._is_solved)]
+        if incident.allows("hints"):
+            buttons.append(button(_("Hint"), "hint", disabled=not incident.has_hints))
+        if incident.allows("postmortem"):
+            confirm = "" if self._is_solved else warning
+            buttons.append(button(_("Post-mortem"), "report", primary=self._is_solved, confirm=confirm))
+        hints = (
+            _("**Hint {number}:** {hint}").format(number=number, hint=hint)
+            for number, hint in enumerate(incident.hints_shown, 1)
+        )
+        blocks: list[Block] = [
+            {"note": about, "link": link if incident.is_standard else None},
+            {"html": _rate(incident.success_rate(), incident.recent_rates()), "style": "pinned"},
+            {"buttons": buttons},
+            {"markdown": translate(incident.task.text)},
+            *(one if self._is_solved else {"markdown": ""} for one in self._home),
+            {"html": self._feedback, "reveal": True},
+            {"markdown": "\n\n".join(hints), "reveal": True},
+        ]
+        return Page(blocks)
+
+    def act(self, verb: str, value: Any, progress: Callable[[str], object]) -> None:
+        """Handle a button click."""
+        if verb == "check":
+            feedback = self.incident.check()
+            self._feedback, self._is_solved = feedback._repr_html_(), feedback.passed
+        elif verb == "hint":
+            self.incident.hint()
+        elif verb == "report":
+            progress(_("Writing the post-mortem…"))
+            self._report = self.incident.postmortem().html
+        elif verb == "back":
+            self._report = ""
+
+
+def _rate(rate: float | None, recent: list[float]) -> str:
+    """Render the request success rate as HTML, with a small bar chart of recent values."""
+    bars = "".join(f'<i class="{"is-good" if one >= 1 else "is-bad"}" style="height:{one:.0%}"></i>' for one in recent)
+    return (
+        f'<div class="k8slab-rate {"is-good" if rate == 1 else "is-bad"}">'
+        f"<b>{'–' if rate is None else f'{int(rate * 100)} %'}</b>"
+        f'<span>{escape(_("of requests succeed"))}</span><div aria-hidden="true">{bars}</div></div>'
+    )

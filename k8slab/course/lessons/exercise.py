@@ -1,0 +1,570 @@
+"""`Exercise` and `Lesson`: the objects with which a notebook checks a learner's work."""
+
+from __future__ import annotations
+
+import builtins
+import functools
+import os
+import sys
+import textwrap
+from collections.abc import Iterable, Sequence
+from pathlib import Path
+from types import ModuleType
+from typing import TYPE_CHECKING, Any
+from weakref import WeakKeyDictionary
+
+from k8slab import textfile
+from k8slab.course.checks.answers import (
+    Answer,
+    Answerable,
+    answer_in,
+    field,
+    is_blank,
+    is_manifest_name,
+    objects_in,
+    opened,
+    pin,
+)
+from k8slab.course.checks.check import Check, Verdict, checks_of, run_checks
+from k8slab.course.checks.desired_state import Start
+from k8slab.course.checks.prepared import prepare, scenario_of
+from k8slab.course.lessons import help_log
+from k8slab.course.lessons.assessment import KEY, assessment_of
+from k8slab.course.lessons.cell_history import CellHistory, history_of
+from k8slab.course.lessons.feedback import START_AGAIN
+from k8slab.course.lessons.feedback import Feedback as Feedback
+from k8slab.course.lessons.learner_values import Task, learner_here, own_values
+from k8slab.course.lessons.predict import Prediction, Reveal
+from k8slab.course.lessons.questions import Question, load_questions
+from k8slab.course.lessons.rehearsal import CannotRehearse, notebook_path, rehearse
+from k8slab.course.lessons.shell import plain_answers
+from k8slab.course.lessons.short_tasks import load_tasks
+from k8slab.course.lessons.steps import lesson_link, step_after
+from k8slab.course.lessons.task_cells import TaskCells
+from k8slab.course.lessons.track_choice import chosen_track
+from k8slab.course.records import results
+from k8slab.course.records.progress import Progress, course_root
+from k8slab.course.structure.content import find, nearest
+from k8slab.errors import K8sLabError
+from k8slab.i18n import N_, _, set_language, translate
+from k8slab.sim.journal import Journal
+
+if TYPE_CHECKING:
+    from k8slab.lab import Lab
+
+SAVED = N_("This is the result of your saved notebook, run from the top. Grading may use further checks.")
+UNSAVED = N_(
+    "Save the notebook (File > Save Notebook), then run this cell again: your session passes checks that the saved "
+    "notebook fails. If this message remains, make sure that the cells contain every command you used, in order. "
+    "What you did in the terminal and on the board is replayed too, including mistakes."
+)
+IN_BROWSER = N_(
+    "These checks used your current session. To make sure that the notebook also works from the top, as it must for "
+    "grading, choose Kernel > Restart Kernel and Run All Cells."
+)
+LATER = "Checked once the whole notebook has run."
+#: True if this process runs a notebook only to collect its answers (`rehearsal.py`). No checks run during that.
+REHEARSING = False
+#: The seed of the labs that public checks create.
+CHECK_SEED = 11
+PUBLIC_MODULE = "public_checks"
+
+
+def _runs_for_answers() -> bool:
+    """Return whether this process runs a notebook only to collect its answers for checking.
+
+    This is so in `Exercise.rehearse`, a grader's worker and nbgrader's kernel.
+    """
+    return REHEARSING or os.environ.get("NBGRADER_EXECUTION") == "autograde"
+
+
+class ExerciseError(K8sLabError):
+    """An exercise cannot be found or loaded, or has no such question."""
+
+
+class Exercise(Answerable):
+    """An exercise, whose public checks come from ``checks.py`` next to its notebook.
+
+    Args:
+        name: The name of the exercise's directory.
+        folder: The directory in which the search for the exercise starts. The default is the current directory.
+        learner: The learner's login or email address, which selects the values of an exercise with per-learner
+            variants. On JupyterHub it defaults to the user name.
+        language: The language of the questions, the feedback and the widgets, such as ``"zh"``. Translated notebooks
+            pass it.
+
+    Attributes:
+        own (dict): This learner's values.
+        diagnosed (set[str]): The objects for which the learner asked for a diagnosis that counts as a hint. ``"*"`` is
+            the whole cluster. The learner's copy of the course stores them with the progress.
+
+    Raises:
+        ExerciseError: The exercise does not exist, or its checks cannot be loaded.
+
+    Examples:
+        >>> exercise = Exercise("repair-a-manifest")
+        >>> verdict = exercise.judge({"manifest": ""}, lab=None)[0]
+        >>> verdict.title, verdict.passed
+        ('The cluster accepts the manifest', False)
+    """
+
+    footer = N_("If you hand this in for a class, grading may use further checks and other clusters.")
+    is_graded = True
+
+    def __init__(self, name: str, folder: str | Path | None = None, learner: str = "", language: str = "") -> None:
+        self.name = name
+        self.folder = _find(name, Path(folder) if folder else Path.cwd())
+        self.learner = str(learner).strip() or learner_here()
+        self.own = own_values(self.folder, self.learner)
+        # When a notebook is run to collect its answers, they are checked later, usually in another process.
+        self._loaded = None if _runs_for_answers() else load_checks(self.folder / "checks.py")
+        #: The number of journal entries that the prepared lab had when the learner received it.
+        self.prepared_inputs = 0
+        self._starts: WeakKeyDictionary[Lab, Start] = WeakKeyDictionary()
+        self._history: CellHistory | None = None
+        if self.is_graded and (shell := running_shell()) is not None:
+            self._watch_setup(shell)
+            self._history = history_of(shell)
+        self._passed: set[str] = set()
+        self._failed: list[str] = []  # in assessment mode, the names of the checks that failed last
+        self._hints_given: set[str] = set()
+        self._progress = Progress(course_root(self.folder.resolve()) or course_root(Path.cwd()))
+        self.diagnosed = self._progress.met(f"{name}/hints")
+        self._assessment = assessment_of(self.folder)
+        if self._assessment and (shell := running_shell()) is not None:
+            help_log.restore(shell.user_ns, [])
+            if KEY not in self.own:  # An incident or an exam sets the rules of its own labs.
+                shell.events.register("post_run_cell", lambda _result: self._limit_lab(shell.user_ns))
+        # The answers that a notebook gives for grading must not depend on its language.
+        if language and not _runs_for_answers():
+            set_language(language)
+
+    def _watch_setup(self, shell: Any) -> None:
+        """Record the state of ``lab`` after the running cell, because a setup cell's objects are not an answer."""
+        earlier = shell.user_ns.get("lab")
+
+        def note_start(_result: object) -> None:
+            from k8slab.lab import Lab
+
+            shell.events.unregister("post_run_cell", note_start)
+            if isinstance(lab := shell.user_ns.get("lab"), Lab) and lab is not earlier:
+                self._starts[lab] = self._start_of(lab)._replace(position=len(lab.cluster.journal))
+
+        shell.events.register("post_run_cell", note_start)
+
+    def _start_of(self, lab: Lab) -> Start:
+        return self._starts.get(lab, Start(self.prepared_inputs - 1))
+
+    def _limit_lab(self, namespace: dict[str, Any]) -> None:
+        """Apply assessment mode to the notebook's ``lab``, which the learner may have created with ``Lab()``."""
+        from k8slab.lab import Lab
+
+        if opened(namespace) is self and isinstance(lab := namespace.get("lab"), Lab):
+            help_log.limit_diagnosis(lab, self._assessment)
+
+    @property
+    def _checks(self) -> list[Check]:
+        if self._loaded is None:
+            self._loaded = load_checks(self.folder / "checks.py")
+        return self._loaded
+
+    def check(self, lab: Any = None, task: int | None = None, yaml: str = "", **answers: Any) -> Feedback:
+        """Check your answers: your YAML, your variables and what you did on ``lab``.
+
+        By default the answers come from the notebook. If you pass ``lab`` or answers by name, only those are checked.
+
+        Args:
+            lab: The lab that you worked on.
+            task: Run only the checks of this task.
+            yaml: The name of the answer that the current YAML is for, if the notebook asks for several manifests.
+            **answers: Answers by name, such as ``manifest=text``.
+
+        Returns:
+            The results, with a hint for each failed check, and the manifest that will be graded.
+
+        Raises:
+            ExerciseError: No check uses the given answers or belongs to the task.
+        """
+        namespace = _namespace()
+        if yaml:
+            passed = [one.name in self._passed for one in self._loaded or () if yaml in one.answers]
+            pin(namespace, yaml, has_passed=bool(passed) and all(passed))
+        if _runs_for_answers():
+            return Feedback([], {}, LATER)
+        chosen = [one for one in self._checks if task in (None, one.task)]
+        asked = set(answers) | ({"journal"} if lab is not None else set())
+        if asked:
+            chosen = [one for one in chosen if set(one.answers) <= asked]
+        else:
+            from k8slab.lab import Lab
+
+            names = [name for one in chosen for name in one.answers]
+            answers = {name: namespace.get(name) for name in names if name != "journal"}
+            lab = namespace["lab"] if "journal" in names and isinstance(namespace.get("lab"), Lab) else None
+        if not chosen:
+            about = ", ".join(sorted(asked)) or f"task {task}"
+            raise ExerciseError(f"{self.name} asks nothing about {about}: {self._known()}")
+        blank = [name for name, value in answers.items() if is_manifest_name(name) and is_blank(value)]
+        built = {name: answer_in(namespace, name, self._names()) for name in blank}
+        written = {name: one.text for name, one in built.items()}
+        journal = Journal.loads(lab.cluster.dump_journal()) if lab is not None else None
+        verdicts = self._run(chosen, answers | written, journal, lab)
+        notes = [] if all(one.passed for one in verdicts) else _checked_objects(written.values())
+        feedback = self._feedback(verdicts, self.footer, [*notes, *_left_out(built.values())])
+        feedback.manifests = {name: text for name, text in written.items() if text and self.is_graded}
+        if feedback.passed and (lab is not None or written):
+            feedback.warning = self._removed_commands(with_yaml=lab is not None)
+        return feedback
+
+    def _removed_commands(self, with_yaml: bool) -> str:
+        """Return a warning if the lab has changes that a run of the notebook from the top would not make."""
+        removed = self._history.removed(with_yaml) if self._history else []
+        text = _(
+            "You edited or deleted a cell after it changed the lab, and `{line}` is gone. Grading runs only what the "
+            "notebook has now, so choose Kernel > Restart Kernel and Run All Cells, and check again."
+        )
+        return text.format(line=textwrap.shorten(removed[0], 80, placeholder=" …")) if removed else ""
+
+    def lab(self, seed: int = 1) -> Lab:
+        """Create the lab that this exercise prepares, including any faults to repair.
+
+        Args:
+            seed: The lab's seed. Another seed may put the faults elsewhere.
+
+        Raises:
+            ExerciseError: The exercise has no prepared lab.
+        """
+        source = self._scenario()
+        if not source:
+            raise ExerciseError(f"{self.name} prepares no lab: create one with Lab(workers=3)")
+        lab = prepare(source, seed)
+        self.prepared_inputs = len(lab.cluster.dump_journal().splitlines())
+        self._starts[lab] = Start(len(lab.cluster.journal), lab.namespace)
+        if self._assessment:
+            help_log.limit_diagnosis(lab, self._assessment)
+        elif lab._help.counts:
+            lab._help = lab._help.counted(self._note_diagnosis)
+        return lab
+
+    def hint(self) -> Feedback:
+        """Show the next hint for the checks that failed last. Use it in graded work whose hints are counted.
+
+        Raises:
+            ExerciseError: The hints are not counted: they are off, or the checks show them.
+        """
+        if self._assessment is None:
+            raise ExerciseError(_("this exercise shows its hints with the results: run `exercise.check()`"))
+        if self._assessment.hints == "off":
+            raise ExerciseError(_("your instructor has turned hints off for this exercise"))
+        failed = [one for one in self._checks if one.name in self._failed] if self._failed else []
+        hints = {f"{one.name} {number}": line for one in failed for number, line in enumerate(one.hint.splitlines())}
+        if new := next((key for key in hints if key not in self._hints_given), None):
+            self._hints_given.add(new)
+            help_log.note_help(help_log.HINT, new)
+        shown = [line for key, line in hints.items() if key in self._hints_given]
+        footer = "" if new else N_("There is no further hint for the checks that failed last.")
+        return Feedback([], {}, footer, shown, folder=self.folder)
+
+    def _note_diagnosis(self, target: str) -> None:
+        self.diagnosed.add(target or "*")
+        self._progress.note(f"{self.name}/hints", self.diagnosed)
+
+    def task(self) -> Task:
+        """Show the task with this learner's values filled in.
+
+        Raises:
+            ExerciseError: The exercise has no per-learner task.
+        """
+        path = self.folder / "task.md"
+        if not path.is_file():
+            raise ExerciseError(f"{self.name} has the same task for all learners: read it in the notebook")
+        return Task(translate(textfile.read(path), self.folder), self.own, self.learner)
+
+    def _scenario(self) -> str:
+        return scenario_of(self.folder, self.own)
+
+    def rehearse(self) -> Feedback:
+        """Run your saved notebook from the top in a separate process, as grading does, and check the result.
+
+        Save the notebook first. A browser cannot start a process, so there the current session is checked instead.
+        """
+        if _runs_for_answers():
+            return Feedback([], {}, LATER)
+        if sys.platform == "emscripten":
+            checked = self.check()
+            feedback = self._feedback(checked.verdicts, IN_BROWSER)
+            feedback.warning = checked.warning
+            return feedback
+        namespace = _namespace()
+        names = [name for name in self._names() if name != "journal"]
+        try:
+            found = rehearse(notebook_path(self.folder, namespace), names, self.folder, self.learner)
+        except CannotRehearse as error:
+            return Feedback([], {}, "", [str(error)])
+        notes = [*found.errors, *_differences(found.answers, namespace)]
+        verdicts = []
+        for one in self._checks:
+            passed, reason = found.verdicts.get(one.name, (False, "it was not checked"))
+            verdicts.append(Verdict(one, passed, reason, hint=found.hints.get(one.name, "")))
+        failed = {one.name for one in verdicts if not one.passed}
+        unsaved = {one.name for one in self.check().verdicts if one.passed} & failed if failed else set()
+        feedback = self._feedback(verdicts, SAVED, notes)
+        if not unsaved:
+            return feedback
+        # Hints about the task would mislead a learner who has already solved it.
+        hints = {one.name: one.hint for one in verdicts if one.name not in unsaved and not self._assessment}
+        return Feedback(verdicts, hints, SAVED, notes, warning=UNSAVED, folder=self.folder)
+
+    def judge(self, answers: dict[str, Any], lab: Lab | None, replay: bool = False) -> list[Verdict]:
+        """Run all public checks and return their verdicts, without recording progress.
+
+        Args:
+            answers: The answers by name.
+            lab: The lab that the learner worked on, or None.
+            replay: Whether the checks get only the lab's journal, as in grading.
+        """
+        journal = Journal.loads(lab.cluster.dump_journal()) if lab is not None else None
+        return self._run(self._checks, answers, journal, None if replay else lab)
+
+    def _run(
+        self, checks: list[Check], answers: dict[str, Any], journal: Journal | None, lab: Lab | None = None
+    ) -> list[Verdict]:
+        """Run checks with a fixed seed, so that the verdicts are repeatable."""
+        return run_checks(checks, answers, CHECK_SEED, journal, lab, self._scenario(), self.own)
+
+    def _feedback(self, verdicts: list[Verdict], footer: str, notes: Sequence[str] = ()) -> Feedback:
+        self._progress.note(self.name, [verdict.name for verdict in verdicts if verdict.passed])
+        if self.diagnosed:
+            used = _("Diagnoses that you used as hints: {count}. They cost no points.")
+            notes = [*notes, used.format(count=len(self.diagnosed))]
+        hints = {verdict.name: verdict.hint for verdict in verdicts}
+        if self._assessment:
+            # A verdict's hint can include a diagnosis, so only the checks' own hints are offered, and only on request.
+            hints = {}
+            for verdict in verdicts:
+                verdict.hint = ""
+            self._failed = [one.name for one in verdicts if not one.passed]
+            if self._assessment.hints == "counted" and any(
+                one.hint and one.name in self._failed for one in self._checks
+            ):
+                notes = [*notes, _("`exercise.hint()` gives a hint. Your instructor sees how many you use.")]
+        for verdict in verdicts:
+            (self._passed.add if verdict.passed else self._passed.discard)(verdict.name)
+        if not all(verdict.passed for verdict in verdicts):
+            restart = START_AGAIN if self.is_graded and footer == self.footer else footer
+            return Feedback(verdicts, hints, restart, notes, folder=self.folder)
+        if any(one.name not in self._passed for one in self._checks):
+            footer = N_("Continue with the remaining tasks.")
+            return Feedback(verdicts, hints, footer, notes, graded=self.is_graded, folder=self.folder)
+        return Feedback(
+            verdicts, hints, footer, notes, step_after(self.name), graded=self.is_graded, folder=self.folder
+        )
+
+    def _known(self) -> str:
+        return f"its answers are {', '.join(self._names())}"
+
+    def _names(self) -> list[str]:
+        return list(dict.fromkeys(name for one in self._checks for name in one.answers))
+
+
+class Lesson(Exercise):
+    """A lesson, with its prediction questions, short tasks and challenge. Nothing in it is graded.
+
+    It takes the same arguments as ``Exercise``. In a notebook, it checks each cell that starts with ``# task: NAME``
+    against the lesson's ``tasks.yaml``.
+
+    Examples:
+        >>> lesson = Lesson("pods")
+        >>> guess = lesson.predict("done-or-not")
+    """
+
+    footer = ""
+    is_graded = False
+
+    def __init__(self, name: str, folder: str | Path | None = None, learner: str = "", language: str = "") -> None:
+        super().__init__(name, folder, learner, language)
+        self._records = results.Records(self._progress.root)
+        self._asked: dict[str, Prediction] = {}
+        if (shell := running_shell()) is not None:
+            tasks = {name: task.translated(self.folder) for name, task in load_tasks(self.folder).items()}
+            TaskCells(shell, name, tasks, self._records).attach()
+
+    def _run(
+        self, checks: list[Check], answers: dict[str, Any], journal: Journal | None, lab: Lab | None = None
+    ) -> list[Verdict]:
+        # A notebook under a former name may predate the lesson's scenario, so any lab is accepted.
+        scenario = self._scenario() if self.name == self.folder.name else ""
+        return run_checks(checks, answers, CHECK_SEED, journal, lab, scenario, self.own)
+
+    def predict(self, name: str) -> Prediction:
+        """Ask a prediction question.
+
+        Args:
+            name: The question's name in the lesson's ``questions.yaml``.
+
+        Returns:
+            The question. ``lesson.reveal(name)``, or its own ``reveal()``, shows the right answer.
+
+        Raises:
+            ExerciseError: The lesson has no such question.
+        """
+        self._asked[name] = self._recorded(_question(self.folder, name).asked(self.folder), name)
+        return self._asked[name]
+
+    def reveal(self, name: str) -> Reveal:
+        """Show the answer to a prediction question.
+
+        Args:
+            name: The question's name, as for ``predict``.
+
+        Returns:
+            The right answer, compared with the learner's prediction.
+
+        Raises:
+            ExerciseError: The lesson has no such question.
+        """
+        return (self._asked.get(name) or self.predict(name)).reveal()
+
+    def recall(self, lesson: str, name: str) -> Prediction | None:
+        """Ask a question from an earlier lesson. Choosing an answer reveals the right one.
+
+        If the learner's track skips that lesson, the question comes from an earlier lesson of the track.
+
+        Args:
+            lesson: The earlier lesson's name.
+            name: The question's name in that lesson's ``questions.yaml``.
+
+        Returns:
+            The question, or None if the course leaves out that lesson and k8slab has no copy of it.
+
+        Raises:
+            ExerciseError: That lesson has no such question.
+
+        Examples:
+            >>> guess = Lesson("orchestration").recall("first-cluster", "dead-node")
+        """
+        chosen = chosen_track()
+        if (taught := chosen.recall(self.name, lesson, name) if chosen else (lesson, name)) is None:
+            print(_("Your track has no earlier question to recall, so go on to the next cell."))
+            return None
+        lesson, name = taught
+        folder = find(lesson, self.folder)
+        if folder is None:
+            print(_("This course does not include the lesson {name}, so go on to the next cell.").format(name=lesson))
+            return None
+        asked = _question(folder, name).standalone().asked(folder)
+        number = lesson_link(lesson).title.partition(". ")[0]
+        asked.lead = _("From lesson {number}:").format(number=number) if number.isdigit() else _("From earlier:")
+        asked.is_instant = True
+        return self._recorded(asked, f"recall-{name}")
+
+    def _recorded(self, asked: Prediction, item: str) -> Prediction:
+        """Record the learner's answers to a question. While a lesson is restored, select the recorded answer."""
+        if results.restoring and (stored := self._records.results(self.name).get(item)) and stored.answer.isdigit():
+            asked.preselect(int(stored.answer))
+        asked.on_answer = lambda number, correct: self._records.note_result(self.name, item, str(number), correct)
+        return asked
+
+
+def _question(folder: Path, name: str) -> Question:
+    questions = load_questions(folder / "questions.yaml")
+    if name not in questions:
+        raise ExerciseError(f"{folder.name} has no question {name!r}: it has {', '.join(questions) or 'none'}")
+    return questions[name]
+
+
+def load_checks(path: Path, text: str | None = None, public: Path | None = None) -> list[Check]:
+    """Load the checks from a Python file, or from ``text`` if given. Raises ExerciseError if that fails.
+
+    If ``public`` is the exercise's folder, the file can import its public checks as the module ``public_checks``.
+    """
+    found = checks_of(vars(_load(path, text, public)))
+    if not found:
+        raise ExerciseError(f"{path} defines no check")
+    return found
+
+
+def _load(path: Path, text: str | None = None, public: Path | None = None) -> ModuleType:
+    """Run a Python file of the course and return it as a module."""
+    module = ModuleType(f"k8slab_{path.stem}_{path.parent.name.replace('-', '_')}")
+    module.__file__ = str(path)
+    if public is not None:
+        # Every exercise has its own `public_checks`, so that module cannot be in `sys.modules`.
+        public_module = functools.cache(lambda: _load(public / "checks.py"))
+
+        def import_module(name: str, *arguments: Any, **options: Any) -> ModuleType:
+            return public_module() if name == PUBLIC_MODULE else __import__(name, *arguments, **options)
+
+        vars(module)["__builtins__"] = {**vars(builtins), "__import__": import_module}
+    try:
+        # This runs only trusted course code, never a submission.
+        exec(compile(path.read_bytes() if text is None else text, str(path), "exec"), module.__dict__)
+    except OSError as error:
+        raise ExerciseError(f"cannot read the {path.stem}: {error}") from None
+    except Exception as error:
+        raise ExerciseError(f"the {path.stem} in {path} does not load: {type(error).__name__}: {error}") from error
+    return module
+
+
+def running_shell() -> Any:
+    """Return the IPython shell that runs the current cell, or None."""
+    shell = sys.modules["IPython"].get_ipython() if "IPython" in sys.modules else None
+    # The grader's shell is not IPython's global instance, but it defines this built-in while a cell runs.
+    return shell or getattr(builtins, "get_ipython", lambda: None)()
+
+
+def _namespace() -> dict[str, Any]:
+    """Return the variables of the running notebook; none outside IPython."""
+    shell = running_shell()
+    return shell.user_ns if shell else {}
+
+
+def _checked_objects(manifests: Iterable[str]) -> list[str]:
+    """Return a note that names the checked objects, so that a learner notices an unexecuted cell."""
+    objects = (one for text in manifests for one in objects_in(text))
+    names = ", ".join(dict.fromkeys(f"{one.get('kind')} `{field(one, 'metadata', 'name')}`" for one in objects))
+    note = _("Checked: {objects}. After you edit a YAML cell, run it before you check again.")
+    return [note.format(objects=names)] if names else []
+
+
+def _left_out(answers: Iterable[Answer]) -> list[str]:
+    """Return a note that names the learner's objects that are not graded."""
+    names = ", ".join(dict.fromkeys(f"{key.kind} `{key.name}`" for one in answers for key in one.left_out))
+    note = _("Left out as earlier attempts or tests: {objects}. To include one, add it to the YAML of your answer.")
+    return [note.format(objects=names)] if names else []
+
+
+def _differences(answers: dict[str, Any], namespace: dict[str, Any]) -> list[str]:
+    """Return a note for each answer that differs between this session and a run from the top."""
+    here = plain_answers(namespace, answers)[0]
+    note = _(
+        "{answer} is different in this session. Save the notebook and run this cell again. If this note remains, a "
+        "cell was changed, deleted or run out of order."
+    )
+    return [
+        note.format(answer=f"`{name}`" if name in namespace else _("Your YAML"))
+        for name, value in here.items()
+        if value != answers[name] and not (is_manifest_name(name) and _same_objects(value, answers[name]))
+    ]
+
+
+def _same_objects(one: Any, other: Any) -> bool:
+    return isinstance(one, str) and isinstance(other, str) and _sorted_objects(one) == _sorted_objects(other) != []
+
+
+def _sorted_objects(text: str) -> list[dict[str, Any]]:
+    return sorted(objects_in(text), key=lambda one: (str(one.get("kind")), str(field(one, "metadata", "name"))))
+
+
+def _find(name: str, start: Path) -> Path:
+    found = find(name, start)
+    if found is None:
+        meant = nearest(name)
+        todo = (
+            f"did you mean {meant!r}?"
+            if meant
+            else f"keep the notebook next to its checks.py in a folder named {name!r}, or open it in the folder that "
+            "`k8slab lab` creates (k8slab-course by default)"
+        )
+        raise ExerciseError(f"there is no lesson or exercise {name!r} in {start} or above, nor in this release: {todo}")
+    return found

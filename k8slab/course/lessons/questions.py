@@ -1,0 +1,83 @@
+"""A lesson's `questions.yaml`. The questions are kept outside the notebook, so that no cell shows the answer.
+
+restarted-or-not:
+  formerly: old-name     # optional: the name that earlier notebooks use
+  question: "`kubectl run hello --image=busybox:1.37 -- echo hi`. What is the Pod's status a minute later?"
+  choices:
+  - text: Running
+    why: "`echo` exits immediately."
+  - text: CrashLoopBackOff
+    right: true
+    why: The default `restartPolicy` is `Always`, whatever the exit code.
+"""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+import msgspec
+import yaml
+
+from k8slab import textfile
+from k8slab.course.lessons.predict import Prediction
+from k8slab.course.lessons.variants import Replay, mapped
+from k8slab.errors import K8sLabError
+from k8slab.i18n import translate
+
+
+class QuestionError(K8sLabError):
+    """A questions file is missing or invalid."""
+
+
+class Question:
+    """A question, its choices, the number of the correct one, and an explanation of each.
+
+    `review` says how the review asks the question on a new cluster.
+    """
+
+    def __init__(
+        self, text: str, choices: tuple[str, ...], right: int, notes: tuple[str, ...], review: Replay | None = None
+    ) -> None:
+        self.review = review
+        self.text, self.choices, self.right, self.notes = text, choices, right, notes
+
+    def asked(self, *folders: Path) -> Prediction:
+        """Return the question as a Prediction for the learner, translated with the catalogues in these folders."""
+        choices, notes = ([translate(text, *folders) for text in texts] for texts in (self.choices, self.notes))
+        return Prediction(translate(self.text, *folders), choices, right=self.right, notes=notes)
+
+    def standalone(self) -> Question:
+        """Return the question in the wording that makes sense outside its lesson."""
+        return Question((self.review and self.review.ask) or self.text, self.choices, self.right, self.notes)
+
+
+def load_questions(path: Path) -> dict[str, Question]:
+    """Return a lesson's questions by current and former name. Raises QuestionError for a missing or invalid file."""
+    try:
+        table = yaml.safe_load(textfile.read(path))
+    except OSError as error:
+        raise QuestionError(f"cannot read {path}: {error.strerror}") from None
+    except yaml.YAMLError as error:
+        raise QuestionError(f"{path} is not YAML: {error}") from None
+    if not isinstance(table, dict):
+        raise QuestionError(f"{path}: expected a mapping of names to questions")
+    questions = {name: _question(path, name, found) for name, found in table.items()}
+    return questions | {found["formerly"]: questions[name] for name, found in table.items() if "formerly" in found}
+
+
+def _question(path: Path, name: str, found: Any) -> Question:
+    try:
+        choices = [(str(one["text"]), bool(one.get("right")), str(one.get("why", ""))) for one in found["choices"]]
+        text = str(found["question"])
+    except (TypeError, KeyError, AttributeError):
+        raise QuestionError(f"{path}: {name} needs a question, and choices that each have a text") from None
+    right = [number for number, choice in enumerate(choices, 1) if choice[1]]
+    if len(right) != 1 or len(choices) < 2:
+        raise QuestionError(f"{path}: {name} needs two choices or more, exactly one of them with `right: true`")
+    try:
+        review = msgspec.convert(mapped(found["review"], str), Replay) if "review" in found else None
+    except msgspec.ValidationError as error:
+        raise QuestionError(f"{path}: the review of {name}: {error}") from None
+    texts, _rights, notes = zip(*choices, strict=True)
+    return Question(text, texts, right[0], notes, review)

@@ -1,0 +1,246 @@
+"""A lesson's `tasks.yaml`: short tasks with their answers, checks and hints (`docs/reference/course-files.md`)."""
+
+from __future__ import annotations
+
+import re
+import shlex
+from collections.abc import Mapping, Sequence
+from contextlib import redirect_stderr, redirect_stdout, suppress
+from io import StringIO
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated, Any, Literal, NamedTuple
+
+import msgspec
+import yaml
+
+from k8slab import textfile
+from k8slab.course.checks import observe
+from k8slab.course.checks.check import QUIET, SETTLING
+from k8slab.course.checks.equivalence import is_image, same_schedule
+from k8slab.course.lessons.predict import marked
+from k8slab.course.lessons.variants import Edit, Replay, edited
+from k8slab.errors import K8sLabError
+from k8slab.i18n import _, translate
+from k8slab.lazy import lazy_imports
+from k8slab.sim.request_log import Entry, Kind
+from k8slab.views.result_box import block, code_block, collapsed, result_box
+
+with lazy_imports(globals()):
+    from k8slab.course.checks.role_comparison import compare_roles
+    from k8slab.course.checks.sent_requests import as_text
+
+if TYPE_CHECKING:
+    from k8slab.lab import Lab
+
+FILE = "tasks.yaml"
+#: The fields of `tasks.yaml` that are translated.
+PROSE_FIELDS = ("hint", "done", "ask")
+#: The comment that makes a cell the answer to a task.
+MARKER = re.compile(r"^# task: ([\w-]+)[ \t\r]*$", re.M)
+BLANK = "___"
+
+_COMMENT = re.compile(r"(?:^|[ \t])#.*", re.M)
+#: This loader reads every scalar as a string, so that `is: 1.10` keeps its zero.
+_LOADER = getattr(yaml, "CBaseLoader", yaml.BaseLoader)
+
+
+class TaskError(K8sLabError):
+    """A tasks file is invalid."""
+
+
+class Attempt(NamedTuple):
+    """A run of a learner's cell: its source, what it printed, its last value, any error, and its requests."""
+
+    source: str = ""
+    output: str = ""
+    result: Any = None
+    has_error: bool = False
+    requests: Sequence[Entry] = ()
+
+    def sent(self, kind: str) -> str:
+        """Return the cell's requests of one kind, one on each line."""
+        return as_text(self.requests, kind)
+
+
+class Expectation(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
+    """One check of a task: a subject, conditions on its value, and the hint to show if they do not hold.
+
+    The check also passes if its `alternative` holds. If it fails, the first of its `causes` that holds adds a hint.
+    """
+
+    hint: str = ""
+    get: str = ""
+    run: str = ""
+    python: str = ""
+    cell: Literal["", "output", "source"] = ""
+    equals: str | None = msgspec.field(default=None, name="is")
+    has: str | None = None
+    lacks: str | None = None
+    wrong: Edit | None = None
+    sent: Kind | None = None
+    image: str | None = None
+    alternative: Expectation | None = msgspec.field(default=None, name="or")
+    causes: tuple[Expectation, ...] = ()
+
+    def __post_init__(self) -> None:
+        if sum(map(bool, (self.get, self.run, self.python, self.sent, self.cell))) != 1:
+            raise ValueError("a check needs exactly one of `get`, `run`, `python`, `sent` and `cell`")
+        if any(one and (one.causes or one.wrong is not None) for one in (self.alternative, *self.causes)):
+            raise ValueError("put `wrong` and `causes` on the check itself, not inside `or` or `causes`")
+        try:
+            re.compile(self.has or "")
+            re.compile(self.lacks or "")
+            compile(self.python or "0", "python", "eval")
+        except (re.error, SyntaxError) as error:
+            raise ValueError(f"invalid expression: {error}") from None
+
+    @property
+    def needs_lab(self) -> bool:
+        """Whether the check reads the cluster, and not only the cell."""
+        return not (self.cell or self.sent) or any(one and one.needs_lab for one in (self.alternative, *self.causes))
+
+    def value(self, lab: Lab, attempt: Attempt, variables: Mapping[str, Any]) -> Any:
+        """Return the value of the check's subject, or "" if it has none."""
+        if self.sent:
+            return attempt.sent(self.sent)
+        if self.cell:
+            return attempt.output if self.cell == "output" else typed(attempt.source)
+        if self.get:
+            arguments, *path = re.split(r" (?=[.{])", self.get.strip(), maxsplit=1)
+            template = "".join(path if "{" in "".join(path) else (f"{{{one}}}" for one in path))
+            output = f"jsonpath={template}" if template else "name"
+            return lab.kubectl(["get", *shlex.split(arguments), "-o", output], echo=False).stdout
+        if self.run:
+            return lab.node(next(iter(lab.cluster.kubelets))).sh(self.run, echo=False).stdout
+        # A wrong answer may leave an object or a variable missing, which can raise any exception.
+        with suppress(Exception), redirect_stdout(StringIO()), redirect_stderr(StringIO()):
+            names = {"attempt": attempt, "compare_roles": compare_roles, "same_schedule": same_schedule, **variables}
+            return eval(self.python, names | {"lab": lab, "observe": observe, "result": attempt.result})
+        return ""
+
+    def evaluate(self, lab: Lab, attempt: Attempt, variables: Mapping[str, Any]) -> tuple[bool, str]:
+        """Return whether the check or its alternative holds, and the hint with `{found}` filled in."""
+        value, other = self.value(lab, attempt, variables), self.alternative
+        holds = self.accepts(value) or (other is not None and other.evaluate(lab, attempt, variables)[0])
+        return holds, self.hint.replace("{found}", " ".join(str(value).split())[:200] or _("(none)"))
+
+    def translated(self, *folders: Path) -> Expectation:
+        """Return the check with its hints translated with the catalogues in these folders."""
+        causes = tuple(one.translated(*folders) for one in self.causes)
+        return msgspec.structs.replace(self, hint=translate(self.hint, *folders), causes=causes)
+
+    def accepts(self, value: Any) -> bool:
+        """Return whether a value meets the conditions. Without conditions, it must be true or non-empty."""
+        text = (str(value).lower() if isinstance(value, bool) else str(value)).strip()
+        if self.equals is self.has is self.lacks is self.image is None:
+            return bool(value) and bool(text)
+        return (
+            self.equals in (None, text)
+            and (self.image is None or is_image(text, self.image))
+            and (self.has is None or bool(re.search(self.has, text, re.M)))
+            and (self.lacks is None or not re.search(self.lacks, text, re.M))
+        )
+
+
+class ShortTask(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
+    """A task that the learner answers in one cell."""
+
+    answer: str
+    checks: Annotated[tuple[Expectation, ...], msgspec.Meta(min_length=1)]
+    done: str = ""
+    wait: str = ""
+    undo: bool = True
+    review: Replay | None = None
+
+    def __post_init__(self) -> None:
+        self.wrong_answers()
+        if not all(one.hint for check in self.checks for one in (check, *check.causes)):
+            raise ValueError("each check and each of its `causes` needs a `hint`")
+        if self.review is not None:
+            edited(self.review.answer or self.answer, self.review.start)
+            if not self.review.ask:
+                raise ValueError("the review of a task needs `ask`")
+
+    def wrong_answers(self) -> list[tuple[str, Expectation]]:
+        """Return the task's sample wrong answers, each with the check that it must fail first."""
+        return [(edited(self.answer, one.wrong), one) for one in self.checks if one.wrong is not None]
+
+    def judge(self, lab: Lab, attempt: Attempt, variables: Mapping[str, Any]) -> TaskResult:
+        """Check an attempt on a fork of the lab, and return the result with the hint of the first failed check."""
+        if any(one.needs_lab for one in self.checks):
+            lab = lab.fork()
+            if self.wait:
+                lab.run(self.wait)
+            else:
+                lab.settle(QUIET, SETTLING)
+        for one in self.checks:
+            holds, hint = one.evaluate(lab, attempt, variables)
+            if not holds:
+                causes = (cause.evaluate(lab, attempt, variables) for cause in one.causes)
+                advice = [text for applies, text in causes if applies][:1]
+                error = [_("Read the error message above.")] if attempt.has_error else []
+                return TaskResult(False, _("✗ Not correct yet"), (*error, hint, *advice), self.answer, one)
+        return TaskResult(True, _("✓ Correct"), (self.done,))
+
+    def translated(self, *folders: Path) -> ShortTask:
+        """Return the task with its prose translated with the catalogues in these folders."""
+        checks = tuple(one.translated(*folders) for one in self.checks)
+        return msgspec.structs.replace(self, checks=checks, done=translate(self.done, *folders))
+
+
+class TaskResult(NamedTuple):
+    """The message below a task's cell. `passed` is None if nothing was checked, and `answer` is shown on request."""
+
+    passed: bool | None
+    headline: str
+    lines: tuple[str, ...] = ()
+    answer: str = ""
+    failed: Expectation | None = None
+    footer: str = ""
+
+    def text(self) -> str:
+        """Return the message as text, without the answer."""
+        return "\n".join(filter(None, (self.headline, *self.lines, self.footer)))
+
+    def html(self) -> str:
+        """Return the message as HTML."""
+        parts = [f"<b>{marked(self.headline)}</b>&ensp;{marked(' '.join(self.lines))}"]
+        if self.footer:
+            parts.append(block("muted small", marked(self.footer)))
+        if self.answer:
+            parts.append(collapsed(_("Show the answer"), code_block(self.answer, "wrapped")))
+        return result_box("task", self.passed, *parts)
+
+
+def typed(source: str) -> str:
+    """Return a cell's source without comments."""
+    return _COMMENT.sub("", source).strip()
+
+
+def load_tasks(folder: Path) -> dict[str, ShortTask]:
+    """Return the short tasks in a lesson's support folder by name. Raises TaskError if the file is invalid."""
+    path, tasks = folder / FILE, {}
+    try:
+        table = yaml.load(textfile.read(path), _LOADER) if path.is_file() else None
+    except (OSError, yaml.YAMLError) as error:
+        raise TaskError(f"cannot read {path}: {error}") from None
+    if not isinstance(table, dict | None):
+        raise TaskError(f"{path}: expected a mapping of names to tasks")
+    for name, found in (table or {}).items():
+        try:
+            tasks[name] = msgspec.convert(found, ShortTask, strict=False)
+        except msgspec.ValidationError as error:
+            raise TaskError(f"{path}: {name}: {error}") from None
+    return tasks
+
+
+def with_answer(name: str, code: str) -> str:
+    """Return the source of a task's cell with this answer."""
+    magic, _newline, rest = code.partition("\n")
+    return f"{magic}\n# task: {name}\n{rest}" if code.startswith("%%") else f"# task: {name}\n{code}"
+
+
+def solved(source: str, tasks: Mapping[str, ShortTask]) -> str:
+    """Return a code cell's source, with the right answer if the cell is a task."""
+    found = MARKER.search(source)
+    return with_answer(found[1], tasks[found[1]].answer.rstrip()) if found and found[1] in tasks else source

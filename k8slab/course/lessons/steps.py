@@ -1,0 +1,78 @@
+"""Links from the running notebook to the lessons of the course around it."""
+
+from __future__ import annotations
+
+import os
+from contextlib import suppress
+from pathlib import Path
+from typing import NamedTuple
+from urllib.parse import quote
+
+from k8slab.course.lessons.track_choice import chosen_track
+from k8slab.course.records.progress import course_root
+from k8slab.course.structure.content import CourseError, is_handed_out
+from k8slab.course.structure.links import START
+from k8slab.course.structure.syllabus import read_course
+from k8slab.course.structure.tracks import Practice
+from k8slab.i18n import _
+
+
+class Step(NamedTuple):
+    """A lesson's title, and its link relative to the notebook. The link is empty if there is no copy to open."""
+
+    title: str
+    link: str = ""
+
+    def markdown(self) -> str:
+        """Return the title, as a link if there is one."""
+        return f"[{self.title}]({self.link})" if self.link else self.title.replace(". ", "\\. ", 1)
+
+
+def lesson_link(name: str) -> Step:
+    """Return a lesson's title and link, or only its title if the learner has no copy of it."""
+    with suppress(CourseError):
+        root = course_root(Path.cwd())
+        if root and (entry := read_course(root).entry(name)) and (step := _step(entry.title, entry.path)):
+            return step
+    # The browser site's package has no bundled course.
+    with suppress(CourseError):
+        if entry := read_course().entry(name):
+            return Step(entry.title.partition(". ")[2])
+    return Step(name)
+
+
+def step_after(name: str) -> Step | None:
+    """Return the step that follows ``name`` in the track or the course, or None if the learner has no copy of it."""
+    if chosen := chosen_track():
+        step = chosen.after(name)
+        return home_link() if step is None or isinstance(step, Practice) else _step(step.title, step.path)
+    with suppress(CourseError):
+        following = read_course(course_root(Path.cwd())).after(name)
+        if following is not None and not is_handed_out(following.path):
+            return _step(following.title, following.path)
+    return None
+
+
+def home_link() -> Step | None:
+    """Return the link to the home page, or None outside a learner's copy of a course."""
+    root = course_root(Path.cwd())
+    return _step(_("Course overview and your progress"), root / START) if root else None
+
+
+def _step(title: str, path: Path) -> Step | None:
+    try:
+        return Step(title, quote(Path(os.path.relpath(path, Path.cwd())).as_posix()))
+    except ValueError:
+        # On Windows, there is no relative path to another drive.
+        return None
+
+
+def lesson_titles() -> dict[str, str]:
+    """Return the numbered titles of the bundled lessons by name.
+
+    The browser site reads them from the learner's copy.
+    """
+    for root in (None, course_root(Path.cwd())):
+        with suppress(CourseError):
+            return {lesson.name: lesson.title for lesson in read_course(root).lessons}
+    return {}

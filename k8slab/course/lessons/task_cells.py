@@ -1,0 +1,255 @@
+"""IPython hooks that check a lesson's task cells, undo wrong attempts, and run the answers of skipped tasks."""
+
+from __future__ import annotations
+
+import ast
+import os
+import re
+import sys
+from contextlib import ExitStack, redirect_stderr, redirect_stdout, suppress
+from io import StringIO
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from k8slab.course.checks.answers import field
+from k8slab.course.lessons.rehearsal import session_notebook
+from k8slab.course.lessons.short_tasks import BLANK, MARKER, Attempt, ShortTask, TaskResult, typed
+from k8slab.course.records.results import Records
+from k8slab.course.structure.release import read_notebook
+from k8slab.errors import K8sLabError
+from k8slab.i18n import _
+from k8slab.sim import request_log
+from k8slab.sim.clock import SECOND
+from k8slab.sim.duration import parse_duration
+
+if TYPE_CHECKING:
+    from k8slab.lab import Lab
+
+#: A line of a cell that only lets lab time pass.
+_WAIT = re.compile(r'^lab\.run\("((?:\d+[smh])+)"\)$', re.M)
+
+
+class _Copying:
+    """An output stream that also keeps what is written to it."""
+
+    def __init__(self, stream: Any, parts: list[str]) -> None:
+        self._stream, self._parts, self.is_used = stream, parts, False
+
+    def write(self, text: str) -> Any:
+        self._parts.append(text)
+        self.is_used |= bool(text)
+        return self._stream.write(text)
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self._stream, name)
+
+
+class _Visit:
+    """A task that the learner has reached: the lab before it, and the latest attempt."""
+
+    def __init__(self, name: str, before: Lab | None) -> None:
+        self.name, self.before = name, before
+        self.attempt, self.is_solved, self.has_changed_lab = Attempt(), False, False
+        #: The seconds of lab time that the attempt took, if it solved the task.
+        self.took = 0.0
+
+
+class TaskCells:
+    """The short tasks of the lesson that runs in an IPython shell. `results` lists the messages shown so far."""
+
+    def __init__(self, shell: Any, lesson: str, tasks: dict[str, ShortTask], records: Records) -> None:
+        self._shell, self._lesson, self._tasks, self._records = shell, lesson, tasks, records
+        self._cells = _saved_cells(shell, lesson)
+        self._has_ids = False
+        self._visits: dict[str, _Visit] = {}
+        #: The latest task, until a later cell of the lesson runs.
+        self._open: _Visit | None = None
+        self._finish: Any = None
+        self.results: list[TaskResult] = []
+
+    def attach(self) -> None:
+        """Register the hooks, in place of those of an earlier `Lesson`."""
+        shell, earlier = self._shell, getattr(self._shell, "k8slab_tasks", None)
+        if earlier is not None:
+            shell.events.unregister("pre_run_cell", earlier._before_cell)
+            shell.events.unregister("post_run_cell", earlier._after_cell)
+        else:
+            shell.input_transformers_cleanup.insert(0, _skip_blanks)
+        shell.k8slab_tasks = self
+        shell.events.register("pre_run_cell", self._before_cell)
+        # This hook comes first, so that the dock and the recorder never see the copy that a closed task runs on.
+        shell.events.callbacks["post_run_cell"].insert(0, self._after_cell)
+
+    @property
+    def _lab(self) -> Any:
+        return self._shell.user_ns.get("lab")
+
+    def _before_cell(self, info: Any) -> None:
+        source = info.raw_cell or ""
+        name, position = self._identify(source, info)
+        if not hasattr(type(self._lab), "fork"):
+            return
+        if not any(task for _id, _source, task in self._cells):
+            # Without the saved notebook, the order of the cells is unknown.
+            above = [self._open.name] if self._open and self._open.name != name else []
+        else:
+            above = [task for _id, _source, task in self._cells[:position] if task in self._tasks and task != name]
+        for task in above:
+            if task not in self._visits or self._visits[task] is self._open:
+                self._close(self._visits.get(task) or self._visit(task))
+        if name in self._tasks:
+            self._begin(self._visits.get(name) or self._visit(name), source)
+
+    def _identify(self, source: str, info: Any) -> tuple[str, int]:
+        """Return the running cell's task and its position in the lesson. A cell that the learner added has none."""
+        get_parent = getattr(getattr(self._shell, "kernel", None), "get_parent", dict)
+        cell_id = getattr(info, "cell_id", None) or field(get_parent(), "metadata", "cellId")
+        name = marker[1] if (marker := MARKER.search(source)) else ""
+        found = [index for index, cell in enumerate(self._cells) if cell_id and cell[0] == cell_id]
+        self._has_ids |= bool(found)
+        if name:
+            found = [index for index, cell in enumerate(self._cells) if cell[2] == name]
+        elif not self._has_ids:
+            found = [index for index, cell in enumerate(self._cells) if cell[1] == source.strip()]
+        return (self._cells[found[0]][2], found[0]) if len(found) == 1 else (name, 0)
+
+    def _visit(self, name: str) -> _Visit:
+        self._visits[name] = self._open = _Visit(name, self._copy(name))
+        return self._open
+
+    def _copy(self, name: str) -> Lab | None:
+        with suppress(K8sLabError):
+            return self._lab.fork() if self._tasks[name].undo else None
+        return None
+
+    def _undo(self, visit: _Visit) -> None:
+        if visit.has_changed_lab and visit.before is not None:
+            self._shell.user_ns["lab"] = visit.before.fork()
+        visit.has_changed_lab = False
+
+    def _close(self, visit: _Visit) -> None:
+        """Run a task's answer, unless the learner has solved the task in its cell or elsewhere."""
+        task, self._open = self._tasks[visit.name], None
+        if visit.is_solved or task.judge(self._lab, visit.attempt, self._shell.user_ns).passed:
+            # Later cells rely on the time that the answer waits, which the learner's own answer may leave out.
+            waits = sum(map(parse_duration, _WAIT.findall(task.answer))) / SECOND
+            if (rest := round(waits - visit.took)) > 0:
+                self._lab.run(rest)
+            return
+        self._undo(visit)
+        run_code(self._shell, task.answer)
+        note = _("The lab ran the answer to the skipped task `{name}`, so that you can continue.")
+        self._show(TaskResult(None, _("Task skipped."), (note.format(name=visit.name),), task.answer))
+
+    def _begin(self, visit: _Visit, source: str) -> None:
+        """Prepare the lab for an attempt, and start to collect the cell's output."""
+        task, live = self._tasks[visit.name], self._lab
+        if MARKER.search(source) and BLANK in typed(source):
+            todo = _("Replace `___` with your answer, then run the cell again.")
+            self._finish = lambda _result: self._show(TaskResult(None, _("Your turn."), (todo,), task.answer))
+            return
+        is_on_copy = visit is not self._open and visit.before is not None
+        if is_on_copy:
+            self._shell.user_ns["lab"] = visit.before.fork()
+        else:
+            self._undo(visit)
+        start, parts, streams = moment(self._lab), [], ExitStack()  # type: ignore[var-annotated]
+        errors = streams.enter_context(redirect_stderr(_Copying(sys.stderr, parts)))
+        streams.enter_context(redirect_stdout(_Copying(sys.stdout, parts)))
+        requests, started = streams.enter_context(request_log.recording()), self._lab.now
+
+        def finish(ran: Any) -> None:
+            streams.close()
+            lab, value = self._lab, getattr(ran, "result", None)
+            if is_on_copy:
+                self._shell.user_ns["lab"] = live
+            has_error = errors.is_used or not getattr(ran, "success", False)
+            attempt = Attempt(source, "".join(parts) + _text_of(value), value, has_error, requests)
+            result = task.judge(lab, attempt, self._shell.user_ns)
+            # Running a cell as it was handed out is no attempt, unless the task was solved in the terminal.
+            if result.passed or all(cell[1] != source.strip() for cell in self._cells):
+                self._records.note_result(self._lesson, f"task-{visit.name}", correct=result.passed)
+            footer = _("This ran on a copy of the cluster as it was before the task.") if is_on_copy else ""
+            if not is_on_copy:
+                visit.attempt, visit.is_solved = attempt, bool(result.passed)
+                visit.took = getattr(lab, "now", started) - started if result.passed else 0.0
+                visit.has_changed_lab = moment(lab) != start
+                if not result.passed and visit.has_changed_lab and visit.before is not None:
+                    footer = _("Edit the cell and run it again. The lab undoes this attempt first.")
+            self._show(result._replace(footer=footer))
+
+        self._finish = finish
+
+    def _after_cell(self, result: Any) -> None:
+        finish, self._finish = self._finish, None
+        if finish is not None:
+            finish(result)
+
+    def _show(self, result: TaskResult) -> None:
+        self.results.append(result)
+        sys.stdout.flush()
+        self._shell.display_pub.publish({"text/plain": result.text(), "text/html": result.html()}, {})
+
+
+def run_code(shell: Any, code: str) -> Attempt:
+    """Run the source of a cell without showing its output, and without triggering IPython's hooks."""
+    parts: list[str] = []
+    errors, value = _Copying(StringIO(), parts), None
+    with redirect_stdout(_Copying(StringIO(), parts)), redirect_stderr(errors), request_log.recording() as sent:
+        # A widget's callback has no input box, so an interactive command must see the end of its input.
+        stdin, sys.stdin = sys.stdin, StringIO()
+        try:
+            body = ast.parse(shell.transform_cell(code), "cell").body
+            last = body.pop() if body and isinstance(body[-1], ast.Expr) else None
+            exec(compile(ast.Module(body, []), "cell", "exec"), shell.user_ns)
+            if isinstance(last, ast.Expr):
+                value = eval(compile(ast.Expression(last.value), "cell", "eval"), shell.user_ns)
+        except Exception as error:
+            errors.write(f"{type(error).__name__}: {error}\n")
+        finally:
+            sys.stdin = stdin
+    return Attempt(code, "".join(parts) + _text_of(value), value, errors.is_used, sent)
+
+
+def _text_of(value: Any) -> str:
+    """Return a cell's last value as text. A command's `Output` has already been printed."""
+    if value is None or hasattr(value, "exit_code"):
+        return ""
+    text = getattr(value, "text", None)
+    return text if isinstance(text, str) else repr(value)
+
+
+def moment(lab: Any) -> tuple[Any, ...]:
+    """Return a value that changes with each input to a lab."""
+    return (id(lab), lab.now, len(lab.cluster.journal)) if hasattr(type(lab), "fork") else ()
+
+
+def _skip_blanks(lines: list[str]) -> list[str]:
+    """Replace a task cell that still has a blank by an empty cell."""
+    source = "".join(lines)
+    return ["pass\n"] if MARKER.search(source) and BLANK in typed(source) else lines
+
+
+def _file_names() -> list[str]:
+    """Return the names in the current directory."""
+    if sys.platform == "emscripten":
+        # `os.listdir` would send JupyterLite one request for each file, which takes a second for all lessons.
+        from pyodide_js import FS
+
+        return list(FS.readdir("."))
+    return os.listdir()
+
+
+def _saved_cells(shell: Any, lesson: str) -> list[tuple[str, str, str]]:
+    """Return the ID, source and task name of each code cell in the saved notebook; none if it cannot be found."""
+    name, cells = re.compile(rf"(\d+-)?{re.escape(lesson)}\.ipynb"), []
+    with suppress(OSError, K8sLabError):
+        path = session_notebook(shell.user_ns) or min(map(Path, filter(name.fullmatch, _file_names())), default=None)
+        for cell in read_notebook(path)["cells"] if path else ():
+            source, cell_id = "".join(cell["source"]).strip(), str(cell.get("id", ""))
+            # The ID still names the task if the learner has deleted the comment.
+            found = MARKER.search(source) or re.fullmatch("task-(.+)", cell_id)
+            # Recorded terminal commands may solve the task above them, so their cell must not end it.
+            if cell["cell_type"] == "code" and not source.startswith("%%recorded"):
+                cells.append((cell_id, source, found[1] if found else ""))
+    return cells

@@ -1,0 +1,86 @@
+"""The learner's chosen track, and what it means for the next step, recall questions and incidents.
+
+The home page writes the choice to `.k8slab/track.json`. It has a file of its own, because a page cannot take the lock
+under which kernels write the other records.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from contextlib import suppress
+from pathlib import Path
+
+from k8slab.course.lessons.questions import load_questions
+from k8slab.course.records.progress import FOLDER, Progress, course_root
+from k8slab.course.records.record_file import RecordFile
+from k8slab.course.records.results import Records
+from k8slab.course.structure.content import CourseError
+from k8slab.course.structure.syllabus import Course, Entry, LessonEntry, read_course
+from k8slab.course.structure.tracks import Practice, Track
+from k8slab.i18n.editions import english_root
+
+FILE, KEY = "track.json", "track/chosen"
+
+
+class ChosenTrack:
+    """A track in a learner's copy of a course.
+
+    Attributes:
+        skipped: The names of the lessons that the placement test lets the learner skip.
+    """
+
+    def __init__(self, course: Course, track: Track) -> None:
+        self.course, self.track, self.steps = course, track, course.steps(track)
+        self.entries = [step for step in self.steps if not isinstance(step, Practice)]
+        self.lessons = [step for step in self.steps if isinstance(step, LessonEntry)]
+        results = Records(course.root).read("placement")
+        self.skipped = {course.renamed.get(name, name) for name, one in results.items() if one.get("passed") is True}
+
+    def after(self, name: str) -> Entry | Practice | None:
+        """Return the step that follows a lesson or exercise; None for the last step, or one outside the track."""
+        entry = self.course.entry(name)
+        later = self.steps[self.steps.index(entry) + 1 :] if entry in self.steps else []
+        return next((step for step in later if isinstance(step, Practice) or step.name not in self.skipped), None)
+
+    def recall(self, current: str, lesson: str, name: str) -> tuple[str, str] | None:
+        """Return the lesson and the name of the recall question to ask in the lesson `current`, or None.
+
+        If the learner has not met `lesson`, a question from the closest earlier lesson of the track replaces `name`.
+        """
+        entry = self.course.entry(current)
+        if not isinstance(entry, LessonEntry) or entry not in self.lessons or Progress(self.course.root).met(lesson):
+            return lesson, name
+        earlier = self.lessons[: self.lessons.index(entry)]
+        if self.course.entry(lesson) in earlier:
+            return lesson, name
+        for one in reversed(earlier):
+            path = one.support / "questions.yaml"
+            for other, question in (load_questions(path) if path.is_file() else {}).items():
+                # Only review questions are worded so that they make sense outside their lesson.
+                if question.review:
+                    return one.name, other
+        return None
+
+    def fault_rank(self, fault: str, lesson: str, finished: Collection[str], solved: Collection[str]) -> int:
+        """Rank a kind of fault for the next incident. The lowest rank is drawn first.
+
+        The faults of finished lessons come first, then those of the track's other lessons in order, then the rest. The
+        track's own `faults` lead their group until they are solved.
+        """
+        names = [one.name for one in self.lessons]
+        is_preferred = fault in self.track.faults and fault not in solved
+        if lesson not in names:
+            return 3 + len(names)
+        if lesson in finished or lesson in self.skipped:
+            return 0 if is_preferred else 1
+        return 2 if is_preferred else 3 + names.index(lesson)
+
+
+def chosen_track(course: Course | None = None) -> ChosenTrack | None:
+    """Return the chosen track of a learner's copy, by default the one around the running notebook, or None."""
+    root = course.root if course else course_root(Path.cwd())
+    if root and (choice := RecordFile(english_root(root) / FOLDER / FILE, dict).read().get(KEY)):
+        with suppress(CourseError):
+            course = course or read_course(root)
+            return next((ChosenTrack(course, one) for one in course.tracks if one.name == choice.get("name")), None)
+    return None

@@ -1,0 +1,1 @@
+"""Publishing a course: the learner's copy, handouts and the outline for the home page."""

@@ -1,0 +1,282 @@
+"""A learner's copy of the course: create it, and update it without overwriting the learner's work.
+
+    start.ipynb                  the course overview
+    review.ipynb                 the daily review
+    placement.ipynb              the placement test, if a track has one
+    lessons/04-pods.ipynb        the lessons, numbered by the course file
+    lessons/support/pods/        each lesson's checks, questions and pictures
+    exercises/sidecar/
+    .k8slab/                     the course file, its outline, progress, and `released.json`
+    zh/                          the same again for each language into which the course is translated
+
+`released.json` has a fingerprint of each file as it was handed out. An unchanged file is replaced by its newer version.
+If the learner has edited the file, the newer version is saved next to it, as `04-pods.new.ipynb`. A lesson whose
+number has changed is renamed first. Earlier releases put the lessons in `en/`. That folder is left as it is, so its
+notebooks keep running and their links keep working.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import tempfile
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+from k8slab.course.lessons import assessment
+from k8slab.course.lessons.path import CoursePath, former_notebooks
+from k8slab.course.publishing.outline import write_outline
+from k8slab.course.records.atomic_write import write_atomically
+from k8slab.course.records.progress import FOLDER
+from k8slab.course.structure.content import CourseError, content
+from k8slab.course.structure.links import GLOSSARY, START, linked
+from k8slab.course.structure.release import (
+    ReleaseError,
+    for_self_study,
+    inline_checks,
+    release_notebook,
+    released_bytes,
+)
+from k8slab.course.structure.syllabus import COURSE_FILE, LESSONS, SUPPORT, Course, Entry, LessonEntry, read_course
+from k8slab.course.translation import edition
+from k8slab.i18n import ENGLISH, N_, _, using
+from k8slab.i18n.editions import LANGUAGE, editions
+
+__all__ = ["START", "CourseError", "fingerprint", "notebook_bytes", "prepare", "released_files"]
+
+HIDDEN = {".ipynb_checkpoints", "__pycache__"}
+RELEASED = "released.json"
+REVIEW, PLACEMENT = "review.ipynb", "placement.ipynb"
+_ABOUT_REVIEW = N_("Each item has new names and numbers, and its own cluster. Wrong answers come back sooner.")
+_ABOUT_PLACEMENT = N_(
+    "You have 20 minutes for short tasks and questions, lesson by lesson. If all your first answers for a lesson are "
+    "right, you can skip it. Its exercises stay in your track. "
+    'To let time pass in a cluster, add a line such as `lab.run("15s")` to your answer.'
+)
+
+
+def prepare(folder: Path, source: Path | None = None) -> list[Path]:
+    """Create or update a learner's copy of a course in `folder`.
+
+    Returns the paths of new notebook versions that were saved beside ones that the learner has edited.
+
+    Args:
+        folder: the learner's copy.
+        source: a folder with a course file; by default the bundled course, without its instructions for submitting.
+
+    Raises CourseError if the course is invalid or the folder cannot be written.
+    """
+    course = read_course(source)
+    select = for_self_study if source is None else dict
+    try:
+        with tempfile.TemporaryDirectory(prefix="k8slab-") as temporary:
+            # A released course has its editions already. For any other, they are generated from its catalogues.
+            found = {code: (course.root / code, name) for code, name in editions(course.root).items()}
+            with using(ENGLISH):
+                files = select(dict(released_files(course)))
+            for code in edition.languages(course):
+                found[code] = Path(temporary, code), edition.write(course, code, Path(temporary, code))
+            (folder / FOLDER).mkdir(parents=True, exist_ok=True)
+            # Each start page links to all editions.
+            for code, (_root, name) in found.items():
+                (folder / code / FOLDER).mkdir(parents=True, exist_ok=True)
+                write_atomically(folder / code / FOLDER / LANGUAGE, f"{name}\n".encode())
+            newer = _copy(folder, course, files)
+            for code, (root, _name) in found.items():
+                with using(code):
+                    translated = read_course(root)
+                    newer += _copy(folder / code, translated, select(dict(released_files(translated, code))))
+    except OSError as error:
+        message = _("cannot write your copy of the course to {folder}: {reason}. Choose another folder with --dir")
+        raise CourseError(message.format(folder=folder, reason=error.strerror)) from None
+    return newer
+
+
+def _copy(folder: Path, course: Course, files: dict[str, bytes]) -> list[Path]:
+    record = folder / FOLDER / RELEASED
+    known = _known(record)
+    _renumber(folder, course, known)
+    newer = _update(folder, files, known)
+    write_atomically(folder / FOLDER / COURSE_FILE, course.file.read_bytes())
+    _write_start(folder, course, known)
+    write_atomically(record, (json.dumps(known, indent=1, sort_keys=True) + "\n").encode())
+    return newer
+
+
+def released_files(course: Course, language: str = ENGLISH) -> Iterator[tuple[str, bytes]]:
+    """Yield the path and content of each file in a learner's copy of a course, except the start page.
+
+    Of the catalogues, only those for ``language`` are included.
+    """
+    rubrics = course.root / "grading"
+    for entry in course.entries:
+        yield entry.place, notebook_bytes(entry.path, entry, course)
+        target = f"{LESSONS}/{SUPPORT}/{entry.name}" if isinstance(entry, LessonEntry) else f"exercises/{entry.name}"
+        if not isinstance(entry, LessonEntry) and (checks := inline_checks(entry.support)):
+            yield f"{target}/checks.py", checks.encode()
+        if not isinstance(entry, LessonEntry) and (settings := assessment.released_settings(entry.support, rubrics)):
+            yield f"{target}/{assessment.FILE}", settings
+        for path in sorted(entry.support.rglob("*")):
+            name = path.relative_to(entry.support)
+            is_other_language = path.suffix == ".po" and path.stem != language
+            if path.is_file() and path != entry.path and not HIDDEN & set(name.parts) and not is_other_language:
+                data = notebook_bytes(path) if path.suffix == ".ipynb" else released_bytes(path)
+                yield f"{target}/{name.as_posix()}", data
+    for path in (course.root / LESSONS / GLOSSARY, content() / "notebooks/en" / GLOSSARY):
+        if path.is_file():
+            yield f"{LESSONS}/{GLOSSARY}", path.read_bytes()
+            break
+    with using(language):
+        notebooks = {REVIEW: _review_notebook("Review", _("Review"), _(_ABOUT_REVIEW))}
+        if any(track.placement for track in course.tracks):
+            notebooks[PLACEMENT] = _review_notebook("Placement", _("Placement test"), _(_ABOUT_PLACEMENT))
+    yield from notebooks.items()
+
+
+def _review_notebook(class_name: str, title: str, about: str) -> bytes:
+    """Return the notebook of the review or the placement test. The JupyterLab extension runs and hides its cell."""
+    text = f"# {title}\n\n{about}\n\n[{_('Course overview and your progress')}]({START})"
+    code = f"%load_ext k8slab\nfrom k8slab.course import {class_name}\n\n{class_name}()"
+    cells: list[dict[str, Any]] = [
+        {"cell_type": "markdown", "id": "about", "metadata": {}, "source": text.splitlines(keepends=True)},
+        {"cell_type": "code", "id": "review", "metadata": {}, "source": [code], "outputs": [], "execution_count": None},
+    ]
+    kernel = {"display_name": "K8s Lab", "language": "python", "name": "k8slab"}
+    metadata = {"kernelspec": kernel, "language_info": {"name": "python"}, "k8slab": {"review": True}}
+    notebook = {"cells": cells, "metadata": metadata, "nbformat": 4, "nbformat_minor": 5}
+    return _encoded(notebook)
+
+
+def notebook_bytes(path: Path, entry: Entry | None = None, course: Course | None = None) -> bytes:
+    """Return a notebook's bytes with solutions and outputs removed.
+
+    A course's lesson or exercise also gets its number and navigation links.
+
+    Raises CourseError if the file is not a notebook.
+    """
+    notebook = _notebook(path)
+    if notebook is None:
+        raise CourseError(f"{path} is not a valid notebook")
+    try:
+        notebook = release_notebook(notebook)
+    except ReleaseError as error:
+        raise CourseError(f"{path}: {error}") from None
+    if entry is not None and course is not None:
+        notebook = linked(notebook, entry, course)
+    return _encoded(notebook)
+
+
+def fingerprint(data: bytes, suffix: str) -> str:
+    """Return a digest of a file. For a notebook it covers only the cell sources, because running changes the rest."""
+    if suffix == ".ipynb":
+        try:
+            cells = json.loads(data)["cells"]
+            data = json.dumps([[cell["cell_type"], "".join(cell["source"])] for cell in cells]).encode()
+        except (ValueError, KeyError, TypeError):
+            pass
+    # Normalize line endings, so that CRLF does not count as a learner's edit.
+    return hashlib.sha256(data.replace(b"\r\n", b"\n")).hexdigest()
+
+
+def _known(record: Path) -> dict[str, str]:
+    try:
+        known = json.loads(record.read_text(encoding="utf-8"))
+    except (OSError, ValueError):
+        return {}
+    return known if isinstance(known, dict) else {}
+
+
+def _renumber(folder: Path, course: Course, known: dict[str, str]) -> None:
+    """Give edited lessons their current number and name, so that links lead to them. Delete unedited former ones."""
+    for lesson in course.lessons:
+        for path in former_notebooks(folder, course, lesson):
+            name, target = f"{LESSONS}/{path.name}", folder / lesson.place
+            is_edited = _fingerprint_of(path) != known.get(name)
+            # The learner's own copy stays, and so does work under both names. The start page links to them.
+            if name not in known or (is_edited and _fingerprint_of(target) not in (None, known.get(lesson.place))):
+                continue
+            for version in sorted(path.parent.glob(f"{path.stem}.*.ipynb")):
+                moved = target.with_name(target.stem + version.name.removeprefix(path.stem))
+                if not moved.exists():
+                    version.rename(moved)
+            if is_edited:
+                path.replace(target)
+                known[lesson.place] = known[name]
+            else:
+                path.unlink()
+            del known[name]
+
+
+def _update(folder: Path, files: dict[str, bytes], known: dict[str, str]) -> list[Path]:
+    newer = []
+    for name, data in files.items():
+        target = folder / name
+        released, found = fingerprint(data, target.suffix), _fingerprint_of(target)
+        if found not in (None, known.get(name), released) and not _is_cut_off(target, data):
+            if known.get(name) == released:
+                continue
+            # The learner has edited the file, and there is a newer version.
+            target = _free_name(target, known.get(name), released)
+            if target.suffix == ".ipynb":
+                newer.append(target)
+        known[name] = released
+        if found != released:
+            target.parent.mkdir(parents=True, exist_ok=True)
+            write_atomically(target, data)
+    return newer
+
+
+def _is_cut_off(path: Path, data: bytes) -> bool:
+    """Return whether a file holds only the beginning of `data`, as a full disk could leave it in release 0.4.0."""
+    found = path.read_bytes()
+    # A learner may delete the end of a text file, but a disk cuts it at the end of a block.
+    return data.startswith(found) and (path.suffix == ".ipynb" or len(found) % 1024 == 0)
+
+
+def _free_name(target: Path, *unedited: str | None) -> Path:
+    """Return a path for an edited file's new version, such as `04-pods.new.ipynb`.
+
+    If the learner has edited that file too, the path is `04-pods.new2.ipynb`, and so on.
+    """
+    names = (target.with_suffix(f".new{number}{target.suffix}") for number in ("", *range(2, 1000)))
+    return next(place for place in names if _fingerprint_of(place) in (None, *unedited))
+
+
+def _fingerprint_of(path: Path) -> str | None:
+    return fingerprint(path.read_bytes(), path.suffix) if path.exists() else None
+
+
+def _notebook(path: Path) -> dict[str, Any] | None:
+    """Read a notebook. Return None if it is damaged."""
+    try:
+        notebook = json.loads(path.read_bytes())
+        return notebook if all(isinstance(cell, dict) for cell in notebook["cells"]) else None
+    except (ValueError, KeyError, TypeError):
+        return None
+
+
+def _write_start(folder: Path, course: Course, known: dict[str, str]) -> None:
+    """Write the start page with the learner's progress already shown. Keep any notes that the learner added."""
+    target, own = folder / START, course.root / START
+    released = json.loads(notebook_bytes(own if own.is_file() else content() / "notebooks" / START))
+    if not own.is_file():
+        released["cells"][0]["source"][0] = f"# {course.title}\n"
+    for cell in released["cells"]:
+        cell["source"] = [line.replace(f"](en/{GLOSSARY}", f"]({LESSONS}/{GLOSSARY}") for line in cell["source"]]
+    is_edited = START in known and _fingerprint_of(target) not in (None, known[START])
+    notebook = (_notebook(target) if is_edited else None) or released
+    overview = CoursePath(folder, folder)
+    write_outline(overview)
+    for cell in notebook["cells"]:
+        if cell.get("id") == "path":
+            data = {"text/markdown": overview._repr_markdown_(), "text/plain": repr(overview)}
+            cell["outputs"] = [{"output_type": "execute_result", "execution_count": 1, "data": data, "metadata": {}}]
+            cell["execution_count"] = 1
+    if not is_edited:
+        known[START] = fingerprint(json.dumps(released).encode(), target.suffix)
+    write_atomically(target, _encoded(notebook))
+
+
+def _encoded(notebook: dict[str, Any]) -> bytes:
+    return (json.dumps(notebook, indent=1, ensure_ascii=False) + "\n").encode()

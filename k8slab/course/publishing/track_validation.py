@@ -1,0 +1,52 @@
+"""The checks of a track in `k8slab course check`: prerequisites, incidents, the placement test and the time limit."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from k8slab.course.incidents import catalogue
+from k8slab.course.review.items import review_tasks
+from k8slab.course.structure.syllabus import Course, LessonEntry, read_course
+from k8slab.course.structure.tracks import Practice, Track
+
+
+def track_problems(course: Course, track: Track) -> list[str]:
+    """Return a message for each problem of a track."""
+    problems = [*_missing_prerequisites(course, track), *_incident_problems(course, track)]
+    minutes = sum(step.minutes for step in course.steps(track))
+    if track.hours is not None and minutes > track.hours * 60:
+        limit = f"`hours: {track.hours:g}` allows {track.hours * 60:g}"
+        problems.append(f"its steps take {minutes} minutes, but {limit}: remove steps, or raise `hours`")
+    lessons = (step for step in course.steps(track) if isinstance(step, LessonEntry))
+    if track.placement and not any(review_tasks(lesson.support) for lesson in lessons):
+        problems.append("its placement test is empty: add `review` to a short task, or remove `placement`")
+    return problems
+
+
+def _missing_prerequisites(course: Course, track: Track) -> Iterator[str]:
+    bundled = {lesson.path: lesson.needs for lesson in read_course().lessons}
+    entries = [step for step in course.steps(track) if not isinstance(step, Practice)]
+    names = [entry.name for entry in entries]
+    for index, entry in enumerate(entries):
+        if isinstance(entry, LessonEntry):
+            kind, needs = "lesson", bundled.get(entry.path) if entry.needs is None else entry.needs
+        else:
+            kind, needs = "exercise", (course.lesson_of(entry.name).name,)
+        for need in (course.renamed.get(name, name) for name in needs or ()):
+            if need not in names[:index]:
+                advice = "comes later: move" if need in names else "the track leaves out: add"
+                yield f"the {kind} {entry.name!r} needs the lesson {need!r}, which {advice} it before {entry.name!r}"
+
+
+def _incident_problems(course: Course, track: Track) -> Iterator[str]:
+    lesson_of = {fault.name: fault.lesson for fault in catalogue.bundled_faults()}
+    steps = course.steps(track)
+    first = next((index for index, step in enumerate(steps) if isinstance(step, Practice) and step.incident), None)
+    taught = {step.name for step in steps[:first] if isinstance(step, LessonEntry)}
+    for name in track.faults:
+        if name not in lesson_of:
+            yield catalogue.unknown("kind of fault", name, tuple(lesson_of))
+        elif lesson_of[name] not in taught:
+            yield f"the fault {name!r} needs the lesson {lesson_of[name]!r}: add it before the first incident"
+    if first is not None and taught.isdisjoint(lesson_of.values()):
+        yield f"step {first + 1} is an incident, but no lesson before it teaches a kind of fault: move it further down"

@@ -1,0 +1,204 @@
+"""`Review`: a daily round of predictions and short tasks from finished lessons, answered on a live cluster."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from datetime import datetime, timedelta
+from html import escape
+from pathlib import Path
+from typing import Any
+
+import ipywidgets
+
+from k8slab.course.lessons.exercise import running_shell
+from k8slab.course.lessons.predict import marked
+from k8slab.course.lessons.questions import Question
+from k8slab.course.lessons.short_tasks import TaskResult
+from k8slab.course.records.progress import course_root
+from k8slab.course.review.items import PredictionVariant, TaskVariant
+from k8slab.course.review.schedule import DueItem, Schedule
+from k8slab.errors import K8sLabError
+from k8slab.i18n import _, ngettext
+from k8slab.lab import Lab
+from k8slab.views.result_box import block, check_mark, code_block, result_box
+from k8slab.widgets.answer_box import AnswerBox
+from k8slab.widgets.dock import dock_of
+
+#: The number of items in one round, which takes about five minutes.
+ROUND = 5
+
+
+class Review:
+    """Today's review: up to five due items from the lessons that you have finished.
+
+    Each item gets a new cluster, which is the notebook's ``lab``. Only the first answer to an item counts.
+
+    Args:
+        days_ahead: Behave as if this many days had passed. Answers are recorded with that date, so try it in a spare
+            copy of the course.
+
+    Attributes:
+        panel (ipywidgets.VBox): The widget that a notebook shows.
+
+    Raises:
+        K8sLabError: The notebook is not in a learner's copy of the course.
+    """
+
+    def __init__(self, days_ahead: int = 0) -> None:
+        self._shell, root = running_shell(), course_root(Path.cwd())
+        if root is None or self._shell is None:
+            raise K8sLabError(_("the review runs in your copy of the course: start `k8slab lab` and open review.ipynb"))
+        self._root = root
+        self._schedule = Schedule(root, datetime.now().astimezone() + timedelta(days=days_ahead))  # noqa: TID251
+        #: The seed of the items' names and numbers.
+        self._draw = str(self._schedule.now.date())
+        self._round: list[DueItem] = []
+        #: The verdict on the first answer to each item of the round, and the days until the item comes back.
+        self._verdicts: dict[str, tuple[bool, int]] = {}
+        self.panel = ipywidgets.VBox(layout={"max_width": "48rem"})
+        self.panel.add_class("k8slab-review")
+        self._show_overview()
+
+    def _ipython_display_(self) -> None:
+        from IPython.display import display
+
+        if self._has_items():
+            self._shell.user_ns["lab"] = lab = Lab(workers=3)
+            lab.dock()
+        display(self.panel)
+        self._open()
+
+    def _has_items(self) -> bool:
+        return bool(self._schedule.due())
+
+    def _open(self) -> None:
+        """Start the first round, so that the review needs no second click."""
+        if not self._round:
+            self._start(self._schedule.due())
+
+    def _show_overview(self) -> None:
+        due, days, lines, results = self._schedule.due(), self._schedule.days_to_next(), [], []
+        if self._verdicts:
+            right = sum(correct for correct, _days in self._verdicts.values())
+            summary = _("Round finished: {right} of {total} correct at the first attempt.")
+            answered = (one for one in self._round if one.name in self._verdicts)
+            rows = [(self._verdicts[one.name][0], one.lesson.title, self._comes_back(one)) for one in answered]
+            results.append(result_list(summary.format(right=right, total=len(self._verdicts)), rows))
+        if due:
+            lines.append(ngettext("{count} item is due.", "{count} items are due.", len(due)).format(count=len(due)))
+        elif days is None:
+            lines.append(_("There is nothing to review yet. Finish a lesson, including its challenge, and come back."))
+        else:
+            text = ngettext("The next review is in {count} day.", "The next review is in {count} days.", days)
+            lines.append(f"{_('You are done for today.')} {text.format(count=days)}")
+        start = button(_("Another round") if self._verdicts else _("Start the review"), lambda: self._start(due), True)
+        self.panel.children = [*results, html(" ".join(lines)), *([start] if due else [])]
+
+    def _start(self, due: list[DueItem]) -> None:
+        self._round, self._verdicts = due[:ROUND], {}
+        self._show_item(0)
+
+    def _show_item(self, index: int) -> None:
+        if index == len(self._round):
+            self.panel.add_class("is-finished")
+            self._show_overview()
+            return
+        self.panel.remove_class("is-finished")
+        due = self._round[index]
+        heading = html(block("muted", escape(self._place(index))))
+        self.panel.children = [heading, html(_("Preparing the cluster…"))]
+        draw = f"{due.name}/{self._draw}"
+        onward = button(_("Next item"), lambda: self._show_item(index + 1), True)
+        try:
+            if isinstance(due.item, Question):
+                parts = self._prediction(
+                    due, PredictionVariant(self._shell, due.lesson.support, due.item, draw), onward
+                )
+            else:
+                parts = self._task(due, TaskVariant(self._shell, due.lesson.support, due.item, draw), onward)
+        except K8sLabError as error:
+            parts = [html(escape(str(error))), onward]
+        self.panel.children = [heading, *parts, *self._footer()]
+        self._follow_lab()
+
+    def _place(self, index: int) -> str:
+        text = _("Item {number} of {total}, from lesson {title}")
+        return text.format(number=index + 1, total=len(self._round), title=self._round[index].lesson.title)
+
+    def _footer(self) -> list[Any]:
+        return []
+
+    def _prediction(self, due: DueItem, variant: PredictionVariant, onward: Any) -> list[Any]:
+        outcome, output, buttons = html(""), html(""), ipywidgets.HBox()
+
+        def run() -> None:
+            run_button.disabled = True
+            verdict = variant.prediction.reveal()
+            output.value = code_block("\n".join(variant.experiment), "muted") + code_block(variant.run(), "limited")
+            self._follow_lab()
+            headline = _("✓ Correct") if verdict.correct else _("✗ Not quite")
+            outcome.value = TaskResult(verdict.correct, headline, (self._note(due, verdict.correct),)).html()
+            buttons.children = [onward]
+
+        run_button, card = button(_("Run the experiment"), run, True), variant.prediction.card()
+        run_button.disabled, card.status = True, _("Choose an answer.")
+        card.observe(lambda _change: run_button.set_trait("disabled", False), "chosen")
+        buttons.children = [run_button]
+        return [card, outcome, buttons, output]
+
+    def _task(self, due: DueItem, variant: TaskVariant, onward: Any) -> list[Any]:
+        box = AnswerBox(value=variant.start.strip(), label=_("Type your answer as in a cell, then press Shift+Enter."))
+        outcome, buttons = html(""), ipywidgets.HBox()
+
+        def submit(source: str) -> None:
+            attempt, result = variant.submit(source)
+            self._follow_lab()
+            if result.passed is not None:
+                result = result._replace(footer=self._note(due, result.passed))
+                buttons.children = [onward] if result.passed else [check, onward]
+                onward.button_style = "primary" if result.passed else ""
+            outcome.value = code_block(attempt.output, "limited") + result.html()
+
+        def give_up() -> None:
+            outcome.value = code_block(variant.task.answer) + TaskResult(None, self._note(due, False)).html()
+            buttons.children, onward.button_style = [check, onward], ""
+
+        check = button(_("Run and check"), lambda: submit(box.value), True)
+        box.on_msg(lambda _box, message, _buffers: submit(str(message.get("submit", ""))))
+        buttons.children = [check, button(_("Show the answer"), give_up)]
+        return [html(marked(variant.ask)), box, outcome, buttons]
+
+    def _note(self, due: DueItem, correct: bool) -> str:
+        """Record the first answer to an item, and return a sentence that says when the item comes back."""
+        if due.name not in self._verdicts:
+            self._verdicts[due.name] = correct, self._schedule.note(due.name, correct)
+        return self._comes_back(due)
+
+    def _comes_back(self, due: DueItem) -> str:
+        days = self._verdicts[due.name][1]
+        text = ngettext("This item comes back in {count} day.", "This item comes back in {count} days.", days)
+        return text.format(count=days)
+
+    def _follow_lab(self) -> None:
+        if (dock := dock_of(self._shell)) is not None and "lab" in self._shell.user_ns:
+            dock.show(self._shell.user_ns["lab"], {})
+
+
+def html(content: str) -> Any:
+    """Return a widget that shows HTML in the review's text style."""
+    return ipywidgets.HTML(block("text", content) if content else "")
+
+
+def result_list(headline: str, rows: list[tuple[bool, str, str]]) -> Any:
+    """Return a widget with the result of a round. Each row has a verdict, a title and a remark."""
+    lines = (f"{check_mark(passed)} <b>{escape(title)}</b> · {escape(remark)}" for passed, title, remark in rows)
+    parts = [block("title", escape(headline)), *(block("row", line) for line in lines)]
+    return ipywidgets.HTML(result_box("task", None, *parts))
+
+
+def button(label: str, action: Callable[[], None], is_primary: bool = False) -> Any:
+    """Return a button that calls `action`."""
+    layout = {"width": "max-content", "min_width": "7em", "margin": "8px 6px 2px 2px"}
+    widget = ipywidgets.Button(description=label, button_style="primary" * is_primary, layout=layout)
+    widget.on_click(lambda _button: action())
+    return widget

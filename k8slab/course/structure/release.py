@@ -1,0 +1,174 @@
+"""The learner's version of a notebook: no solutions, hidden checks or outputs.
+
+The build hook loads this file on its own, so it imports nothing else from the course.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+from pathlib import Path
+from typing import Any
+
+from k8slab.errors import K8sLabError
+
+BEGIN, END = "### BEGIN SOLUTION", "### END SOLUTION"
+PLACEHOLDER, YAML_PLACEHOLDER = "# Write your answer here.", "# Write your YAML here."
+#: The first lines of the cells that hold the checks of a one-notebook exercise.
+PUBLIC, HIDDEN = "### PUBLIC CHECKS", "### HIDDEN CHECKS"
+#: The subdirectory of a distributed exercise that contains its lesson.
+LESSON = "lesson"
+#: The tag of the cells that explain how to submit. A learner without an instructor does not get them.
+SUBMISSION = "submission"
+
+_REGION = re.compile(rf"^([ \t]*){BEGIN}[ \t\r]*\n.*?^[ \t]*{END}[ \t\r]*$", re.S | re.M)
+#: Misspelled markers and those of other tools are recognized too, so that nothing secret is released by mistake.
+_MARKER = re.compile(rf"{BEGIN}|{END}|^[ \t]*#+[ \t]*(?:BEGIN|END)[ _-]*SOLUTIONS?\b.*", re.I | re.M)
+_CHECKS = re.compile(r"^[ \t]*#+[ \t]*(?:BEGIN )?(PUBLIC|HIDDEN)[ _-]*(?:CHECK|TEST)S?[ \t\r#:]*$", re.I | re.M)
+
+
+class ReleaseError(K8sLabError):
+    """Raised if a notebook cannot be released. The message gives the location of the problem."""
+
+
+def strip_solution(source: str, where: str = "cell") -> str:
+    """Replace every solution region in a cell's source with a placeholder.
+
+    Raises ReleaseError if a region is not closed or a marker is misspelled.
+    """
+
+    def placeholder(region: re.Match[str]) -> str:
+        is_yaml = "\nkind:" in region[0] and '"""' not in source
+        return region[1] + (YAML_PLACEHOLDER if is_yaml else PLACEHOLDER)
+
+    stripped = _REGION.sub(placeholder, source)
+    if marker := _MARKER.search(stripped):
+        raise ReleaseError(f"{where}: found {marker[0].strip()!r}; put each solution between {BEGIN!r} and {END!r}")
+    return stripped
+
+
+def replace_solution(source: str, solution: str) -> str:
+    """Return a cell's source with its solution region replaced by `solution`.
+
+    Without a region, return only `solution`.
+    """
+    return _REGION.sub(lambda _: solution.rstrip("\n"), source) if BEGIN in source else solution
+
+
+def solution_spans(source: str) -> list[tuple[int, int]]:
+    """Return the start and end of each solution region in a cell's source."""
+    return [region.span() for region in _REGION.finditer(source)]
+
+
+def kind_of_checks(cell: dict[str, Any]) -> str:
+    """Return ``PUBLIC`` or ``HIDDEN`` for a cell that defines checks, and an empty string for any other cell."""
+    kinds = (
+        {kind.upper() for kind in _CHECKS.findall("".join(cell["source"]))} if cell["cell_type"] != "markdown" else ()
+    )
+    return HIDDEN if "HIDDEN" in kinds else PUBLIC if kinds else ""
+
+
+def checks_in(notebook: dict[str, Any], kind: str) -> str:
+    """Return a notebook's ``PUBLIC`` or ``HIDDEN`` checks as the text of a Python file; empty if there are none."""
+    return "\n\n".join(
+        "".join(cell["source"]).rstrip() + "\n" for cell in notebook["cells"] if kind_of_checks(cell) == kind
+    )
+
+
+def release_notebook(notebook: dict[str, Any]) -> dict[str, Any]:
+    """Return a notebook (as JSON data) without solutions, checks, outputs and cells tagged ``instructor``."""
+    cells = []
+    for number, cell in enumerate(notebook["cells"], 1):
+        if "instructor" in cell.get("metadata", {}).get("tags", ()) or kind_of_checks(cell):
+            continue
+        source = "".join(cell["source"])
+        released = {**cell, "source": strip_solution(source, f"cell {number}").splitlines(keepends=True)}
+        if cell["cell_type"] == "code":
+            if re.search(r"^@check\(", source, re.M):
+                raise ReleaseError(f"cell {number} defines a check: begin it with the line {PUBLIC!r} or {HIDDEN!r}")
+            released.update(outputs=[], execution_count=None)
+        cells.append(released)
+    # Saved widget state shows the solved cluster.
+    metadata = {name: value for name, value in notebook.get("metadata", {}).items() if name != "widgets"}
+    return {**notebook, "metadata": metadata, "cells": cells}
+
+
+def for_self_study(files: dict[str, bytes]) -> dict[str, bytes]:
+    """Return a course's released files without the notebook cells that are tagged ``submission``."""
+    changed = {}
+    for name, data in files.items():
+        if name.endswith(".ipynb") and SUBMISSION.encode() in data:
+            notebook = json.loads(data)
+            cells = [cell for cell in notebook["cells"] if SUBMISSION not in cell.get("metadata", {}).get("tags", ())]
+            changed[name] = (json.dumps({**notebook, "cells": cells}, indent=1, ensure_ascii=False) + "\n").encode()
+    return files | changed
+
+
+def release(exercise: Path, out: Path) -> Path:
+    """Write the learner's version of the exercise in a folder to ``out/<name>``; return the notebook's path.
+
+    An existing notebook is kept, because it may be a learner's work. Raises ReleaseError.
+    """
+    notebook = release_notebook(read_exercise(exercise))
+    folder = out / exercise.resolve().name
+    if folder.resolve() == exercise.resolve():
+        raise ReleaseError(f"{folder} is the exercise itself: choose another folder with --out")
+    folder.mkdir(parents=True, exist_ok=True)
+    target = folder / "exercise.ipynb"
+    if not target.exists():
+        write_notebook(notebook, target)
+    copy_extras(exercise, folder)
+    return target
+
+
+def read_exercise(exercise: Path) -> dict[str, Any]:
+    """Return the notebook (as JSON data) of the exercise in a folder. Raises ReleaseError if there is none."""
+    if not (exercise / "exercise.ipynb").is_file():
+        raise ReleaseError(f"there is no exercise in {exercise}: exercise.ipynb is missing")
+    return read_notebook(exercise / "exercise.ipynb")
+
+
+def read_notebook(path: Path) -> dict[str, Any]:
+    """Return a notebook as JSON data. Raises ReleaseError if the file is not a notebook."""
+    try:
+        notebook: dict[str, Any] = json.loads(path.read_bytes())
+        if not all("source" in cell and "cell_type" in cell for cell in notebook["cells"]):
+            raise ValueError("a cell has no source or type")
+    except (ValueError, KeyError, TypeError) as error:
+        raise ReleaseError(f"{path} is not a notebook: {error}") from None
+    return notebook
+
+
+def write_notebook(notebook: dict[str, Any], path: Path) -> None:
+    """Write a notebook in the format that Jupyter uses, and create its folder."""
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_text(json.dumps(notebook, indent=1, ensure_ascii=False) + "\n", encoding="utf-8")
+
+
+def inline_checks(exercise: Path) -> str:
+    """Return the public checks of a one-notebook exercise; empty for any other folder. Raises ReleaseError."""
+    if not (exercise / "exercise.ipynb").is_file():
+        return ""
+    checks = checks_in(read_exercise(exercise), PUBLIC)
+    if checks and (exercise / "checks.py").is_file():
+        raise ReleaseError(f"{exercise} has public checks both in checks.py and in its notebook: remove one of them")
+    return checks
+
+
+def released_bytes(path: Path) -> bytes:
+    """Return a support file's bytes as learners receive them.
+
+    A `.po` file loses its obsolete entries, which may quote a solution.
+    """
+    data = path.read_bytes()
+    return re.sub(rb"(?m)^(?:#[^~\n]*\n)*(?:#~.*\n?)+", b"", data) if path.suffix == ".po" else data
+
+
+def copy_extras(exercise: Path, folder: Path) -> None:
+    """Copy an exercise's public checks and support files, but no notebooks, to the learner's folder."""
+    for extra in sorted(exercise.iterdir()):
+        # Another notebook may be a backup with the solution.
+        if extra.is_file() and extra.suffix != ".ipynb" and not extra.name.startswith("."):
+            (folder / extra.name).write_bytes(released_bytes(extra))
+    if checks := inline_checks(exercise):
+        (folder / "checks.py").write_text(checks, encoding="utf-8")
