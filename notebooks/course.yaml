@@ -1,6 +1,7 @@
 # The course: its parts, lessons and exercises, in order. Lesson numbers and "next" links are generated from this file.
 # A lesson is en/NAME.ipynb, with its other files in en/support/NAME/. An exercise is ../exercises/NAME/.
-# docs/plans.md is generated from `demos` (presenter scenarios), `workshop` (on lessons) and `elective` (on parts).
+# The teaching plans are generated from `demos` (presenter scenarios), `workshop` (on lessons) and `elective` (on parts).
+# `needs` names the lessons whose terms and commands a lesson uses without explaining them. Their own needs are implied.
 title: How Kubernetes really works
 parts:
 - title: Foundations
@@ -10,154 +11,289 @@ parts:
     demos: [self-healing]
     workshop: true
   - name: orchestration
+    needs: [first-cluster]
     exercises: [find-the-lost-pod]
   - name: manifests
+    needs: [orchestration]
     exercises: [repair-a-manifest]
     workshop: true
   - name: pods
+    needs: [manifests]
     exercises: [one-time-task, sidecar]
     workshop: true
   - name: nodes
+    needs: [manifests]
     exercises: [reserve-a-worker]
   - name: labels-and-namespaces
+    needs: [manifests]
     exercises: [isolate-a-pod, stocktaking]
     demos: [labels-and-selectors]
     workshop: true
 - title: How the cluster works
   lessons:
   - name: control-plane
+    needs: [nodes]
     exercises: [dead-scheduler]
     workshop: true
   - name: api-server
+    needs: [labels-and-namespaces, control-plane]
     exercises: [read-only-user]
   - name: scheduler
+    needs: [nodes, labels-and-namespaces]
     exercises: [fit-six-pods, spread-over-zones, two-licences]
     demos: [scheduling-pressure]
   - name: controllers
+    needs: [pods, api-server]
     exercises: [quota, open-doors]
     workshop: true
   - name: kubelet
+    needs: [pods, nodes]
     exercises: [memory, slow-starter]
     demos: [full-disk]
   - name: more-controllers
+    needs: [controllers]
     exercises: [missing-endpoints, load-balancer]
 - title: Workloads
   lessons:
   - name: configuration-and-storage
+    needs: [pods, nodes, labels-and-namespaces]
     exercises: [settings-that-follow]
     workshop: true
   - name: scaling-and-updates
+    needs: [labels-and-namespaces]
     exercises: [maintenance, sale-day]
     demos: [rolling-update, autoscaling]
     workshop: true
   - name: workload-resources
+    needs: [configuration-and-storage]
     exercises: [log-agent, scheduled-report]
 - title: Networking
   lessons:
   - name: services
-    exercises: [old-rules]
+    needs: [pods, nodes, labels-and-namespaces]
+    exercises: [old-rules, project-run]
     demos: [services-and-dns]
     workshop: true
   - name: dns
+    needs: [configuration-and-storage, services]
     exercises: [no-names, each-by-name]
     workshop: true
   - name: pod-network
+    needs: [services]
     exercises: [some-requests-hang]
   - name: network-policies
+    needs: [services]
     exercises: [allow-the-front-end, restrict-egress]
     demos: [network-policies]
   - name: ingress-and-gateway
-    exercises: [route-by-path, migrate-to-gateway]
+    needs: [configuration-and-storage, services]
+    exercises: [route-by-path, migrate-to-gateway, project-expose, project-data, project-update]
 - title: Security
   lessons:
   - name: authentication
+    needs: [api-server, configuration-and-storage]
   - name: rbac-and-admission
+    needs: [authentication]
     exercises: [service-account-access]
     demos: [least-privilege]
     workshop: true
   - name: admission-control
+    needs: [api-server, pods]
     exercises: [allowed-registries]
   - name: pod-security
-    exercises: [restricted-web-server, consume-a-secret]
+    needs: [configuration-and-storage]
+    exercises: [restricted-web-server, consume-a-secret, project-secure]
 - title: Operations
   lessons:
   - name: node-failure
+    needs: [configuration-and-storage]
     exercises: [self-healing, stateful-on-a-dead-node, on-call]
     demos: [worker-dies]
     workshop: true
   - name: etcd
+    needs: [control-plane, configuration-and-storage]
     exercises: [restore-a-backup, full-database]
   - name: high-availability
+    needs: [services, etcd]
     exercises: [find-the-leader, how-many-masters, no-majority]
     demos: [control-plane-dies]
   - name: kubeadm
+    needs: [workload-resources, high-availability]
     exercises: [join-a-worker, patch-upgrade]
 - title: Packaging and extending
   lessons:
   - name: kustomize-and-helm
+    needs: [configuration-and-storage, scaling-and-updates]
     exercises: [production-overlay, helm-rollback, removed-api-versions]
   - name: crds-and-operators
+    needs: [controllers, configuration-and-storage]
     exercises: [define-a-resource, issue-a-certificate]
     demos: [custom-resources]
 - title: Applications in production
   lessons:
   - name: storage
+    needs: [configuration-and-storage]
     exercises: [reuse-a-volume, default-storage-class]
   - name: rollouts
+    needs: [pods, scaling-and-updates]
     exercises: [canary-release, blue-green]
     demos: [canary-release]
   - name: placement-and-limits
+    needs: [scheduler, kubelet, scaling-and-updates]
     exercises: [ssd-nodes, namespace-defaults]
   - name: debugging
+    needs: [kubelet, configuration-and-storage, services]
     exercises: [busiest-pod, crash-without-a-shell]
     workshop: true
 - title: Outages
   elective: true
   lessons:
   - name: outage-liveness
+    needs: [scaling-and-updates]
     exercises: [survive-busy-hour]
     demos: [outage-liveness]
   - name: outage-cpu-limit
+    needs: [kubelet, scaling-and-updates]
     exercises: [survive-throttling]
     demos: [outage-cpu-limit]
   - name: outage-autoscaler
+    needs: [outage-cpu-limit]
     exercises: [survive-spike]
     demos: [outage-autoscaler]
   - name: outage-webhook
+    needs: [scaling-and-updates, workload-resources, admission-control]
     exercises: [survive-webhook-loss]
     demos: [outage-webhook]
   - name: outage-priority
+    needs: [scheduler, scaling-and-updates, workload-resources]
     exercises: [survive-batch-job]
     demos: [outage-priority]
   - name: outage-zone
-    exercises: [survive-zone-failure]
+    needs: [nodes, scaling-and-updates]
+    exercises: [survive-zone-failure, project-survive]
     demos: [outage-zone]
 - title: Next steps
   lessons:
   - name: real-cluster
+    needs: [configuration-and-storage, scaling-and-updates, services]
     demos: [careful-changes]
     workshop: true
 - title: Build your own Kubernetes
   elective: true
   lessons:
   - name: build-watch
+    needs: [api-server]
     exercises: [count-ready-pods]
     demos: [self-healing]
   - name: build-scheduler
+    needs: [scheduler, build-watch]
     exercises: [extend-the-scheduler]
   - name: build-replicaset
+    needs: [controllers, build-watch]
     exercises: [release-and-replace]
   - name: build-expectations
+    needs: [build-replicaset]
     exercises: [expect-deletions]
   - name: build-deployment
+    needs: [scaling-and-updates, build-expectations]
     exercises: [rollout-strategies]
   - name: build-endpointslices
+    needs: [kubelet, services, build-replicaset]
     exercises: [split-endpointslices]
   - name: build-node-controller
+    needs: [node-failure, build-replicaset]
     exercises: [safe-eviction]
   - name: build-operator
+    needs: [crds-and-operators, build-replicaset]
     exercises: [unique-host-names]
   - name: build-control-plane
+    needs: [build-scheduler, build-deployment, build-endpointslices, build-node-controller]
+
+# Routes through the course. A track lists every lesson that its lessons need; `k8slab course check` verifies that.
+tracks:
+- name: afternoon
+  title: An afternoon
+  summary: Run an application, open it in a browser, update it, and fix your first outage.
+  hours: 3
+  steps: [
+    first-cluster, orchestration, manifests, labels-and-namespaces, scaling-and-updates, outage-liveness, {incident: 1},
+  ]
+  faults: [bad-release]
+  afterwards: >-
+    Install kubectl and minikube, which runs a real cluster on your computer, and run `minikube start`. Then run
+    `kubectl create deployment hello --image=nginx:1.29` and `kubectl expose deployment hello --port=80 --type=NodePort`.
+    `minikube service hello` opens the page in your browser.
+- name: ship
+  title: Ship applications
+  summary: Deploy, secure and update a shop of your own, and make it survive failures.
+  hours: 12
+  steps: [
+    first-cluster, orchestration, manifests, pods, nodes, labels-and-namespaces, kubelet, configuration-and-storage,
+    scaling-and-updates, services, project-run, network-policies, ingress-and-gateway, project-expose, project-data,
+    project-update, pod-security, project-secure, rollouts, debugging, outage-liveness, outage-zone, project-survive,
+  ]
+  afterwards: >-
+    Create a real cluster with kind or minikube, as the last milestone describes. Apply your project's folder with
+    `kubectl apply -f shop`. Then delete a Pod while you use the shop, and compare the result with your scorecard.
+- name: ckad
+  title: CKAD
+  summary: Prepare for the Certified Kubernetes Application Developer exam.
+  placement: true
+  steps: [
+    first-cluster, orchestration, manifests, pods, one-time-task, sidecar, nodes, labels-and-namespaces,
+    isolate-a-pod, stocktaking, control-plane, api-server, read-only-user, scheduler, controllers, quota, kubelet,
+    memory, slow-starter, more-controllers, configuration-and-storage, settings-that-follow, scaling-and-updates,
+    maintenance, sale-day, workload-resources, log-agent, scheduled-report, services, old-rules, dns,
+    network-policies, allow-the-front-end, restrict-egress, ingress-and-gateway, route-by-path, authentication,
+    rbac-and-admission, service-account-access, admission-control, allowed-registries, pod-security,
+    restricted-web-server, consume-a-secret, node-failure, on-call, kustomize-and-helm, production-overlay,
+    helm-rollback, removed-api-versions, crds-and-operators, define-a-resource, issue-a-certificate, storage,
+    reuse-a-volume, rollouts, canary-release, blue-green, placement-and-limits, namespace-defaults, debugging,
+    busiest-pod, crash-without-a-shell, outage-webhook, survive-webhook-loss, {exam: ckad},
+  ]
+  afterwards: >-
+    Repeat the tasks that you missed on a real cluster, such as kind or minikube. Also build an image with Docker or Podman,
+    and run it there. The exam covers building images, which the lab does not simulate.
+- name: cka
+  title: CKA
+  summary: Prepare for the Certified Kubernetes Administrator exam.
+  placement: true
+  steps: [
+    first-cluster, keep-three, orchestration, manifests, pods, sidecar, nodes, reserve-a-worker,
+    labels-and-namespaces, stocktaking, control-plane, dead-scheduler, api-server, read-only-user, scheduler,
+    spread-over-zones, controllers, kubelet, slow-starter, more-controllers, missing-endpoints, load-balancer,
+    configuration-and-storage, settings-that-follow, scaling-and-updates, maintenance, sale-day, workload-resources,
+    services, old-rules, dns, no-names, each-by-name, pod-network, some-requests-hang, network-policies,
+    allow-the-front-end, restrict-egress, ingress-and-gateway, route-by-path, migrate-to-gateway, authentication,
+    rbac-and-admission, service-account-access, pod-security, consume-a-secret, node-failure, self-healing,
+    stateful-on-a-dead-node, on-call, etcd, restore-a-backup, full-database, high-availability, find-the-leader,
+    how-many-masters, no-majority, kubeadm, join-a-worker, patch-upgrade, kustomize-and-helm, production-overlay,
+    helm-rollback, crds-and-operators, define-a-resource, issue-a-certificate, storage, reuse-a-volume,
+    default-storage-class, rollouts, placement-and-limits, ssd-nodes, namespace-defaults, debugging, busiest-pod,
+    crash-without-a-shell, outage-priority, survive-batch-job, outage-zone, survive-zone-failure, {exam: cka},
+  ]
+  afterwards: >-
+    Build a cluster from two virtual machines with `kubeadm init` and `kubeadm join`. Back up and restore its etcd.
+    Then upgrade it to the next minor version, which the lab does not simulate.
+- name: internals
+  title: How Kubernetes works
+  summary: Study each component, then write your own control plane in Python.
+  steps: [
+    first-cluster, orchestration, manifests, pods, nodes, labels-and-namespaces, control-plane, api-server, scheduler,
+    controllers, kubelet, more-controllers, configuration-and-storage, scaling-and-updates, services, dns,
+    pod-network, node-failure, etcd, high-availability, crds-and-operators, build-watch, build-scheduler,
+    build-replicaset, build-expectations, build-deployment, build-endpointslices, build-node-controller,
+    build-operator, build-control-plane,
+  ]
+  afterwards: >-
+    Create a real cluster with kind, and run `kubectl get events --watch` while you scale a Deployment.
+    Then compare your controllers with those in the directory `pkg/controller` of the Kubernetes source code.
+- name: everything
+  title: Everything
+  summary: Take all lessons and exercises, in order.
+  afterwards: >-
+    Create a real cluster with kind or minikube, and deploy an application of your own. Delete its Pods, update it under
+    load, and compare what happens with what you saw in the lab.
 
 # Names from earlier releases. Learners' notebooks, links and progress files still use them.
 renamed:
@@ -181,7 +317,7 @@ renamed:
   17-several-masters: high-availability
   18-configuration-and-storage: configuration-and-storage
 
-# Where the course covers each competency of the CNCF's exams. docs/curriculum.md is generated from this list.
+# Where the course covers each competency of the CNCF's exams. The manual lists them from here.
 # The domains and competencies follow the CNCF curricula (cncf/curriculum, CC BY 4.0), in shortened wording.
 # The mapping is model-labelled. List a lesson only if it explains the subject, and an exercise only if it needs it.
 curricula:

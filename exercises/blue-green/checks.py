@@ -1,7 +1,6 @@
 """Public checks of the exercise "A blue-green switch"."""
 
-from k8slab.course import check, observe
-from k8slab.course.shortcuts import replay_without_own_loads
+from k8slab.course import check, observe, replay_without_own_loads
 
 OLD, NEW = "shop:1.0", "shop:2.0"
 AGAIN = "Run the set-up cell to start again."

@@ -2,8 +2,6 @@
 
 from itertools import pairwise
 
-from k8slab.api.codec import to_dict
-from k8slab.cluster.extensions.disturbances import MISSED
 from k8slab.course import observe
 from k8slab.course.stages.bystanders import (
     OTHER_TEAM,
@@ -17,6 +15,7 @@ from k8slab.course.stages.component_checks import (
     new_lab,
     stress,
 )
+from k8slab.objects import to_dict
 
 
 def numbers(lab, namespace="default"):
@@ -123,7 +122,7 @@ def survives(case):
         lab.kubectl("delete pod a --wait=false", echo=False)
 
     lab = started(case)
-    disturb(lab, MISSED, 10)
+    disturb(lab, "missed", 10)
     lab.kubectl("delete pod a --wait=false", echo=False)
     lab.run("20s")
     expect_number(case, lab, "After missed events, a `DELETED` event can hold a Pod that still looks ready.")

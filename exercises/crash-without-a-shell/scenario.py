@@ -1,7 +1,6 @@
 """A distroless application whose new release has renamed a variable and moved to another port."""
 
-from k8slab import Lab, Program
-from k8slab.kubelet.images import Image
+from k8slab import Image, Lab, Program
 
 DIAGNOSIS_IS_HINT = True
 

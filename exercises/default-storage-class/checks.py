@@ -1,7 +1,7 @@
 """Public checks of the exercise "Change the default StorageClass"."""
 
-from k8slab.api.storageclasses import is_default
 from k8slab.course import check, observe
+from k8slab.objects import is_default
 
 DEFAULT = "storageclass.kubernetes.io/is-default-class"
 RECREATE = "Delete the class before you apply it again."

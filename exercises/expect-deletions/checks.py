@@ -1,6 +1,5 @@
 """Public checks of this exercise. You can run them as often as you like."""
 
-from k8slab.cluster.extensions.disturbances import LAG, MISSED
 from k8slab.course.stages import expectations, replicaset
 from k8slab.course.stages.bystanders import (
     SECOND_NAMESPACE,
@@ -19,7 +18,7 @@ from k8slab.course.stages.replicaset import scale, scenario, started
 def scaled_down(case):
     """Return a lab whose ReplicaSet went from three Pods to one while the cache was five seconds behind."""
     lab = started(case)
-    writes = disturb(lab, LAG, 5)
+    writes = disturb(lab, "lag", 5)
     scale(lab, 3, wait="15s")
     case.expect(
         count(writes, "create") == 3, "the controller does not create exactly 3 Pods", "Keep the rules of stage 4."
@@ -43,7 +42,7 @@ def unseen_deletion(case, seconds):
     """Return a lab and the controller's writes after scaling from 2 Pods to 1, and then to 3, with a broken watch."""
     lab = started(case)
     scale(lab, 2, wait="10s")
-    writes = disturb(lab, MISSED, seconds)
+    writes = disturb(lab, "missed", seconds)
     scale(lab, 1)
     scale(lab, 3)
     hint = "Neither create nor delete Pods of a ReplicaSet while you expect a deletion."
@@ -78,7 +77,7 @@ def deletes_once(case):
 @component_check("An expectation expires after 5 minutes", points=2)
 def expires(case):
     lab = started(case)
-    disturb(lab, MISSED, 10)
+    disturb(lab, "missed", 10)
     scale(lab, 1)
     for pod in active_pods(lab):
         lab.client.delete("pods", pod.metadata.name, "default", grace_period_seconds=0)

@@ -1,6 +1,5 @@
 """Public checks of this exercise. You can run them as often as you like."""
 
-from k8slab.api.quantity import value
 from k8slab.course.stages import scheduler
 from k8slab.course.stages.component_checks import (
     component_check,
@@ -8,6 +7,7 @@ from k8slab.course.stages.component_checks import (
     stress,
 )
 from k8slab.course.stages.scheduler import container, expect_all_requests, node_of, place, started
+from k8slab.objects import value
 
 
 def large(lab, **requests):

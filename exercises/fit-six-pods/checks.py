@@ -1,7 +1,7 @@
 """Public checks of the exercise "Fit six Pods on two nodes"."""
 
-from k8slab.api.resources import amounts, pod_requests
 from k8slab.course import check, observe
+from k8slab.objects import amounts, pod_requests
 
 #: The number of replicas of each Deployment, and the CPU request of each in millicores.
 EXPECTED = {"till": (4, 1000), "oven": (1, 4500), "press": (1, 6500)}

@@ -1,7 +1,6 @@
 """A web server that waits for its TLS Secret, and the company's certificate authority."""
 
-from k8slab import Lab
-from k8slab.lab.addons import manifest
+from k8slab import Lab, addon_manifest
 
 AUTHORITY = """
 openssl req -x509 -newkey rsa:2048 -noenc -keyout ca.key -out ca.crt -days 3650 -subj "/CN=Company CA"
@@ -26,7 +25,7 @@ def scenario(seed):
     lab = Lab(workers=2, seed=seed)
     lab.kubectl("create namespace shop", echo=False)
     lab.node("control-plane-1").sh(AUTHORITY, echo=False)
-    lab.node("control-plane-1").sh("cat > cert-manager.yaml", manifest("cert-manager"), echo=False)
+    lab.node("control-plane-1").sh("cat > cert-manager.yaml", addon_manifest("cert-manager"), echo=False)
     lab.apply(WEB, echo=False)
     lab.run("20s")
     return lab

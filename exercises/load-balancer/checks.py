@@ -2,9 +2,8 @@
 
 from ipaddress import ip_address, ip_network
 
-from k8slab.api.balancing import source_ranges
 from k8slab.course import check, observe
-from k8slab.network.hops import REACHED, Source
+from k8slab.objects import source_ranges
 
 OFFICE = "198.51.100.0/24"
 #: Clients in these ranges are not on the internet.
@@ -37,7 +36,7 @@ def expect_only_office(case, office, others):
     # Any difference between the Service's ranges and the office shows at the edge of one of them.
     edges = observe.range_edges((OFFICE, *source_ranges(lab.get("service/admin"))))
     for client in dict.fromkeys((*office, *others, *(one for one in edges if not within(one, *PRIVATE)))):
-        is_admitted = lab.cluster.cni.lead(Source("", client), address, 80, turn=1).outcome == REACHED
+        is_admitted = observe.admits(lab, client, address, 80)
         if within(client, OFFICE):
             case.expect(is_admitted, f"a request to port 80 from {client}, in the office, does not reach a Pod")
         else:

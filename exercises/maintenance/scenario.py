@@ -1,7 +1,6 @@
 """A Deployment that loses requests during every rolling update and every drain."""
 
-from k8slab import Lab
-from k8slab.kubelet.program import Program
+from k8slab import Lab, Program
 
 SHOP = """
 apiVersion: apps/v1

@@ -2,8 +2,8 @@
 
 import re
 
-from k8slab.api.resources import amounts
 from k8slab.course import check, observe
+from k8slab.objects import amounts
 
 
 def stable(case):

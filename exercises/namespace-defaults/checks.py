@@ -1,8 +1,8 @@
 """Public checks of the exercise "Defaults and a budget for a namespace"."""
 
-from k8slab.api.resources import amounts
+from k8slab import ApiError
 from k8slab.course import check, observe
-from k8slab.errors import ApiError
+from k8slab.objects import amounts
 
 NAMESPACE = "research"
 

@@ -1,7 +1,7 @@
 """Public checks of the exercise "Run a task once"."""
 
+from k8slab import Program
 from k8slab.course import check, observe
-from k8slab.kubelet.program import Program
 
 
 def run_report(case, exit_code, duration, workers):

@@ -1,7 +1,6 @@
 """A task that exits, in a Pod that always restarts it."""
 
-from k8slab import Lab
-from k8slab.kubelet.program import Program
+from k8slab import Lab, Program
 
 
 def scenario(seed):

@@ -1,7 +1,7 @@
 """Public checks of the exercise "Find the missing replica"."""
 
-from k8slab.api.resources import amounts, pod_requests
 from k8slab.course import check, observe
+from k8slab.objects import amounts, pod_requests
 
 
 def replicas(case, lab):

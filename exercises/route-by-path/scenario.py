@@ -1,7 +1,6 @@
 """Two Services and a certificate, in a cloud cluster without an Ingress controller."""
 
-from k8slab import Lab
-from k8slab.lab.addons import manifest
+from k8slab import Lab, addon_manifest
 
 CERTIFICATE = """
 openssl req -x509 -newkey rsa:2048 -noenc -keyout tls.key -out tls.crt \\
@@ -17,6 +16,6 @@ def scenario(seed):
         lab.kubectl(f"expose deployment {name} --port={port} --target-port=5678", echo=False)
     lab.node("control-plane-1").sh(CERTIFICATE, echo=False)
     for name in ("gateway-api", "traefik"):
-        lab.node("control-plane-1").sh(f"cat > {name}.yaml", manifest(name), echo=False)
+        lab.node("control-plane-1").sh(f"cat > {name}.yaml", addon_manifest(name), echo=False)
     lab.run("20s")
     return lab

@@ -1,7 +1,6 @@
 """A shop with an autoscaler that does nothing. Reading this file gives away the cause."""
 
-from k8slab import Lab
-from k8slab.kubelet.program import Program
+from k8slab import Lab, Program
 
 DIAGNOSIS_IS_HINT = True
 

@@ -1,7 +1,7 @@
 """Public checks of the exercise "Probes for a slow application"."""
 
+from k8slab import Program
 from k8slab.course import check, observe
-from k8slab.kubelet.program import Program
 
 
 def started(case, ready_after, hangs_after=None):

@@ -1,7 +1,6 @@
 """An application that needs a minute to start, and a liveness probe that restarts it too early."""
 
-from k8slab import Lab
-from k8slab.kubelet.program import Program
+from k8slab import Lab, Program
 
 DIAGNOSIS_IS_HINT = True
 

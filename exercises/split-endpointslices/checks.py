@@ -2,7 +2,6 @@
 
 from collections import Counter
 
-from k8slab.api.ownership import is_controlled_by
 from k8slab.course import observe
 from k8slab.course.stages import endpointslices
 from k8slab.course.stages.bystanders import (
@@ -16,6 +15,7 @@ from k8slab.course.stages.component_checks import (
     stress,
 )
 from k8slab.course.stages.endpointslices import LABELS, expose, pod_names, slices
+from k8slab.objects import is_controlled_by
 
 
 def started(case, target, **ports):

@@ -1,8 +1,7 @@
 """Public checks of the exercise "Survive the nightly report"."""
 
-from k8slab.api.quantity import milli
-from k8slab.api.resources import pod_requests
 from k8slab.course import check, observe, replicas
+from k8slab.objects import milli, pod_requests
 
 
 def others(lab):

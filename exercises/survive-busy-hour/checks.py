@@ -1,9 +1,8 @@
 """Public checks of the exercise "Survive the busy hour"."""
 
 from k8slab import Program
-from k8slab.api import quantity
-from k8slab.api.resources import pod_limits
 from k8slab.course import check, observe, replicas
+from k8slab.objects import milli, pod_limits
 
 BUDGET = 2000
 SERVICE = (
@@ -30,13 +29,13 @@ def expect_budget(case, lab):
         "a Pod does not run the image search:1.0 with its default command",
     )
     for container in (one for pod in pods for one in (*pod.spec.containers, *(pod.spec.initContainers or ()))):
-        case.expect(quantity.milli((container.resources.limits or {}).get("cpu", "0")), "a container has no CPU limit")
+        case.expect(milli((container.resources.limits or {}).get("cpu", "0")), "a container has no CPU limit")
     total = sum(map(cpu_limit, pods))
     case.expect(total <= BUDGET, f"the CPU limits can add up to {total}m, but the budget is {BUDGET}m")
 
 
 def cpu_limit(pod):
-    return quantity.milli(pod_limits(pod, pod_level=False)["cpu"])
+    return milli(pod_limits(pod, pod_level=False)["cpu"])
 
 
 def warm(case):

@@ -1,9 +1,8 @@
 """Public checks of the exercise "Survive a burst with the same CPU budget"."""
 
 from k8slab import Program
-from k8slab.api import quantity
-from k8slab.api.resources import pod_limits
 from k8slab.course import check, observe, replicas
+from k8slab.objects import milli, pod_limits
 
 BUDGET = 2000
 SERVICE = (
@@ -35,11 +34,11 @@ def expect_budget(case, lab):
             "each Pod must run quotes:1.0 and metrics:1.0 with their default commands",
         )
         for container in (*pod.spec.containers, *(pod.spec.initContainers or ())):
-            limit = quantity.milli((container.resources.limits or {}).get("cpu", "0"))
+            limit = milli((container.resources.limits or {}).get("cpu", "0"))
             case.expect(limit, "a container has no CPU limit")
             if observe.is_image(container.image, "metrics:1.0"):
                 case.expect(limit >= 50, f"the container {container.name} has a CPU limit below 50m")
-        total += quantity.milli(pod_limits(pod, pod_level=False)["cpu"])
+        total += milli(pod_limits(pod, pod_level=False)["cpu"])
     case.expect(total <= BUDGET, f"the CPU limits can add up to {total}m, but the budget is {BUDGET}m")
 
 

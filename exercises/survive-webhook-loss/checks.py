@@ -2,8 +2,8 @@
 
 import re
 
-from k8slab.api.codec import to_dict
 from k8slab.course import check, observe, replicas
+from k8slab.objects import to_dict
 
 IMAGE = "registry.example.com/policy:1.0"
 

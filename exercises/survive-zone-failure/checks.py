@@ -1,7 +1,7 @@
 """Public checks of the exercise "Survive the loss of a zone"."""
 
-from k8slab.api.quantity import milli
 from k8slab.course import check, observe, replicas
+from k8slab.objects import milli
 
 NODES = {"a": ("worker-1", "worker-2"), "b": ("worker-3",), "c": ("worker-4",)}
 

@@ -7,8 +7,7 @@ retry-after-the-timeout:
     - &base |
       from datetime import timedelta
 
-      from k8slab.api.ownership import controller_of, is_controlled_by
-      from k8slab.api.selector import selector_text
+      from k8slab.objects import controller_of, is_controlled_by, selector_text
 
       TIMEOUT = timedelta(minutes=5)
       RETRY = "30s"
@@ -80,7 +79,7 @@ ignores-not-found:
     controller:
     - *base
     - |
-      from k8slab.errors import NotFound
+      from k8slab import NotFound
 
       def delete(client, pod):
           try:

@@ -7,8 +7,7 @@ any-event:
     - &base |
       from datetime import timedelta
 
-      from k8slab.api.ownership import controller_of, is_controlled_by
-      from k8slab.api.selector import selector_text
+      from k8slab.objects import controller_of, is_controlled_by, selector_text
 
       TIMEOUT = timedelta(minutes=5)
       RETRY = "30s"
@@ -112,7 +111,7 @@ repeats-a-create:
     controller:
     - *base
     - |
-      from k8slab.errors import ApiError
+      from k8slab import ApiError
 
       def create(client, rs):
           try:

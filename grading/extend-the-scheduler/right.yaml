@@ -5,7 +5,7 @@ library-tolerations:
   cells:
     controller:
     - &base |
-      from k8slab.api.quantity import milli
+      from k8slab.objects import milli
 
 
       def requested(pod, resource):
@@ -56,7 +56,7 @@ library-tolerations:
               allowed = not node.spec.unschedulable and all(tolerates(pod, taint) for taint in taints)
               return allowed and is_selected(pod, node) and has_room(pod, node, pods)
     - |
-      from k8slab.api.taints import tolerated
+      from k8slab.objects import tolerated
 
       def tolerates(pod, taint):
           return tolerated(pod.spec.tolerations or (), taint)
@@ -67,7 +67,7 @@ catches-errors-and-retries:
     controller:
     - *base
     - |
-      from k8slab.errors import ApiError
+      from k8slab import ApiError
 
       @lab.controller(name="my-scheduler", watch="pods")
       class Careful(Scheduler):

@@ -5,7 +5,7 @@ any-label:
   cells:
     controller:
     - &base |
-      from k8slab.api.quantity import milli
+      from k8slab.objects import milli
 
 
       def requested(pod, resource):
@@ -98,7 +98,7 @@ swallows-conflicts:
     controller:
     - *base
     - |
-      from k8slab.errors import Conflict
+      from k8slab import Conflict
 
       def bind(client, pod, node):
           try:

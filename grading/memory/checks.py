@@ -4,8 +4,8 @@ import re
 
 from public_checks import stable
 
-from k8slab.api.resources import amounts
 from k8slab.course import check
+from k8slab.objects import amounts
 
 
 @check(

@@ -5,8 +5,7 @@ release-by-update:
   cells:
     controller:
     - &base |
-      from k8slab.api.ownership import controller_of, is_controlled_by
-      from k8slab.api.selector import selector_text
+      from k8slab.objects import controller_of, is_controlled_by, selector_text
 
 
       def new_pod(rs):
@@ -56,7 +55,7 @@ release-by-update:
               generation = rs.metadata.generation
               client.set_status(rs, replicas=len(pods), readyReplicas=ready, availableReplicas=ready, observedGeneration=generation)
     - |
-      from k8slab.api.codec import to_dict
+      from k8slab.objects import to_dict
 
       def release(client, pod):
           data = to_dict(pod)

@@ -39,7 +39,7 @@ create-and-catch:
           def unpublish(self, client, site):
               delete_records(client, site)
     - |
-      from k8slab.errors import AlreadyExists
+      from k8slab import AlreadyExists
 
       def claim(client, site):
           manifest = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": site.spec["host"]}}

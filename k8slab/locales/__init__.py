@@ -1,1 +1,1 @@
-"""The gettext catalogues of the package: a folder for each language. See docs/languages.md."""
+"""The gettext catalogues of the package: a folder for each language. See README.md."""

@@ -1,7 +1,7 @@
 import pytest
 
 from k8slab import i18n
-from k8slab.course.folder import prepare
+from k8slab.course.publishing.folder import prepare
 
 
 @pytest.fixture(autouse=True)

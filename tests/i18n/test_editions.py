@@ -9,10 +9,10 @@ import pytest
 from k8slab import Lab, i18n
 from k8slab.cli import main
 from k8slab.course import Exercise, Lesson
-from k8slab.course.folder import prepare
-from k8slab.course.handout import release_course
-from k8slab.course.path import CoursePath
-from k8slab.course.syllabus import read_course
+from k8slab.course.lessons.path import CoursePath
+from k8slab.course.publishing.folder import prepare
+from k8slab.course.publishing.handout import release_course
+from k8slab.course.structure.syllabus import read_course
 from k8slab.course.translation import update
 from k8slab.errors import K8sLabError
 from k8slab.i18n.editions import follow_folder

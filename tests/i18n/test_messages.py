@@ -6,8 +6,8 @@ import sys
 import pytest
 
 from k8slab import i18n
-from k8slab.course.access import Connection, Permission
-from k8slab.course.content import CourseError
+from k8slab.course.checks.access import Connection, Permission
+from k8slab.course.structure.content import CourseError
 from k8slab.course.translation import engine, formats, literals, update
 from k8slab.i18n import _, catalogues, language, ngettext, using
 from k8slab.i18n.catalogues import Catalogue

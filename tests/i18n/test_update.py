@@ -3,7 +3,7 @@
 import pytest
 from babel.messages.catalog import Catalog
 
-from k8slab.course.release import released_bytes
+from k8slab.course.structure.release import released_bytes
 from k8slab.course.translation import update
 from k8slab.i18n.catalogues import Catalogue
 

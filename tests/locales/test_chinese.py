@@ -8,9 +8,9 @@ from itertools import groupby
 
 import pytest
 
-from k8slab.course.content import content
-from k8slab.course.questions import load_questions
-from k8slab.course.syllabus import read_course
+from k8slab.course.lessons.questions import load_questions
+from k8slab.course.structure.content import content
+from k8slab.course.structure.syllabus import read_course
 from k8slab.course.translation import update
 from k8slab.i18n import using
 from k8slab.i18n.catalogues import CONTEXT, Catalogue

@@ -13,9 +13,9 @@ import tempfile
 
 from IPython.core.interactiveshell import InteractiveShell
 
-from k8slab.course.release import release_notebook
-from k8slab.course.review_items import check_review
-from k8slab.course.shell import make_shell
+from k8slab.course.lessons.shell import make_shell
+from k8slab.course.review.items import check_review
+from k8slab.course.structure.release import release_notebook
 from k8slab.errors import K8sLabError
 from tests.notebooks.lessons import COURSE, NAMES, ROOT, contradicted, facts, load, source, tags, task_of
 from tests.notebooks.trial import Learner, asking_share, structure_problems

@@ -17,6 +17,9 @@ first-cluster:
     wrong:
     - [{failed_at + 120: "0"}, too early]
     - [{"120": "9999"}, future, unit]
+  cache:
+    right: ["kubectl create deploy cache --image redis:8.2\nkubectl scale deploy/cache --replicas 2"]
+    wrong: [[{"=2": =2 --dry-run=client}, no Deployment], [{"=2": "=3"}, but has 3]]
 orchestration:
   db:
     right: ["kubectl run db --image=docker.io/redis:8.2"]
@@ -28,6 +31,9 @@ orchestration:
     wrong:
     - [{DB=db: HOST=db}, name of the Service, port]
     - [{"=6379": =6379 --target-port=80}, does not reach]
+  publish:
+    right: [kubectl create service nodeport storefront --tcp=80, {"=80": =8080 --target-port=80}, {NodePort: LoadBalancer}]
+    wrong: [[{storefront: shop --name=storefront}, does not reach]]
 manifests:
   read-back:
     right: [{yaml: yaml | grep -A3 status}, {web -o yaml: -oyaml}]
@@ -43,6 +49,9 @@ manifests:
     wrong: [[{'"30"': '"60"'}, must stay 30, quotes]]
   fix:
     right: [kubectl rollout undo deployment blog]
+    wrong:
+    - [kubectl set image pods -l app=blog blog=nginx:1.29, Deployment's image]
+    - [{'lab.run("30s")': kubectl scale deployment blog --replicas=0}, at least one Pod]
 pods:
   localhost:
     right: [kubectl exec site -c web -- curl -sI 127.0.0.1/time.html]
@@ -50,7 +59,8 @@ pods:
     - [kubectl exec site -c clock -- date, No request]
     - [kubectl exec site -c clock -- cat /page/time.html, No request]
   free-port:
-    wrong: [[{second=: first=}, failing container, The command is]]
+    right: ["kubectl patch pod clash -p 'spec: {containers: [{name: second, image: redis:8.2}]}'"]
+    wrong: [[{second=: first=}, failing container, The command is], [kubectl delete pod clash, failing container]]
 nodes:
   requests:
     right: [kubectl set resources deploy/web --requests=cpu=2000m]
@@ -59,6 +69,11 @@ nodes:
     wrong: [[{NoExecute: PreferNoSchedule}, NoExecute, at the end]]
   reports:
     right: [{"effect: NoExecute": ""}]
+  no-new-pods:
+    right: ["kubectl taint node worker-2 disk=old:NoSchedule"]
+    wrong:
+    - ["kubectl taint node worker-2 disk=old:PreferNoSchedule", worker-1 worker-2]
+    - ["kubectl taint node worker-2 disk=old:NoExecute", keep running]
 labels-and-namespaces:
   find:
     right: [kubectl get po -l app!=web -o yaml, kubectl get pods --show-labels | grep debug]
@@ -69,8 +84,11 @@ labels-and-namespaces:
     right: [kubectl set selector svc web app=web]
     wrong: [[kubectl label pods -l app=web app=wbe --overwrite, The selector is]]
   namespace:
-    right: [{-A: -A -o json}]
-    wrong: [[{-A: -n shop}, only one namespace, capital]]
+    right: [{-A: -A -o json}, {-A -l app=db: -l app=db --all-namespaces -o name}, {-A -l app=db: --all-namespaces --show-labels | grep app=db}]
+    wrong:
+    - [{-A: -n shop}, only one namespace, capital]
+    - [{-l app=db: -l app}, Other Pods]
+    - [{get pods: get deployments}, did not search]
 control-plane:
   start-controller-manager:
     right: [{manifests/: manifests/manager.yaml}]
@@ -114,6 +132,9 @@ kubelet:
   memory:
     right: [{300Mi: 0.5Gi}]
     wrong: [[{250M: 50M, 300Mi: 100Mi}, Keep the command]]
+  guaranteed:
+    right: [{"--requests=cpu=1,memory=256Mi ": ""}]
+    wrong: [[{"cpu=1,": ""}, Burstable]]
 more-controllers:
   account:
     right: [{serviceaccount default: sa --all -o name}]
@@ -126,12 +147,18 @@ configuration-and-storage:
   replace:
     right: [{pods -l app=guestbook: rs --all}]
     wrong: [[kubectl scale deployment guestbook --replicas=0, one replica, still running]]
+  release:
+    right: [kubectl delete persistentvolumeclaims --field-selector metadata.name=photos]
+    wrong: [["kubectl delete pv $(kubectl get pvc photos -o jsonpath={.spec.volumeName}) --wait=false", still exists]]
 scaling-and-updates:
   probe:
     wrong: [[{"path: /": "path: /healthz"}, must request, port]]
   budget:
-    right: [{app=shop: "'app in (shop)'"}]
-    wrong: [[{able=1: able=2}, must allow 1, With 0]]
+    right: [{app=shop: "'app in (shop)'"}, kubectl create pdb keep-two --selector app=shop --min-available 2]
+    wrong:
+    - [{able=1: able=2}, must allow 1, With 0]
+    - [{max-unavailable: min-available}, allows 2]
+    - [{max-unavailable=1: min-available=3}, With 0]
 workload-resources:
   identity:
     right: [{pod db-1: po/db-1 -o name}, {pod db-1: pod db-1 --force}]
@@ -162,6 +189,11 @@ services:
   trace:
     right: ['path = lab.packet("pod/client", "web.default:80")']
     wrong: [[{pod/client: deployment/web}, not the request]]
+  private:
+    right: ["kubectl delete service public\nkubectl expose deployment web --name=public --port=80"]
+    wrong:
+    - [{'"type": "ClusterIP"': '"ports": [{"port": 80, "nodePort": null}]'}, is open]
+    - [kubectl scale deployment web --replicas=0, no longer reach]
 dns:
   names:
     right: [{warehouse | grep title: warehouse.svc.cluster.local. | wc -l}]
@@ -193,13 +225,22 @@ network-policies:
     - [{toolbox -n monitoring: blog}, in `toolbox`]
     - [{api.default: api}, is named]
   dns:
-    wrong: [[{"53\n      protocol: TCP": "80\n      protocol: TCP"}, both UDP and TCP]]
+    right: [{web-to-dns: allow-dns, "      podSelector:\n        matchLabels:\n          k8s-app: kube-dns\n": ""}]
+    wrong:
+    - [{"53\n      protocol: TCP": "80\n      protocol: TCP"}, both UDP and TCP]
+    - [{UDP: TCP}, both UDP and TCP]
+    - [kubectl delete networkpolicy web-to-api, other ports]
 ingress-and-gateway:
   route:
     right: [{/api: /api/}]
     wrong: [[{/api: /v1/api}, must be `/api`, "*"]]
   blog:
     right: [{expose deployment: create service clusterip, --port=80 --target-port=: "--tcp=80:"}]
+  allow-all:
+    right:
+    - "kubectl patch gateway public --type=json -p '[{op: add, path: /spec/listeners/0/allowedRoutes, value: {namespaces: {from: All}}}]'"
+    wrong:
+    - [{"from: All": "from: Selector\n        selector: {matchLabels: {kubernetes.io/metadata.name: blog}}"}, must still answer]
 rbac-and-admission:
   fix:
     right: [{create rolebinding support-edit: create rolebinding editors}]
@@ -225,7 +266,11 @@ pod-security:
   enforce:
     wrong: [[{=restricted: =baseline}, must enforce, mode]]
   violations:
-    wrong: [[{replicaset: pods}, ReplicaSet]]
+    right: [kubectl get events -A, kubectl get rs -n secure -o yaml, kubectl describe rs -n secure]
+    wrong:
+    - [{replicaset: pods}, ReplicaSet]
+    - [kubectl describe replicaset, namespace `secure`]
+    - [kubectl run test -n secure --image=nginx:1.29, Read the message]
 node-failure:
   tolerations:
     right: [kubectl describe po/db-0]
@@ -266,8 +311,11 @@ rollouts:
   no-canary:
     wrong: [[{shop-canary: shop-canary --cascade=orphan}, still runs]]
   switch:
-    right: [{"app=shop,": ""}]
-    wrong: [[{track=green: "track=green,version=2"}, exactly the Pods]]
+    right: [{"app=shop,": ""}, "kubectl patch service shop -p 'spec: {selector: {track: green}}'"]
+    wrong:
+    - [{track=green: "track=green,version=2"}, exactly the Pods]
+    - [{"app=shop,": "app=shop-green,"}, have the label]
+    - [{",track=green": "\nkubectl delete deployment shop"}, Keep the old Pods]
 placement-and-limits:
   db:
     wrong: [[{"operator: In": "operator: NotIn"}, fast disks]]
@@ -283,12 +331,18 @@ debugging:
     wrong: [[{=cpu: =memory}, not by `memory`, lower case]]
   debug:
     wrong: [[{"busybox:1.37": "nginx:1.29"}, The image is, targets]]
+  fix-service:
+    right: ["kubectl delete service search\nkubectl expose pod search --port=80 --target-port=9200"]
+    wrong: [[{'"port": 80': '"port": 9200'}, keep using]]
 outage-liveness:
   events:
     right: [{Killing: Killing --no-headers}, kubectl get events | grep Killing]
     wrong:
     - [kubectl get events, no others]
     - [{Killing: Unhealthy}, no others, case]
+  spare:
+    right: ["kubectl patch deploy/shop -p 'spec: {replicas: 6}'"]
+    wrong: [[{"=6": "=8"}, has 8], [{deployment shop --replicas: replicaset --all --replicas}, two spares]]
 outage-cpu-limit:
   top:
     right: [{top pods: top po -A --containers --no-headers}]
@@ -313,6 +367,9 @@ outage-zone:
   zones:
     right: [{/zone: "/zone,kubernetes.io/os --no-headers"}]
     wrong: [[{-L: -l}, only selects, full name]]
+  recover:
+    right: ["kubectl delete pods --field-selector spec.nodeName!=worker-3,spec.nodeName!=worker-4 --wait=false"]
+    wrong: [[{AlwaysAllow: IfHealthyBudget}, 4 of 6], ['lab.run("6m")', by itself]]
 real-cluster:
   decode:
     right: ["kubectl get secret db -o go-template='{{.data.password | base64decode}}'"]

@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from k8slab.course.folder import fingerprint, prepare
-from k8slab.course.path import DONE, CoursePath
+from k8slab.course.lessons.path import DONE, CoursePath
+from k8slab.course.publishing.folder import fingerprint, prepare
 from tests.notebooks.lessons import COURSE, load
 
 #: The cells of each lesson of that release that use its support files: set-up, questions, challenge and check.

@@ -7,9 +7,9 @@ import shutil
 import pytest
 
 from k8slab import Lab
-from k8slab.course.questions import load_questions
-from k8slab.course.review_items import check_review
-from k8slab.course.short_tasks import load_tasks, solved
+from k8slab.course.lessons.questions import load_questions
+from k8slab.course.lessons.short_tasks import load_tasks, solved
+from k8slab.course.review.items import check_review
 from k8slab.hints.repeated_command import HINT
 from k8slab.kernel.cells import is_manifest
 from tests.notebooks.forked_kernel import ForkedKernel

@@ -4,11 +4,12 @@ import re
 
 import pytest
 
-from k8slab.course.release import release_notebook
-from k8slab.course.short_tasks import load_tasks
-from k8slab.course.syllabus import LessonEntry
+from k8slab.course.lessons.short_tasks import BLANK, load_tasks
+from k8slab.course.structure.release import release_notebook
+from k8slab.course.structure.syllabus import LessonEntry
+from k8slab.course.structure.tracks import Practice
 from k8slab.kernel.cells import is_manifest
-from tests.notebooks.lessons import COURSE, load, source, tags
+from tests.notebooks.lessons import COURSE, load, source, tags, task_of
 
 REGION = re.compile(r"### BEGIN SOLUTION\n(.*?)### END SOLUTION", re.S)
 #: The keys below these fields are names that the author chooses, not fields of the API.
@@ -23,7 +24,7 @@ PROGRAMS = r"^(?:%%)?(node|sed|mv|cp|rm|systemctl \w+|crictl \w+|iptables|ip rou
 
 def requirements(solution):
     """Return the kinds, fields and commands that a solution uses, each as a sequence of words."""
-    solution = re.sub(r"(?m)^ *#.*\n|^%%answer.*\n", "", solution)
+    solution = re.sub(r"(?m)^ *#.*\n|^%%(?:answer|solution).*\n", "", solution)
     if is_manifest(solution):
         values = re.findall(r"^(?:kind|apiVersion): (\S+)", solution, re.M)
         fields = re.findall(
@@ -57,6 +58,11 @@ def shown_and_solutions(entry):
     return "\n".join([*shown, ""]), solutions
 
 
+def is_built_on(entry):
+    """Return whether later steps may rely on this one: it is a lesson, or a milestone of the project."""
+    return isinstance(entry, LessonEntry) or load(entry.path)["metadata"]["k8slab"].get("project", False)
+
+
 def missing(solutions, taught):
     needed = set().union(*map(requirements, solutions))
     return sorted(one for one in needed if not re.search(rf"(?<![\w-]){re.escape(one)}(?![\w-])", taught))
@@ -69,7 +75,7 @@ def steps():
     for entry in COURSE.entries:
         shown, solutions = shown_and_solutions(entry)
         found[entry.name] = lessons + shown, solutions
-        if isinstance(entry, LessonEntry):
+        if is_built_on(entry):
             lessons += shown
     return found
 
@@ -85,3 +91,22 @@ def test_later_material_is_reported_as_missing_at_the_start(steps):
     taught, _ = steps["first-cluster"]
     assert {"Job", "batch/v1", "restartPolicy"} <= set(missing(steps["one-time-task"][1], taught))
     assert {"create role", "--verb"} <= set(missing(steps["api-server"][1], taught))
+
+
+@pytest.mark.parametrize("track", COURSE.tracks, ids=lambda track: track.name)
+def test_solutions_need_only_what_their_track_has_shown(track):
+    taught, gaps = "", {}
+    for entry in (step for step in COURSE.steps(track) if not isinstance(step, Practice)):
+        shown, solutions = shown_and_solutions(entry)
+        if lacking := missing(solutions, taught + shown):
+            gaps[entry.name] = lacking
+        if is_built_on(entry):
+            taught += shown
+    assert gaps == {}
+
+
+@pytest.mark.parametrize("track", COURSE.tracks[:2], ids=lambda track: track.name)
+def test_the_last_task_of_each_lesson_leaves_the_command_to_the_learner(track):
+    for lesson in (step for step in COURSE.steps(track) if isinstance(step, LessonEntry)):
+        *_, last = filter(task_of, load(lesson.path)["cells"])
+        assert [line for line in source(last).splitlines() if BLANK in line] == [BLANK], lesson.name

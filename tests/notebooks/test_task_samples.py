@@ -5,8 +5,8 @@ from pathlib import Path
 import pytest
 import yaml
 
-from k8slab.course.short_tasks import load_tasks, with_answer
-from k8slab.course.variants import edited
+from k8slab.course.lessons.short_tasks import load_tasks, with_answer
+from k8slab.course.lessons.variants import edited
 from tests.notebooks.lessons import COURSE, contradicted, facts, tags, task_of
 from tests.notebooks.trial import Learner
 from tests.sampling import sample

@@ -6,9 +6,9 @@ import re
 import shutil
 from pathlib import Path
 
-from k8slab.course.release import release_notebook
-from k8slab.course.review_items import review_items
-from k8slab.course.short_tasks import load_tasks, with_answer
+from k8slab.course.lessons.short_tasks import load_tasks, with_answer
+from k8slab.course.review.items import review_items
+from k8slab.course.structure.release import release_notebook
 from tests.notebooks.lessons import COURSE, STAGES, load, source, tags, task_of
 
 

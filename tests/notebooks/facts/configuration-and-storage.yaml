@@ -40,3 +40,12 @@ pending:
 reclaim:
 - says: the volume and its data are deleted
   output: PersistentVolume pvc-.* deleted
+shop:
+- says: The cell orders tea
+  output: '#1 Tea'
+orders-lost:
+- says: the orders are gone
+  output: 'Orders: 0'
+orders-kept:
+- says: the new Pod shows the order
+  output: '(?s)deleted.*#1 Tea'

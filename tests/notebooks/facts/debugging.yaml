@@ -43,7 +43,7 @@ task-debug:
 - says: listens on port 9200, but the Service forwards to 8080
   output: (?s):9200 .*TargetPort. +8080
 task-fix-service:
-- says: Fix the Service
+- says: Make `http://search` work
   output: 3 results
 metrics:
 - says: A *counter* like this one

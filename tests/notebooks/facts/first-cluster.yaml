@@ -37,3 +37,6 @@ recover:
 task-fork:
 - says: the Pod stays on `worker-2`, and only its web server restarts
   output: Running +1 \(.* worker-2
+task-cache:
+- says: two replicas of the image
+  output: cache +2/2

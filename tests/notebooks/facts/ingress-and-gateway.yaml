@@ -33,3 +33,6 @@ not-attached:
 attached:
 - says: The Gateway's owner decides which namespaces may attach
   output: (?m)^blog$
+browser:
+- says: finds the host names of Ingresses by itself
+  output: (?s)200.*shop-

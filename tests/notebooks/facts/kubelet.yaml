@@ -28,3 +28,6 @@ eviction:
   output: (?s)modest +1/1 +Running.*Evicted +pod/hog
 - says: '| `Guaranteed` |'
   probe: qos_classes
+task-guaranteed:
+- says: the lowest risk of eviction
+  output: QoS Class. +Guaranteed

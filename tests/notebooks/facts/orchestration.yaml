@@ -18,7 +18,7 @@ night:
 - says: Nowhere
   probe: no_controller_owns_a_pod
 task-declare:
-- says: creates a Service for a Deployment
+- says: creates a Service with the Deployment's name
   output: service/db +ClusterIP .* 6379/TCP
 repeat:
 - says: Five replicas are running on healthy nodes
@@ -33,3 +33,8 @@ repeat:
 - says: about 70
   output: (?m)^(6[5-9]|7[0-5])$
   once: true
+browser:
+- says: The browser names the Pod that answered
+  output: (?s)200.*storefront-.*1\.0
+- says: Both replicas show your order
+  probe: both_replicas_show_an_order

@@ -13,6 +13,8 @@ trigger:
 diagnose:
 - says: The kubelet stopped it each time
   output: livenessProbe
+- says: this outage happens to end by itself
+  output: also goes away without it
 trigger-again:
 - says: No container restarts
   output: 1/1 +Running +0 +\d
@@ -25,3 +27,6 @@ sweep:
 task-replicas:
 - says: Five replicas survive the loss of one Pod
   output: \n4 +\d{3} +[1-9]\n5 +0 +0
+task-spare:
+- says: while **two** Pods are missing
+  output: shop +6/6

@@ -26,3 +26,6 @@ failure-again:
 sweep:
 - says: "4"
   output: 3 +6\n4 +6\n5 +4\n6 +4
+task-recover:
+- says: six ready replicas now
+  output: shop +6/6

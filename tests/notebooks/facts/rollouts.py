@@ -33,3 +33,13 @@ def a_change_cause_is_inherited(lab):
     kubectl(lab, "set image deployment shop shop=shop:1.2")
     lab.run("1s")
     assert kubectl(lab, "rollout history deployment shop").count("1.1: faster search") == 2
+
+
+def both_versions_answer_halfway(lab):
+    # The update began one minute ago.
+    browser = lab.fork(at=lab.now - 60 + 24).browser("svc/shop")
+    versions = set()
+    for _ in range(4):
+        browser.reload()
+        versions |= {version for version in ("1.0", "1.1") if version in browser.title}
+    assert versions == {"1.0", "1.1"}

@@ -18,6 +18,8 @@ typo-again:
   output: 1/1 +Running
   times: 4
 rolling:
+- says: it changes between versions 1.0 and 1.1
+  probe: both_versions_answer_halfway
 - says: No request failed. For a while
   output: none lost
 - says: the history repeats the previous reason
@@ -54,3 +56,9 @@ task-switch:
 challenge-setup:
 - says: shows the image `shop:1.1`
   probe: revision_two_is_the_last_good_one
+browser:
+- says: The page shows version 1.0
+  output: (?i)version 1\.0
+green-page:
+- says: now shows version 2.1
+  output: (?i)version 2\.1

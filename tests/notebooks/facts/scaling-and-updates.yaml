@@ -42,3 +42,9 @@ scale-down:
 task-budget:
 - says: the drain has to wait
   output: shop +N/A +1 +1
+browser:
+- says: Its page shows version 1.0
+  output: (?i)version 1\.0
+new-page:
+- says: now shows version 1.1
+  output: (?i)version 1\.1

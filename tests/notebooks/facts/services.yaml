@@ -35,3 +35,12 @@ outside:
   output: (?s)control-plane-1.*200
 - says: between 30000 and 32767
   probe: node_port_range
+task-private:
+- says: has no node port
+  output: public +ClusterIP .* 80/TCP
+cluster-ip:
+- says: so it gets no response
+  output: No response\n.* is a cluster IP
+browser:
+- says: Now the browser gets the page too
+  output: (?s)web-.*Welcome to nginx

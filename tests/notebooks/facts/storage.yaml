@@ -38,3 +38,6 @@ deleted-disk:
 challenge-setup:
 - says: the second Pod reports a `Multi-Attach error`
   probe: a_disk_attaches_to_one_node
+browser:
+- says: its users get it back
+  output: 'My photos: cat.jpg'

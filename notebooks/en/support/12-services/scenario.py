@@ -1,7 +1,6 @@
 """For the Services notebook of release 0.2.0, whose challenge gives the application another name."""
 
-from k8slab import Lab
-from k8slab.kubelet.program import Program
+from k8slab import Lab, Program
 
 
 def scenario(seed):

@@ -2,7 +2,7 @@ import hashlib
 import json
 
 from k8slab import Client
-from k8slab.api.codec import to_dict
+from k8slab.objects import to_dict
 
 
 def new_replica_set(deployment):

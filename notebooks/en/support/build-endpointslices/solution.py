@@ -1,5 +1,5 @@
 from k8slab import Client
-from k8slab.api.selector import selector_text
+from k8slab.objects import selector_text
 
 
 def is_ready(pod):

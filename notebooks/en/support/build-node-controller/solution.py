@@ -2,7 +2,7 @@ import math
 from datetime import datetime
 
 from k8slab import Client
-from k8slab.api.codec import to_dict
+from k8slab.objects import to_dict
 
 GRACE_PERIOD = 50
 UNREACHABLE = "node.kubernetes.io/unreachable"

@@ -1,6 +1,5 @@
 from k8slab import Client
-from k8slab.api.ownership import controller_of, is_controlled_by
-from k8slab.api.selector import selector_text
+from k8slab.objects import controller_of, is_controlled_by, selector_text
 
 
 def new_pod(rs):

@@ -1,5 +1,5 @@
 from k8slab import Client
-from k8slab.api.quantity import milli
+from k8slab.objects import milli
 
 
 def cpu_of(pod):

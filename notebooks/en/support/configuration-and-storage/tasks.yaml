@@ -170,3 +170,23 @@ photos:
     hint: The claim is not bound. `kubectl describe pvc photos` says why, and `kubectl get storageclasses` lists the classes that exist.
     wrong:
       disk: ssd
+
+release:
+  answer: |
+    kubectl delete pvc photos
+    lab.run("30s")
+    kubectl get pv
+  wait: 30s
+  checks:
+  - get: pv .items[*].spec.claimRef.name
+    lacks: photos
+    hint: The volume of `photos` still exists. A volume is not deleted while a claim is bound to it.
+    wrong:
+      pvc photos: storageclass disk
+  - get: pvc/guests {.status.phase}{.metadata.deletionTimestamp}
+    is: Bound
+    hint: Keep the claim `guests`.
+    wrong:
+      photos: --all --wait=false
+  - python: lab.get("storageclass/disk") and not any(one.metadata.deletionTimestamp for one in [*lab.list("persistentvolumes"), *lab.list("persistentvolumeclaims")])
+    hint: Keep the StorageClass and the other volumes.

@@ -1,7 +1,6 @@
 """A shop with four problems that need four different tools, and an init container that fails in another namespace."""
 
-from k8slab import Lab, Program
-from k8slab.kubelet.images import Image
+from k8slab import Image, Lab, Program
 
 STARTED = [(0, "{time} INFO  checkout is starting"), ("1s", "{time} INFO  connected to the database")]
 LEAKED = [

@@ -2,7 +2,7 @@
 
 from k8slab.course import check, observe
 
-DRAIN = "`kubectl drain worker-1 --ignore-daemonsets` cordons the node and evicts its Pods."
+DRAIN = "`kubectl drain worker-1 --ignore-daemonsets` blocks new Pods on the node and evicts its Pods."
 
 
 @check("Five replicas are running, and worker-1 is drained", answers=("journal",))

@@ -60,3 +60,23 @@ fork:
   - python: any(pod.spec.nodeName == "worker-2" for pod in observe.pods(what_if))
     hint: That is too late. The Pod had already been replaced, so nothing runs on `worker-2`. How long does Kubernetes wait?
     wrong: {"120": "400"}
+
+cache:
+  answer: |
+    kubectl create deployment cache --image=redis:8.2 --replicas=2
+    lab.run("15s")
+    kubectl get deployments
+  checks:
+  - get: deployment/cache
+    hint: There is no Deployment named `cache`. Look at how you created `hello`.
+    wrong: kubectl run cache --image=redis:8.2
+  - get: deployment/cache .spec.template.spec.containers[0].image
+    image: redis:8.2
+    hint: The image is `{found}`, but must be `redis:8.2`.
+    wrong: {"redis:8.2": "nginx:1.29"}
+  - python: len(observe.deployed(lab, "cache"))
+    is: 2
+    hint: '`cache` needs 2 ready replicas, but has {found}.'
+    wrong: {" --replicas=2": ""}
+  - python: observe.deployed(lab, "hello")
+    hint: Keep `hello` running too.

@@ -2,7 +2,7 @@ no-controller:
   question: What does the `ADDRESS` column of `kubectl get ingress` show after two minutes?
   choices:
   - text: The IP address of a new load balancer
-    why: The cloud controller manager creates load balancers for Services. It does not read Ingresses.
+    why: Kubernetes asks the cloud for load balancers only for Services, not for Ingresses.
   - text: The cluster IP of the Service `shop`
     why: The address is that of the proxy, and this cluster has no proxy yet.
   - text: Nothing

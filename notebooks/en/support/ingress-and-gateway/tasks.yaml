@@ -171,3 +171,8 @@ allow-all:
       hint: Values are case-sensitive.
     wrong:
       'from: All': 'from: Same'
+  - run: curl -s http://shop.example.com/api; curl -sk https://shop.example.com/api
+    has: \Aapi\s+api\Z
+    hint: The shop must still answer over HTTP and HTTPS. Keep both listeners, and let them accept its route.
+    wrong: |
+      kubectl patch gateway public --type=merge -p 'spec: {listeners: [{name: http, protocol: HTTP, port: 80, allowedRoutes: {namespaces: {from: All}}}]}'

@@ -1,7 +1,7 @@
 """The challenge: probes for an application that starts slowly and may hang."""
 
+from k8slab import Program
 from k8slab.course import check, observe
-from k8slab.kubelet.program import Program
 
 
 def started(case, hangs_after=None):

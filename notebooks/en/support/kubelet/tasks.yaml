@@ -111,3 +111,22 @@ memory:
   - get: pod/roomy .spec.containers[0].command
     has: '"250M"'
     hint: Keep the command, and change only the limit.
+
+guaranteed:
+  answer: |
+    kubectl create deployment db --image=redis:8.2
+    kubectl set resources deployment db --requests=cpu=1,memory=256Mi --limits=cpu=1,memory=256Mi
+    lab.run("30s")
+    kubectl describe pod -l app=db | grep QoS
+  done: If you set only limits, the requests default to the same values.
+  wait: 6m
+  checks:
+  - python: observe.rolled_out(lab, "db") and observe.deployed(lab, "db")
+    hint: '`db` needs a ready Pod with the new settings. Check the amounts and their units.'
+    wrong:
+      256Mi: 256Gi
+  - python: observe.deployed(lab, "db")[0].status.qosClass
+    is: Guaranteed
+    hint: The Pod's QoS class is `{found}`. Compare its requests and limits with the table.
+    wrong:
+      ' --limits=cpu=1,memory=256Mi': ''

@@ -92,3 +92,12 @@ namespace:
       hint: '`-n` chooses only one namespace.'
     wrong:
       -A: -n shop
+  - sent: api
+    lacks: ^list pods \* (?!db-)
+    or:
+      cell: output
+      has: \bdb-
+      lacks: \bweb-|kube-
+    hint: Other Pods are listed too. Filter by the label.
+    wrong:
+      ' -l app=db': ''

@@ -7,7 +7,7 @@ who-wins:
     right: true
     why: "`apply` sets every field in the manifest, which overwrites your colleague's change."
   - text: Five, because `apply` reports a conflict
-    why: Only `kubectl apply --server-side` reports a conflict when someone else has changed a field.
+    why: By default, `apply` reports no conflict when someone else has changed a field.
   review:
     setup: |
       %%terminal

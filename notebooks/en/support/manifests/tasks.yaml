@@ -18,7 +18,7 @@ read-back:
 
 explain:
   answer: kubectl explain deployment.spec.replicas
-  done: The default is 1.
+  done: It takes an integer. The default is 1.
   checks:
   - sent: kubectl
     has: (?i)^kubectl explain deploy
@@ -172,6 +172,8 @@ fix:
     image: nginx:1.29
     hint: The Deployment's image is `{found}`. `lab.diagnose()` shows the command that corrects it.
     wrong: kubectl delete pods -l app=blog
+  - python: observe.rolled_out(lab, "blog") and observe.deployed(lab, "blog")
+    hint: '`blog` needs at least one Pod, and all its Pods must be ready.'
   review:
     ask: The Pods of the Deployment `blog` do not start. Find the cause, and fix it.
     setup: |

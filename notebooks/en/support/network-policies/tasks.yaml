@@ -179,26 +179,38 @@ dns:
         - port: 53
           protocol: TCP
   checks:
-  - get: networkpolicy/web-to-dns
-    hint: '`networkpolicy/web-to-dns` does not exist.'
+  - run: kubectl exec web -- nslookup api.default.svc.cluster.local
+    has: '^Name:'
+    hint: '`web` still cannot resolve names.'
     causes:
     - cell: source
       has: '["'']53'
       hint: Write the number without quotes.
-  - get: networkpolicy/web-to-dns {range .spec.egress[*].ports[*]}{.port}/{.protocol} {end}
-    has: ^(?=.*\b(53|dns)/UDP)(?=.*\b(53|dns-tcp)/TCP)
-    hint: The policy allows {found}, but DNS needs port 53 with both UDP and TCP.
-    wrong:
-      53: 80
-  - run: kubectl exec web -- wget -T 3 -qO- http://api
-    has: Welcome
-    hint: '`web` still cannot resolve names.'
-    causes:
+    - cell: source
+      lacks: UDP
+      hint: DNS needs port 53 with both UDP and TCP.
     - cell: source
       lacks: kube-system
       hint: CoreDNS runs in the namespace `kube-system`.
     wrong:
       kube-system: default
+  - run: kubectl exec web -- nc -z -w 2 kube-dns.kube-system 53 && echo open
+    hint: DNS needs port 53 with both UDP and TCP.
+    wrong:
+      TCP: UDP
+  - run: kubectl exec web -- wget -T 3 -qO- http://api
+    has: Welcome
+    hint: '`web` can no longer reach `api`. A policy with the name of an existing one replaces it.'
+    wrong:
+      web-to-dns: web-to-api
+  - run: |
+      kubectl exec web -- nc -z -w 2 kube-dns.kube-system 9153 && echo open
+      kubectl exec web -- nc -z -w 2 example.com 80 && echo open
+      kubectl exec web -- nc -z -w 2 kubernetes 443 && echo open
+    lacks: open
+    hint: '`web` can now connect to other ports too. A rule without `ports` allows all ports.'
+    wrong:
+      '    ports:': '  - ports:'
   review:
     ask: An egress policy lets `web` connect only to `api`. Complete this policy, so that `web` can also use DNS.
     setup:

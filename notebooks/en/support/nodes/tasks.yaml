@@ -99,3 +99,23 @@ reports:
   - get: deployment/reports {..nodeSelector}{..affinity}
     has: worker-3
     hint: Keep the `nodeSelector` for `worker-3`.
+
+no-new-pods:
+  answer: |
+    kubectl cordon worker-2
+    kubectl get nodes
+  checks:
+  - python: any(pod.spec.nodeName == "worker-2" for pod in observe.deployed(lab, "web"))
+    hint: The Pods on `worker-2` must keep running. A drain or a `NoExecute` taint evicts them.
+    wrong:
+      cordon: drain --ignore-daemonsets
+  - run: |
+      for node in worker-1 worker-2; do
+        kubectl run test-$node --image=nginx:1.29 --overrides='{"spec": {"nodeSelector": {"kubernetes.io/hostname": "'$node'"}}}'
+      done > /dev/null
+      sleep 2
+      kubectl get pods test-worker-1 test-worker-2 -o jsonpath='{.items[*].spec.nodeName}'
+    is: worker-1
+    hint: 'Only `worker-1` should still accept ordinary new Pods. These workers do: {found}.'
+    wrong:
+      worker-2: worker-1

@@ -1,7 +1,6 @@
 """An empty cluster, and an image for a shop that reports whether it can reach the database at $DB."""
 
-from k8slab import Lab
-from k8slab.kubelet.images import Image
+from k8slab import Image, Lab
 
 SHOP = """
 trap "exit 0" TERM

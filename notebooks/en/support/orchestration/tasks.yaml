@@ -75,7 +75,7 @@ declare:
     wrong:
       DB=db: DB=redis
   - python: '[port for _, port in observe.endpoints(lab, "db", 6379)] == [6379]'
-    hint: The Service `db` does not reach Redis. Check its selector and its `targetPort`.
+    hint: The Service `db` does not reach Redis. Keep the `kubectl expose` line as it was.
   review:
     ask: The Deployment `shop` reads its database's address from the variable `DB`. The Deployment `db` runs Redis on port 6379. Connect them in a way that survives a restart of the database.
     setup: |
@@ -85,3 +85,21 @@ declare:
       kubectl expose deployment db --port=6379
       kubectl set env deployment/shop DB=db
     vary: {shop: name, db: [store, cache, orders]}
+
+publish:
+  answer: |
+    kubectl expose deployment storefront --port=80 --type=NodePort
+    lab.run("5s")
+    kubectl get services
+  wait: 5s
+  checks:
+  - get: service/storefront
+    hint: There is no Service named `storefront`. Look at how you created the Service `db`.
+    wrong: {storefront: shop}
+  - get: service/storefront .spec.ports[0].nodePort
+    hint: This Service works only inside the cluster. Choose another type.
+    wrong: {" --type=NodePort": ""}
+  - run: curl -s -m 3 worker-1:$(kubectl get service storefront -o jsonpath='{.spec.ports[0].nodePort}')
+    has: shop 1\.0
+    hint: The Service does not reach the front end. The Deployment `storefront` listens on port 80.
+    wrong: {"=80": "=6379"}

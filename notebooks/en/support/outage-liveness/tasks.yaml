@@ -78,3 +78,16 @@ replicas:
       hint: Put a comma between the values.
     wrong:
       '[4, 5]': '[]'
+
+spare:
+  answer: |
+    kubectl scale deployment shop --replicas=6
+    lab.run("30s")
+    kubectl get deployment shop
+  wait: 30s
+  checks:
+  - python: len(observe.deployed(lab, "shop"))
+    is: 6
+    hint: '`shop` has {found} ready replicas. Each serves 10 of the 32 requests per second, and you need two spares.'
+    wrong:
+      =6: =5

@@ -85,3 +85,29 @@ spread:
     is: "[2, 2, 2]"
     hint: The zones have {found} ready replicas, but each needs two. Change only the blank.
     wrong: {"replicas: 6": "replicas: 4"}
+
+recover:
+  answer: |
+    kubectl patch poddisruptionbudget shop \
+      -p '{"spec": {"unhealthyPodEvictionPolicy": "AlwaysAllow"}}'
+    kubectl drain -l topology.kubernetes.io/zone=a --ignore-daemonsets \
+      --timeout=40s --skip-wait-for-delete-timeout=1 2>&1 | tail -1
+    lab.run("15s")
+    kubectl get deployment shop
+  wait: 20s
+  checks:
+  - get: deployment/shop .spec.replicas
+    is: 6
+    hint: Keep the desired number of replicas at six.
+    wrong: kubectl scale deployment shop --replicas=8
+  - python: sum(pod.spec.nodeName in ("worker-3", "worker-4") for pod in observe.deployed(lab, "shop"))
+    is: 6
+    hint: '{found} of 6 replicas are ready outside zone `a`. The Pods on the failed nodes are replaced only when they are evicted or deleted.'
+    wrong: kubectl cordon worker-1 worker-2
+  - get: poddisruptionbudget/shop
+    hint: Keep the budget, which protects the shop during maintenance.
+  - python: lab.now - spread_out < 360
+    or:
+      sent: api
+      has: ^(create|update|patch|delete)
+    hint: Kubernetes replaced the Pods by itself, after five minutes. Use a command that does it sooner.

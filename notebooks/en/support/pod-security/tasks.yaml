@@ -159,8 +159,12 @@ enforce:
 violations:
   answer: kubectl describe replicaset -n secure --show-events | grep -m 1 -o "must set[^)]*"
   checks:
-  - sent: api
-    has: ^list events\S* secure web-\w+\.
-    hint: These events do not contain the reason. The ReplicaSet creates the Pods, so it receives the error.
+  - cell: output
+    has: violates PodSecurity|must set securityContext
+    hint: The output does not contain the reason. The ReplicaSet in the namespace `secure` creates the Pods, so it receives the error.
     wrong:
       replicaset: deployment
+  - sent: api
+    has: '^(get|list) (events|replicasets|deployments)\S* (secure|\*) web'
+    lacks: ^(create|update|patch|delete)
+    hint: Read the message from the cluster, without changing anything.

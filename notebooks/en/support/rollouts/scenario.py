@@ -29,7 +29,7 @@ spec: {selector: {app: shop}, ports: [{port: 80}]}
 def scenario(seed):
     lab = Lab(workers=2, seed=seed)
     for tag in ("1.0", "1.1", "1.2", "2.1"):
-        lab.images[f"shop:{tag}"] = Program(ready_after="4s", ports=(80,), body=f"shop {tag}\n")
+        lab.images[f"shop:{tag}"] = Program(ready_after="4s", ports=(80,), server="shop")
     for tag in ("2.0-rc", "2.0"):
         lab.images[f"shop:{tag}"] = Program(ready_after="4s", ports=(80,), status=500, paths={"/healthz": 200})
     # `rollout undo` prints a warning for a Deployment that was created with `apply`.

@@ -136,18 +136,19 @@ switch:
     kubectl exec deployment/shop-green -- curl -s http://shop
     load.stop()
   checks:
-  - get: service/shop .spec.selector.track
-    is: green
-    hint: The Service selects the track {found}. Use `kubectl set selector` with `track=green`.
+  - python: observe.sent_to(lab, "shop") == {pod.metadata.name for pod in observe.deployed(lab, "shop-green")} != set()
+    hint: The Service must select exactly the Pods of `shop-green`.
+    causes:
+    - get: service/shop .spec.selector.track
+      lacks: ^green$
+      hint: The Service selects the track {found}. Use `kubectl set selector` with `track=green`.
+    - get: service/shop .spec.selector.app
+      lacks: ^(shop)?$
+      hint: The green Pods have the label `app=shop`.
     wrong:
       ',track=green': ''
-  - get: service/shop .spec.selector.app
-    has: ^(shop)?$
-    hint: The green Pods have the label `app=shop`.
-    wrong:
-      app=shop,: app=shop-green,
-  - python: observe.sent_to(lab, "shop") == {pod.metadata.name for pod in observe.deployed(lab, "shop-green")}
-    hint: The Service must select exactly the Pods of `shop-green`.
+  - python: len(observe.deployed(lab, "shop")) >= 4
+    hint: Keep the old Pods running, so that you can switch back.
   review:
     ask: Switch the Service `shop` to the Pods of `shop-green`, which have the labels `app=shop` and `track=green`.
     setup:

@@ -1,7 +1,6 @@
 """A shop whose program starts slowly, answers 100 requests a second, and drops its visitors when it is told to end."""
 
-from k8slab import Lab
-from k8slab.kubelet.program import Program
+from k8slab import Lab, Program
 
 SHOP = """
 apiVersion: apps/v1
@@ -26,7 +25,9 @@ spec: {selector: {app: shop}, ports: [{port: 80}]}
 
 def scenario(seed):
     lab = Lab(workers=3, seed=seed)
-    program = Program(ready_after="10s", stop_after=0, latency="50ms", capacity=100, cpu_per_request="2ms", ports=(80,))
+    program = Program(
+        server="shop", ready_after="10s", stop_after=0, latency="50ms", capacity=100, cpu_per_request="2ms", ports=(80,)
+    )
     for number in range(10):
         lab.images[f"shop:1.{number}"] = program
     lab.apply(SHOP, echo=False)

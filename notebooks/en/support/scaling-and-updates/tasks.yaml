@@ -98,19 +98,20 @@ budget:
     kubectl get poddisruptionbudgets
   wait: 5s
   checks:
-  - get: pdb/shop
-    hint: '`pdb/shop` does not exist.'
-  - get: pdb/shop .status.expectedPods
+  - python: len(lab.list("poddisruptionbudgets"))
+    is: 1
+    hint: The shop needs exactly one PodDisruptionBudget, but there are {found}.
+  - get: pdb .items[0].status.expectedPods
     has: ^[1-9]
     hint: The budget covers no Pods. `kubectl get pods --show-labels` shows their labels.
     wrong:
       app=shop: name=shop
-  - get: pdb/shop .spec.maxUnavailable
+  - get: pdb .items[0].status.disruptionsAllowed
     is: 1
     hint: The budget allows {found} unavailable Pods, but must allow 1.
     causes:
-    - get: pdb/shop .spec.maxUnavailable
-      has: ^0
+    - get: pdb .items[0].status.disruptionsAllowed
+      is: 0
       hint: With 0, no drain could ever finish.
     wrong:
       able=1: able=0

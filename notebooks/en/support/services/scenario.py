@@ -1,7 +1,6 @@
 """An application that listens on port 8080 and has no Service yet."""
 
-from k8slab import Lab
-from k8slab.kubelet.program import Program
+from k8slab import Lab, Program
 
 
 def scenario(seed):

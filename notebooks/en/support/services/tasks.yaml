@@ -104,3 +104,20 @@ public:
       hint: The type is `NodePort`, but field names begin with a small letter.
     wrong:
       nodePort: NodePort
+
+private:
+  answer: |
+    kubectl patch service public -p '{"spec": {"type": "ClusterIP"}}'
+    lab.run("5s")
+    kubectl get service public
+  wait: 35s
+  checks:
+  - run: kubectl exec client -- wget -T 3 -qO- http://public
+    has: Welcome to nginx
+    hint: Pods can no longer reach `http://public`.
+    wrong: kubectl delete service public
+  - get: service/public .spec.ports[*].nodePort
+    is: ''
+    hint: Port {found} is open on every node. The type of a Service decides whether it has a node port.
+    wrong:
+      ClusterIP: LoadBalancer

@@ -30,6 +30,8 @@ gallery:
             volumeMounts:
             - name: photos
               mountPath: /photos
+            - name: photos
+              mountPath: /usr/share/nginx/html
           volumes:
           - name: photos
             persistentVolumeClaim:
