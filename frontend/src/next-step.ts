@@ -1,6 +1,6 @@
 // The rule for Continue, which the home page and the browser site's first page share.
 
-/** A record of `.k8slab/records.json`. `k8slab/course/records.py` and `practice_history.py` describe the fields. */
+/** A record of `.k8slab/records.json`. `k8slab/course/records/results.py` and `practice_history.py` describe the fields. */
 export type Entry = Record<string, unknown>;
 export type Records = Record<string, Entry | undefined>;
 

@@ -1,4 +1,4 @@
-// The format number of `progress.json` and `records.json`. `k8slab/course/record_file.py` has the same values.
+// The format number of `progress.json` and `records.json`. `k8slab/course/records/record_file.py` has the same values.
 
 export const FORMAT_KEY = "$format";
 export const FORMAT = 1;

@@ -23,6 +23,14 @@ def pytest_collection_modifyitems(items):
                 item.add_marker(pytest.mark.skip(reason=missing))
 
 
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_makereport(item):
+    report = yield
+    if report.failed and (server := item.funcargs.get("server")):
+        report.sections.append(("JupyterLab's log", server.log()))
+    return report
+
+
 def _missing() -> str:
     for module in ("playwright", "jupyterlab", "anywidget"):
         if importlib.util.find_spec(module) is None:

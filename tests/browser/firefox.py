@@ -94,6 +94,11 @@ class Firefox:
         move = {"type": "pointerMove", "x": 0, "y": 0, "origin": {"type": "element", "element": element}}
         self._perform("pointer", [move, {"type": "pointerDown", "button": 0}, {"type": "pointerUp", "button": 0}])
 
+    def click_at(self, x, y, button=0):
+        """Click a point of the window. Button 1 is the middle one."""
+        presses = [{"type": way, "button": button} for way in ("pointerDown", "pointerUp")]
+        self._perform("pointer", [{"type": "pointerMove", "x": x, "y": y}, *presses])
+
     def type(self, text):
         self._perform(
             "key", [{"type": way, "value": KEYS.get(key, key)} for key in text for way in ("keyDown", "keyUp")]

@@ -6,12 +6,12 @@ import json
 import os
 import re
 import shutil
-import socket
 import subprocess
 import sys
 import tempfile
 import time
 import urllib.request
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -52,13 +52,11 @@ class Server:
             self.set(name, values)
         (self.state / "config/labconfig").mkdir(parents=True)
         (self.state / "config/labconfig/page_config.json").write_text(json.dumps(_PAGE_CONFIG))
-        self.port = _free_port()
-        self.url = f"http://127.0.0.1:{self.port}"
         self._log = (self.state / "server.log").open("w")
         self.process = subprocess.Popen(
             self._command(root), env=self._environment(), cwd=root, stdout=self._log, stderr=self._log
         )
-        self._wait()
+        self.url = self._wait()
 
     def set(self, name: str, values: dict[str, Any]) -> None:
         """Write a user setting."""
@@ -73,7 +71,7 @@ class Server:
     def _command(self, root: Path) -> list[str]:
         return [
             *(sys.executable, "-m", "jupyter", "lab", "--no-browser", "--allow-root", "--ip=127.0.0.1"),
-            *(f"--port={self.port}", "--ServerApp.port_retries=0", f"--ServerApp.root_dir={root}"),
+            *("--port=0", "--ServerApp.port_retries=0", f"--ServerApp.root_dir={root}"),
             *("--IdentityProvider.token=", "--PasswordIdentityProvider.password_required=False"),
             *("--ServerApp.disable_check_xsrf=True", "--LabApp.expose_app_in_browser=True"),
             *("--LabApp.news_url=", "--LabApp.extension_manager=readonly"),
@@ -96,16 +94,22 @@ class Server:
             "PATH": str(Path(sys.executable).parent) + os.pathsep + os.environ.get("PATH", ""),
         }
 
-    def _wait(self) -> None:
+    def _wait(self) -> str:
+        """Return the server's URL when it answers. A port chosen in advance may go to another worker's server."""
         for _ in range(240):
-            try:
-                urllib.request.urlopen(self.url + "/api", timeout=1).read()
-                return
-            except OSError:
-                if self.process.poll() is not None:
-                    break
-                time.sleep(0.25)
-        raise RuntimeError((self.state / "server.log").read_text()[-2000:])
+            with suppress(OSError, ValueError):
+                (info,) = self.state.glob("runtime/jpserver-*.json")
+                url = f"http://127.0.0.1:{json.loads(info.read_text())['port']}"
+                urllib.request.urlopen(url + "/api", timeout=1).read()
+                return url
+            if self.process.poll() is not None:
+                break
+            time.sleep(0.25)
+        raise RuntimeError(self.log())
+
+    def log(self) -> str:
+        """Return the end of the server's log."""
+        return (self.state / "server.log").read_text()[-4000:]
 
     def close(self) -> None:
         """Stop the server and its kernels."""
@@ -210,12 +214,6 @@ def _unquoted(text: str) -> str:
     import ast
 
     return ast.literal_eval(text)
-
-
-def _free_port() -> int:
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return probe.getsockname()[1]
 
 
 def write_notebook(path: Path, *cells: str) -> None:

@@ -44,8 +44,10 @@ class Practice:
                 model.sharedModel.changed.connect(note);
                 note();
                 const deadline = Date.now() + patience;
-                const read = () => jupyterapp.serviceManager.contents.get(path, { content: true });
-                while (!versions.has(text((await read()).content))) {
+                // The server rewrites the file in place, so a read during a save can fail.
+                const read = () => jupyterapp.serviceManager.contents.get(path, { content: true })
+                    .then(({ content }) => text(content), () => null);
+                while (!versions.has(await read())) {
                     if (Date.now() > deadline) throw new Error("the notebook was not saved");
                     await new Promise(done => setTimeout(done, 200));
                 }

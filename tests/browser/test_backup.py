@@ -8,7 +8,7 @@ import struct
 
 import pytest
 
-from k8slab.course.folder import prepare
+from k8slab.course.publishing.folder import prepare
 from k8slab.kernel.hub import COPY
 from tests.browser.backup import export, import_zip, unzipped, zipped
 from tests.browser.jupyter import Server, write_notebook

@@ -7,7 +7,7 @@ import re
 
 import pytest
 
-from k8slab.course.folder import prepare
+from k8slab.course.publishing.folder import prepare
 from tests.browser.canvas import RECORDER, Drawing
 from tests.browser.jupyter import Notebook, write_notebook
 

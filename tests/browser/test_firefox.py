@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from k8slab.course.folder import prepare
-from k8slab.course.syllabus import read_course
+from k8slab.course.publishing.folder import prepare
+from k8slab.course.structure.syllabus import read_course
 from tests.browser.firefox import FIREFOX, Firefox
 from tests.browser.jupyter import Server
 
@@ -47,7 +47,7 @@ def test_the_first_lesson_runs_with_its_title_and_its_board(open_notebook):
     firefox.evaluate("void jupyterapp.commands.execute('notebook:run-all-cells')")
     firefox.wait_for(f"""{NOTEBOOK}.content.widgets.filter(cell => cell.model.type === 'code')
         .every(({{model}}) => !model.sharedModel.source.trim() || model.executionCount)""")
-    firefox.wait_for_text("#k8slab-dock .k8slab-view", "3 Running")
+    firefox.wait_for_text("#k8slab-dock .k8slab-view", "5 Running")  # three of hello, and two of cache
     assert firefox.evaluate(TAB_TITLE) == '"1. Your first cluster"'
     assert not firefox.evaluate("!!document.querySelector('[data-mime-type=\"application/vnd.jupyter.error\"]')")
     assert firefox.errors == []

@@ -7,9 +7,9 @@ from datetime import UTC, datetime
 
 import pytest
 
-from k8slab.course.folder import prepare
-from k8slab.course.path import CoursePath
-from k8slab.course.records import Records
+from k8slab.course.lessons.path import CoursePath
+from k8slab.course.publishing.folder import prepare
+from k8slab.course.records.results import Records
 from tests.browser import geometry
 from tests.browser.firefox import wait_for
 
@@ -58,6 +58,12 @@ def test_a_learner_goes_from_home_through_a_lesson_and_back(chromium, server, fo
     wait_for(lambda: "deleted-pod" in records.results("first-cluster"), "the choice to be recorded")
     page.evaluate("jupyterapp.shell.currentWidget.sessionContext.restartKernel()")
     page.get_by_role("button", name="Restore my place").wait_for()
+    # The K8s Lab kernel loads the extension when it starts, but this server may have only the plain Python kernel.
+    page.evaluate("""async () => { await jupyterapp.shell.currentWidget.sessionContext.session.kernel
+        .requestExecute({code: "%load_ext k8slab", silent: true}).done; }""")
+    page.evaluate(RUN, "pods")
+    for place in (".k8slab-restore", "#k8slab-dock", ".jp-OutputArea"):
+        page.locator(place).get_by_text("Click “Restore my place” to continue").filter(visible=True).first.wait_for()
     shot(page, "restore")
     page.get_by_role("button", name="Restore my place").click()
     page.locator(".k8slab-restore").wait_for(state="hidden")

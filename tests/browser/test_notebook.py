@@ -10,7 +10,7 @@ CELLS = (
     "from k8slab import Lab\nlab = Lab(workers=2)\nlab.kubectl('create deployment web --image=nginx')\nlab.run('20s')",
     "lab.view()",
     "done = lab.now",
-    "from k8slab.course.predict import predict\nguess = predict('How many?', ['one', 'two'])\nguess",
+    "from k8slab.course.lessons.predict import predict\nguess = predict('How many?', ['one', 'two'])\nguess",
     "after = guess.chosen",
     "lab.kubectl('get pods -A -o wide')\nprint('x' * 400)",
 )

@@ -52,7 +52,7 @@ def test_a_host_may_connect_each_widget_as_it_is_created(monkeypatch):
 
 
 def test_a_question_is_readable_in_nbconverts_html_without_scripts(chromium):
-    cell = "from k8slab.course.predict import predict\npredict('How' + ' many?', ['o' + 'ne', 'two'])"
+    cell = "from k8slab.course.lessons.predict import predict\npredict('How' + ' many?', ['o' + 'ne', 'two'])"
     notebook = nbformat.v4.new_notebook(cells=[nbformat.v4.new_code_cell(cell)])
     NotebookClient(notebook, kernel_name="python3").execute()
     assert "widgets" in notebook.metadata

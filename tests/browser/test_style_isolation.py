@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from k8slab.course.short_tasks import TaskResult
+from k8slab.course.lessons.short_tasks import TaskResult
 from k8slab.views.interactive import INTERACTIVE
 from k8slab.widgets.options import MODES
 from tests.browser.live import LivePage
@@ -37,6 +37,7 @@ def still_pictures(lab):
         "diagnosis": lab.diagnose(verify=False),
         "sweep": lab.sweep("wait {seconds}s", seconds=[1]),
         "profiles": lab.compare_profiles(_POD, None, "MostAllocated", 1),
+        "chaos": lab.chaos("svc/api", experiments=["delete-pod"], fixes=False),
         "ring": lab.etcd.ring(3),
     }
     return {name: getattr(one, "html", "") or one._repr_mimebundle_()["text/html"] for name, one in views.items()}
@@ -45,6 +46,7 @@ def still_pictures(lab):
 def test_no_view_changes_the_style_of_another(chromium):
     lab = build_broken_shop()
     view, stills = lab.view(), still_pictures(lab.fork())
+    stills["browser"] = lab.fork().browser("svc/api").page._repr_html_()
     stills["task"] = TaskResult(False, "Not yet").html()
     for view.mode in ("board", *INTERACTIVE):
         stills[view.mode] = view.html

@@ -62,6 +62,22 @@ def test_time_runs_from_the_first_key_until_a_cell_runs(notebook, terminal):
     expect(terminal.clock).to_have_attribute("data-state", "idle")
 
 
+def test_a_file_can_be_dropped_and_saved(notebook, terminal):
+    page = notebook.page
+    dropped = page.evaluate_handle(
+        """() => { const data = new DataTransfer();
+            data.items.add(new File([new Uint8Array([104, 105, 0, 255])], "<b>.bin")); return data; }"""
+    )
+    page.locator(".k8slab-terminal-screen").first.dispatch_event("drop", {"dataTransfer": dropped})
+    expect(page.locator(".k8slab-terminal-files").first).to_contain_text("Uploaded /root/<b>.bin.")
+    terminal.run("mv *.bin copy; wc -c copy", "^4 copy")
+    page.get_by_label("File on the node").first.fill("copy")
+    with page.expect_download() as saved:
+        terminal.button("Save to computer").click()
+    assert saved.value.path().read_bytes() == b"hi\0\xff"
+    terminal.button("Files").click()
+
+
 def test_a_paused_clock_stays_paused_and_can_skip_ahead(notebook, terminal):
     terminal.run("echo on", "^on$")
     terminal.button("Pause").click()

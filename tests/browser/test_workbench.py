@@ -5,7 +5,7 @@ from __future__ import annotations
 import nbformat
 import pytest
 
-from k8slab.course.release import release
+from k8slab.course.structure.release import release
 from tests.browser import geometry
 from tests.browser.jupyter import Notebook, write_notebook
 

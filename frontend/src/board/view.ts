@@ -13,6 +13,7 @@ import { Search } from "../../../k8slab/widgets/static/search.js";
 import { Session } from "../../../k8slab/widgets/static/session.js";
 import { Tip } from "../../../k8slab/widgets/static/tip.js";
 import { Stage } from "../diagram/stage";
+import { onRestartNotice, restartNotice } from "../restart-notice";
 import { Board, type Space } from "./board";
 import { CatchUp } from "./catch-up";
 import { EventList } from "./events";
@@ -101,6 +102,7 @@ class View {
     element: HTMLElement,
   ) {
     this.model = session.model;
+    onRestartNotice(this.loss, () => this.showLoss());
     const actions = {
       play: () => this.togglePlay(),
       step: () => session.intend("step", "", { duration: 1 }),
@@ -154,9 +156,14 @@ class View {
     return this.visible && !document.hidden && !this.still.matches && this.model.get("mode") === "board";
   }
 
+  private get lossText(): string {
+    const { lost } = this.session;
+    return (lost && restartNotice(this.root)) || lost || this.model.get("mirror")?.problem || "";
+  }
+
   /** Show why the kernel or a real cluster does not answer. */
   showLoss(): void {
-    const lost: string = this.session.lost || this.model.get("mirror")?.problem || "";
+    const lost = this.lossText;
     this.loss.hidden = !lost;
     this.loss.textContent = lost;
     // Without a kernel and without a saved picture, the reason is all that there is to show.
@@ -351,7 +358,7 @@ class View {
     const past = !timeline.live;
     this.toolbar.update(this.session, this.replay.playing);
     const mirror: Mirror = this.model.get("mirror") ?? {};
-    if (this.loss.textContent !== (this.session.lost || mirror.problem || "")) this.showLoss();
+    if (this.loss.textContent !== this.lossText) this.showLoss();
     if (this.legendVersion !== replica.version) {
       this.legendVersion = replica.version;
       this.legend.update(replica);

@@ -20,12 +20,20 @@ async function startPlayground(kernel: Promise<Kernel>): Promise<void> {
     const module: typeof import("./site-playground") = await import(
       /* webpackIgnore: true */ siteUrl("static/start/playground.js")
     );
-    await new module.Playground(kernel).start();
+    await new module.Playground(await kernel).start();
   } catch (error) {
     for (const note of document.querySelectorAll("#playground .loading")) note.textContent = describe(error);
   }
 }
 
+/** Let the playground fill the window if the address names the sandbox or a shared cluster. */
+function followFragment(): void {
+  document.documentElement.classList.toggle("is-sandbox", /^#(sandbox$|share=)/.test(location.hash));
+  document.getElementById(location.hash.slice(1))?.scrollIntoView();
+}
+
+followFragment();
+addEventListener("hashchange", followFragment);
 const kernel = startKernel();
 void new Demo(kernel).start();
 void showProgress();

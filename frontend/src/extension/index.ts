@@ -4,29 +4,33 @@ import type { JupyterFrontEndPlugin } from "@jupyterlab/application";
 import { addStyle } from "../bundles";
 import { themeCss } from "../theme";
 import { backupPlugin } from "./backup/plugin";
-import { courseLinksPlugin } from "./course-links";
-import { dockPlugin } from "./dock";
-import { earlyKernelPlugin } from "./early-kernel";
-import { fallbackPlugin } from "./fallback";
-import { highlightingPlugin } from "./highlighting";
+import { dockPlugin } from "./dock/dock";
+import { fallbackPlugin } from "./dock/fallback";
+import { launcherPlugin } from "./dock/launcher";
+import { recordedPlugin } from "./dock/recorded";
 import { homePlugin } from "./home/plugin";
-import { keysPlugin } from "./keys";
-import { afterTranslation, languagePlugin } from "./language";
-import { launcherPlugin } from "./launcher";
-import { sitePage } from "./notebooks";
-import { offlineLinkPlugin } from "./offline-link";
-import { practiceLinkPlugin } from "./practice-link";
-import { recordedPlugin } from "./recorded";
-import { restorePlugin } from "./restore";
-import { savingPlugin } from "./saving";
-import { siteBrandingPlugin } from "./site-branding";
-import { siteKernelPlugins } from "./site-kernels";
-import { siteMathPlugin } from "./site-math";
-import { siteNavigationPlugin } from "./site-navigation";
-import { siteSettingsPlugin } from "./site-settings";
+import { courseLinksPlugin } from "./notebook/course-links";
+import { earlyKernelPlugin } from "./notebook/early-kernel";
+import { highlightingPlugin } from "./notebook/highlighting";
+import { keysPlugin } from "./notebook/keys";
+import { afterTranslation, languagePlugin } from "./notebook/language";
+import { sitePage } from "./notebook/notebooks";
+import { restorePlugin } from "./notebook/restore";
+import { savingPlugin } from "./notebook/saving";
+import { titlesPlugin } from "./notebook/titles";
+import { projectEditorPlugin } from "./project/editor";
+import { sandboxPlugin } from "./sandbox/sandbox";
+import { siteBrandingPlugin } from "./site/branding";
+import { siteGlossaryPlugin } from "./site/glossary";
+import { siteKernelPlugins } from "./site/kernels";
+import { siteMathPlugin } from "./site/math";
+import { siteNavigationPlugin } from "./site/navigation";
+import { offlineLinkPlugin } from "./site/offline-link";
+import { sitePreviewPlugin } from "./site/preview";
+import { siteSettingsPlugin } from "./site/settings";
 import css from "./style.css";
-import { titlesPlugin } from "./titles";
-import { workbenchPlugin } from "./workbench";
+import { practiceLinkPlugin } from "./workbench/practice-link";
+import { workbenchPlugin } from "./workbench/workbench";
 
 const style: JupyterFrontEndPlugin<void> = {
   id: "k8slab:style",
@@ -43,11 +47,14 @@ const plugins: JupyterFrontEndPlugin<unknown>[] = [
   titlesPlugin,
   keysPlugin,
   savingPlugin,
+  projectEditorPlugin,
   recordedPlugin,
   workbenchPlugin,
   launcherPlugin,
+  sandboxPlugin,
   practiceLinkPlugin,
   siteBrandingPlugin,
+  siteGlossaryPlugin,
   siteNavigationPlugin,
   backupPlugin,
   offlineLinkPlugin,
@@ -56,6 +63,6 @@ const plugins: JupyterFrontEndPlugin<unknown>[] = [
   restorePlugin,
 ];
 
-const sitePlugins = sitePage() ? [siteSettingsPlugin, siteMathPlugin, ...siteKernelPlugins] : [];
+const sitePlugins = sitePage() ? [siteSettingsPlugin, siteMathPlugin, sitePreviewPlugin, ...siteKernelPlugins] : [];
 
 export default [...sitePlugins, languagePlugin, ...plugins.map(afterTranslation)];

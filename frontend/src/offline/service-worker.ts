@@ -4,6 +4,7 @@
 // A page is pinned to the release from which it was opened, and its workers inherit the pin. Pins are stored,
 // because browsers stop an idle service worker.
 
+import { publishedUrl } from "../dot-files";
 import { BYPASS, type Manifest, type Pin, Store } from "./store";
 
 // TypeScript's definitions for service workers conflict with those for the DOM, which the other modules need.
@@ -98,9 +99,15 @@ async function respond(event: FetchEvent): Promise<Response> {
   }
 }
 
+/** Redirect a failed request for a dot file. Images and the open pages of earlier releases ask by that name. */
+async function respondOrRedirect(event: FetchEvent): Promise<Response> {
+  const [response, url] = [await respond(event), publishedUrl(event.request.url, store.site)];
+  return response.ok || url === event.request.url ? response : Response.redirect(url);
+}
+
 self.addEventListener("fetch", (event) => {
   const { method, url, headers } = event.request;
   if (method !== "GET" || !url.startsWith(store.site) || url.endsWith("/api/service-worker-heartbeat")) return;
   event.stopImmediatePropagation();
-  if (!headers.has(BYPASS)) event.respondWith(respond(event));
+  if (!headers.has(BYPASS)) event.respondWith(respondOrRedirect(event));
 });

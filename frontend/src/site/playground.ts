@@ -1,96 +1,49 @@
-// The playground on the first page: a YAML editor, the board and a terminal. Its Python side is lite/embed/start.py.
+// The site's sandbox. It is the first page's playground, and fills the window at `#sandbox` and `#share=`.
 
-import { defaultKeymap, history, historyKeymap } from "@codemirror/commands";
-import { yamlLanguage } from "@codemirror/lang-yaml";
-import { HighlightStyle, syntaxHighlighting } from "@codemirror/language";
-import { EditorView, keymap, lineNumbers, placeholder } from "@codemirror/view";
-import { tags } from "@lezer/highlight";
-import { _, language } from "../i18n";
+import { _ } from "../i18n";
+import { browserStorage } from "../sandbox/browser-storage";
+import { Sandbox } from "../sandbox/sandbox";
 import { element } from "../terminal/dom";
-import { type Kernel, siteUrl } from "./kernel";
-import { describe, part } from "./page";
+import { Kernel } from "./kernel";
+import { ManifestEditor } from "./manifest-editor";
+import { part } from "./page";
 
-interface Output {
-  stdout?: string;
-  stderr?: string;
-}
+const SHARE = "#share=";
 
-const highlighting = HighlightStyle.define([
-  { tag: tags.propertyName, color: "var(--accent)" },
-  { tag: tags.string, color: "var(--good)" },
-  { tag: [tags.comment, tags.meta], color: "var(--muted)" },
-]);
+const sharedLink = () => (location.hash.startsWith(SHARE) ? location.hash.slice(SHARE.length) : undefined);
+const fillsWindow = () => document.documentElement.classList.contains("is-sandbox");
 
 export class Playground {
-  private readonly output = part("#output");
-  private readonly editor = new EditorView({
-    parent: part("#editor"),
-    extensions: [
-      keymap.of([
-        ...["Shift-Enter", "Mod-Enter"].map((key) => ({ key, run: () => Boolean(this.apply()) })),
-        ...defaultKeymap,
-        ...historyKeymap,
-      ]),
-      history(),
-      lineNumbers(),
-      yamlLanguage,
-      syntaxHighlighting(highlighting),
-      placeholder(_("Paste a manifest here.")),
-      EditorView.lineWrapping,
-      EditorView.contentAttributes.of({ "aria-label": _("Manifest in YAML"), tabindex: "0" }),
-    ],
-  });
-  private live?: Promise<Kernel>;
-
-  constructor(private readonly kernel: Promise<Kernel>) {}
+  constructor(private kernel: Kernel) {}
 
   async start(): Promise<void> {
-    this.live = this.goLive();
-    part("#apply").addEventListener("click", () => this.apply());
-    part("#reset").addEventListener("click", () => this.run("reset_playground"));
-    await Promise.all([this.live, this.offerSamples()]);
-  }
-
-  private async goLive(): Promise<Kernel> {
-    const kernel = await this.kernel;
-    const [board, terminal] = await kernel.call<string[]>("open_playground");
-    await kernel.show(board, part("#playground-board"));
-    await kernel.show(terminal, part("#playground-terminal"));
-    return kernel;
-  }
-
-  private async offerSamples(): Promise<void> {
-    const samples: Record<string, string> = await (
-      await fetch(siteUrl(`static/start/${language()}/samples.json`))
-    ).json();
-    const select = part<HTMLSelectElement>("#sample");
-    const choose = () => {
-      const changes = { from: 0, to: this.editor.state.doc.length, insert: samples[select.value] };
-      this.editor.dispatch({ changes, selection: { anchor: 0 }, scrollIntoView: document.activeElement === select });
+    const [site, link] = [new URL(".", location.href), element("a")];
+    part("#workspace").append(part<HTMLTemplateElement>("#manifest").content);
+    const editor = new ManifestEditor((manifest) => this.kernel.call("apply", manifest));
+    await editor.offerSamples().catch(console.warn);
+    const sandbox = new Sandbox({
+      storage: browserStorage(site),
+      connect: () => {
+        if (this.kernel.ended) this.kernel = new Kernel();
+        return this.kernel;
+      },
+      isProminent: fillsWindow,
+      editor: Object.assign(editor, { node: part(".manifest") }),
+      navigation: link,
+      linkPrefix: site.href + SHARE,
+      forgetLink: () => sharedLink() !== undefined && history.replaceState(null, "", "#sandbox"),
+    });
+    part("#workspace").replaceChildren(sandbox.node);
+    const label = () => {
+      link.href = fillsWindow() ? "#top" : "#sandbox";
+      link.textContent = fillsWindow() ? _("← Back to the course") : _("Full window");
     };
-    select.append(...Object.keys(samples).map((title) => new Option(title)));
-    select.addEventListener("change", choose);
-    if (!this.editor.state.doc.length) choose();
-    for (const control of document.querySelectorAll("#playground .tools :disabled"))
-      control.removeAttribute("disabled");
-  }
-
-  private apply(): Promise<void> {
-    return this.run("apply_manifest", this.editor.state.doc.toString());
-  }
-
-  private async run(name: string, ...args: string[]): Promise<void> {
-    this.show({ stdout: _("Waiting for the cluster.") });
-    try {
-      this.show(await ((await this.live) as Kernel).call<Output>(name, ...args));
-    } catch (error) {
-      this.show({ stderr: describe(error) });
-    }
-  }
-
-  private show({ stdout, stderr }: Output): void {
-    this.output.replaceChildren();
-    if (stdout) this.output.append(element("pre", {}, stdout.trimEnd()));
-    if (stderr) this.output.append(element("pre", { class: "is-error" }, stderr.trimEnd()));
+    label();
+    addEventListener("hashchange", ({ oldURL }) => {
+      label();
+      if (sharedLink() !== undefined || oldURL.includes(SHARE)) void sandbox.open(sharedLink());
+      else void sandbox.offerChoice();
+    });
+    await sandbox.open(sharedLink());
   }
 }

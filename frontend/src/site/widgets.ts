@@ -6,7 +6,7 @@ const MODEL_PREFIX = "IPY_MODEL_";
 
 type State = Record<string, unknown>;
 type Listener = (...args: unknown[]) => void;
-type Cleanup = () => void;
+export type Cleanup = () => void;
 
 /** A message of the Jupyter widget protocol. */
 export interface CommMessage {

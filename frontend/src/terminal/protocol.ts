@@ -23,6 +23,17 @@ export interface FileReply {
   text?: string;
 }
 
+/** A request to copy a file between the computer and the node. `data` is in base64. */
+export type TransferRequest = { k: "upload"; name: string; data: string } | { k: "download"; name: string };
+
+export interface TransferReply {
+  name: string;
+  /** A confirmation, or the reason for a failure. */
+  text?: string;
+  failed?: boolean;
+  data?: string;
+}
+
 export interface TabUpdate {
   tab: number;
   title: string;
@@ -51,6 +62,7 @@ export type KernelMessage =
   | ({ k: "clock" } & ClockState)
   | { k: "completion"; tab: number; view: string; word: string; candidates: string[] }
   | ({ k: "saved"; tab: number; view: string; request: number } & FileReply)
+  | ({ k: "transferred"; view: string } & TransferReply)
   | { k: "error"; text: string };
 
 export type TabMessage =
@@ -63,6 +75,7 @@ export type TabMessage =
   | { k: "draft"; text: string }
   | { k: "save"; text: string }
   | FileRequest
+  | TransferRequest
   | { k: "finish" }
   | { k: "close" };
 

@@ -9,6 +9,7 @@ import { retry } from "../reconnect";
 import { themeCss } from "../theme";
 import { Clock } from "./clock";
 import { button, containsFocus, element } from "./dom";
+import { FileBar } from "./files";
 import type { KernelMessage, TabUpdate, ViewMessage } from "./protocol";
 import { Tab } from "./tab";
 import css from "./terminal.css";
@@ -26,6 +27,7 @@ class TerminalView {
   private readonly panes = element("div", { class: "k8slab-terminal-panes", "data-jp-suppress-context-menu": "" });
   private readonly notice = element("div", { class: "k8slab-terminal-notice", role: "status" });
   private readonly clock = new Clock((message) => this.sendFromBar(message));
+  private readonly files = new FileBar(this.root, (message) => this.sendFromBar({ ...message, tab: this.active }));
   private readonly tabs = new Map<number, Tab>();
   private readonly history: string[] = [];
   private readonly ending = new AbortController();
@@ -41,13 +43,13 @@ class TerminalView {
     const { root } = this;
     const { signal } = this.ending;
     const add = button("+", () => this.send({ k: "open" }), { title: _("New tab"), "aria-label": _("New tab") });
-    const bar = element("div", { class: "k8slab-terminal-bar" }, this.tabList, add, this.clock.node);
+    const bar = element("div", { class: "k8slab-terminal-bar" }, this.tabList, add, this.files.toggle, this.clock.node);
     const paused = element(
       "div",
       { class: "k8slab-terminal-paused" },
       _("Lab time is paused. Resume it, or skip ahead."),
     );
-    root.append(bar, this.notice, this.panes);
+    root.append(bar, this.files.node, this.notice, this.panes);
     this.panes.append(paused);
     root.hidden = true;
     root.classList.toggle("is-single-command", Boolean(model.get("command")));
@@ -101,6 +103,7 @@ class TerminalView {
     else if (message.k === "update") this.update(message);
     else if (message.k === "clock") this.clock.show(message);
     else if (message.k === "error") this.notice.textContent = message.text;
+    else if (message.k === "transferred" && message.view === this.id) this.files.receive(message);
     else if (message.k === "completion" && message.view === this.id) {
       this.tabs.get(message.tab)?.complete(message.word, message.candidates);
     } else if (message.k === "saved" && message.view === this.id) this.tabs.get(message.tab)?.saved(message);

@@ -2,10 +2,14 @@
 
 import type { JupyterFrontEnd } from "@jupyterlab/application";
 import { Dialog, Notification, showDialog } from "@jupyterlab/apputils";
+import { PageConfig } from "@jupyterlab/coreutils";
 import type { Contents } from "@jupyterlab/services";
 import { Widget } from "@lumino/widgets";
 import { _, ngettext } from "../../i18n";
+import { FILE as SANDBOX } from "../../sandbox/autosave";
+import { browserStorage } from "../../sandbox/browser-storage";
 import { element } from "../../terminal/dom";
+import { sitePage } from "../notebook/notebooks";
 import { fingerprints, Work, workIn } from "./compare";
 import { CourseFolder, type Files, Interruption, RECORD_FILES, RELEASED, Refusal } from "./files";
 import { ImportPlan } from "./merge";
@@ -55,7 +59,17 @@ async function collect(folder: CourseFolder, listing: Contents.IModel[]): Promis
   for (const [path, { data }] of files) {
     if (!path.endsWith(".ipynb") && (await workIn(path, data, [released.get(path)])) === Work.None) files.delete(path);
   }
+  if (sitePage()) await addSandbox(files);
   return files;
+}
+
+/** Add the site's sandbox, which is stored outside the course folder. An imported one keeps its name. */
+async function addSandbox(files: Files): Promise<void> {
+  const storage = browserStorage(new URL(PageConfig.getBaseUrl(), location.href));
+  // A browser that blocks IndexedDB has no sandbox, and must still export the notebooks.
+  const text = await storage.read(SANDBOX).catch(console.warn);
+  const name = files.has(SANDBOX) ? `sandbox-${Date.now()}.k8slab` : SANDBOX;
+  if (text) files.set(name, { data: new TextEncoder().encode(text), modified: new Date() });
 }
 
 async function exportWork(folder: CourseFolder, open: OpenFiles): Promise<void> {

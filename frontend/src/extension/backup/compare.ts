@@ -50,7 +50,7 @@ export function fingerprints(files: Files): Map<string, unknown> {
   );
 }
 
-/** Tell how much work a file holds. `released` are its `fingerprint`s from `k8slab/course/folder.py`. */
+/** Tell how much work a file holds. `released` are its `fingerprint`s from `k8slab/course/publishing/folder.py`. */
 export async function workIn(path: string, data: Uint8Array, released: unknown[]): Promise<Work> {
   const notebook = parseNotebook(path, data);
   if (!notebook) {

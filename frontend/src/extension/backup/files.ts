@@ -3,7 +3,7 @@
 import { PathExt } from "@jupyterlab/coreutils";
 import type { Contents } from "@jupyterlab/services";
 import { FORMAT, splitFormat } from "../../record-format";
-import { sitePage } from "../notebooks";
+import { sitePage } from "../notebook/notebooks";
 
 export interface StoredFile {
   data: Uint8Array;
@@ -21,7 +21,8 @@ export class Interruption extends Error {}
 
 export const PROGRESS = ".k8slab/progress.json";
 export const RECORDS = ".k8slab/records.json";
-export const RECORD_FILES = [PROGRESS, RECORDS];
+export const TRACK = ".k8slab/track.json";
+export const RECORD_FILES = [PROGRESS, RECORDS, TRACK];
 /** The fingerprints of the files that the course handed out. Each language's folder has such a file. */
 export const RELEASED = /(^|\/)\.k8slab\/released\.json$/;
 

@@ -4,7 +4,7 @@ import type { JupyterFrontEnd } from "@jupyterlab/application";
 import { PageConfig } from "@jupyterlab/coreutils";
 import type { DocumentRegistry } from "@jupyterlab/docregistry";
 import type { INotebookTracker } from "@jupyterlab/notebook";
-import { forEachNotebook } from "../notebooks";
+import { forEachNotebook } from "../notebook/notebooks";
 
 type Context = DocumentRegistry.Context;
 

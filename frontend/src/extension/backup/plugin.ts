@@ -7,7 +7,7 @@ import { INotebookTracker } from "@jupyterlab/notebook";
 import { addStyle } from "../../bundles";
 import { _, language } from "../../i18n";
 import { list } from "../home/outline";
-import { sitePage } from "../notebooks";
+import { sitePage } from "../notebook/notebooks";
 import css from "./backup.css";
 import { OpenFiles } from "./open-files";
 

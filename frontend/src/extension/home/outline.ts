@@ -1,8 +1,18 @@
-// The files from which the home page is drawn: the outline that `k8slab/course/outline.py` writes, and the records.
+// The files from which the home page is drawn: the outline that `k8slab/course/publishing/outline.py` writes, and the records.
 
-import { PathExt } from "@jupyterlab/coreutils";
+import { PageConfig, PathExt } from "@jupyterlab/coreutils";
 import type { Contents } from "@jupyterlab/services";
+import { _ } from "../../i18n";
 import type { Candidate, Records } from "../../next-step";
+import {
+  CHOICE,
+  isSkipped,
+  type PracticeStep,
+  pendingChoice,
+  progressIn,
+  type Track,
+  type TrackProgress,
+} from "../../tracks";
 import { CourseFolder, decode, RECORD_FILES, validEntries } from "../backup/files";
 
 export interface Step extends Candidate {
@@ -30,6 +40,8 @@ export interface Domain {
 }
 
 export interface Outline {
+  title: string;
+  tracks: Track[];
   language: string;
   languages: Record<string, string>;
   parts: { title: string; lessons: Lesson[] }[];
@@ -44,6 +56,10 @@ export interface Course extends Outline {
   root: string;
   steps: Step[];
   records: Records;
+  /** The progress in the chosen track, if there is one. */
+  chosen?: TrackProgress<Step>;
+  /** Whether the learner has any results. */
+  hasBegun: boolean;
   /** The record files that are damaged, and those that have been set aside. */
   damaged: string[];
   setAside: string[];
@@ -51,10 +67,43 @@ export interface Course extends Outline {
   newerFormat: string[];
 }
 
+export type AnyStep = Step | PracticeStep;
+
+/** A lesson, an incident or a mock exam, with the exercises that follow it. */
+export interface Row {
+  step: AnyStep;
+  exercises: Step[];
+}
+
 const FOLDER = ".k8slab";
 
-export const isFinished = ({ passed, total }: Step) => total > 0 && passed === total;
+export const isFinished = ({ passed, total }: Candidate) => total > 0 && passed === total;
 export const stepsOf = (lessons: Lesson[]): Step[] => lessons.flatMap((lesson) => [lesson, ...lesson.exercises]);
+export const isNotebook = (step: AnyStep): step is Step => "path" in step;
+export const kindOf = (step: AnyStep) =>
+  "exercises" in step ? _("Lesson") : isNotebook(step) ? _("Exercise") : _("Practice");
+
+/** Return the earned and the available points of steps. Lessons that the learner can skip have none. */
+export function pointsOf({ records }: Course, steps: AnyStep[]) {
+  const counted = steps.filter(isNotebook).filter((step) => !isSkipped(step, records));
+  const sum = (values: number[]) => +values.reduce((a, b) => a + b, 0).toFixed(2);
+  const available = sum(counted.flatMap(({ checks }) => Object.values(checks)));
+  return { earned: sum(counted.map(({ points }) => points)), available };
+}
+
+/** Group the steps of the chosen track, or of the whole course, by the parts of the course. */
+export function partsOf({ chosen, steps, parts }: Course): { title: string; rows: Row[] }[] {
+  const groups: { title: string; rows: Row[] }[] = [];
+  for (const step of chosen?.steps ?? steps) {
+    const group = groups.at(-1);
+    const row = group?.rows.at(-1);
+    const title = parts.find(({ lessons }) => lessons.includes(step as Lesson))?.title ?? _("Practice");
+    if (row && "exercises" in row.step && isNotebook(step) && !("exercises" in step)) row.exercises.push(step);
+    else if (group?.title === title) group.rows.push({ step, exercises: [] });
+    else groups.push({ title, rows: [{ step, exercises: [] }] });
+  }
+  return groups;
+}
 
 /** List a folder below `parent`. Asking for a folder that does not exist would log an error in the console. */
 export async function list(contents: Contents.IManager, parent: string, name = ""): Promise<Contents.IModel[]> {
@@ -76,7 +125,7 @@ export async function readCourse(contents: Contents.IManager, root: string): Pro
   const shared = outline.language === "en" ? own : await list(contents, PathExt.dirname(root), FOLDER);
   const damaged: string[] = [];
   const newerFormat: string[] = [];
-  const [progress, records] = await Promise.all(
+  const [progress, results, choice] = await Promise.all(
     RECORD_FILES.map(async (path) => {
       const model = shared.find(({ name }) => name === PathExt.basename(path));
       const { entries, isDamaged, isNewer } = validEntries(path, model && (await folder.read(model)).data);
@@ -94,5 +143,12 @@ export async function readCourse(contents: Contents.IManager, root: string): Pro
     step.points = passed.reduce((sum, [, points]) => sum + points, 0);
   }
   const setAside = shared.filter(({ name }) => /\.damaged\d*\.json$/.test(name)).map(({ path }) => path);
-  return { ...outline, root, steps, records: records as Records, damaged, setAside, newerFormat };
+  const records = { ...results, ...choice } as Records;
+  records[CHOICE] = pendingChoice(PageConfig.getBaseUrl(), records[CHOICE]) ?? records[CHOICE];
+  // An outline from an earlier release has no tracks.
+  const tracks = outline.tracks ?? [];
+  const track = tracks.find(({ name }) => name === records[CHOICE]?.name);
+  const chosen = track && progressIn(track, steps, records);
+  const hasBegun = Object.keys({ ...progress, ...results }).length > 0;
+  return { ...outline, tracks, chosen, hasBegun, root, steps, records, damaged, setAside, newerFormat };
 }

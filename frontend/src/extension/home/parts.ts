@@ -3,8 +3,9 @@
 import { PathExt } from "@jupyterlab/coreutils";
 import { _ } from "../../i18n";
 import { element } from "../../terminal/dom";
-import { addressOf } from "../course-links";
-import type { Course } from "./outline";
+import { queryOf } from "../../tracks";
+import { addressOf } from "../notebook/course-links";
+import { type AnyStep, type Course, isNotebook } from "./outline";
 
 export type Child = Node | string;
 
@@ -15,9 +16,14 @@ export function link({ root }: Course, place: string, className: string, ...chil
 }
 
 /** Return a link that opens an incident or an exam. `practice-link.ts` opens it. */
-export function practiceLink(values: Record<string, unknown>, className: string, text: string): HTMLElement {
-  const query = new URLSearchParams(Object.entries(values).map(([name, value]) => [name, String(value)]));
-  return element("a", { href: `#${query}`, class: className }, text);
+export function practiceLink(values: object, className: string, ...children: Child[]): HTMLElement {
+  return element("a", { href: `#${queryOf(values)}`, class: className }, ...children);
+}
+
+/** Return a link that opens a step of a track. */
+export function stepAnchor(course: Course, step: AnyStep, className: string, ...children: Child[]): HTMLElement {
+  if (isNotebook(step)) return link(course, step.path, className, ...children);
+  return practiceLink(step.link, className, ...children);
 }
 
 export const note = (...children: Child[]) => element("p", { class: "is-note" }, ...children);

@@ -1,62 +1,97 @@
 // The home page's Continue button, and the path through the course.
 
 import { _, ngettext } from "../../i18n";
-import { element } from "../../terminal/dom";
-import { type Course, isFinished, type Lesson, type Step, stepsOf } from "./outline";
-import { bar, card, link, note } from "./parts";
+import { recordsOf } from "../../next-step";
+import { button, element } from "../../terminal/dom";
+import { isSkipped } from "../../tracks";
+import { type AnyStep, type Course, isFinished, isNotebook, kindOf, partsOf, pointsOf, type Row } from "./outline";
+import { bar, card, link, note, stepAnchor } from "./parts";
+import { type Saved, unfinishedAttempt } from "./practice";
+
+/** All parts of a track with at most this many steps are unfolded. */
+const SHORT_TRACK = 12;
+
+export interface Actions {
+  showFinish(): void;
+  openSandbox(): void;
+}
 
 const minutes = (count: number) => _("{minutes} min", { minutes: count });
-const total = (steps: Step[], count: (step: Step) => number) => steps.reduce((sum, step) => sum + count(step), 0);
-const checksPassed = (steps: Step[]) => total(steps, ({ passed }) => passed) / (total(steps, (one) => one.total) || 1);
+const total = (steps: AnyStep[], count: (step: AnyStep) => number) => steps.reduce((sum, step) => sum + count(step), 0);
+const checksPassed = (steps: AnyStep[]) =>
+  total(steps, ({ passed }) => passed) / (total(steps, (one) => one.total) || 1);
+const stepsIn = (rows: Row[]) => rows.flatMap(({ step, exercises }) => [step, ...exercises]);
 
-export function continueCard(course: Course, next: Step | undefined): HTMLElement {
-  const { steps, parts, records } = course;
-  const earned = +total(steps, ({ points }) => points).toFixed(2);
-  const available = +total(steps, ({ checks }) => Object.values(checks).reduce((a, b) => a + b, 0)).toFixed(2);
-  const points = available
-    ? [bar(earned / available), note(_("{earned} of {available} points", { earned, available }))]
-    : [];
-  if (!next) return card("continue", _("You have passed every check in the course."), ...points);
-  const part = parts.find(({ lessons }) => stepsOf(lessons).includes(next));
-  const about = ["exercises" in next ? _("Lesson") : _("Exercise"), minutes(next.minutes), part?.title];
-  const label = earned || Object.keys(records).length ? _("Continue") : _("Start the course");
-  const node = card("continue", next.title, link(course, next.path, "is-button is-primary", label), ...points);
+function pointsAndTime(course: Course): HTMLElement[] {
+  const { earned, available } = pointsOf(course, course.chosen?.steps ?? course.steps);
+  const points = _("{earned} of {available} points", { earned, available });
+  return available ? [bar(earned / available), note([points, course.chosen?.time].filter(Boolean).join(" · "))] : [];
+}
+
+function placementLink(course: Course): HTMLElement[] {
+  if (!course.chosen?.track.placement) return [];
+  const text = recordsOf(course.records, "placement").length
+    ? _("Take the placement test again")
+    : _("Skip what you know: placement test, 20 min");
+  return [link(course, "placement.ipynb", "is-button", text)];
+}
+
+export function continueCard(course: Course, next: AnyStep | undefined, saved: Saved, actions: Actions): HTMLElement {
+  const [{ chosen }, primary] = [course, "is-button is-primary"];
+  const sandbox = button(_("Sandbox"), actions.openSandbox, { class: "is-button" });
+  const body = (...first: HTMLElement[]) => [
+    element("div", { class: "is-buttons" }, ...first, sandbox),
+    ...pointsAndTime(course),
+  ];
+  if (!next) {
+    if (!chosen) return card("continue", _("You have passed every check in the course."), ...body());
+    const finish = button(_("See your results"), actions.showFinish, { class: primary });
+    return card("continue", _("You have finished “{title}”", { title: chosen.track.title }), ...body(finish));
+  }
+  const part = partsOf(course).find(({ rows }) => stepsIn(rows).includes(next));
+  const about = [kindOf(next), minutes(next.minutes), (chosen?.track ?? part)?.title];
+  const label = course.hasBegun ? _("Continue") : _("Start the course");
+  const attempt = !isNotebook(next) && unfinishedAttempt(course, saved, next);
+  const start = attempt ? link(course, attempt, primary, label) : stepAnchor(course, next, primary, label);
+  const node = card("continue", next.title, ...body(start), ...placementLink(course));
   node.prepend(note(about.filter(Boolean).join(" · ")));
   return node;
 }
 
-function stepLink(course: Course, step: Step, next: Step | undefined): HTMLElement {
-  const [state, mark, label] = isFinished(step)
-    ? ["done", "✓", _("Complete")]
-    : step.passed
-      ? ["begun", "", _("Some checks passed")]
-      : ["open", "", _("No checks passed yet")];
+function markOf({ records }: Course, step: AnyStep): [state: string, mark: string, label: string] {
+  if (isFinished(step)) return ["done", "✓", _("Complete")];
+  if (isSkipped(step, records)) return ["skipped", "–", _("Skipped")];
+  return step.passed ? ["begun", "", _("Some checks passed")] : ["open", "", _("No checks passed yet")];
+}
+
+function stepLink(course: Course, step: AnyStep, next: AnyStep | undefined): HTMLElement {
+  const [state, mark, label] = markOf(course, step);
   const symbol = element("span", { class: `is-mark is-${state}`, role: "img", "aria-label": label }, mark);
-  const node = link(course, step.path, "is-step", symbol, element("span", {}, step.title));
+  const node = stepAnchor(course, step, "is-step", symbol, element("span", {}, step.title));
   if (step === next) node.ariaCurrent = "step";
   return node;
 }
 
-function lessonItem(course: Course, lesson: Lesson, next: Step | undefined): HTMLElement {
-  const exercises = lesson.exercises.map((one) => element("li", {}, stepLink(course, one, next)));
+function rowItem(course: Course, row: Row, next: AnyStep | undefined): HTMLElement {
+  const exercises = row.exercises.map((one) => element("li", {}, stepLink(course, one, next)));
   return element(
     "li",
     {},
-    stepLink(course, lesson, next),
-    note(minutes(lesson.minutes)),
+    stepLink(course, row.step, next),
+    note(isSkipped(row.step, course.records) ? _("Skipped") : minutes(row.step.minutes)),
     ...(exercises.length ? [element("ul", { "aria-label": _("Exercises") }, ...exercises)] : []),
   );
 }
 
-/** Return the parts of the course. A part is a milestone, which is reached when all of its checks have passed. */
-export function pathCard(course: Course, next: Step | undefined): HTMLElement {
-  const parts = course.parts.map(({ title, lessons }, index) => {
-    const steps = stepsOf(lessons);
+/** Return the parts of the track or the course. A part is a milestone, which is reached when all of its checks have passed. */
+export function pathCard(course: Course, next: AnyStep | undefined, actions: Actions): HTMLElement {
+  const parts = partsOf(course).map(({ title, rows }, index) => {
+    const steps = stepsIn(rows).filter((step) => !isSkipped(step, course.records));
     const checked = steps.filter((step) => step.total);
     const done = checked.filter(isFinished).length;
     const isReached = done > 0 && done === checked.length;
     const isCurrent = steps.some((step) => step === next);
-    const count = ngettext("{n} lesson", "{n} lessons", lessons.length);
+    const count = "exercises" in rows[0].step ? ngettext("{n} lesson", "{n} lessons", rows.length) : "";
     const status = done ? _("{done} of {all} complete", { done, all: checked.length }) : count;
     const summary = element(
       "summary",
@@ -69,15 +104,11 @@ export function pathCard(course: Course, next: Step | undefined): HTMLElement {
       element("h3", {}, title || _("Lessons")),
       element("span", { class: "is-note" }, isReached ? _("Milestone reached") : status),
     );
-    const node = element(
-      "details",
-      {},
-      summary,
-      element("ol", {}, ...lessons.map((one) => lessonItem(course, one, next))),
-    );
-    node.open = isCurrent;
+    const node = element("details", {}, summary, element("ol", {}, ...rows.map((one) => rowItem(course, one, next))));
+    node.open = isCurrent || (course.chosen?.steps.length ?? Infinity) <= SHORT_TRACK;
     node.classList.toggle("is-reached", isReached);
     return node;
   });
-  return card("path", _("Your path"), ...parts);
+  const results = course.chosen ? [button(_("Results to print"), actions.showFinish, { class: "is-button" })] : [];
+  return card("path", _("Your path"), ...results, ...parts);
 }

@@ -1,6 +1,7 @@
 // The home page. It takes the place of the cells of `start.ipynb`, and needs no kernel.
 
-import type { JupyterFrontEndPlugin } from "@jupyterlab/application";
+import type { JupyterFrontEnd, JupyterFrontEndPlugin } from "@jupyterlab/application";
+import { showErrorMessage } from "@jupyterlab/apputils";
 import { PathExt } from "@jupyterlab/coreutils";
 import { INotebookTracker, type NotebookPanel } from "@jupyterlab/notebook";
 import type { Contents } from "@jupyterlab/services";
@@ -10,12 +11,16 @@ import { addStyle } from "../../bundles";
 import { _ } from "../../i18n";
 import { nextStep } from "../../next-step";
 import { button, element } from "../../terminal/dom";
-import { delayKernel } from "../early-kernel";
-import { forEachNotebook, isHome, PATH_CALL } from "../notebooks";
+import { CHOICE, suggestion } from "../../tracks";
+import { delayKernel } from "../notebook/early-kernel";
+import { forEachNotebook, isHome, PATH_CALL } from "../notebook/notebooks";
+import { showFinish } from "./finish";
+import { goals, saveChoice, savePendingChoice } from "./goals";
 import { type Course, list, readCourse } from "./outline";
 import { type Child, link } from "./parts";
-import { continueCard, pathCard } from "./path";
-import { examCard, incidentCard, reviewCard, type Saved, strengthCard } from "./practice";
+import { type Actions, continueCard, pathCard } from "./path";
+import { examCard, examsOf, incidentCard, reviewCard, type Saved, strengthCard } from "./practice";
+import { startReview } from "./review";
 import css from "./style.css";
 
 /** Kernels and other browser tabs write the records without telling this page. */
@@ -27,10 +32,15 @@ class Home extends Widget {
   /** The parts that are drawn from the records, each with the HTML that it was last given. */
   private readonly slots = new Map<string, { node: HTMLElement; html: string }>();
   private refreshes = 0;
+  private course?: Course;
+  private readonly actions: Actions = {
+    showFinish: () => this.course && showFinish(this.course),
+    openSandbox: () => this.app.commands.execute("k8slab:sandbox", { cwd: this.course?.root }),
+  };
 
   constructor(
     private readonly panel: NotebookPanel,
-    private readonly contents: Contents.IManager,
+    private readonly app: JupyterFrontEnd,
     leave: () => void,
   ) {
     super();
@@ -47,6 +57,7 @@ class Home extends Widget {
     this.node.append(
       element("header", {}, column(...text(0, middle)), column(this.slot("languages"), this.slot("continue"))),
       this.slot("notices"),
+      this.slot("goals"),
       element("div", { class: "is-columns" }, column(this.slot("path")), column(this.slot("practice"))),
       element("div", { class: "is-columns is-even" }, this.slot("strength")),
       element("footer", {}, ...text(middle), button(_("Show as a notebook"), leave, { class: "is-button" })),
@@ -60,6 +71,29 @@ class Home extends Widget {
     });
   }
 
+  private get contents(): Contents.IManager {
+    return this.app.serviceManager.contents;
+  }
+
+  /** Give a new learner the first track. A learner with earlier results keeps the whole course until they choose. */
+  async suggestTrack(): Promise<void> {
+    const { course } = this;
+    if (!course?.tracks.length || course.hasBegun || course.records[CHOICE] || course.damaged.length) return;
+    await saveChoice(this.contents, course, suggestion(course.tracks));
+    await this.refresh();
+  }
+
+  private async choose(name: string): Promise<void> {
+    if (!this.course) return;
+    try {
+      await saveChoice(this.contents, this.course, { name, at: new Date().toISOString() });
+      await this.refresh();
+      this.node.querySelector<HTMLElement>('[aria-pressed="true"]')?.focus();
+    } catch (error) {
+      await showErrorMessage(_("Your goal was not saved"), (error as Error).message);
+    }
+  }
+
   /** Read the records and draw them. Returns whether the folder has an outline. */
   async refresh(): Promise<boolean> {
     const [root, number] = [PathExt.dirname(this.panel.context.path), ++this.refreshes];
@@ -69,15 +103,20 @@ class Home extends Widget {
     if (number !== this.refreshes) return true;
     const notebooks = files.filter(({ type }) => type === "notebook");
     const saved: Saved = new Map(notebooks.map((file) => [PathExt.basename(file.name, ".ipynb"), file.last_modified]));
-    const next = nextStep(course.steps, course.records);
+    const next = course.chosen ? course.chosen.next : nextStep(course.steps, course.records);
+    this.course = course;
+    this.draw(
+      "goals",
+      goals(course, (name) => this.choose(name)),
+    );
     this.draw("languages", languages(course));
-    this.draw("continue", [continueCard(course, next)]);
+    this.draw("continue", [continueCard(course, next, saved, this.actions)]);
     this.draw("notices", notices);
-    this.draw("path", [pathCard(course, next)]);
+    this.draw("path", [pathCard(course, next, this.actions)]);
     this.draw("practice", [...reviewCard(course), incidentCard(course, saved), examCard(course, saved)]);
     this.draw(
       "strength",
-      Object.keys(course.exams).map((kind) => strengthCard(course, kind)),
+      examsOf(course).map((kind) => strengthCard(course, kind)),
     );
     return true;
   }
@@ -165,7 +204,7 @@ function languages(course: Course): HTMLElement[] {
   return links.length ? [element("p", { class: "is-languages" }, ...links)] : [];
 }
 
-async function showHome(panel: NotebookPanel, contents: Contents.IManager): Promise<void> {
+async function showHome(panel: NotebookPanel, app: JupyterFrontEnd): Promise<void> {
   await panel.context.ready;
   if (!isHome(panel)) return;
   // JupyterLab starts the kernel a moment after the notebook is ready. ipywidgets fails on a session that is ready
@@ -178,10 +217,11 @@ async function showHome(panel: NotebookPanel, contents: Contents.IManager): Prom
     for (const part of parts) part.show();
     left.resolve();
   };
-  const home: Home = new Home(panel, contents, leave);
+  const home: Home = new Home(panel, app, leave);
   for (const part of parts) part.hide();
   // A folder from an earlier release has no outline.
   if (!(await home.refresh().catch(() => false))) return leave();
+  await home.suggestTrack().catch(console.warn);
   if (panel.isDisposed) return home.dispose();
   BoxLayout.setStretch(home, 1);
   (panel.layout as BoxLayout).addWidget(home);
@@ -194,6 +234,10 @@ export const homePlugin: JupyterFrontEndPlugin<void> = {
   requires: [INotebookTracker],
   activate(app, tracker: INotebookTracker) {
     addStyle(css);
-    forEachNotebook(tracker, (panel) => showHome(panel, app.serviceManager.contents));
+    app.started.then(() => savePendingChoice(app.serviceManager.contents)).catch(console.warn);
+    forEachNotebook(tracker, (panel) => {
+      void showHome(panel, app);
+      void startReview(panel);
+    });
   },
 };

@@ -4,11 +4,11 @@ import { PathExt } from "@jupyterlab/coreutils";
 import { _, language, ngettext } from "../../i18n";
 import { type Entry, recordsOf } from "../../next-step";
 import { element } from "../../terminal/dom";
+import { PASS_PERCENT, type Practice } from "../../tracks";
 import type { Course } from "./outline";
 import { bar, type Child, card, link, note, percent, practiceLink } from "./parts";
 import { dueDates, strengths, weakest } from "./strength";
 
-const PASS_PERCENT = 66;
 /** Older attempts are folded. */
 const RECENT = 3;
 const INCIDENT = /^incident-(\d+)-level-(\d)/;
@@ -20,6 +20,22 @@ export type Saved = Map<string, string>;
 const day = (time: string | number) =>
   new Date(time).toLocaleDateString(language(), { month: "short", day: "numeric" });
 const buttons = (...children: Child[]) => element("div", { class: "is-buttons" }, ...children);
+
+/** Return the notebook of the latest attempt at a track's incident or mock exam, if that attempt is still open. */
+export function unfinishedAttempt({ records }: Course, saved: Saved, { link }: Practice): string | undefined {
+  const [name, latest] =
+    recordsOf(records, link.level ? "incident" : "exam").find(
+      ([name, one]) => saved.has(name) && one.practice === link.practice && one.level === link.level && !one.domain,
+    ) ?? [];
+  return latest && !latest.score && !latest.finished ? `practice/${name}.ipynb` : undefined;
+}
+
+/** Return the exams that the chosen track prepares for. The whole course prepares for all. */
+export function examsOf({ exams, chosen }: Course): string[] {
+  const steps = chosen?.track.steps ?? [];
+  const isInTrack = (kind: string) => steps.some((step) => typeof step !== "string" && step.link.practice === kind);
+  return Object.keys(exams).filter((kind) => !steps.length || isInTrack(kind));
+}
 
 export function reviewCard(course: Course): HTMLElement[] {
   if (!course.parts.some(({ lessons }) => lessons.some(({ reviews }) => reviews.length))) return [];

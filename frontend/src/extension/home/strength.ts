@@ -1,4 +1,4 @@
-// The learner's strength in an exam's domains, and the reviews that are due. `docs/home.md` states the rules.
+// The learner's strength in an exam's domains, and the reviews that are due. `docs/reference/records.md` states the rules.
 
 import { type Entry, recordsOf } from "../../next-step";
 import { type Course, type Domain, isFinished, type Step } from "./outline";
@@ -49,7 +49,8 @@ export function strengths(course: Course, exam: string): Strength[] {
     ]);
     const weight = studied.length + PRACTICE_WEIGHT * practised.length;
     const score = (sum(studied) + PRACTICE_WEIGHT * sum(practised)) / Math.max(weight, steps.length, LEAST_WEIGHT);
-    return { ...domain, score: weight ? score : undefined, open: steps.find((step) => step.passed < step.total) };
+    const open = steps.find((step) => step.passed < step.total && (course.chosen ?? course).steps.includes(step));
+    return { ...domain, score: weight ? score : undefined, open };
   });
 }
 
@@ -59,9 +60,10 @@ export function weakest(domains: Strength[]): Strength | undefined {
   return domains.filter((domain) => missing(domain) > 0).sort((one, other) => missing(other) - missing(one))[0];
 }
 
-/** Return the due date of each review item of the finished lessons, in milliseconds. An item without a card has 0. */
+/** Return the due date of each review item of the track's finished lessons, in milliseconds. An item without a card has 0. */
 export function dueDates(course: Course): number[] {
-  const finished = course.parts.flatMap(({ lessons }) => lessons).filter(isFinished);
+  const lessons = course.parts.flatMap((part) => part.lessons);
+  const finished = lessons.filter((lesson) => isFinished(lesson) && (course.chosen ?? course).steps.includes(lesson));
   return finished.flatMap((lesson) => {
     const cards = itemsOf(course, "card", lesson);
     return lesson.reviews.map((item) => Date.parse(String(cards.get(item)?.due)) || 0);

@@ -1,0 +1,86 @@
+// One notebook's part of the dock: its board, and below it a terminal that opens on demand.
+
+import type { NotebookPanel } from "@jupyterlab/notebook";
+import { BoxPanel, SplitPanel, Widget } from "@lumino/widgets";
+import { _ } from "../../i18n";
+import { Connection } from "./connection";
+import { WidgetSlot } from "./slot";
+import { DockTabs } from "./tabs";
+
+export class NotebookDock extends SplitPanel {
+  readonly connection: Connection;
+  /** The board, and the tabs beside it. */
+  readonly board: DockTabs;
+  readonly terminal: WidgetSlot;
+  /** Whether this notebook shows the dock at all. */
+  enabled = false;
+  private readonly lower = new BoxPanel({ spacing: 0 });
+  private readonly toggle = document.createElement("button");
+  private terminalOpen = false;
+  private terminalUsed = false;
+
+  constructor(notebook: NotebookPanel) {
+    super({ orientation: "vertical", spacing: 1 });
+    this.connection = new Connection(notebook);
+    this.board = new DockTabs(notebook, this.connection);
+    this.terminal = new WidgetSlot(notebook, _("The terminal opens when the cluster has started."));
+    this.terminal.addClass("k8slab-dock-terminal");
+    this.toggle.className = "k8slab-dock-toggle";
+    this.toggle.textContent = _("Terminal");
+    this.toggle.addEventListener("click", () => {
+      this.showTerminal(!this.terminalOpen);
+      this.focusTerminal();
+    });
+    // On first use the terminal arrives later, and takes the keyboard unless the user has moved on.
+    this.node.addEventListener("k8slab-ready", () => document.activeElement === this.toggle && this.focusTerminal());
+    this.lower.addWidget(new Widget({ node: this.toggle }));
+    this.addWidget(this.lower);
+    BoxPanel.setStretch(this.terminal, 1);
+    SplitPanel.setStretch(this.board, 1);
+    this.takeBack();
+    this.connection.changed.connect(this.refresh, this);
+  }
+
+  /** Hand the board and the terminal to another layout, such as the workbench, until `takeBack` is called. */
+  lend(): { board: DockTabs; terminal: WidgetSlot } {
+    this.terminalUsed = true;
+    this.terminal.show();
+    this.connection.open();
+    this.refresh();
+    return { board: this.board, terminal: this.terminal };
+  }
+
+  /** Put the board and the terminal into the dock. */
+  takeBack(): void {
+    this.insertWidget(0, this.board);
+    this.lower.addWidget(this.terminal);
+    this.showTerminal(this.terminalOpen);
+  }
+
+  /** Whether another layout has the board and the terminal. */
+  get isLent(): boolean {
+    return this.board.parent !== this;
+  }
+
+  /** Open or close the terminal. Its shell keeps running while it is closed. */
+  showTerminal(open: boolean): void {
+    this.terminalOpen = open;
+    this.terminalUsed ||= open;
+    this.toggle.setAttribute("aria-expanded", String(open));
+    this.terminal.setHidden(!open);
+    this.handles[0]?.classList.toggle("k8slab-fixed", !open);
+    this.setRelativeSizes(open ? [0.58, 0.42] : [1, 0]);
+    this.refresh();
+  }
+
+  private focusTerminal(): void {
+    if (this.terminalOpen)
+      this.terminal.node.querySelector(".k8slab-terminal")?.dispatchEvent(new Event("k8slab-focus"));
+  }
+
+  private refresh(): void {
+    if (!this.terminalUsed) return;
+    this.connection.request("terminal");
+    this.terminal.display(this.connection.models.terminal);
+  }
+}

@@ -1,0 +1,56 @@
+// The notebooks of the review and the placement test, which run by themselves and show no code.
+
+import { CodeCell } from "@jupyterlab/cells";
+import type { NotebookPanel } from "@jupyterlab/notebook";
+import { _ } from "../../i18n";
+
+const cellOf = ({ content }: NotebookPanel) => content.widgets.find(({ model }) => model.id === "review");
+
+async function run(panel: NotebookPanel): Promise<void> {
+  const cell = cellOf(panel);
+  // Any notebook can have such a name, so only the code that `k8slab/course/publishing/folder.py` writes runs without a click.
+  const known = /^%load_ext k8slab\nfrom k8slab\.course import (Review|Placement)\n\n\1\(\)$/;
+  const isKnown = cell instanceof CodeCell && known.test(cell.model.sharedModel.source);
+  if (!isKnown) return;
+  cell.addClass("k8slab-review-cell");
+  cell.node.dataset.waiting = _("Preparing the cluster…");
+  cell.model.outputs.clear();
+  await panel.sessionContext.ready;
+  await CodeCell.execute(cell, panel.sessionContext).catch(console.warn);
+}
+
+/** Scroll back to the cell when it shrinks. After a long item, the next one or the result would be above the window. */
+function keepInView(panel: NotebookPanel): void {
+  let height = 0;
+  const observer = new ResizeObserver(([{ target, contentRect }]) => {
+    // With a short cell, the link to the home page above it fits into the window too.
+    const block = contentRect.height < panel.content.node.clientHeight ? "end" : "nearest";
+    if (contentRect.height < height) target.scrollIntoView({ block });
+    height = contentRect.height;
+  });
+  const cell = cellOf(panel);
+  if (cell) observer.observe(cell.node);
+  panel.disposed.connect(() => observer.disconnect());
+}
+
+/** Run a review's cell now, and after each restart of its kernel. */
+export async function startReview(panel: NotebookPanel): Promise<void> {
+  // The name decides, because a review from an earlier release has no metadata.
+  if (!/(^|\/)(review|placement)\.ipynb$/.test(panel.context.path)) return;
+  await panel.context.ready;
+  keepInView(panel);
+  let isRestarting = false;
+  panel.sessionContext.statusChanged.connect((_sender, status) => {
+    if (status.endsWith("restarting")) isRestarting = true;
+    else if (status === "idle" && isRestarting) {
+      isRestarting = false;
+      void run(panel);
+    }
+  });
+  void run(panel);
+}
+
+/** Start a new round in a notebook that still shows the result of an earlier one. */
+export function restartFinishedReview(panel: NotebookPanel): void {
+  if (panel.node.querySelector(".k8slab-review.is-finished")) void run(panel);
+}

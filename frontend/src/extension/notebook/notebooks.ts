@@ -1,0 +1,83 @@
+// What the extension needs to know about a notebook, and how it visits all of them.
+
+import type { Cell, CodeCell } from "@jupyterlab/cells";
+import { PathExt } from "@jupyterlab/coreutils";
+import type { INotebookTracker, NotebookPanel } from "@jupyterlab/notebook";
+
+/** The type of output with which the kernel shows an incident or an exam. */
+const PRACTICE = "application/vnd.k8slab.practice+json";
+
+interface CourseMetadata {
+  lesson?: string;
+  exercise?: string;
+  /** The title and the language of a translated notebook. */
+  title?: string;
+  language?: string;
+  /** Whether the notebook opens in the workbench. */
+  workbench?: boolean;
+  /** Whether the notebook's set-up cell shows an incident or an exam. */
+  practice?: boolean;
+  /** Whether the notebook is the review or the placement test. */
+  review?: boolean;
+  /** Whether the exercise is a milestone of the project, whose answer is a folder of files. */
+  project?: boolean;
+}
+
+/** Return the browser site's page (`tree`, `notebooks` or `lab`), or undefined outside the site. */
+export const sitePage = () => document.querySelector<HTMLMetaElement>('meta[name="k8slab-page"]')?.content;
+
+/** Call `visit` for every notebook that is open now or is opened later. */
+export function forEachNotebook(tracker: INotebookTracker, visit: (panel: NotebookPanel) => void): void {
+  tracker.forEach(visit);
+  tracker.widgetAdded.connect((_, panel) => visit(panel));
+}
+
+/** Return the notebook's `k8slab` metadata, which names the lesson or exercise that it is. */
+export function courseMetadata(panel: NotebookPanel): CourseMetadata {
+  return panel.model?.getMetadata("k8slab") ?? {};
+}
+
+/** Return the folder of the course edition that a notebook belongs to. */
+export function rootOf(panel: NotebookPanel): string {
+  return PathExt.dirname(panel.context.path).replace(/(^|\/)(lessons|exercises\/[^/]+)$/, "");
+}
+
+/** The code with which a start notebook shows the course overview. */
+export const PATH_CALL = /^path\(\)/m;
+
+/** Tell whether a notebook is a course's `start.ipynb`, which opens as the home page. */
+export function isHome({ context, model }: NotebookPanel): boolean {
+  const showsPath = (source: string) => source.includes("k8slab.course") && PATH_CALL.test(source);
+  return (
+    /(^|\/)start\.ipynb$/.test(context.path) &&
+    [...(model?.cells ?? [])].some((cell) => showsPath(cell.sharedModel.source))
+  );
+}
+
+/** Call `start` once, as soon as the notebook's `k8slab` metadata passes a test. A cell can make it a practice later. */
+export async function whenMetadata(panel: NotebookPanel, test: (about: CourseMetadata) => unknown, start: () => void) {
+  await panel.context.ready;
+  const look = () => {
+    if (!test(courseMetadata(panel))) return;
+    panel.model?.metadataChanged.disconnect(look);
+    start();
+  };
+  panel.model?.metadataChanged.connect(look);
+  look();
+}
+
+/** Tell whether a cell's output is an incident or an exam. */
+export function showsPractice(cell: Pick<Cell, "model">): boolean {
+  if (cell.model.type !== "code") return false;
+  const { outputs } = (cell as CodeCell).model;
+  return Array.from({ length: outputs.length }, (_, index) => outputs.get(index)).some(({ data }) => PRACTICE in data);
+}
+
+/** Tell whether a notebook uses k8slab. The extension leaves all other notebooks alone. */
+export function usesK8slab(panel: NotebookPanel): boolean {
+  const { model } = panel;
+  if (!model) return false;
+  if (model.getMetadata("k8slab") || model.defaultKernelName === "k8slab") return true;
+  const loads = /^(%(re)?load_ext|import|from) +k8slab\b/m;
+  return [...model.cells].some((cell) => cell.type === "code" && loads.test(cell.sharedModel.source));
+}

@@ -1,0 +1,206 @@
+// The panel of an incident or an exam in the task pane. The kernel describes it in blocks (`k8slab/widgets/practice.py`).
+
+import { Dialog, Notification, showDialog } from "@jupyterlab/apputils";
+import type { NotebookPanel } from "@jupyterlab/notebook";
+import { Widget } from "@lumino/widgets";
+import { _ } from "../../i18n";
+import { button, element } from "../../terminal/dom";
+import type { Connection } from "../dock/connection";
+import { linkTo, type Practice } from "./practice-link";
+
+const LAST_MINUTES = 10;
+
+export interface Button {
+  label: string;
+  /** What the kernel is asked to do. The verb `open` opens the practice that `value` names instead. */
+  verb: string;
+  value: unknown;
+  title?: string;
+  /** A warning that the learner must accept first. */
+  confirm?: string;
+  disabled?: boolean;
+  primary?: boolean;
+  current?: boolean;
+  flagged?: boolean;
+  seen?: boolean;
+}
+
+export interface Block {
+  markdown?: string;
+  html?: string;
+  note?: string;
+  /** What the link beside the note opens. */
+  link?: Practice | null;
+  /** The seconds that remain. The kernel gets the verb `tick` when they have passed. */
+  timer?: number | null;
+  buttons?: Button[];
+  style?: string;
+  /** The columns of a row that expands to show `blocks`. */
+  summary?: string[];
+  blocks?: Block[];
+  /** Whether a change scrolls to this block, or to the top of the pane. */
+  reveal?: boolean;
+  top?: boolean;
+}
+
+export class PracticeView extends Widget {
+  /** The page's buttons for the workbench's bar. */
+  readonly toolbar = element("span", { class: "k8slab-workbench-actions" });
+  private toolbarKey = "";
+  private drawn: { key: string; node: HTMLElement }[] = [];
+  private deadline = Number.POSITIVE_INFINITY;
+  private readonly clock = element("span", { class: "k8slab-practice-clock", role: "timer" });
+  private readonly progress = element("p", { class: "k8slab-practice-progress", role: "status" });
+  private readonly content = element("div");
+  private isBusy = false;
+
+  constructor(
+    private readonly panel: NotebookPanel,
+    private readonly connection: Connection,
+    private readonly open: (practice: Practice) => void,
+    private readonly afterAction: () => void,
+  ) {
+    super();
+    this.addClass("k8slab-practice");
+    this.node.append(this.progress, this.content);
+    connection.practiceChanged.connect(this.draw, this);
+    connection.progressed.connect(this.onProgress, this);
+    const timer = setInterval(() => this.tick(), 500);
+    this.disposed.connect(() => clearInterval(timer));
+    this.draw();
+  }
+
+  /** Replace only the blocks that have changed, so that the others keep their focus and their selection. */
+  private draw(): void {
+    const blocks = this.connection.practice?.blocks ?? [];
+    const seconds = blocks.find((block) => "timer" in block)?.timer ?? Number.POSITIVE_INFINITY;
+    this.deadline = Date.now() + seconds * 1000;
+    if (!blocks.length) this.setBusy(false);
+    const toolbar = this.connection.practice?.toolbar ?? [];
+    if (JSON.stringify(toolbar) !== this.toolbarKey)
+      this.toolbar.replaceChildren(...toolbar.map((one) => this.button(one)));
+    this.toolbarKey = JSON.stringify(toolbar);
+    for (const { node } of this.drawn.splice(blocks.length)) node.remove();
+    blocks.forEach((block, index) => {
+      const key = JSON.stringify({ ...block, timer: typeof block.timer });
+      const old = this.drawn[index];
+      if (old?.key === key) return;
+      const node = this.nodeOf(block);
+      const focused = [...(old?.node.querySelectorAll("button") ?? [])].indexOf(document.activeElement as never);
+      if (old) old.node.replaceWith(node);
+      else this.content.append(node);
+      node.querySelectorAll("button")[focused]?.focus();
+      this.drawn[index] = { key, node };
+      if (block.top) this.parent?.node.scrollTo(0, 0);
+      // Markdown is rendered a moment later.
+      else if (block.reveal && old && (block.html || block.markdown)) {
+        setTimeout(() => node.scrollIntoView({ block: "nearest" }), 100);
+      }
+    });
+    this.tick();
+  }
+
+  private nodeOf(block: Block): HTMLElement {
+    if (block.summary) return this.expandable(block.summary, block.blocks ?? []);
+    const node = element("div", { class: `k8slab-practice-block is-${block.style ?? Object.keys(block)[0]}` });
+    if (block.reveal) node.setAttribute("role", "status");
+    if (block.markdown) node.append(this.markdown(block.markdown));
+    // The kernel has escaped everything that came from the learner, as it does for a cell's output.
+    if (block.html) node.innerHTML = block.html;
+    if (block.note) node.append(element("span", {}, block.note), ...(block.link ? copyButton(block.link) : []));
+    if (typeof block.timer === "number") node.append(this.clock);
+    for (const one of block.buttons ?? []) node.append(this.button(one));
+    return node;
+  }
+
+  private markdown(text: string): HTMLElement {
+    const { rendermime } = this.panel.content;
+    const renderer = rendermime.createRenderer("text/markdown");
+    void renderer.renderModel(rendermime.createModel({ data: { "text/markdown": text } })).then(() => {
+      // Code scrolls sideways, because wrapping would change what its indentation means.
+      for (const code of renderer.node.querySelectorAll("pre")) code.tabIndex = 0;
+    });
+    return renderer.node;
+  }
+
+  private expandable(columns: string[], blocks: Block[]): HTMLElement {
+    const summary = element(
+      "summary",
+      { "data-mark": columns[0] },
+      ...columns.map((text) => element("span", {}, text)),
+    );
+    const node = element("details", {}, summary);
+    node.addEventListener("toggle", () => node.append(...blocks.map((block) => this.nodeOf(block))), { once: true });
+    return node;
+  }
+
+  private button(one: Button): HTMLElement {
+    const node = button(
+      one.label,
+      () => this.click(one),
+      one.title ? { title: one.title, "aria-label": one.title } : {},
+    );
+    node.disabled = Boolean(one.disabled);
+    if (one.current) node.ariaCurrent = "step";
+    for (const state of ["primary", "flagged", "seen"] as const)
+      node.classList.toggle(`is-${state}`, Boolean(one[state]));
+    return node;
+  }
+
+  private async click({ label, verb, value, confirm }: Button): Promise<void> {
+    if (confirm && !(await confirmed(label, confirm))) return;
+    if (verb === "open") this.open(value as Practice);
+    else this.act(verb, value);
+  }
+
+  private act(verb: string, value: unknown): void {
+    if (this.isBusy) return;
+    this.setBusy(true);
+    this.connection.act(verb, value);
+  }
+
+  private setBusy(isBusy: boolean): void {
+    this.isBusy = isBusy;
+    this.toggleClass("is-busy", isBusy);
+    this.progress.textContent = "";
+  }
+
+  private onProgress(_sender: unknown, step: { progress?: string; done?: string }): void {
+    if (step.done !== undefined) {
+      this.setBusy(false);
+      this.afterAction();
+    }
+    this.progress.textContent = step.progress ?? step.done ?? "";
+  }
+
+  private tick(): void {
+    if (!Number.isFinite(this.deadline)) return;
+    const seconds = Math.max(0, Math.ceil((this.deadline - Date.now()) / 1000));
+    const time = new Date(seconds * 1000).toISOString().slice(12, 19);
+    this.clock.textContent = _("{time} left", { time });
+    this.clock.classList.toggle("is-short", seconds <= LAST_MINUTES * 60);
+    if (seconds > 0 || this.isBusy) return;
+    this.deadline = Number.POSITIVE_INFINITY;
+    this.act("tick", null);
+  }
+}
+
+/** Ask before an action that cannot be undone. Enter cancels it. */
+export async function confirmed(label: string, body: string): Promise<boolean> {
+  const buttons = [Dialog.cancelButton(), Dialog.warnButton({ label })];
+  return (await showDialog({ title: label, body, buttons, defaultButton: 0 })).button.accept;
+}
+
+/** Return the button that copies a link. Only the browser site has an address that other people can open. */
+function copyButton(practice: Practice): HTMLElement[] {
+  const link = linkTo(practice);
+  const copy = async () => {
+    try {
+      await navigator.clipboard.writeText(link);
+      Notification.success(_("The link is copied. It opens the same tasks, without your work."), { autoClose: 4000 });
+    } catch {
+      await showDialog({ title: _("Copy link"), body: link, buttons: [Dialog.okButton()] });
+    }
+  };
+  return link ? [button(_("Copy link"), copy)] : [];
+}

@@ -1,0 +1,90 @@
+// The plugin that offers the workbench on every exercise that is solved on a lab.
+
+import type { JupyterFrontEnd, JupyterFrontEndPlugin } from "@jupyterlab/application";
+import type { Cell } from "@jupyterlab/cells";
+import { IEditorLanguageRegistry } from "@jupyterlab/codemirror";
+import { INotebookTracker, NotebookActions, type NotebookPanel } from "@jupyterlab/notebook";
+import { BoxLayout, Widget } from "@lumino/widgets";
+import { addStyle } from "../../bundles";
+import { _ } from "../../i18n";
+import { button, element } from "../../terminal/dom";
+import { type Dock, IDock } from "../dock/dock";
+import { courseMetadata, forEachNotebook, whenMetadata } from "../notebook/notebooks";
+import { whenWritable } from "../notebook/saving";
+import { adoptPractice, createsLab, setSkipped } from "./cells";
+import { Workbench } from "./panel";
+import practiceCss from "./practice.css";
+import { type Practice, replacePractice } from "./practice-link";
+import css from "./workbench.css";
+
+/** Add the button that opens the workbench. It opens at once if it was open before a page reload. Returns its action. */
+function offerWorkbench(app: JupyterFrontEnd, panel: NotebookPanel, dock: Dock, languages: IEditorLanguageRegistry) {
+  const key = () => `k8slab:workbench:${panel.context.path}`;
+  const notebookParts = [panel.toolbar, panel.contentHeader, panel.content];
+
+  const open = () => {
+    if (dock.of(panel).isLent) return;
+    sessionStorage.setItem(key(), "open");
+    const replace = (practice: Practice) => void replacePractice(app, panel, practice);
+    const workbench: Workbench = new Workbench(panel, dock.of(panel), languages, () => leave(workbench), replace);
+    for (const part of notebookParts) part.hide();
+    BoxLayout.setStretch(workbench, 1);
+    (panel.layout as BoxLayout).addWidget(workbench);
+    dock.arrange();
+    if (courseMetadata(panel).practice) void app.restored.then(() => dock.makeRoom());
+    void workbench.start();
+  };
+
+  const leave = (workbench: Workbench) => {
+    sessionStorage.setItem(key(), "closed");
+    dock.of(panel).takeBack();
+    dock.of(panel).board.show();
+    workbench.dispose();
+    for (const part of notebookParts) part.show();
+    dock.enable(panel);
+    panel.activate();
+  };
+
+  const banner = element(
+    "div",
+    { class: "k8slab-workbench-bar" },
+    button(_("Open in workbench"), open, { class: "is-primary" }),
+    element(
+      "span",
+      { class: "k8slab-workbench-status" },
+      _("Work in a terminal beside the live board, without cells."),
+    ),
+  );
+  panel.contentHeader.addWidget(new Widget({ node: banner }));
+  const unskip = (_sender: unknown, { notebook, cell }: { notebook: unknown; cell: Cell }) => {
+    if (notebook === panel.content) setSkipped(cell, false);
+  };
+  NotebookActions.executed.connect(unskip, panel);
+  const remembered = sessionStorage.getItem(key());
+  if (remembered ? remembered === "open" : courseMetadata(panel).workbench) open();
+  return open;
+}
+
+export const workbenchPlugin: JupyterFrontEndPlugin<void> = {
+  id: "k8slab:workbench",
+  description: "Shows an exercise as task, terminal and live board side by side.",
+  autoStart: true,
+  requires: [INotebookTracker, IDock, IEditorLanguageRegistry],
+  activate(app, tracker: INotebookTracker, dock: Dock, languages: IEditorLanguageRegistry) {
+    addStyle(css + practiceCss);
+    forEachNotebook(tracker, (panel) => {
+      let offered: Promise<() => void> | undefined;
+      const offer = () => {
+        offered = whenWritable(app, panel).then(() => offerWorkbench(app, panel, dock, languages));
+      };
+      void whenMetadata(
+        panel,
+        (about) => about.practice || ((about.exercise || about.workbench) && !about.project && createsLab(panel)),
+        offer,
+      );
+      NotebookActions.executed.connect((_sender, { notebook, cell }) => {
+        if (notebook === panel.content && adoptPractice(panel, cell)) void offered?.then((open) => open());
+      }, panel);
+    });
+  },
+};
