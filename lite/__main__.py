@@ -14,18 +14,20 @@ from k8slab.i18n.editions import editions
 from k8slab.kernel.launch import SETTINGS
 from k8slab.kernel.locales import language_pack
 from k8slab.widgets.frontend_bundles import BUNDLES
-from lite import branding, course, offline, packages, runtime, stamp, start
+from lite import branding, course, dot_files, https_notice, offline, packages, preview, runtime, stamp, start
 
 HERE = Path(__file__).parent
 KERNEL = "@jupyterlite/pyodide-kernel-extension:kernel"
 #: The site's folder with Python.
 PYTHON = "static/pyodide"
 #: JupyterLite's pages, and the scripts that each begins with: those with notebooks start a kernel before all else.
-PAGES = {"lab": ("fresh", "early"), "notebooks": ("fresh", "early"), "tree": ("fresh",)}
+PAGES = {"lab": ("fresh", "early"), "notebooks": ("fresh", "early"), "tree": ("fresh",), "edit": ("fresh",)}
 #: What the kernel need not install.
 THERE = ["micropip", "piplite", "ipykernel", "comm", "pyodide-kernel", "jedi", "ipython"]
 #: A learner's own settings count more.
 PREFERENCES = {"@jupyterlab/apputils-extension:themes": {"adaptive-theme": True}}
+#: The site has no language server, but this plugin would still track each cell's editor for one.
+UNUSED_PLUGINS = ["@jupyterlab/notebook-extension:language-server"]
 EXTENSIONS = (SETTINGS / "labextensions", HERE / "extensions")
 
 
@@ -55,7 +57,8 @@ def build(out: Path, cache: Path, source: Path | None = None, url: str = "") -> 
     (work / "jupyter_lite_config.json").write_text(json.dumps(options(out)), encoding="utf-8")
     (work / "overrides.json").write_text(json.dumps(PREFERENCES), encoding="utf-8")
     shutil.rmtree(out, ignore_errors=True)
-    subprocess.run([sys.executable, "-m", "jupyterlite_core", "build"], cwd=work, check=True, stdout=subprocess.DEVNULL)
+    command = [sys.executable, "-W", "ignore:install libarchive-c", "-m", "jupyterlite_core", "build"]
+    subprocess.run(command, cwd=work, check=True, stdout=subprocess.DEVNULL)
     course.compact_listings(out)
     shutil.copytree(HERE / "embed", out / "static/embed", ignore=shutil.ignore_patterns("__pycache__"))
     shutil.copy(BUNDLES / "site-embed.js", out / "static/embed/stage.js")
@@ -65,7 +68,10 @@ def build(out: Path, cache: Path, source: Path | None = None, url: str = "") -> 
     branding.write(out, PAGES)
     runtime.finish(out / PYTHON, worker(out))
     start.write(work / "course", out, url)
-    # Without this file, GitHub Pages leaves out every name that begins with "_" or ".".
+    preview.write(work / "course", out)
+    https_notice.write(out, PAGES, editions(work / "course"))
+    dot_files.publish(out, PAGES)
+    # Without this file, GitHub Pages leaves out the manual's folders that begin with "_".
     (out / ".nojekyll").touch()
     offline.add_scripts(out, PAGES)
     offline.write_manifest(out, stamp.write(out))
@@ -129,7 +135,7 @@ def settings() -> dict[str, object]:
     }
     page = {
         "appName": branding.NAME,
-        "disabledExtensions": branding.DISABLED_PLUGINS,
+        "disabledExtensions": [*branding.DISABLED_PLUGINS, *UNUSED_PLUGINS],
         "defaultKernelName": "k8slab",
         "exposeAppInBrowser": "true",
         "litePluginSettings": {KERNEL: kernel},

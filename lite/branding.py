@@ -1,4 +1,4 @@
-"""k8slab's name and logo on JupyterLite's pages. `frontend/src/extension/site-branding.ts` adds the header."""
+"""k8slab's name and logo on JupyterLite's pages. `frontend/src/extension/site/branding.ts` adds the header."""
 
 from __future__ import annotations
 
@@ -23,11 +23,12 @@ DISABLED_PLUGINS = [
 _STYLE = """<style>
 :is(#jupyterlite-galaxy, #jupyterlab-splash #galaxy) { background: url(../icon.svg) center / 72px no-repeat; }
 :is(#jupyterlite-galaxy, #jupyterlab-splash #galaxy) > * { visibility: hidden; }
-body:not(:has(> #main))::before { content: "Loading k8slab…"; position: fixed; inset: 0; color-scheme: light dark;
+body:not([data-jp-theme-name])::before { content: "Loading k8slab…"; position: fixed; inset: 0;
+  color-scheme: light dark;
   background: Canvas url(../icon.svg) center 40% / 72px no-repeat; color: CanvasText; padding-top: calc(40vh + 60px);
   font: 16px system-ui, sans-serif; text-align: center; }
 /* The home page has no kernel, and would show the last status of the notebook before it. */
-#menu-panel-wrapper:has(~ #main-panel > * > .k8slab-home) .jp-NotebookKernelStatus { display: none; }
+.k8slab-at-home .jp-NotebookKernelStatus { display: none; }
 #k8slab-logo { display: flex; flex: none; align-items: center; gap: 8px; padding: 0 10px; text-decoration: none;
   font: 650 17px var(--jp-ui-font-family); color: var(--jp-ui-font-color0); }
 #k8slab-logo img { width: 26px; height: 26px; }

@@ -7,7 +7,7 @@ from hashlib import sha256
 from pathlib import Path
 from typing import Any
 
-from k8slab.course.folder import prepare
+from k8slab.course.publishing.folder import prepare
 
 
 def write(folder: Path, source: Path | None = None) -> None:

@@ -37,8 +37,8 @@ def add_scripts(site: Path, apps: Iterable[str]) -> None:
 def write_manifest(site: Path, version: str) -> None:
     """List each file with its digest. This is the last build step: browsers refuse a file that changes later."""
     paths = {path.relative_to(site).as_posix(): path for path in site.rglob("*") if path.is_file()}
-    # Hidden files in the site's own folder are for the host, which may not serve them.
-    paths = {name: paths[name] for name in sorted(paths) if name not in (MANIFEST, WORKER) and name[0] != "."}
+    # The site needs no dot file, and the host may drop them.
+    paths = {name: paths[name] for name in sorted(paths) if name not in (MANIFEST, WORKER) and "/." not in f"/{name}"}
     size = sum(path.stat().st_size for path in paths.values())
     for page in site.glob("index*.html"):
         page.write_text(page.read_text("utf-8").replace(SIZE_MARK, str(size)), "utf-8")

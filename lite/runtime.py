@@ -27,7 +27,7 @@ RARE = ("k8slab.apps.", "k8slab.addons.", "k8slab.nodetools.", "k8slab.commands.
 UNUSED = (
     "k8slab.cli",
     "k8slab.demo",
-    *(f"k8slab.course.{name}" for name in ("folder", "handout", "outline", "translation")),
+    *(f"k8slab.course.{name}" for name in ("publishing", "translation")),
     "k8slab.lab.real_cluster",
 )
 

@@ -5,11 +5,14 @@ import io
 import json
 import os
 import sys
+import warnings
 from pathlib import Path
 
 #: Some are not in `sys.modules` afterwards: a package may do without a part that cannot be imported.
 asked: set[str] = set()
 sys.addaudithook(lambda event, about: asked.add(about[0]) if event == "import" else None)
+# Importing pyodide_kernel causes this warning, which an instructor who builds a site cannot act on.
+warnings.filterwarnings("ignore", "Parsing dates involving")
 
 import piplite.piplite  # noqa: E402, F401  (as each kernel does that starts)
 import pyodide_kernel  # noqa: E402

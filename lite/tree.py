@@ -24,10 +24,10 @@ INDEX = SITE + "k8slab_profile/later.json"
 #: The parts of k8slab that have an archive of their own, as each language's catalogues have.
 SEPARATE = {
     "helm": ("helm/", "kubectl/kustomize/"),
-    "persistence": ("cluster/persistence/",),
+    "persistence": ("cluster/persistence/", "sandbox/"),
     "text-tools": tuple(f"commands/unix/{name}" for name in ("awk/", "bc.", "jq/", "sed/", "yq/")),
     "views": ("views/access/", "views/pod/", "views/reachability/"),
-    "practice": ("course/exam_tasks/", "course/exams/", "course/incidents/", "course/panels.", "grader/"),
+    "practice": ("course/exam_tasks/", "course/exams/", "course/incidents/", "grader/"),
 }
 SUFFIXES = ("/__init__.pyc", ".pyc", ".so")
 

@@ -28,7 +28,7 @@ comm.create_comm = Line
 comm.get_comm_manager = lambda: _MANAGER
 
 # Widgets look up the connection above when they are imported. `worker.js` provides `start.py` under this name.
-from k8slab_start import CALLS  # noqa: E402
+from k8slab_start import CALLS, sandbox  # noqa: E402
 
 from k8slab import Lab  # noqa: E402
 
@@ -44,8 +44,8 @@ def play(scenario: str, theme: str) -> str:
 
 
 async def call(name: str, arguments: str) -> str:
-    """Call a function for the page. Its list of arguments and its result are JSON."""
-    result = {"play": play, **CALLS}[name](*json.loads(arguments))
+    """Call a function, or a method of the sandbox, for the page. Its list of arguments and its result are JSON."""
+    result = ({"play": play, **CALLS}.get(name) or getattr(sandbox(), name))(*json.loads(arguments))
     return json.dumps(await result if isawaitable(result) else result)
 
 

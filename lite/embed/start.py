@@ -1,6 +1,6 @@
 """The clusters of the site's first page: the node failure at its top, and the playground.
 
-The page (`frontend/src/site/`) uses `CALLS`. The site builder records `demo_view` as the still picture.
+The page (`frontend/src/site/`) uses `CALLS` and `sandbox`. The site builder records `demo_view` as a picture.
 """
 
 from __future__ import annotations
@@ -13,7 +13,6 @@ from typing import Any
 from k8slab import Lab
 from k8slab.errors import K8sLabError
 from k8slab.i18n import _
-from k8slab.widgets.player import player_of
 from k8slab.widgets.view import ClusterView
 
 NODE, REPLICAS = "worker-1", 6
@@ -139,49 +138,17 @@ def _step(title: str, text: str, last: bool = False) -> Step:
     return {"title": title, "text": text, "last": last}
 
 
-class Playground:
-    """An empty cluster with a board and a terminal."""
+@cache
+def sandbox() -> Any:
+    """Return the playground's sandbox. It is imported on first use, so that the demo starts without it."""
+    from k8slab.sandbox.session import Sandbox
 
-    def __init__(self) -> None:
-        lab = Lab()
-        self.view = ClusterView(lab, system=False)
-        self.terminal = lab.shell()
-
-    def open(self) -> list[str]:
-        """Return the model IDs of the board and the terminal."""
-        self.view.observe(self._follow_board, "branch")
-        return [self.view.model_id, self.terminal.model_id]
-
-    def _follow_board(self, _change: object) -> None:
-        self.terminal.lab = self.view.lab
-
-    def apply(self, text: str) -> dict[str, str]:
-        """Apply a manifest and start the clock. Errors point to their line, as in a notebook."""
-        from k8slab.hints.yaml_errors import pointed
-
-        lab = self.view.lab
-        output = lab.kubectl("apply -f -", stdin=text, echo=False)
-        if output.stdout:
-            player = player_of(lab)
-            player.held = False
-            player.use()
-        errors = pointed(output.stderr, text, lab) if output.exit_code else output.stderr
-        return {"stdout": output.stdout, "stderr": errors}
-
-    def reset(self) -> dict[str, str]:
-        """Replace the cluster with an empty one."""
-        self.terminal.lab = lab = Lab()
-        self.view.follow(lab)
-        return {"stdout": _("You have a new, empty cluster.")}
+    return Sandbox()
 
 
-#: The page's clusters, each made on first use.
-_demo, _playground = cache(Demo), cache(Playground)
+_demo = cache(Demo)
 CALLS: dict[str, Callable[..., Any]] = {
     "open_demo": lambda: _demo().view.model_id,
     "reset_demo": lambda: _demo().reset(),
     "next_demo_step": lambda: anext(_demo().steps),
-    "open_playground": lambda: _playground().open(),
-    "apply_manifest": lambda text: _playground().apply(text),
-    "reset_playground": lambda: _playground().reset(),
 }

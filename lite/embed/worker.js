@@ -2,7 +2,7 @@
 
 import { load } from "../pyodide/python.mjs?v=@version@";
 
-/** The ticket of the start itself, as in frontend/src/site/kernel.ts. */
+/** The ticket of the start itself, as in frontend/src/site/kernel-client.ts. */
 const READY = 0;
 
 const answer = (id, data, error) => postMessage({ kind: "answer", id, data, error });

@@ -1,5 +1,5 @@
 // In the head of each page with notebooks: starts a kernel's worker before JupyterLab asks for one, and hands it over
-// then. frontend/src/extension/site-kernels.ts starts the next one as a spare.
+// then. frontend/src/extension/site/kernels.ts starts the next one as a spare.
 // Pages that are isolated from others have a worker of another kind.
 if (!crossOriginIsolated) {
   const Ordinary = Worker;

@@ -10,8 +10,9 @@ from pathlib import Path
 from string import Template
 from urllib.parse import quote
 
-from k8slab.course.path import OPEN, checks_beside
-from k8slab.course.syllabus import Course, Entry, LessonEntry, read_course
+from k8slab.course.lessons.path import OPEN, checks_beside
+from k8slab.course.publishing.outline import track_outlines
+from k8slab.course.structure.syllabus import Course, Entry, LessonEntry, read_course
 from k8slab.course.translation import formats
 from k8slab.i18n import ENGLISH, _, language, ngettext, using
 from k8slab.i18n.catalogues import Catalogue, frontend
@@ -108,10 +109,24 @@ def page(course: Course, url: str, has_manual: bool) -> str:
         installation=_button("docs/install.html", _("Installation guide")) if has_manual else "",
         grade="k8slab grade submissions.zip --out grades",
         grading=_button("docs/class.html", _("Running a class")) if has_manual else "",
+        goals=_goals(course),
         first=_address(course.lessons[0], course),
         parts="\n".join(_part(title, lessons, course) for title, lessons in parts),
         node=NODE,
         replicas=REPLICAS,
+    )
+
+
+def _goals(course: Course) -> str:
+    """Return the question for the learner's goal, or "" for a course without tracks. `site/progress.ts` runs it."""
+    if not course.tracks:
+        return ""
+    data = json.dumps(track_outlines(course), ensure_ascii=False, separators=(",", ":")).replace("<", "\\u003c")
+    options = "".join(f'<option value="{one.name}">{escape(one.title)}</option>' for one in course.tracks)
+    return (
+        f'<div class="goal"><label for="goal">{_("What is your goal?")}</label><select id="goal">{options}</select>'
+        f'<p id="goal-summary" aria-live="polite">{escape(course.tracks[0].summary)}</p>'
+        f'<script id="tracks" type="application/json">{data}</script></div>'
     )
 
 
@@ -142,7 +157,8 @@ def _checks(entry: Entry, course: Course) -> str:
     """Return the attributes that the page compares with the learner's progress."""
     checks = " ".join(one.name for one in checks_beside(entry))
     names = " ".join(course.names(entry.name))
-    return f'data-name="{escape(entry.name)}" data-names="{escape(names)}" data-checks="{escape(checks)}"'
+    values = {"name": entry.name, "names": names, "checks": checks, "minutes": str(entry.minutes)}
+    return " ".join(f'data-{key}="{escape(value)}"' for key, value in values.items())
 
 
 def _link(entry: Entry, course: Course) -> str:

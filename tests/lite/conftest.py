@@ -10,14 +10,21 @@ from pathlib import Path
 
 import pytest
 
-from lite.serve import server
+from lite.serve import Handler, server
 from tests.browser.conftest import shot  # noqa: F401
 from tests.browser.jupyter import CHROMIUM, FLAGS
 
 ROOT = Path(__file__).parents[2]
 SITE = ROOT / "dist/lite"
-#: Names of other machines are not even looked up.
-ALONE = "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"
+#: Names of other machines are not even looked up. `course.test` is this machine, but not a secure context.
+ALONE = "--host-resolver-rules=MAP course.test 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"
+
+
+class WithoutDotFiles(Handler):
+    """A host that drops every file and folder whose name starts with a dot."""
+
+    def send_head(self):
+        return self.send_error(404) if "/." in self.path else super().send_head()
 
 
 def pytest_collection_modifyitems(items):
@@ -46,7 +53,7 @@ def address(tmp_path_factory):
     root = tmp_path_factory.mktemp("server")
     (root / "school").mkdir()
     (root / "school/kubernetes").symlink_to(SITE)
-    with server(root) as serving:
+    with server(root, handler=WithoutDotFiles) as serving:
         threading.Thread(target=serving.serve_forever, daemon=True).start()
         yield f"http://127.0.0.1:{serving.server_port}/school/kubernetes/"
         serving.shutdown()

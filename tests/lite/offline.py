@@ -9,8 +9,9 @@ import threading
 from urllib.parse import unquote, urlsplit
 
 from lite import offline
-from lite.serve import Handler, server
+from lite.serve import server
 from tests.browser.firefox import Firefox
+from tests.lite.conftest import WithoutDotFiles
 from tests.lite.learner import PATIENCE
 
 PREFIX = "/school/kubernetes/"
@@ -30,11 +31,12 @@ class Host:
         self.version = json.loads((site / offline.MANIFEST).read_text())["version"]
         if not (self.site / "docs").exists():
             self.write("docs/index.html", "<h1>k8slab</h1>")
+        self.write("docs/.buildinfo", "")
         self.write(WORKER, f"fetch('{MARKERS[0]}').then(response => response.text()).then(postMessage)")
         self.deploy(1)
         host = self
 
-        class Faulty(Handler):
+        class Faulty(WithoutDotFiles):
             disable_nagle_algorithm = True
 
             def do_GET(self):

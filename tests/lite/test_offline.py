@@ -150,7 +150,7 @@ def run_a_lesson(browser, host):
     browser.click(".lesson a", "Your first cluster")
     browser.wait_for(IDLE)
     browser.evaluate("void jupyterapp.commands.execute('notebook:run-all-cells')")
-    browser.wait_for_text(".k8slab-view", "3 Running")
+    browser.wait_for_text("#k8slab-dock .k8slab-view", "5 Running")  # three of hello, and two of cache
 
 
 def check_an_exercise(browser, host):
@@ -209,7 +209,7 @@ def test_the_course_is_downloaded_updated_and_used_offline(browser, host):
 def test_the_manifest_describes_the_finished_site(address):
     files = json.loads((SITE / offline.MANIFEST).read_text())["files"]
     built = {path.relative_to(SITE).as_posix(): path for path in SITE.rglob("*") if path.is_file()}
-    assert set(built) - set(files) == {".built", ".nojekyll", offline.MANIFEST, offline.WORKER}
+    assert {name for name in built if "/." not in f"/{name}"} ^ set(files) == {offline.MANIFEST, offline.WORKER}
     assert [
         name for name, file in files.items() if sha256(built[name].read_bytes()).hexdigest() != file["sha256"]
     ] == []

@@ -97,9 +97,37 @@ def test_an_exercise_is_checked_and_its_marks_stay(learner):
     assert len(learner.context.pages) == 1
     review = "Schedule(Path('../..').resolve(), datetime.now().astimezone()).note('pods/a', False)"
     imports = (
-        "from datetime import datetime; from pathlib import Path; from k8slab.course.review_schedule import Schedule"
+        "from datetime import datetime; from pathlib import Path; from k8slab.course.review.schedule import Schedule"
     )
     assert learner.run(f"{imports}\n{review}") == "1"
+
+
+def test_a_check_warns_about_a_command_that_left_its_cell(learner, shot):
+    learner.open(EXERCISE)
+    learner.run("from k8slab.course import Exercise; exercise = Exercise('self-healing'); lab = Lab()")
+    for name in ("first", "second"):
+        learner.write(f"kubectl create configmap {name}")
+        learner.page.locator(".jp-CodeCell .cm-content").first.press("Control+Enter")
+        learner.page.get_by_text(f"configmap/{name} created").wait_for()
+    learner.run(solution(EXERCISE, "manifest"))
+    learner.write("exercise.check(task=1)")
+    learner.page.locator(".jp-CodeCell .cm-content").first.press("Control+Enter")
+    learner.page.get_by_text("kubectl create configmap first is gone").wait_for()
+    shot(learner.page, "removed-command")
+
+
+def test_links_show_a_definition_and_open_other_files(learner, shot):
+    page = learner.page
+    learner.open("lessons/01-first-cluster.ipynb")
+    page.locator("#k8slab-preview").wait_for(state="detached")
+    page.locator(".jp-Notebook a[href*='glossary.md']", has_text="node").first.click()
+    dialog = page.locator(".jp-Dialog-body")
+    assert [one.strip("¶") for one in dialog.locator("h3:visible").first.inner_text().split()] == ["Node"]
+    assert dialog.locator("h3").count() == len(learner.context.pages) == 1
+    shot(page, "glossary")
+    page.goto(f"{learner.address}tree/index.html?path=lessons/glossary.md")
+    page.get_by_text("Short definitions of the terms").wait_for()
+    shot(page, "text-file")
 
 
 def test_a_newer_version_is_laid_beside_what_was_changed(learner):

@@ -6,7 +6,7 @@ import re
 from html import unescape
 
 from k8slab import Lab
-from k8slab.course.syllabus import read_course
+from k8slab.course.structure.syllabus import read_course
 from lite import course, start
 
 
@@ -31,7 +31,8 @@ def test_the_page_lists_an_instructors_course(tmp_path):
 
     alone = start.page(mine, "", has_manual=False)
     assert 'href="docs/' not in alone
-    assert {"install", "grading"} <= set(re.findall('href="#(.*?)"', alone)) <= set(re.findall(' id="(.*?)"', alone))
+    targets = {"sandbox", *re.findall(' id="(.*?)"', alone)}  # The page's script handles #sandbox.
+    assert {"install", "grading"} <= set(re.findall('href="#(.*?)"', alone)) <= targets
     installation = (start.HERE.parents[1] / "docs/install.md").read_text("utf-8")
     assert unescape(re.search("<pre>(.*?)</pre>", alone, re.S)[1]) in installation
 

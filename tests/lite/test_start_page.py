@@ -61,29 +61,31 @@ def test_the_playground_applies_yaml_and_shares_its_cluster_with_the_terminal(pa
     apply, editor = page.get_by_role("button", name="Apply"), page.get_by_label("Manifest in YAML")
     apply.click()
     wait_for_text(page, "#output", "deployment.apps/web created\nservice/web created")
-    wait_for_text(page, "#playground-board .k8slab-legend", "3 Running")
+    wait_for_text(page, "[data-pane=board] .k8slab-legend", "3 Running")
 
     page.get_by_label("Sample").select_option("A manifest with a mistake")
     apply.click()
     wait_for_text(page, "#output .is-error", re.compile(r"line 10.*prots.*ports", re.S))
-    page.locator("#playground-terminal .xterm").click()
+    page.locator("[data-pane=terminal] .xterm").click()
     page.keyboard.type("kubectl scale deployment/web --replicas=4\n")
-    wait_for_text(page, "#playground-board .k8slab-legend", "4 Running")
+    wait_for_text(page, "[data-pane=board] .k8slab-legend", "4 Running")
     shot(page, "start-playground")
 
     editor.fill(POD.replace("kind: Pod", "kind: <b>Pod</b>"))
     editor.press("Shift+Enter")
     wait_for_text(page, "#output .is-error", "<b>Pod</b>")
 
+    page.get_by_role("button", name="Reset…").click()
+    page.get_by_label("Sample application").select_option("None")
     page.get_by_role("button", name="Reset", exact=True).click()
-    wait_for_text(page, "#output", "new, empty cluster")
+    page.get_by_role("button", name="Previous sandbox").wait_for()
     editor.fill(POD)
     apply.click()
-    wait_for_text(page, "#playground-board .k8slab-legend", "1 Running")
-    page.locator("#playground-terminal .xterm").click()
+    wait_for_text(page, "[data-pane=board] .k8slab-legend", "1 Running")
+    page.locator("[data-pane=terminal] .xterm").click()
     page.keyboard.type("kubectl delete pod mine\n")
-    wait_for_text(page, "#playground-terminal", 'pod "mine" deleted')
-    page.locator("#playground-board").get_by_role("button", name="Pause").click()
+    wait_for_text(page, "[data-pane=terminal]", 'pod "mine" deleted')
+    page.locator("[data-pane=board]").get_by_role("button", name="Pause").click()
 
 
 @pytest.mark.parametrize("scheme", ["light", "dark"])
@@ -94,7 +96,7 @@ def test_the_page_is_readable_at_every_width(page, address, scheme):
     for width in WIDTHS:
         page.set_viewport_size({"width": width, "height": 768})
         # A board adapts to the width only while it is in the window.
-        for board in ("#playground-board", "#demo"):
+        for board in ("#workspace", "[data-pane=board]", "#demo"):
             page.locator(board).scroll_into_view_if_needed()
             page.evaluate("async () => { for (let i = 0; i < 6; i++) await new Promise(requestAnimationFrame) }")
         assert faults(page.locator("body")) == [], width

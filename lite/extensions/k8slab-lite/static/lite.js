@@ -76,7 +76,7 @@ function explainInterrupt(commands, Notification) {
     if (!/:interrupt(-kernel)?$/.test(id) || Notification.manager.has(shown)) return;
     const restart = { label: gettext("Restart Kernel"), callback: () => commands.execute("notebook:restart-kernel") };
     shown = Notification.info(
-      gettext("A running cell cannot be interrupted in a browser. To end it, restart the kernel: your notebook stays as it is, and you run its cells again."),
+      gettext("A running cell cannot be interrupted in a browser. To end it, restart the kernel. Your notebook stays as it is."),
       { autoClose: false, actions: [restart] },
     );
   });
