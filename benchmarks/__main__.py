@@ -1,4 +1,4 @@
-"""`make bench`: run all benchmark modules, or the named ones, as in `python -m benchmarks core lab`."""
+"""`make bench`: run the published benchmarks, or the named ones, as in `python -m benchmarks core lab`."""
 
 from __future__ import annotations
 
@@ -12,15 +12,12 @@ import benchmarks
 from benchmarks.measure import show
 
 HELPERS = {"__main__", "homework", "measure", "httpload"}
-#: The order of the table in README.md. Modules that are not listed run last.
-ORDER = (
-    "control_plane startup lab core apiserver scale network raft keeping real_cluster diagnosis stress sweep practice "
-    "serve map view terminal next_lesson site_start lite grading scheduler"
+#: The modules of the table in README.md, in its order. The others help with profiling, and run only by name.
+PUBLISHED = (
+    "control_plane startup scale network keeping real_cluster diagnosis stress chaos practice serve map view terminal "
+    "next_lesson site_start grading scheduler"
 ).split()
-MODULES = sorted(
-    (module.name for module in pkgutil.iter_modules(benchmarks.__path__) if module.name not in HELPERS),
-    key=lambda name: [*ORDER, name].index(name),
-)
+MODULES = [module.name for module in pkgutil.iter_modules(benchmarks.__path__) if module.name not in HELPERS]
 
 
 def main(arguments: list[str]) -> None:
@@ -28,10 +25,10 @@ def main(arguments: list[str]) -> None:
     if arguments[:1] == ["scheduler"] and not set(arguments) <= set(MODULES):
         importlib.import_module("benchmarks.scheduler").main(arguments[1:])
         return
-    parser = argparse.ArgumentParser(prog="python -m benchmarks", description="Measure k8slab; everything by default.")
+    parser = argparse.ArgumentParser(prog="python -m benchmarks", description="Measure k8slab.")
     parser.add_argument("name", nargs="*", help=", ".join(MODULES))
     parser.epilog = "scheduler takes options of its own: python -m benchmarks scheduler --help"
-    names = parser.parse_args(arguments).name or MODULES
+    names = parser.parse_args(arguments).name or PUBLISHED
     if unknown := [name for name in names if name not in MODULES]:
         parser.error(f"there is no benchmark {unknown[0]!r}: {', '.join(MODULES)}")
     if len(names) == 1:

@@ -24,8 +24,8 @@ from typing import Any
 
 from benchmarks.homework import EXERCISES, NAME, hand_in, notebook
 from benchmarks.measure import Figure, detail
-from k8slab.course.release import read_exercise
-from k8slab.course.syllabus import read_course
+from k8slab.course.structure.release import read_exercise
+from k8slab.course.structure.syllabus import read_course
 from k8slab.grader.authoring.wrong_solutions import load_right
 from k8slab.grader.checks.rubric import load_rubrics
 from k8slab.grader.grade import Settings, grade_one
@@ -43,22 +43,23 @@ def figures() -> Iterator[Figure]:
     with tempfile.TemporaryDirectory() as folder:
         submissions = Path(folder, "submissions")
         hand_in(submissions, COUNT)
-        peers = ["", ""]
+        peer = ""
         if theirs := _nbgrader(Path(folder), submissions):
-            peers = [f"nbgrader: {theirs[0] / COUNT:.3g} s CPU", f"nbgrader, for `{NAME}`: {theirs[1] / COUNT:.3g} s"]
+            peer = f"nbgrader: {theirs[0] / COUNT:.3g} s CPU"
+            detail("nbgrader, for a notebook on the wall clock", theirs[1] / COUNT, "s")
         else:
             print("    no peer: nbgrader is not on the PATH", flush=True)
         cpu, wall = _graded(submissions, Path(folder, "out"), 1)
-        yield Figure(f"a notebook in a class of {COUNT} different ones", cpu / COUNT, "s CPU", peers[0])
+        yield Figure(f"a notebook in a class of {COUNT} different ones", cpu / COUNT, "s CPU", peer)
         detail("the same on the wall clock", wall / COUNT, "s")
         detail("the same with two workers", _graded(submissions, Path(folder, "out-2"), 2)[1] / COUNT, "s")
         for what, options in (("the same objects", {"objects": 0}), ("the same code", {"alike": True})):
             cpu, _ = _class(Path(folder, what), COUNT, 1, **options)
-            yield Figure(f"a notebook in a class where all have {what}", cpu / COUNT, "s CPU")
+            detail(f"a notebook in a class where all have {what}", cpu / COUNT, "s CPU")
         yield Figure(f"{LARGE} different notebooks with two workers", _class(Path(folder, "large"), LARGE, 2)[1], "s")
         names = [one.name for lesson in read_course().lessons if lesson.part != STAGES for one in lesson.exercises]
         seconds, name = _slowest_exercise(Path(folder, "all"), names)
-        yield Figure(f"a notebook of the slowest exercise without a stress test (`{name}`)", seconds, "s", peers[1])
+        yield Figure(f"a notebook of the slowest exercise without a stress test (`{name}`)", seconds, "s")
         seconds, name = _slowest_exercise(Path(folder, "stage-3"), ["release-and-replace"])
         yield Figure(f"a notebook of an exercise with a stress test (`{name}`)", seconds, "s")
 

@@ -44,6 +44,6 @@ def figures() -> Iterator[Figure]:
         yield Figure(f"restarting a killed cluster after {WRITES:,} writes", cpu(start, repeat=3), "s CPU")
         detail("storing one revision", kept / lab.history.revision * 1e6, "µs CPU")
         saved = Path(temporary) / "lab.k8slab"
-        yield Figure("saving that cluster as a lab", cpu(lambda: lab.save(saved)), "s CPU")
+        detail("saving that cluster as a lab", cpu(lambda: lab.save(saved)), "s CPU")
         yield Figure("size of the saved lab", saved.stat().st_size / 1e6, "MB")
         yield Figure("opening the saved lab", cpu(lambda: Lab.load(saved)), "s CPU")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from benchmarks.measure import Figure, cpu
+from benchmarks.measure import Figure, cpu, detail
 from k8slab import Lab
 from tests.shared_data import SHARED
 
@@ -26,8 +26,8 @@ def figures() -> Iterator[Figure]:
         shop = Lab()
         shop.apply(BOUTIQUE, echo=False)
         shop.run("2m")
-        yield Figure("the map of Online Boutique, the first time", cpu(lambda: _draw(shop)), "s CPU")
-        yield Figure("the map of Online Boutique, again", cpu(lambda: _draw(shop)), "s CPU")
+        detail("the map of Online Boutique, the first time", cpu(lambda: _draw(shop)), "s CPU")
+        detail("the map of Online Boutique, again", cpu(lambda: _draw(shop)), "s CPU")
     lab = Lab(workers=NODES, control_planes=0, network="builtin")
     for number in range(DEPLOYMENTS):
         lab.kubectl(f"create deployment app-{number} --image=nginx:1.29 --replicas={REPLICAS}", echo=False)

@@ -1,4 +1,4 @@
-"""Large clusters: rolling out and updating 10,000 Pods, idle nodes, deleting a namespace, requests, memory.
+"""Large clusters: rolling out and updating 10,000 Pods, idle nodes, memory.
 
 Each part runs in its own process, so that it does not collect another's garbage. `python -m benchmarks.scale NAME` runs
 one part in this process.
@@ -17,7 +17,6 @@ from benchmarks.measure import Figure, cpu, detail, peak_mebibytes
 PODS, NODES = 10_000, 500
 IDLE_NODES, IDLE_MINUTES = 5_000, 10
 CREATED = 150_000
-REQUESTS = 5_000
 KWOK = "kwok's published limit: 60 s"
 
 
@@ -57,29 +56,6 @@ def idle() -> dict[str, float]:
     return {"start": start, "idle": spent, "revisions": labs[0].history.revision - before}
 
 
-def namespace() -> dict[str, float]:
-    """CPU seconds from deleting a namespace full of running Pods until it is gone."""
-    from k8slab import Lab
-
-    lab = Lab(workers=100)
-    lab.kubectl("create namespace big", echo=False)
-    lab.run("2s")
-    for number in range(PODS):
-        lab.client.create(_pod(number, "big"))
-    lab.run("5m")
-
-    def delete() -> None:
-        lab.client.delete("namespaces", "big")
-        if not lab.run_until(lambda lab: not _exists(lab), "3h"):
-            raise AssertionError("the namespace is still there")
-
-    return {"namespace": cpu(delete)}
-
-
-def _exists(lab: object) -> bool:
-    return any(each.metadata.name == "big" for each in lab.list("namespaces"))
-
-
 def _pod(number: int, namespace: str) -> dict:
     container = {"name": "c", "image": "nginx:1.29", "resources": {"requests": {"cpu": "50m", "memory": "64Mi"}}}
     metadata = {"name": f"p-{number}", "namespace": namespace, "labels": {"app": "web"}}
@@ -98,24 +74,7 @@ def memory() -> dict[str, float]:
     return {"memory": peak_mebibytes()}
 
 
-def requests() -> dict[str, float]:
-    """Requests a second of a client in the same process: creations and reads of ConfigMaps, one after the other."""
-    from k8slab import Lab
-
-    lab = Lab(workers=1)
-
-    def work() -> None:
-        for number in range(REQUESTS):
-            metadata = {"name": f"c-{number}", "namespace": "default"}
-            lab.client.create({"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": {"k": "v"}})
-            lab.client.get("configmaps", metadata["name"], "default")
-
-    return {"requests": 2 * REQUESTS / cpu(work)}
-
-
-PARTS: dict[str, Callable[[], dict[str, float]]] = {
-    part.__name__: part for part in (rollout, idle, namespace, memory, requests)
-}
+PARTS: dict[str, Callable[[], dict[str, float]]] = {part.__name__: part for part in (rollout, idle, memory)}
 
 
 def _measured(name: str) -> dict[str, float]:
@@ -127,14 +86,11 @@ def figures() -> Iterator[Figure]:
     """Measure each part in a new process."""
     rolled = _measured("rollout")
     yield Figure("rolling out 10,000 Pods on 500 nodes", rolled["rollout"], "s CPU", KWOK)
-    yield Figure("a rolling update of those Pods", rolled["update"], "s CPU")
-    yield Figure("deleting a namespace with 10,000 Pods", _measured("namespace")["namespace"], "s CPU")
+    detail("a rolling update of those Pods", rolled["update"], "s CPU")
     quiet = _measured("idle")
     yield Figure("creating a lab of 5,000 nodes", quiet["start"], "s CPU")
-    yield Figure("10 idle minutes of that lab", quiet["idle"], "s CPU")
+    detail("10 idle minutes of that lab", quiet["idle"], "s CPU")
     detail("revisions in those minutes", quiet["revisions"])
-    asked = _measured("requests")["requests"]
-    yield Figure("creating and getting ConfigMaps through `lab.client`", asked, "requests/s")
     yield Figure("peak memory of 150,000 Pods, with history and journal", _measured("memory")["memory"], "MiB")
 
 

@@ -5,6 +5,10 @@
 A real API server and a scheduler in one process; CPU seconds of everything that scheduling causes (informers, cycles,
 bindings, events) are measured, creating the Pods is not. A cycle's time excludes the API server. As upstream,
 there is no kubelet: Pods that preemption deletes have no grace period, and go at once.
+
+Upstream's `PreemptionAsync` and `Unschedulable` count ordinary Pods, while five others per second preempt or fit on no
+node. In `PreemptionBasic` and `UnschedulableOnly` all Pods do, so these have no threshold. A Pod that preempts three
+others causes 13 requests and 16 revisions, as in `pkg/scheduler/framework/preemption/executor.go`.
 """
 
 from __future__ import annotations
@@ -302,8 +306,12 @@ class Meter:
         return response
 
 
-def figures(names: Sequence[str] = (), scale: int = 100) -> Iterator[Figure]:
-    """Measure the named workloads, or all, with `scale` percent of their nodes and Pods."""
+#: The workloads in README.md: the usual one, one with spreading, and the one that is slowest beside its threshold.
+PUBLISHED = ("SchedulingBasic", "TopologySpreading", "SchedulingPodMatchingAntiAffinity")
+
+
+def figures(names: Sequence[str] = PUBLISHED, scale: int = 100) -> Iterator[Figure]:
+    """Measure the named workloads, or all for no names, with `scale` percent of their nodes and Pods."""
     for case in CASES:
         if not names or case.name in names:
             spent, cycles, done = run(case, scale)

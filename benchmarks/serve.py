@@ -54,7 +54,7 @@ def _fill(cluster: object) -> None:
         cluster.client.create({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec})
 
 
-def _idle(server: object) -> Iterator[Figure]:
+def _idle(server: object) -> None:
     """Measure the server's memory for idle connections, and its response time for another client meanwhile."""
     before, most = resident(), [0]
     ended = threading.Event()
@@ -70,8 +70,8 @@ def _idle(server: object) -> Iterator[Figure]:
     finally:
         ended.set()
         observer.join()
-    yield Figure("memory for 10,000 idle connections", (most[0] - before) / 2**20, "MiB")
-    yield Figure("slowest response to another client meanwhile", seen["worst answer"] * 1000, "ms")
+    detail("memory for 10,000 idle connections", (most[0] - before) / 2**20, "MiB")
+    detail("slowest response to another client meanwhile", seen["worst answer"] * 1000, "ms")
     detail("connections that stayed open", seen["held"])
 
 
@@ -88,13 +88,13 @@ def figures() -> Iterator[Figure]:
     with Server(cluster, port=0) as server:
         yield Figure("listing 5,000 Pods as a Table", _list_seconds(server), "s")
         created = _load(server, "creators", CREATORS)
-        yield Figure("creating ConfigMaps over 8 connections", created["creates/s"], "requests/s")
+        detail("creating ConfigMaps over 8 connections", created["creates/s"], "requests/s")
         before = time.process_time()
         seen = _load(server, "watchers", WATCHERS)
-        yield Figure("1,000 watches at 100 writes/s: mean lag", seen["mean lag"], "s")
+        detail("1,000 watches at 100 writes/s: mean lag", seen["mean lag"], "s")
         yield Figure("1,000 watches at 100 writes/s: worst lag", seen["worst lag"], "s")
         detail(f"events received, of {seen['expected']:,}", seen["events"])
         detail("the server's time for them", time.process_time() - before, "s CPU")
-        yield from _idle(server)
+        _idle(server)
     if threading.active_count() > 20:
         raise AssertionError("threads are left over")

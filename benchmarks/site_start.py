@@ -1,11 +1,13 @@
-"""The browser site's start: the time from a click to a lesson's live board, the download, and the memory.
+"""The browser site's start: the time from a click to a lesson's text and live board, the download, and the memory.
 
-``python -m benchmarks.site_start OTHER`` alternates with the site in the folder OTHER, and prints the ratios.
+``python -m benchmarks.site_start OTHER`` alternates with the site in the folder OTHER, and prints the ratios. It exits
+with 1 unless the text is readable within a fifth of the time to the board, and the board is no later than OTHER's.
 The page and its kernel use every core, so the times mean something only on an idle machine.
 """
 
 from __future__ import annotations
 
+import argparse
 import gzip
 import subprocess
 import sys
@@ -33,6 +35,13 @@ _RUN_FIRST_CELL = """() => { const { commands, shell } = window.jupyterapp;
   content.activeCellIndex = content.widgets.findIndex(cell => cell.model.type === "code");
   commands.execute("notebook:run-cell"); }"""
 _BOARD = """() => document.querySelector("#k8slab-dock .k8slab-legend")?.textContent.includes("nodes Ready")"""
+#: Notes the time after the first frame that shows the lesson's title uncovered, in a preview or in the notebook.
+_WATCH_TEXT = """requestAnimationFrame(function look() {
+  const title = document.querySelector("h1"), box = title?.getBoundingClientRect();
+  if (!title?.contains(document.elementFromPoint(box.x + 5, box.y + box.height / 2))) requestAnimationFrame(look);
+  else setTimeout(() => { window.textShownAt = Date.now(); }); })"""
+_FIRST = "first lesson up to its {}, {} cache"
+TEXT_SHARE = 1 / 5
 _PATH = "window.jupyterapp?.shell.currentWidget?.context?.path"
 
 
@@ -65,10 +74,9 @@ def visit(site: Path) -> Iterator[tuple[Any, str]]:
 
 def measure(site: Path, lessons: int = 2) -> dict[tuple[str, str], float]:
     """Open some lessons in a row with an empty cache, then the first again. The keys are names and units."""
-    found = {}
     with visit(site) as (context, address):
         page = context.new_page()
-        found["first lesson up to its board, empty cache", "s"] = _open(page, address + LESSON)
+        found = _open(page, address + LESSON, "empty")
         sent = [path.read_bytes() for path in Counting.sent]
         for number in range(2, lessons + 1):
             page, seconds = _follow_next(page)
@@ -79,17 +87,19 @@ def measure(site: Path, lessons: int = 2) -> dict[tuple[str, str], float]:
         page.wait_for_timeout(READING_MILLISECONDS)
         for tab in context.pages:
             tab.close()
-        found["first lesson up to its board, full cache", "s"] = _open(context.new_page(), address + LESSON)
+        found |= _open(context.new_page(), address + LESSON, "full")
     found["downloaded for the first lesson", "MB"] = sum(map(len, sent)) / 1e6
     compressed = sum(min(len(content), len(gzip.compress(content, 6))) for content in sent)
     return found | {("the same from a server that compresses", "MB"): compressed / 1e6}
 
 
-def _open(page: Any, address: str) -> float:
-    began = time.monotonic()
+def _open(page: Any, address: str, cache: str) -> dict[tuple[str, str], float]:
+    page.add_init_script(_WATCH_TEXT)
+    began = time.time()
     page.goto(address)
     _show_board(page)
-    return time.monotonic() - began
+    times = {"board": time.time(), "text": page.wait_for_function("window.textShownAt").json_value() / 1000}
+    return {(_FIRST.format(what, cache), "s"): at - began for what, at in times.items()}
 
 
 def _show_board(page: Any) -> None:
@@ -135,13 +145,35 @@ def figures() -> list[Figure]:
     return [Figure(name, value, unit) for (name, unit), value in measure(SITE, lessons=10).items()]
 
 
-def compare(site: Path, other: Path, rounds: int = 3) -> None:
-    """Print the medians of two sites, measured in turns, and their ratios."""
-    runs = [(measure(site), measure(other)) for _ in range(rounds)]
-    for name, unit in runs[0][0]:
-        ours, theirs = (median(run[side][name, unit] for run in runs) for side in (0, 1))
-        print(f"{name}: {ours:.2f} {unit}, other {theirs:.2f} {unit}, ratio {ours / theirs:.2f}")
+def compare(site: Path, other: Path, rounds: int = 3, lessons: int = 2) -> bool:
+    """Print the medians of two sites, measured in turns, and their ratios. Return whether `site` meets the targets."""
+    runs: tuple[list[dict[tuple[str, str], float]], ...] = ([], [])
+    for number in range(rounds):
+        # The order changes in each round, so that a drift of the machine's speed favours neither site.
+        for side in (number % 2, 1 - number % 2):
+            runs[side].append(measure((site, other)[side], lessons))
+    for key in runs[0][0]:
+        values = [[run[key] for run in side] for side in runs]
+        shown = [f"{median(side):.2f} {key[1]} ({min(side):.2f} to {max(side):.2f})" for side in values]
+        print(f"{key[0]}: {shown[0]}, other {shown[1]}, ratio {median(values[0]) / median(values[1]):.2f}")
+    return _meets_targets(*({key[0]: median(run[key] for run in side) for key in side[0]} for side in runs))
+
+
+def _meets_targets(ours: dict[str, float], theirs: dict[str, float]) -> bool:
+    targets = []
+    for cache in ("empty", "full"):
+        text, board = _FIRST.format("text", cache), _FIRST.format("board", cache)
+        targets.append((f"text / board, {cache} cache", ours[text] / ours[board], TEXT_SHARE))
+        targets.append((f"board / other board, {cache} cache", ours[board] / theirs[board], 1))
+    for name, ratio, limit in targets:
+        print(f"{name}: {ratio:.3f}, at most {limit:g}: {'met' if ratio <= limit else 'MISSED'}")
+    return all(ratio <= limit for _name, ratio, limit in targets)
 
 
 if __name__ == "__main__":
-    compare(SITE, Path(sys.argv[1]))
+    parser = argparse.ArgumentParser(prog="python -m benchmarks.site_start", description=__doc__)
+    parser.add_argument("other", type=Path, help="the folder of the site to compare dist/lite with")
+    parser.add_argument("--rounds", type=int, default=3, help="visits to each site (default: %(default)s)")
+    parser.add_argument("--lessons", type=int, default=2, help="lessons in each visit (default: %(default)s)")
+    options = parser.parse_args()
+    sys.exit(not compare(SITE, options.other, options.rounds, options.lessons))

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from benchmarks.measure import Figure, cpu
 from k8slab import Lab
-from k8slab.course.prepared import prepare
+from k8slab.course.checks.prepared import prepare
 
 LESSON = Path(__file__).parents[1] / "notebooks/en/support/outage-priority/scenario.py"
 OUTAGE = """

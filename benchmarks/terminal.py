@@ -45,7 +45,7 @@ def figures() -> Iterator[Figure]:
     """Open an exercise in the workbench, in JupyterLab and in the site, and type in its terminal."""
     from playwright.sync_api import sync_playwright
 
-    from k8slab.course.release import release
+    from k8slab.course.structure.release import release
     from tests.browser.jupyter import CHROMIUM, FLAGS, Notebook, Server
     from tests.lite.learner import Learner
 
@@ -90,7 +90,7 @@ def _measure(page: Any, where: str) -> Iterator[Figure]:
         echoes.append(timed("s", "pods"))
         answers.append(timed("Enter", "Pending")[0])
         terminal.wait_for_prompt()
-    yield Figure(f"from a key to its echo, in {where}", median(time for time, _ in echoes), "ms")
+    detail(f"from a key to its echo, in {where}", median(time for time, _ in echoes), "ms")
     detail("kernel replies before an echo", sum(replies for _, replies in echoes))
     yield Figure(f"`kubectl get pods`, from Enter to the output, in {where}", median(answers), "ms")
     detail("the kernel's first command", answers[0], "ms")

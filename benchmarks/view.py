@@ -148,12 +148,12 @@ def _measured(notebook: Any, clocks: Clocks) -> Iterator[Figure]:
     notebook.run("lab.pause()")
     began = {int(at): when for at, when in notebook.ask("churn.began").items()}
     took = sorted(_delays(began, page.evaluate("() => window.drawn")))
-    yield Figure(f"first picture of {PODS:,} Pods on {NODES:,} nodes", (still - start) / 1000, "s")
-    yield Figure("first live frame of those Pods", (live - start) / 1000, "s")
+    detail(f"first picture of {PODS:,} Pods on {NODES:,} nodes", (still - start) / 1000, "s")
+    yield Figure(f"first live frame of {PODS:,} Pods on {NODES:,} nodes", (live - start) / 1000, "s")
     for part in ready:
         detail(f"both pictures, {part}", ready[part] - before[part], "s CPU")
     delay = f"from a change to its frame, at {UPDATES} × {CHANGED:,} changes/s"
-    yield Figure(f"{delay}: median", median(took), "ms")
+    detail(f"{delay}: median", median(took), "ms")
     yield Figure(f"{delay}: 95th percentile", quantiles(took, n=20)[-1], "ms")
     detail("updates shown per second", len(took) / SECONDS)
     for part in after:

@@ -3,6 +3,7 @@
 import os
 import re
 import shlex
+import shutil
 import zipfile
 from pathlib import Path
 
@@ -13,9 +14,13 @@ from k8slab.cli import _parser, main
 
 ROOT = Path(__file__).parents[2]
 BLOCK = re.compile(r"^(?:<!-- (file|not run): ([^\n]+) -->\n)?```([^\n]*)\n(.*?)^```$", re.S | re.M)
+#: The generated parts of the reference hold signatures, and docstring examples that run as doctests.
+GENERATED = re.compile(r"<!-- generated: .*?<!-- end generated -->", re.S)
 #: A translated page, such as tutorial.zh.md, has the same examples as its source.
-ENGLISH = [page for page in (ROOT / "README.md", *sorted(ROOT.glob("docs/*.md"))) if len(page.suffixes) == 1]
-PAGES = [page for page in ENGLISH if "```" in page.read_text("utf-8")]
+ENGLISH = [page for page in (ROOT / "README.md", *sorted(ROOT.glob("docs/**/*.md"))) if len(page.suffixes) == 1]
+TEXTS = {page: GENERATED.sub("", page.read_text("utf-8")) for page in ENGLISH}
+PAGES = [page for page, text in TEXTS.items() if "```" in text]
+FILE_COMMANDS = {"cd": os.chdir, "mkdir": os.mkdir, "cp": shutil.copy}
 WORKSHEET = (
     "Identifier,Full name,Email address,Status,Grade,Maximum Grade,Grade can be changed,Last modified (submission),"
     "Last modified (grade),Feedback comments\n"
@@ -38,7 +43,7 @@ def shell(tmp_path, monkeypatch):
 @pytest.mark.slow
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: page.name)
 def test_examples_run(page, shell, capsys):
-    text = page.read_text("utf-8")
+    text = TEXTS[page]
     if "submissions.zip --roster" in text:
         write_moodle_download()
     output = ""
@@ -66,8 +71,8 @@ def test_examples_run(page, shell, capsys):
 def run_commands(code):
     for line in code.splitlines():
         program, *arguments = shlex.split(line, comments=True)
-        if program == "cd":
-            os.chdir(*arguments)
+        if program in FILE_COMMANDS:
+            FILE_COMMANDS[program](*arguments)
         else:
             assert program == "k8slab" and main(arguments) == 0, line
 

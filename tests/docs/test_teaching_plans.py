@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from k8slab.course.syllabus import LessonEntry, read_course
+from k8slab.course.structure.syllabus import LessonEntry, read_course
 from k8slab.lab.scenario import names
 from tools import teaching_plans
 
@@ -41,3 +41,8 @@ def test_the_term_has_each_lesson_once_and_electives_come_after_it(monkeypatch):
 def test_the_workshop_has_eight_sessions_of_at_most_90_minutes():
     minutes = [int(row.split("|")[-2]) for row in list(teaching_plans.workshop())[1:]]
     assert len(minutes) == 8 and max(minutes) <= 90
+
+
+def test_a_track_is_divided_into_sessions_in_order():
+    steps = [lesson(minutes, "Part") for minutes in (40, 30, 30, 80, 30)]
+    assert teaching_plans.sessions(steps) == [steps[:3], steps[3:4], steps[4:]]
