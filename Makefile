@@ -13,9 +13,9 @@ PYTEST := $(BIN)/python -m pytest -n $(WORKERS) --dist loadfile --no-loadscope-r
 PYTEST_WAITING := $(PYTEST) -n $$(($(WORKERS) + 1))
 FRONTEND := $(BIN)/python frontend/build.py --install-node
 # Installing builds the front end and copies the JupyterLab extension, so a change to it installs again.
-SOURCES := pyproject.toml constraints.txt k8slab/views/theme.py frontend/package-lock.json $(wildcard frontend/src/*.* frontend/src/*/*.* k8slab/widgets/static/*)
+SOURCES := pyproject.toml constraints.txt k8slab/views/theme.py frontend/package-lock.json $(wildcard frontend/src/*.* frontend/src/*/*.* frontend/src/*/*/*.* k8slab/widgets/static/*)
 
-.PHONY: lab demo docs reference pictures lite lite-serve frontend test-tools test integration thorough thorough-solutions thorough-lessons thorough-browser quick oldest conformance windows bench lint format clean
+.PHONY: lab demo docs reference pictures lite lite-serve frontend test-tools test integration thorough thorough-solutions thorough-lessons thorough-browser quick oldest conformance windows release bench lint format clean
 
 lab: $(LEARNER)  ## JupyterLab on a fresh copy of the course
 	$(BIN)/k8slab lab
@@ -27,8 +27,9 @@ docs: $(DOCS)  ## the manual as a site: dist/docs
 	rm -rf dist/docs
 	$(BIN)/python -m sphinx --quiet --fail-on-warning --fresh-env --doctree-dir dist/doctrees docs dist/docs
 
-reference: $(STAMP)  ## the generated parts of docs/reference/ and docs/curriculum.md
+reference: $(STAMP)  ## the generated parts of the manual, and the snapshot of the public API
 	$(BIN)/python -m tools.generate_docs
+	$(BIN)/python -m tools.public_api
 
 pictures: $(STAMP)  ## the manual's pictures, from JupyterLab in Chromium
 	$(BIN)/python -m tools.make_pictures
@@ -62,13 +63,13 @@ thorough: test integration thorough-solutions thorough-lessons thorough-browser 
 thorough-solutions thorough-lessons thorough-browser: export K8SLAB_THOROUGH = 1
 
 thorough-solutions: test-tools  ## every sample solution and kind of incident
-	$(PYTEST) --dist load tests/grader/test_rubrics.py tests/course/test_exam_tasks.py tests/course/incidents/test_kinds.py
+	$(PYTEST) --dist load tests/grader/test_rubrics.py tests/course/exam_tasks/test_exam_tasks.py tests/course/incidents/test_kinds.py
 
 thorough-lessons: test-tools  ## every lesson with wrong answers and in the terminal, and some in Chinese
 	$(PYTEST) --dist load -m thorough tests/notebooks tests/locales
 
 thorough-browser: test-tools  ## the site's long journeys, every slide, and everything offline
-	$(PYTEST) -m thorough tests/lite
+	$(PYTEST) -m thorough tests/lite tests/browser
 	$(PYTEST) -m 'not thorough' tests/lite/test_offline.py tests/browser/test_present.py
 
 # pytest exits with 5 if the folders hold only slow tests.
@@ -77,7 +78,7 @@ quick: $(STAMP)  ## the test folders of the changed files, or of FILES, and ever
 	$(BIN)/python -m pytest -n $(WORKERS) --dist loadfile -m 'not slow and not browser and not thorough' $$folders || [ $$? = 5 ]; fi
 	@cases=$$($(BIN)/python tools/changed_tests.py --cases $(FILES)) && if [ -n "$$cases" ]; then echo "$$cases"; \
 	K8SLAB_THOROUGH=1 $(PYTEST) --dist load -k "$$cases" \
-	tests/notebooks tests/grader/test_rubrics.py tests/course/test_exercise_notebooks.py || [ $$? = 5 ]; fi
+	tests/notebooks tests/grader/test_rubrics.py tests/course/lessons/test_exercise_notebooks.py || [ $$? = 5 ]; fi
 
 oldest:  ## what notebooks need, with the oldest versions that it works with (those of Colab), in an environment of its own
 	tests/oldest/run $(PYTHON)
@@ -88,6 +89,9 @@ conformance: $(STAMP)  ## the lessons' commands on a real control plane and in t
 
 windows: $(STAMP)  ## the course in Python for Windows under Wine, compared with Linux; NAMES="pods quota" runs some
 	$(BIN)/python -m tests.windows $(NAMES)
+
+release: $(STAMP)  ## the packages, the manual and the site, tried outside the checkout: dist/release
+	$(BIN)/python -m tools.release
 
 bench: $(STAMP)  ## figures beside named peers
 	$(BIN)/python -m compileall -q k8slab

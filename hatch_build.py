@@ -53,7 +53,7 @@ class CourseHook(BuildHookInterface):
             return
         self._folder = tempfile.mkdtemp()
         root, out = Path(self.root), Path(self._folder)
-        release = _module(root, "k8slab/course/release.py")
+        release = _module(root, "k8slab/course/structure/release.py")
         prefix = "" if self.target_name == "sdist" else "k8slab/content/"
         # `k8slab translations update` writes notebooks/zh/ as a preview. Each learner's copy generates its own.
         previews = [path.with_suffix("") for path in root.glob("notebooks/*.po")]

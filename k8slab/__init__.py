@@ -3,7 +3,8 @@
 >>> from k8slab import Lab
 >>> lab = Lab(workers=3)
 
-Importing this package is fast, because the widgets, the server and the grader are imported on first use.
+The public API is what this module, `k8slab.objects`, `k8slab.widgets` and `k8slab.course` export. All other modules
+are internal. Importing this package is fast, because the engine and the widgets are imported on first use.
 """
 
 from __future__ import annotations
@@ -11,18 +12,26 @@ from __future__ import annotations
 from typing import Any
 
 from k8slab import moved
-from k8slab.errors import K8sLabError
+from k8slab.errors import AlreadyExists, ApiError, CommandError, Conflict, Forbidden, Invalid, K8sLabError, NotFound
 from k8slab.lazy import lazy_exports
 
 with lazy_exports(globals()):
     from k8slab.api.object_types import APIObject
+    from k8slab.containers.images.repository import Image
     from k8slab.controllers.learnerclient import LearnerClient as Client
+    from k8slab.i18n import set_language
     from k8slab.lab import Lab
+    from k8slab.lab.addons import manifest as addon_manifest
+    from k8slab.network.plugins import plugin_manifest
     from k8slab.runtime.program import Program
 
-__version__ = "0.5.0.dev0"
+__version__ = "1.0.0"
 
-__all__ = ["APIObject", "Client", "K8sLabError", "Lab", "Program", "__version__", "load_ipython_extension"]
+__all__ = [
+    "APIObject", "AlreadyExists", "ApiError", "Client", "CommandError", "Conflict", "Forbidden", "Image", "Invalid",
+    "K8sLabError", "Lab", "NotFound", "Program", "__version__", "addon_manifest", "load_ipython_extension",
+    "plugin_manifest", "set_language",
+]  # fmt: skip
 
 moved.install()
 

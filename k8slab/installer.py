@@ -2,19 +2,37 @@
 
 from __future__ import annotations
 
+import re
 import sys
 from importlib import metadata
 from pathlib import Path
 
 
 def install_command(requirement: str) -> str:
-    """Return a command line that adds a requirement, such as ``k8slab[grading]``, to this environment."""
+    """Return a command line that adds a requirement, such as ``k8slab[grading]``, to this environment.
+
+    It names the extra's packages, because a package called k8slab in an index would be somebody else's.
+    """
+    packages = " ".join(f'"{one}"' for one in _packages(requirement) or [requirement.replace("k8slab", ".", 1)])
     python = f'"{sys.executable}"' if " " in sys.executable else sys.executable
     if Path(sys.prefix, "pipx_metadata.json").exists():
-        return f'pipx runpip {Path(sys.prefix).name} install "{requirement}"'
+        return f"pipx runpip {Path(sys.prefix).name} install {packages}"
     if Path(sys.prefix, "uv-receipt.toml").exists() or _installer() == "uv":
-        return f'uv pip install --python {python} "{requirement}"'
-    return f'{python} -m pip install "{requirement}"'
+        return f"uv pip install --python {python} {packages}"
+    return f"{python} -m pip install {packages}"
+
+
+def _packages(requirement: str) -> list[str]:
+    """Return the requirements that an extra of k8slab adds; none if k8slab runs from source."""
+    extras = re.fullmatch(r"k8slab\[(.*)\]", requirement)
+    if extras is None:
+        return [requirement]
+    try:
+        lines = metadata.requires("k8slab") or []
+    except metadata.PackageNotFoundError:
+        return []
+    marker = re.compile(rf"extra == .({extras[1].replace(',', '|')})\b")
+    return [one for line in lines if marker.search(line) for one in _packages(line.partition(";")[0].strip())]
 
 
 def is_installable(error: BaseException | None) -> bool:

@@ -14,6 +14,8 @@ from typing import Any
 
 from sphinx.pycode import ModuleAnalyzer
 
+#: The modules that export the public API.
+MODULES = ("k8slab", "k8slab.objects", "k8slab.widgets", "k8slab.course")
 #: Other packages of k8slab call these members, and users have no need for them.
 INTERNAL = {"keyboard", "known_node", "order_runtime", "tell_etcd", "report", "roster", "prepared_inputs"}
 #: Old names that still work. The reference lists only the current ones.
@@ -33,9 +35,14 @@ def api(target: str, *names: str) -> Iterator[str]:
     if inspect.ismodule(found):
         yield docstring(found) + "\n"
         for name in names or found.__all__:
-            yield from _with_members(getattr(found, name), f"{title}.{name}", inherited=False)
+            if callable(value := getattr(found, name)):
+                yield from _with_members(value, f"{title}.{name}", inherited=False)
+            else:
+                comment = ModuleAnalyzer.for_module(found.__name__).find_attr_docs()["", name]
+                yield _section("###", f"{title}.{name}", "", markdown("\n".join(comment)))
     else:
-        yield from _with_members(found, title, names)
+        # Users get instances of the other classes from a lab, so their constructors are internal.
+        yield from _with_members(found, title, names, signed=target.rpartition(".")[0] in MODULES)
 
 
 def members(target: str, *names: str) -> Iterator[str]:
@@ -63,8 +70,10 @@ def _resolve(target: str) -> Any:
     return getattr(import_module(module), name, None) or import_module(target)
 
 
-def _with_members(found: Any, title: str, names: Sequence[str] = (), *, inherited: bool = True) -> Iterator[str]:
-    yield _section("###", title, _signature(title, found), docstring(found))
+def _with_members(
+    found: Any, title: str, names: Sequence[str] = (), *, inherited: bool = True, signed: bool = True
+) -> Iterator[str]:
+    yield _section("###", title, _signature(title, found) if signed else "", docstring(found))
     if inspect.isclass(found) and names != ("-",):
         for name in names or public_members(found, inherited=inherited):
             yield _member(found, title, name, "####")
@@ -98,6 +107,8 @@ def _section(level: str, title: str, signature: str, text: str) -> str:
 def _signature(title: str, found: Any) -> str:
     """Return a signature as the source has it, so that defaults keep their names on every Python version."""
     is_class = inspect.isclass(found)
+    if is_class and issubclass(found, Exception) and "__init__" not in vars(found):
+        return ""
     # A dataclass has a generated constructor, whose file name is in angle brackets.
     if is_class and inspect.isfunction(found.__init__) and found.__init__.__code__.co_filename[0] != "<":
         found = found.__init__

@@ -18,7 +18,7 @@ from IPython.core.interactiveshell import InteractiveShell
 from k8slab.cli import _parser
 from k8slab.cluster.controlplane.flags import FLAGS
 from k8slab.containers.catalog import REPOSITORIES
-from k8slab.course.syllabus import read_course
+from k8slab.course.structure.syllabus import read_course
 from k8slab.kubectl.command import Command
 from k8slab.kubectl.help import _manual
 from k8slab.kubectl.verbs import ROOT
@@ -29,7 +29,7 @@ from k8slab.kubelet.config.flags import SWITCHES, VALUED
 from k8slab.runtime.packages import PACKAGES
 from k8slab.runtime.registry import plugins
 from tools.api_markdown import api, docstring, members
-from tools.teaching_plans import demos, term, workshop
+from tools.teaching_plans import demos, term, tracks, workshop
 
 DOCS = Path(__file__).parent.parent / "docs"
 END = "<!-- end generated -->"
@@ -157,7 +157,7 @@ def _code(names: Iterable[str]) -> str:
 
 SECTIONS: dict[str, Callable[..., Iterable[str]]] = {
     section.__name__: section
-    for section in (api, members, commands, magics, kubectl, images, curricula, flags, demos, term, workshop)
+    for section in (api, members, commands, magics, kubectl, images, curricula, flags, demos, term, tracks, workshop)
 }
 
 

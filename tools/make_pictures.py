@@ -20,9 +20,9 @@ from PIL import Image
 from playwright.sync_api import sync_playwright
 
 from k8slab.course import Exam, Incident
-from k8slab.course.folder import prepare
-from k8slab.course.path import CoursePath
-from k8slab.course.release import read_exercise
+from k8slab.course.lessons.path import CoursePath
+from k8slab.course.publishing.folder import prepare
+from k8slab.course.structure.release import read_exercise
 from k8slab.grader.authoring.wrong_solutions import load_right, load_wrong
 from k8slab.grader.batch import grade_folder
 from tests.browser.jupyter import CHROMIUM, FLAGS, Notebook, Server, write_notebook

@@ -1,6 +1,6 @@
 """Run `k8slab exercise check --mutate` on exam tasks: python -m tools.mutate_exam_tasks [NAME ...]
 
-Each task becomes a temporary exercise. Its accepted survivors are in `tests/course/exam_task_accepted.yaml`.
+Each task becomes a temporary exercise. Its accepted survivors are in `tests/course/exam_tasks/exam_task_accepted.yaml`.
 """
 
 from __future__ import annotations
@@ -20,11 +20,11 @@ from k8slab.grader.authoring.skeleton import new_cell, notebook_text, write_file
 from k8slab.grader.mutation.run import FILE, mutate_exercise
 from k8slab.grader.sandbox.session import Template
 
-ACCEPTED = Path(__file__).parents[1] / "tests/course/exam_task_accepted.yaml"
+ACCEPTED = Path(__file__).parents[1] / "tests/course/exam_tasks/exam_task_accepted.yaml"
 #: The variant that the sample attempts in `exam_task_attempts.yaml` use too.
 VARIANT = 2
 SETUP = """from k8slab.course import Exercise
-from k8slab.course.task import type_lines
+from k8slab.course.checks.task import type_lines
 
 lab = Exercise({name!r}).lab({seed})
 get_ipython().register_magic_function(lambda _, lines: print(type_lines(lab, lines)), "cell", "terminal")"""

@@ -5,7 +5,8 @@ from __future__ import annotations
 import functools
 from collections.abc import Iterable, Iterator, Sequence
 
-from k8slab.course.syllabus import ExerciseEntry, LessonEntry, read_course
+from k8slab.course.structure.syllabus import Entry, ExerciseEntry, LessonEntry, read_course
+from k8slab.course.structure.tracks import Practice
 from k8slab.lab.scenario import find, names
 
 #: The last week of the term is for the exam, and the last session of the workshop for incidents.
@@ -62,7 +63,7 @@ def term() -> Iterator[str]:
     yield _header("Week")
     for number, week in enumerate(split([one for one in lessons if not one.elective], WEEKS - 1), 1):
         yield _row(number, week, _exercises(week))
-    yield f"| {WEEKS} | [A class exam](assessment.md#exams) | | | 120 |"
+    yield f"| {WEEKS} | [A class exam](../assessment.md#exams) | | | 120 |"
     if parts := dict.fromkeys(one.part for one in lessons if one.elective):
         yield "\n### Electives\n\nUse these parts as projects, or in place of the last weeks.\n"
         yield _header("Part")
@@ -81,7 +82,34 @@ def workshop() -> Iterator[str]:
         while exercises and sum(one.minutes for one in (*session, *exercises)) > SESSION_MINUTES:
             exercises.pop()
         yield _row(label, session, exercises)
-    yield f"| {labels[-1]} | [Incidents](incidents.md) and their post-mortems | | | {SESSION_MINUTES} |"
+    yield f"| {labels[-1]} | [Incidents](../incidents.md) and their post-mortems | | | {SESSION_MINUTES} |"
+
+
+def tracks() -> Iterator[str]:
+    """Yield a table of the tracks, and the sessions of each track that has a time limit."""
+    course = read_course()
+    yield "| Track | Lessons | Exercises | Ends with | Minutes |\n|---|---|---|---|---|"
+    for track in course.tracks:
+        steps = course.steps(track)
+        numbers = ", ".join(str(one.number) for one in steps if isinstance(one, LessonEntry)) if track.steps else "all"
+        count, minutes = sum(isinstance(one, ExerciseEntry) for one in steps), sum(one.minutes for one in steps)
+        yield f"| {track.title} | {numbers} | {count} | {steps[-1].title} | {minutes} |"
+    for track in (one for one in course.tracks if one.hours):
+        yield f"\n### {track.title}\n\n| Session | Steps | Demos | Minutes |\n|---|---|---|---|"
+        for number, session in enumerate(sessions(course.steps(track)), 1):
+            titles = "<br>".join(f"`{one.name}`" if isinstance(one, ExerciseEntry) else one.title for one in session)
+            shown = "<br>".join(f"`{name}`" for one in session if isinstance(one, LessonEntry) for name in one.demos)
+            yield f"| {number} | {titles} | {shown} | {sum(one.minutes for one in session)} |"
+
+
+def sessions(steps: Iterable[Entry | Practice]) -> list[list[Entry | Practice]]:
+    """Divide steps, in order, into sessions. A step joins a session if at least half of the step fits."""
+    groups: list[list[Entry | Practice]] = []
+    for step in steps:
+        if not groups or sum(one.minutes for one in groups[-1]) + step.minutes / 2 > SESSION_MINUTES:
+            groups.append([])
+        groups[-1].append(step)
+    return groups
 
 
 def demos() -> Iterator[str]:

@@ -18,6 +18,7 @@ MAY_USE_OS_PATH = {
 MAY_OPEN_FILES = {
     "terminal/host_disk.py",
     "terminal/editor.py",  # a temporary file for the user's own KUBE_EDITOR
+    "terminal/host_network.py",  # reads only the variable K8SLAB_DOWNLOADS
     "helm/charts.py",  # the bundled charts
 }
 

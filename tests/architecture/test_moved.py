@@ -30,6 +30,24 @@ def test_a_module_that_became_a_package_keeps_its_names():
     assert Faults is injection.Faults
 
 
+def test_an_assignment_to_an_old_module_reaches_the_moved_variable(monkeypatch):
+    from k8slab.course import records
+    from k8slab.course.records import results
+
+    with monkeypatch.context() as patch:
+        patch.setattr(records, "restoring", True)
+        assert results.restoring is True
+    assert results.restoring is False
+
+
+def test_an_old_module_does_not_replace_the_function_of_the_same_name():
+    from k8slab import course
+
+    for name in ("check", "path", "predict"):
+        module = import_module(f"k8slab.course.{name}")
+        assert getattr(course, name) is getattr(module, name)
+
+
 def test_a_pickle_that_names_an_old_module_loads():
     from k8slab.runtime.program import Program
 

@@ -23,8 +23,8 @@ OF_THE_HOST = {"pyodide_js", "pyodide_kernel", "nbgrader"}
 
 def test_the_version_is_later_than_every_release():
     """pip keeps an installed package if a wheel has the same version, even if the wheel has a security fix."""
-    unreleased, *released = re.findall(r"^## (\S+)", (ROOT / "CHANGELOG.md").read_text(encoding="utf-8"), re.M)
-    assert unreleased == "Unreleased"
+    newest, *released = re.findall(r"^## (\S+)", (ROOT / "CHANGELOG.md").read_text(encoding="utf-8"), re.M)
+    assert newest == ("Unreleased" if Version(k8slab.__version__).is_devrelease else k8slab.__version__)
     assert Version(k8slab.__version__) > max(map(Version, released))
 
 

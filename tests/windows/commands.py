@@ -14,11 +14,11 @@ from k8slab.cli import main
 ROOT = Path(__file__).parents[2]
 
 
-def k8slab(*arguments):
-    """Run a command that must succeed, and return its output."""
+def k8slab(*arguments, expected=0):
+    """Run a command that must exit with the expected code, and return its output."""
     with contextlib.redirect_stdout(io.StringIO()) as output, contextlib.redirect_stderr(io.StringIO()) as errors:
         code = main([str(one) for one in arguments])
-    assert code == 0, output.getvalue() + errors.getvalue()
+    assert code == expected, output.getvalue() + errors.getvalue()
     return output.getvalue()
 
 
@@ -28,6 +28,21 @@ def doctor():
 
 def demo():
     print(k8slab("demo"))
+
+
+def chaos():
+    """Test a single replica, which loses requests when its Pod is deleted."""
+    manifests = """
+    - {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}
+    - apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web}
+      spec:
+        selector: {matchLabels: {app: web}}
+        template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: "nginx:1.29"}]}}
+    """
+    Path("web.yaml").write_text(f"apiVersion: v1\nkind: List\nitems:{manifests}", newline="\r\n")
+    print(k8slab("chaos", "-f", "web.yaml", "--experiments", "delete-pod", "--html", "web.html", expected=1))
 
 
 def files():
@@ -94,6 +109,14 @@ def course_check():
     print(k8slab("course", "check", "mine"))
 
 
+def course_import():
+    k8slab("course", "new", "mine")
+    Path("pods.md").write_text("# Pods 你好\n\n```sh\nkubectl get pods\n```\n", encoding="utf-8", newline="\r\n")
+    k8slab("course", "import", "pods.md", "--course", "mine", "--name", "imported")
+    (lesson,) = Path("mine").rglob("imported.ipynb")
+    print([cell["source"] for cell in json.loads(lesson.read_text(encoding="utf-8"))["cells"]])
+
+
 def exercise_check():
     print(k8slab("exercise", "check", ROOT / "exercises/find-the-leader", "--rubrics", ROOT / "grading"))
 
@@ -109,5 +132,6 @@ def grade():
 
 
 COMMANDS = {
-    one.__name__.replace("_", "-"): one for one in (doctor, demo, files, serve, course_check, exercise_check, grade)
+    one.__name__.replace("_", "-"): one
+    for one in (doctor, demo, chaos, files, serve, course_check, course_import, exercise_check, grade)
 }

@@ -3,14 +3,15 @@
 import contextlib
 import io
 import json
+import os
 import shutil
 import sys
 import tempfile
 import traceback
 from pathlib import Path
 
-from k8slab.course import rehearsal
-from k8slab.course.syllabus import LessonEntry, read_course
+from k8slab.course.lessons import rehearsal
+from k8slab.course.structure.syllabus import LessonEntry, read_course
 from tests.windows.commands import COMMANDS
 
 ROOT = Path(__file__).parents[2]
@@ -25,7 +26,7 @@ def run_notebook(entry):
     from IPython.core.interactiveshell import InteractiveShell
 
     from k8slab import Lab
-    from k8slab.course.shell import make_shell
+    from k8slab.course.lessons.shell import make_shell
 
     shutil.copytree(entry.support, f"support/{entry.name}" if isinstance(entry, LessonEntry) else entry.name)
     with contextlib.chdir("." if isinstance(entry, LessonEntry) else entry.name):
@@ -66,3 +67,5 @@ if __name__ == "__main__":
     rehearsal.LIMIT *= 10  # Wine on a busy machine is slow
     for name in sys.argv[1:]:
         print(json.dumps(transcript(name)), flush=True)
+    # At a normal exit, each notebook's shell collects the garbage of the whole process, which takes minutes.
+    os._exit(0)

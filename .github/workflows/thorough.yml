@@ -1,0 +1,20 @@
+name: Thorough tests
+on:
+  schedule:
+    - cron: "17 3 * * 1"
+  workflow_dispatch:
+permissions:
+  contents: read
+jobs:
+  thorough:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    env:
+      # With CI set, the tests fail without the recordings, which are not in the repository.
+      CI: ""
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.11"
+      - run: make thorough

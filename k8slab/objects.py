@@ -1,0 +1,20 @@
+"""Helpers that read Kubernetes objects, for controllers, scheduler plugins and checks.
+
+>>> from k8slab.objects import milli, value
+>>> milli("0.5"), value("1Ki")
+(500, 1024)
+"""
+
+from k8slab.api.balancing import source_ranges
+from k8slab.api.codec import to_dict
+from k8slab.api.ownership import controller_of, is_controlled_by
+from k8slab.api.quantity import milli, value
+from k8slab.api.resources import amounts, pod_limits, pod_requests
+from k8slab.api.selector import selector_text
+from k8slab.api.storageclasses import is_default
+from k8slab.api.taints import tolerated
+
+__all__ = [
+    "amounts", "controller_of", "is_controlled_by", "is_default", "milli", "pod_limits", "pod_requests",
+    "selector_text", "source_ranges", "to_dict", "tolerated", "value",
+]  # fmt: skip

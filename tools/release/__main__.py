@@ -1,0 +1,67 @@
+"""`python -m tools.release`: the steps of a release, in order. The files go to `dist/release` if all pass."""
+
+from __future__ import annotations
+
+import re
+import shutil
+import sys
+import tempfile
+from datetime import date
+from pathlib import Path
+
+from packaging.version import Version
+
+from k8slab import __version__
+from tools.release.changelog import problem
+from tools.release.installation import ROOT, Installation, find_python, run
+
+OUT = ROOT / "dist/release"
+#: The last commit that calls itself 0.3.0. The new wheel must install over it.
+OLD_RELEASE = "5f0df85d"
+
+
+def main() -> None:
+    """Check, build and try the release."""
+    if reason := problem(__version__, (ROOT / "CHANGELOG.md").read_text(encoding="utf-8"), date.today()):
+        raise SystemExit(reason)
+    if changed := run("git", "status", "--porcelain"):
+        raise SystemExit(f"{changed}A release is built from a commit: commit or remove these changes")
+    shutil.rmtree(OUT, ignore_errors=True)
+    with tempfile.TemporaryDirectory(prefix="k8slab-release-") as folder:
+        work, files = Path(folder), Path(folder, "files")
+        print("Building the packages, the manual and the site.", flush=True)
+        wheels, old = _build_all(work, files), _build_old(work)
+        claimed = re.findall(r"Python :: (3\.\d+)", (ROOT / "pyproject.toml").read_text(encoding="utf-8"))
+        for version in (min(claimed, key=Version), max(claimed, key=Version)):
+            print(f"Trying a new installation and an upgrade with Python {version}.", flush=True)
+            installation = Installation(find_python(version), work / version)
+            installation.try_release(*wheels)
+            installation.try_release(*wheels, old)
+        shutil.move(files, OUT)
+    print(*sorted(OUT.iterdir()), f"Release {__version__} is ready. Nothing was uploaded.", sep="\n")
+
+
+def _build_all(work: Path, files: Path) -> tuple[Path, Path]:
+    """Build everything into `files`, and return the two wheels. The main one is built from the sdist, as pip would."""
+    run("make", "lite")
+    for name, folder in (("manual", "docs"), ("site", "lite")):
+        shutil.make_archive(str(files / f"k8slab-{__version__}-{name}"), "zip", ROOT / "dist" / folder)
+    run("tar", "-xzf", _build(ROOT, "sdist", files), cwd=work)
+    return _build(work / f"k8slab-{__version__}", "wheel", files), _build(ROOT / "solutions", "wheel", files)
+
+
+def _build_old(work: Path) -> Path:
+    run("git", "archive", "--prefix=old/", "--output", work / "old.tar", OLD_RELEASE)
+    run("tar", "-xf", "old.tar", cwd=work)
+    return _build(work / "old", "wheel", work)
+
+
+def _build(project: Path, target: str, out: Path) -> Path:
+    before = set(out.iterdir())
+    run(sys.executable, "-m", "hatchling", "build", "-t", target, "-d", out, cwd=project)
+    (built,) = set(out.iterdir()) - before
+    return built
+
+
+if __name__ == "__main__":
+    main()
