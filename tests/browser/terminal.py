@@ -57,6 +57,14 @@ class Terminal:
         self.wait_for_prompt()
         self.pane.click()
 
+    def resize_window(self, size):
+        """Change the window's width, and wait for the terminal, which follows some frames later."""
+        if size != self.page.viewport_size:
+            screen = self.pane.locator(".xterm-screen")
+            before = screen.evaluate("screen => getComputedStyle(screen).width")
+            self.page.set_viewport_size(size)
+            expect(screen).not_to_have_css("width", before, timeout=PATIENCE)
+
     def press(self, *keys):
         for key in keys:
             self.keyboard.press(key)

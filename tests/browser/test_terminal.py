@@ -40,6 +40,10 @@ def terminal(notebook):
     found = Terminal(notebook.page, notebook.page.locator(".jp-CodeCell").first)
     found.focus()
     yield found
+    # A test that fails must not leave its unfinished line or its window size to the next ones.
+    if not found.lines()[-1].endswith("#"):
+        found.press("Control+e", "Control+u")
+    found.resize_window(LAPTOP)
     assert notebook.errors == []
 
 
@@ -113,11 +117,10 @@ def test_a_wrapped_line_is_redrawn_in_place_also_after_a_resize(terminal):
     text = "日本語x" * 50
     terminal.keyboard.insert_text(f"cho {text}")
     terminal.press("Home")
-    terminal.page.set_viewport_size({"width": 900, "height": 768})
+    terminal.resize_window({"width": 900, "height": 768})
     terminal.press("e", "End", "y", "Enter")
     terminal.wait_for(r"y\n.*#\Z")
     assert "".join(terminal.lines()[:-1]).partition("# ")[2] == f"echo {text}y{text}y"
-    terminal.page.set_viewport_size(LAPTOP)
 
 
 def test_an_input_method_in_the_terminal(terminal):
