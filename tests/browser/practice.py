@@ -88,6 +88,11 @@ def solve_incident(page, seed, level, restart, shot):
     practice.shows("Not correct yet")
     practice.press("Hint")
     practice.shows("Hint 1")
+    practice.root.locator(".k8slab-workbench-task").evaluate("pane => pane.scrollTo(0, pane.scrollHeight)")
+    assert practice.panel.get_by_role("button", name="Check", exact=True).evaluate(
+        """button => { const { x, y } = button.getBoundingClientRect();
+            return document.elementFromPoint(x + 5, y + 5) === button; }"""
+    ), "Check has scrolled out of view"
     shot(page, "incident")
     assert practice.problems() == []
     practice.type(Incident(seed=seed, level=level).task.solution)
