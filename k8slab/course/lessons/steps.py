@@ -6,7 +6,7 @@ import os
 from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple
-from urllib.parse import quote
+from urllib.parse import quote, urlencode
 
 from k8slab.course.lessons.track_choice import chosen_track
 from k8slab.course.records.progress import course_root
@@ -45,7 +45,9 @@ def step_after(name: str) -> Step | None:
     """Return the step that follows ``name`` in the track or the course, or None if the learner has no copy of it."""
     if chosen := chosen_track():
         step = chosen.after(name)
-        return home_link() if step is None or isinstance(step, Practice) else _step(step.title, step.path)
+        if isinstance(step, Practice):
+            return Step(step.title, f"#{urlencode(step.query)}")
+        return home_link() if step is None else _step(step.title, step.path)
     with suppress(CourseError):
         following = read_course(course_root(Path.cwd())).after(name)
         if following is not None and not is_handed_out(following.path):

@@ -43,8 +43,7 @@ def track_outlines(course: Course) -> list[dict[str, Any]]:
     def describe(step: str | Practice) -> object:
         if isinstance(step, str):
             return course.renamed.get(step, step)
-        link = {"practice": step.exam} if step.exam else {"practice": "incident", "level": step.incident}
-        return {"title": step.title, "minutes": step.minutes, "link": link}
+        return {"title": step.title, "minutes": step.minutes, "link": step.query}
 
     fields = ("name", "title", "summary", "afterwards", "placement")
     return [

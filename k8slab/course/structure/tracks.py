@@ -33,6 +33,11 @@ class Practice(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
         return EXAM_MINUTES if self.exam else INCIDENT_MINUTES[self.incident]
 
     @property
+    def query(self) -> dict[str, object]:
+        """The values of the link that opens the step."""
+        return {"practice": self.exam} if self.exam else {"practice": "incident", "level": self.incident}
+
+    @property
     def title(self) -> str:
         """The step's title in the current language."""
         if self.exam:

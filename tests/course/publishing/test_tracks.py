@@ -97,7 +97,8 @@ def test_course_check_reports_each_track(tmp_path):
 
 def test_next_steps_recall_and_reviews_follow_the_track(root):
     assert step_after("first-cluster").link == "lessons/03-dns.ipynb"
-    assert step_after("dns").link == "start.ipynb"
+    assert step_after("dns") == ("An incident of level 1", "#practice=incident&level=1")
+    assert step_after("storage").link == "start.ipynb"
     assert Lesson("dns", root / "lessons/support/dns").recall("pods", "any").lead == "From lesson 1:"
     finish(root, "pods")
     assert chosen_track().recall("dns", "pods", "any") == ("pods", "any")
