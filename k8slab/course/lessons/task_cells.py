@@ -107,6 +107,11 @@ class TaskCells:
         name = marker[1] if (marker := MARKER.search(source)) else ""
         found = [index for index, cell in enumerate(self._cells) if cell_id and cell[0] == cell_id]
         self._has_ids |= bool(found)
+        # A learner may paste a task with its comment into the challenge, which must run on their own cluster.
+        is_closed = name in self._visits and self._visits[name] is not self._open
+        is_saved = any(cell[2] == name for cell in self._cells)
+        if self._has_ids and is_saved and (found or is_closed) and not _has_blank(source):
+            name = ""
         if name:
             found = [index for index, cell in enumerate(self._cells) if cell[2] == name]
         elif not self._has_ids:
@@ -144,7 +149,7 @@ class TaskCells:
     def _begin(self, visit: _Visit, source: str) -> None:
         """Prepare the lab for an attempt, and start to collect the cell's output."""
         task, live = self._tasks[visit.name], self._lab
-        if MARKER.search(source) and BLANK in typed(source):
+        if _has_blank(source):
             todo = _("Replace `___` with your answer, then run the cell again.")
             self._finish = lambda _result: self._show(TaskResult(None, _("Your turn."), (todo,), task.answer))
             return
@@ -224,10 +229,13 @@ def moment(lab: Any) -> tuple[Any, ...]:
     return (id(lab), lab.now, len(lab.cluster.journal)) if hasattr(type(lab), "fork") else ()
 
 
+def _has_blank(source: str) -> bool:
+    return bool(MARKER.search(source)) and BLANK in typed(source)
+
+
 def _skip_blanks(lines: list[str]) -> list[str]:
     """Replace a task cell that still has a blank by an empty cell."""
-    source = "".join(lines)
-    return ["pass\n"] if MARKER.search(source) and BLANK in typed(source) else lines
+    return ["pass\n"] if _has_blank("".join(lines)) else lines
 
 
 def _file_names() -> list[str]:
@@ -242,14 +250,21 @@ def _file_names() -> list[str]:
 
 def _saved_cells(shell: Any, lesson: str) -> list[tuple[str, str, str]]:
     """Return the ID, source and task name of each code cell in the saved notebook; none if it cannot be found."""
-    name, cells = re.compile(rf"(\d+-)?{re.escape(lesson)}\.ipynb"), []
+    name = re.compile(rf"(\d+-)?{re.escape(lesson)}\.ipynb")
+    cells: list[tuple[str, str, str]] = []
     with suppress(OSError, K8sLabError):
         path = session_notebook(shell.user_ns) or min(map(Path, filter(name.fullmatch, _file_names())), default=None)
+        previous = ""
         for cell in read_notebook(path)["cells"] if path else ():
             source, cell_id = "".join(cell["source"]).strip(), str(cell.get("id", ""))
             # The ID still names the task if the learner has deleted the comment.
-            found = MARKER.search(source) or re.fullmatch("task-(.+)", cell_id)
+            task = cell_id.removeprefix("task-") if cell_id.startswith("task-") else ""
+            # A copy directly below a task is another attempt. Further down, its comment is ignored.
+            marker = MARKER.search(source)
+            if marker and (marker[1] == previous or all(one[2] != marker[1] for one in cells)):
+                task = marker[1]
+            previous = task
             # Recorded terminal commands may solve the task above them, so their cell must not end it.
             if cell["cell_type"] == "code" and not source.startswith("%%recorded"):
-                cells.append((cell_id, source, found[1] if found else ""))
+                cells.append((cell_id, source, task))
     return cells

@@ -75,6 +75,28 @@ def test_a_task_can_be_solved_elsewhere_and_tried_again_on_a_copy(run):
     assert "junk" not in run("later")
 
 
+@pytest.mark.parametrize(("cell", "is_saved"), [("later", False), ("later", True), ("added", False)])
+def test_a_task_that_is_pasted_further_down_changes_the_learners_cluster(run, tmp_path, cell, is_saved):
+    pasted = "# task: make\nkubectl create configmap mine"
+    if is_saved:
+        cells = json.loads((path := tmp_path / "03-mine.ipynb").read_text())["cells"]
+        cells[2:] = [{"cell_type": "markdown", "source": "## Challenge"}, cells[2] | {"source": pasted}]
+        path.write_text(json.dumps({"cells": cells}))
+    run("setup")
+    run("task-make", answer("1.10"))
+    if cell == "added":
+        run("later")
+    assert "correct" not in run(cell, pasted).lower()
+    assert {"configmap/menu", "configmap/mine"} <= set(run("later").split())
+    assert "Replace `___`" in run(cell, CELLS["task-make"])
+
+
+def test_a_copy_of_the_open_task_is_another_attempt(run):
+    run("setup")
+    run("task-make", answer("2"))
+    assert "✓ Correct" in run("added", answer("1.10"))
+
+
 def test_a_request_is_checked_whatever_the_cell_prints_and_only_a_cause_that_holds_is_named(run, tmp_path):
     (tmp_path / "support/mine/tasks.yaml").write_text("""
 make:
