@@ -222,7 +222,7 @@ tracks:
   afterwards: >-
     Install kubectl and minikube, which runs a real cluster on your computer, and run `minikube start`. Then run
     `kubectl create deployment hello --image=nginx:1.29` and `kubectl expose deployment hello --port=80 --type=NodePort`.
-    `minikube service hello` opens the page in your browser.
+    Finally, `minikube service hello` opens the page in your browser.
 - name: ship
   title: Ship applications
   summary: Deploy, secure and update a shop of your own, and make it survive failures.
