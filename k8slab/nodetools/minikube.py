@@ -20,6 +20,10 @@ if TYPE_CHECKING:
 Argv = list[str]
 VERSION = "v1.37.0"
 WAIT_SECONDS = 20
+SAME_NODE = (
+    "k8slab: minikube's single node is not simulated, so Pods may run on another node. "
+    "`kubectl get pods -o wide` shows which, and `ssh NODE` opens a shell there"
+)
 ADDONS = {
     "dashboard": ("", ""),
     "default-storageclass": (manifests.STORAGE_CLASS, "storageclass standard"),
@@ -42,6 +46,7 @@ def minikube(shell: Context, argv: Argv) -> int:
     if verb == "kubectl":
         return shell.command(["kubectl", *argv[argv.index("--") + 1 :]] if "--" in argv else ["kubectl"])
     if verb == "ssh":
+        shell.complain(SAME_NODE)
         command = " ".join(argv[2:]).removeprefix("-- ")
         return shell.command(["bash", *(["-c", command] if command else [])])
     if verb == "cp":

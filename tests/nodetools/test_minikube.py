@@ -93,3 +93,9 @@ def test_wordpress_redirects_to_its_installer_on_the_node_port(lab, enter):
 def test_a_kustomization_in_the_current_directory_is_applied(enter):
     enter("echo 'secretGenerator: [{name: db, literals: [a=b]}]' > ./kustomization.yaml")
     assert "secret/db-" in enter("kubectl apply -k ./")
+
+
+def test_ssh_says_that_pods_may_run_on_another_node(lab):
+    output = lab.kubectl("minikube ssh -- hostname", echo=False)
+    assert output.stdout == "control-plane-1\n"
+    assert "`ssh NODE`" in output.stderr

@@ -103,6 +103,10 @@ class Sandbox:
             text = f'{NO_NETWORK}plugin type="bridge" failed (add): {error}'
             self._again("FailedCreatePodSandBox", text, NETWORK_RETRY)
             return
+        for volume in worker.pod.spec.volumes or ():
+            if volume.image:
+                text = f'k8slab: the files of image volumes are not simulated, so volume "{volume.name}" is empty'
+                worker.event("Warning", "NotSimulated", text)
         self.failures = 0
         self.ready = True
         worker.stage = ACTIVE
