@@ -196,6 +196,9 @@ class Real:
 
     def run(self, words, stdin):
         done = self.plane.run(words, stdin)
+        if verb(words) in WRITES and "admissionpolicy" in done.stdout:
+            # The API server reloads its admission policies every second, and no status says when it has.
+            time.sleep(2)
         return done.returncode, done.stdout, done.stderr
 
 
