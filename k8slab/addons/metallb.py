@@ -10,9 +10,8 @@ import ipaddress
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
-import yaml
-
 from k8slab.addons.argocd import shared_key
+from k8slab.api import yaml_reader
 from k8slab.api.core_v1 import LoadBalancerIngress, LoadBalancerStatus, Service, ServiceStatus
 from k8slab.api.scheme import NoMatch
 from k8slab.client import Informer
@@ -154,8 +153,8 @@ class Controller:
         """Yield the pools in the ConfigMap that older versions read."""
         try:
             text = (self.client.get("configmaps", "config", self.namespace).data or {}).get("config", "")
-            settings = yaml.safe_load(text)
-        except (ApiError, yaml.YAMLError):
+            settings = yaml_reader.load(text)
+        except (ApiError, yaml_reader.YamlError):
             return
         for each in (settings.get("address-pools") or ()) if isinstance(settings, dict) else ():
             yield Pool(str(each.get("name")), tuple(each.get("addresses") or ()), _flag(each, "auto-assign"))

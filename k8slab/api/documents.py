@@ -1,8 +1,8 @@
 """YAML manifests as kubectl reads and writes them: sigs.k8s.io/yaml, which goes through JSON.
 
 Scalars follow YAML 1.1 as implemented by go-yaml: `yes`, `on` and `y` are booleans and `0777` is octal, but dates and
-`1:30` stay strings. Whole numbers such as `1.0` become ints, as they do in the conversion to JSON. Uses libyaml if it
-is installed.
+`1:30` stay strings. Whole numbers such as `1.0` become ints, as they do in the conversion to JSON.
+`yaml_reader.py` parses the text and enforces the limits.
 """
 
 from __future__ import annotations
@@ -11,16 +11,12 @@ import base64
 import binascii
 import json
 import re
-from collections.abc import Iterator
 from contextlib import suppress
 from functools import cmp_to_key
 from typing import Any
 
 import yaml
-from yaml.composer import ComposerError
-from yaml.error import Mark, MarkedYAMLError, YAMLError
 from yaml.events import (
-    CollectionEndEvent,
     CollectionStartEvent,
     DocumentEndEvent,
     MappingEndEvent,
@@ -29,17 +25,12 @@ from yaml.events import (
     SequenceEndEvent,
 )
 from yaml.nodes import MappingNode, Node, ScalarNode, SequenceNode
-from yaml.reader import ReaderError
-from yaml.scanner import ScannerError
 
-from k8slab.api import gojson
-from k8slab.api.libyaml import PythonParser, reword
+from k8slab.api import gojson, yaml_reader
 from k8slab.api.size import BODY_LIMIT, TOO_LARGE, Remainder, is_too_large
+from k8slab.api.yaml_reader import MAX_DEPTH, YamlError, children
 from k8slab.errors import K8sLabError, go_number, quote
 
-#: Maximum nesting depth of a document. go-yaml allows 10000, far more than any API object needs.
-MAX_DEPTH = 100
-_INDENT = re.compile(r"^[-?: \t]+", re.MULTILINE)
 _PLAIN = "plain"
 _TAG = "tag:yaml.org,2002:"
 _STR = _TAG + "str"
@@ -68,27 +59,14 @@ class DocumentTooLarge(DocumentError):
     """A document with an object that is over the API server's request limit."""
 
 
-class _Tags:
-    """A minimal replacement for PyYAML's resolver that only distinguishes plain from quoted scalars."""
-
-    def resolve(self, kind: type, value: Any, implicit: Any) -> str:
-        if kind is ScalarNode:
-            return _PLAIN if implicit[0] else _STR
-        return _SEQ if kind is SequenceNode else _MAP
-
-    def descend_resolver(self, current_node: Any, current_index: Any) -> None:
-        """Do nothing. PyYAML's composer requires this method, but paths are not tracked."""
-
-    def ascend_resolver(self) -> None:
-        """Do nothing. PyYAML's composer requires this method."""
+def _tag_of(kind: type, _value: str, implicit: tuple[bool, bool]) -> str:
+    """Replace PyYAML's resolver, and only distinguish plain from quoted scalars."""
+    if kind is ScalarNode:
+        return _PLAIN if implicit[0] else _STR
+    return _SEQ if kind is SequenceNode else _MAP
 
 
-_AnyParser: Any = yaml.cyaml.CParser if yaml.__with_libyaml__ else PythonParser  # type: ignore[attr-defined]
 _AnyDumper: Any = yaml.CSafeDumper if yaml.__with_libyaml__ else yaml.SafeDumper
-
-
-class _Nodes(_AnyParser, _Tags):
-    """A parser that produces a node tree for each YAML document."""
 
 
 def split(text: str) -> list[str]:
@@ -125,7 +103,6 @@ def load(document: str, repeats: list[str] | None = None) -> Any:
     node = _compose(document)
     if node is None:
         return None
-    _refuse_bombs(node, document)
     found: list[str] = []
     value = _Builder(found).build(node)
     if found and repeats is not None:
@@ -139,8 +116,8 @@ def load_printed(document: str) -> Any:
     A document with aliases, tags or an error goes to `load`. Raises DocumentError.
     """
     stack: list[list[Any]] = [[]]
-    with suppress(YAMLError, UnicodeEncodeError, TypeError):
-        for event in iter(_Nodes(document).get_event, None):
+    with suppress(YamlError, TypeError):
+        for event in yaml_reader.events(document):
             kind = type(event)
             if kind is ScalarEvent and not event.tag and event.value != "<<":
                 stack[-1].append(event.value if event.style else resolve(event.value))
@@ -151,7 +128,7 @@ def load_printed(document: str) -> Any:
             elif kind is SequenceEndEvent:
                 items = stack.pop()
                 stack[-1].append(items)
-            elif isinstance(event, CollectionStartEvent) and len(stack) <= MAX_DEPTH:
+            elif isinstance(event, CollectionStartEvent):
                 stack.append([])
             elif kind is DocumentEndEvent:
                 return stack[0][0]
@@ -168,8 +145,8 @@ def refuse_large(text: str, start: int = 0) -> None:
 
 def _measure(text: str, start: int = 0) -> None:
     # The parser that follows reports syntax errors.
-    with suppress(YAMLError, UnicodeEncodeError):
-        if is_too_large(yaml.parse(Remainder(text, start), Loader=_Nodes), MAX_DEPTH):
+    with suppress(YamlError):
+        if is_too_large(yaml_reader.events(Remainder(text, start)), MAX_DEPTH):
             raise DocumentTooLarge(TOO_LARGE)
 
 
@@ -186,7 +163,6 @@ def load_nodes(document: str) -> Any:
     node = _compose(document)
     if node is None:
         return None
-    _refuse_bombs(node, document)
     _words_as_text(node, set())
     return _Builder([]).build(node)
 
@@ -197,7 +173,7 @@ def _words_as_text(node: Node, seen: set[int]) -> None:
     seen.add(id(node))
     if isinstance(node, ScalarNode) and node.tag == _PLAIN and node.value.lower() not in ("true", "false"):
         node.tag = _TAG + "str" if isinstance(_WORDS.get(node.value), bool) else _PLAIN
-    for child in _children(node):
+    for child in children(node):
         _words_as_text(child, seen)
 
 
@@ -207,7 +183,6 @@ _ESCAPE = re.compile(r"\\(.)", re.DOTALL)
 
 
 def _compose(document: str) -> Node | None:
-    _refuse_depth(document)
     try:
         return _composed(document)
     except DocumentError as error:
@@ -222,92 +197,21 @@ def _without_escaped_apostrophes(text: re.Match[str]) -> str:
 
 def _composed(document: str) -> Node | None:
     try:
-        nodes = _Nodes(document)
-        return nodes.get_node() if nodes.check_node() else None
-    except (ReaderError, UnicodeEncodeError):
-        raise DocumentError("control characters are not allowed") from None
-    except ComposerError as error:
-        raise _undefined_alias(document, error) from None
-    except MarkedYAMLError as error:
-        reword(error, document)
-        raise _explained(error) from None
-
-
-def _refuse_depth(document: str) -> None:
-    """Reject deep nesting, which would crash the process in libyaml's recursive composer.
-
-    Each level needs a bracket or more indentation, so a quick check clears most documents.
-    """
-    brackets = document.count("[") + document.count("{")
-    if brackets <= MAX_DEPTH and max(map(len, _INDENT.findall(document)), default=0) <= MAX_DEPTH:
-        return
-    depth = 0
-    try:
-        for event in yaml.parse(document, Loader=_Nodes):
-            depth += isinstance(event, CollectionStartEvent) - isinstance(event, CollectionEndEvent)
-            if depth > MAX_DEPTH:
-                raise DocumentError(f"exceeded max depth of {MAX_DEPTH}")
-    except (YAMLError, UnicodeEncodeError):
-        return  # The composer stops at the same place and reports the error.
-
-
-def _explained(error: MarkedYAMLError) -> DocumentError:
-    """Convert a PyYAML error to go-yaml's form. Its scanner counts lines from one, its parser from zero."""
-    mark = error.problem_mark
-    line = mark.line + isinstance(error, ScannerError) if mark is not None and mark.line else 0
-    column = mark.column + 1 if line else 0
-    return DocumentError(error.problem or "unknown problem parsing YAML content", line, column)
-
-
-def _undefined_alias(document: str, error: ComposerError) -> DocumentError:
-    return DocumentError(f"unknown anchor '{_name_at(document, error.problem_mark)}' referenced")
-
-
-def _name_at(document: str, mark: Mark) -> str:
-    """Return the name of the anchor or alias at a position in the document."""
-    found = re.search(r"[*&]([^\s,\[\]{}]+)", document.split("\n")[mark.line][mark.column :])
-    return found[1] if found else ""
-
-
-def _refuse_bombs(root: Node, document: str) -> None:
-    """Reject a document that contains itself or consists mostly of expanded aliases, as go-yaml does."""
-    sizes: dict[int, int] = {}
-    total = _expanded(root, sizes, set(), document)
-    aliased = total - len(sizes)
-    if aliased > 100 and total > 1000 and aliased / total > _allowed_ratio(total):
-        raise DocumentError("document contains excessive aliasing")
-    if aliased:
+        node = yaml_reader.compose_first(document, _tag_of)
+    except YamlError as error:
+        raise DocumentError(error.problem, error.go_line, error.go_line and error.column_number) from None
+    if yaml_reader.may_have_aliases(document):
         _measure(document)
+    return node
 
 
-def _expanded(node: Node, sizes: dict[int, int], above: set[int], document: str) -> int:
-    key = id(node)
-    if key in sizes:
-        return sizes[key]
-    if key in above:
-        raise DocumentError(f"anchor '{_name_at(document, node.start_mark)}' value contains itself")
-    above.add(key)
-    size = 1 + sum(_expanded(child, sizes, above, document) for child in _children(node))
-    above.discard(key)
-    sizes[key] = size
-    return size
-
-
-def _children(node: Node) -> Iterator[Node]:
-    if isinstance(node, SequenceNode):
-        yield from node.value
-    elif isinstance(node, MappingNode):
-        for key, value in node.value:
-            yield key
-            yield value
-
-
-def _allowed_ratio(count: int) -> float:
-    if count <= 400_000:
-        return 0.99
-    if count >= 4_000_000:
-        return 0.10
-    return 0.99 - 0.89 * (count - 400_000) / 3_600_000
+def explain(error: DocumentError, text: str) -> str:
+    """Return the message for an error in one of k8slab's own files, with its line in the file and the likely fix."""
+    try:
+        (yaml_reader.load_all if "invalid map key" in error.problem else yaml_reader.compose_all)(text)
+    except YamlError as located:
+        return str(located)
+    return error.problem
 
 
 class _Builder:

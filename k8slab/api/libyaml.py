@@ -6,6 +6,7 @@ PyYAML's pure-Python parser is stricter about tabs and words its errors differen
 from __future__ import annotations
 
 import re
+from typing import Any
 
 from yaml.composer import Composer
 from yaml.error import Mark, MarkedYAMLError
@@ -33,6 +34,7 @@ _BLOCKS = {
     "while parsing a block collection": "did not find expected '-' indicator",
 }
 _LINE_ENDS = "\0\r\n\x85\u2028\u2029"
+_LINE_BREAK = re.compile("\r\n|[\r\n\x85\u2028\u2029]")
 #: Matches the end of a value, just before a line that starts with a tab.
 _VALUE = re.compile(r"[^\s:\-?][ \t]*\n[ \t\n]*\Z")
 
@@ -40,7 +42,7 @@ _VALUE = re.compile(r"[^\s:\-?][ \t]*\n[ \t\n]*\Z")
 class PythonParser(Reader, Scanner, Parser, Composer):
     """PyYAML's pure-Python parser, changed to treat tabs as libyaml does."""
 
-    def __init__(self, stream: str) -> None:
+    def __init__(self, stream: Any) -> None:
         Reader.__init__(self, stream)
         Scanner.__init__(self)
         Parser.__init__(self)
@@ -82,6 +84,11 @@ class PythonParser(Reader, Scanner, Parser, Composer):
                 return None
         # The first line break joins two lines; each further one is an empty line.
         return ends[1:] or [" "] if ends[0] == "\n" else ends
+
+
+def lines_of(text: str) -> list[str]:
+    """Split a text into lines as the parser counts them."""
+    return _LINE_BREAK.split(text)
 
 
 def reword(error: MarkedYAMLError, document: str) -> None:

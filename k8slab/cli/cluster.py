@@ -7,8 +7,10 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from k8slab.cli.common import Commands, say
+from k8slab.errors import K8sLabError
 
 if TYPE_CHECKING:
+    from k8slab.cluster.cluster import Cluster
     from k8slab.demo import Story
     from k8slab.demo.pace import Pace
 
@@ -140,8 +142,7 @@ def _application(arguments: argparse.Namespace, pace: Pace) -> tuple[Story, str]
     shapes = fitting(application.objects, arguments.workers, application.asks_a_cloud) if manifest else []
     setup = lab_setup(shapes, arguments.workers, application.asks_a_cloud)
     lab = Lab(**setup, seed=arguments.seed, images=rule or "plausible")
-    for text in described:
-        lab.images.bring(text)
+    _bring(lab.cluster, described)
     title = f"{Path(arguments.filename[0]).stem if arguments.filename else 'Guestbook'}: a worker fails"
     return tell(lab, manifest, pace.say, timeout, told(shapes)), title
 
@@ -156,11 +157,20 @@ def _scenario(arguments: argparse.Namespace, pace: Pace) -> tuple[Story, str]:
     return perform(lab, scenario, pace.say, pace.ask), scenario.title
 
 
-def _images(given: list[str]) -> tuple[str | None, list[str]]:
-    """Parse `--images`. Return `strict` or None, and the contents of the given files."""
+def _images(given: list[str]) -> tuple[str | None, dict[str, str]]:
+    """Parse `--images`. Return `strict` or None, and the contents of the given files by name."""
     from k8slab.textfile import read
 
-    return ("strict" if "strict" in given else None), [read(name) for name in given if name != "strict"]
+    return ("strict" if "strict" in given else None), {name: read(name) for name in given if name != "strict"}
+
+
+def _bring(cluster: Cluster, files: dict[str, str]) -> None:
+    """Add the images that some files describe. An error names its file."""
+    for name, text in files.items():
+        try:
+            cluster.images.bring(text)
+        except K8sLabError as error:
+            raise K8sLabError(f"{name}: {error}") from None
 
 
 def _serve(arguments: argparse.Namespace) -> int:
@@ -174,8 +184,7 @@ def _serve(arguments: argparse.Namespace) -> int:
     }
     asked["images"], described = _images(arguments.images)
     found = find(components=arguments.components.split(",") if arguments.components else None, **asked)
-    for text in described:
-        found.cluster.images.bring(text)
+    _bring(found.cluster, described)
     options = {name: getattr(arguments, name) for name in ("bind", "expose", "port", "kubeconfig", "speed")}
     options |= {name: getattr(arguments, name) for name in ("audit_log_path", "audit_policy_file")}
     options["limits"] = Limits(arguments.max_requests_inflight, arguments.max_mutating_requests_inflight)

@@ -8,7 +8,8 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
-from k8slab.api.documents import load_all
+from k8slab.api import yaml_reader
+from k8slab.api.documents import DocumentError, explain, load_all
 from k8slab.containers.images import Image, ImageRegistry, InvalidReference, dump_image, load_image, parse_reference
 from k8slab.containers.images.registry import UNKNOWN
 from k8slab.containers.images.serialization import merged
@@ -77,8 +78,16 @@ class Registry(ImageRegistry):
         Examples:
             >>> Lab().images.bring('{"shop:v2": {"size": "90M", "program": {"ready_after": "3s"}}}')
         """
+        with yaml_reader.naming_pasted(text):
+            try:
+                self._bring(load_all(text))
+            except DocumentError as error:
+                error.args = (explain(error, text),)
+                raise
+
+    def _bring(self, documents: list[Any]) -> None:
         found: dict[str, Image | None] = {}
-        for described in load_all(text):
+        for described in documents:
             if not isinstance(described, dict) or not described:
                 raise ProgramError(
                     f"expected a mapping from image names to descriptions, such as {EXAMPLE}, not {described!r}"

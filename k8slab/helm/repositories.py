@@ -12,6 +12,7 @@ from urllib.parse import urljoin
 import msgspec
 import yaml
 
+from k8slab.api import yaml_reader
 from k8slab.errors import DownloadError
 from k8slab.helm import semver, values
 from k8slab.helm.errors import HelmError, Unsupported
@@ -128,7 +129,7 @@ def _parse_index(data: bytes, url: str) -> Index:
 def _scalars(data: bytes) -> Iterator[tuple[list[Any], str]]:
     """Yield each scalar of a YAML file with its path. A public index is too large to be loaded as a tree."""
     path: list[Any] = [0]  # Each level has a position in a list, a key, or None while a key is expected.
-    for event in yaml.parse(data, getattr(yaml, "CBaseLoader", yaml.BaseLoader)):
+    for event in yaml_reader.events(data):
         if isinstance(event, yaml.CollectionStartEvent):
             path.append(0 if isinstance(event, yaml.SequenceStartEvent) else None)
             if len(path) > _MAX_DEPTH:

@@ -11,14 +11,14 @@ from typing import Any
 
 import yaml
 
-from k8slab.api import codec, quantity
+from k8slab.api import codec, quantity, yaml_pasted, yaml_reader
+from k8slab.api.yaml_hints import with_colon
 from k8slab.errors import K8sLabError
 from k8slab.hints.fields import Fields, nearest, resource_of, versions_of
 from k8slab.hints.yaml_nodes import find, scalar, scalars, steps, values
-from k8slab.hints.yaml_syntax import glued, lacking, with_colon
+from k8slab.hints.yaml_syntax import glued
 from k8slab.i18n import N_, _
 
-_LOADER: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 #: The start of kubectl's message about one object. The following lines belong to the same message.
 _BEGIN = re.compile(r"^(?=error|Error|Warning|The |resource mapping|unable)", re.MULTILINE)
 _PATCH = "The request is invalid: patch: "
@@ -62,9 +62,9 @@ def pointed(errors: str, text: str, lab: Any, first_line: int = 1) -> str:
         first_line: the number of the manifest's first line in its cell.
     """
     try:
-        documents = [node for node in yaml.compose_all(text, _LOADER) if node is not None]
-    except yaml.YAMLError as error:
-        return _syntax(errors, error, text, first_line)
+        documents = yaml_reader.compose_all(text)
+    except yaml_reader.YamlError as error:
+        return _syntax(errors, error, first_line)
     locator = _Locator(text, documents, lab, first_line)
     parts = (list(dict.fromkeys(locator.lines(each))) or [each.rstrip("\n")] for each in _BEGIN.split(errors) if each)
     return "".join(f"{line}\n" for part in parts for line in part)
@@ -77,19 +77,18 @@ def located(errors: str, text: str, lab: Any, first_line: int = 1) -> list[str]:
     return [line.removeprefix("error: ") for line in added]
 
 
-def _syntax(errors: str, error: yaml.YAMLError, text: str, first_line: int) -> str:
-    mark = error.problem_mark if isinstance(error, yaml.MarkedYAMLError) else None
-    if not isinstance(error, yaml.MarkedYAMLError) or mark is None:
+def _syntax(errors: str, error: yaml_reader.YamlError, first_line: int) -> str:
+    if error.pasted:
+        moved = [one._replace(line=one.line + first_line - 1) for one in error.pasted]
+        return f"error: {yaml_pasted.summary(moved)}\n"
+    if not error.line_number:
         return errors
     found = _SYNTAX.search(errors)
-    problem = found["problem"] if found else error.problem or str(error)
-    is_tab = "cannot start any token" in problem
-    hint = _(": YAML is indented with spaces, not tabs") if is_tab else lacking(text, error, first_line)
-    return _located(mark, first_line, problem + hint) + "\n"
+    problem = found["problem"] if found and error.syntax else error.problem
+    return _located(error.line_number + first_line - 1, error.column_number, problem + error.hint(first_line)) + "\n"
 
 
-def _located(mark: Any, first_line: int, text: str) -> str:
-    line, column = mark.line + first_line, mark.column + 1
+def _located(line: int, column: int, text: str) -> str:
     return _("error: line {line}, column {column}: {text}").format(line=line, column=column, text=text)
 
 
@@ -125,7 +124,7 @@ class _Locator:
             yield from self._invalid(invalid)
 
     def _at(self, node: Any, text: str) -> str:
-        return _located(node.start_mark, self.first_line, text)
+        return _located(node.start_mark.line + self.first_line, node.start_mark.column + 1, text)
 
     def _unknown(self, what: str, path: str) -> Iterator[str]:
         for document in self.documents:

@@ -6,6 +6,8 @@ from typing import TYPE_CHECKING, Any
 
 import yaml
 
+from k8slab.api import yaml_reader
+
 if TYPE_CHECKING:
     from k8slab.runtime.context import Context
 
@@ -58,7 +60,14 @@ def _edit(shell: Context, words: list[str]) -> int:
     if not file:
         shell.complain(f"Error: Missing kustomization file '{FILES[0]}'.")
         return 1
-    found = yaml.safe_load(shell.files[shell.path(file)]) or dict(HEAD)
+    try:
+        found = yaml_reader.load(shell.files[shell.path(file)]) or dict(HEAD)
+    except yaml_reader.YamlError as error:
+        shell.complain(f"Error: invalid Kustomization: {error.reason}")
+        return 1
+    if not isinstance(found, dict):
+        shell.complain(f"Error: invalid Kustomization: {file} must be a mapping of fields")
+        return 1
     verb, what, *values = [*words, "", ""][: max(2, len(words))]
     if verb == "set" and what in FIELDS and values:
         found[FIELDS[what]] = values[0]

@@ -9,9 +9,9 @@ import json
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-import yaml
 from msgspec import Struct, field
 
+from k8slab.api import yaml_reader
 from k8slab.errors import K8sLabError
 from k8slab.lazy import lazy_imports
 from k8slab.scheduler.framework import EXTENSION_POINTS, Plugin, implements
@@ -89,11 +89,9 @@ def _parsed(source: str | Mapping[str, Any]) -> Mapping[str, Any]:
     if isinstance(source, Mapping):
         return source
     try:
-        document = yaml.safe_load(source) or {}
-    except yaml.YAMLError as error:
-        mark, problem = getattr(error, "problem_mark", None), getattr(error, "problem", None) or str(error)
-        line = f"line {mark.line + 1}: " if mark is not None else ""
-        raise ConfigurationError(f"yaml: {line}{' '.join(problem.split())}") from None
+        document = yaml_reader.load(source) or {}
+    except yaml_reader.YamlError as error:
+        raise ConfigurationError(error.reason) from None
     if not isinstance(document, dict):
         raise ConfigurationError(
             f"couldn't get version/kind; json parse error: json: cannot unmarshal {json_name(document)} into Go value"

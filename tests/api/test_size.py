@@ -6,7 +6,7 @@ import pytest
 import yaml
 
 from k8slab import Lab
-from k8slab.api import documents
+from k8slab.api import documents, yaml_reader
 from k8slab.api.libyaml import PythonParser
 from k8slab.api.size import Remainder, is_too_large
 from k8slab.errors import K8sLabError
@@ -70,7 +70,7 @@ def test_aliases_may_not_multiply_the_items_of_a_list():
 def test_the_size_is_that_of_compact_json(extra, verdict):
     value = {"a": [1, True, {"b": ""}], "c": ""}
     value["c"] = "x" * (3 * MIB - len(json.dumps(value, separators=(",", ":"))) + extra)
-    assert is_too_large(yaml.parse(documents.dump(value), Loader=documents._Nodes), 100) == verdict
+    assert is_too_large(yaml_reader.events(documents.dump(value)), 100) == verdict
 
 
 def test_the_parser_of_browsers_reads_piece_by_piece():

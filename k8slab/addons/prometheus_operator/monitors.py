@@ -10,8 +10,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 from typing import Any
 
-import yaml
-
+from k8slab.api import yaml_reader
 from k8slab.api.codec import convert, encode_yaml
 from k8slab.api.meta_v1 import LabelSelector
 from k8slab.api.selector import DOES_NOT_EXIST, NOT_IN, Selector, from_label_selector
@@ -34,8 +33,8 @@ def configuration(spec: dict[str, Any], monitors: list[Any], extra: str = "") ->
         extra: additional `scrape_configs` as YAML. Invalid entries are ignored.
     """
     jobs = [job for monitor in monitors for job in _jobs(monitor)]
-    with suppress(yaml.YAMLError):
-        further = yaml.safe_load(extra)
+    with suppress(yaml_reader.YamlError):
+        further = yaml_reader.load(extra)
         jobs += [job for job in further if isinstance(job, dict)] if isinstance(further, list) else []
     labels = {str(name): str(value) for name, value in (spec.get("externalLabels") or {}).items()}
     interval = spec.get("scrapeInterval") or "30s"

@@ -7,8 +7,7 @@ import re
 from dataclasses import dataclass
 from typing import Any
 
-import yaml
-
+from k8slab.api import yaml_reader
 from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Server, Site
 from k8slab.runtime.origin import Origin
 from k8slab.runtime.plugin import Env, Files
@@ -28,8 +27,8 @@ def _sources(site: Site) -> list[dict[str, Any]]:
     found: list[dict[str, Any]] = []
     for path in sorted(path for path in site.files if path.startswith(folder) and path.endswith((".yaml", ".yml"))):
         try:
-            document = yaml.safe_load(str(site.files[path]))
-        except yaml.YAMLError:
+            document = yaml_reader.load(str(site.files[path]))
+        except yaml_reader.YamlError:
             continue
         listed = document.get("datasources") if isinstance(document, dict) else None
         found += [each for each in listed or () if isinstance(each, dict)]

@@ -8,8 +8,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any
 from urllib.parse import parse_qs
 
-import yaml
-
+from k8slab.api import yaml_reader
 from k8slab.apps.monitoring.service_discovery import discovered, relabelled
 from k8slab.runtime import queries
 from k8slab.runtime.exchange import Answer, HTTPRequest, Server, Site
@@ -40,10 +39,9 @@ _SELECTOR = re.compile(r"\s*([a-zA-Z_:][\w:]*)\s*(?:\{(.*)\})?\s*")
 def config_of(text: str) -> dict[str, Any]:
     """Parse a configuration. Raises ValueError with Prometheus's error message."""
     try:
-        found = yaml.safe_load(text) or {}
-    except yaml.YAMLError as error:
-        mark = getattr(error, "problem_mark", None)
-        raise ValueError(f"yaml: line {mark.line + 1 if mark else 1}: {getattr(error, 'problem', error)}") from None
+        found = yaml_reader.load(text) or {}
+    except yaml_reader.YamlError as error:
+        raise ValueError(error.reason) from None
     known = {"global", "runtime", "alerting", "rule_files", "scrape_config_files", "scrape_configs", "storage",
     "tracing",
              "remote_write", "remote_read", "otlp"}  # fmt: skip

@@ -21,8 +21,7 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-import yaml
-
+from k8slab.api import yaml_reader
 from k8slab.containers.images.repository import Image, Repository
 from k8slab.containers.images.serialization import LIKE, load_image, load_repository, merged
 from k8slab.runtime.program_checks import ProgramError
@@ -31,7 +30,6 @@ from k8slab.runtime.registry import manifests
 MIRRORS, NAMES = "mirrors.yaml", "names.yaml"
 EDITIONS = "editions"
 _FOLDER = Path(__file__).parent
-_LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 _NAME = re.compile(r"^([^\s#].*):$", re.MULTILINE)
 
 
@@ -96,7 +94,7 @@ def _mirrors() -> dict[str, str]:
 
 
 def _read(name: str) -> dict[str, Any]:
-    return yaml.load((_FOLDER / name).read_text(encoding="utf-8"), _LOADER)
+    return yaml_reader.load((_FOLDER / name).read_text(encoding="utf-8"))
 
 
 @cache
@@ -121,7 +119,7 @@ def _repository(name: str) -> Repository:
 
 @cache
 def _data(name: str) -> dict[str, Any]:
-    data = yaml.load(_texts()[name], _LOADER)
+    data = yaml_reader.load(_texts()[name])
     if not isinstance(data, dict):
         raise ProgramError(f"the catalogue says nothing of {name}")
     return merged(_data(data[LIKE]), data) if LIKE in data else data

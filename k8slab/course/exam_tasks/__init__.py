@@ -16,8 +16,7 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import urljoin
 
-import yaml
-
+from k8slab.api import yaml_reader
 from k8slab.course.checks.check import Check, checks_of
 from k8slab.course.checks.prepared import with_values
 from k8slab.course.checks.task import Task, filled
@@ -68,7 +67,7 @@ class Template:
 
 @cache
 def _pages() -> dict[str, list[str]]:
-    return yaml.safe_load(Path(__file__).with_name("documentation.yaml").read_bytes())
+    return yaml_reader.read(Path(__file__).with_name("documentation.yaml"))
 
 
 def templates() -> dict[str, Template]:

@@ -8,8 +8,7 @@ from collections.abc import Callable, Iterable, Sequence
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
-import yaml
-
+from k8slab.api import yaml_reader
 from k8slab.api.resources import amounts
 from k8slab.course.checks import observe
 from k8slab.course.checks.task import filled
@@ -348,7 +347,7 @@ class State:
         row = next((one for one in rows if one[:1] == [self.fill(name)]), None)
         self.expect(row, f"there is no Helm release `{name}` in the namespace `{namespace}`")
         printed = self.sh(f"helm get values {name} -n {namespace}").stdout
-        return row[-2], yaml.safe_load(printed.removeprefix("USER-SUPPLIED VALUES:"))
+        return row[-2], yaml_reader.load(printed.removeprefix("USER-SUPPLIED VALUES:"))
 
     def permitted(self, user: str, wanted: Iterable[observe.Permission], only: bool = False, group: str = "") -> None:
         """Require that a user has these permissions, and with `only` no others."""

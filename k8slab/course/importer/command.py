@@ -11,6 +11,7 @@ from pathlib import Path
 import yaml
 
 from k8slab import textfile
+from k8slab.api import yaml_reader
 from k8slab.course.importer.killercoda import INDEX, read_scenario
 from k8slab.course.importer.limitations import limitations
 from k8slab.course.importer.markdown_lab import read_lab
@@ -88,8 +89,8 @@ def _listed(file: Path, material: Material) -> str:
     # Appending keeps the instructor's comments.
     text = textfile.read(file).rstrip() + "\n"
     for indent in ("", "  ", "    "):
-        with suppress(yaml.YAMLError, LookupError, TypeError, AttributeError):
-            data = yaml.safe_load(text + indent + entry)
+        with suppress(yaml_reader.YamlError, LookupError, TypeError, AttributeError):
+            data = yaml_reader.load(text + indent + entry)
             *earlier, last = (data.get("parts") or [data])[-1]["lessons"]
             if last == material.name:
                 return text if last in earlier else text + indent + entry

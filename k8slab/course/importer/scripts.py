@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 import msgspec
 
-from k8slab import textfile
+from k8slab.api import yaml_reader
 from k8slab.course.checks.check import QUIET, SETTLING, Case, Check
 from k8slab.course.lessons.exercise import running_shell
 from k8slab.errors import K8sLabError
@@ -73,7 +73,7 @@ class Scripts:
     def __init__(self, folder: str | Path) -> None:
         self._path = Path(folder, FILE)
         try:
-            self._steps = msgspec.yaml.decode(textfile.read(self._path), type=list[StepScripts])
+            self._steps = msgspec.convert(yaml_reader.read(self._path), list[StepScripts])
         except OSError as error:
             raise K8sLabError(f"cannot read {self._path}: {error.strerror}. Keep it beside the notebook") from None
         except msgspec.MsgspecError as error:

@@ -12,7 +12,8 @@ from typing import Any
 import msgspec
 
 from k8slab import textfile
-from k8slab.api.documents import load_all
+from k8slab.api import yaml_reader
+from k8slab.api.documents import DocumentError, explain, load_all
 from k8slab.errors import K8sLabError
 from k8slab.network.load_schedule import parse_schedule
 from k8slab.sim.clock import MINUTE, SECOND
@@ -113,9 +114,17 @@ def read_entries(path: str | Path) -> list[dict[str, Any]]:
     if not os.path.isfile(path):
         raise IncidentError(f'the file "{path}" does not exist: `faults` is the path of a YAML file with fault entries')
     try:
-        documents = list(load_all(textfile.read(Path(path))))
+        text = textfile.read(Path(path))
+        documents = load_all(text)
+    except DocumentError as error:
+        raise IncidentError(f"{path} cannot be read: {explain(error, text)}") from None
     except (K8sLabError, OSError) as error:
         raise IncidentError(f"{path} cannot be read: {error}") from None
+    with yaml_reader.naming_pasted(text):
+        return _entries(path, documents)
+
+
+def _entries(path: str | Path, documents: list[Any]) -> list[dict[str, Any]]:
     if len(documents) != 1 or not isinstance(documents[0], list) or not documents[0]:
         raise IncidentError(f"{path} must contain one list of fault entries, each starting with `- name:`")
     entries: list[dict[str, Any]] = documents[0]

@@ -17,9 +17,9 @@ from pathlib import Path
 from typing import Any
 
 import msgspec
-import yaml
 
 from k8slab import textfile
+from k8slab.api import yaml_reader
 from k8slab.course.lessons.predict import Prediction
 from k8slab.course.lessons.variants import Replay, mapped
 from k8slab.errors import K8sLabError
@@ -55,14 +55,16 @@ class Question:
 def load_questions(path: Path) -> dict[str, Question]:
     """Return a lesson's questions by current and former name. Raises QuestionError for a missing or invalid file."""
     try:
-        table = yaml.safe_load(textfile.read(path))
+        text = textfile.read(path)
+        table = yaml_reader.load(text)
     except OSError as error:
         raise QuestionError(f"cannot read {path}: {error.strerror}") from None
-    except yaml.YAMLError as error:
+    except yaml_reader.YamlError as error:
         raise QuestionError(f"{path} is not YAML: {error}") from None
-    if not isinstance(table, dict):
-        raise QuestionError(f"{path}: expected a mapping of names to questions")
-    questions = {name: _question(path, name, found) for name, found in table.items()}
+    with yaml_reader.naming_pasted(text):
+        if not isinstance(table, dict):
+            raise QuestionError(f"{path}: expected a mapping of names to questions")
+        questions = {name: _question(path, name, found) for name, found in table.items()}
     return questions | {found["formerly"]: questions[name] for name, found in table.items() if "formerly" in found}
 
 

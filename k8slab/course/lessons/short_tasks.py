@@ -11,9 +11,9 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any, Literal, NamedTuple
 
 import msgspec
-import yaml
 
 from k8slab import textfile
+from k8slab.api import yaml_reader
 from k8slab.course.checks import observe
 from k8slab.course.checks.check import QUIET, SETTLING
 from k8slab.course.checks.equivalence import is_image, same_schedule
@@ -40,8 +40,6 @@ MARKER = re.compile(r"^# task: ([\w-]+)[ \t\r]*$", re.M)
 BLANK = "___"
 
 _COMMENT = re.compile(r"(?:^|[ \t])#.*", re.M)
-#: This loader reads every scalar as a string, so that `is: 1.10` keeps its zero.
-_LOADER = getattr(yaml, "CBaseLoader", yaml.BaseLoader)
 
 
 class TaskError(K8sLabError):
@@ -221,16 +219,19 @@ def load_tasks(folder: Path) -> dict[str, ShortTask]:
     """Return the short tasks in a lesson's support folder by name. Raises TaskError if the file is invalid."""
     path, tasks = folder / FILE, {}
     try:
-        table = yaml.load(textfile.read(path), _LOADER) if path.is_file() else None
-    except (OSError, yaml.YAMLError) as error:
+        text = textfile.read(path) if path.is_file() else ""
+        # Every scalar is read as a string, so that `is: 1.10` keeps its zero.
+        table = yaml_reader.load(text, as_text=True)
+    except (OSError, yaml_reader.YamlError) as error:
         raise TaskError(f"cannot read {path}: {error}") from None
-    if not isinstance(table, dict | None):
-        raise TaskError(f"{path}: expected a mapping of names to tasks")
-    for name, found in (table or {}).items():
-        try:
-            tasks[name] = msgspec.convert(found, ShortTask, strict=False)
-        except msgspec.ValidationError as error:
-            raise TaskError(f"{path}: {name}: {error}") from None
+    with yaml_reader.naming_pasted(text):
+        if not isinstance(table, dict | None):
+            raise TaskError(f"{path}: expected a mapping of names to tasks")
+        for name, found in (table or {}).items():
+            try:
+                tasks[name] = msgspec.convert(found, ShortTask, strict=False)
+            except msgspec.ValidationError as error:
+                raise TaskError(f"{path}: {name}: {error}") from None
     return tasks
 
 

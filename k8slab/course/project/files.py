@@ -15,6 +15,7 @@ from typing import Any
 import yaml
 
 from k8slab import textfile
+from k8slab.api import yaml_reader
 from k8slab.course.structure.block_yaml import BlockDumper
 from k8slab.errors import K8sLabError
 from k8slab.i18n import _
@@ -104,7 +105,7 @@ def to_cell(files: Files) -> str:
 def from_cell(body: str) -> Files:
     """Return the files in the body of such a cell. Raises ProjectError."""
     try:
-        data = yaml.safe_load(body) if len(body) <= 4 * MAX_SIZE else None
-    except (yaml.YAMLError, ValueError, RecursionError):
+        data = yaml_reader.load(body, limit=4 * MAX_SIZE)
+    except yaml_reader.YamlError:
         data = None
     return validated(data)

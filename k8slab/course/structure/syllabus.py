@@ -41,9 +41,9 @@ from pathlib import Path
 from typing import NamedTuple
 
 import msgspec
-import yaml
 
 from k8slab import textfile
+from k8slab.api import yaml_reader
 from k8slab.course.records.progress import FOLDER
 from k8slab.course.structure import content as bundled
 from k8slab.course.structure.content import CourseError
@@ -55,7 +55,6 @@ LESSONS = "lessons"
 #: The folder, next to the lessons, that has a subfolder of supporting files for each lesson.
 SUPPORT = "support"
 
-_LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 _HEADING = re.compile(r"^# +(?:\d+\. +|Exercise: +)?(.+?) *$", re.M)
 
 
@@ -288,16 +287,19 @@ def _course_file(root: Path) -> Path:
 @lru_cache(maxsize=8)
 def _parse(text: str) -> object:
     """Parse YAML. The result is cached, because every check reads the course file and browsers have no C parser."""
-    return yaml.load(text, _LOADER)
+    return yaml_reader.load(text)
 
 
 def _read_spec(file: Path) -> _CourseSpec:
     try:
-        return msgspec.convert(_parse(textfile.read(file)), _CourseSpec)
+        text = textfile.read(file)
     except OSError as error:
         raise CourseError(f"cannot read {file}: {error.strerror}") from None
-    except (yaml.YAMLError, msgspec.ValidationError) as error:
-        raise CourseError(f"{file} is not a valid course file: {error}") from None
+    with yaml_reader.naming_pasted(text):
+        try:
+            return msgspec.convert(_parse(text), _CourseSpec)
+        except (yaml_reader.YamlError, msgspec.ValidationError) as error:
+            raise CourseError(f"{file} is not a valid course file: {error}") from None
 
 
 class _Finder:

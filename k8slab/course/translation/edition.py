@@ -14,6 +14,7 @@ from typing import Any
 import yaml
 
 from k8slab import textfile
+from k8slab.api import yaml_reader
 from k8slab.course.lessons.assessment import write_settings
 from k8slab.course.structure import release
 from k8slab.course.structure.content import CourseError, content
@@ -59,7 +60,7 @@ def write(course: Course, code: str, out: Path) -> str:
     """Write a translated course without solutions to `out`, and return the language's native name."""
     overview = _catalogue(code, course.file.parent, content() / "notebooks")
     (out / LESSONS).mkdir(parents=True)
-    spec = formats.fields(yaml.safe_load(textfile.read(course.file)), TEXT_FIELDS, overview.gettext)
+    spec = formats.fields(yaml_reader.read(course.file), TEXT_FIELDS, overview.gettext)
     (out / COURSE_FILE).write_text(yaml.safe_dump(spec, allow_unicode=True, sort_keys=False), encoding="utf-8")
     glossary = formats.glossary(textfile.read(glossary_of(course)), overview.gettext)
     (out / LESSONS / GLOSSARY).write_text(glossary, encoding="utf-8")

@@ -15,11 +15,11 @@ from io import BytesIO
 from pathlib import Path
 from typing import Any
 
-import yaml
 from babel.messages import extract
 from babel.messages.catalog import Catalog
 
 from k8slab import textfile
+from k8slab.api import yaml_reader
 from k8slab.course import exam_tasks
 from k8slab.course.lessons import short_tasks
 from k8slab.course.structure import release
@@ -68,8 +68,8 @@ class Template(Catalog):
                 markdown.converted(textfile.read(path), note)
             elif path.suffix == ".yaml":
                 own = {short_tasks.FILE: short_tasks.PROSE_FIELDS, "questions.yaml": (*_PROSE_FIELDS, "ask")}
-                formats.fields(yaml.safe_load(textfile.read(path)), own.get(path.name, _PROSE_FIELDS), note)
-        except (SyntaxError, yaml.YAMLError) as error:
+                formats.fields(yaml_reader.load(textfile.read(path)), own.get(path.name, _PROSE_FIELDS), note)
+        except (SyntaxError, yaml_reader.YamlError) as error:
             raise CourseError(f"{path} cannot be read: {error}") from None
 
     def add_marked(self, paths: Iterable[Path], root: Path) -> None:
@@ -109,7 +109,7 @@ def is_repository(root: Path) -> bool:
 def _overview(course: Course) -> Template:
     template = Template()
     template.add("English", context=LANGUAGE_NAME, auto_comments=["The name of your language, in that language."])
-    formats.fields(yaml.safe_load(textfile.read(course.file)), TEXT_FIELDS, template.noting(course.file.name))
+    formats.fields(yaml_reader.read(course.file), TEXT_FIELDS, template.noting(course.file.name))
     start, glossary = start_of(course), glossary_of(course)
     if course.root.resolve() in start.resolve().parents:
         formats.notebook(release.read_notebook(start), template.noting(start.name))

@@ -23,9 +23,8 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Any, NamedTuple, TypeVar
 
-import yaml
-
 from k8slab import textfile
+from k8slab.api import yaml_reader
 from k8slab.course.structure.release import replace_solution
 from k8slab.errors import K8sLabError
 
@@ -80,12 +79,14 @@ def load_right(folder: Path) -> list[RightSolution]:
 def _load(path: Path, build: Callable[[str, Any], Solution], advice: str) -> list[Solution]:
     if not path.is_file():
         return []
-    try:
-        return [build(str(name), one) for name, one in (yaml.safe_load(textfile.read(path)) or {}).items()]
-    except yaml.YAMLError as error:
-        raise K8sLabError(f"{path} is not valid YAML: {error}") from None
-    except (AttributeError, KeyError, TypeError, ValueError) as error:
-        raise K8sLabError(f"{path}: {advice} ({error})") from None
+    text = textfile.read(path)
+    with yaml_reader.naming_pasted(text):
+        try:
+            return [build(str(name), one) for name, one in (yaml_reader.load(text) or {}).items()]
+        except yaml_reader.YamlError as error:
+            raise K8sLabError(f"{path} is not valid YAML: {error}") from None
+        except (AttributeError, KeyError, TypeError, ValueError) as error:
+            raise K8sLabError(f"{path}: {advice} ({error})") from None
 
 
 def _cells(entry: dict[str, Any]) -> Cells:

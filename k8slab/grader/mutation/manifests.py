@@ -5,9 +5,9 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-import yaml
 from yaml import CollectionNode, MappingNode, Node, ScalarNode, SequenceNode
 
+from k8slab.api import yaml_reader
 from k8slab.api.scheme import SCHEME
 from k8slab.grader.mutation.edits import (
     DROP,
@@ -38,8 +38,8 @@ _UNORDERED = (
 def documents(text: str) -> list[Node]:
     """Return the mappings and lists at the top of a YAML text; none if it is not YAML."""
     try:
-        return [one for one in yaml.compose_all(text, yaml.SafeLoader) if isinstance(one, CollectionNode) and one.value]
-    except (yaml.YAMLError, RecursionError):
+        return [one for one in yaml_reader.compose_all(text) if isinstance(one, CollectionNode) and one.value]
+    except yaml_reader.YamlError:
         return []
 
 

@@ -12,9 +12,8 @@ from functools import partial
 from pathlib import Path
 from typing import NamedTuple
 
-import yaml
-
 from k8slab import textfile
+from k8slab.api import yaml_reader
 from k8slab.course.structure.release import BEGIN, END, read_exercise, read_notebook
 from k8slab.errors import K8sLabError
 from k8slab.grader.authoring.selfcheck import NOTE, crashes, failed, rubric_of, settings_for, submitted
@@ -109,15 +108,17 @@ def mutate_exercise(
 def load_accepted(folder: Path) -> dict[str, str]:
     """Return the author's reason for each accepted survivor, by name. Raises K8sLabError."""
     where = f"grading/{folder.name}/{FILE}"
+    text = textfile.read(folder / FILE) if (folder / FILE).is_file() else ""
     try:
-        accepted = (yaml.safe_load(textfile.read(folder / FILE)) if (folder / FILE).is_file() else None) or {}
-    except yaml.YAMLError as error:
+        accepted = yaml_reader.load(text) or {}
+    except yaml_reader.YamlError as error:
         raise K8sLabError(f"{where} is not valid YAML: {error}") from None
-    if not isinstance(accepted, dict):
-        raise K8sLabError(f'{where}: write one line for each survivor, in the form "NAME": REASON')
-    for name, reason in accepted.items():
-        if not isinstance(reason, str) or not reason.strip():
-            raise K8sLabError(f"{where}: {name!r} has no reason. After the colon, say why the change is harmless.")
+    with yaml_reader.naming_pasted(text):
+        if not isinstance(accepted, dict):
+            raise K8sLabError(f'{where}: write one line for each survivor, in the form "NAME": REASON')
+        for name, reason in accepted.items():
+            if not isinstance(reason, str) or not reason.strip():
+                raise K8sLabError(f"{where}: {name!r} has no reason. After the colon, say why the change is harmless.")
     return accepted
 
 

@@ -11,6 +11,7 @@ from typing import Any, Protocol
 
 import yaml
 
+from k8slab.api import yaml_reader
 from k8slab.api.documents import map_at
 from k8slab.errors import quote
 from k8slab.kubelet.config.configuration import AUTHORITY, KIND, LENGTHS, PATH, ConfigurationError, data, read
@@ -216,8 +217,8 @@ def _check_machine(files: Mapping[str, str], found: Mapping[str, Any]) -> None:
 
 def _data(text: str | None) -> Mapping[str, Any]:
     try:
-        found = yaml.safe_load(text) if text else {}
-    except yaml.YAMLError:
+        found = yaml_reader.load(text) if text else {}
+    except yaml_reader.YamlError:
         return {}
     return found if isinstance(found, dict) else {}
 

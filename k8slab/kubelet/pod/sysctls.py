@@ -7,9 +7,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-import yaml
-
 from k8slab.api import core_v1 as core
+from k8slab.api import documents
 from k8slab.errors import quote
 from k8slab.kubelet.pod.etc_files import asked
 from k8slab.rules.sysctls import IPC, NETWORK, SAFE
@@ -32,7 +31,7 @@ def refusal(pod: core.Pod, configuration: str | None) -> tuple[str, str] | None:
     unsafe = [name for name in asked(pod) if name not in safe]
     if not unsafe:
         return None
-    allowed = (yaml.safe_load(configuration or "") or {}).get("allowedUnsafeSysctls") or ()
+    allowed = documents.map_at(documents.load(configuration or "")).get("allowedUnsafeSysctls") or ()
     for name in unsafe:
         if not any(name == each or (each[-1:] == "*" and name.startswith(each[:-1])) for each in allowed):
             return "SysctlForbidden", f"forbidden sysctl: {quote(name)} not allowlisted"

@@ -6,8 +6,7 @@ import json
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
-import yaml
-
+from k8slab.api import documents
 from k8slab.api.authentication_v1 import TokenReview, TokenReviewSpec
 from k8slab.api.authorization_v1 import ResourceAttributes, SubjectAccessReview, SubjectAccessReviewSpec
 from k8slab.api.codec import to_dict
@@ -85,7 +84,7 @@ def _serve_anonymous(kubelet: Host, request: HTTPRequest) -> Answer:
 
 def _settings(kubelet: Host) -> dict[str, Any]:
     """Return the configuration that the kubelet started with."""
-    return dict(yaml.safe_load(kubelet.configuration)) if kubelet.configuration else data(kubelet.node)
+    return dict(documents.load(kubelet.configuration)) if kubelet.configuration else data(kubelet.node)
 
 
 def _page(kubelet: Host, route: str) -> Answer:

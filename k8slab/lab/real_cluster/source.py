@@ -12,7 +12,7 @@ from typing import Any
 import msgspec
 
 from k8slab import textfile
-from k8slab.api.documents import DocumentError, load_printed, split
+from k8slab.api.documents import DocumentError, explain, load_printed, split
 from k8slab.i18n import _
 from k8slab.lab.real_cluster.inventory import Inventory, RealClusterError
 
@@ -38,7 +38,7 @@ def read(source: Any) -> tuple[list[Any], Path | None]:
         raise RealClusterError(_("{name} cannot be read: {error}").format(name=name, error=error.strerror)) from None
     except DocumentError as error:
         raise RealClusterError(
-            _("{name} is not YAML or JSON: {error}").format(name=name, error=error.problem)
+            _("{name} is not YAML or JSON: {error}").format(name=name, error=explain(error, text))
         ) from None
     return [document for document in documents if document is not None], path
 

@@ -18,8 +18,7 @@ import shlex
 from collections.abc import Callable
 from typing import Any, NamedTuple
 
-import yaml
-
+from k8slab.api import yaml_reader
 from k8slab.cluster.faults.injection import VERBS
 from k8slab.errors import CommandError
 from k8slab.kubectl.output import Output
@@ -60,12 +59,12 @@ def run_line(lab: Any, line: str, wait: Callable[[str], object] | None = None, t
     try:
         verb, *words = shlex.split(line, comments=True)
         pairs = [word.split("=", 1) for word in words[1:]] if verb == TRAFFIC else []
-        options = {name: yaml.safe_load(value) for name, value in pairs}
+        options = {name: yaml_reader.load(value) for name, value in pairs}
         targets = words[: len(words) - len(pairs)]
         name = {TRAFFIC: "traffic", WAIT: "run"}.get(verb, f"faults.{verb}")
         method = lab.traffic if verb == TRAFFIC else lab.run if verb == WAIT else getattr(lab.faults, verb)
         inspect.signature(method).bind(*targets, **options)
-    except (ValueError, TypeError, yaml.YAMLError) as error:
+    except (ValueError, TypeError) as error:
         usage = " Write options as name=value." if line.startswith(TRAFFIC) else ""
         raise CommandError(f"{line!r} has invalid arguments: {error}.{usage}") from None
     (wait if wait and verb == WAIT else method)(*targets, **options)

@@ -34,7 +34,8 @@ from typing import Any
 import msgspec
 
 from k8slab import textfile
-from k8slab.api.documents import DocumentError, load
+from k8slab.api import yaml_reader
+from k8slab.api.documents import DocumentError, explain, load
 from k8slab.errors import K8sLabError
 from k8slab.lab.scenario.lines import KUBECTL, TRAFFIC, check_line
 from k8slab.runtime.program import Program
@@ -131,13 +132,14 @@ def find(name: str | Path) -> Scenario:
 
 def read(text: str, name: str = "this scenario", folder: str = "") -> Scenario:
     """Parse a scenario. Raises ScenarioError, with ``name`` in the message."""
-    try:
-        found = msgspec.convert({"folder": folder, **_mapping(load(text))}, Scenario)
-        for number, step in enumerate(found.steps, 1):
-            _check(step, number)
-    except (DocumentError, msgspec.ValidationError, K8sLabError) as error:
-        problem = error.problem if isinstance(error, DocumentError) else str(error)
-        raise ScenarioError(f"{name}: {problem}") from None
+    with yaml_reader.naming_pasted(text):
+        try:
+            found = msgspec.convert({"folder": folder, **_mapping(load(text))}, Scenario)
+            for number, step in enumerate(found.steps, 1):
+                _check(step, number)
+        except (DocumentError, msgspec.ValidationError, K8sLabError) as error:
+            problem = explain(error, text) if isinstance(error, DocumentError) else str(error)
+            raise ScenarioError(f"{name}: {problem}") from None
     return found
 
 

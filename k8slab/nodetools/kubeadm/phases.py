@@ -7,8 +7,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import TYPE_CHECKING
 
-import yaml
-
+from k8slab.api import yaml_reader
 from k8slab.api.documents import map_at
 from k8slab.machine.pki_paths import NAMES, parted
 from k8slab.nodetools.kubeadm.upgrade import MANIFESTS, kubectl
@@ -104,8 +103,8 @@ def note_names(shell: Context, flags: dict[str, str]) -> None:
     They come from `--apiserver-cert-extra-sans`, and from `apiServer.certSANs` in `--config`.
     """
     found = flags.get("--apiserver-cert-extra-sans", "").split(",")
-    with suppress(yaml.YAMLError):
-        for each in yaml.safe_load_all(shell.files.get(shell.path(flags.get("--config", "")), "")):
+    with suppress(yaml_reader.YamlError):
+        for each in yaml_reader.load_all(shell.files.get(shell.path(flags.get("--config", "")), "")):
             listed = map_at(each, "apiServer").get("certSANs")
             found += map(str, listed) if isinstance(listed, list) else []
     if f"{PKI}/apiserver.crt" not in shell.files:

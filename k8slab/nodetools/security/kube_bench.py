@@ -8,6 +8,7 @@ from collections import Counter
 from fnmatch import fnmatchcase
 from typing import TYPE_CHECKING, Any
 
+from k8slab.api import yaml_reader
 from k8slab.nodetools.security.cis_checks import BENCHMARK, TARGETS, Check, Target
 from k8slab.runtime import queries
 from k8slab.runtime.users import group_names, user_names
@@ -87,12 +88,10 @@ def _checked(
     shell: Context, target: Target, running: dict[str, Argv], options: dict[str, str]
 ) -> list[tuple[str, str, list[Result]]]:
     """Return the selected sections of a target, with the result of each check."""
-    import yaml
-
     checks, groups = (list(filter(None, options.get(name, "").split(","))) for name in ("--check", "--group"))
     try:
-        settings = yaml.safe_load(shell.files.get(CONFIGURATION, ""))
-    except yaml.YAMLError:
+        settings = yaml_reader.load(shell.files.get(CONFIGURATION, ""))
+    except yaml_reader.YamlError:
         settings = None
     found = []
     for number, title, every in target.sections():

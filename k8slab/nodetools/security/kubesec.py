@@ -6,7 +6,7 @@ import json
 from collections.abc import Callable, Iterator
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-import yaml
+from k8slab.api import yaml_reader
 
 if TYPE_CHECKING:
     from k8slab.runtime.context import Context
@@ -131,9 +131,9 @@ def kubesec(shell: Context, argv: Argv) -> int:
         return 1
     text = shell.slurp() if name in ("-", "/dev/stdin") else str(shell.files[shell.path(name)])
     try:
-        objects = [each for each in yaml.safe_load_all(text) if isinstance(each, dict)]
-    except yaml.YAMLError as error:
-        shell.complain(f"Error: {' '.join(str(error).split())}")
+        objects = [each for each in yaml_reader.load_all(text) if isinstance(each, dict)]
+    except yaml_reader.YamlError as error:
+        shell.complain(f"Error: {error.reason}")
         return 1
     found = [_scanned(each, "STDIN" if name == "-" else name) for each in objects]
     shell.write(json.dumps(found, indent=2) + "\n")

@@ -7,6 +7,8 @@ from typing import TYPE_CHECKING, Any
 
 import yaml
 
+from k8slab import textfile
+from k8slab.api import yaml_reader
 from k8slab.apps.python.limits import bearable
 from k8slab.apps.python.values import Module
 
@@ -14,16 +16,23 @@ if TYPE_CHECKING:
     from k8slab.apps.python.session import Session
 
 
+def _loaded(load: Callable[[str], Any], source: Any) -> Any:
+    """Read a string, bytes or a file. A script gets PyYAML's own error, because it may catch or print it."""
+    content = source if isinstance(source, (str, bytes)) else source.read()
+    try:
+        found = load(content if isinstance(content, str) else textfile.decode(content))
+    except (yaml_reader.YamlError, textfile.EncodingError) as error:
+        raise error.__cause__ or yaml.YAMLError(str(error)) from None
+    bearable(found)
+    return found
+
+
 def _yaml(session: Session) -> Module:
     def load_yaml(source: Any, *more: Any, **options: Any) -> Any:
-        found = yaml.safe_load(source if isinstance(source, (str, bytes)) else source.read())
-        bearable(found)
-        return found
+        return _loaded(yaml_reader.load, source)
 
     def load_all_yaml(source: Any, *more: Any) -> list[Any]:
-        found = list(yaml.safe_load_all(source if isinstance(source, (str, bytes)) else source.read()))
-        bearable(found)
-        return found
+        return _loaded(yaml_reader.load_all, source)
 
     def dump_yaml(value: Any, stream: Any = None, *more: Any, **options: Any) -> Any:
         text = yaml.safe_dump(value, **{name: each for name, each in options.items() if name != "Dumper"})

@@ -5,8 +5,7 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
-import yaml
-
+from k8slab.api import yaml_reader
 from k8slab.commands.unix.jq.values import JqFault
 from k8slab.commands.unix.yq.evaluator import Evaluator, is_true
 from k8slab.commands.unix.yq.functions import FUNCTIONS, check
@@ -43,7 +42,7 @@ def yq(shell: JobContext, argv: list[str]) -> int:
             _evaluate(shell, options)
     except Unsimulated as error:
         shell.complain(f"k8slab: {error} is not simulated in yq")
-    except (YqError, JqFault, yaml.YAMLError, ValueError, TypeError, OverflowError) as error:
+    except (YqError, JqFault, ValueError, TypeError, OverflowError) as error:
         shell.complain(f"Error: {error}")
     except RecursionError:
         shell.complain("Error: the document or the expression is nested too deeply")
@@ -115,8 +114,8 @@ def _read(shell: JobContext, name: str) -> list[Node]:
         raise YqError(f"open {name}: permission denied")
     try:
         return read(shell.slurp() if name == "-" else str(shell.files[path]), shell.budget)
-    except yaml.MarkedYAMLError as error:
-        raise YqError(f"bad file '{name}': yaml: line {error.problem_mark.line + 1}: {error.problem}") from None
+    except yaml_reader.YamlError as error:
+        raise YqError(f"bad file '{name}': {error.reason}") from None
 
 
 def _restyle(node: Node, keeps_quotes: bool = True) -> None:

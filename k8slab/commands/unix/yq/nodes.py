@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import re
 from bisect import bisect_left
+from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 from typing import Any
 
 import yaml
 
-from k8slab.api.libyaml import PythonParser
+from k8slab.api import yaml_reader
 from k8slab.runtime.budget import Budget
 
 MAP, SEQ, STR, INT, FLOAT, BOOL, NULL = "!!map", "!!seq", "!!str", "!!int", "!!float", "!!bool", "!!null"
@@ -103,7 +104,7 @@ def scalar(value: str | float | None) -> Node:
 
 
 def read(text: str, budget: Budget) -> list[Node]:
-    """Parse the documents of a YAML stream. Raises YAMLError and Unsimulated."""
+    """Parse the documents of a YAML stream. Raises YamlError and Unsimulated."""
     budget.spend(len(text))
     text = text.replace("\r\n", "\n").removeprefix("\ufeff")
     header = _HEADER.match(text)[0]
@@ -116,7 +117,8 @@ class _Reader:
     """A builder of nodes from parser events. The parser drops comments, so they are read from between the events."""
 
     def __init__(self, text: str) -> None:
-        self._text, self._parser, self._end = text, PythonParser(text), 0
+        self._text, self._end = text, 0
+        self._events: Iterator[Any] = yaml_reader.events(text, in_python=True)
         self._line_starts = [0, *(found.end() for found in re.finditer("\n", text))]
         self._anchors: dict[str, Node] = {}
         self._last: Node | None = None
@@ -125,17 +127,17 @@ class _Reader:
 
     def documents(self) -> list[Node]:
         found: list[Node] = []
-        self._parser.get_event()
-        while isinstance(self._parser.get_event(), yaml.DocumentStartEvent):
-            found.append(self._node())
-            end = self._parser.get_event().start_mark.index
+        next(self._events)
+        while isinstance(next(self._events), yaml.DocumentStartEvent):
+            found.append(self._node(next(self._events)))
+            end = next(self._events).start_mark.index
             self._comments(end, -1, None)
             self._open, self._last = [], None
         return found
 
-    def _node(self, column: int | None = None) -> Node:
-        """Read a node. `column` is given if it begins an entry of a block collection."""
-        event, node = self._parser.get_event(), Node(NULL)
+    def _node(self, event: Any, column: int | None = None) -> Node:
+        """Read the node that starts with an event. `column` is given if it begins an entry of a block collection."""
+        node = Node(NULL)
         if getattr(event, "tag", None):
             raise Unsimulated("an explicit tag")
         if column is not None:
@@ -165,14 +167,13 @@ class _Reader:
 
     def _fill(self, node: Node) -> None:
         column = None
-        while not isinstance(event := self._parser.peek_event(), yaml.CollectionEndEvent):
+        while not isinstance(event := next(self._events), yaml.CollectionEndEvent):
             if not node.style and column is None:
                 column = max(0, event.start_mark.column - 2 * (node.tag == SEQ))
-            first = self._node(column)
+            first = self._node(event, column)
             if node.tag == MAP and (first.items or (first.value, first.style) == ("<<", "")):
                 raise Unsimulated("a merge key or a complex key")
-            node.add(self._node(), first) if node.tag == MAP else node.add(first)
-        self._parser.get_event()
+            node.add(self._node(next(self._events)), first) if node.tag == MAP else node.add(first)
         if node.style:
             self._comments(event.start_mark.index, 0, node, is_entry=False)
             self._end, self._last = event.end_mark.index, node

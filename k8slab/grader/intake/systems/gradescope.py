@@ -10,8 +10,7 @@ import re
 from datetime import datetime
 from typing import Any
 
-import yaml
-
+from k8slab.api import yaml_reader
 from k8slab.grader.intake.systems.claim import ABOVE, About, Claim, Person, System
 
 _PATH = re.compile(ABOVE + r"(submission_\d+)/(.+)")
@@ -30,8 +29,9 @@ def _people(texts: dict[str, str]) -> dict[About, list[Person]]:
     found = {}
     for text in texts.values():
         try:
-            table = yaml.load(text, Loader=_Plain)
-        except yaml.YAMLError:
+            # A student ID may begin with 0, and Ruby's tags have no meaning here.
+            table = yaml_reader.load(text, as_text=True)
+        except yaml_reader.YamlError:
             continue
         for folder, about in (table if isinstance(table, dict) else {}).items():
             if isinstance(about, dict):
@@ -56,19 +56,5 @@ def _moment(value: Any) -> datetime | None:
     except ValueError:
         return None
 
-
-class _Plain(yaml.SafeLoader):
-    """A YAML loader that reads numbers and dates as strings (a student ID may begin with 0) and ignores Ruby tags."""
-
-    yaml_implicit_resolvers: dict[str, Any] = {}
-
-
-def _untagged(loader: yaml.SafeLoader, _suffix: str, node: yaml.Node) -> Any:
-    if isinstance(node, yaml.MappingNode):
-        return loader.construct_mapping(node, deep=True)
-    return loader.construct_sequence(node, deep=True) if isinstance(node, yaml.SequenceNode) else node.value
-
-
-_Plain.add_multi_constructor("!ruby/", _untagged)
 
 SYSTEM = System("Gradescope", _claim, _is_note, _people)
