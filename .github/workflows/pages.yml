@@ -16,7 +16,7 @@ jobs:
         with:
           python-version: "3.11"
       - run: make lite
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: dist/lite
   deploy:
@@ -27,4 +27,4 @@ jobs:
       pages: write
       id-token: write
     steps:
-      - uses: actions/deploy-pages@v4
+      - uses: actions/deploy-pages@v5

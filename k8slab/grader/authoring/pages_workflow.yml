@@ -21,7 +21,7 @@ jobs:
           python-version: "3.11"
       - run: python -m pip install "$(ls ./k8slab-*.whl)[grading]"
       - run: k8slab site "$RUNNER_TEMP/site" --course .
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: ${{ runner.temp }}/site
   deploy:
@@ -32,4 +32,4 @@ jobs:
       pages: write
       id-token: write
     steps:
-      - uses: actions/deploy-pages@v4
+      - uses: actions/deploy-pages@v5
