@@ -2,6 +2,7 @@
 
 import gzip
 import time
+import zlib
 
 import pytest
 
@@ -73,18 +74,48 @@ def test_the_proxy_of_the_environment_is_used(files, monkeypatch):
         ((200, {"Content-Length": "5000"}, b""), "larger than"),
         ((200, {"Content-Encoding": "gzip"}, gzip.compress(bytes(100_000), mtime=0)), "larger than"),
         ((200, {"Content-Encoding": "gzip"}, gzip.compress(b"kind: Pod", mtime=0)[:-9]), "invalid gzip"),
+        ((200, {"Content-Encoding": "gzip"}, gzip.compress(bytes(600), mtime=0) * 2), "larger than"),
+        ((200, {"Content-Encoding": "gzip, gzip"}, gzip.compress(gzip.compress(bytes(2000)))), "larger than"),
+        ((200, {"Content-Encoding": "deflate"}, zlib.compress(bytes(100_000))), "larger than"),
+        ((200, {"Content-Encoding": "deflate"}, zlib.compress(b"kind: Pod")[:-6]), "invalid deflate"),
+        ((200, {"Content-Encoding": "br"}, b"\x0b\x04"), "compressed the file with br"),
         ((200, {"Content-Length": "50"}, b"half"), "request failed"),
         ((302, {"Location": "/bad"}, b""), "more than 10 times"),
         ((302, {"Location": "file:///no-such-file"}, b""), "not a valid HTTP"),
         ((302, {"Location": "http://me:secret@files.example/"}, b""), "no credentials"),
     ],
-    ids=range(8),
+    ids=range(13),
 )
 def test_a_bad_response_is_refused(files, monkeypatch, response, reason):
     monkeypatch.setattr(rules, "MAX_BYTES", 1000)
     files.files["/bad"] = response
     with pytest.raises(DownloadError, match=reason):
         fetch(files.url + "/bad")
+
+
+TEXT = b"kind: Pod\n"
+PACKED = gzip.compress(TEXT, mtime=0)
+
+
+@pytest.mark.parametrize(
+    ("path", "coding", "body", "content"),
+    [
+        ("/b.yaml", "GZIP", PACKED, TEXT),
+        ("/b.yaml", "x-gzip", PACKED, TEXT),
+        ("/b.yaml", "gzip", PACKED * 2 + bytes(8), TEXT * 2),
+        ("/b.yaml", "identity", TEXT, TEXT),
+        ("/b.yaml", "UTF-8", TEXT, TEXT),
+        ("/b.yaml", "identity,, gzip", PACKED, TEXT),
+        ("/b.yaml", "gzip, Deflate", zlib.compress(PACKED), TEXT),
+        ("/b.yaml", "deflate", zlib.compress(TEXT, wbits=-15), TEXT),
+        ("/b.tgz", "x-gzip", PACKED, PACKED),
+        ("/b.tgz", "gzip", gzip.compress(PACKED), PACKED),
+    ],
+    ids=range(10),
+)
+def test_content_codings_are_decoded(files, path, coding, body, content):
+    files.files[path] = 200, {"Content-Encoding": coding}, body
+    assert fetch(files.url + path).data == content
 
 
 def test_headers_that_trickle_reach_the_time_limit(files, monkeypatch):

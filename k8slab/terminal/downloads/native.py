@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import socket
 import threading  # noqa: TID251 (a real download needs a deadline in real time)
-import zlib
 from concurrent.futures import Future
 from contextlib import closing, suppress
 
@@ -12,13 +11,12 @@ import httpx2 as httpx
 
 from k8slab.errors import DownloadError
 from k8slab.i18n import _
-from k8slab.terminal.downloads import rules
+from k8slab.terminal.downloads import content_coding, rules
 from k8slab.terminal.downloads.proxy import environment_proxy
 from k8slab.terminal.downloads.rules import Download
 
 _HEADERS = {"User-Agent": "k8slab", "Accept": "*/*", "Accept-Encoding": "identity"}
 _CONNECT_SECONDS = 5
-_GZIP = 31
 
 
 def fetch(url: str, follows: bool, is_from_public: bool) -> Download:
@@ -29,7 +27,7 @@ def fetch(url: str, follows: bool, is_from_public: bool) -> Download:
     def work() -> None:
         try:
             result.set_result(_follow(url, follows, is_from_public, abandoned))
-        except Exception as error:  # httpx does not wrap the errors of DNS, IDNA, SOCKS and zlib.
+        except Exception as error:  # httpx does not wrap the errors of DNS, IDNA and SOCKS.
             result.set_result(error)
 
     # A thread keeps the deadline, because httpx limits neither a DNS lookup nor headers that arrive byte by byte.
@@ -93,9 +91,7 @@ def _get(url: httpx.URL, address: str, proxy: str | None, abandoned: threading.E
     with httpx.HTTPTransport(proxy=proxy) as transport, closing(transport.handle_request(request)) as response:
         location = response.headers["Location"] if response.has_redirect_location else ""
         data = b"" if location else _read(response, abandoned)
-    # Some servers compress without being asked, and others call an archive's own format its encoding.
-    if data and response.headers.get("Content-Encoding") == "gzip" and not url.path.endswith("gz"):
-        data = _decompress(data)
+    data = content_coding.decode(data, response.headers.get("Content-Encoding", ""), url.path.lower().endswith("gz"))
     return Download(response.status_code, data, response.headers.get("Content-Type", ""), location)
 
 
@@ -108,12 +104,3 @@ def _read(response: httpx.Response, abandoned: threading.Event) -> bytes:
         if abandoned.is_set():
             raise rules.too_slow()
     return bytes(data)
-
-
-def _decompress(data: bytes) -> bytes:
-    stream = zlib.decompressobj(_GZIP)
-    content = stream.decompress(data, rules.MAX_BYTES + 1)
-    rules.check_size(len(content))
-    if not stream.eof or stream.unused_data:
-        raise zlib.error("invalid gzip data")
-    return content
