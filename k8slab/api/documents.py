@@ -208,7 +208,7 @@ def _composed(document: str) -> Node | None:
 def explain(error: DocumentError, text: str) -> str:
     """Return the message for an error in one of k8slab's own files, with its line in the file and the likely fix."""
     try:
-        (yaml_reader.load_all if "invalid map key" in error.problem else yaml_reader.compose_all)(text)
+        yaml_reader.load_all(text, as_text=True)
     except YamlError as located:
         return str(located)
     return error.problem

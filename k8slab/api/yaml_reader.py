@@ -121,20 +121,20 @@ def load(text: str, name: str = "", *, as_text: bool = False, limit: int = MAX_S
         as_text: Read all scalars as strings, and ignore tags.
         limit: The maximum number of characters.
     """
-    values = _values(text, name, BaseConstructor if as_text else _Constructor, limit, is_single=True)
+    values = _values(text, name, as_text, limit, is_single=True)
     return values[0] if values else None
 
 
-def load_all(text: str, name: str = "") -> list[Any]:
-    """Return the values of all documents. Raises YamlError."""
-    return _values(text, name, _Constructor, MAX_SIZE, is_single=False)
+def load_all(text: str, name: str = "", *, as_text: bool = False) -> list[Any]:
+    """Return the values of all documents. See `load`. Raises YamlError."""
+    return _values(text, name, as_text, MAX_SIZE, is_single=False)
 
 
-def compose_all(text: str, name: str = "") -> list[Node]:
-    """Return the node trees of all documents, which have lines and columns. Raises YamlError."""
+def compose_all(text: str, name: str = "", *, in_python: bool = False) -> list[Node]:
+    """Return the node trees of all documents, which have lines and columns. See `events`. Raises YamlError."""
     with _reading(text, name):
         _refuse_size(text, MAX_SIZE)
-        return list(_trees(_Nodes(text), text, Resolver().resolve))
+        return list(_trees((_PythonNodes if in_python else _Nodes)(text), text, Resolver().resolve))
 
 
 def compose_first(text: str, resolve: Resolve) -> Node | None:
@@ -294,8 +294,8 @@ class _Constructor(SafeConstructor):
             raise _at(node, f"{shown} is not a valid {kind}: if it is a string, put it in quotes") from error
 
 
-def _values(text: str, name: str, constructor: type[BaseConstructor], limit: int, is_single: bool) -> list[Any]:
-    resolve = (BaseResolver if constructor is BaseConstructor else Resolver)().resolve
+def _values(text: str, name: str, as_text: bool, limit: int, is_single: bool) -> list[Any]:
+    constructor, resolve = (BaseConstructor, BaseResolver().resolve) if as_text else (_Constructor, Resolver().resolve)
     with _reading(text, name):
         _refuse_size(text, limit)
         try:

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from k8slab.cli.common import Commands
-from k8slab.cli.diagnose import ERROR, FOUND, locate_errors
+from k8slab.cli.diagnose import ERROR, FOUND, hint_at_pasted, locate_errors
 from k8slab.errors import CommandError, K8sLabError
 
 if TYPE_CHECKING:
@@ -100,6 +100,7 @@ def _deployed(arguments: argparse.Namespace) -> Lab:
     from k8slab.lab import Lab
 
     files = [one for name in arguments.filename for one in _sources(name, arguments)]
+    hint_at_pasted(files)
     application = Application(joined(files))
     shapes = fitting(application.objects, arguments.workers, application.asks_a_cloud)
     lab = Lab(**lab_setup(shapes, arguments.workers, application.asks_a_cloud))

@@ -85,6 +85,7 @@ def _from_files(arguments: argparse.Namespace) -> Lab:
     from k8slab.lab import Lab
 
     files = sources(arguments.filename, arguments.recursive)
+    hint_at_pasted(files)
     text = joined(files)
     application = Application(text)
     if any(map(_is_dumped, application.objects)):
@@ -127,6 +128,15 @@ def _run(lab: Lab, verb: str, manifest: str, files: list[tuple[str, str]]) -> No
         raise K8sLabError(_message(errors or output.stderr))
 
 
+def hint_at_pasted(files: list[tuple[str, str]]) -> None:
+    """Print hints for the fences and invisible characters that change the meaning of valid YAML."""
+    from k8slab.hints import pasted_text
+
+    for name, text in files:
+        if not pasted_text.breaks_syntax(text):
+            sys.stderr.write(pasted_text.hint(text, file=name, ignored=pasted_text.FULL_WIDTH_SPACE))
+
+
 def locate_errors(lab: Lab, files: list[tuple[str, str]]) -> str:
     """Return the errors of the documents that a lab rejects, with their files and lines."""
     from k8slab.demo.application import Application
@@ -150,7 +160,7 @@ def _documents(files: list[tuple[str, str]]) -> Iterator[_Document]:
 
 def _rejection(lab: Lab, verb: str, document: _Document, sent: str) -> str:
     """Return the errors and hints for a document, or "" if it is valid. ``sent`` has its placeholders filled in."""
-    from k8slab.hints import fullwidth
+    from k8slab.hints import fullwidth, pasted_text
     from k8slab.hints.commands import hint_line, without_backticks
     from k8slab.hints.manifest import for_rejection
     from k8slab.hints.yaml_errors import located
@@ -161,6 +171,8 @@ def _rejection(lab: Lab, verb: str, document: _Document, sent: str) -> str:
     mistakes = fullwidth.in_yaml(text, output.stderr, first)
     if any(one.is_syntax for one in mistakes):
         return fullwidth.report(mistakes, is_error=True, file=file)
+    if pasted_text.breaks_syntax(text):
+        return f"error: {file}: {pasted_text.describe(text, first)}\n"
     unlocated = f"line {first}: " + _message(output.stderr).replace("STDIN", file)
     errors = "".join(f"error: {file}: {one}\n" for one in located(output.stderr, text, lab, first) or [unlocated])
     hint = without_backticks(for_rejection(output.stderr, text, lab))

@@ -7,7 +7,7 @@ import shlex
 from typing import Any
 
 from k8slab.diagnosis.help_policy import HelpPolicy
-from k8slab.hints import fullwidth
+from k8slab.hints import fullwidth, pasted_text
 from k8slab.hints.commands import command_hint, hint_line, without_backticks
 from k8slab.hints.manifest import for_rejection
 from k8slab.hints.suggestions import meant
@@ -33,16 +33,26 @@ def command_hints(words: list[str], output: Output, session: Any, policy: HelpPo
     return hints + command_hint(command, output, policy)
 
 
+def pasted_hints(texts: dict[str, str], ignored: str = "") -> str:
+    """Return the hints for fences and invisible characters in the files that a command has read, by name."""
+    return "".join(pasted_text.hint(text, 1, name, ignored) for name, text in _manifests(texts).items())
+
+
 def manifests(session: Any) -> dict[str, str]:
     """Return the manifests that a command has read, by file name."""
-    texts = session.texts.items()
-    return {name: text for name, text in texts if name.endswith((".yaml", ".yml")) or _MANIFEST.search(text)}
+    return _manifests(session.texts)
+
+
+def _manifests(texts: dict[str, str]) -> dict[str, str]:
+    return {name: text for name, text in texts.items() if name.endswith((".yaml", ".yml")) or _MANIFEST.search(text)}
 
 
 def _for_manifest(name: str, text: str, errors: str, session: Any) -> str:
     is_other_file = len(manifests(session)) > 1 and name not in errors
     if is_other_file or len(text) > _MAX_TEXT or any(one.is_syntax for one in fullwidth.in_yaml(text, errors)):
         return ""
+    if pasted_text.breaks_syntax(text):
+        return ""  # `pasted_hints` names the cause.
     places = [f"{name}, {line}" for line in located(errors, text, session)]
     advice = without_backticks(translate(for_rejection(errors, text, session)))
     return "".join(hint_line(line) for line in (*places, advice) if line)

@@ -11,9 +11,10 @@ from typing import Any
 
 import yaml
 
-from k8slab.api import codec, quantity, yaml_pasted, yaml_reader
+from k8slab.api import codec, quantity, yaml_reader
 from k8slab.api.yaml_hints import with_colon
 from k8slab.errors import K8sLabError
+from k8slab.hints import pasted_text
 from k8slab.hints.fields import Fields, nearest, resource_of, versions_of
 from k8slab.hints.yaml_nodes import find, scalar, scalars, steps, values
 from k8slab.hints.yaml_syntax import glued
@@ -30,6 +31,7 @@ _TYPE = re.compile(
 _KIND = re.compile(r'no matches for kind "(?P<kind>[^"]*)" in version "(?P<version>[^"]*)"')
 _HEAD = re.compile(r"(?P<name>apiVersion|kind) not set")
 _SYNTAX = re.compile(r"yaml: line (?P<line>\d+): (?P<problem>.*)")
+_MAP_KEY = "yaml: invalid map key"
 _NAMELESS = "resource name may not be empty"
 #: The regular expression in a validation error, which is dropped because the message also has an example.
 _PATTERN = re.compile(r",? +regex used for validation is '.*?'(?=\))")
@@ -63,6 +65,8 @@ def pointed(errors: str, text: str, lab: Any, first_line: int = 1) -> str:
     """
     try:
         documents = yaml_reader.compose_all(text)
+        if _MAP_KEY in errors:
+            yaml_reader.load_all(text, as_text=True)  # This raises an error with the place of the key.
     except yaml_reader.YamlError as error:
         return _syntax(errors, error, first_line)
     locator = _Locator(text, documents, lab, first_line)
@@ -79,9 +83,8 @@ def located(errors: str, text: str, lab: Any, first_line: int = 1) -> list[str]:
 
 def _syntax(errors: str, error: yaml_reader.YamlError, first_line: int) -> str:
     if error.pasted:
-        moved = [one._replace(line=one.line + first_line - 1) for one in error.pasted]
-        return f"error: {yaml_pasted.summary(moved)}\n"
-    if not error.line_number:
+        return f"error: {pasted_text.describe(error.text, first_line)}\n"
+    if not error.line_number or not (error.syntax or error.problem in errors or _MAP_KEY in errors):
         return errors
     found = _SYNTAX.search(errors)
     problem = found["problem"] if found and error.syntax else error.problem

@@ -11,6 +11,7 @@ from typing import Any
 from k8slab.lazy import lazy_imports
 
 with lazy_imports(globals()):
+    from k8slab.api import yaml_pasted
     from k8slab.hints import fullwidth
 
 #: A line that starts like a kubectl command: the name followed by a word or a flag, which is never valid Python.
@@ -32,6 +33,7 @@ _KEY = re.compile(r"^[\"']?(?P<name>[A-Za-z]\w*)[\"']?[ \t]*:(?=\s|$)", re.MULTI
 _GLUED = re.compile(r"^(?P<name>apiVersion|kind):(?=\S)", re.MULTILINE)
 _VERSION = re.compile(r"apiVersion:[ \t]*(?:[\w.]+/)?v\d\w*[ \t]*$", re.IGNORECASE)
 _LINE_MAGICS = ("%kubectl", "%helm", "%node")
+_FENCES = ("```", "~~~")
 _HEAD = ("apiVersion", "kind")
 _HERE = re.compile(r"<<-?\s*['\"]?(\w+)['\"]?")
 _COMMAND = re.compile(r"[\w.-]+[ \t]+[^\s=]")
@@ -94,9 +96,9 @@ def hint_at_full_width(result: Any = None) -> None:
 def _as_typed(lines: list[str]) -> list[str]:
     """Remove what is copied along with an example: a Markdown code fence, and the prompt in ``$ kubectl ...``."""
     filled = [line.strip() for line in lines if line.strip() and not line.startswith("#")]
-    if filled and filled[0].startswith("```"):
+    if filled and filled[0].startswith(_FENCES):
         # Blank lines keep the line numbers in error messages right.
-        return _as_typed(["\n" if line.strip().startswith("```") else line for line in lines])
+        return _as_typed(["\n" if line.strip().startswith(filled[0][:3]) else line for line in lines])
     if filled and filled[0].startswith("$ "):
         return _without_prompts(lines)
     return lines
@@ -149,8 +151,12 @@ def is_manifest(text: str) -> bool:
 
     Anything that parses as Python, such as ``kind: str = "x"``, counts as Python unless it has both of these keys.
     """
-    if not text.isascii() and (plain := fullwidth.to_ascii(text)) != text and not _is_python(text):
-        text = plain.lstrip() if text.startswith("\u3000") else plain
+    if (
+        not text.isascii()
+        and (plain := yaml_pasted.without_invisible(fullwidth.to_ascii(text))) != text
+        and not _is_python(text)
+    ):
+        text = plain.lstrip() if yaml_pasted.is_invisible(text[0]) else plain
     first = next((line for line in text.splitlines() if line.strip() and not line.startswith(("#", "%YAML"))), "")
     if _VERSION.match(first):
         return True

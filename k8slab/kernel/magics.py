@@ -8,6 +8,8 @@ from pathlib import Path
 from typing import Any
 
 from k8slab.errors import K8sLabError
+from k8slab.hints import pasted_text
+from k8slab.hints.after_command import pasted_hints
 from k8slab.hints.commands import command_hint, with_timeout
 from k8slab.hints.paused_clock import PausedClock
 from k8slab.hints.repeated_command import repeat_hint
@@ -87,19 +89,21 @@ class LabMagics:
             command = with_timeout(command)
         with typing_into(lab, self.shell):
             output = lab.kubectl(command, stdin=cell or "", echo=False)
-        if not lab._help.gives_hints:
-            return _shown(output)
-        if hint := repeat_hint(lab, command, output):
-            output.stderr += hint
-        elif output.exit_code:
-            session = lab.session().for_reading()
-            session.grant(command.split())
-            output.stderr = suggested(output.stderr, command, session) + command_hint(command, output, lab._help)
-        self.shell.k8slab_paused_clock.note(lab, output.stdout)
+        # A cell's standard input starts in its second line, and `hint_at_full_width` reports its full-width spaces.
+        pasted = pasted_text.hint(cell or "", 2, ignored=pasted_text.FULL_WIDTH_SPACE) + pasted_hints(output._texts)
+        if lab._help.gives_hints:
+            if hint := repeat_hint(lab, command, output):
+                output.stderr += hint
+            elif output.exit_code:
+                session = lab.session().for_reading()
+                session.grant(command.split())
+                output.stderr = suggested(output.stderr, command, session) + command_hint(command, output, lab._help)
+            self.shell.k8slab_paused_clock.note(lab, output.stdout)
+        output.stderr += pasted if output.exit_code else ""
         _shown(output)
         if not output.exit_code:
-            # The hint is only printed, so that code which reads the result gets kubectl's own output.
-            sys.stdout.write(command_hint(command, output, lab._help))
+            # The hints are only printed, so that code which reads the result gets kubectl's own output.
+            sys.stdout.write(pasted + (command_hint(command, output, lab._help) if lab._help.gives_hints else ""))
         return output
 
     def helm(self, line: str) -> Output:

@@ -7,7 +7,7 @@ from typing import Any
 
 from k8slab.course.checks.answers import field, objects_in, opened, yaml_cells
 from k8slab.course.checks.desired_state import YamlCell
-from k8slab.hints import fullwidth
+from k8slab.hints import fullwidth, pasted_text
 from k8slab.hints.commands import hint_line, without_backticks
 from k8slab.hints.manifest import for_rejection
 from k8slab.hints.yaml_errors import pointed
@@ -48,8 +48,11 @@ def apply_cell(shell: Any, lab: Lab, text: str, options: str, first_line: int) -
             cells.created.add(_target(one))
     mistakes = fullwidth.in_yaml(text, output.stderr if output.exit_code else "", first_line)
     is_syntax = bool(output.exit_code) and any(one.is_syntax for one in mistakes)
+    is_pasted = not is_syntax and bool(output.exit_code) and pasted_text.breaks_syntax(text)
     if is_syntax:
         output.stderr = ""  # kubectl's errors are only caused by the full-width characters.
+    elif is_pasted:
+        output.stderr = f"error: {pasted_text.describe(text, first_line)}\n"
     elif "error parsing" in output.stderr and (index := command_line(text)) is not None:
         output.stderr = _(COMMAND_IN_YAML).format(line=index + first_line) + "\n"
     elif output.exit_code and lab._help.gives_hints:
@@ -59,6 +62,8 @@ def apply_cell(shell: Any, lab: Lab, text: str, options: str, first_line: int) -
         output.stderr += "".join(
             hint_line(without_backticks(line)) for line in advice if line and (exercise is not None or stuck)
         )
+    if not is_pasted:
+        output.stderr += pasted_text.hint(text, first_line, ignored=pasted_text.FULL_WIDTH_SPACE)
     output.stderr += fullwidth.report(mistakes, is_error=is_syntax)
     if not options.strip():
         accepted = ["".join(one).lower() for one in _APPLIED.findall(output.stdout)] if output.exit_code else None

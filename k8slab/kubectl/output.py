@@ -28,6 +28,7 @@ class Output:
 
     def __init__(self, stdout: str, stderr: str, exit_code: int) -> None:
         self.stdout, self.stderr, self.exit_code = stdout, stderr, exit_code
+        self._texts: dict[str, str] = {}  # The files that the command has read, by name, for hints.
 
     @property
     def text(self) -> str:

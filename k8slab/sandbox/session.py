@@ -186,13 +186,17 @@ class Sandbox:
 
     def apply(self, text: str) -> dict[str, str]:
         """Apply a manifest and start the clock. Errors point to their line, as in a notebook."""
+        from k8slab.hints import pasted_text
         from k8slab.hints.yaml_errors import pointed
 
         output = self.lab.kubectl("apply -f -", stdin=text, echo=False)
         if output.stdout:
             self._start_clock()
         errors = pointed(output.stderr, text, self.lab) if output.exit_code else output.stderr
-        return {"stdout": output.stdout, "stderr": errors}
+        return {
+            "stdout": output.stdout,
+            "stderr": errors + ("" if pasted_text.breaks_syntax(text) else pasted_text.hint(text)),
+        }
 
     def _start_clock(self) -> None:
         player = player_of(self.lab)

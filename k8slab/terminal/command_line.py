@@ -90,6 +90,7 @@ def run_kubectl(lab: Lab, command: str | list[str], stdin: str = "", server: str
             session.may_download = not isinstance(command, Composed)
             result = run(command, session, stdin)
             output = Output(result.stdout, result.stderr, result.exit_code)
+            output._texts = session.texts
     if lab.history.revision != before:
         lab.cluster.advance(COMMAND_TIME)
     return output

@@ -20,7 +20,8 @@ from k8slab.runtime.host_barrier import unconfined
 from k8slab.terminal.kubectl_session import Session
 
 with lazy_imports(globals()):
-    from k8slab.hints.after_command import command_hints
+    from k8slab.hints import pasted_text
+    from k8slab.hints.after_command import command_hints, pasted_hints
     from k8slab.hints.repeated_command import repeat_hint
 
 if TYPE_CHECKING:
@@ -74,13 +75,17 @@ class NodeSession(Session):
     @unconfined
     def add_hints(self, words: list[str], stdin: str, output: Output) -> None:
         """Add the hints for a finished kubectl command to the caller's list, without duplicates."""
-        if self._hints is None or not self._lab._help.gives_hints:
+        if self._hints is None:
             return
         if stdin:
             self.texts.setdefault(STDIN, stdin)
-        hints = repeat_hint(self._lab, shlex.join(words), output)
-        if not hints and (output.exit_code or "describe" in words):
-            hints = command_hints(words, output, self.for_reading(), self._lab._help)
+        # The interactive terminal, and a cell with a here-document, report full-width spaces themselves.
+        hints = pasted_hints(self.texts, pasted_text.FULL_WIDTH_SPACE if self.is_live or stdin else "")
+        if self._lab._help.gives_hints:
+            advice = repeat_hint(self._lab, shlex.join(words), output)
+            if not advice and (output.exit_code or "describe" in words):
+                advice = command_hints(words, output, self.for_reading(), self._lab._help)
+            hints += advice
         if hints and hints not in self._hints:
             self._hints.append(hints)
 

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 import msgspec
 
+from k8slab import textfile
 from k8slab.api import yaml_reader
 from k8slab.course.checks.check import QUIET, SETTLING, Case, Check
 from k8slab.course.lessons.exercise import running_shell
@@ -73,11 +74,14 @@ class Scripts:
     def __init__(self, folder: str | Path) -> None:
         self._path = Path(folder, FILE)
         try:
-            self._steps = msgspec.convert(yaml_reader.read(self._path), list[StepScripts])
+            text = textfile.read(self._path)
         except OSError as error:
             raise K8sLabError(f"cannot read {self._path}: {error.strerror}. Keep it beside the notebook") from None
-        except msgspec.MsgspecError as error:
-            raise K8sLabError(f"{self._path} is invalid: {error}") from None
+        with yaml_reader.naming_pasted(text):
+            try:
+                self._steps = msgspec.convert(yaml_reader.load(text), list[StepScripts])
+            except (yaml_reader.YamlError, msgspec.ValidationError) as error:
+                raise K8sLabError(f"{self._path} is invalid: {error}") from None
 
     def set_up(self, lab: Lab, step: int = 0) -> None:
         """Prepare the lab for a step, where 0 is the introduction, and print what failed."""

@@ -38,7 +38,8 @@ _UNORDERED = (
 def documents(text: str) -> list[Node]:
     """Return the mappings and lists at the top of a YAML text; none if it is not YAML."""
     try:
-        return [one for one in yaml_reader.compose_all(text) if isinstance(one, CollectionNode) and one.value]
+        trees = yaml_reader.compose_all(text, in_python=True)
+        return [one for one in trees if isinstance(one, CollectionNode) and one.value]
     except yaml_reader.YamlError:
         return []
 
