@@ -24,11 +24,11 @@ def likely_fix(text: str, error: yaml.MarkedYAMLError, first_line: int) -> str:
 
     ``first_line`` is the line number that the user sees for the text's first line.
     """
-    mark = error.problem_mark
-    if mark is None or "cannot start any token" not in (error.problem or ""):
+    mark, problem = error.problem_mark, error.problem or ""
+    if mark is None or not ("cannot start any token" in problem or "tab character" in problem):
         return lacking(text, error, first_line)
     character = lines_of(text.removeprefix("\ufeff"))[mark.line][mark.column : mark.column + 1]
-    if character == "\t":
+    if character == "\t" or "tab character" in problem:
         return _(": YAML is indented with spaces, not tabs")
     return _(': a value that starts with "{character}" needs quotes').format(character=character)
 

@@ -42,10 +42,11 @@ def test_values_are_those_of_pyyaml(text):
         ("a: 1\nb: \udc80\n", "a.yaml, line 2: control characters are not allowed"),
         ("a: &a 1\nb: &a 2\n", "a.yaml, line 2: anchor 'a' is repeated"),
         ("a: 1\nb:2\nc: 3\n", 'a space is missing after "b:" in line 2'),
+        ("a:\n  b: c\n\td: e\n", "line 3: found a tab character that violates indentation: YAML is indented with"),
         # The no-break space is not the cause of this error.
         ("a:\n- b:\u00a0c\nd: [\n", "a.yaml, line 4: did not find expected node content"),
     ],
-    ids=range(9),
+    ids=range(10),
 )
 def test_errors(text, message):
     with pytest.raises(YamlError) as raised:
