@@ -345,7 +345,10 @@ def _converted(cause: Exception, text: str) -> YamlError:
         problem = f"unknown anchor '{anchor}' referenced" if "alias" in problem else f"anchor '{anchor}' is repeated"
     elif "unhashable key" in problem:
         problem = 'a key cannot be a map or a list: if a value starts with "{{", put it in quotes'
-    error = YamlError(problem, mark.line + 1, mark.column + 1)
+    error, lines = YamlError(problem, mark.line + 1, mark.column + 1), lines_of(text)
+    if text and mark.line >= len(lines):
+        # libyaml adds a line break to a text that does not end with one.
+        error.line_number, error.column_number = len(lines), len(lines[-1]) + 1
     if not isinstance(syntax, ComposerError | ConstructorError):
         # go-yaml's scanner counts lines from one, and its parser from zero.
         error.syntax, error.go_line = syntax, mark.line and mark.line + isinstance(syntax, ScannerError)

@@ -53,7 +53,7 @@ def test_bringing_the_same_again_is_no_input(lab):
         ("Shop: {}", "'Shop' is not a valid image name: .* must be lowercase"),
         ("shop:v2: {like: ngnix}", "like: there is no image 'ngnix'"),
         ("[shop:v2]", "expected a mapping from image names to descriptions, such as"),
-        ("a: b: c", "yaml: mapping values are not allowed"),
+        ("a: b: c", "line 3: mapping values are not allowed"),
     ],
 )
 def test_one_mistake_and_nothing_is_brought(lab, text, message):

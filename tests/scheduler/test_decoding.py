@@ -131,7 +131,7 @@ def test_any_value_anywhere_is_taken_or_refused_in_one_line():
 @pytest.mark.parametrize(
     ("text", "message"),
     [
-        ("a: &x {b: *x}", "yaml: anchor value contains itself, or is nested too deeply"),
+        ("a: &x {b: *x}", "yaml: line 1: anchor 'x' value contains itself"),
         ("a: {b: c", "yaml: line 1: "),
         ("just words", "couldn't get version/kind; json parse error: json: cannot unmarshal string into Go value"),
         ("", "Object 'Kind' is missing"),
