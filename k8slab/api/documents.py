@@ -8,7 +8,6 @@ Scalars follow YAML 1.1 as implemented by go-yaml: `yes`, `on` and `y` are boole
 from __future__ import annotations
 
 import base64
-import binascii
 import json
 import re
 from contextlib import suppress
@@ -301,7 +300,7 @@ def _scalar(node: Node) -> Any:
     if tag == _TAG + "binary":
         try:
             return base64.b64decode(node.value).decode("utf-8", "replace")
-        except binascii.Error:
+        except ValueError:
             raise DocumentError("!!binary value contains invalid base64 data", node.start_mark.line + 1) from None
     if tag in (_TAG + "int", _TAG + "float", _TAG + "bool", _TAG + "null"):
         return resolve(node.value)

@@ -25,6 +25,7 @@ CONVERSIONS = [
     ("a: *c d\n", "yaml: unknown anchor 'c' referenced"),
     ("a: &a [*a]\n", "yaml: anchor 'a' value contains itself"),
     ("\x00\x01", "yaml: control characters are not allowed"),
+    ("a: !!binary é\n", "yaml: line 1: !!binary value contains invalid base64 data"),
     ("a: .inf\n", "json: unsupported value: +Inf"),
     (BOMB, "yaml: document contains excessive aliasing"),
 ]
