@@ -115,6 +115,7 @@ def load_printed(document: str) -> Any:
     A document with aliases, tags or an error goes to `load`. Raises DocumentError.
     """
     stack: list[list[Any]] = [[]]
+    event: Any
     with suppress(YamlError, TypeError):
         for event in yaml_reader.events(document):
             kind = type(event)
@@ -207,7 +208,8 @@ def _composed(document: str) -> Node | None:
 def explain(error: DocumentError, text: str) -> str:
     """Return the message for an error in one of k8slab's own files, with its line in the file and the likely fix."""
     try:
-        yaml_reader.load_all(text, as_text=True)
+        yaml_reader.compose_all(text)
+        yaml_reader.load_all(text, as_text=True)  # Only values reveal a key that is a map or a list.
     except YamlError as located:
         return str(located)
     return error.problem
