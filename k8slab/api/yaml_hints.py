@@ -46,7 +46,10 @@ def with_colon(text: str) -> str:
 def lacking(text: str, error: yaml.MarkedYAMLError, first_line: int) -> str:
     """Return the fix for a missing bracket, colon or space, or for wrong indentation. See `likely_fix`."""
     if error.context_mark is not None and "flow" in (error.context or ""):
-        return _(": a bracket is open since line {line}").format(line=error.context_mark.line + first_line)
+        # If an item is missing, the parser marks its place, and not the bracket before it.
+        is_item = "node" in (error.context or "")
+        line = _open_bracket(text[: error.context_mark.index]) if is_item else error.context_mark.line
+        return _(": a bracket is open since line {line}").format(line=line + first_line)
     lines = text.splitlines()
     line = error.problem_mark.line if error.problem_mark else len(lines)
     above = next((number for number in range(min(line, len(lines)) - 1, -1, -1) if lines[number].strip()), None)
@@ -64,6 +67,16 @@ def lacking(text: str, error: yaml.MarkedYAMLError, first_line: int) -> str:
     if found:
         return _(': a colon is missing after "{key}" in line {line}').format(key=found["key"], line=above + first_line)
     return _shifted(lines, line, above, first_line) if line < len(lines) else ""
+
+
+def _open_bracket(text: str) -> int:
+    """Return the index of the line with the last bracket that a text does not close."""
+    depth = 0
+    for position in range(len(text) - 1, -1, -1):
+        depth += (text[position] in "[{") - (text[position] in "]}")
+        if depth > 0:
+            return text.count("\n", 0, position)
+    return text.count("\n")
 
 
 def _shifted(lines: list[str], line: int, above: int, first_line: int) -> str:

@@ -78,7 +78,7 @@ def test_what_does_not_hold_is_told(fresh):
         ("wait: 10s", "images: {web: {ready_after: soon}}", "small.yaml: step 1: .*soon"),
         ("wait: 10s", "wait: soon", "small.yaml: step 1: 'soon' is not a duration"),
         ("right: true", "right: false", "small.yaml: step 2: exactly one choice must have"),
-        ("title: Small", "title: [", "small.yaml: line 3: "),
+        ("title: Small", "title: [", "small.yaml: line 4: .* a bracket is open since line 2"),
         ("kubectl get deployment web:", "uptime:", "small.yaml: step 1: expect takes kubectl commands, not 'uptime'"),
     ],
 )
