@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import argparse
+import sys
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -43,6 +45,7 @@ def _add_import(actions: Commands) -> None:
     action.add_argument("--course", type=Path, default=".", metavar="DIR", help="the course to add it to (default: .)")
     action.add_argument("--name", default="", help="the lesson's name (default: from PATH)")
     action.add_argument("--nodes", default="", metavar="A,B", help="the nodes' names, the control plane node first")
+    action.add_argument("--workdir", type=Path, metavar="DIR", help="the folder in which a lab's commands start")
     action.set_defaults(run=_import_lesson, extra="grading")
 
 
@@ -127,7 +130,8 @@ def _new_course(arguments: argparse.Namespace) -> int:
 def _import_lesson(arguments: argparse.Namespace) -> int:
     from k8slab.course.importer.command import import_lesson
 
-    import_lesson(arguments.path, arguments.course, say, arguments.name, arguments.nodes.replace(",", " ").split())
+    nodes, progress = arguments.nodes.replace(",", " ").split(), partial(print, file=sys.stderr, flush=True)
+    import_lesson(arguments.path, arguments.course, say, arguments.name, nodes, arguments.workdir, progress)
     return 0
 
 

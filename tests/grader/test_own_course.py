@@ -44,14 +44,49 @@ def test_the_check_finds_dead_links_failing_cells_and_wrong_references(course, t
     assert lines[-1] == "5 problems found."
 
 
-def test_the_check_points_out_a_failing_command_unless_the_lesson_means_it(course, template):
-    cells = [{"cell_type": "code", "source": "kubectl get pod wbe"} for _ in range(2)]
-    cells[0]["metadata"] = {"tags": ["shows-error"]}
-    cells += [{"cell_type": "code", "source": "kubectl get pods"}, {"cell_type": "markdown", "source": "# My lesson"}]
+def lesson_problems(course, template, *cells):
+    cells = [{"cell_type": "code", "source": source, "metadata": {"tags": tags}} for source, *tags in cells]
+    cells.append({"cell_type": "markdown", "source": "# My lesson"})
     (course / LESSON).write_text(json.dumps({"cells": cells, "metadata": {}}))
-    problems, (note,) = course_check._lesson_problems(read_course(course).entry("my-lesson"), template)
-    assert problems == []
-    assert "cell 2 prints an error" in note and note.endswith('pods "wbe" not found')
+    return course_check._lesson_problems(read_course(course).entry("my-lesson"), template)
+
+
+def test_a_failing_command_is_a_problem_unless_the_lesson_means_it(course, template):
+    problems, notes = lesson_problems(
+        course,
+        template,
+        ("kubectl get pod wbe", "shows-error"),
+        ("kubectl get pod wbe",),
+        ("%%node worker-1\ncat missing\nls",),
+        ("%%node worker-1\necho done\ntest -f missing",),
+        ("%%node worker-1\nfalse", "shows-error"),
+        ("kubectl auth can-i get pods --as nobody",),
+        ("%%node worker-1\nkubectl get pods",),
+    )
+    assert [re.sub(r".*, cell (\d+) fails.*shows-error", r"\1", one) for one in problems] == [
+        '2: Error from server (NotFound): pods "wbe" not found',
+        "3: cat: missing: No such file or directory",
+        "4: exit code 1",
+    ]
+    assert [one.partition(", cell ")[2] for one in notes] == [
+        "7 writes to standard error: No resources found in default namespace."
+    ]
+
+
+def test_the_check_of_a_lesson_ends_at_a_cell_that_takes_too_long(course, template, monkeypatch):
+    monkeypatch.setattr(course_check, "TIMEOUT", 1)
+    (problem,), (note,) = lesson_problems(course, template, ("while True: pass", "raises-exception"), ("1 / 0",))
+    assert "cell 1: " in problem and "took too long" in problem
+    assert "after cell 1 were not run" in note
+
+
+def test_only_real_links_are_followed(course):
+    text = (
+        "~~~\n[a](a.md)\n~~~\n\n    [b](b.md)\n\n<!-- [c](c.md) --> \n\n\\[d](d.md) [e][1] <img src=f.png>\n\n[1]: e.md"
+    )
+    edit(course / LESSON, "Replace this text with your own.", json.dumps(f"\n\n{text}\n\n")[1:-1])
+    problems = "".join(course_check._dead_links(read_course(course)))
+    assert re.findall(r"the link to (\S+) is dead", problems) == ["e.md", "f.png"]
 
 
 def test_the_check_tries_a_lessons_tasks_and_review_items(course, template):

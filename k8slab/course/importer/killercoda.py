@@ -10,7 +10,7 @@ from pathlib import Path
 
 import msgspec
 
-from k8slab.course.importer.markdown_blocks import Block, split
+from k8slab.course.importer.markdown_blocks import LessonPage
 from k8slab.course.importer.material import Folder, Material, MaterialError, Step
 from k8slab.course.importer.scripts import StepScripts
 
@@ -61,7 +61,7 @@ class _Index(msgspec.Struct):
     backend: dict[str, object] = {}
 
 
-def read_scenario(root: Path) -> Material:
+def read_scenario(root: Path, name: str) -> Material:
     """Read the scenario in a folder. Raises K8sLabError."""
     folder = Folder(root)
     try:
@@ -70,11 +70,11 @@ def read_scenario(root: Path) -> Material:
         raise MaterialError(f"{root / INDEX} is not a Killercoda scenario: {error}") from None
     details, image = index.details, str(index.backend.get("imageid", ""))
     nodes = ["controlplane", "node01"] if "2nodes" in image else ["controlplane"]
-    steps = [_step(folder, page) for page in (details.intro, *details.steps, details.finish)]
-    steps[0].blocks.insert(0, Block(index.description))
+    pages = (details.intro, *details.steps, details.finish)
+    steps = [_step(folder, page) for page in pages]
     steps[0].scripts.prepare = _PREPARE
     minutes = re.search(r"(\d{1,3}) *(?:min|$)", str(index.time))
-    material = Material(folder, folder.root.name, index.title, steps, nodes, int(minutes[1]) if minutes else 0)
+    material = Material(folder, name, index.title, steps, nodes, int(minutes[1]) if minutes else 0)
     if not image.startswith("kubernetes-kubeadm"):
         material.warnings.append(f"{INDEX}: the image {image!r} is not simulated, so the lesson has a kubeadm cluster")
     for host, assets in details.assets.items():
@@ -82,15 +82,19 @@ def read_scenario(root: Path) -> Material:
             material.warnings.append(f"{INDEX}: the assets of {host} are left out")
         for asset in assets if host == "host01" else ():
             _add_asset(material, asset)
+    material.fill(steps[0], LessonPage(index.description, needs_marker=True))
+    for step, page in zip(steps, pages, strict=True):
+        # Unmarked code in a step with a check is an example or the answer, so it must not run with the other cells.
+        text = folder.read(page.text) if page.text else ""
+        material.fill(step, LessonPage(text, needs_marker=bool(step.scripts.verify), follows_markers=True))
     return material
 
 
 def _step(folder: Folder, page: _Page) -> Step:
-    names = (page.text, page.background or page.course_data, page.foreground or page.code, page.verify)
-    text, background, foreground, verify = (folder.read(name) if name else "" for name in names)
+    names = (page.background or page.course_data, page.foreground or page.code, page.verify)
+    background, foreground, verify = (folder.read(name) if name else "" for name in names)
     scripts = StepScripts(" ".join(page.title.split()), background=background, foreground=foreground, verify=verify)
-    # Unmarked code in a step with a check is an example or the answer, so it must not run with the other cells.
-    return Step(page.text or INDEX, split(text, needs_marker=bool(verify) or "{{exec" in text), scripts)
+    return Step(page.text or INDEX, [], scripts)
 
 
 def _add_asset(material: Material, asset: _Asset) -> None:

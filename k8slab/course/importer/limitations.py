@@ -1,4 +1,4 @@
-"""What will not work in an imported lesson, from its commands' text and from a trial run."""
+"""What will not work in an imported lesson, as far as the text of its commands shows."""
 
 from __future__ import annotations
 
@@ -6,8 +6,6 @@ import re
 from collections.abc import Iterator
 
 from k8slab.course.importer.material import Material, Step
-from k8slab.course.importer.scripts import READING_TIME
-from k8slab.lab import Lab
 
 _START = r"(?:^|[;&|(]|\b(?:sudo|if|then|do) )[ !]{0,20}"
 _PUBLIC_URL = r"https?://[\w.-]+\.(com|io|org|net|sh|dev)\b"
@@ -20,19 +18,20 @@ _REASONS = {
     ),
     rf"{_START}(vim?|nano|(kubectl|k) edit) |^ssh \S+$": "this is interactive, so learners must use the terminal",
 }
-_REFUSAL = re.compile(
-    r"k8slab:.*not (?:simulated|installed|available).*|\S+: command not found|the path .* does not exist"
+NOTHING_TO_RUN = (
+    "the lesson has nothing to run. Only blocks of shell code and code with {{exec}} become cells, "
+    "and code inside <details> stays text"
 )
 
 
 def limitations(material: Material) -> list[str]:
-    """Return each limitation with its place. Raises K8sLabError if the nodes' names are invalid."""
-    first, *workers = material.nodes
-    lab = Lab(workers=[{"name": name} for name in workers], control_planes=[first])
-    found = list(material.warnings)
-    for step in material.steps:
-        found += [f"{step.source}: {problem}" for problem in (*_in_text(step), *_in_trial(step, lab, first))]
-    return list(dict.fromkeys(found))
+    """Return each limitation with its place."""
+    return [f"{step.source}: {problem}" for step in material.steps for problem in _in_text(step)]
+
+
+def has_nothing_to_run(material: Material) -> bool:
+    """Return whether the lesson has neither a command nor a check."""
+    return not any(step.scripts.verify or any(one.is_command for one in step.blocks) for step in material.steps)
 
 
 def _in_text(step: Step) -> Iterator[str]:
@@ -43,14 +42,3 @@ def _in_text(step: Step) -> Iterator[str]:
     for pattern, reason in _REASONS.items():
         if hits := [line for line in lines if re.search(pattern, line) and not line.startswith(("#", "echo "))]:
             yield f"`{hits[0][:80]}`{f' and {len(hits) - 1} more' if hits[1:] else ''}: {reason}"
-
-
-def _in_trial(step: Step, lab: Lab, node: str) -> Iterator[str]:
-    if step.scripts.has_set_up:
-        yield from step.scripts.set_up(lab)
-    if step.scripts.verify and not step.scripts.failure(lab.fork()):
-        yield "the verify script passes although the learner has solved nothing yet"
-    for block in step.blocks:
-        if block.is_command:
-            lab.run(READING_TIME)
-            yield from _REFUSAL.findall(lab.node(node).run(block.text).stderr)[:1]

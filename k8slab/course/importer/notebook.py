@@ -3,16 +3,16 @@
 from __future__ import annotations
 
 import json
-import posixpath
-import re
 from collections.abc import Iterator
-from urllib.parse import unquote
+from typing import NamedTuple
 
 import msgspec
 import yaml
 
-from k8slab.course.importer.material import Material, Step
+from k8slab.course.importer.markdown_blocks import COMMAND_LINK
+from k8slab.course.importer.material import Material
 from k8slab.course.importer.scripts import FILE, READING_TIME
+from k8slab.course.lessons.command_errors import SHOWS_ERROR
 from k8slab.course.structure.block_yaml import BlockDumper
 from k8slab.course.structure.new_notebook import new_cell, notebook_text
 from k8slab.course.structure.syllabus import SUPPORT
@@ -29,12 +29,12 @@ from k8slab.course.importer import Scripts
 
 CHECKS = Scripts(Path(__file__).parent).checks()
 '''
-_LINK = re.compile(r"(?P<start>!?\[(?P<label>[^\[\]\n]*)\]\()(?P<target>[^()\s]+)(?P<end>(?: \"[^\"\n]*\")?\))")
-_IMAGE = re.compile(r"(?P<start><img\s[^<>]*?src=[\"'])(?P<target>[^\"'<>]+)(?P<end>[^<>]*>)(?P<label>)")
-_CODE = re.compile(r"(```.*?```)", re.S)
-_PICTURES = (".png", ".jpg", ".jpeg", ".gif", ".svg", ".webp")
-#: JupyterLab runs the command that this HTML attribute names, and some commands run Python.
-_COMMAND_LINK = re.compile("data-commandlinker", re.I)
+
+
+class _Cell(NamedTuple):
+    kind: str
+    source: str
+    tag: str = ""
 
 
 def lesson_files(material: Material) -> dict[str, bytes]:
@@ -44,14 +44,21 @@ def lesson_files(material: Material) -> dict[str, bytes]:
     files = {f"{support}/{FILE}": yaml.dump(scripts, Dumper=BlockDumper, sort_keys=False, allow_unicode=True).encode()}
     if any(step.scripts.verify for step in material.steps):
         files[f"{support}/checks.py"] = _CHECKS.encode()
-    sources = [("markdown", f"# {' '.join(material.title.split())}\n\n{_HOW}"), ("code", _setup_cell(material))]
-    sources += [cell for number in range(len(material.steps)) for cell in _cells(material, number, files)]
-    cells = [
-        new_cell(kind, "setup" if at == 1 else f"cell-{at}", _COMMAND_LINK.sub("data-removed", source))
-        for at, (kind, source) in enumerate(sources)
+    sources = [
+        _Cell("markdown", f"# {' '.join(material.title.split())}\n\n{_HOW}"),
+        _Cell("code", _setup_cell(material)),
     ]
+    sources += [cell for number in range(len(material.steps)) for cell in _cells(material, number)]
+    cells = [
+        new_cell(one.kind, "setup" if at == 1 else f"cell-{at}", one.source, one.tag) for at, one in enumerate(sources)
+    ]
+    for number, (cell, source) in enumerate(zip(cells, sources, strict=True), 1):
+        # JupyterLab's parser could see a tag where ours sees code. A raw cell is never rendered.
+        if source.kind == "markdown" and COMMAND_LINK in source.source.lower():
+            cell["cell_type"] = "raw"
+            material.warnings.append(f"cell {number} is plain text, because it contains {COMMAND_LINK}")
     about = {"lesson": material.name, "minutes": material.minutes or max(10, len(cells) // 5 * 5)}
-    return {f"{material.name}.ipynb": notebook_text(cells, about).encode(), **files}
+    return {f"{material.name}.ipynb": notebook_text(cells, about).encode(), **files, **material.pictures}
 
 
 def _setup_cell(material: Material) -> str:
@@ -68,39 +75,19 @@ def _setup_cell(material: Material) -> str:
     return "\n".join(lines)
 
 
-def _cells(material: Material, number: int, files: dict[str, bytes]) -> Iterator[tuple[str, str]]:
+def _cells(material: Material, number: int) -> Iterator[_Cell]:
     # Only the body of `%%node` is never expanded or read as Python, and reaches no real file or address.
     step, magic = material.steps[number], f"%%node {material.nodes[0]}\n"
     if step.scripts.title:
-        yield "markdown", f"## {step.scripts.title}"
+        yield _Cell("markdown", f"## {step.scripts.title}")
     if number and step.scripts.has_set_up:
-        yield "code", f"scripts.set_up(lab, step={number})"
+        yield _Cell("code", f"scripts.set_up(lab, step={number})")
     for block in step.blocks:
         if block.is_command:
-            yield "code", magic + block.text
-        elif block.text:
-            yield "markdown", _with_pictures(block.text, material, step, files)
+            yield _Cell("code", magic + block.script, SHOWS_ERROR if block.shows_error else "")
+        else:
+            yield _Cell("markdown", block.text)
     if step.scripts.verify:
         if not any(block.is_command for block in step.blocks):
-            yield "code", magic + "# Type your commands here, or use the terminal.\n"
-        yield "code", f"lesson.check(task={number})"
-
-
-def _with_pictures(text: str, material: Material, step: Step, files: dict[str, bytes]) -> str:
-    """Add the text's pictures to `files`, and replace its other local links with their labels."""
-
-    def relink(link: re.Match[str]) -> str:
-        if re.match(r"https?:|mailto:|data:image/", link["target"]):
-            return link[0]
-        target = unquote(link["target"])
-        suffix = posixpath.splitext(target)[1].lower()
-        for name in (posixpath.join(posixpath.dirname(step.source), target), target):
-            if suffix in _PICTURES and material.folder.find(name):
-                place = f"{SUPPORT}/{material.name}/picture-{len(files)}{suffix}"
-                files[place] = material.folder.read_bytes(name)
-                return link["start"] + place + link["end"]
-        material.warnings.append(f"{step.source}: the link to {target} is left out")
-        return link["label"]
-
-    parts = _CODE.split(text)
-    return "".join(part if at % 2 else _IMAGE.sub(relink, _LINK.sub(relink, part)) for at, part in enumerate(parts))
+            yield _Cell("code", magic + "# Type your commands here, or use the terminal.\n")
+        yield _Cell("code", f"lesson.check(task={number})")

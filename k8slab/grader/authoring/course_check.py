@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import functools
 import re
 import tempfile
 import textwrap
@@ -10,9 +11,11 @@ from collections.abc import Callable, Collection, Iterator
 from pathlib import Path
 from urllib.parse import unquote, urlsplit
 
+from k8slab.course.importer.markdown_parser import Link, Page, Tag
+from k8slab.course.lessons.command_errors import SHOWS_ERROR, command_error
 from k8slab.course.lessons.short_tasks import MARKER, TaskError, load_tasks, solved, with_answer
 from k8slab.course.publishing.folder import prepare
-from k8slab.course.publishing.handout import LINK, target_of
+from k8slab.course.publishing.handout import target_of
 from k8slab.course.publishing.track_validation import track_problems
 from k8slab.course.structure.content import content
 from k8slab.course.structure.release import ReleaseError, read_notebook, release_notebook
@@ -26,17 +29,22 @@ from k8slab.grader.sources import NOT_INSTALLED, bundled_solutions, open_exercis
 TIMEOUT = 300
 #: The mark of a solved short task in a cell's output.
 PASSED = 'class="k8slab-task" data-passed="true"'
-#: The tags of a cell that may raise an exception, and of one whose command is meant to fail.
-MAY_RAISE, SHOWS_ERROR = "raises-exception", "shows-error"
+#: The tag of a cell that may raise an exception.
+MAY_RAISE = "raises-exception"
+_EXIT_CODE = "application/vnd.k8slab.exit-code"
+#: A command's result displays nothing, so a hook adds its exit code to the cell's outputs.
+_REPORT_EXIT_CODES = f"""
+def _report_exit_code(cell):
+    from k8slab.kubectl.output import Output
+    if isinstance(cell.result, Output):
+        get_ipython().display_pub.publish({{"{_EXIT_CODE}": str(cell.result.exit_code)}})
+get_ipython().events.register("post_run_cell", _report_exit_code)
+"""
 _REVIEW = """
 from pathlib import Path
 from k8slab.course.review.items import check_review
 check_review(get_ipython(), Path({folder!r}).resolve())
 """
-_CODE = re.compile(r"```.*?```|`[^`\n]*`", re.S)
-_TARGET = re.compile(
-    r"\]\(\s*<([^>]+)>|\]\(\s*([^)\s]+)|^ *\[[^\]^]+\]: +(\S+)|<(?:a|img)\s[^>]*?(?:href|src)=[\"']([^\"']+)", re.M
-)
 
 
 def check_course(root: Path, say: Callable[[str], object], bundled: bool = False) -> int:
@@ -87,19 +95,45 @@ def _release_problems(entry: Entry) -> Iterator[str]:
         yield f"{entry.path}: {error}"
 
 
-def _markdown(path: Path) -> str:
+def _pages(path: Path) -> list[Page]:
+    """Parse a Markdown file, or each Markdown cell of a notebook."""
     if path.suffix == ".md":
-        return path.read_text(encoding="utf-8", errors="replace")
-    cells = read_notebook(path)["cells"]
-    return "\n\n".join("".join(cell["source"]) for cell in cells if cell["cell_type"] == "markdown")
+        return [Page(path.read_text(encoding="utf-8", errors="replace"))]
+    cells = [cell for cell in read_notebook(path)["cells"] if cell["cell_type"] == "markdown"]
+    return [Page("".join(cell["source"]).replace("\r\n", "\n").replace("\r", "\n")) for cell in cells]
+
+
+def _links_and_tags(path: Path) -> Iterator[Link | Tag]:
+    elements = (one for page in _pages(path) for token in page.tokens for one in page.elements(token))
+    return (one for one in elements if isinstance(one, Link | Tag))
+
+
+def _local_links(path: Path) -> Iterator[str]:
+    """Yield the targets of a page's links and images, except those on the web."""
+    for element in _links_and_tags(path):
+        if isinstance(element, Link):
+            link = element.target
+        else:
+            link = element.attributes.get({"a": "href", "img": "src"}.get(element.name, ""), "")
+        # The JupyterLab extension handles `#practice=` links.
+        if link and not re.match(r"[a-zA-Z][\w+.-]+:|//|#practice=", link):
+            yield link
+
+
+@functools.lru_cache(maxsize=64)
+def _anchors(path: Path) -> set[str]:
+    # JupyterLab's anchor is the heading with hyphens for spaces.
+    headings = {title.replace(" ", "-") for page in _pages(path) for _, title in page.headings()}
+    tags = [one for one in _links_and_tags(path) if isinstance(one, Tag)]
+    return headings | {tag.attributes[name] for tag in tags for name in ("id", "name") if name in tag.attributes}
 
 
 def _unknown_notebooks(course: Course, own: list[Entry]) -> Iterator[str]:
     """Report misspelled links to notebooks, which a release would turn into plain text like those it leaves out."""
     known = {"start", *(entry.name for entry in (*course.entries, *read_course().entries))}
     for entry in own:
-        for link in LINK.finditer(_CODE.sub("", _markdown(entry.path))):
-            path = link["path"]
+        for link in _local_links(entry.path):
+            path = unquote(urlsplit(link).path)
             is_support = (entry.path.parent / path).resolve().is_relative_to(entry.support.resolve())
             if path.endswith(".ipynb") and not is_support and target_of(path, course) not in known:
                 yield f"{entry.path}: the link to {path} is dead: the course has no such lesson or exercise"
@@ -113,34 +147,29 @@ def _dead_links(course: Course) -> Iterator[str]:
         sources = {entry.place: entry.path for entry in course.entries}
         for page in sorted([*folder.rglob("*.ipynb"), *folder.rglob("*.md")]):
             place = page.relative_to(folder).as_posix()
-            for match in _TARGET.finditer(_CODE.sub("", _markdown(page))):
-                link = match[match.lastindex or 0]
+            for link in _local_links(page):
                 if problem := _link_problem(link, page, folder):
-                    yield f"{sources.get(place, place)}: the link to {link} is dead: {problem}"
+                    yield f"{sources.get(place, place)}: the link to {unquote(link)} is dead: {problem}"
 
 
 def _link_problem(link: str, page: Path, folder: Path) -> str:
-    if re.match(r"[a-zA-Z][\w+.-]+:|//|#practice=", link):  # The JupyterLab extension handles `#practice=` links.
-        return ""
     parts = urlsplit(link)
     target = (page.parent / unquote(parts.path)).resolve() if parts.path else page
     if not target.is_relative_to(folder) or not target.exists():
         return f"learners do not get this file (a lesson's files belong in {LESSONS}/{SUPPORT}/NAME/)"
-    if parts.fragment and target.suffix in (".ipynb", ".md"):
-        text = _markdown(target)
-        # JupyterLab's anchor is the heading with hyphens for spaces.
-        headings = [re.sub(r"[`*]", "", one).replace(" ", "-") for one in re.findall(r"^#+ +(.+?) *$", text, re.M)]
-        if unquote(parts.fragment) not in {*headings, *re.findall(r"(?:id|name)=[\"']([^\"']+)", text)}:
-            return "there is no such heading"
+    if parts.fragment and target.suffix in (".ipynb", ".md") and unquote(parts.fragment) not in _anchors(target):
+        return "there is no such heading"
     return ""
 
 
 def _lesson_problems(lesson: LessonEntry, template: Template) -> tuple[list[str], list[str]]:
     """Run a lesson's solutions, wrong answers and review items in the grader's sandbox. Return problems and notes.
 
-    A cell tagged ``raises-exception`` may fail. A command's error is a note, unless its cell is tagged ``shows-error``.
+    A cell may raise an exception if it has the tag ``raises-exception``. Its commands may fail if it has that tag or
+    ``shows-error``.
     """
-    problems, notes = [], []
+    problems: list[str] = []
+    notes: list[str] = []
     with contextlib.closing(Session(template, TIMEOUT)) as session:
         for path in filter(Path.is_file, lesson.support.rglob("*")):
             session.provide(f"{SUPPORT}/{lesson.name}/{path.relative_to(lesson.support).as_posix()}", path.read_bytes())
@@ -151,15 +180,21 @@ def _lesson_problems(lesson: LessonEntry, template: Template) -> tuple[list[str]
 
         def run(number: int, source: str, tags: Collection[str] = ()) -> str:
             answer = session.run(number, source)
-            printed = "".join("".join(one["text"]) for one in answer["outputs"] if one.get("name") == "stderr").strip()
-            if printed and not {MAY_RAISE, SHOWS_ERROR} & {*tags}:
-                where, advice = f"{lesson.path}, cell {number}", f"If that is intended, tag the cell {SHOWS_ERROR}"
-                notes.append(f"{NOTE}{where} prints an error. {advice}: {printed.splitlines()[0]}")
-            if answer["status"] != "ok" and MAY_RAISE not in tags:
-                errors = [f"{one['ename']}: {one['evalue']}" for one in answer["outputs"] if "ename" in one]
-                problems.append(f"{lesson.path}, cell {number}: {'; '.join(errors) or answer['status']}")
+            where, outputs = f"{lesson.path}, cell {number}", answer["outputs"]
+            printed = "".join("".join(one["text"]) for one in outputs if one.get("name") == "stderr").strip()
+            exit_code = max((int(one.get("data", {}).get(_EXIT_CODE, 0)) for one in outputs), default=0)
+            if answer["status"] != "ok":
+                if answer["status"] != "error" or MAY_RAISE not in tags:
+                    errors = [f"{one['ename']}: {one['evalue']}" for one in outputs if "ename" in one]
+                    problems.append(f"{where}: {'; '.join(errors) or answer['status']}")
+            elif not {MAY_RAISE, SHOWS_ERROR} & {*tags}:
+                if error := command_error(source, printed, exit_code):
+                    problems.append(f"{where} fails. If that is intended, tag the cell {SHOWS_ERROR}: {error}")
+                elif printed:
+                    notes.append(f"{NOTE}{where} writes to standard error: {printed.splitlines()[0]}")
             return "".join(one.get("data", {}).get("text/html", "") for one in answer["outputs"])
 
+        session.run(0, _REPORT_EXIT_CODES)
         for number, cell in enumerate(cells, 1):
             if cell["cell_type"] != "code":
                 continue
@@ -172,6 +207,8 @@ def _lesson_problems(lesson: LessonEntry, template: Template) -> tuple[list[str]
                     problems.append(f"{lesson.path}, cell {number}: a wrong answer to {name!r} passes")
             if PASSED not in run(number, solved(source, tasks), tags) and name in tasks:
                 problems.append(f"{lesson.path}, cell {number}: the answer to {name!r} does not pass")
+            if session.verdict != "graded":
+                return problems, [*notes, f"{NOTE}the cells after cell {number} were not run."]
         if lesson.support.is_dir():
             run(len(cells) + 1, _REVIEW.format(folder=f"{SUPPORT}/{lesson.name}"), [SHOWS_ERROR])
     return problems, notes

@@ -1,16 +1,20 @@
 """`k8slab course import`: lessons from Markdown labs and Killercoda scenarios."""
 
+import contextlib
+import errno
 import json
 from pathlib import Path
 
 import pytest
 from IPython.core.interactiveshell import InteractiveShell
 
-from k8slab import Lab
+from k8slab import Lab, storage
 from k8slab.cli import main
 from k8slab.cluster.topology import TopologyError
+from k8slab.course.importer import trial
 from k8slab.course.importer.markdown_blocks import split
 from k8slab.course.importer.scripts import StepScripts
+from k8slab.course.importer.time_limit import OutOfTime, limited
 from k8slab.course.structure.syllabus import read_course
 
 INDEX = {
@@ -187,3 +191,100 @@ def test_control_plane_nodes_can_have_other_names(names, tmp_path):
     assert not lab.get("pod/web").spec.nodeName
     with pytest.raises(TopologyError, match="no host name"):
         Lab(control_planes=["A b"])
+
+
+def page(*commands):
+    return {"README.md": "".join(f"```sh\n{one}\n```\n" for one in commands)}
+
+
+def cells(kind):
+    notebook = json.loads(Path("course/lessons/pin.ipynb").read_bytes())
+    return ["".join(cell["source"]) for cell in notebook["cells"] if cell["cell_type"] == kind]
+
+
+def test_a_slow_command_is_undone_and_becomes_text(imported, capsys):
+    commands = ("kubectl create ns a", "kubectl create ns b; sleep 365d", "kubectl create ns b && kubectl get ns a")
+    assert imported(page(*commands, "while true; do sleep 9; done")) == 0
+    said, progress = capsys.readouterr()
+    assert "line 4: `kubectl create ns b; sleep 365d` was stopped" in said
+    assert "`while true; do sleep 9; done` never ends" in said
+    assert "without an error: 2 of 4" in said
+    assert "[2/4] Trying README.md, line 4" in progress and "Trying" not in said
+    assert "sleep 365d" in cells("markdown")[1] and "sleep 365d" not in "".join(cells("code"))
+    assert main(["course", "check", "course"]) == 0
+
+
+def test_slow_scripts_are_disabled(imported, capsys):
+    assert imported(SCENARIO | {"two.sh": "sleep 365d", "gone.sh": "#!/bin/sh\nsleep 366d"}) == 0
+    said = capsys.readouterr().out
+    assert "the set-up `sleep 365d` was stopped" in said and "the verify script `sleep 366d` was stopped" in said
+    assert main(["course", "check", "course"]) == 1
+    assert "the import disabled a slow script" in capsys.readouterr().out
+
+
+def test_the_trial_as_a_whole_is_limited(imported, capsys, monkeypatch):
+    monkeypatch.setattr(trial, "TRIAL_SECONDS", 0)
+    assert imported(page("ls", "pwd")) == 0
+    assert "line 1: `ls` and all that follows was not tried" in capsys.readouterr().out
+    assert len(cells("code")) == 3
+
+
+def test_the_limit_stops_code_that_catches_exceptions():
+    def spin():
+        while True:
+            with contextlib.suppress(Exception):
+                sum(range(100))
+
+    with pytest.raises(OutOfTime):
+        limited(spin, 0.05)
+    assert limited(lambda: "result", 60) == "result"
+
+
+def test_the_limit_is_silent_if_it_first_hits_a_finalizer(monkeypatch):
+    class Slow:
+        def __del__(self):
+            while True:
+                sum(range(100))
+
+    def spin():
+        Slow()
+        while True:
+            sum(range(100))
+
+    reported = []
+    monkeypatch.setattr("sys.unraisablehook", reported.append)
+    with pytest.raises(OutOfTime):
+        limited(spin, 0.01)
+    assert reported == []
+
+
+def test_a_failing_command_is_reported_by_the_import_and_the_check(imported, capsys):
+    assert imported(page("kubectl apply -f missing.yaml\nls")) == 0
+    assert 'ls` fails: error: the path "missing.yaml" does not exist' in capsys.readouterr().out
+    assert main(["course", "check", "course"]) == 1
+    assert capsys.readouterr().out.endswith("1 problem found.\n")
+
+
+def test_a_page_without_commands_gets_a_warning(imported, capsys):
+    assert imported({"README.md": "<details>\n\n```sh\nls\n```\n\n</details>\n\n`data-commandlinker-command`"}) == 0
+    assert "warning: the lesson has nothing to run" in capsys.readouterr().out
+    assert cells("raw")[0].endswith("`data-commandlinker-command`")
+
+
+@pytest.mark.parametrize("failing", ["scripts.yaml", "course.yaml"])
+def test_a_full_disk_leaves_the_course_as_it_was(imported, monkeypatch, failing):
+    def files():
+        return {path: path.read_bytes() for path in Path("course").rglob("*") if path.is_file()}
+
+    def temporary_file(path, *arguments, real=storage._temporary_file):
+        if path.name == failing:
+            raise OSError(errno.ENOSPC, "No space left on device")
+        return real(path, *arguments)
+
+    main(["course", "new", "course"])
+    before = files()
+    with monkeypatch.context() as patch:
+        patch.setattr(storage, "_temporary_file", temporary_file)
+        assert imported({"README.md": "Text"}) != 0
+    assert files() == before
+    assert imported({}) == 0
