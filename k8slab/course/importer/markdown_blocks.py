@@ -74,6 +74,7 @@ class LessonPage(Page):
 
     Attributes:
         commands: all shell code in the order of the page, including the code inside `<details>`.
+        folded_lines: the line numbers of the blocks of shell code inside `<details>`.
     """
 
     def __init__(self, text: str, needs_marker: bool = False, follows_markers: bool = False) -> None:
@@ -82,6 +83,7 @@ class LessonPage(Page):
         has_markers = any(_is_exec(one) for elements in self._elements for one in elements)
         self._needs_marker = needs_marker or (follows_markers and has_markers)
         self.commands: list[str] = []
+        self.folded_lines: list[int] = []
         self._cuts = list(self._command_cuts())
         self._anchors = {_slug(title): title.replace(" ", "-") for _, title in reversed(list(self.headings()))}
 
@@ -125,7 +127,9 @@ class LessonPage(Page):
                 command, output = self._command(token, paragraph)
                 paragraph = None
                 self.commands += [command] if command else []
-                if command and not depth:
+                if command and depth:
+                    self.folded_lines.append(lines.start + 1)
+                elif command:
                     sample = [Block(fenced(output, "text"))] if output else []
                     yield _Cut(lines, [Block(command, True, lines.start + 1), *sample])
                 continue

@@ -100,6 +100,8 @@ class Step:
     source: str
     blocks: list[Block]
     scripts: StepScripts
+    folded_lines: list[int] = field(default_factory=list)
+    """The line numbers of the commands that the learner is meant to find and type."""
 
 
 @dataclass
@@ -133,6 +135,7 @@ class Material:
     def fill(self, step: Step, page: LessonPage) -> None:
         """Add a page's blocks to a step, and take its pictures along. Add the node's files before this."""
         step.blocks += page.blocks(partial(self._relink, step.source))
+        step.folded_lines += page.folded_lines
 
     def _relink(self, source: str, url: str) -> Target:
         name = re.split("[?#]", url)[0]

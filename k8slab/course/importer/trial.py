@@ -64,7 +64,7 @@ class Trial:
                 self._try_scripts(step)
                 for number, block in enumerate(step.blocks):
                     if block.is_command:
-                        step.blocks[number] = self._try_command(block, step.source)
+                        step.blocks[number] = self._try_command(block, step)
         except _TrialOver:
             self._warn(
                 f"and all that follows was not tried, because the time limit of {TRIAL_SECONDS:g} seconds was "
@@ -99,10 +99,10 @@ class Trial:
             with suppress(OutOfTime):  # The later cells need the files.
                 self._attempt(msgspec.structs.replace(scripts, background="", foreground="").set_up)
 
-    def _try_command(self, block: Block, source: str) -> Block:
+    def _try_command(self, block: Block, step: Step) -> Block:
         """Run a command cell, and return the block that the lesson gets for it."""
         self._tried += 1
-        self._begin(f"{source}, line {block.line}: {_excerpt(block.text)}", f"[{self._tried}/{self.total}] ")
+        self._begin(f"{step.source}, line {block.line}: {_excerpt(block.text)}", f"[{self._tried}/{self.total}] ")
         try:
             output = self._attempt(partial(self._run_cell, block.script))
         except OutOfTime:
@@ -113,7 +113,9 @@ class Trial:
             self._warn("never ends, so its cell stops it early")
             return block._replace(shows_error=True)
         if error:
-            self._warn(f"fails: {error}")
+            folded = [line for line in step.folded_lines if line < block.line]
+            advice = f" (the folded commands in line {folded[-1]} and above were not run)" if folded else ""
+            self._warn(f"fails: {error}{advice}")
             self.misses_files |= bool(_MISSING_FILE.search(error))
         else:
             self.passed += 1

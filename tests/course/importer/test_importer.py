@@ -259,8 +259,12 @@ def test_the_limit_is_silent_if_it_first_hits_a_finalizer(monkeypatch):
 
 
 def test_a_failing_command_is_reported_by_the_import_and_the_check(imported, capsys):
-    assert imported(page("kubectl apply -f missing.yaml\nls")) == 0
-    assert 'ls` fails: error: the path "missing.yaml" does not exist' in capsys.readouterr().out
+    folded = "<details>\n\n```sh\ntouch missing.yaml\n```\n</details>\n\n"
+    assert imported({"README.md": folded + "```sh\nkubectl apply -f missing.yaml\nls\n```"}) == 0
+    assert (
+        'fails: error: the path "missing.yaml" does not exist (the folded commands in line 3 '
+        in capsys.readouterr().out
+    )
     assert main(["course", "check", "course"]) == 1
     assert capsys.readouterr().out.endswith("1 problem found.\n")
 
