@@ -181,3 +181,9 @@ def test_all_links_of_a_handout_work(course, monkeypatch, name, lesson):
         cells = json.loads(page.read_text(encoding="utf-8"))["cells"]
         text = "".join("".join(cell["source"]) for cell in cells if cell["cell_type"] == "markdown")
         assert [link for link in re.findall(r"\]\(([^):#]+)[)#]", text) if not (page.parent / link).is_file()] == []
+
+
+def test_a_bundled_lesson_that_recalls_an_earlier_one_passes_the_check(template):
+    bundled = read_course()
+    earlier = [bundled.entry("first-cluster")]
+    assert course_check._lesson_problems(bundled.entry("orchestration"), template, earlier) == ([], [])

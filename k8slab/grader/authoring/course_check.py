@@ -72,7 +72,7 @@ def check_course(root: Path, say: Callable[[str], object], bundled: bool = False
     with Template() if tested else contextlib.nullcontext() as template:
         for entry in tested:
             if isinstance(entry, LessonEntry):
-                kind, (problems, notes) = "lesson", _lesson_problems(entry, template)
+                kind, (problems, notes) = "lesson", _lesson_problems(entry, template, course.lessons)
             else:
                 kind, (problems, notes) = "exercise", _exercise_problems(entry, course, template)
             report(f"{kind} {entry.name}", problems)
@@ -162,7 +162,9 @@ def _link_problem(link: str, page: Path, folder: Path) -> str:
     return ""
 
 
-def _lesson_problems(lesson: LessonEntry, template: Template) -> tuple[list[str], list[str]]:
+def _lesson_problems(
+    lesson: LessonEntry, template: Template, others: Collection[LessonEntry] = ()
+) -> tuple[list[str], list[str]]:
     """Run a lesson's solutions, wrong answers and review items in the grader's sandbox. Return problems and notes.
 
     A cell may raise an exception if it has the tag ``raises-exception``. Its commands may fail if it has that tag or
@@ -171,8 +173,10 @@ def _lesson_problems(lesson: LessonEntry, template: Template) -> tuple[list[str]
     problems: list[str] = []
     notes: list[str] = []
     with contextlib.closing(Session(template, TIMEOUT)) as session:
-        for path in filter(Path.is_file, lesson.support.rglob("*")):
-            session.provide(f"{SUPPORT}/{lesson.name}/{path.relative_to(lesson.support).as_posix()}", path.read_bytes())
+        # The sandbox cannot read the course, and a lesson may recall a question of another one.
+        for one in (lesson, *others):
+            for path in filter(Path.is_file, one.support.rglob("*")):
+                session.provide(f"{SUPPORT}/{one.name}/{path.relative_to(one.support).as_posix()}", path.read_bytes())
         try:
             cells, tasks = read_notebook(lesson.path)["cells"], load_tasks(lesson.support)
         except (ReleaseError, TaskError) as error:
