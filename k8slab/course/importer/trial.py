@@ -49,8 +49,8 @@ class Trial:
         self._node, *workers = material.nodes
         progress("Starting a cluster to try the lesson")
         self._lab = Lab(workers=[{"name": name} for name in workers], control_planes=[self._node])
-        self._checkpoint = self._lab.fork()
-        self._since_checkpoint: list[Callable[[Lab], object]] = []
+        self._untouched = self._lab.fork()
+        self._finished: list[Callable[[Lab], object]] = []
         self._must_restore = False
         self._place, self._tried = "", 0
         self.total = sum(block.is_command for step in material.steps for block in step.blocks)
@@ -144,14 +144,14 @@ class Trial:
                 raise _TrialOver from None
             self._must_restore = not on_fork
             raise
-        self._since_checkpoint += [] if on_fork else [action]
+        self._finished += [] if on_fork else [action]
         return result
 
     def _restore(self) -> None:
-        """Replace a lab that was stopped at an arbitrary point. A fork before each action would take longer."""
-        for action in self._since_checkpoint:
-            action(self._checkpoint)
-        self._lab, self._since_checkpoint, self._must_restore = self._checkpoint.fork(), [], False
+        """Replace a lab that was stopped at an arbitrary point. A fork would lack the shell's variables."""
+        self._lab, self._must_restore = self._untouched.fork(), False
+        for action in self._finished:
+            action(self._lab)
 
     def _disable(self, scripts: StepScripts, *names: str) -> None:
         self._warn(f"{_STOPPED}. It is commented out in {FILE}")

@@ -203,7 +203,11 @@ def cells(kind):
 
 
 def test_a_slow_command_is_undone_and_becomes_text(imported, capsys):
-    commands = ("kubectl create ns a", "kubectl create ns b; sleep 365d", "kubectl create ns b && kubectl get ns a")
+    commands = (
+        "N=a; kubectl create ns $N",
+        "kubectl create ns b; sleep 365d",
+        "kubectl create ns b && kubectl get ns/$N",
+    )
     assert imported(page(*commands, "while true; do sleep 9; done")) == 0
     said, progress = capsys.readouterr()
     assert "line 4: `kubectl create ns b; sleep 365d` was stopped" in said
