@@ -26,7 +26,7 @@ TRIAL_SECONDS, CELL_SECONDS = 14.0, 6.0
 #: The hours of lab time that one cell or script may take.
 CELL_HOURS = 2
 _STOPPED = "was stopped, because it takes too long"
-_DISABLED = f"echo 'k8slab: the import disabled a slow script: fix it in {FILE}' >&2; false\n"
+_DISABLED = f"echo 'the import disabled a slow script: fix it in {FILE}' >&2; false\n"
 _MISSING_FILE = re.compile(r"the path .* does not exist|no such file or directory|path .* not found", re.I)
 
 

@@ -11,7 +11,7 @@ _ERROR = re.compile(
     r"|could not|unable|invalid|unknown|usage|timed out|(?:exited|terminated) with)\b|^(?:k8slab|bash|sh|curl): ",
     re.I,
 )
-_WARNING = re.compile(r"warning|hint:|W\d{4} |k8slab: this command keeps running", re.I)
+_WARNING = re.compile(r"warning|hint:|W\d{4} |\w+: this command keeps running", re.I)
 #: These commands answer a question with their exit code.
 _QUESTION = re.compile(r"\b(?:can-i|diff)\b")
 
