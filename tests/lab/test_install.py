@@ -37,6 +37,24 @@ def test_the_kinds_have_columns_and_descriptions(installed):
         )
 
 
+def test_a_gateway_is_pending_until_a_controller_handles_it(installed):
+    lab = installed.fork()
+    for name in ("absent", "traefik"):
+        lab.apply(f"""
+apiVersion: gateway.networking.k8s.io/v1
+kind: Gateway
+metadata: {{name: {name}}}
+spec: {{gatewayClassName: {name}, listeners: [{{name: http, protocol: HTTP, port: 80}}]}}
+""")
+    lab.run("5s")
+    form = "{range .status.conditions[*]}{.type}={.status},{.reason} {end}"
+    found = [lab.kubectl(["get", "gateway", name, f"-ojsonpath={form}"]).stdout for name in ("absent", "traefik")]
+    assert found == [
+        "Accepted=Unknown,Pending Programmed=Unknown,Pending ",
+        "Accepted=True,Accepted Programmed=True,Programmed ",
+    ]
+
+
 def test_installing_again_changes_nothing(installed, capsys):
     lab = installed.fork()
     for name in ("traefik", "cert-manager"):

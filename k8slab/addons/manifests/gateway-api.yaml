@@ -38,6 +38,19 @@ spec:
             type: object
             description: The condition Accepted says whether a controller has taken this class.
             x-kubernetes-preserve-unknown-fields: true
+            default:
+              conditions: &class-pending
+              - type: Accepted
+                status: Unknown
+                reason: Pending
+                message: Waiting for controller
+                lastTransitionTime: "1970-01-01T00:00:00Z"
+            properties:
+              conditions:
+                type: array
+                description: The state that the controller reports. It is Unknown until a controller does.
+                default: *class-pending
+                items: {type: object, x-kubernetes-preserve-unknown-fields: true}
 ---
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
@@ -171,6 +184,24 @@ spec:
             type: object
             description: The Gateway's addresses and conditions, and the number of attached routes for each listener.
             x-kubernetes-preserve-unknown-fields: true
+            default:
+              conditions: &gateway-pending
+              - type: Accepted
+                status: Unknown
+                reason: Pending
+                message: Waiting for controller
+                lastTransitionTime: "1970-01-01T00:00:00Z"
+              - type: Programmed
+                status: Unknown
+                reason: Pending
+                message: Waiting for controller
+                lastTransitionTime: "1970-01-01T00:00:00Z"
+            properties:
+              conditions:
+                type: array
+                description: The state that the controller reports. It is Unknown until a controller does.
+                default: *gateway-pending
+                items: {type: object, x-kubernetes-preserve-unknown-fields: true}
 ---
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
