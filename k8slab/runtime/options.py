@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+from itertools import takewhile
 from typing import TYPE_CHECKING, NamedTuple
 
 from k8slab.runtime.busybox_usage import SYNOPSES
@@ -75,7 +77,7 @@ def parse(
                 raise _described(shell, argv[0].rpartition("/")[2], name)
             if not short:
                 musl = f"unrecognized option: {word[2:]}"
-                raise _unknown(shell, argv[0], musl if is_musl(shell) else f"unrecognized option '{word}'")
+                raise _unknown(shell, argv[0], musl if is_musl(shell) else f"unrecognized option '{word}'", f"--{name}")
             takes = short in letters and letters[letters.index(short) + 1 : letters.index(short) + 2] == ":"
             values[short] = value if equals else left.pop(0) if takes and left else ""
         elif word.startswith("-") and len(word) > 1:
@@ -134,7 +136,7 @@ def _cluster(shell: Context, tool: str, cluster: str, letters: str, left: Argv, 
         at = letters.find(letter) if letter != ":" else -1
         if at < 0:
             musl = f"unrecognized option: {letter}"
-            raise _unknown(shell, tool, musl if is_musl(shell) else f"invalid option -- '{letter}'")
+            raise _unknown(shell, tool, musl if is_musl(shell) else f"invalid option -- '{letter}'", f"-{letter}")
         if letters[at + 1 : at + 2] != ":":
             values[letter] = ""
             continue
@@ -146,11 +148,34 @@ def _cluster(shell: Context, tool: str, cluster: str, letters: str, left: Argv, 
         return
 
 
-def _unknown(shell: Context, tool: str, said: str) -> WrongOption:
+def unknown_notice(program: str, option: str) -> str:
+    """Return the line that follows a program's "unknown option" error if the lab knows only some of its options."""
+    return f"k8slab: the option {option} of {program} is not simulated, or does not exist"
+
+
+def unsimulated_notice(program: str, option: str) -> str:
+    """Return the error for an option that the real program is known to have."""
+    return f"k8slab: the option {option} of {program} is not simulated"
+
+
+def accept_only(shell: Context, argv: Argv, pattern: str) -> None:
+    """Raise WrongOption for an option that does not match a pattern, for a command that reads its own options."""
+    for word in takewhile("--".__ne__, argv[1:]):
+        if re.match(r"--?[A-Za-z]", word) and not re.fullmatch(pattern, word):
+            name = argv[0].rpartition("/")[2]
+            if word in ("--help", "--version"):
+                raise _described(shell, name, word[2:])
+            shell.complain(unknown_notice(name, word.partition("=")[0]))
+            raise WrongOption(1)
+
+
+def _unknown(shell: Context, tool: str, said: str, option: str = "") -> WrongOption:
     name = tool.rpartition("/")[2]
     shell.complain(f"{name}: {said}")
     if shell.gnu:
         shell.complain(f"Try '{name} --help' for more information.")
     elif name in SYNOPSES:
         usage(shell, name, "", "")
+    if option:
+        shell.complain(unknown_notice(name, option))
     return WrongOption(2 if name in ("ls", "grep", "sort") and shell.gnu else 1)

@@ -14,6 +14,7 @@ from k8slab.runtime import queries
 from k8slab.runtime.exchange import HTTPRequest, Site
 from k8slab.runtime.interaction import at_terminal, pause
 from k8slab.runtime.numbers_text import leading
+from k8slab.runtime.options import unknown_notice
 from k8slab.runtime.outcome import Interrupted
 from k8slab.sim.clock import MILLISECOND, SECOND
 
@@ -225,6 +226,7 @@ def redis_cli(shell: TerminalContext, argv: Argv) -> int:
         options[word] = words.pop(0) if word in VALUED and words else ""
         if word not in VALUED and word not in FLAGS:
             shell.complain(f"Unrecognized option or bad number of args for: '{word}'")
+            shell.complain(unknown_notice("redis-cli", word))
             return 1
     if "-v" in options or "--version" in options:
         shell.write(f"redis-cli {shell.vars.get('REDIS_VERSION') or shell.vars.get('APP_VERSION') or '8.4.0'}\n")

@@ -26,6 +26,7 @@ from k8slab.runtime.exchange import (
     HTTPRequest,
 )
 from k8slab.runtime.numbers_text import encoded_length
+from k8slab.runtime.options import unsimulated_notice
 from k8slab.runtime.outcome import Refused
 from k8slab.runtime.raw_tcp import talk
 from k8slab.sim.clock import MILLISECOND, SECOND
@@ -56,6 +57,10 @@ def curl(shell: TerminalContext, argv: Argv) -> int:
         unknown = "Unknown category provided, here is a list of all categories:\n"
         shell.write(unknown if set(options.words) - {"all"} else "Usage: curl [options...] <url>\n")
         return 0
+    option, exists = curl_request.unaccepted(options)
+    if exists:
+        shell.complain(unsimulated_notice("curl", option.partition("=")[0]))
+        return 2
     targets = [*options.all("url"), *options.words]
     wrong = curl_request.misused(argv[1:], options) or ("(2) no URL specified" if options.flags and not targets else "")
     if wrong or not targets:
@@ -104,6 +109,7 @@ class Transfer:
         self.file = file or (http_client.file_of(url, "curl_response") if options.has("O", "remote-name") else "")
         self.most = http_client.patience(options.value("m", "max-time"))
         self.wait = min(http_client.patience(options.value("connect-timeout")), self.most)
+        self.follows = options.has("L", "location", "location-trusted", "follow")
         self.heads, self.redirects, self.began, self.took = "", 0, shell.now, 0
 
     def run(self) -> int:
@@ -152,6 +158,11 @@ class Transfer:
             self._print_verbose(HTTPRequest(), Answer(status))
         if status <= 0:
             raise Failure(*self._outcome(Answer(status)))
+        for option in self.options.all("t", "telnet-option"):
+            if "=" not in option:
+                raise Failure(49, f"Syntax error in telnet option: {option}")
+            if option.partition("=")[0].upper() not in ("TTYPE", "XDISPLOC", "NEW_ENV", "WS", "BINARY"):
+                raise Failure(48, "An unknown option was passed in to libcurl")
         if status == 1 and said:  # a server that sends a greeting disconnects when it gets no reply
             shell.write(said)
             return 0
@@ -187,7 +198,7 @@ class Transfer:
         for self.redirects in range((most if 0 <= most < MAX_REDIRECTS else MAX_REDIRECTS) + 1):
             answer = http_client.send(shell, self._connect_url(), request, self.wait, self.most, name=self.url.host)
             if answer.status > 0 or self._connect_url() == self.url:
-                answer = final_answer(shell, self.url, request, answer, options.has("L", "location"), meter.report)
+                answer = final_answer(shell, self.url, request, answer, self.follows, meter.report)
             if options.has("v", "verbose"):
                 self._print_verbose(request, answer)
             self.heads += "\r\n".join([*http_wire.head_of(answer, shell), "", ""]) if answer.status > 0 else ""
@@ -200,7 +211,7 @@ class Transfer:
         return answer
 
     def _follows(self, answer: Answer) -> bool:
-        return answer.status in MOVED and bool(answer.header("Location")) and self.options.has("L", "location")
+        return answer.status in MOVED and bool(answer.header("Location")) and self.follows
 
     def _redirected(self, request: HTTPRequest, answer: Answer) -> HTTPRequest:
         """Return the request that follows a redirect. Credentials and cookies are not sent to another host."""

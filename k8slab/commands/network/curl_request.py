@@ -18,27 +18,50 @@ if TYPE_CHECKING:
 VERSION = "8.17.0"
 VALUED = "omwXHdueAbcxFTrEKyYzDCPQtU"
 NAMES = frozenset(
-    "aws-sigv4 cacert capath cert cert-type ciphers config connect-timeout connect-to continue-at cookie "
-    "cookie-jar create-file-mode curves data data-ascii data-binary data-raw data-urlencode dump-header "
-    "etag-compare etag-save expect100-timeout form form-string header hsts interface json keepalive-cnt "
-    "keepalive-time key key-type limit-rate local-port max-filesize max-redirs max-time netrc-file noproxy "
-    "oauth2-bearer output output-dir parallel-max pass pinnedpubkey proto proto-default proto-redir proxy range "
-    "rate referer request request-target resolve retry retry-delay retry-max-time speed-limit speed-time stderr "
-    "time-cond tls-max tls13-ciphers trace trace-ascii trace-config unix-socket upload-file url url-query user "
-    "user-agent variable write-out proxy-user socks5 socks5-hostname".split()
+    """
+    aws-sigv4 cacert capath cert cert-type ciphers connect-timeout connect-to continue-at cookie cookie-jar
+    create-file-mode curves data data-ascii data-binary data-raw data-urlencode dump-header expect100-timeout form
+    header hsts interface json keepalive-cnt keepalive-time key key-type limit-rate local-port max-redirs max-time
+    noproxy oauth2-bearer output output-dir parallel-max pass proto proto-default proto-redir proxy proxy-user range
+    rate referer request resolve retry retry-delay retry-max-time speed-limit speed-time telnet-option time-cond
+    tls-max tls13-ciphers trace-config unix-socket upload-file url user user-agent write-out
+    """.split()
 )
-"""The HTTP-related options that take a value."""
+"""The accepted options that take a value."""
 SWITCHES = frozenset(
-    "anyauth basic ca-native cert-status compressed create-dirs digest disable disallow-username-in-url "
-    "dump-ca-embed fail fail-early fail-with-body form-escape get globoff head http0.9 http1.0 http1.1 http2 "
-    "http2-prior-knowledge http3 http3-only ignore-content-length insecure ipv4 ipv6 junk-session-cookies "
-    "location location-trusted manual negotiate netrc netrc-optional next alpn buffer clobber keepalive npn "
-    "progress-meter sessionid parallel parallel-immediate path-as-is post301 post302 post303 progress-bar "
-    "proxytunnel raw remote-header-name remote-name remote-name-all remote-time remove-on-error "
-    "retry-all-errors retry-connrefused show-error show-headers silent skip-existing ssl ssl-no-revoke ssl-reqd "
-    "styled-output tcp-fastopen tcp-nodelay tls-earlydata tlsv1 tlsv1.0 tlsv1.1 tlsv1.2 tlsv1.3 tr-encoding "
-    "trace-ids trace-time verbose version help include proxy-insecure follow out-null".split()
+    """
+    alpn anyauth basic buffer ca-native cert-status clobber compressed create-dirs digest disable
+    disallow-username-in-url fail fail-early fail-with-body follow form-escape get globoff head help http0.9 http1.0
+    http1.1 http2 http2-prior-knowledge http3 http3-only ignore-content-length include insecure ipv4 ipv6
+    junk-session-cookies keepalive location location-trusted negotiate netrc-optional npn parallel parallel-immediate
+    path-as-is post301 post302 post303 progress-bar progress-meter proxy-insecure proxytunnel raw remote-header-name
+    remote-name remote-time remove-on-error retry-all-errors retry-connrefused sessionid show-error show-headers
+    silent ssl ssl-no-revoke ssl-reqd styled-output tcp-fastopen tcp-nodelay tls-earlydata tlsv1 tlsv1.0 tlsv1.1
+    tlsv1.2 tlsv1.3 tr-encoding trace-ids trace-time verbose version
+    """.split()
 )
+LETTERS = frozenset("ACDEFGHIJLNORSTUVXYZbcdefghijkmopqrstuvwxyz0146#")
+UNSIMULATED = frozenset(
+    """
+    2 3 : B K M P Q a abstract-unix-socket alt-svc append compressed-ssh config crlf crlfile delegation disable-eprt
+    disable-epsv dns-interface dns-ipv4-addr dns-ipv6-addr dns-servers doh-cert-status doh-insecure doh-url
+    dump-ca-embed ech egd-file engine eprt epsv etag-compare etag-save false-start form-string ftp-account
+    ftp-alternative-to-user ftp-create-dirs ftp-method ftp-pasv ftp-port ftp-pret ftp-skip-pasv-ip ftp-ssl ftp-ssl-ccc
+    ftp-ssl-ccc-mode ftp-ssl-control ftp-ssl-reqd happy-eyeballs-timeout-ms haproxy-clientip haproxy-protocol
+    hostpubmd5 hostpubsha256 ip-tos ipfs-gateway knownhosts krb krb4 l libcurl list-only login-options mail-auth
+    mail-from mail-rcpt mail-rcpt-allowfails manual max-filesize metalink mptcp n netrc netrc-file next ntlm ntlm-wb
+    out-null parallel-max-host pinnedpubkey preproxy proxy-anyauth proxy-basic proxy-ca-native proxy-cacert
+    proxy-capath proxy-cert proxy-cert-type proxy-ciphers proxy-crlfile proxy-digest proxy-header proxy-http2
+    proxy-key proxy-key-type proxy-negotiate proxy-ntlm proxy-pass proxy-pinnedpubkey proxy-service-name
+    proxy-ssl-allow-beast proxy-ssl-auto-client-cert proxy-tls13-ciphers proxy-tlsauthtype proxy-tlspassword
+    proxy-tlsuser proxy-tlsv1 proxy1.0 pubkey quote random-file remote-name-all request-target sasl-authzid sasl-ir
+    service-name sigalgs skip-existing socks4 socks4a socks5 socks5-basic socks5-gssapi socks5-gssapi-nec
+    socks5-gssapi-service socks5-hostname ssl-allow-beast ssl-auto-client-cert ssl-revoke-best-effort ssl-sessions
+    sslv2 sslv3 stderr suppress-connect-headers tftp-blksize tftp-no-options tlsauthtype tlspassword tlsuser trace
+    trace-ascii upload-flags url-query use-ascii variable vlan-priority xattr
+    """.split()
+)
+"""The other options of the real curl."""
 MOST_URLS = 1001
 BOUNDARY = "------------------------k8slab"
 
@@ -47,12 +70,22 @@ class Failure(Exception):
     """A fatal curl error, with its exit code and message."""
 
 
+def unaccepted(options: Options) -> tuple[str, bool]:
+    """Return the first option that the lab does not accept, or "", and whether the real curl has it."""
+    for option in options.typed:
+        name = option[2:].partition("=")[0] if option.startswith("--") else option[1:]
+        if option.startswith("--") == (len(name) == 1):
+            return option, False
+        if name not in NAMES and name not in LETTERS and name.removeprefix("no-") not in SWITCHES:
+            expands = name.removeprefix("expand-") in NAMES | UNSIMULATED
+            return option, expands or name.removeprefix("no-") in UNSIMULATED
+    return "", False
+
+
 def misused(words: list[str], options: Options) -> str:
     """Return the error message for invalid options, or "" if they are valid."""
-    for word in words:
-        name = word[2:].partition("=")[0] if word.startswith("--") else ""
-        if name in options.flags and name and name not in NAMES and name.removeprefix("no-") not in SWITCHES:
-            return f"option {word}: is unknown"
+    if option := unaccepted(options)[0]:
+        return f"option {option}: is unknown"
     last = words[-1] if words else ""
     name = last[2:] if last.startswith("--") else last[-1:]
     if last.startswith("-") and options.given.get(name, ["-"])[-1] == "":
@@ -110,7 +143,7 @@ def _body(shell: Context, options: Options) -> tuple[str, str]:
     if options.has("T", "upload-file"):
         return _read(shell, options.value("T", "upload-file")), ""
     parts = [*options.all("data-raw")]
-    for text in options.all("d", "data", "data-binary", "json"):
+    for text in options.all("d", "data", "data-ascii", "data-binary", "json"):
         read = _read(shell, text[1:]) if text.startswith("@") else text
         parts.append(read if read is text or options.has("data-binary", "json") else re.sub(r"[\r\n]", "", read))
     for text in options.all("data-urlencode"):

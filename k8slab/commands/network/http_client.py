@@ -27,11 +27,15 @@ RESOLVING, READING = "resolving", "reading"
 
 
 class Options(NamedTuple):
-    """A parsed command line: flags, values by option name (without dashes), and positional arguments."""
+    """A parsed command line: flags, values by option name (without dashes), and positional arguments.
+
+    `typed` has the options in order, each with its dashes.
+    """
 
     flags: frozenset[str]
     given: dict[str, list[str]]
     words: list[str]
+    typed: tuple[str, ...] = ()
 
     @property
     def values(self) -> dict[str, str]:
@@ -58,27 +62,31 @@ def parse(words: Argv, letters: str, names: frozenset[str]) -> Options:
         words: the command line without the command.
         letters, names: short and long options that take a value.
     """
-    flags: set[str] = set()
+    typed: list[str] = []
     given: dict[str, list[str]] = {}
     rest: list[str] = []
     left = list(words)
     while left:
         word = left.pop(0)
+        if word == "--":
+            rest += left
+            break
         if word.startswith("--"):
             name, equals, value = word[2:].partition("=")
-            flags.add(name)
+            typed.append(word)
             if equals or name in names:
                 given.setdefault(name, []).append(value if equals or not left else left.pop(0))
         elif word.startswith("-") and len(word) > 1:
-            _cluster(word[1:], left, letters, flags, given)
+            _cluster(word[1:], left, letters, typed, given)
         else:
             rest.append(word)
-    return Options(frozenset(flags), given, rest)
+    flags = frozenset(word[2:].partition("=")[0] if word.startswith("--") else word[1:] for word in typed)
+    return Options(flags, given, rest, tuple(typed))
 
 
-def _cluster(cluster: str, left: Argv, letters: str, flags: set[str], given: dict[str, list[str]]) -> None:
+def _cluster(cluster: str, left: Argv, letters: str, typed: list[str], given: dict[str, list[str]]) -> None:
     for index, letter in enumerate(cluster):
-        flags.add(letter)
+        typed.append(f"-{letter}")
         if letter in letters:
             given.setdefault(letter, []).append(cluster[index + 1 :] or (left.pop(0) if left else ""))
             return

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from k8slab.commands.network import http_client
 from k8slab.commands.network.http_client import MOVED, Options, Url, url_of
 from k8slab.commands.network.outside_hosts import final_answer
+from k8slab.commands.network.wget_options import NAMES, completed
 from k8slab.runtime import http_wire, queries
 from k8slab.runtime.exchange import EMPTY, NO_NAME, OTHER, REFUSED, UNTRUSTED, Answer, HTTPRequest
 from k8slab.runtime.options import is_musl
@@ -17,11 +18,6 @@ if TYPE_CHECKING:
 
 Argv = list[str]
 VALUED = "OoTtPUYewain"
-NAMES = frozenset(
-    "timeout tries header post-data post-file user-agent output-document output-file directory-prefix "
-    "method body-data user password waitretry http-user http-password "
-    "ca-certificate connect-timeout read-timeout max-redirect".split()
-)
 MAX_REDIRECTS = 20
 UNREACHED = "wget: can't connect to remote host"
 LETTERS = frozenset("cqSOoPYUTtn")
@@ -33,14 +29,14 @@ LONG = frozenset(
 """The long options that BusyBox wget accepts."""
 
 
-def parsed(argv: Argv) -> Options:
-    """Parse a wget command line."""
-    return http_client.parse(argv[1:], VALUED, NAMES)
+def parsed(argv: Argv, names: frozenset[str]) -> Options:
+    """Parse the command line of a wget that has these long options."""
+    return http_client.parse([completed(word, names) for word in argv[1:]], VALUED, NAMES)
 
 
 def busybox(shell: Context, argv: Argv) -> int:
     """Run BusyBox `wget`."""
-    options = parsed(argv)
+    options = parsed(argv, LONG)
     strange = max(sorted(options.flags - LETTERS - LONG), key=str.isalnum, default="")
     if strange:
         shell.complain(

@@ -8,6 +8,7 @@ from k8slab.commands.network import http_client
 from k8slab.commands.network.http_client import MOVED, Options, Url, url_of
 from k8slab.commands.network.outside_hosts import final_answer
 from k8slab.commands.network.wget import MAX_REDIRECTS, parsed, request_of
+from k8slab.commands.network.wget_options import LONG, USAGE, refusal
 from k8slab.runtime import http_wire, queries
 from k8slab.runtime.exchange import NO_ANSWER, NO_NAME, OTHER, REFUSED, UNTRUSTED, Answer
 from k8slab.runtime.numbers_text import encoded_length
@@ -25,12 +26,15 @@ UNVERIFIED = "Unable to locally verify the issuer's authority"
 
 def wget(shell: Context, argv: list[str]) -> int:
     """Run `wget [options] URL...`."""
-    options = parsed(argv)
+    options = parsed(argv, LONG)
+    if error := refusal(options):
+        shell.complain(error)
+        return 2
     if options.has("V", "version"):
         shell.write(f"GNU Wget {VERSION} built on linux-gnu.\n")
         return 0
     if not options.words:
-        shell.complain("wget: missing URL\nUsage: wget [OPTION]... [URL]...\n\nTry `wget --help' for more options.")
+        shell.complain(f"wget: missing URL\n{USAGE}")
         return 1
     codes = [Download(shell, options, url_of(target)).run() for target in options.words]
     return min(filter(None, codes), default=0)
@@ -172,8 +176,8 @@ class Download:
         self._tell(f"Saving to: ‘{'STDOUT' if target == '-' else target}’\n")
         try:
             http_client.save(self.shell, target, answer.body, not named)
-        except Refused as refusal:
-            self.shell.complain(f"{target}: {refusal.reason}")
+        except Refused as error:
+            self.shell.complain(f"{target}: {error.reason}")
             return 1 if named else 3
         done = "written to stdout" if target == "-" else f"‘{target}’ saved"
         short = f'{self._stamp()} URL:{self.url.text} [{size}/{size}] -> "{target}" [1]'

@@ -10,7 +10,7 @@ from functools import lru_cache
 from typing import TYPE_CHECKING
 
 from k8slab.runtime.input_files import CANNOT_OPEN, text_of
-from k8slab.runtime.options import parse
+from k8slab.runtime.options import accept_only, parse
 from k8slab.runtime.outcome import MAX_TEXT
 
 if TYPE_CHECKING:
@@ -188,6 +188,7 @@ def block_sum(shell: Context, argv: Argv) -> int:
 
 def strings(shell: Context, argv: Argv) -> int:
     """Run `strings`, which prints runs of at least four printable characters."""
+    accept_only(shell, argv, "-a|--all")
     text = text_of(shell, "strings", next((word for word in argv[1:] if not word.startswith("-")), "-")) or ""
     shell.write("".join(found + "\n" for found in re.findall(r"[ -~\t]{4,}", text)))
     return 0

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from k8slab.runtime.budget import OutOfSteps
 from k8slab.runtime.globs import regex
-from k8slab.runtime.options import parse, usage
+from k8slab.runtime.options import accept_only, parse, usage
 
 if TYPE_CHECKING:
     from k8slab.runtime.context import Context
@@ -104,6 +104,7 @@ def _applied(left: str, operator: str, right: str) -> str:
 
 def seq(shell: Context, argv: Argv) -> int:
     """Run `seq`, with -s and -w."""
+    accept_only(shell, argv, r"-w|-[sf].*")
     words, separator, wide, form = list(argv[1:]), "\n", False, ""
     while words and re.match(r"-[swf-]", words[0]):
         option = words.pop(0)

@@ -13,7 +13,7 @@ from k8slab.runtime.confinement import CHANGES
 from k8slab.runtime.file_modes import changed_mode
 from k8slab.runtime.filesystem import LINK, MARK, Attributes
 from k8slab.runtime.identity import CHOWN
-from k8slab.runtime.options import Options, is_musl, parse, usage
+from k8slab.runtime.options import Options, accept_only, is_musl, parse, usage
 from k8slab.runtime.outcome import Refused
 from k8slab.runtime.users import group_names, groups, user_names, users
 
@@ -399,6 +399,7 @@ def _tells(argv: Argv, differs: bool) -> bool:
 
 def change_mode(shell: Context, argv: Argv) -> int:
     """Run `chmod`, with -R."""
+    accept_only(shell, argv, r"-[Rvcf]+|--(recursive|verbose|changes|reference=.*)|-[rwxXstugo][-+=,\w]*")
     flags = argv.index("--") if "--" in argv else len(argv)
     words = [word for word in argv[1:flags] if not re.fullmatch(r"-[Rvcf]+|--(recursive|verbose|changes)", word)]
     words += argv[flags + 1 :]

@@ -12,7 +12,7 @@ from k8slab.commands.unix.stress import FULL, hoard, is_file, pour
 from k8slab.runtime.console import NULL
 from k8slab.runtime.input_files import CANNOT_OPEN, PLAIN, inputs, split_lines, text_of
 from k8slab.runtime.numbers_text import encoded_length
-from k8slab.runtime.options import Options, parse
+from k8slab.runtime.options import Options, accept_only, parse
 from k8slab.runtime.outcome import FOREVER, MAX_TEXT, WRITTEN_OUT, Pipe, Refused
 from k8slab.sim.clock import SECOND
 
@@ -246,11 +246,13 @@ def follow_lines(shell: TerminalContext, read: Callable[[], list[str]]) -> None:
 
 def tac(shell: Context, argv: Argv) -> int:
     """Run `tac`, which prints lines in reverse order."""
+    accept_only(shell, argv, "")
     return _whole(shell, argv, lambda text: "".join(reversed(list(split_lines(text)))))
 
 
 def rev(shell: Context, argv: Argv) -> int:
     """Run `rev`, which reverses each line."""
+    accept_only(shell, argv, "")
     return _whole(shell, argv, lambda text: "".join(line.rstrip("\n")[::-1] + "\n" for line in split_lines(text)))
 
 

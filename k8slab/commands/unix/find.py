@@ -16,7 +16,7 @@ from k8slab.runtime.escapes import unescape
 from k8slab.runtime.file_modes import changed_mode
 from k8slab.runtime.globs import glob, regex
 from k8slab.runtime.input_files import text_of
-from k8slab.runtime.options import parse
+from k8slab.runtime.options import parse, unknown_notice
 from k8slab.runtime.users import group_names, user_names
 from k8slab.sim.clock import SECOND
 
@@ -203,7 +203,8 @@ class _Search:
             return self._delete
         if word in ("-exec", "-execdir", "-ok"):
             return self._exec(word == "-execdir")
-        raise ValueError(f"unknown predicate `{word}'" if shell.gnu else f"unrecognized: {word}")
+        error = f"unknown predicate `{word}'" if shell.gnu else f"unrecognized: {word}"
+        raise ValueError(f"{error}\n{unknown_notice('find', word)}" if word.startswith("-") else error)
 
     def _delete(self, path: str, name: str) -> bool:
         done = self.shell.command(["rmdir" if self.shell.files.is_directory(path) else "rm", path]) == 0

@@ -10,7 +10,7 @@ from k8slab.commands.unix.stat_command import size_of
 from k8slab.runtime.appended_files import HOLE
 from k8slab.runtime.mounts import SHARED
 from k8slab.runtime.numbers_text import duration, size
-from k8slab.runtime.options import usage
+from k8slab.runtime.options import accept_only, usage
 from k8slab.runtime.outcome import CHUNK, HOARD, MAX_TEXT, WRITTEN_OUT, Pipe
 from k8slab.sim.clock import MILLISECOND, SECOND
 
@@ -138,6 +138,7 @@ def fallocate(shell: JobContext, argv: Argv) -> int:
 
 def truncate(shell: Context, argv: Argv) -> int:
     """Run `truncate -s 1G /data/big`, which creates a sparse file that uses no disk space."""
+    accept_only(shell, argv, r"-s.*|--size(=.*)?")
     given, path = _flags(argv).get("-s", ""), shell.path(argv[-1])
     if not given:
         return usage(shell, "truncate", "you must specify either '--size' or '--reference'", "")

@@ -9,7 +9,7 @@ from k8slab.commands.unix.stat_command import human
 from k8slab.runtime.date_format import strftime
 from k8slab.runtime.mounts import SHARED
 from k8slab.runtime.network_interfaces import address_of
-from k8slab.runtime.options import Options, parse, usage
+from k8slab.runtime.options import Options, accept_only, parse, usage
 from k8slab.runtime.outcome import Refused
 from k8slab.runtime.path_lookup import found_in_path
 from k8slab.runtime.plugin import Argv
@@ -77,6 +77,7 @@ def kernel_log(shell: Context, argv: Argv) -> int:
 
 def processors(shell: Context, argv: Argv, cores: int = 0) -> int:
     """Run `nproc`."""
+    accept_only(shell, argv, "--all")
     shell.write(f"{cores or shell.identity.machine.cores}\n")
     return 0
 
@@ -129,6 +130,7 @@ def booted(shell: Context) -> int:
 
 def uptime(shell: Context, argv: Argv) -> int:
     """Run `uptime`, with -s and -p."""
+    accept_only(shell, argv, "-[sp]|--since|--pretty")
     now = shell.wall + shell.now
     minutes = (now - booted(shell)) // SECOND // 60
     days, hours = minutes // 1440, minutes // 60 % 24

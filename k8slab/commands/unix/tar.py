@@ -14,6 +14,7 @@ from k8slab.runtime.date_format import strftime
 from k8slab.runtime.filesystem import Attributes
 from k8slab.runtime.globs import glob
 from k8slab.runtime.input_files import text_of
+from k8slab.runtime.options import accept_only
 from k8slab.runtime.outcome import Refused
 from k8slab.runtime.users import group_names, user_names
 from k8slab.sim.clock import SECOND
@@ -26,7 +27,9 @@ LONG = {
     "create": "c", "extract": "x", "get": "x", "list": "t", "append": "r", "gzip": "z", "gunzip": "z", "bzip2": "j",
     "xz": "J", "verbose": "v", "to-stdout": "O", "file": "f", "directory": "C", "exclude": "X", "strip-components": "S",
     "strip": "S", "files-from": "T", "transform": "R", "auto-compress": "a", "keep-old-files": "k", "wildcards": "w",
-    "no-same-owner": "o",
+    "no-same-owner": "o", "touch": "m", "dereference": "h", "absolute-names": "P",
+    **dict.fromkeys("""preserve-permissions same-permissions no-same-permissions same-owner numeric-owner overwrite
+        no-overwrite-dir ignore-failed-read one-file-system xattrs no-xattrs acls sparse null""".split(), "p"),
     **dict.fromkeys("mode mtime sort format exclude-from warning".split(), "I"), "owner": "U", "group": "G",
 }  # fmt: skip
 VALUED = "fCXSTRIUG"
@@ -42,6 +45,7 @@ class Order:
         target: the archive, or `-` for standard output or input.
         excluded: patterns of names that are left out.
         owners: the user (`U`) and group (`G`) that override the members' own.
+        unknown: the options that the lab does not know.
         listed: a file with more names.
         stripped: the number of leading path components to strip.
         files: the files to archive, each with the directory that its name is relative to, or the members to extract.
@@ -52,6 +56,7 @@ class Order:
         self.place = self.listed = ""
         self.owners: dict[str, str] = {}
         self.excluded: list[str] = []
+        self.unknown: list[str] = []
         self.files: list[tuple[str, str]] = []
         left = list(words)
         if left and not left[0].startswith("-"):
@@ -61,6 +66,7 @@ class Order:
             name, equals, value = word[2:].partition("=")
             if word[:2] == "--":
                 letter = LONG.get(name, "")
+                self.unknown += [f"--{name}"] * (bool(name) and not letter)
                 if letter and letter in VALUED:
                     self._value(letter, value if equals or not left else left.pop(0))
                 self.flags += "" if letter in VALUED else letter
@@ -74,6 +80,7 @@ class Order:
         for at, letter in enumerate(letters):
             if letter not in "fCXT":
                 self.flags += letter
+                self.unknown += [f"-{letter}"] * (letter not in "cxtrzjJvOakomphPS")
             elif not old and letters[at + 1 :]:
                 self._value(letter, letters[at + 1 :])
                 return
@@ -108,6 +115,7 @@ class Order:
 def tar(shell: JobContext, argv: Argv) -> int:
     """Run `tar`, with c, x, t, r, z, j, J, v, f, O, -C, --exclude and --strip-components."""
     order = Order(argv[1:])
+    accept_only(shell, [argv[0], *order.unknown], "")
     if order.listed:
         order.files += [
             (order.place, name) for name in re.findall("[^\n\0]+", text_of(shell, "tar", order.listed) or "")

@@ -12,6 +12,7 @@ from k8slab.machine.units import RECORDS
 from k8slab.nodetools.cri import inspect_commands, list_commands
 from k8slab.patterns import PatternError, compiled
 from k8slab.runtime import node_queries
+from k8slab.runtime.options import unknown_notice
 from k8slab.sim.clock import SECOND
 from k8slab.sim.timestamps import rfc3339
 
@@ -98,7 +99,9 @@ def crictl(shell: TerminalContext, argv: Argv) -> int:
     known = f"{FLAGS.get(action)} {GLOBAL}".split()
     if action in FLAGS and (strange := [name.lstrip("-") for name in options if name.lstrip("-") not in known]):
         shell.write(f"Incorrect Usage: flag provided but not defined: -{strange[0]}\n")
-        return list_commands.fatal(shell, f"flag provided but not defined: -{strange[0]}")
+        code = list_commands.fatal(shell, f"flag provided but not defined: -{strange[0]}")
+        shell.complain(unknown_notice("crictl", f"-{strange[0]}"))
+        return code
     if why := _unreached(shell, options):
         return list_commands.fatal(shell, why)
     for pattern in (options.get("--name", ""), options.get("--namespace", "")):

@@ -10,6 +10,7 @@ from typing import Any
 
 from k8slab.api.booleans import FALSE, TRUE
 from k8slab.api.durations import parse as duration
+from k8slab.runtime.options import unknown_notice
 
 Flags = dict[str, tuple[Any, str]]
 """Default and description of each flag."""
@@ -163,9 +164,13 @@ class Line:
             name, value = SHORT.get(word[1], ""), word[2:].removeprefix("=")
             sign = value
             if name not in self._flags:
-                raise FlagError(f"unknown shorthand flag: '{word[1]}' in {word}")
+                notice = unknown_notice("etcdctl", word[:2])
+                raise FlagError(f"unknown shorthand flag: '{word[1]}' in {word}\n{notice}")
+            if value and word[2] != "=" and isinstance(self._flags[name][0], bool):
+                rest.insert(0, f"-{value}")
+                sign = ""
         if name not in self._flags:
-            raise FlagError(f"unknown flag: --{name}")
+            raise FlagError(f"unknown flag: --{name}\n{unknown_notice('etcdctl', f'--{name}')}")
         if not sign and isinstance(self._flags[name][0], bool):
             value = "true"
         elif not sign:
@@ -225,7 +230,8 @@ def _verb(words: list[str], shared: Flags) -> tuple[str, int]:
         elif "=" not in word:
             name = SHORT.get(word[1:], word.lstrip("-"))
             # A flag that is not global is assumed to take a value too.
-            if name not in shared or not isinstance(shared[name][0], bool):
+            is_attached = word[1:2] != "-" and len(word) > 2
+            if not is_attached and (name not in shared or not isinstance(shared[name][0], bool)):
                 next(rest, "")
     return "", 0
 

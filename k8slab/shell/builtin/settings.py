@@ -6,6 +6,7 @@ import re
 from typing import TYPE_CHECKING
 
 from k8slab.runtime.file_modes import changed_mode
+from k8slab.runtime.options import accept_only, unknown_notice
 from k8slab.shell.run import Shell
 
 if TYPE_CHECKING:
@@ -96,6 +97,7 @@ def shopt(shell: Shell, argv: Argv) -> int:
     for name in names or sorted(KNOWN):
         if name not in KNOWN:
             shell.fault(f"{name}: invalid shell option name", "shopt")
+            shell.complain(unknown_notice("shopt", name))
             status = 1
             continue
         if names and flags.strip("q") in ("s", "u"):
@@ -148,6 +150,7 @@ def unalias(shell: Shell, argv: Argv) -> int:
 
 def umask(shell: Shell, argv: Argv) -> int:
     """Run `umask`, with an octal or symbolic mode."""
+    accept_only(shell, argv, "-S|-[rwx]+")
     words = [word for word in argv[1:] if word != "-S"]
     if not words:
         shown = [f"{who}=" + _letters(~shell.umask >> place & 7) for who, place in (("u", 6), ("g", 3), ("o", 0))]

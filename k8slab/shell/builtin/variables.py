@@ -6,7 +6,7 @@ import re
 from typing import TYPE_CHECKING
 
 from k8slab.runtime.escapes import quoted
-from k8slab.runtime.options import parse
+from k8slab.runtime.options import accept_only, parse
 from k8slab.shell.builtin.declare import elements
 from k8slab.shell.syntax import BASH, DASH
 from k8slab.sim.clock import SECOND
@@ -66,6 +66,8 @@ def show_env(shell: Shell, argv: Argv) -> int:
                     shell.vars.pop(value, None)
                 else:
                     shell.cwd = shell.path(value)
+            else:
+                accept_only(shell, ["env", option], "-0|--null")
         while words and re.match(r"[^=]+=", words[0]):
             name, _, value = words.pop(0).partition("=")
             shell.vars[name] = value

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.apps.sql.postgres.libpq import Options, Order, reached
 from k8slab.commands.unix.fileops import make_directory
+from k8slab.runtime.options import unknown_notice
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
@@ -155,6 +156,7 @@ def pg_config(shell: Context, argv: Argv) -> int:
     wrong = next((word for word in argv[1:] if word not in known), None)
     if wrong:
         shell.complain(f'pg_config: invalid argument: {wrong}\nTry "pg_config --help" for more information.')
+        shell.complain(unknown_notice("pg_config", wrong))
         return 1
     lines = [known[word] for word in argv[1:]] or [f"{name[2:].upper()} = {text}" for name, text in known.items()]
     shell.write("\n".join(lines) + "\n")

@@ -9,6 +9,7 @@ from k8slab.commands.network.dns import common
 from k8slab.commands.network.dns.common import UNREACHED
 from k8slab.runtime import dns, resolver
 from k8slab.runtime.dns import Question, Record, Reply
+from k8slab.runtime.options import unknown_notice
 from k8slab.runtime.origin import MONTHS, weekday
 from k8slab.runtime.resolver import Query, Settings
 from k8slab.sim.clock import MILLISECOND, SECOND
@@ -55,7 +56,7 @@ def read(argv: Argv) -> list[Wanted]:
             if word == "-q":
                 found.append(Wanted(Question(value), "", {}))
         elif word.startswith("-") and word not in ("-4", "-6", "-u", "-r"):
-            raise ValueError(f"Invalid option: {word}")
+            raise ValueError(f"Invalid option: {word}\n{unknown_notice('dig', word)}")
         elif word.upper() in dns.TYPES:
             kind = word.upper()
         elif word.upper() not in ("IN", "CH", "HS") and not word.startswith("-"):

@@ -12,6 +12,7 @@ from k8slab.commands.unix.awk.values import Given
 from k8slab.patterns import PatternError
 from k8slab.runtime.escapes import unescape
 from k8slab.runtime.input_files import text_of
+from k8slab.runtime.options import unknown_notice
 
 if TYPE_CHECKING:
     from k8slab.runtime.context import JobContext
@@ -32,6 +33,7 @@ def awk(shell: JobContext, argv: list[str]) -> int:
         letter, value = option[1], option[2:]
         if letter not in "Fvf":
             shell.complain(f"awk: unrecognized option: {letter}" if not shell.gnu else f"awk: not an option: {option}")
+            shell.complain(unknown_notice("awk", option))
             return 2 if shell.gnu else 1
         value = value or (words.pop(0) if words else "")
         if letter == "F":

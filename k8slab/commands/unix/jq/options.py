@@ -6,6 +6,7 @@ from collections.abc import Callable
 from typing import Any
 
 from k8slab.commands.unix.jq.json_input import InputFault, documents
+from k8slab.runtime.options import unknown_notice
 
 LONG = {
     "raw-output": "r", "compact-output": "c", "null-input": "n", "slurp": "s", "exit-status": "e", "raw-input": "R",
@@ -70,7 +71,7 @@ class Settings:
             self.flags.add(LONG[word[2:]])
         elif word[:1] == "-" and len(word) > 1:
             if set(word[1:]) - SHORT or word[:2] == "--":
-                raise InputFault(f"jq: Unknown option {word}\n{USAGE}")
+                raise InputFault(f"jq: Unknown option {word}\n{USAGE}\n{unknown_notice('jq', word)}")
             self.flags |= set(word[1:])
         elif self._gathers and self.words:
             self._positional.append(word if self._gathers == "--args" else _given(word, "--jsonargs"))
