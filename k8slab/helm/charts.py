@@ -11,6 +11,7 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
+from k8slab import textfile
 from k8slab.api import documents
 from k8slab.helm import archives, repositories, semver, values
 from k8slab.helm.archives import Budget
@@ -19,6 +20,7 @@ from k8slab.helm.errors import HelmError, Unsupported
 from k8slab.helm.go_types import to_bytes, to_string
 from k8slab.helm.repositories import node_disk, write
 from k8slab.kubectl import goyaml
+from k8slab.kubectl.disk import Disk
 from k8slab.kubectl.failure import system_reason
 
 #: The URL of the bundled repository. Nothing is downloaded from it.
@@ -102,11 +104,11 @@ def find(inv: Any, reference: str) -> Chart:
         return _assemble(archives.unpack(_read_bytes(inv, reference), reference, budget), budget)
     if not inv.disk.exists(f"{reference}/Chart.yaml"):
         raise HelmError(f"unable to detect chart at {reference}: Chart.yaml file is missing")
-    directory = _Directory(inv, reference, budget)
+    # The node and the user's computer both have `.` and `..`, so Chart.yaml decides which one has the chart.
+    disk = inv.disk.owner(f"{reference}/Chart.yaml")
+    directory = _Directory(disk, reference, budget)
     chart = _assemble(directory.read(list(_ESSENTIAL)), budget)
-    chart.read_rest = cache(
-        lambda: directory.read([name for name in inv.disk.names(reference) if name not in _ESSENTIAL])
-    )
+    chart.read_rest = cache(lambda: directory.read([name for name in disk.names(reference) if name not in _ESSENTIAL]))
     return chart
 
 
@@ -121,6 +123,8 @@ def _from_repository(inv: Any, reference: str) -> tuple[Chart, bytes]:
             chart = _assemble(_bundled_files(name) | {"Chart.yaml": goyaml.dump(entry)}, budget)
             chart.metadata = entry
             return chart, b""
+        if not entry["url"]:
+            raise HelmError(f'chart "{reference}" has no downloadable URLs')
         data = repositories.archive(inv, url, name, entry)
     return _assemble(archives.unpack(data, reference, budget), budget), data
 
@@ -136,12 +140,18 @@ def _look_up(inv: Any, reference: str) -> tuple[str, str, dict[str, Any]]:
         raise HelmError(f"non-absolute URLs should be in form of repo_name/path_to_chart, got: {reference}")
     elif not (url := repositories.added(inv).get(repository)):
         raise HelmError(f"repo {repository} not found")
-    version, versions = inv.flags.get("version", ""), index_of(inv, url, bool(inv.flags.get("repo"))).get(name, [])
+    version, versions = wanted(inv), index_of(inv, url, bool(inv.flags.get("repo"))).get(name, [])
     if not (entries := matching(versions, version)):
         known = ", ".join(each["version"] for each in versions[:10]) + ", ..." * (len(versions) > 10)
         advice = f"Its versions are {known}." if known else "`helm search repo` lists the charts."
         raise HelmError(f'chart "{name}" matching {version} not found in {repository} index. {advice}')
-    return url, name, entries[0]
+    # A range ignores build metadata, so the entry with exactly this version comes first.
+    return url, name, next((each for each in versions if each["version"] == version), entries[0])
+
+
+def wanted(inv: Any) -> str:
+    """Return the version or range that `--version` and `--devel` ask for, or ""."""
+    return str(inv.flags.get("version") or (">0.0.0-0" if inv.flags.get("devel") else ""))
 
 
 def read(inv: Any, path: str) -> str:
@@ -162,8 +172,8 @@ def _read_bytes(inv: Any, path: str) -> bytes:
 class _Directory:
     """A chart's directory. A link must not lead out of it, because charts are untrusted."""
 
-    def __init__(self, inv: Any, root: str, budget: Budget) -> None:
-        self._inv, self._root, self._budget = inv, root, budget
+    def __init__(self, disk: Disk, root: str, budget: Budget) -> None:
+        self._disk, self._root, self._budget = disk, root, budget
         self._rules: list[tuple[str, Any]] = []
         lines = [line.strip() for line in self.read([".helmignore"]).get(".helmignore", "").splitlines()[:500]]
         for rule in (line for line in lines if line and not line.startswith("#")):
@@ -174,7 +184,7 @@ class _Directory:
 
     def read(self, names: list[str]) -> dict[str, str]:
         """Return the files with these names, and those below them, unless they are ignored. Raises HelmError."""
-        disk, files = self._inv.disk, {}
+        disk, files = self._disk, {}
         inside = disk.resolve(self._root).rstrip("/") + "/"
         while names:
             name = names.pop()
@@ -186,12 +196,18 @@ class _Directory:
                 raise Unsupported(f"links that lead out of a chart, such as {path}", "Copy the file into the chart.")
             if is_directory:
                 names += [f"{name}/{child}" for child in disk.names(path)]
-            elif name.split("/")[0] in _TEXTS:
-                files[name] = read(self._inv, path)
             else:
-                files[name] = to_string(_read_bytes(self._inv, path)).removeprefix("\ufeff")
+                files[name] = self._content(path, is_text=name.split("/")[0] in _TEXTS)
             self._budget.spend(len(files.get(name, "")))
         return files
+
+    def _content(self, path: str, is_text: bool) -> str:
+        try:
+            text = self._disk.read(path) if is_text else to_string(self._disk.read_bytes(path))
+        except OSError as error:
+            raise HelmError(f"open {path}: {system_reason(error)}") from None
+        is_marked = is_text and text.startswith(("\ufeff", "\udcff\udcfe", "\udcfe\udcff"))
+        return textfile.decode(to_bytes(text), path) if is_marked else text.removeprefix("\ufeff")
 
     def _is_ignored(self, name: str, is_directory: bool) -> bool:
         base = posixpath.basename(name)

@@ -202,7 +202,7 @@ def _repo_add(inv: Invocation) -> None:
     if is_same and not inv.flags["force-update"]:
         inv.print(f'"{name}" already exists with the same configuration, skipping')
         return
-    repositories.set_added(inv, added | {name: url.rstrip("/")})
+    repositories.set_added(inv, added | {name: url if "?" in url else url.rstrip("/")})
     inv.print(f'"{name}" has been added to your repositories')
 
 
@@ -251,7 +251,7 @@ def _search_repo(inv: Invocation) -> None:
         (f"{repository}/{name}", entry["version"], entry["appVersion"], entry["description"])
         for repository, url in sorted(added.items())
         for name, versions in sorted(charts.index_of(inv, url).items())
-        for entry in charts.matching(versions, inv.flags["version"])[: None if inv.flags["versions"] else 1]
+        for entry in charts.matching(versions, charts.wanted(inv) or ">0.0.0")[: None if inv.flags["versions"] else 1]
     ]
     rows = [row for row in rows if " ".join(inv.args).lower() in f"{row[0]}\n{row[3]}".lower()]
     text = output.records(
@@ -276,7 +276,7 @@ class Command(NamedTuple):
     flags: str = ""
 
 
-_SOURCE = "version repo"
+_SOURCE = "version devel repo"
 _VALUES = "values set set-string skip-schema-validation"
 _WAIT = "wait timeout no-hooks dry-run"
 _CHANGE = f"{_WAIT} wait-for-jobs force-conflicts"
@@ -335,7 +335,7 @@ COMMANDS = {
     "repo update": Command(_repo_update, "[NAME] [...]", "refresh the lists of charts"),
     "repo remove": Command(_repo_remove, "NAME [...]", "remove a repository"),
     "search repo": Command(
-        _search_repo, "[KEYWORD]", "list the charts of the added repositories", "version versions output"
+        _search_repo, "[KEYWORD]", "list the charts of the added repositories", "version devel versions output"
     ),
     "version": Command(_version, "", "show the version of Helm", "short"),
 }

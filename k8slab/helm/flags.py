@@ -10,6 +10,7 @@ _HELP = {
     array("set-string"): "like --set, but the value is always a string",
     boolean("skip-schema-validation"): "ignore values.schema.json",
     text("version"): "use this version or version range of a repository's chart, not the newest",
+    boolean("devel"): "without --version, also consider prereleases",
     text("repo"): "take the chart from the repository with this URL",
     boolean("install", "i"): "install the release if it does not exist",
     boolean("create-namespace"): "create the release's namespace when installing",
@@ -53,6 +54,45 @@ CHOICES = {
     "wait": ("watcher", "hookOnly", "legacy", "true", "false"),
     "dry-run": ("none", "client", "server", "true", "false"),
 }
+_TLS = "ca-file cert-file insecure-skip-tls-verify key-file pass-credentials password username"
+_SOURCE = f"{_TLS} keyring plain-http verify"
+_SET = "set-file set-json set-literal"
+_CHANGE = "force force-replace server-side"
+_RELEASE = f"""{_SOURCE} {_SET} {_CHANGE} dependency-update description disable-openapi-validation enable-dns
+    hide-notes post-renderer post-renderer-args render-subchart-notes take-ownership"""
+_INSTALL = f"{_RELEASE} g generate-name name-template replace"
+#: The flags of Helm 4.2 that the lab lacks, by command or group of commands. Those of "" are global.
+_UNSIMULATED = {
+    "": """burst-limit color colour content-cache debug kube-apiserver kube-as-group kube-as-user kube-ca-file
+        kube-context kube-insecure-skip-tls-verify kube-tls-server-name kube-token kubeconfig qps registry-config
+        repository-cache repository-config add-dir-header alsologtostderr alsologtostderrthreshold log-backtrace-at
+        legacy-stderr-threshold-behavior log-dir log-file log-file-max-size logtostderr one-output skip-headers
+        skip-log-headers stderrthreshold v vmodule""",
+    "create": "p starter",
+    "lint": f"{_SET} kube-version quiet with-subcharts",
+    "template": f"{_INSTALL} is-upgrade output-dir release-name skip-tests validate",
+    "install": f"{_INSTALL} hide-secret",
+    "upgrade": f"{_RELEASE} cleanup-on-fail hide-secret history-max",
+    "rollback": f"{_CHANGE} cleanup-on-fail history-max",
+    "uninstall": "cascade description ignore-not-found keep-history",
+    "list": "d date f filter m max no-headers offset r reverse superseded time-format uninstalled uninstalling",
+    "history": "max",
+    "get all": "template",
+    "show": _SOURCE,
+    "show values": "jsonpath",
+    "pull": f"{_SOURCE} prov",
+    "repo add": f"{_TLS} allow-deprecated-repos password-stdin timeout",
+    "repo list": "no-headers",
+    "repo update": "timeout",
+    "search repo": "fail-on-no-result max-col-width r regexp",
+    "version": "template",
+}
+
+
+def is_unsimulated(spelling: str, command: str) -> bool:
+    """Return whether real Helm's command, such as `repo add`, has a flag that the lab's lacks."""
+    places = ("", command, command.partition(" ")[0])
+    return any(spelling.lstrip("-") in _UNSIMULATED.get(place, "").split() for place in places)
 
 
 def describe(flags: tuple[Flag, ...]) -> str:

@@ -8,9 +8,10 @@ from typing import Any
 
 from k8slab.helm.commands import COMMANDS
 from k8slab.helm.errors import REAL_HELM, HelmError, Unsupported, prefixed
-from k8slab.helm.flags import CHOICES, FLAGS, describe
+from k8slab.helm.flags import CHOICES, FLAGS, describe, is_unsimulated
 from k8slab.helm.repositories import OCI_ADVICE
 from k8slab.kubectl import command as kubectl
+from k8slab.kubectl.failure import CommandError
 from k8slab.kubectl.flags import Flag
 from k8slab.kubectl.invocation import Invocation
 from k8slab.kubectl.waiting import Steps
@@ -59,9 +60,17 @@ def find_command(argv: list[str]) -> tuple[kubectl.Command, str, list[str]]:
     """
     try:
         name, rest = _find(argv)
-    except Unsupported:
+    except (HelmError, Unsupported):
         name = ""
     return (_command(name), f"helm {name}", rest) if name in COMMANDS else (kubectl.Command(name), "helm", [])
+
+
+def reads_stdin(argv: list[str]) -> bool:
+    """Return whether a command line takes values from standard input."""
+    try:
+        return "-" in kubectl.parse(*find_command(argv)).flags.get("values", ())
+    except CommandError:
+        return False
 
 
 def _command(name: str) -> kubectl.Command:
@@ -77,7 +86,7 @@ def _find(argv: list[str]) -> tuple[str, list[str]]:
     name, flags, words = "", [], iter(argv)
     while (not name or name in _GROUPS) and (word := next(words, None)) is not None:
         if word.startswith("-"):
-            flags += _flag(word, words, _command("upgrade").flags, f"helm {name}".strip())
+            flags += _flag(word, words, _command("upgrade").flags, name)
         else:
             name = _ALIASES.get(name := f"{name} {word}".strip(), name)
     return name, [*flags, *words]
@@ -87,8 +96,10 @@ def _run(name: str, argv: list[str], session: Any, stdin: str, out: list[str], e
     command, parser, rest = COMMANDS[name], _command(name), iter(argv)
     # kubectl's parser would also accept kubectl's global flags.
     for word in rest:
+        if word == "--":
+            break
         if word.startswith("-") and word != "-":
-            _flag(word, rest, parser.flags, f"helm {name}")
+            _flag(word, rest, parser.flags, name)
     parsed = kubectl.parse(parser, f"helm {name}", argv)
     usage = f"helm {name} {command.arguments}".strip()
     if parsed.flags["help"]:
@@ -110,12 +121,16 @@ def _run(name: str, argv: list[str], session: Any, stdin: str, out: list[str], e
 
 
 def _flag(word: str, following: Iterator[str], allowed: tuple[Flag, ...], command: str) -> list[str]:
-    """Return a flag with the word that is its value, if it has one. Raises Unsupported if it is not allowed."""
+    """Return a flag with the word that is its value, if it has one. Raises HelmError and Unsupported."""
     flags = (*allowed, FLAGS["namespace"], FLAGS["help"])
     known = {f"--{flag.name}": flag for flag in flags} | {f"-{flag.short}": flag for flag in flags if flag.short}
     spelling = word.partition("=")[0] if word.startswith("--") else word[:2]
     if spelling not in known:
-        raise Unsupported(f"the flag {spelling} of `{command}`", _advice(spelling))
+        # A flag before the end of the command's name may belong to any command.
+        if command not in COMMANDS or is_unsimulated(spelling, command):
+            raise Unsupported(f"the flag {spelling} of `{f'helm {command}'.strip()}`", _advice(spelling))
+        is_long = word.startswith("--")
+        raise HelmError(f"unknown flag: {spelling}" if is_long else f"unknown shorthand flag: '{word[1:2]}' in {word}")
     if not word.startswith("--") and known[spelling].implied and word[2:3].isalpha():
         return [word, *_flag(f"-{word[2:]}", following, allowed, command)[1:]]
     return [word, *islice(following, word == spelling and known[spelling].implied is None)]

@@ -3,28 +3,23 @@
 from __future__ import annotations
 
 import hashlib
+import json
 import posixpath
 from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
 from typing import Any
-from urllib.parse import urljoin
 
 import msgspec
-import yaml
 
-from k8slab.api import yaml_reader
 from k8slab.errors import DownloadError
-from k8slab.helm import semver, values
+from k8slab.helm import index_file, values
 from k8slab.helm.errors import HelmError, Unsupported
 from k8slab.helm.go_types import to_bytes, to_string
+from k8slab.helm.index_file import FIELDS, Index
 from k8slab.kubectl import goyaml
 from k8slab.kubectl.disk import InShell
 from k8slab.kubectl.failure import system_reason
 
-#: The versions of each chart, newest first.
-Index = dict[str, list[dict[str, str]]]
-_FIELDS = ("version", "appVersion", "description", "digest", "url")
-_MAX_DEPTH = 50
 _CONFIGURATION = ".config/helm/repositories.yaml"
 # i18n: engine
 OCI_ADVICE = "Use the chart's HTTP repository, or run `helm pull` on your computer and install the archive."
@@ -46,7 +41,7 @@ def set_added(inv: Any, urls: dict[str, str]) -> None:
 
 def index_url(repository: str) -> str:
     """Return the URL of a repository's index."""
-    base, mark, query = repository.partition("?")
+    base, mark, query = repository.partition("#")[0].partition("?")
     return f"{base.rstrip('/')}/index.yaml{mark}{query}"
 
 
@@ -62,9 +57,11 @@ def update(inv: Any, repository: str) -> Index:
     with _fetching(url):
         data = network.read_index(url)
     try:
-        index = _parse_index(data, url)
-    except (yaml.YAMLError, ValueError) as error:
+        index, warnings = index_file.parse(data, url)
+    except ValueError as error:
         raise HelmError(f'looks like "{repository}" is not a valid chart repository: {error}') from None
+    for warning in warnings:
+        inv.complain(f"level=WARN msg={json.dumps(warning)}")
     network.add_repository(url, {name: [each["url"] for each in entries] for name, entries in index.items()})
     write(inv, _cache_path(inv, url, "json"), to_string(msgspec.json.encode(index)))
     return index
@@ -76,7 +73,7 @@ def cached_index(inv: Any, repository: str) -> Index:
         index = msgspec.json.decode(to_bytes(_read(inv, _cache_path(inv, index_url(repository), "json"))), type=Index)
     except (msgspec.DecodeError, ValueError):
         raise HelmError(f"no cached repo found for {repository}. (try 'helm repo update')") from None
-    return {name: [dict.fromkeys(_FIELDS, "") | each for each in entries] for name, entries in index.items()}
+    return {name: [dict.fromkeys(FIELDS, "") | each for each in entries] for name, entries in index.items()}
 
 
 def archive(inv: Any, repository: str, name: str, entry: dict[str, str]) -> bytes:
@@ -100,48 +97,6 @@ def _fetching(url: str) -> Iterator[None]:
         yield
     except DownloadError as error:
         raise HelmError(f"failed to fetch {url}" + (f" : {error}" if error.status else f"\nk8slab: {error}")) from None
-
-
-def _parse_index(data: bytes, url: str) -> Index:
-    """Return the valid entries of an index.yaml, with absolute URLs. Raises ValueError and YAMLError."""
-    entries: dict[tuple[str, int], dict[str, str]] = {}
-    has_version = False
-    for path, value in _scalars(data):
-        match path:
-            case ["entries", str(name), int(number), "urls", 0]:
-                entries.setdefault((name, number), {})["url"] = urljoin(url, value)
-            case ["entries", str(name), int(number), str(field)] if field in _FIELDS[:-1]:
-                entries.setdefault((name, number), {})[field] = value
-            case ["apiVersion"]:
-                has_version = True
-    if not has_version:
-        raise ValueError("no API version specified")
-    index: Index = {}
-    for (name, _number), entry in entries.items():
-        with suppress(KeyError, ValueError):
-            semver.parse(entry["version"])
-            index.setdefault(name, []).append(dict.fromkeys(_FIELDS, "") | entry)
-    for versions in index.values():
-        versions.sort(key=lambda each: semver.parse(each["version"]).rank, reverse=True)
-    return index
-
-
-def _scalars(data: bytes) -> Iterator[tuple[list[Any], str]]:
-    """Yield each scalar of a YAML file with its path. A public index is too large to be loaded as a tree."""
-    path: list[Any] = [0]  # Each level has a position in a list, a key, or None while a key is expected.
-    for event in yaml_reader.events(data):
-        if isinstance(event, yaml.CollectionStartEvent):
-            path.append(0 if isinstance(event, yaml.SequenceStartEvent) else None)
-            if len(path) > _MAX_DEPTH:
-                raise ValueError("exceeded max depth")
-        elif isinstance(event, yaml.NodeEvent) and path[-1] is None:
-            path[-1] = getattr(event, "value", "")
-        elif isinstance(event, yaml.NodeEvent | yaml.CollectionEndEvent):
-            if isinstance(event, yaml.ScalarEvent):
-                yield path[1:], event.value
-            elif isinstance(event, yaml.CollectionEndEvent):
-                path.pop()
-            path[-1] = path[-1] + 1 if isinstance(path[-1], int) else None
 
 
 def _cache_path(inv: Any, key: str, extension: str) -> str:

@@ -40,6 +40,16 @@ def parse(text: str) -> Version:
     return Version(tuple(int(part or 0) for part in found.groups()[:3]), found[4] or "", found[5] or "")
 
 
+def is_valid(text: str) -> bool:
+    """Return whether a text is a version. A number in its prerelease must not have a leading zero."""
+    try:
+        version = parse(text)
+    except ValueError:
+        return False
+    parts = [part for suffix in (version.prerelease, version.metadata) if suffix for part in suffix.split(".")]
+    return all(parts) and not any(re.fullmatch(r"0\d+", part) for part in version.prerelease.split("."))
+
+
 def satisfies(constraint: str, text: str) -> bool:
     """Return whether a version is in a range such as `>=1.2, <2 || ^3`. Raises ValueError."""
     ranges = re.sub(r"(\S+)\s+-\s+(\S+)", r">=\1, <=\2", constraint[:_MAX_LENGTH]).split("||")

@@ -44,6 +44,10 @@ class Disk:
         """Return why a path may not be read, or ""."""
         return ""
 
+    def owner(self, path: str) -> Disk:
+        """Return the disk that has a path, if this one combines several."""
+        return self
+
     def with_bases(self, path: str, is_confined: bool = True) -> Disk:
         """Return the disk on which to build the kustomization in a directory, whose bases may be outside it."""
         return self

@@ -132,43 +132,43 @@ class _NodeAndHost(InShell):
         super().__init__(shell)
         self._node, self._host = InShell(shell), host
 
-    def _owner(self, path: str) -> Disk:
+    def owner(self, path: str) -> Disk:
         folder = posixpath.dirname(path)
         is_real = self._host.exists(path) or (self._host.is_directory(folder) and not self._node.exists(folder))
         return self._host if is_real and not self._node.exists(path) else self._node
 
     def refusal(self, path: str) -> str:
-        return self._owner(path).refusal(path)
+        return self.owner(path).refusal(path)
 
     def with_bases(self, path: str, is_confined: bool = True) -> Disk:
-        return self._owner(path).with_bases(path, is_confined)
+        return self.owner(path).with_bases(path, is_confined)
 
     def resolve(self, path: str) -> str:
-        return self._owner(path).resolve(path)
+        return self.owner(path).resolve(path)
 
     def basename(self, path: str) -> str:
-        return self._owner(path).basename(path)
+        return self.owner(path).basename(path)
 
     def is_directory(self, path: str) -> bool:
-        return self._owner(path).is_directory(path)
+        return self.owner(path).is_directory(path)
 
     def exists(self, path: str) -> bool:
-        return self._owner(path).exists(path)
+        return self.owner(path).exists(path)
 
     def names(self, path: str) -> list[str]:
-        return self._owner(path).names(path)
+        return self.owner(path).names(path)
 
     def siblings(self, path: str) -> list[str]:
         return [*self._node.siblings(path), *self._host.siblings(path)]
 
     def mode(self, path: str) -> int:
-        return self._owner(path).mode(path)
+        return self.owner(path).mode(path)
 
     def read(self, path: str) -> str:
-        return self._owner(path).read(path)
+        return self.owner(path).read(path)
 
     def read_bytes(self, path: str) -> bytes:
-        return self._owner(path).read_bytes(path)
+        return self.owner(path).read_bytes(path)
 
     def make_folder(self, path: str) -> None:
         self._node.make_folder(path)

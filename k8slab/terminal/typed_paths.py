@@ -93,7 +93,7 @@ def in_command(words: Sequence[str], program: str = "kubectl") -> TypedPaths:
         if parsed.flags["load-restrictor"] == "LoadRestrictionsNone":
             found.unrestricted.extend(arguments or ["."])
     elif parsed.path == "helm lint":
-        found.readable.extend(arguments)
+        found.readable.extend(arguments or ["."])
     elif program == "helm" and parsed.path.split()[1:2] in _CHART_VERBS:
         found.readable.extend(arguments[-1:])
     return found

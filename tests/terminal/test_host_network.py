@@ -154,7 +154,7 @@ def repository(files):
                 tar.addfile(member, io.BytesIO(data))
         files.files[f"/charts/{version}.tgz"] = archive.getvalue()
         entries.append({**metadata, "dependencies": [{"version": "9.9.9"}], "urls": [f"{version}.tgz"]})
-    entries.append({"version": "0.1.0", "urls": ["oci://files.example/tiny"]})
+    entries.append({"name": "tiny", "version": "0.1.0", "urls": ["oci://files.example/tiny"]})
     files.files["/charts/index.yaml"] = yaml.dump({"apiVersion": "v1", "entries": {"tiny": entries}}).encode()
     return files.url + "/charts"
 
