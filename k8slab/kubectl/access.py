@@ -38,6 +38,8 @@ class Access:
         """The logger of requests and responses for `-v`."""
         self.impersonate = impersonate
         self.warn = warn
+        self.warnings: set[str] = set()
+        """The warnings that the server has sent."""
         self.server = ""
         """The API server to contact, if a specific one is required."""
         self.obstacle = ""
@@ -77,6 +79,7 @@ class Access:
         if self.talk is not None:
             self.talk.answered(request, resource, response)
         for text in response.warnings:
+            self.warnings.add(text)
             self.warn(text)
         if response.code >= 400:
             error = ApiError.from_answer(response.code, response.body)

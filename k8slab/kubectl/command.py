@@ -5,7 +5,7 @@ Follows spf13/cobra as kubectl configures it.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from importlib import import_module
 from typing import Any
@@ -79,6 +79,16 @@ class Parsed:
     typed: list[tuple[Flag, str]] = field(default_factory=list)
 
     @property
+    def verb(self) -> str:
+        """The command without the program's name, such as `rollout status`."""
+        return self.path.partition(" ")[2]
+
+    def rewritten(self, typed: Iterable[tuple[Flag, str]]) -> list[str]:
+        """Return the words after the program's name for the same command with other flags."""
+        before, after = (self.args, []) if self.dash < 0 else (self.args[: self.dash], ["--", *self.args[self.dash :]])
+        return [*self.verb.split(), *before, *(f"--{flag.name}={text}" for flag, text in typed), *after]
+
+    @property
     def line(self) -> str:
         """The command line as `--record` stores it: arguments first, then all flags by their long names."""
         return " ".join([self.path, *self.args, *(f"--{flag.name}={text}" for flag, text in self.typed)])
@@ -127,7 +137,7 @@ def _takes_next(command: Command, word: str) -> bool:
     if "=" in word:
         return False
     if word.startswith("--"):
-        flag = _by_name(command).get(word[2:])
+        flag = _by_name(command).get(word[2:].replace("_", "-"))
     elif len(word) == 2:
         flag = _by_short(command).get(word[1:])
     else:
@@ -169,7 +179,7 @@ class _Reader:
 
     def long(self, word: str, rest: list[str]) -> None:
         name, equals, value = word.partition("=")
-        flag = self.names.get(name)
+        flag = self.names.get(name.replace("_", "-"))
         if not name or name.startswith(("-", "=")):
             raise FlagError(f"bad flag syntax: --{word}", self.path)
         if flag is None:
@@ -183,14 +193,13 @@ class _Reader:
         else:
             raise FlagError(f"flag needs an argument: --{name}", self.path)
 
-    def shorts(self, word: str, rest: list[str]) -> None:
-        letters = word
+    def shorts(self, letters: str, rest: list[str]) -> None:
         while letters:
-            letter, letters = letters[0], letters[1:]
+            word, letter, letters = letters, letters[0], letters[1:]
             flag = self.letters.get(letter)
             if flag is None:
                 raise FlagError(f"unknown shorthand flag: '{letter}' in -{word}", self.path)
-            if letters.startswith("="):
+            if letters.startswith("=") and letters != "=":
                 return self._set(flag, letters[1:])
             if flag.implied is not None:
                 self._set(flag, flag.implied)

@@ -124,6 +124,7 @@ GLOBAL = (
     boolean("help", "h"),
     boolean("insecure-skip-tls-verify"),
     text("kubeconfig"),
+    text("kuberc"),
     period("log-flush-frequency", "5s"),
     boolean("match-server-version"),
     text("namespace", "n"),

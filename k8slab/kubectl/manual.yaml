@@ -123,6 +123,7 @@ flags:
   key: The certificate's private key file, in PEM format.
   keys: Import only these keys.
   kubeconfig: The kubeconfig file to use.
+  kuberc: A file with preferences. The lab does not simulate it.
   kustomize: A directory with a kustomization; cannot be combined with -f or -R.
   label-columns: Labels to show as columns.
   labels: Labels of the new object, key=value,...

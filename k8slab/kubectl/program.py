@@ -19,7 +19,12 @@ from k8slab.sim import request_log
 
 with lazy_imports(globals()):
     from k8slab.kubectl.help import help_text, options_text
+    from k8slab.runtime.options import unsimulated_notice
 
+#: The flags that would change a command's result, and that the lab does not implement.
+_UNSIMULATED = """
+    append-hash auth-provider auth-provider-arg enable-managedby-label interactive kuberc resolve show-swap
+""".split()
 _BAD_TIMEOUT = (
     "Invalid timeout value. Timeout must be a single integer in seconds, or an integer followed by a corresponding "
     "time unit (e.g. 1s | 2m | 3h)"
@@ -88,6 +93,8 @@ def _execute(argv: list[str], session: Any, stdin: str, out: list[str], err: lis
         return
     command, path, rest = commands.find(ROOT, argv)
     if command is ROOT and (word := commands.first_word(ROOT, rest)):
+        if word == "kuberc":
+            raise CommandError("k8slab: `kubectl kuberc` is not simulated", plain=True)
         raise commands.unknown_command(ROOT, word)
     parsed = commands.parse(command, path, rest)
     if parsed.flags["help"]:
@@ -95,6 +102,8 @@ def _execute(argv: list[str], session: Any, stdin: str, out: list[str], err: lis
     elif command.run is None:
         _group(command, path, parsed.args, out, err)
     else:
+        for name in filter(parsed.given.get, _UNSIMULATED):
+            raise CommandError(unsimulated_notice(path, f"--{name}"), plain=True)
         _check_timeout(parsed.flags["request-timeout"])
         inv = Invocation(parsed, session, stdin, ROOT)
         inv.out, inv.err = out, err
@@ -105,6 +114,8 @@ def _execute(argv: list[str], session: Any, stdin: str, out: list[str], err: lis
         ]
         yield from command.run(inv) or ()
         request_log.note("kubectl", inv.access, parsed)
+        if parsed.flags["warnings-as-errors"] and (count := len(inv.access.warnings)):
+            raise CommandError(f"{count} warning{'s' * (count > 1)} received")
 
 
 def _check_timeout(text: str) -> None:

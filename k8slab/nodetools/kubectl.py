@@ -2,26 +2,23 @@
 
 from __future__ import annotations
 
-import re
 from itertools import takewhile
 from typing import TYPE_CHECKING, NamedTuple
 
-from k8slab.machine.kubectl_session import BEFORE_VERB, HELD, is_followed
+from k8slab.kubectl.preview import preview
+from k8slab.machine.kubectl_session import HELD, is_followed
 from k8slab.runtime import queries
 from k8slab.runtime.console import ERR, OUT
 from k8slab.runtime.exchange import Answer, HTTPRequest, Site
 from k8slab.runtime.interaction import at_terminal
-from k8slab.runtime.origin import Origin
 from k8slab.runtime.program import Program
 from k8slab.sim.clock import MILLISECOND
 
 if TYPE_CHECKING:
+    from k8slab.kubectl.command import Parsed
     from k8slab.runtime.context import Context, TerminalContext
 
 TOKEN = "/var/run/secrets/kubernetes.io/serviceaccount/token"
-FOLLOWS = re.compile(rf"{BEFORE_VERB}(attach|logs\b.* (-f|--follow)|(?P<watched>get|events)\b.* (-w|--watch))\b")
-"""The kubectl commands that stream output until they are interrupted."""
-DELETES = re.compile(rf"{BEFORE_VERB}delete\b(?!.* --wait=false)")
 SO_FAR = (
     "k8slab: this shows the current state, and no later changes. To watch those, run it in a cell or on a node, and "
     "in the background without a pipe."
@@ -34,26 +31,28 @@ TOOK = 100 * MILLISECOND
 """The simulated time for kubectl's start-up and API discovery."""
 
 
-def _reads(shell: TerminalContext, argv: list[str]) -> bool:
+def _reads(shell: TerminalContext, parsed: Parsed) -> bool:
     """Return whether the command reads standard input: as a manifest (`-f -`), or for a container (`-i`)."""
-    own = argv[: argv.index("--")] if "--" in argv else argv
-    passes = any(re.fullmatch(r"-[a-z]*i[a-z]*|--stdin(=true)?", word) for word in own[1:])
-    return "-" in argv or (passes and not (shell.is_terminal if shell.is_live else at_terminal(shell)))
+    if parsed.flags.get("stdin"):
+        return not (shell.is_terminal if shell.is_live else at_terminal(shell))
+    return "-" in parsed.flags.get("filename", ())
 
 
 def kubectl(shell: TerminalContext, argv: list[str]) -> int:
     """Run kubectl. A command that waits for something is retried as lab time passes."""
-    if argv[1:2] == ["proxy"] and TOKEN in shell.files:
-        return _proxy(shell, argv)
+    parsed = preview(argv[1:])
+    if parsed.verb == "proxy" and TOKEN in shell.files:
+        return _proxy(shell, argv, parsed)
     if argv[1:3] == ["plugin", "list"] and (found := plugins(shell)):
         shell.write("The following compatible plugins are available:\n\n" + "".join(f"{each}\n" for each in found))
         return 0
-    follows = _follows(shell, argv)
-    if follows and "attach" not in argv and not is_followed(shell):
+    follows = _follows(shell, parsed)
+    if follows and parsed.verb != "attach" and not is_followed(shell):
         shell.complain(SO_FAR)
-        argv = [word for word in argv if word not in ("-f" * ("logs" in argv), "--follow", "-w", "--watch")]
-    stdin = shell.slurp() if _reads(shell, argv) else ""
-    if shell.background and shell.attended and DELETES.match(" ".join(argv[1:])):
+        kept = [(flag, text) for flag, text in parsed.typed if flag.name not in ("follow", "watch", "watch-only")]
+        argv = [argv[0], *parsed.rewritten(kept)]
+    stdin = shell.slurp() if _reads(shell, parsed) else ""
+    if shell.background and shell.attended and parsed.verb == "delete" and parsed.flags["wait"]:
         return _delete_in_background(shell, argv, stdin)
     return _run(shell, argv, stdin, follows)
 
@@ -93,10 +92,11 @@ def _run(shell: Context, argv: list[str], stdin: str, follows: bool) -> int:
     return int(code)
 
 
-def _follows(shell: TerminalContext, argv: list[str]) -> bool:
+def _follows(shell: TerminalContext, parsed: Parsed) -> bool:
     """Return whether the command streams until it is interrupted. In a cell, it ends when no more output comes."""
-    found = None if shell.is_live else FOLLOWS.match(" ".join(argv[1:]))
-    return found is not None and (shell.background or (not shell.attended and found["watched"] is not None))
+    if parsed.verb in ("get", "events") and (parsed.flags["watch"] or parsed.flags.get("watch-only")):
+        return not shell.is_live and (shell.background or not shell.attended)
+    return not shell.is_live and shell.background and (parsed.verb == "attach" or bool(parsed.flags.get("follow")))
 
 
 def plugins(shell: Context) -> list[str]:
@@ -132,14 +132,10 @@ class Relay(NamedTuple):
         return Answer(*site.ask(queries.Exchange(host, port, sent)))
 
 
-def _proxy(shell: Context, argv: list[str]) -> int:
-    origin = Origin("", tuple(argv))
-    port = origin.option("port", "p") or "8001"
-    if not port.isdigit():
-        shell.complain(f'error: invalid argument "{port}" for "-p, --port" flag: strconv.ParseInt: parsing "{port}"')
-        return 1
-    shell.write(f"Starting to serve on {origin.option('address') or '127.0.0.1'}:{port}\n")
-    program = Program(ready_after=0, ports=(int(port),), memory="18Mi", cpu=1, server=Relay())
+def _proxy(shell: Context, argv: list[str], parsed: Parsed) -> int:
+    port = parsed.flags["port"]
+    shell.write(f"Starting to serve on {parsed.flags['address']}:{port}\n")
+    program = Program(ready_after=0, ports=(port,), memory="18Mi", cpu=1, server=Relay())
     shell.emit("serve", program, argv)
     shell.block()
     return 0

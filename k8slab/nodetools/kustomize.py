@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 import yaml
 
 from k8slab.api import yaml_reader
+from k8slab.runtime import pflag
 
 if TYPE_CHECKING:
     from k8slab.runtime.context import Context
@@ -42,9 +43,9 @@ def _create(shell: Context, words: list[str]) -> int:
         shell.complain("Error: kustomization file already exists")
         return 1
     made: dict[str, Any] = dict(HEAD)
-    given = dict(zip(words, [*words[1:], ""], strict=True)) | dict(word.split("=", 1) for word in words if "=" in word)
+    given, _ = pflag.split(words, {"--resources", *(f"--{flag}" for flag in FIELDS)})
     names = [name for name in given.get("--resources", "").split(",") if name]
-    if "--autodetect" in words:
+    if "--autodetect" in given:
         folder = shell.cwd.rstrip("/") + "/"
         below = (path[len(folder) :] for path in shell.files if path.startswith(folder))
         names += sorted(name for name in below if "/" not in name and name.endswith((".yaml", ".yml")))

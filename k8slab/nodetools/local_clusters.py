@@ -8,7 +8,7 @@ from __future__ import annotations
 import json
 from typing import TYPE_CHECKING
 
-from k8slab.runtime import queries
+from k8slab.runtime import pflag, queries
 
 if TYPE_CHECKING:
     from k8slab.runtime.context import Context
@@ -60,9 +60,8 @@ def docker(shell: Context, argv: Argv) -> int:
 
 def kind(shell: Context, argv: Argv) -> int:
     """Run `kind create|get|load|delete`."""
-    words = [word for word in argv[1:] if not word.startswith("-")]
-    name = next((argv[at + 1] for at, word in enumerate(argv[:-1]) if word in ("--name", "-n")), "kind")
-    name = next((word.partition("=")[2] for word in argv if word.startswith("--name=")), name)
+    flags, words = pflag.split(argv[1:], ("-n", "--name"))
+    name = flags.get("-n") or flags.get("--name") or "kind"
     if words[:2] == ["create", "cluster"]:
         shell.write(f'Creating cluster "{name}" ...\n{STEPS}Set kubectl context to "kind-{name}"\n')
         chosen(shell, f"kind-{name}")
@@ -87,7 +86,7 @@ def kind(shell: Context, argv: Argv) -> int:
 
 def k3d(shell: Context, argv: Argv) -> int:
     """Run `k3d cluster create|list|delete` or `k3d image import`."""
-    words = [word for word in argv[1:] if not word.startswith("-")]
+    _, words = pflag.split(argv[1:], "-a --agents -s --servers -p --port -v --volume -i --image -c --config".split())
     if words[:1] == ["image"]:
         return loaded(shell, "k3d image import")
     if words[:2] == ["cluster", "create"]:
@@ -114,20 +113,3 @@ def microk8s(shell: Context, argv: Argv) -> int:
 def kubectl(shell: Context, argv: Argv) -> int:
     """Run kubectl under the common aliases `k` and `microk8s.kubectl`."""
     return shell.command(["kubectl", *argv[1:]])
-
-
-def kubens(shell: Context, argv: Argv) -> int:
-    """Run `kubens`, which lists namespaces or sets the current context's namespace."""
-    if len(argv) < 2:
-        return shell.command(["kubectl", "get", "namespaces", "-o", "custom-columns=:metadata.name", "--no-headers"])
-    code = shell.command(["kubectl", "config", "set-context", "--current", f"--namespace={argv[1]}"])
-    if code == 0:
-        shell.write(f'Active namespace is "{argv[1]}".\n')
-    return code
-
-
-def kubectx(shell: Context, argv: Argv) -> int:
-    """Run `kubectx`, which lists contexts or switches to one."""
-    if len(argv) < 2:
-        return shell.command(["kubectl", "config", "get-contexts", "-o", "name"])
-    return shell.command(["kubectl", "config", "use-context", argv[1]])

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.nodetools import minikube_manifests as manifests
 from k8slab.nodetools.local_clusters import chosen, loaded, stays
-from k8slab.runtime import node_queries, queries
+from k8slab.runtime import node_queries, pflag, queries
 from k8slab.runtime.outcome import Interrupted
 from k8slab.sim.clock import SECOND
 
@@ -20,6 +20,7 @@ if TYPE_CHECKING:
 Argv = list[str]
 VERSION = "v1.37.0"
 WAIT_SECONDS = 20
+VALUED = ("-p", "--profile", "-n", "--namespace", "--node")
 SAME_NODE = (
     "k8slab: minikube's single node is not simulated, so Pods may run on another node. "
     "`kubectl get pods -o wide` shows which, and `ssh NODE` opens a shell there"
@@ -39,15 +40,16 @@ STATUS = (
 
 def minikube(shell: Context, argv: Argv) -> int:
     """Run `minikube ip|service|status|start|addons|ssh|cp|kubectl|tunnel|image|version`. `--profile` is ignored."""
-    for at in [at for at, word in enumerate(argv) if word in ("-p", "--profile")]:
-        argv = [*argv[:at], *argv[at + 2 :]]
-    words = [word for word in argv[1:] if not word.startswith("-")]
+    words = pflag.split(argv[1:], VALUED)[1]
     verb, rest = (words or ["help"])[0], words[1:]
     if verb == "kubectl":
         return shell.command(["kubectl", *argv[argv.index("--") + 1 :]] if "--" in argv else ["kubectl"])
     if verb == "ssh":
         shell.complain(SAME_NODE)
-        command = " ".join(argv[2:]).removeprefix("-- ")
+        after = argv[argv.index("ssh") + 1 :]
+        while after and after[0].startswith("-"):
+            after = after[1 + (after[0] in VALUED) :]
+        command = " ".join(after)
         return shell.command(["bash", *(["-c", command] if command else [])])
     if verb == "cp":
         target = (rest or [""])[-1].rpartition(":")[2]
@@ -119,19 +121,18 @@ def framed(heads: Argv, rows: list[Argv]) -> str:
 
 
 def _service(shell: Context, argv: Argv, rest: Argv) -> int:
-    found = re.search(r" (?:-n|--namespace)[ =]?(\S+)", " ".join(argv))
-    place = found[1] if found else ""
-    names = [word for word in rest if word != place]
+    flags = pflag.split(argv[1:], VALUED)[0]
+    place = flags.get("-n") or flags.get("--namespace")
     scope = ["-n", place] if place else []
-    listed = not names or names[0] == "list"
-    asked = _asked(shell, "get", "services", *((scope or ["-A"]) if listed else [names[0], *scope]))
+    listed = not rest or rest[0] == "list"
+    asked = _asked(shell, "get", "services", *((scope or ["-A"]) if listed else [rest[0], *scope]))
     services = asked.get("items", [asked]) if asked else []
     if not services and not listed:
         shell.complain(
-            f"❌  Exiting due to SVC_NOT_FOUND: Service '{names[0]}' was not found in '{place or 'default'}' namespace."
+            f"❌  Exiting due to SVC_NOT_FOUND: Service '{rest[0]}' was not found in '{place or 'default'}' namespace."
         )
         return 1
-    scheme = "https" if "--https" in argv else "http"
+    scheme = "https" if "--https" in flags else "http"
     address, rows, urls = _address(shell), [], []
     for service in services:
         about, ports = service["metadata"], service["spec"].get("ports", [])
@@ -140,7 +141,7 @@ def _service(shell: Context, argv: Argv, rest: Argv) -> int:
         urls += own
         rows.append([about["namespace"], about["name"], shown[0] if own else "", own[0] if own else "No node port"])
         rows += [["", "", port, url] for port, url in zip(shown[1:], own[1:], strict=False)]
-    if "--url" in argv and urls:
+    if "--url" in flags and urls:
         shell.write("".join(f"{url}\n" for url in urls))
         return 0
     shell.write(framed(["NAMESPACE", "NAME", "TARGET PORT", "URL"], rows))

@@ -21,9 +21,10 @@ PLUGIN = Plugin(
                 "helm": "helm",
                 "kubeadm.command": "kubeadm",
                 "kubectl": "kubectl",
+                "kubectx": "kubectx kubens",
                 "kustomize": "kustomize",
                 "local_clusters": """
-                    docker podman=docker kind k3d microk8s k3s=microk8s kubens kubectx k=kubectl
+                    docker podman=docker kind k3d microk8s k3s=microk8s k=kubectl
                     microk8s.kubectl=kubectl buildah=docker docker-compose=docker
                 """,
                 "minikube": "minikube",

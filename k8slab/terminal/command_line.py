@@ -16,13 +16,14 @@ from k8slab.kubectl import run
 from k8slab.kubectl.command import Modules
 from k8slab.kubectl.filters import FILTERS
 from k8slab.kubectl.output import Output
+from k8slab.kubectl.preview import preview
 from k8slab.kubectl.verbs import ROOT
 from k8slab.lazy import lazy_imports
 from k8slab.runtime.packages import commands_of, packages_of
 from k8slab.terminal.caller import Caller, host_disk, host_network
 from k8slab.terminal.host_disk import HostDisk
 from k8slab.terminal.kubectl_session import COMMAND_TIME, HOME, Session
-from k8slab.terminal.typed_paths import Composed, in_script
+from k8slab.terminal.typed_paths import Composed, in_command, in_script
 
 with lazy_imports(globals()):
     from k8slab.terminal.machine import Machine
@@ -61,10 +62,6 @@ _SHARED = {
     "diff": re.compile(r"\s(-[fkRh]|--\w[\w-]*)\b|^\s*diff\s*$"),
 }
 """Commands that both kubectl and the node have, each with a pattern that matches only kubectl's form."""
-_FILES = re.compile(r"(^|\s)(-f|-k|cp|(--)?kustomize|--filename|--from-\w+|--patch-file|--cert|--key|--kubeconfig)\b")
-"""Flags and verbs that are followed by a path."""
-_TERMINAL = re.compile(r"\s(-(it|ti|t)|--tty)\b")
-"""Flags for an interactive program, whose output only a shell can filter while the user types."""
 _RANDOM = re.compile(r"\$\{?RANDOM\b")
 """`$RANDOM`, which tutorials use to name a temporary Pod."""
 _INNER = re.compile(r"\$\(\s*kubectl\s")
@@ -125,7 +122,8 @@ def needs_shell(line: str, lab: Lab) -> bool:
     if _OPERATOR.search(bare) or _LOOP.match(bare) or _INNER.search(line) or _RANDOM.search(bare):
         return True
     first, *pipe = bare.split("|")
-    if pipe and lab.keyboard is not None and _TERMINAL.search(first):
+    # Only a shell can filter the output of an interactive program while the user types.
+    if pipe and lab.keyboard is not None and preview(_words(first)).flags.get("tty"):
         return True
     for part in pipe:
         words = part.split()
@@ -137,7 +135,12 @@ def needs_shell(line: str, lab: Lab) -> bool:
     used = {*re.findall(r"\$\{?(\w+)", bare), *(EDITORS if "edit" in first.split()[:2] else ())}
     if used & known:
         return True
-    return _FILES.search(first) is not None and _names_file(first, lab)
+    return _names_file(_words(first), lab)
+
+
+def _words(line: str) -> list[str]:
+    words = line.split()
+    return words[words[:1] == ["kubectl"] :]
 
 
 def _is_script(text: str) -> bool:
@@ -171,15 +174,16 @@ def _was_defined(line: str, lab: Lab) -> bool:
     return first is not None and any(first[1] in tables.get(kind, ()) for kind in ("aliases", "functions"))
 
 
-def _names_file(line: str, lab: Lab) -> bool:
+def _names_file(words: list[str], lab: Lab) -> bool:
     """Return whether a command line refers to a node file that is missing or older on the real disk."""
+    paths = in_command(words)
+    names = [*paths.readable, *paths.writable]
+    if not names:
+        return False
     files = lab.cluster.kubelets[first_machine(lab)].files.everything()
     fetched = lab.terminal(first_machine(lab)).fetched
     written = [path for path in files if path.startswith((HOME + "/", "/tmp/"))]
-    if not written:
-        return False
-    names = [word.rpartition("=")[2] for word in line.split()]
-    if re.search(r"(^|\s)(-k|(--)?kustomize)[ =]+\./?(\s|$)", line):
+    if {".", "./"} & set(names) and ((parsed := preview(words)).verb == "kustomize" or "kustomize" in parsed.given):
         # Both disks have a current directory, so its kustomization file decides.
         names += ["kustomization.yaml", "kustomization.yml", "Kustomization"]
     for name in names:

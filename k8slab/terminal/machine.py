@@ -10,10 +10,11 @@ from k8slab.errors import CommandError
 from k8slab.kubectl import run
 from k8slab.kubectl.invocation import FOREVER_US
 from k8slab.kubectl.output import Output
+from k8slab.kubectl.preview import speaks_first
 from k8slab.kubectl.waiting import complete
 from k8slab.kubelet.processes.listeners import Listener
 from k8slab.kubelet.server.execs import SINGLE_WRITES
-from k8slab.machine.kubectl_session import HELD, speaks_first
+from k8slab.machine.kubectl_session import HELD
 from k8slab.runtime import node_queries, queries
 from k8slab.runtime.host_barrier import unconfined
 from k8slab.runtime.outcome import FOREVER, Job

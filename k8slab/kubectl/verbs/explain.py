@@ -153,4 +153,6 @@ def _shown(value: Any) -> str:
     return '""' if value == "" else str(value)
 
 
-COMMAND = Command("explain", run, (text("api-version"), text("output", "o", default="plaintext"), boolean("recursive")))
+COMMAND = Command(
+    "explain", run, (text("api-version"), text("output", "o", default="plaintext"), boolean("recursive", "R"))
+)

@@ -56,7 +56,9 @@ def _write(inv: Any, path: str, objects: list[dict[str, Any]]) -> None:
 
 _OTHERS = (
     *map(boolean, ("as-current-user", "enable-alpha-plugins", "helm-debug", "network")),
-    *map(array, ("env", "helm-api-versions", "mount")),
+    array("env", "e"),
+    Flag("enable-managedby-label", kind="bool", default=False, implied="true", deprecated="use buildMetadata"),
+    *map(array, ("helm-api-versions", "mount")),
     text("helm-command", default="helm"),
     text("helm-kube-version"),
     text("network-name", default="bridge"),

@@ -15,6 +15,7 @@ from k8slab.api.request import Request, Response, UserInfo
 from k8slab.client import Client
 from k8slab.errors import connection_refused
 from k8slab.kubectl.disk import InShell
+from k8slab.kubectl.flags import FILES
 from k8slab.kubelet.processes.api_clients import client_of
 from k8slab.runtime.exchange import LOOPBACK
 from k8slab.runtime.host_barrier import confined, unconfined
@@ -154,20 +155,13 @@ def _without_addresses(words: list[str]) -> tuple[list[str], list[str], bool]:
 
     Helm charts install CRDs from URLs, and their Jobs must succeed as they would with Internet access.
     """
-    kept: list[str] = []
-    left_out: list[str] = []
-    others = False
-    queue = list(words)
-    while queue:
-        word = queue.pop(0)
-        flag, equals, value = word.partition("=")
-        if flag not in ("-f", "--filename"):
-            kept.append(word)
-            continue
-        value = value if equals else queue.pop(0) if queue else ""
-        if value.startswith(("https://", "http://")):
-            left_out.append(value)
-        else:
-            others = True
-            kept += ["-f", value]
-    return kept, left_out, others
+    from k8slab.kubectl.preview import preview
+
+    parsed = preview(words)
+    paths = parsed.flags.get("filename", ())
+    urls = [path for path in paths if path.startswith(("https://", "http://"))]
+    if not urls:
+        return words, [], bool(paths)
+    others = [each for each in parsed.typed if each[0].name != "filename"]
+    files = [(FILES[0], path) for path in paths if path not in urls]
+    return parsed.rewritten([*others, *files]), urls, bool(files)

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.machine.containerd_config import CONFIGURATION, USUAL
 from k8slab.nodetools.cri import crictl, list_commands
-from k8slab.runtime import node_queries
+from k8slab.runtime import node_queries, pflag
 from k8slab.runtime.tabwriter import table
 from k8slab.sim.clock import SECOND
 
@@ -214,18 +214,8 @@ _LISTED: dict[str, Callable[[Context, list[dict[str, Any]]], str]] = {"ps": _run
 
 def _read(argv: Argv) -> tuple[str, bool, Argv]:
     """Parse the command line into the namespace, the quiet flag and the remaining arguments."""
-    space, quiet, words, left = "default", False, [], list(argv[1:])
-    while left:
-        word = left.pop(0)
-        if word in ("-n", "--namespace") and left:
-            space = left.pop(0)
-        elif word.startswith(("--namespace=", "-n=")):
-            space = word.partition("=")[2]
-        elif word in ("-q", "--quiet"):
-            quiet = True
-        elif not word.startswith("-"):
-            words.append(word)
-    return space, quiet, words
+    flags, words = pflag.split(argv[1:], ("-n", "--namespace"))
+    return flags.get("-n", flags.get("--namespace", "default")), "-q" in flags or "--quiet" in flags, words
 
 
 def _aligned(heads: list[str], rows: list[list[str]], gap: int = 4) -> str:

@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 from collections.abc import Callable
 from datetime import UTC, datetime
-from itertools import pairwise
 from typing import TYPE_CHECKING
 
 from k8slab.machine.pki_paths import PKI, RENEWALS
@@ -14,7 +13,7 @@ from k8slab.nodetools.kubeadm.phases import CERTIFICATES
 from k8slab.nodetools.kubeadm.upgrade import kubectl
 from k8slab.nodetools.system.kubernetes_packages import installed
 from k8slab.pki.certificate_checks import expires_at
-from k8slab.runtime import node_queries
+from k8slab.runtime import node_queries, pflag
 from k8slab.runtime.tabwriter import table
 from k8slab.sim.clock import SECOND
 
@@ -49,19 +48,14 @@ VALUED = frozenset(
     "--cri-socket --pod-network-cidr --service-cidr "
     "--apiserver-advertise-address --control-plane-endpoint --kubernetes-version "
     "--ignore-preflight-errors --certificate-key --v -v --client-name --org --validity-period --cert-dir "
-    "--kubeconfig-dir".split()
+    "--kubeconfig-dir --apiserver-cert-extra-sans".split()
 )
 """Flags that take a value."""
 
 
 def kubeadm(shell: JobContext, argv: Argv) -> int:
     """Run `kubeadm version|token|certs|upgrade|config|init|join|reset`."""
-    flags = {word.partition("=")[0]: word.partition("=")[2] for word in argv[1:] if word.startswith("-")}
-    words = [word for word in argv[1:] if not word.startswith("-")]
-    for flag, value in pairwise(argv[1:]):
-        if flag in VALUED and value in words:
-            flags[flag] = value
-            words.remove(value)
+    flags, words = pflag.split(argv[1:], VALUED)
     action, first = " ".join(words[:2]), words[0] if words else ""
     if flags.keys() & {"-h", "--help"} or not words or action in help_text.GROUPS:
         shell.write(help_text.help_of(action if action in help_text.COMMANDS else first))

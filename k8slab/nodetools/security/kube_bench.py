@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.api import yaml_reader
 from k8slab.nodetools.security.cis_checks import BENCHMARK, TARGETS, Check, Target
-from k8slab.runtime import queries
+from k8slab.runtime import pflag, queries
 from k8slab.runtime.users import group_names, user_names
 
 if TYPE_CHECKING:
@@ -67,18 +67,8 @@ def kube_bench(shell: Context, argv: Argv) -> int:
 
 
 def _options(argv: Argv) -> tuple[dict[str, str], Argv]:
-    options: dict[str, str] = {}
-    words, left = [], list(argv[1:])
-    while left:
-        word = left.pop(0)
-        name, equals, value = word.partition("=")
-        if not word.startswith("-"):
-            words.append(word)
-        elif name in VALUED:
-            options[VALUED[name] or name] = value if equals else left.pop(0) if left else ""
-        else:
-            options[name] = value
-    return options, words
+    flags, words = pflag.split(argv[1:], VALUED)
+    return {VALUED.get(name) or name: value for name, value in flags.items()}, words
 
 
 # -- checks -----------------------------------------------------------------------------------------------------------

@@ -8,6 +8,8 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.api import yaml_reader
 
+from k8slab.runtime import pflag
+
 if TYPE_CHECKING:
     from k8slab.runtime.context import Context
 
@@ -118,7 +120,10 @@ RULES = (
 
 def kubesec(shell: Context, argv: Argv) -> int:
     """Run `kubesec scan FILE`. The exit code is 2 if any score is negative."""
-    words = [word for word in argv[1:] if not word.startswith("--")]
+    flags, words = pflag.split(argv[1:], ("-f", "--format", "-o", "--output"))
+    if flags.get("-f", flags.get("--format", "json")) != "json" or flags.keys() & {"-o", "--output"}:
+        shell.complain("k8slab: kubesec prints JSON. Other formats and --output are not simulated")
+        return 1
     if words[:1] == ["version"]:
         shell.write(f"version {VERSION}\n")
         return 0

@@ -6,6 +6,7 @@ import json
 from typing import TYPE_CHECKING
 
 from k8slab.nodetools.security import sbom
+from k8slab.runtime import pflag
 from k8slab.runtime.packages import packages_of
 from k8slab.sim.timestamps import rfc3339
 
@@ -23,14 +24,8 @@ SWITCHES = frozenset(
 
 def trivy(shell: Context, argv: Argv) -> int:
     """Run `trivy image NAME`, with --severity, --format and --output. The report states that nothing was scanned."""
-    options: dict[str, str] = {}
-    words, left = [], list(argv[1:])
-    while left:
-        name, equals, value = left.pop(0).partition("=")
-        if not name.startswith("-"):
-            words.append(name + equals + value)
-        else:
-            options[name] = value if equals or name in SWITCHES or not left else left.pop(0)
+    valued = {word for word in argv if word.startswith("--")} - SWITCHES | {"-f", "-o", "-s", "-t", "-c"}
+    options, words = pflag.split(argv[1:], valued)
     if "--version" in options or words[:1] == ["version"]:
         shell.write(f"Version: {TRIVY}\n")
         return 0

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.errors import K8sLabError
 from k8slab.i18n import N_, _, translate_engine
+from k8slab.runtime import pflag
 from k8slab.runtime.host_barrier import unconfined
 from k8slab.terminal.caller import Caller
 from k8slab.terminal.node_session import NodeSession
@@ -68,16 +69,11 @@ def why(shell: LiveShell, argv: list[str]) -> int:
 @unconfined
 def _diagnose(shell: LiveShell, words: list[str]) -> tuple[int, str]:
     lab: Any = shell.owner.console.lab
-    names, namespace, queue = [], None, iter(words)
-    for word in queue:
-        flag, equals, value = word.partition("=")
-        if flag in ("-n", "--namespace"):
-            namespace = value if equals else next(queue, "")
-        else:
-            names.append(word)
+    flags, names = pflag.split(words, ("-n", "--namespace"))
+    namespace = flags.pop("-n", flags.pop("--namespace", None))
     target = "/".join(names)
-    if namespace == "" or target.count("/") != bool(names) or any(name.startswith("-") for name in names):
-        return (0 if {"-h", "--help"} & set(names) else 2), _(WHY_USAGE)
+    if namespace == "" or target.count("/") != bool(names) or flags:
+        return (0 if {"-h", "--help"} & set(flags) else 2), _(WHY_USAGE)
     if target and namespace is None:
         namespace = NodeSession(lab, shell, Caller(is_live=True)).for_reading().namespace
     try:
