@@ -2,17 +2,19 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
+
 from k8slab.kubectl.command import Parsed, find, parse
 from k8slab.kubectl.failure import CommandError
 from k8slab.kubectl.verbs import ROOT
 
 
 def preview(words: list[str]) -> Parsed:
-    """Parse the words after `kubectl`. An invalid command line has no flags, and its error appears when it runs."""
-    try:
-        return parse(*find(ROOT, words))
-    except CommandError:
-        return Parsed(ROOT, ROOT.name)
+    """Parse the words after `kubectl`. A line that prints only an error or help has no verb and no flags."""
+    with suppress(CommandError):
+        if not (parsed := parse(*find(ROOT, words))).flags["help"]:
+            return parsed
+    return Parsed(ROOT, ROOT.name)
 
 
 def speaks_first(argv: list[str]) -> bool:

@@ -14,7 +14,8 @@ from typing import TYPE_CHECKING
 from k8slab.i18n import N_, _
 from k8slab.kubectl import run
 from k8slab.kubectl.command import Modules
-from k8slab.kubectl.filters import FILTERS
+from k8slab.kubectl.failure import CommandError
+from k8slab.kubectl.filters import FILTERS, commands
 from k8slab.kubectl.output import Output
 from k8slab.kubectl.preview import preview
 from k8slab.kubectl.verbs import ROOT
@@ -123,7 +124,7 @@ def needs_shell(line: str, lab: Lab) -> bool:
         return True
     first, *pipe = bare.split("|")
     # Only a shell can filter the output of an interactive program while the user types.
-    if pipe and lab.keyboard is not None and preview(_words(first)).flags.get("tty"):
+    if pipe and lab.keyboard is not None and preview(_words(line)).flags.get("tty"):
         return True
     for part in pipe:
         words = part.split()
@@ -135,11 +136,15 @@ def needs_shell(line: str, lab: Lab) -> bool:
     used = {*re.findall(r"\$\{?(\w+)", bare), *(EDITORS if "edit" in first.split()[:2] else ())}
     if used & known:
         return True
-    return _names_file(_words(first), lab)
+    return _names_file(_words(line), lab)
 
 
 def _words(line: str) -> list[str]:
-    words = line.split()
+    """Return the arguments of the kubectl command at the start of a line, or none if the line is invalid."""
+    try:
+        words = commands(line)[0]
+    except (ValueError, CommandError):
+        return []
     return words[words[:1] == ["kubectl"] :]
 
 

@@ -54,7 +54,7 @@ def test_other_commands_leave_standard_input_alone(lab, command):
     assert output.stdout == "kept\n"
 
 
-@pytest.mark.parametrize("flag", ["-f", "-Rf", "-Rf=", "--filename="])
+@pytest.mark.parametrize("flag", ["-f", "-Rf", "-Rf=", "--filename=", "-f \\\n "])
 def test_a_cell_finds_a_file_of_the_node(lab, flag):
     output = lab.kubectl(f"create {flag}only-on-node.json --dry-run=client -oname", echo=False)
     assert output.stdout == "configmap/piped\n"
