@@ -133,9 +133,9 @@ def test_helm_is_imported_on_first_use():
         "dependency update c",
         "search hub web",
         "--debug install a lab/web",
-        "--set -n list",
+        "--kube-context -n list",
         "list --kube-context other",
-        "upgrade -ig lab/web",
+        "list -Ar",
         "install a oci://registry.example.com/web",
     ],
 )
