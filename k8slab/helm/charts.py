@@ -18,6 +18,7 @@ from k8slab.helm.archives import Budget
 from k8slab.helm.engine import glob
 from k8slab.helm.errors import HelmError, Unsupported
 from k8slab.helm.go_types import to_bytes, to_string
+from k8slab.helm.index_file import Index
 from k8slab.helm.repositories import node_disk, write
 from k8slab.kubectl import goyaml
 from k8slab.kubectl.disk import Disk
@@ -314,7 +315,7 @@ def is_bundled(url: str) -> bool:
     return url.rstrip("/") == REPOSITORY_URL
 
 
-def index_of(inv: Any, url: str, updates: bool = False) -> repositories.Index:
+def index_of(inv: Any, url: str, updates: bool = False) -> Index:
     """Return a repository's index. With `updates`, it is downloaded first. Raises HelmError and Unsupported."""
     if is_bundled(url):
         return index()

@@ -7,7 +7,6 @@ from collections.abc import Callable, Iterator
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.api import yaml_reader
-
 from k8slab.runtime import pflag
 
 if TYPE_CHECKING:
