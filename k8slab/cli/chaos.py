@@ -10,6 +10,7 @@ from contextlib import redirect_stdout, suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from k8slab import storage
 from k8slab.cli.common import Commands
 from k8slab.cli.diagnose import ERROR, FOUND, hint_at_pasted, locate_errors
 from k8slab.errors import CommandError, K8sLabError
@@ -71,7 +72,7 @@ def _chaos(arguments: argparse.Namespace) -> int:
     html = page("Chaos experiments", report.html).encode("ascii", "xmlcharrefreplace").decode()
     print({"text": report.text, "json": json.dumps(report.to_dict(), indent=2), "html": html}[arguments.output])
     if arguments.html:
-        Path(arguments.html).write_text(html, encoding="utf-8")
+        storage.write(Path(arguments.html), html)
     return 0 if report.passed else FOUND
 
 

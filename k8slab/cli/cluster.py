@@ -6,6 +6,7 @@ import argparse
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from k8slab import storage
 from k8slab.cli.common import Commands, say
 from k8slab.errors import K8sLabError
 
@@ -121,7 +122,7 @@ def _demo(arguments: argparse.Namespace) -> int:
     pace = Pace()
     story, title = (_scenario if arguments.scenario else _application)(arguments, pace)
     if arguments.html:
-        Path(arguments.html).write_text(report(story, title), encoding="utf-8")
+        storage.write(Path(arguments.html), report(story, title))
         print(f"\nreport written to {arguments.html}")
     return 0
 

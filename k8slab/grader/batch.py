@@ -8,10 +8,11 @@ import tempfile
 from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor, as_completed
-from contextlib import contextmanager, nullcontext, suppress
+from contextlib import ExitStack, contextmanager, nullcontext, suppress
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from k8slab import storage
 from k8slab.course.checks.check import Verdict
 from k8slab.course.structure.release import ReleaseError, read_exercise, release_notebook
 from k8slab.errors import K8sLabError
@@ -27,14 +28,23 @@ from k8slab.grader.checks.broken_checks import report
 from k8slab.grader.checks.rubric import Rubric
 from k8slab.grader.grade import Settings, finish, grade_one, write_feedback
 from k8slab.grader.gradebook.enrol import Enrolment, Scope
-from k8slab.grader.identities import Identities
+from k8slab.grader.identities import EDITED, Identities
 from k8slab.grader.origin import Origin
-from k8slab.grader.reports import activity, overview
+from k8slab.grader.reports import activity, manual_points, overview
 from k8slab.grader.reports.assignment_total import append_pages, incomplete, totals
 from k8slab.grader.reports.late_penalty import Rule, unknown_times
 from k8slab.grader.reports.manual_points import ByHand
 from k8slab.grader.reports.plaintext import clean_all
-from k8slab.grader.reports.result import NOT_SUBMITTED, WRONG_EXERCISE, Result, best, named, who, write_all
+from k8slab.grader.reports.result import (
+    NOT_SUBMITTED,
+    WRONG_EXERCISE,
+    Result,
+    best,
+    keep_edited_table,
+    named,
+    who,
+    write_all,
+)
 from k8slab.grader.sandbox import jail
 from k8slab.grader.sandbox.session import Template
 from k8slab.grader.sources import NOT_INSTALLED, Sources, open_sources
@@ -133,7 +143,9 @@ def grade_all(
     """
     intake.require([Path(place) for place in order.submissions if not is_address(place)])
     folders = (Path(one) if one else None for one in (order.course, order.exercises, order.rubrics))
-    with open_sources(*folders) as sources, tempfile.TemporaryDirectory(prefix="k8slab-") as unpacked:
+    with ExitStack() as stack:
+        sources = stack.enter_context(open_sources(*folders))
+        unpacked = stack.enter_context(tempfile.TemporaryDirectory(prefix="k8slab-"))
         rubrics = _rubrics(order, sources, [out, home or out])
         settings = _settings(order, sources, rubrics, needed, out)._replace(home=home)
         if not order.trust and not jail.shuts_in():
@@ -149,11 +161,10 @@ def grade_all(
         wrong = mismatches(compared, claims, exercises, order.exercise, settings.assignments)
         if {wrong.expected.get(number, claim) for number, claim in enumerate(claims)} & set(sources.unavailable):
             raise K8sLabError(NOT_INSTALLED)
-        for folder in (out, out / "feedback", out / "executed"):
-            folder.mkdir(parents=True, exist_ok=True)
+        staged = stack.enter_context(_updating(out))
         by_hand = ByHand.read(home or out, order.unlimited_points, not order.by_hand_after_penalty)
-        intake.write_list(hand_ins, out / "handed-in.csv", enrolment.missing)
-        settings = settings._replace(by_hand=by_hand, coming=len(found))
+        intake.write_list(hand_ins, staged / "handed-in.csv", enrolment.missing)
+        settings = settings._replace(by_hand=by_hand, staged=staged, coming=len(found))
         settings = settings._replace(many=bool(dask) or len(found) >= MANY * workers, usual=_usual(claims, settings))
         results = {
             found[number].learner: _wrong_exercise(found[number], claims[number], expected, settings)
@@ -175,24 +186,38 @@ def grade_all(
         ordered += _only_by_hand(ordered, enrolment.missing, settings, warnings)
         handouts = _handouts(sources.exercises, {result.exercise for result in ordered} & rubrics.keys())
         ordered += _totals(ordered, found, settings)
-    warnings += [*identities.warnings(ordered), *wrong.warnings, *enrolment.warnings, *enrolment.bad_cells]
-    warnings += [
-        *_unknown_assignments(learners, exercises, settings),
-        *incomplete(ordered),
-        *activity.warnings(ordered),
-    ]
-    warnings += unknown_times([one for one in ordered if settings.deadline(one.exercise)])
-    warnings = clean_all([*warnings, *by_hand.warnings()])
-    missing = clean_all([named(name, student) for student, name in enrolment.missing.items()])
-    write_all(ordered, out)
-    identities.write(out)
-    titles = {name: rubric.title for name, rubric in rubrics.items()}
-    titles |= {one.name: one.title for one in settings.assignments.values() if one.has_total}
-    page = overview.page(ordered, out, titles, missing, warnings, handouts)
-    (out / overview.FILE).write_text(page, encoding="utf-8")
-    orders.save(order, out)
+        warnings += [*identities.warnings(ordered), *wrong.warnings, *enrolment.warnings, *enrolment.bad_cells]
+        warnings += [
+            *_unknown_assignments(learners, exercises, settings),
+            *incomplete(ordered),
+            *activity.warnings(ordered),
+        ]
+        warnings += unknown_times([one for one in ordered if settings.deadline(one.exercise)])
+        write_all(ordered, staged)
+        orders.save(order, out, staged)
+        warnings += [*by_hand.warnings(), *([] if home else identities.write()), *keep_edited_table(ordered, out)]
+        if not by_hand.is_current(home or out):
+            warnings.append(EDITED.format(file=manual_points.FILE))
+        warnings = clean_all(warnings)
+        missing = clean_all([named(name, student) for student, name in enrolment.missing.items()])
+        titles = {name: rubric.title for name, rubric in rubrics.items()}
+        titles |= {one.name: one.title for one in settings.assignments.values() if one.has_total}
+        page = overview.page(ordered, out, titles, missing, warnings, handouts)
+        storage.write(staged / overview.FILE, page, sync=False)
     absent = [f"not submitted: {', '.join(missing)}"] if missing else []
     return Graded(ordered, [f"warning: {line}" for line in warnings] + absent)
+
+
+@contextmanager
+def _updating(out: Path) -> Iterator[Path]:
+    """Lock a grades folder, and yield a folder for its new tables and pages, which replace the old ones together.
+
+    Executed notebooks and the cache go directly to ``out``, so that an interrupted batch can resume.
+    """
+    (out / "executed").mkdir(parents=True, exist_ok=True)
+    with storage.exclusive(out), storage.writing_folder(out, sync=False) as staged:
+        (staged / "feedback").mkdir()
+        yield staged
 
 
 def _settings(
@@ -254,14 +279,14 @@ def _unknown_assignments(learners: gradebook.ClassList, exercises: list[str], se
 
 def _totals(results: list[Result], found: list[Submission], settings: Settings) -> list[Result]:
     """Return the totals of assignments, with their points by hand, and write their feedback pages."""
-    pages = {one.learner: settings.out / one.feedback for one in results}
+    pages = {one.learner: settings.pages / one.feedback for one in results}
     submitted = {one.learner: one for one in found}
     made = list(totals(results, settings.assignments, settings.rubrics))
     for total in made:
         settings.by_hand.apply(total)
         title = settings.assignments[total.tests[0]["name"]].title
         write_feedback(total, title, submitted.get(total.parts[0], Submission(total.learner, Path())), settings)
-        append_pages(settings.out / total.feedback, [pages[part] for part in total.parts])
+        append_pages(settings.pages / total.feedback, [pages[part] for part in total.parts])
     return made
 
 

@@ -10,6 +10,7 @@ from typing import Any
 
 import msgspec
 
+from k8slab import storage
 from k8slab.errors import K8sLabError
 from k8slab.grader.backends.storage import is_address
 from k8slab.grader.reports.late_penalty import Rule
@@ -47,8 +48,8 @@ def absolute(place: str | Path | None) -> str:
     return str(place if is_address(place) else Path(place).resolve()) if place else ""
 
 
-def save(order: Order, grades: Path) -> None:
-    """Write the order into a grades folder, with paths relative to that folder."""
+def save(order: Order, grades: Path, staged: Path) -> None:
+    """Write the order, with paths relative to a grades folder, into the folder of that one's new files."""
     folder = grades.resolve()
 
     def relative(path: str, _field: str) -> str:
@@ -56,8 +57,8 @@ def save(order: Order, grades: Path) -> None:
             return Path(os.path.relpath(path, folder)).as_posix()
         return path
 
-    (grades / FILE).write_bytes(msgspec.json.format(msgspec.json.encode(_with_paths(order, relative))))
-    (grades / LOCATION).write_bytes(os.fsencode(folder))
+    storage.write(staged / FILE, msgspec.json.format(msgspec.json.encode(_with_paths(order, relative))))
+    storage.write(staged / LOCATION, os.fsencode(folder))
 
 
 def load(grades: Path, overrides: dict[str, Any]) -> tuple[Order, list[str]]:

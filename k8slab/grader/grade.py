@@ -7,13 +7,14 @@ import contextlib
 import functools
 import json
 import tempfile
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from functools import partial
 from pathlib import Path
 from typing import Any, NamedTuple, TypeVar
 
 import msgspec
 
+from k8slab import storage
 from k8slab.course.checks.prepared import scenario_of
 from k8slab.course.lessons import help_log
 from k8slab.course.lessons.assessment import assessment_of
@@ -51,6 +52,10 @@ from k8slab.i18n import ENGLISH, N_, using
 Step = TypeVar("Step")
 
 
+class NoRoomError(K8sLabError):
+    """The grades folder is full. This ends a batch, because it must not count against a submission."""
+
+
 class Settings(NamedTuple):
     """Settings for grading a batch: folders, an optional single exercise, and timeouts in seconds.
 
@@ -76,6 +81,13 @@ class Settings(NamedTuple):
     by_hand: ByHand = ByHand([])
     assignments: Mapping[str, Assignment] = {}
     """The assignment of each exercise that has one."""
+    staged: Path | None = None
+    """The folder for feedback pages, if they move to ``out`` only together with the grades."""
+
+    @property
+    def pages(self) -> Path:
+        """The folder that has ``feedback/`` during grading."""
+        return self.staged or self.out
 
     def deadline(self, exercise: str) -> Rule | None:
         """Return the late penalty rule of the command line, or else that of the exercise's assignment."""
@@ -97,6 +109,8 @@ def attempt(step: Callable[[], Step], one: Submission, settings: Settings) -> St
     """Return the value of ``step()``, or a result that describes the error if it raises."""
     try:
         return step()
+    except NoRoomError:
+        raise
     except Unreadable as error:
         return _empty(one, settings, "unreadable", str(error))
     except K8sLabError as error:
@@ -127,11 +141,11 @@ def _cleaned(result: Result) -> Result:
 
 def write_feedback(result: Result, title: str, one: Submission, settings: Settings) -> Result:
     """Write a result's feedback page in the language of the submission, and return the result."""
-    _write_labs(result, settings.out / "feedback")
+    _write_labs(result, settings.pages / "feedback")
     result.feedback = f"feedback/{result.learner}.html"
     with using(language := ENGLISH if one.missing or not one.path.is_file() else language_of(one.path)):
         folders = _catalogues(result, settings) if language != ENGLISH else ()
-        (settings.out / result.feedback).write_text(feedback.page(result, title, *folders), encoding="utf-8")
+        storage.write(settings.pages / result.feedback, feedback.page(result, title, *folders), sync=False)
     return result
 
 
@@ -157,7 +171,7 @@ def _write_labs(result: Result, folder: Path) -> None:
     for test in result.tests:
         if test.get("lab"):
             name = lab_file(result, test)
-            (folder / name).write_bytes(base64.b64decode(test["lab"]))
+            storage.write(folder / name, base64.b64decode(test["lab"]), sync=False)
             test["lab"] = name
 
 
@@ -222,7 +236,8 @@ def run(task: Task, settings: Settings, template: Template) -> Result:
     if result.login is not None and is_tie and not says_whose and not shown_login(task.one.path):
         # No candidate fits better than another, so the login that the notebook was solved with is unknown.
         best[0].login = ""
-    (settings.out / best[0].executed).write_bytes(best[1])
+    if len(tiers) > 1:
+        save_executed(settings.out / best[0].executed, best[1])
     best[0].isolation = jail.weakest(tiers)
     return _cleaned(best[0])
 
@@ -294,14 +309,14 @@ def _execute(session: Session | Player, task: Task, settings: Settings) -> tuple
 def run_notebook(notebook: dict[str, Any], target: Path, session: Session | Player) -> None:
     """Execute a notebook (JSON data) with papermill in a session; the executed copy goes to ``target``."""
     papermill = load_papermill()
-    with tempfile.TemporaryDirectory(prefix="k8slab-") as folder:
-        source = Path(folder, "submission.ipynb")
+    with _needing_room(), tempfile.TemporaryDirectory(prefix="k8slab-") as folder:
+        source, executed = Path(folder, "submission.ipynb"), Path(folder, "executed.ipynb")
         source.write_text(json.dumps(notebook), encoding="utf-8")
         # papermill raises for a cell's error after it has run and written everything. That is not a grading failure.
         with contextlib.suppress(papermill.exceptions.PapermillExecutionError):
             papermill.execute_notebook(
                 str(source),
-                str(target),
+                str(executed),
                 engine_name="k8slab",
                 kernel_name="python3",
                 language="python",
@@ -309,6 +324,24 @@ def run_notebook(notebook: dict[str, Any], target: Path, session: Session | Play
                 request_save_on_cell_execute=False,
                 session=session,
             )
+        save_executed(target, executed.read_bytes())
+
+
+def save_executed(path: Path, notebook: bytes) -> None:
+    """Write an executed notebook. Raises NoRoomError."""
+    with _needing_room():
+        storage.write(path, notebook, sync=False)
+
+
+@contextlib.contextmanager
+def _needing_room() -> Iterator[None]:
+    try:
+        yield
+    except OSError as error:
+        if error.errno not in storage.NO_ROOM:
+            raise
+        place = error.filename or tempfile.gettempdir()
+        raise NoRoomError(f"cannot write {place}: {error.strerror}. Free some space, and grade again") from None
 
 
 def _provide(session: Session | Player, one: Submission, exercise: Path) -> list[str]:

@@ -13,6 +13,7 @@ import tempfile
 from pathlib import Path
 from typing import Any
 
+from k8slab import storage
 from k8slab.errors import K8sLabError
 from k8slab.grader import intake
 from k8slab.grader.checks.rubric import load_rubrics
@@ -53,7 +54,7 @@ def run(root: Path) -> None:
     # Only instructors see the standard output.
     print(*activity.warnings([result]), f"Isolation: {result.isolation or 'none needed'}", sep="\n")
     results.parent.mkdir(exist_ok=True)
-    results.write_text(json.dumps(record(result, options["visibility"]), indent=1) + "\n", encoding="utf-8")
+    storage.write(results, json.dumps(record(result, options["visibility"]), indent=1) + "\n")
 
 
 def _users(path: Path) -> list[dict[str, Any]]:

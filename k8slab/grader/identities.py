@@ -6,11 +6,13 @@ A roster rarely has every login of a learner, so the login in a notebook counts 
 from __future__ import annotations
 
 import csv
+import io
 from collections import defaultdict
 from collections.abc import Sequence
 from pathlib import Path
 from typing import NamedTuple
 
+from k8slab import storage
 from k8slab.course.lessons.learner_values import identity
 from k8slab.errors import K8sLabError
 from k8slab.grader.gradebook.class_list import ClassList
@@ -24,6 +26,7 @@ FILE = "identities.csv"
 #: The maximum number of learners that one warning lists.
 LISTED = 10
 _ANSWERS = {"": None, "yes": True, "y": True, "true": True, "no": False, "n": False, "false": False}
+EDITED = "{file} was edited during grading, so these grades do not include the edit. Run `k8slab regrade`."
 _SETTLE = f"Settle it in {FILE}, then run `k8slab regrade`."
 
 
@@ -41,7 +44,9 @@ class Identities:
     """The instructor's decisions in a grades folder, and the doubts that grading finds. Raises K8sLabError."""
 
     def __init__(self, grades: Path) -> None:
-        self._stored = _read(grades / FILE) if (grades / FILE).is_file() else []
+        self._file = storage.WorkFile(grades / FILE)
+        self._exists = self._file.read() is not None
+        self._stored = _read(grades / FILE) if self._exists else []
         self._decided = [one for one in self._stored if one.accept]
         self._open: dict[tuple[str, str], Entry] = {}
         self._claims: dict[str, str] = {}
@@ -136,14 +141,21 @@ class Identities:
         unused = [one.student_id for one in self._decided if same_id(one.student_id) not in students]
         return lines + [f"{FILE}: {student} has no result; copy the ID from grades.csv" for student in unused]
 
-    def write(self, grades: Path) -> None:
-        """Write the decisions and the open questions, unless the file has exactly those already."""
+    def write(self) -> list[str]:
+        """Write the decisions and the open questions, unless the file has exactly those already.
+
+        A file that the instructor has edited since it was read stays as it is, and a warning is returned.
+        """
         entries = [*self._open.values(), *self._decided]
-        if sorted(entries) == sorted(self._stored) and (grades / FILE).is_file():
-            return
-        # The byte order mark makes Excel open and save the file as UTF-8.
-        with (grades / FILE).open("w", newline="", encoding="utf-8-sig") as file:
-            csv.writer(file).writerows([Entry._fields, *([as_text(cell) for cell in one] for one in entries)])
+        if sorted(entries) == sorted(self._stored) and self._exists:
+            return []
+        csv.writer(text := io.StringIO()).writerows([Entry._fields, *(map(as_text, one) for one in entries)])
+        try:
+            # The byte order mark makes Excel open and save the file as UTF-8.
+            self._file.write(text.getvalue().encode("utf-8-sig"))
+        except storage.ConflictError:
+            return [EDITED.format(file=FILE)]
+        return []
 
     def _ask(self, result: Result, login: str, reason: str) -> None:
         entry = Entry(result.student, result.origin.name, login, "", clean(reason))

@@ -11,6 +11,7 @@ from pathlib import Path
 
 import msgspec
 
+from k8slab import storage
 from k8slab.cluster.build import version
 from k8slab.grader.checks.rubric import Rubric
 from k8slab.grader.reports.result import Result
@@ -23,6 +24,8 @@ def key(one: Submission, digest: str, rubric: Rubric, exercise: Path, limits: tu
     """Return a result's cache key: a hash of the notebook, its files, the learner, checks, seed, exercise, limits and
     release.
     """
+    # A limit of 60 returns from `batch.json` as 60.0, and has to give the same key.
+    limits = tuple(map(float, limits))
     who = one.learner, one.logins, one.any_login
     found = hashlib.sha256(repr((version(), who, one.name, digest, rubric.digest(), limits)).encode())
     public = [
@@ -51,6 +54,4 @@ def keep(out: Path, key: str, result: Result) -> None:
     if result.verdict == "graded":
         path = out / FOLDER / f"{key}.json"
         path.parent.mkdir(exist_ok=True)
-        beside = path.with_suffix(".new")
-        beside.write_bytes(msgspec.json.encode(result))
-        beside.replace(path)
+        storage.write(path, msgspec.json.encode(result), sync=False)

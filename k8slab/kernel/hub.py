@@ -11,6 +11,7 @@ from importlib import import_module
 from pathlib import Path
 from typing import Any
 
+from k8slab import storage
 from k8slab.course.publishing.folder import START, prepare
 from k8slab.course.publishing.handout import release_course
 from k8slab.course.structure.content import content
@@ -57,7 +58,7 @@ def write_hub(folder: Path, source: Path | None = None) -> Path:
     for path in (folder, folder / COURSE, *(folder / COURSE).rglob("*")):
         path.chmod(path.stat().st_mode | (0o055 if path.is_dir() else 0o044))
     if not (folder / CONFIG_FILE).exists():
-        (folder / CONFIG_FILE).write_text(_CONFIG, encoding="utf-8")
+        storage.write(folder / CONFIG_FILE, _CONFIG)
     return folder / CONFIG_FILE
 
 

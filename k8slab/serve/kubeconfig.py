@@ -7,12 +7,12 @@ read it.
 from __future__ import annotations
 
 import base64
-import os
 from pathlib import Path
 from typing import Any
 
 import yaml
 
+from k8slab import storage
 from k8slab.serve.certificates import Pair
 
 CLUSTER = "k8slab"
@@ -46,16 +46,7 @@ def write_kubeconfig(path: str | Path, content: dict[str, Any]) -> Path:
     """Write a kubeconfig that only its owner can read. An existing file is replaced atomically."""
     path = Path(path).expanduser().absolute()
     path.parent.mkdir(parents=True, exist_ok=True)
-    text = yaml.safe_dump(content, sort_keys=False)
-    temporary = path.with_name(f".{path.name}.{os.getpid()}")
-    descriptor = os.open(temporary, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600)
-    try:
-        with os.fdopen(descriptor, "w", encoding="utf-8") as file:
-            file.write(text)
-        os.replace(temporary, path)
-    except OSError:
-        temporary.unlink(missing_ok=True)
-        raise
+    storage.write(path, yaml.safe_dump(content, sort_keys=False), private=True)
     return path
 
 

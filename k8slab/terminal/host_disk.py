@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterable
 from copy import copy
 from pathlib import Path
 
-from k8slab import textfile
+from k8slab import storage, textfile
 from k8slab.kubectl.disk import Disk
 
 NOT_TYPED = "k8slab uses only the paths that you type in the command, and follows no link out of them"
@@ -125,7 +125,7 @@ class HostDisk(Disk):
         """Write a file. Raises OSError."""
         if not any(map(_real(path).is_relative_to, self._writable)):
             raise PermissionError(errno.EACCES, NOT_TYPED, path)
-        Path(path).write_bytes(data)
+        storage.write(Path(path), data)
 
     def make_folder(self, path: str) -> None:
         """Create a directory below or above a writable path, with its parents. Raises OSError."""

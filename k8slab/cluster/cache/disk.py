@@ -20,6 +20,8 @@ from pathlib import Path
 
 import msgspec
 
+from k8slab import storage
+
 #: The limits on cached files and on directories of other versions. A cluster takes two thirds of a megabyte.
 MAX_FILES, MAX_OTHERS = 64, 2
 #: A subdirectory for the caches alone, so that removing the oldest ones affects no other files.
@@ -55,15 +57,13 @@ class Shelf:
     def keep(self, key: str, content: bytes) -> None:
         """Store content under a key."""
         path = self._path(key)
-        beside = path.with_suffix(f".{os.getpid()}")
         with contextlib.suppress(OSError):
             if not self.folder.is_dir():
                 self.folder.mkdir(0o700, parents=True)
                 _tidy(self.folder.parent, MAX_OTHERS + 1)
             if not _is_private(self.folder):
                 return
-            beside.write_bytes(_SUM.pack(zlib.crc32(content)) + content)
-            beside.replace(path)
+            storage.write(path, _SUM.pack(zlib.crc32(content)) + content, sync=False)
             _tidy(self.folder, MAX_FILES)
 
     def _path(self, key: str) -> Path:

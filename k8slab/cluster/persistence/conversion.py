@@ -7,10 +7,12 @@ import shutil
 from collections.abc import Callable
 from pathlib import Path
 
+from k8slab import storage
 from k8slab.cluster.extensions.components import Library
 from k8slab.cluster.persistence import savedlab
 from k8slab.cluster.persistence.database import FILE
 from k8slab.cluster.persistence.directory import DataDirectory
+from k8slab.cluster.persistence.private_files import DataDirectoryError
 from k8slab.errors import K8sLabError
 
 PARTS = ("plugins", "schedulers", "controllers", "webhooks")
@@ -58,12 +60,12 @@ def _convert(old: Path, new: Path, library: Library) -> None:
     if old.is_file():
         savedlab.write(savedlab.read(old, library), new)
         return
-    shutil.copytree(old, new)
-    try:
-        DataDirectory(new, library).close()
-    except K8sLabError:
-        shutil.rmtree(new)
-        raise
+    with storage.writing_folder(new) as staged:
+        shutil.copytree(old, staged, dirs_exist_ok=True)
+        try:
+            DataDirectory(staged, library).close()
+        except DataDirectoryError as error:
+            raise type(error)(str(error).replace(str(staged), str(old))) from None
 
 
 def _library(code: Path | None) -> Library:

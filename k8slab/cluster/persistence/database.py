@@ -14,6 +14,7 @@ from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from k8slab import storage
 from k8slab.cluster.persistence.formats import FORMAT, FormatError, check_format
 from k8slab.cluster.persistence.private_files import DataDirectoryError, failure
 
@@ -60,7 +61,8 @@ class Database:
     def __init__(self, path: Path, named: Path | None = None) -> None:
         self.path = named or path
         if not path.exists():
-            _create(path)
+            with self.failing("write"):
+                _create(path)
         if path.stat().st_size == 0:
             raise self.damaged("it is empty")
         with self.failing("open"):
@@ -186,17 +188,9 @@ class Database:
 
 def _create(path: Path) -> None:
     """Create the database atomically, so that the file never exists without its tables."""
-    import os
-
-    from k8slab.cluster.persistence.private_files import sync_directory
-
-    temporary = path.with_name(f".{path.name}.new")
-    temporary.unlink(missing_ok=True)
-    os.close(os.open(temporary, os.O_RDWR | os.O_CREAT | os.O_CLOEXEC, 0o600))
-    connection = sqlite3.connect(temporary, isolation_level=None)
-    connection.executescript(
-        f"BEGIN; PRAGMA application_id = {APPLICATION}; PRAGMA user_version = {FORMAT}; {_TABLES} COMMIT;"
-    )
-    connection.close()
-    os.replace(temporary, path)
-    sync_directory(path.parent)
+    with storage.writing_folder(path.parent) as staged:
+        storage.write(staged / path.name, b"", private=True, sync=False)
+        with contextlib.closing(sqlite3.connect(staged / path.name, isolation_level=None)) as connection:
+            connection.executescript(
+                f"BEGIN; PRAGMA application_id = {APPLICATION}; PRAGMA user_version = {FORMAT}; {_TABLES} COMMIT;"
+            )

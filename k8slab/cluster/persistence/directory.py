@@ -17,6 +17,7 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
+from k8slab import storage
 from k8slab.cluster.extensions.components import Library
 from k8slab.cluster.persistence.database import FILE, OPEN, Batch, Database
 from k8slab.cluster.persistence.private_files import (
@@ -26,7 +27,6 @@ from k8slab.cluster.persistence.private_files import (
     lock,
     own_directory,
     reason,
-    sync_directory,
 )
 from k8slab.cluster.persistence.repair import repair
 from k8slab.cluster.persistence.upgrade import upgrade
@@ -148,17 +148,8 @@ class DataDirectory:
     def write_file(self, name: str, content: bytes) -> None:
         """Write a file atomically, readable only by its owner. Raises DiskFullError or DataDirectoryError."""
         path = self.path / name
-        temporary = path.with_name(f".{path.name}.new")
         try:
             path.parent.mkdir(mode=0o700, exist_ok=True)
-            descriptor = os.open(temporary, os.O_WRONLY | os.O_CREAT | os.O_TRUNC | os.O_CLOEXEC, 0o600)
-            with os.fdopen(descriptor, "wb") as file:
-                file.write(content)
-                file.flush()
-                os.fsync(descriptor)
-            os.replace(temporary, path)
-            sync_directory(path.parent)
+            storage.write(path, content, private=True)
         except OSError as error:
-            with contextlib.suppress(OSError):
-                temporary.unlink()
             raise failure("write", path, error) from None

@@ -13,10 +13,11 @@ from typing import Any
 
 import msgspec
 
+from k8slab import storage
 from k8slab.cluster.extensions.components import Library
 from k8slab.cluster.persistence.database import FILE, Batch, Database
 from k8slab.cluster.persistence.frozen import format1
-from k8slab.cluster.persistence.private_files import failure, sync_directory
+from k8slab.cluster.persistence.private_files import failure
 
 LOG = logging.getLogger("k8slab.cluster")
 #: The name of the old database file after the upgrade.
@@ -31,7 +32,7 @@ def upgrade(folder: Path, library: Library) -> None:
     Raises DataDirectoryError if the database is damaged or the disk is full, and JournalError if learners' code is
     missing.
     """
-    file, new = folder / FILE, folder / f".{FILE}.upgraded"
+    file = folder / FILE
     try:
         notes = _settled(file)
         with tempfile.TemporaryDirectory(prefix="k8slab-") as temporary:
@@ -39,12 +40,10 @@ def upgrade(folder: Path, library: Library) -> None:
             if (folder / "pki").exists():
                 shutil.copytree(folder / "pki", Path(temporary) / "pki")
             records = format1.kept(Path(temporary), library)
-        new.unlink(missing_ok=True)
-        _write(new, records, notes)
-        with contextlib.suppress(FileExistsError):
-            os.link(file, folder / OLD)
-        os.replace(new, file)
-        sync_directory(folder)
+        with storage.writing_folder(folder) as staged:
+            _write(staged / FILE, records, notes)
+            with contextlib.suppress(FileExistsError):
+                os.link(file, folder / OLD)
         (folder / SNAPSHOT).unlink(missing_ok=True)
     except (OSError, sqlite3.Error) as error:
         raise failure("write", file, error) from None

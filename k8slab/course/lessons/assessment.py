@@ -14,7 +14,7 @@ from typing import Annotated, Any, Literal
 
 import msgspec
 
-from k8slab import textfile
+from k8slab import storage, textfile
 from k8slab.errors import K8sLabError
 
 FILE = "assessment.json"
@@ -105,7 +105,7 @@ def sets_exam(exercise: Path) -> bool:
 def write_settings(exercise: Path, rubrics: Path, folder: Path) -> None:
     """Write an exercise's ``assessment.json`` into the folder of its release, or remove an outdated one."""
     if data := released_settings(exercise, rubrics):
-        (folder / FILE).write_bytes(data)
+        storage.write(folder / FILE, data, sync=False)
     elif not (exercise / FILE).is_file():
         (folder / FILE).unlink(missing_ok=True)
 

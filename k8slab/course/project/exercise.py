@@ -59,7 +59,7 @@ class ProjectExercise(Exercise):
         """Create missing files. Back up those that a notebook brings from elsewhere, as a check replaces them."""
         found, carried = files.read_folder(self.path), notebook_copy.saved(self.folder)
         if not found:
-            files.write_folder(self.path, carried or self._start)
+            files.write_folder(self.path, carried or self._start, expected={})
         elif carried and carried != found and _digest(carried) not in self._progress.met(_CHECKED):
             message = _("This notebook came with other files than those in your folder. They are now in {folder}.")
             print(message.format(folder=files.back_up(self.path, carried).name))
@@ -116,9 +116,7 @@ class ProjectExercise(Exercise):
         if found and found != self._start:
             backup = files.back_up(self.path, found)
             notes.append(_("Your earlier files are in `{folder}`.").format(folder=backup.name))
-        files.write_folder(self.path, self._start)
-        for name in found.keys() - self._start.keys():
-            (self.path / name).unlink()
+        files.write_folder(self.path, self._start, expected=found)
         notes.append(_("Close any open editor tabs of these files. Delete this call, so that it does not run again."))
         return views.FileList(_relative(self.path), sorted(self._start), notes)
 

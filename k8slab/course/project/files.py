@@ -14,7 +14,7 @@ from typing import Any
 
 import yaml
 
-from k8slab import textfile
+from k8slab import storage, textfile
 from k8slab.api import yaml_reader
 from k8slab.course.structure.block_yaml import BlockDumper
 from k8slab.errors import K8sLabError
@@ -71,12 +71,25 @@ def read_folder(folder: Path) -> Files:
         raise ProjectError(_("cannot read the project's files: {error}").format(error=error)) from None
 
 
-def write_folder(folder: Path, files: Files) -> None:
-    """Write files into a folder, which is created if necessary. Raises ProjectError."""
+def write_folder(folder: Path, files: Files, expected: Files | None = None) -> None:
+    """Write files into a folder, which is created if necessary. If one does not fit, none changes.
+
+    With ``expected``, the files replace all manifests in the folder, provided that those are still the expected ones.
+    Raises ProjectError.
+    """
+    if not files:
+        return
     try:
-        for name, text in validated(files).items():
-            folder.mkdir(exist_ok=True)
-            (folder / name).write_bytes(text.encode(errors="replace"))
+        with storage.writing_folder(folder) as staged:
+            for name, text in validated(files).items():
+                storage.write(staged / name, text.encode(errors="replace"), sync=False)
+            if expected is not None and read_folder(folder) != expected:
+                raise FileExistsError
+        for name in (expected or {}).keys() - files.keys():
+            (folder / name).unlink()
+    except FileExistsError:
+        message = _("another program is changing the files in {folder}: run the cell again")
+        raise ProjectError(message.format(folder=folder.name)) from None
     except OSError as error:
         raise ProjectError(_("cannot write the project's files: {error}").format(error=error)) from None
 
@@ -86,7 +99,7 @@ def back_up(folder: Path, files: Files) -> Path:
     backups = (folder.with_name(f"{folder.name}-backup-{number}") for number in count(1))
     backup = next(one for one in backups if not one.exists() or _has(one, files))
     if not backup.exists():
-        write_folder(backup, files)
+        write_folder(backup, files, expected={})
     return backup
 
 

@@ -20,14 +20,15 @@ from __future__ import annotations
 import hashlib
 import json
 import tempfile
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
+from k8slab import storage
 from k8slab.course.lessons import assessment
 from k8slab.course.lessons.path import CoursePath, former_notebooks
 from k8slab.course.publishing.outline import write_outline
-from k8slab.course.records.atomic_write import write_atomically
 from k8slab.course.records.progress import FOLDER
 from k8slab.course.structure.content import CourseError, content
 from k8slab.course.structure.links import GLOSSARY, START, linked
@@ -44,6 +45,9 @@ from k8slab.i18n import ENGLISH, N_, _, using
 from k8slab.i18n.editions import LANGUAGE, editions
 
 __all__ = ["START", "CourseError", "fingerprint", "notebook_bytes", "prepare", "released_files"]
+
+#: The content of each file, by its path in the copy.
+Files = dict[str, bytes]
 
 HIDDEN = {".ipynb_checkpoints", "__pycache__"}
 RELEASED = "released.json"
@@ -77,30 +81,43 @@ def prepare(folder: Path, source: Path | None = None) -> list[Path]:
                 files = select(dict(released_files(course)))
             for code in edition.languages(course):
                 found[code] = Path(temporary, code), edition.write(course, code, Path(temporary, code))
-            (folder / FOLDER).mkdir(parents=True, exist_ok=True)
-            # Each start page links to all editions.
-            for code, (_root, name) in found.items():
-                (folder / code / FOLDER).mkdir(parents=True, exist_ok=True)
-                write_atomically(folder / code / FOLDER / LANGUAGE, f"{name}\n".encode())
-            newer = _copy(folder, course, files)
-            for code, (root, _name) in found.items():
-                with using(code):
-                    translated = read_course(root)
-                    newer += _copy(folder / code, translated, select(dict(released_files(translated, code))))
+            if not folder.exists():
+                # If another process creates the copy first, it is updated like any other.
+                with suppress(FileExistsError):
+                    with storage.writing_folder(folder, sync=False) as staged:
+                        _copy_editions(staged, course, files, found, select)
+                    return []
+            return _copy_editions(folder, course, files, found, select)
     except OSError as error:
         message = _("cannot write your copy of the course to {folder}: {reason}. Choose another folder with --dir")
         raise CourseError(message.format(folder=folder, reason=error.strerror)) from None
+
+
+def _copy_editions(
+    folder: Path, course: Course, files: Files, found: dict[str, tuple[Path, str]], select: Callable[[Files], Files]
+) -> list[Path]:
+    """Write the English files, and each edition in ``found``, which has its folder and native name by language."""
+    (folder / FOLDER).mkdir(parents=True, exist_ok=True)
+    # Each start page links to all editions.
+    for code, (_root, name) in found.items():
+        (folder / code / FOLDER).mkdir(parents=True, exist_ok=True)
+        storage.write(folder / code / FOLDER / LANGUAGE, f"{name}\n", sync=False)
+    newer = _copy(folder, course, files)
+    for code, (root, _name) in found.items():
+        with using(code):
+            translated = read_course(root)
+            newer += _copy(folder / code, translated, select(dict(released_files(translated, code))))
     return newer
 
 
-def _copy(folder: Path, course: Course, files: dict[str, bytes]) -> list[Path]:
+def _copy(folder: Path, course: Course, files: Files) -> list[Path]:
     record = folder / FOLDER / RELEASED
     known = _known(record)
     _renumber(folder, course, known)
     newer = _update(folder, files, known)
-    write_atomically(folder / FOLDER / COURSE_FILE, course.file.read_bytes())
+    storage.write(folder / FOLDER / COURSE_FILE, course.file.read_bytes(), sync=False)
     _write_start(folder, course, known)
-    write_atomically(record, (json.dumps(known, indent=1, sort_keys=True) + "\n").encode())
+    storage.write(record, json.dumps(known, indent=1, sort_keys=True) + "\n", sync=False)
     return newer
 
 
@@ -208,7 +225,7 @@ def _renumber(folder: Path, course: Course, known: dict[str, str]) -> None:
             del known[name]
 
 
-def _update(folder: Path, files: dict[str, bytes], known: dict[str, str]) -> list[Path]:
+def _update(folder: Path, files: Files, known: dict[str, str]) -> list[Path]:
     newer = []
     for name, data in files.items():
         target = folder / name
@@ -223,7 +240,7 @@ def _update(folder: Path, files: dict[str, bytes], known: dict[str, str]) -> lis
         known[name] = released
         if found != released:
             target.parent.mkdir(parents=True, exist_ok=True)
-            write_atomically(target, data)
+            storage.write(target, data, sync=False)
     return newer
 
 
@@ -264,8 +281,11 @@ def _write_start(folder: Path, course: Course, known: dict[str, str]) -> None:
         released["cells"][0]["source"][0] = f"# {course.title}\n"
     for cell in released["cells"]:
         cell["source"] = [line.replace(f"](en/{GLOSSARY}", f"]({LESSONS}/{GLOSSARY}") for line in cell["source"]]
+    file = storage.WorkFile(target)
+    file.read()
     is_edited = START in known and _fingerprint_of(target) not in (None, known[START])
-    notebook = (_notebook(target) if is_edited else None) or released
+    edited = _notebook(target) if is_edited else None
+    notebook = edited or released
     overview = CoursePath(folder, folder)
     write_outline(overview)
     for cell in notebook["cells"]:
@@ -275,7 +295,12 @@ def _write_start(folder: Path, course: Course, known: dict[str, str]) -> None:
             cell["execution_count"] = 1
     if not is_edited:
         known[START] = fingerprint(json.dumps(released).encode(), target.suffix)
-    write_atomically(target, _encoded(notebook))
+    # If the learner has saved the page meanwhile, it shows the progress when its cell runs.
+    with suppress(storage.ConflictError):
+        if is_edited and edited is None and target.stat().st_size:
+            file.set_aside(_encoded(notebook))
+        else:
+            file.write(_encoded(notebook))
 
 
 def _encoded(notebook: dict[str, Any]) -> bytes:

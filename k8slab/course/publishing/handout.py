@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import json
 import re
-import shutil
 import tempfile
 from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path, PurePosixPath
 from typing import Any
 
+from k8slab import storage
 from k8slab.course.publishing.folder import RELEASED, fingerprint, prepare, released_files
 from k8slab.course.records.progress import FOLDER
 from k8slab.course.structure.content import CourseError, content
@@ -30,14 +30,17 @@ def release_course(source: Path | None, out: Path) -> None:
 
     An earlier release in that folder is replaced. Raises CourseError if the folder has anything else.
     """
+    _require_release(out)
+    with storage.writing_folder(out, sync=False, replace=True) as staged:
+        # Naming the bundled course keeps its instructions for submitting.
+        prepare(staged, source or content())
+        # The earlier release may have been edited in the meantime.
+        _require_release(out)
+
+
+def _require_release(out: Path) -> None:
     if changed := _changed(out):
         raise CourseError(f"{out} has files that are not from a release, such as {changed}: choose another folder")
-    with tempfile.TemporaryDirectory(prefix="k8slab-") as folder:
-        # Naming the bundled course keeps its instructions for submitting.
-        prepare(Path(folder, "course"), source or content())
-        for old in out.glob("*"):
-            shutil.rmtree(old) if old.is_dir() else old.unlink()
-        shutil.copytree(Path(folder, "course"), out, dirs_exist_ok=True)
 
 
 def _changed(folder: Path) -> str:
@@ -52,6 +55,7 @@ def _changed(folder: Path) -> str:
         is_record = path.parent.name == FOLDER and path.name in (RELEASED, COURSE_FILE, LANGUAGE, OUTLINE)
         if (
             not is_record
+            and not storage.is_temporary(Path(name))
             and "__pycache__" not in path.parts
             and known.get(name) != fingerprint(path.read_bytes(), path.suffix)
         ):
@@ -65,10 +69,17 @@ def write_handout(exercise: Path, out: Path) -> Path:
     Links to other parts of the course become plain text. An existing notebook is kept. Raises K8sLabError.
     """
     name = exercise.resolve().name
-    is_new = not (out / name / "exercise.ipynb").exists()
-    target = release(exercise, out)
-    if not is_new:
-        return target
+    if (out / name / "exercise.ipynb").exists():
+        return release(exercise, out)
+    out.mkdir(parents=True, exist_ok=True)
+    with storage.writing_folder(out, sync=False) as staged:
+        _add_lesson(exercise, release(exercise, staged))
+    return out / name / "exercise.ipynb"
+
+
+def _add_lesson(exercise: Path, target: Path) -> None:
+    """Write an exercise's lesson beside its released notebook, and change that notebook's links."""
+    name = exercise.resolve().name
     root = exercise.resolve().parents[1]
     course = read_course(root if (root / COURSE_FILE).is_file() else None)
     notebook = read_notebook(target)
@@ -78,7 +89,7 @@ def write_handout(exercise: Path, out: Path) -> Path:
         if place == f"{LESSONS}/{GLOSSARY}" or (lesson and place.startswith(f"{LESSONS}/{SUPPORT}/{lesson.name}/")):
             path = target.parent / LESSON / place.removeprefix(f"{LESSONS}/")
             path.parent.mkdir(parents=True, exist_ok=True)
-            path.write_bytes(data)
+            storage.write(path, data, sync=False)
     if lesson:
         places[lesson.name] = f"{LESSON}/{lesson.name}.ipynb"
         inside = {key: place.removeprefix(f"{LESSON}/") for key, place in places.items()}
@@ -86,7 +97,6 @@ def write_handout(exercise: Path, out: Path) -> Path:
         write_notebook(text, target.parent / places[lesson.name])
     del places[name]
     write_notebook(relinked(notebook, lambda path: places.get(target_of(path, course))), target)
-    return target
 
 
 def write_translated_handout(exercise: Path, out: Path, code: str) -> Path:

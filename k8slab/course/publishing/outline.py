@@ -10,9 +10,9 @@ from itertools import groupby
 from pathlib import Path
 from typing import Any
 
+from k8slab import storage
 from k8slab.course.exams.paper import DOMAINS
 from k8slab.course.lessons.path import CoursePath
-from k8slab.course.records.atomic_write import write_atomically
 from k8slab.course.review.items import review_items
 from k8slab.course.structure.syllabus import OUTLINE, Course, Entry, LessonEntry, read_course
 from k8slab.course.structure.tracks import Practice
@@ -34,7 +34,7 @@ def write_outline(overview: CoursePath) -> None:
         "newer": [{"title": entry.title, "path": _relative(path, root)} for entry, path in overview.newer()],
         "earlier": overview.earlier_notice(),
     }
-    write_atomically(root / FOLDER / OUTLINE, (json.dumps(outline, ensure_ascii=False) + "\n").encode())
+    storage.write(root / FOLDER / OUTLINE, json.dumps(outline, ensure_ascii=False) + "\n", sync=False)
 
 
 def track_outlines(course: Course) -> list[dict[str, Any]]:

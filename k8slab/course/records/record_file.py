@@ -4,19 +4,21 @@ from __future__ import annotations
 
 import json
 import sys
-import time  # noqa: TID251 - a lock expires in real time
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager, suppress
-from itertools import count
+from collections.abc import Callable
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from k8slab.course.records.atomic_write import write_atomically
+from k8slab import storage
 from k8slab.i18n import N_, _
 
 DAMAGED = N_(
     "The file {file} was damaged, so it was renamed to {copy}. To get your records back, import an exported zip. "
     "Delete {copy} when you no longer need it."
+)
+RECOVERED = N_(
+    "The file {file} was damaged, so it was restored from its backup. Your latest result may be missing. "
+    "The damaged file is kept as {copy}."
 )
 NOT_SAVED = N_(
     "Your progress was not saved in {file}: {reason}. Make sure that the folder is writable and the disk has free "
@@ -29,9 +31,6 @@ NEWER = N_(
 #: The key of the format number, and the number that this release reads and writes. A file without one has format 1.
 #: `frontend/src/record-format.ts` has the same values.
 FORMAT_KEY, FORMAT = "$format", 1
-#: A lock that is this many seconds old was left by a kernel that stopped while it was writing.
-STALE = 3.0
-_PAUSE = 0.01
 
 
 class _NewerFormatError(Exception):
@@ -39,8 +38,9 @@ class _NewerFormatError(Exception):
 
 
 class RecordFile:
-    """A JSON object on disk. A damaged file is renamed, never overwritten, and its valid entries are kept.
+    """A JSON object on disk. A damaged file is set aside, and its valid entries are merged with those of its backup.
 
+    A missing file is not restored, because deleting it is how a learner starts again.
     A file with a newer format counts as empty and is never changed.
 
     Args:
@@ -55,7 +55,7 @@ class RecordFile:
     def read(self) -> dict[str, Any]:
         """Return the entries; none if the file is missing or cannot be read."""
         try:
-            table, is_damaged = self._load()
+            table, is_damaged = self._load(storage.WorkFile(self.path, backup=True))
         except (OSError, _NewerFormatError):
             return {}
         if is_damaged:
@@ -65,28 +65,44 @@ class RecordFile:
     def update(self, change: Callable[[dict[str, Any]], dict[str, Any]]) -> None:
         """Store the entries that `change` returns for the current ones. A failure prints a warning."""
         try:
-            with self._locked():
-                table, is_damaged = self._load()
-                changed = table | change(table)
-                if is_damaged:
-                    self._set_aside()
-                if is_damaged or changed != table:
-                    self._write(changed)
+            # After another kernel's write, the change is applied again to that kernel's entries.
+            while True:
+                with suppress(storage.ConflictError):
+                    return self._update(change)
         except _NewerFormatError:
             pass
         except OSError as error:
             print(_(NOT_SAVED).format(file=self.path, reason=error.strerror), file=sys.stderr)
 
-    def _write(self, table: dict[str, Any]) -> None:
-        text = json.dumps(table | {FORMAT_KEY: FORMAT}, indent=1, sort_keys=True)
-        write_atomically(self.path, f"{text}\n".encode())
+    def _update(self, change: Callable[[dict[str, Any]], dict[str, Any]]) -> None:
+        file = storage.WorkFile(self.path, backup=True)
+        table, is_damaged = self._load(file)
+        changed = table | change(table)
+        content = f"{json.dumps(changed | {FORMAT_KEY: FORMAT}, indent=1, sort_keys=True)}\n".encode()
+        if is_damaged:
+            message = RECOVERED if self._backed_up(file) else DAMAGED
+            print(_(message).format(file=self.path, copy=file.set_aside(content).name), file=sys.stderr)
+        elif changed != table:
+            if not table and file.backup:
+                # The learner has started again, so the earlier records must not return.
+                file.backup.unlink(missing_ok=True)
+            file.write(content)
 
-    def _load(self) -> tuple[dict[str, Any], bool]:
-        """Return the valid entries, and whether the file holds anything else. Warn of a newer format, and raise."""
+    def _load(self, file: storage.WorkFile) -> tuple[dict[str, Any], bool]:
+        """Return the entries, and whether the file is damaged. Raises OSError and _NewerFormatError."""
+        content = file.read()
+        table, is_damaged = ({}, False) if content is None else self._parse(content)
+        return (self._backed_up(file) | table if is_damaged else table), is_damaged
+
+    def _backed_up(self, file: storage.WorkFile) -> dict[str, Any]:
+        with suppress(OSError):
+            return self._parse(file.backup.read_bytes())[0] if file.backup else {}
+        return {}
+
+    def _parse(self, content: bytes) -> tuple[dict[str, Any], bool]:
+        """Return the valid entries, and whether there is anything else. Warn of a newer format, and raise."""
         try:
-            found = json.loads(self.path.read_bytes())
-        except FileNotFoundError:
-            return {}, False
+            found = json.loads(content)
         except (ValueError, RecursionError):
             return {}, True
         if not isinstance(found, dict):
@@ -99,28 +115,3 @@ class RecordFile:
             raise _NewerFormatError
         table = {name: value for name, value in found.items() if isinstance(value, self.kind)}
         return table, number != FORMAT or len(table) < len(found)
-
-    def _set_aside(self) -> None:
-        names = (self.path.with_suffix(f".damaged{number if number > 1 else ''}.json") for number in count(1))
-        copy = next(name for name in names if not name.exists())
-        self.path.rename(copy)
-        print(_(DAMAGED).format(file=self.path, copy=copy.name), file=sys.stderr)
-
-    @contextmanager
-    def _locked(self) -> Iterator[None]:
-        """Hold a lock, which is a directory because browsers have no file locks."""
-        lock = self.path.with_suffix(".lock")
-        for _attempt in range(int(2 * STALE / _PAUSE)):
-            try:
-                lock.mkdir()
-                break
-            except FileExistsError:
-                with suppress(FileNotFoundError):
-                    if time.time() - lock.stat().st_mtime > STALE:
-                        lock.rmdir()
-                time.sleep(_PAUSE)
-        try:
-            yield
-        finally:
-            with suppress(OSError):
-                lock.rmdir()

@@ -10,6 +10,7 @@ import re
 from pathlib import Path
 from typing import Any
 
+from k8slab import storage
 from k8slab.errors import K8sLabError
 
 BEGIN, END = "### BEGIN SOLUTION", "### END SOLUTION"
@@ -142,7 +143,7 @@ def read_notebook(path: Path) -> dict[str, Any]:
 def write_notebook(notebook: dict[str, Any], path: Path) -> None:
     """Write a notebook in the format that Jupyter uses, and create its folder."""
     path.parent.mkdir(parents=True, exist_ok=True)
-    path.write_text(json.dumps(notebook, indent=1, ensure_ascii=False) + "\n", encoding="utf-8")
+    storage.write(path, json.dumps(notebook, indent=1, ensure_ascii=False) + "\n", sync=False)
 
 
 def inline_checks(exercise: Path) -> str:
@@ -169,6 +170,6 @@ def copy_extras(exercise: Path, folder: Path) -> None:
     for extra in sorted(exercise.iterdir()):
         # Another notebook may be a backup with the solution.
         if extra.is_file() and extra.suffix != ".ipynb" and not extra.name.startswith("."):
-            (folder / extra.name).write_bytes(released_bytes(extra))
+            storage.write(folder / extra.name, released_bytes(extra), sync=False)
     if checks := inline_checks(exercise):
-        (folder / "checks.py").write_text(checks, encoding="utf-8")
+        storage.write(folder / "checks.py", checks, sync=False)

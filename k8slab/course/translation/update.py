@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-import shutil
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping
 from difflib import get_close_matches
@@ -14,7 +13,7 @@ from babel import Locale, UnknownLocaleError
 from babel.messages.catalog import Catalog, Message
 from babel.messages.pofile import PoFileError, read_po, write_po
 
-from k8slab import textfile
+from k8slab import storage, textfile
 from k8slab.course.structure.content import CourseError
 from k8slab.course.structure.syllabus import Course
 from k8slab.course.translation import edition, number_check, sources
@@ -49,9 +48,9 @@ def update(course: Course, code: str, say: Say) -> None:
         save(merged(template, old, code, memory), path)
     if sources.is_repository(course.root):
         for path, text in pages(course.root, code).items():
-            path.write_text(text, encoding="utf-8")
-        shutil.rmtree(course.root / "notebooks" / code, ignore_errors=True)
-        edition.write(course, code, course.root / "notebooks" / code)
+            storage.write(path, text, sync=False)
+        with storage.writing_folder(course.root / "notebooks" / code, sync=False, replace=True) as staged:
+            edition.write(course, code, staged)
     for path, template, _ in found:
         if counts := Counter(kind for kind, _ in problems(template, read(path))):
             say(f"{path.relative_to(course.root)}: {', '.join(f'{count} {kind}' for kind, count in counts.items())}")
@@ -121,8 +120,10 @@ def save(catalog: Catalog, path: Path) -> None:
     header = 'msgid ""\nmsgstr ""\n' + "".join(f'"{field}\\n"\n' for field in fields)
     if path.is_file() and (existing := _HEADER.match(_text(path))):
         header = existing[0]
+    text = f"{header}\n{body.rstrip()}\n".encode()
     path.parent.mkdir(parents=True, exist_ok=True)
-    path.write_bytes(f"{header}\n{body.rstrip()}\n".encode())
+    if not path.is_file() or path.read_bytes() != text:
+        storage.write(path, text)
 
 
 def _entries(catalog: Catalog) -> str:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import base64
 import hashlib
+import io
 import json
 import stat
 import subprocess
@@ -19,6 +20,7 @@ from pathlib import Path
 
 from packaging.requirements import Requirement
 
+from k8slab import storage
 from k8slab.course.lessons.assessment import assessment_of
 from k8slab.errors import K8sLabError
 from k8slab.grader.gradescope import SETTINGS
@@ -86,12 +88,14 @@ def write_autograder(sources: Sources, out: Path, visibility: str | None = None,
 
 
 def _write_zip(path: Path, files: dict[str, bytes]) -> None:
-    with zipfile.ZipFile(path, "w") as archive:
+    buffer = io.BytesIO()
+    with zipfile.ZipFile(buffer, "w") as archive:
         for name, data in files.items():
             info = zipfile.ZipInfo(name)
             info.create_system = 3  # Unix, so that a zip from Windows keeps the modes too.
             info.external_attr = (stat.S_IFREG | (0o755 if data.startswith(b"#!") else 0o644)) << 16
             archive.writestr(info, data, zipfile.ZIP_DEFLATED)
+    storage.write(path, buffer.getvalue())
 
 
 def _pins() -> list[str]:

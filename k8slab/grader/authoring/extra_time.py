@@ -8,6 +8,7 @@ from pathlib import Path
 
 import msgspec
 
+from k8slab import storage
 from k8slab.course.lessons.assessment import FILE, Assessment, assessment_of, login_digest, released_settings, sets_exam
 from k8slab.errors import K8sLabError
 from k8slab.grader.gradebook.class_list import ClassList
@@ -43,4 +44,4 @@ def add_extra_time(folder: Path, minutes: Mapping[str, int]) -> None:
     if minutes:
         extra = dict(sorted((login_digest(login), more) for login, more in minutes.items()))
         settings = msgspec.structs.replace(assessment_of(folder), extra_minutes=extra)
-        (folder / FILE).write_bytes(msgspec.json.encode(settings))
+        storage.write(folder / FILE, msgspec.json.encode(settings))

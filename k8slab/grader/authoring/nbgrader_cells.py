@@ -17,7 +17,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from k8slab import textfile
+from k8slab import storage, textfile
 from k8slab.course.checks.check import Case, Check
 from k8slab.course.checks.prepared import scenario_of
 from k8slab.course.lessons.exercise import Exercise, load_checks
@@ -147,8 +147,8 @@ def write_source(exercise: Path, rubric: Rubric, course: Path) -> Path:
     copy_extras(exercise, folder)
     target = folder / f"{rubric.exercise}.ipynb"
     text = json.dumps(source_version(notebook, rubric), indent=1, ensure_ascii=False)
-    target.write_text(text + "\n", encoding="utf-8")
+    storage.write(target, text + "\n")
     config = course / "nbgrader_config.py"
     if not config.exists():
-        config.write_text(CONFIG, encoding="utf-8")
+        storage.write(config, CONFIG)
     return target

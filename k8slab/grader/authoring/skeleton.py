@@ -5,14 +5,17 @@ from __future__ import annotations
 import json
 import re
 import textwrap
+from contextlib import ExitStack
 from pathlib import Path
 
+from k8slab import storage
 from k8slab.course.structure.new_notebook import new_cell as new_cell
 from k8slab.course.structure.new_notebook import notebook_text as notebook_text
 from k8slab.course.structure.release import BEGIN, END, HIDDEN, PUBLIC
 from k8slab.course.structure.syllabus import COURSE_FILE, LESSONS, LessonEntry, read_course
 from k8slab.errors import K8sLabError
 
+WORKFLOW = ".github/workflows/pages.yml"
 _NAME = re.compile(r"[a-z0-9]+(-[a-z0-9]+)*")
 #: The number of bundled lessons that a new course starts with.
 FIRST_LESSONS = 6
@@ -157,17 +160,25 @@ def new_course(folder: Path) -> list[Path]:
         exercise=OWN_EXERCISE,
         others=textwrap.indent("".join(lessons[FIRST_LESSONS:]), "#"),
     )
-    written = write_files({folder / COURSE_FILE: text, folder / LESSONS / f"{OWN_LESSON}.ipynb": _lesson()})
-    if not (workflow := folder / ".github/workflows/pages.yml").exists():
-        written += write_files({workflow: Path(__file__).with_name("pages_workflow.yml").read_text(encoding="utf-8")})
-    return written + new_exercise(OWN_EXERCISE, folder / "exercises", folder / "grading", one_notebook=True)
+    files = {COURSE_FILE: text, f"{LESSONS}/{OWN_LESSON}.ipynb": _lesson()}
+    if not (folder / WORKFLOW).exists():
+        files[WORKFLOW] = Path(__file__).with_name("pages_workflow.yml").read_text(encoding="utf-8")
+    with storage.writing_folder(folder) as staged:
+        written = write_files({staged / name: content for name, content in files.items()})
+        written += new_exercise(OWN_EXERCISE, staged / "exercises", staged / "grading", one_notebook=True)
+    return [folder / path.relative_to(staged) for path in written]
 
 
 def write_files(files: dict[Path, str]) -> list[Path]:
-    """Write texts to their paths, and return the paths."""
-    for path, text in files.items():
-        path.parent.mkdir(parents=True, exist_ok=True)
-        path.write_text(text, encoding="utf-8")
+    """Write texts to their paths, and return the paths. If one cannot be written, no file changes."""
+    folders = sorted({path.parent for path in files})
+    for folder in folders:
+        folder.parent.mkdir(parents=True, exist_ok=True)
+    # The stack finishes the deepest folders first, so an exercise exists before `course.toml` names it.
+    with ExitStack() as stack:
+        staged = {folder: stack.enter_context(storage.writing_folder(folder)) for folder in folders}
+        for path, text in files.items():
+            storage.write(staged[path.parent] / path.name, text, sync=False)
     return list(files)
 
 

@@ -20,7 +20,7 @@ import msgspec
 from k8slab.cluster.build import version
 from k8slab.errors import K8sLabError
 from k8slab.grader.backends.papermill_import import load_papermill
-from k8slab.grader.grade import Settings, Task, attempt, finish, look, run
+from k8slab.grader.grade import Settings, Task, attempt, finish, look, run, save_executed
 from k8slab.grader.reports.result import Result
 from k8slab.grader.result_cache import keep
 from k8slab.grader.sandbox.session import Template
@@ -100,7 +100,7 @@ def _received(future: Any, asked: dict[Any, Task], settings: Settings) -> Result
     def unpack() -> Result:
         text, executed = future.result()
         result = msgspec.json.decode(text, type=Result)
-        (settings.out / result.executed).write_bytes(executed)
+        save_executed(settings.out / result.executed, executed)
         return result
 
     result = attempt(unpack, task.one, settings)

@@ -20,6 +20,7 @@ from k8slab.grader.backends import buckets
 from k8slab.grader.backends.buckets import Bucket, Stored
 from k8slab.grader.backends.papermill_import import load_papermill
 from k8slab.grader.intake.entries import is_zip
+from k8slab.storage import is_temporary
 
 #: The suffixes that mark an entry as a file for a text handler. Any other entry may be a folder.
 TEXTS = frozenset({".cfg", ".csv", ".ipynb", ".json", ".md", ".py", ".sh", ".toml", ".txt", ".yaml", ".yml"})
@@ -104,7 +105,9 @@ def send(grades: Path, address: str, but: Collection[str] = ()) -> str:
     """Upload a folder of grades, except the files in ``but``, and return a summary line. Raises K8sLabError."""
     names = {path.relative_to(grades).as_posix(): path for path in sorted(grades.rglob("*")) if path.is_file()}
     files = {
-        name: path for name, path in names.items() if not name.startswith(f"{result_cache.FOLDER}/") and name not in but
+        name: path
+        for name, path in names.items()
+        if not name.startswith(f"{result_cache.FOLDER}/") and name not in but and not is_temporary(Path(name))
     }
     with _explained(address):
         bucket = _bucket(address)

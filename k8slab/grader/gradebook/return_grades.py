@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import io
 import secrets
 import zipfile
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
+from k8slab import storage
 from k8slab.errors import K8sLabError
 from k8slab.grader import identities
 from k8slab.grader.gradebook.fill_export import give_back
@@ -35,7 +37,7 @@ def return_all(
     filled = [(path, give_back(results, path, column)) for path in exports]
     out.mkdir(parents=True, exist_ok=True)
     for path, one in filled:
-        (out / path.name).write_bytes(one.data)
+        storage.write(out / path.name, one.data)
         yield f"wrote {out / path.name} with {one.entered} grades"
         yield from (f"  {clean(note)}" for note in one.notes)
     sakai = next((out / path.name for path, one in filled if one.system == "Sakai"), None)
@@ -91,7 +93,9 @@ def _feedback(results: Sequence[Result], grades: Path, out: Path, sakai: Path | 
         pages["Sakai"][f"{top}/grades.csv"] = sakai
     for system, files in pages.items():
         path = out / f"feedback-{system.lower()}.zip"
-        with zipfile.ZipFile(path, "w", zipfile.ZIP_DEFLATED) as archive:
+        buffer = io.BytesIO()
+        with zipfile.ZipFile(buffer, "w", zipfile.ZIP_DEFLATED) as archive:
             for name, content in files.items():
                 archive.writestr(name, content if isinstance(content, str) else content.read_bytes())
+        storage.write(path, buffer.getvalue())
         yield f"wrote {path} with {len(files)} files"

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import csv
+import io
 from collections import Counter
 from collections.abc import Iterator, Mapping
 from pathlib import Path, PurePath
 
+from k8slab import storage
 from k8slab.grader.intake.entries import is_zip
 from k8slab.grader.intake.file_names import is_notebook, why_no_work
 from k8slab.grader.intake.handin import HandIn, HandIns
@@ -57,12 +59,13 @@ def _submission(one: HandIn, several: bool, used: set[str]) -> Submission:
 
 def write_list(hand_ins: HandIns, path: Path, missing: Mapping[str, str] | None = None) -> None:
     """Write a CSV file with the owner and use of every submitted file, and the missing learners (ID to name)."""
-    with path.open("w", newline="", encoding="utf-8") as file:
+    with io.StringIO() as file:
         table = csv.writer(file)
         table.writerow(["student_id", "name", "attempt", "handed_in", "late", "file", "use", "source"])
         nobodys = [(*one, "", "", "", "", "not handed in", "") for one in (missing or {}).items()]
         for row in (*_rows(hand_ins), *nobodys):
             table.writerow([as_text(clean(str(cell))) for cell in row])
+        storage.write(path, file.getvalue(), sync=False)
 
 
 def _rows(hand_ins: HandIns) -> Iterator[tuple[object, ...]]:

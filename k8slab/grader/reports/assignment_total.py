@@ -10,6 +10,7 @@ from typing import Any
 
 import msgspec
 
+from k8slab import storage
 from k8slab.grader.assignment_rules import Assignment
 from k8slab.grader.checks.rubric import Rubric
 from k8slab.grader.reports.result import NOT_SUBMITTED, Result, who
@@ -93,4 +94,4 @@ def append_pages(total: Path, parts: Sequence[Path]) -> None:
     start, _, end = total.read_text(encoding="utf-8").rpartition("</body>")
     sections = "".join(f'<section style="{style}">{body}</section>\n' for body in bodies)
     # Each exercise has a footer with its details, so the total needs none.
-    total.write_text(f"{start.rpartition('<footer>')[0] or start}{sections}</body>{end}", encoding="utf-8")
+    storage.write(total, f"{start.rpartition('<footer>')[0] or start}{sections}</body>{end}", sync=False)

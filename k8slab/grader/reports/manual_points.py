@@ -9,9 +9,11 @@ from __future__ import annotations
 import math
 import unicodedata
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple
 
+from k8slab import storage
 from k8slab.errors import K8sLabError
 from k8slab.grader.gradebook.exports.layout import header_with
 from k8slab.grader.gradebook.roster import read_sheets
@@ -63,13 +65,20 @@ class ByHand:
         """Read the table in a grades folder, and create an empty one if there is none. Raises K8sLabError."""
         if not (grades / FILE).is_file():
             # The byte order mark makes Excel open and save the file as UTF-8.
-            (grades / FILE).write_text(",".join(COLUMNS) + "\n", encoding="utf-8-sig")
+            with suppress(storage.ConflictError):
+                storage.WorkFile(grades / FILE).write(f"{','.join(COLUMNS)}\n".encode("utf-8-sig"))
         sheets = [read_sheets(grades / name)[0] for name in (FILE, WORKBOOK) if (grades / name).is_file()]
         tables = [_entries(sheet) for sheet in sheets]
         if len(tables) > 1 and all(tables):
             raise K8sLabError(f"both {FILE} and {WORKBOOK} in {grades} have rows: move them into one of the files")
         warnings = [warning for sheet in sheets if (warning := sheet.encoding_warning())]
         return cls([entry for table in tables for entry in table], unlimited, warnings, before_penalty)
+
+    def is_current(self, grades: Path) -> bool:
+        """Return whether the table in a grades folder still has the rows that were read."""
+        with suppress(K8sLabError):
+            return self.read(grades)._entries == self._entries
+        return False
 
     def without_result(self, results: Sequence[Result]) -> list[Entry]:
         """Return the rows for which there is no submission."""

@@ -3,18 +3,22 @@
 from __future__ import annotations
 
 import csv
+import io
 import json
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from pathlib import Path
 from typing import Any, NamedTuple
 
 import msgspec
 
+from k8slab import storage
 from k8slab.errors import K8sLabError
 from k8slab.grader.origin import Origin
 from k8slab.grader.reports.plaintext import as_text
 
 SCHEMA = "k8slab-result/1"
+TABLE = "grades.csv"
 
 WRONG_EXERCISE, NOT_SUBMITTED = "wrong-exercise", "not-submitted"
 #: The possible verdicts of a result: "graded", or the reason why it was not graded completely.
@@ -123,17 +127,26 @@ def write_all(results: Sequence[Result], out: Path) -> None:
     for record in plain:
         record["tests"] = [{k: v for k, v in test.items() if k not in ("picture", "lab")} for test in record["tests"]]
     text = json.dumps({"schema": SCHEMA, "results": plain}, indent=1, ensure_ascii=False)
-    (out / "grades.json").write_text(text + "\n", encoding="utf-8")
-    with (out / "grades.csv").open("w", newline="", encoding="utf-8") as file:
-        table = csv.writer(file)
-        table.writerow(["assignment", "student_id", "verdict", "score", "max_score", "message", "submission"])
-        for one in results:
-            row = [
-                one.exercise,
-                one.student or one.learner,
-                one.verdict,
-                f"{one.score:g}",
-                f"{one.max_score:g}",
-                one.message,
-            ]
-            table.writerow([*map(as_text, row), as_text(one.submission)])
+    storage.write(out / "grades.json", text + "\n")
+    storage.write(out / TABLE, _table(results))
+
+
+def keep_edited_table(results: Sequence[Result], out: Path) -> list[str]:
+    """Copy ``grades.csv`` if it matches neither the stored results nor the new ones, and return a warning about it."""
+    if not (out / TABLE).is_file():
+        return []
+    found = (out / TABLE).read_bytes()
+    with suppress(K8sLabError):
+        if found == _table(results) or found == _table(read_all(out)):
+            return []
+    storage.write(copy := storage.free_name(out / TABLE, "conflict"), found)
+    return [f"{TABLE} had been edited, so it was kept as {copy.name}. Only points in by-hand.csv survive a regrade."]
+
+
+def _table(results: Sequence[Result]) -> bytes:
+    table = csv.writer(text := io.StringIO())
+    table.writerow(["assignment", "student_id", "verdict", "score", "max_score", "message", "submission"])
+    for one in results:
+        row = [one.exercise, one.student or one.learner, one.verdict, f"{one.score:g}", f"{one.max_score:g}"]
+        table.writerow(map(as_text, [*row, one.message, one.submission]))
+    return text.getvalue().encode()

@@ -2,6 +2,7 @@
 
 import errno
 import json
+import os
 import shutil
 from pathlib import Path
 
@@ -150,18 +151,18 @@ def test_a_disk_that_fills_at_any_write_damages_nothing(source, tmp_path, monkey
     for name in ("one", "two"):
         (source / f"notebooks/en/{name}.ipynb").write_text(notebook(f"Better {name}", lesson=name))
     prepare(shutil.copytree(before, whole))
-    open_file, room = Path.open, [0]
+    open_file, room = os.open, [0]
 
-    def open_until_full(path, mode="r", *arguments, **options):
-        file = open_file(path, mode, *arguments, **options)
-        room[0] -= "w" in mode
-        if "w" in mode and room[0] == -1:
-            with file:
-                file.write(b"{?" if "b" in mode else "{?")
+    def open_until_full(path, flags, *arguments, **options):
+        descriptor = open_file(path, flags, *arguments, **options)
+        room[0] -= bool(flags & os.O_WRONLY)
+        if flags & os.O_WRONLY and room[0] == -1:
+            with open(descriptor, "wb") as file:
+                file.write(b"{?")
             raise OSError(errno.ENOSPC, "No space left on device")
-        return file
+        return descriptor
 
-    monkeypatch.setattr(Path, "open", open_until_full)
+    monkeypatch.setattr(os, "open", open_until_full)
     # The update writes two lessons, the course file, the outline, the start page and the fingerprints.
     for writes in range(6):
         mine, room[0] = shutil.copytree(before, tmp_path / str(writes)), writes
@@ -170,6 +171,14 @@ def test_a_disk_that_fills_at_any_write_damages_nothing(source, tmp_path, monkey
         assert b"{?" not in files_of(mine).values()
         prepare(mine)
         assert files_of(mine) == files_of(whole)
+
+
+def test_a_damaged_start_page_with_notes_is_set_aside(source, tmp_path):
+    prepare(tmp_path / "mine")
+    (tmp_path / "mine/start.ipynb").write_text('{"cells": "my notes')
+    prepare(tmp_path / "mine")
+    assert (tmp_path / "mine/start.damaged.ipynb").read_text() == '{"cells": "my notes'
+    assert json.loads((tmp_path / "mine/start.ipynb").read_text())["cells"]
 
 
 def test_files_that_a_full_disk_cut_off_are_completed_but_shortened_ones_stay(source, tmp_path):

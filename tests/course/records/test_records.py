@@ -47,12 +47,13 @@ def test_concurrent_writers_lose_nothing(root):
     with ThreadPoolExecutor(3) as pool:
         list(pool.map(write, "abc"))
     assert (len(Records(root).read("result")), len(Progress(root).met("pods"))) == (45, 45)
-    assert sorted(os.listdir(root / ".k8slab")) == ["progress.json", "records.json"]
+    names = ["progress.backup.json", "progress.json", "records.backup.json", "records.json"]
+    assert sorted(os.listdir(root / ".k8slab")) == names
 
 
 def test_the_lock_of_a_stopped_kernel_is_removed(root):
-    (root / ".k8slab/progress.lock").mkdir()
-    os.utime(root / ".k8slab/progress.lock", (0, 0))
+    (root / ".k8slab/.progress.json.lock").mkdir()
+    os.utime(root / ".k8slab/.progress.json.lock", (0, 0))
     Progress(root).note("pods", ["a"])
     assert sorted(os.listdir(root / ".k8slab")) == ["progress.json", "records.json"]
 
@@ -66,6 +67,24 @@ def test_damaged_files_are_set_aside_and_valid_entries_are_kept(root, capsys):
         assert f"renamed to progress.{label}.json" in capsys.readouterr().err
     assert {label: file.with_suffix(f".{label}.json").read_bytes() for label in damaged} == damaged
     assert json.loads(file.read_bytes()) == {"$format": 1, "pods": ["c"], "quota": ["b"]}
+
+
+def test_a_damaged_file_is_restored_from_its_backup_and_keeps_its_valid_entries(root, capsys):
+    for name in ("pods", "quota", "jobs"):
+        Progress(root).note(name, ["a"])
+    (root / ".k8slab/progress.json").write_text('{"pods": 3, "quota": ["a", "b"]}')
+    assert [Progress(root).met(name) for name in ("pods", "quota")] == [{"a"}, {"a", "b"}]
+    assert capsys.readouterr().err.count("restored from its backup") == 1
+
+
+def test_progress_that_the_learner_deleted_does_not_return(root):
+    for name in ("pods", "quota"):
+        Progress(root).note(name, ["a"])
+    (root / ".k8slab/progress.json").unlink()
+    assert Progress(root).begun() == set()
+    Progress(root).note("jobs", ["a"])
+    (root / ".k8slab/progress.json").write_text("{")
+    assert "pods" not in Progress(root).begun()
 
 
 def test_a_file_gets_a_format_number_that_no_lesson_can_replace(root, capsys):

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
+from k8slab import storage
 from k8slab.grader.reports.result import Result
 
 
@@ -22,7 +23,7 @@ def write(results: Sequence[Result], out: Path) -> Path:
 
 
 def _write(result: Result, path: Path) -> Path:
-    path.write_text(json.dumps(record(result), indent=1, ensure_ascii=False) + "\n", encoding="utf-8")
+    storage.write(path, json.dumps(record(result), indent=1, ensure_ascii=False) + "\n", sync=False)
     return path
 
 

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import csv
+import io
 import warnings
 from collections.abc import Sequence
 from datetime import datetime
 from pathlib import Path
 from typing import Any
 
+from k8slab import storage
 from k8slab.errors import K8sLabError
 from k8slab.grader.reports.plaintext import as_text
 from k8slab.grader.reports.result import Result
@@ -23,7 +25,7 @@ _TITLES = (
 def write_table(results: Sequence[Result], out: Path) -> Path:
     """Write `nbgrader.csv` with the columns of `nbgrader export`."""
     path = out / "nbgrader.csv"
-    with path.open("w", newline="", encoding="utf-8") as file:
+    with io.StringIO() as file:
         table = csv.writer(file)
         table.writerow(_TITLES)
         for one in results:
@@ -32,6 +34,7 @@ def write_table(results: Sequence[Result], out: Path) -> Path:
             row = [one.exercise, "", one.origin.when, one.student or one.learner, last, first, mail]
             points = one.score + one.penalty, one.penalty, one.score, one.max_score
             table.writerow([*map(as_text, row), *(f"{number:g}" for number in points)])
+        storage.write(path, file.getvalue())
     return path
 
 

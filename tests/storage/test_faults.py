@@ -1,0 +1,60 @@
+"""Every kind of stored work survives a kill during a write, a full disk, a second writer and its largest size."""
+
+import re
+from functools import cache
+from pathlib import Path
+
+import pytest
+
+from k8slab.course.publishing import outline
+
+for module in ("resource", "jupyter_server", "papermill", "uvicorn"):
+    pytest.importorskip(module)
+
+from tests.storage.kinds import course, data_directories, grades, links, notebooks, project  # noqa: E402
+
+KINDS = [
+    links.ShareLink,
+    data_directories.NewDataDirectory,
+    data_directories.DataDirectory,
+    course.NewCourseCopy,
+    course.UpdatedCourseCopy,
+    course.Release,
+    course.CheckedProgress,
+    course.ReviewRecords,
+    course.Backup,
+    project.NewProject,
+    project.ReplacedProject,
+    notebooks.RecordedCells,
+    notebooks.StoredIncident,
+    notebooks.StoredExam,
+    grades.Grades,
+]
+FAULTS = ["kill", "full_disk", "second_writer", "largest_size"]
+
+_read_course = cache(outline.read_course)
+
+
+@pytest.fixture(autouse=True)
+def _bundled_course_is_read_once(monkeypatch):
+    monkeypatch.setattr(outline, "read_course", _read_course)
+
+
+# The forked process uses no lock that another thread of the tests could hold.
+@pytest.mark.filterwarnings("ignore:.*use of fork:DeprecationWarning")
+@pytest.mark.parametrize("fault", FAULTS)
+@pytest.mark.parametrize("kind", KINDS)
+def test_no_work_is_lost(kind, fault, tmp_path):
+    (folder := tmp_path / "disk/work").mkdir(parents=True)
+    getattr(kind(), fault)(folder)
+
+
+def test_every_kind_that_the_manual_lists_has_a_row():
+    page = (Path(__file__).parents[2] / "docs/reference/compatibility.md").read_text(encoding="utf-8")
+    listed = " ".join(
+        re.findall(r"(?m)^(?:- | +)(.*)", page.partition("## Your files keep opening")[2].split("\n## ")[0])
+    )
+    for words in {kind.listed_as for kind in KINDS}:
+        assert words in listed
+        listed = listed.replace(words, "", 1)
+    assert [word for word in re.findall(r"\w+", listed) if word not in ("the", "and", "with", "its")] == []
