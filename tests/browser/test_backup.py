@@ -124,12 +124,13 @@ def test_both_versions_are_kept_and_the_newer_one_gets_the_name(page, root, shot
 
 def test_the_newer_of_two_records_wins_and_a_damaged_file_is_kept(page, root):
     (root / PROGRESS).write_text("{ damaged")
+    (root / ".k8slab/progress.backup.json").write_text('{"pods": ["b"]}')
     (root / RECORDS).write_text(json.dumps({"card/a": {"at": "2026-02"}, "card/b": {"at": "2026-02"}}))
     theirs = {"card/a": {"at": "2026-01"}, "card/b": {"at": "2026-03"}, "exam/c": {"at": "2026-01"}}
     import_zip(page, zipped({PROGRESS: '{"pods": ["a"]}', RECORDS: json.dumps(theirs)}))
     files = unzipped(export(page))
     assert json.loads(files[RECORDS]) == theirs | {"$format": 1, "card/a": {"at": "2026-02"}}
-    assert json.loads(files[PROGRESS]) == {"$format": 1, "pods": ["a"]}
+    assert json.loads(files[PROGRESS]) == {"$format": 1, "pods": ["a", "b"]}
     assert files[".k8slab/progress.damaged.json"] == b"{ damaged"
 
 

@@ -1,13 +1,16 @@
 """Regrading: after a check is fixed, with points by hand, and after the grades folder has moved."""
 
+import errno
 import json
 
 import pytest
 
+from k8slab import storage
 from k8slab.errors import K8sLabError
 from k8slab.grader.batch import grade_folder
 from k8slab.grader.regrade import regrade
 from k8slab.grader.reports.result import read_all
+from k8slab.grader.sandbox.session import Template
 from tests.grader.submitting import EXERCISES, notebook
 
 CHECKS = """
@@ -72,3 +75,19 @@ def test_grades_that_do_not_say_how_they_were_made(graded):
     (graded / "batch.json").unlink()
     with pytest.raises(K8sLabError, match="run `k8slab grade` again"):
         list(regrade(graded))
+
+
+def test_a_full_disk_ends_a_regrade_and_costs_no_learner_points(graded, monkeypatch):
+    write = storage.write
+
+    def without_room_for_notebooks(path, content, **options):
+        if path.suffix == ".ipynb":
+            raise OSError(errno.ENOSPC, "No space left on device", str(path))
+        write(path, content, **options)
+
+    monkeypatch.setattr(storage, "write", without_room_for_notebooks)
+    # The template is shared with other tests, and a batch that fails closes it.
+    monkeypatch.setattr(Template, "close", lambda _template: None)
+    with pytest.raises(K8sLabError, match="No space left on device"):
+        list(regrade(graded))
+    assert scores(graded) == {"ada": 2, "ben": 0, "cem": 0}

@@ -16,6 +16,28 @@ RUN_CELL = """async id => {
 
 
 @pytest.mark.thorough
+def test_the_editor_keeps_a_version_from_another_tab(chromium, address):
+    learner = Learner(chromium, address)
+    page = learner.page
+    learner.open("exercises/project-run/exercise.ipynb")
+    for cell in ("setup", "files"):
+        page.evaluate(RUN_CELL, cell)
+    page.locator(".k8slab-files a", has_text="api.yaml").click()
+    editor = page.locator(".k8slab-file-editor")
+    editor.locator(".cm-content").click()
+    page.keyboard.insert_text("# mine")
+    contents = "window.jupyterapp.serviceManager.contents"
+    while page.evaluate(f"{contents}.get('shop/api.yaml', {{content: true, format: 'text'}})")["content"] != "# mine":
+        page.wait_for_timeout(50)
+    page.evaluate(f"{contents}.save('shop/api.yaml', {{type: 'file', format: 'text', content: '# theirs'}})")
+    page.keyboard.insert_text(" too")
+    editor.get_by_text("That version is kept as api.conflict.yaml").wait_for()
+    texts = learner.run("print([(exercise.path / name).read_text() for name in ('api.yaml', 'api.conflict.yaml')])")
+    assert texts.strip() == "['# mine too', '# theirs']"
+    learner.close()
+
+
+@pytest.mark.thorough
 def test_files_that_are_edited_in_the_page_are_graded(chromium, address, tmp_path, shot):
     learner = Learner(chromium, address, dark=True)
     page = learner.page

@@ -97,6 +97,13 @@ export class CourseFolder {
     return { data, modified: new Date(last_modified) };
   }
 
+  /** Read the backup that kernels keep of one of the `RECORD_FILES`, if there is one. */
+  async readBackup(file: string): Promise<Uint8Array | undefined> {
+    const path = file.replace(/\.json$/, ".backup.json");
+    const model = await this.contents.get(this.serverPath(path), { content: false }).catch(() => undefined);
+    return model && (await this.read({ ...model, path })).data;
+  }
+
   /** Tell whether a file still comes from the browser site's server, so that the learner cannot have changed it. */
   async isFromSite(path: string): Promise<boolean> {
     if (!sitePage()) return false;

@@ -83,7 +83,9 @@ export class ImportPlan {
         ),
       );
     }
-    const merged = new Map(ours.entries);
+    // A kernel restores only a damaged file from its backup, and this import replaces that file.
+    const backup = ours.isDamaged ? validEntries(path, await this.folder.readBackup(path)).entries : [];
+    const merged = new Map([...backup, ...ours.entries]);
     const before = this.newChecks + this.newRecords;
     const time = (record?: { at?: unknown }) => String(record?.at ?? "");
     for (const [name, value] of theirs.entries) {

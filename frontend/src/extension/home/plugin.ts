@@ -167,7 +167,7 @@ class Home extends Widget {
       ]),
       ...course.setAside.map((file) => [
         _(
-          "A damaged file with your progress was set aside as {file}. To get your records back, import an exported zip. Delete the file when you no longer need it.",
+          "A damaged file with your progress was set aside as {file}. If records are missing, import an exported zip. Delete the file when you no longer need it.",
           { file },
         ),
       ]),

@@ -25,6 +25,8 @@ class FileEditor {
   private readonly view: EditorView;
   /** The file's text at the last read or write. */
   private saved = "";
+  /** The name of the file that has another writer's version. */
+  private copy = "";
 
   constructor(
     private readonly contents: Contents.IManager,
@@ -49,15 +51,27 @@ class FileEditor {
     const name = PathExt.basename(this.path);
     const show = (text: string) => this.status.replaceChildren(element("b", {}, name), " · ", text);
     queue = queue.then(step).then(
-      () => show(_("Your changes are saved as you type.")),
+      () =>
+        show(
+          this.copy
+            ? _(
+                "This file was also changed elsewhere. That version is kept as {file}. Delete the one that you do not need.",
+                { file: this.copy },
+              )
+            : _("Your changes are saved as you type."),
+        ),
       (error) => show(String(error)),
     );
   }
 
+  private async read(path: string): Promise<string> {
+    const { content } = await this.contents.get(path, { type: "file", format: "text", content: true });
+    return this.view.state.toText(content ?? "").toString();
+  }
+
   private async load(): Promise<void> {
-    const { content } = await this.contents.get(this.path, { type: "file", format: "text", content: true });
+    const text = await this.read(this.path);
     const { state } = this.view;
-    const text = state.toText(content ?? "").toString();
     if (state.doc.toString() !== this.saved) return this.save();
     if (text === this.saved) return;
     this.saved = text;
@@ -67,8 +81,23 @@ class FileEditor {
 
   private async save(): Promise<void> {
     const content = this.view.state.doc.toString();
-    if (content !== this.saved) await this.contents.save(this.path, { type: "file", format: "text", content });
+    if (content === this.saved) return;
+    // The file is missing if a cell has deleted it.
+    const found = await this.read(this.path).catch(() => this.saved);
+    if (found !== this.saved && found !== content) await this.keep(found);
+    await this.contents.save(this.path, { type: "file", format: "text", content });
     this.saved = content;
+  }
+
+  /** Save another writer's version as `NAME.conflict.yaml`, or `NAME.conflict2.yaml` and so on. */
+  private async keep(content: string): Promise<void> {
+    for (let number = 1; ; number++) {
+      const path = this.path.replace(/(?=\.\w+$)/, `.conflict${number > 1 ? number : ""}`);
+      if (await this.contents.get(path, { content: false }).catch(() => undefined)) continue;
+      await this.contents.save(path, { type: "file", format: "text", content });
+      this.copy = PathExt.basename(path);
+      return;
+    }
   }
 
   dispose(): void {

@@ -101,9 +101,15 @@ async function lookForNewer({ serviceManager, commands }, panel, site, Notificat
     await panel.context.save();
     return;
   }
-  const beside = path.replace(/\.ipynb$/, ".new.ipynb");
-  const there = await serviceManager.contents.get(beside).catch(() => null);
-  if (there?.content.metadata.k8slab?.version === newest.metadata.k8slab?.version) return;
+  // An earlier new version that the learner has edited stays too.
+  let beside;
+  for (let number = 1; ; number++) {
+    beside = path.replace(/\.ipynb$/, `.new${number > 1 ? number : ""}.ipynb`);
+    const there = (await serviceManager.contents.get(beside, { content: true }).catch(() => null))?.content;
+    const itsVersion = there?.metadata?.k8slab?.version;
+    if (there && itsVersion === newest.metadata.k8slab?.version) return;
+    if (!there || (itsVersion && (await versionOf(there)) === itsVersion)) break;
+  }
   await serviceManager.contents.save(beside, { type: "notebook", format: "json", content: newest });
   Notification.info(`${gettext("There is a newer version of this notebook. It is saved next to yours:")} ${beside}`, {
     autoClose: false,
