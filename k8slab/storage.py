@@ -84,6 +84,31 @@ def writing_folder(path: Path, *, sync: bool = True, replace: bool = False) -> I
 
 
 @contextmanager
+def locked(path: Path) -> Iterator[None]:
+    """Keep other writers of a file waiting for a moment. The lock is a folder, because browsers have no file locks."""
+    # The name is cut, because the file's own name may have the greatest length that the system allows.
+    lock = path.with_name(f".{path.name[:50]}.lock")
+    # The attempts are limited, because a lock never looks stale if a file server's clock is ahead.
+    for attempt in range(int(2 * STALE_LOCK / _PAUSE)):
+        try:
+            lock.mkdir()
+            break
+        except FileExistsError:
+            with suppress(OSError):
+                if time.time() - lock.stat().st_mtime > STALE_LOCK:
+                    lock.rmdir()
+        except PermissionError:  # Windows refuses the name while another process is removing the lock.
+            if attempt >= _RETRIES:
+                raise
+        time.sleep(_PAUSE)
+    try:
+        yield
+    finally:
+        with suppress(OSError):
+            lock.rmdir()
+
+
+@contextmanager
 def exclusive(folder: Path) -> Iterator[None]:
     """Lock a folder until the block ends or the process exits. Raises ConflictError if another process has the lock."""
     busy = ConflictError(f"another k8slab command is writing to {folder}: wait until it ends, or use another folder")
@@ -213,7 +238,7 @@ class WorkFile:
     @contextmanager
     def _replacing(self, content: bytes) -> Iterator[bytes | None]:
         """Yield the current content while other writers wait, and then replace it."""
-        with _temporary_file(self.path, content) as temporary, _locked(self.path):
+        with _temporary_file(self.path, content) as temporary, locked(self.path):
             yield _content(self.path)
             _rename(temporary, self.path)
         self._known = self._fingerprint(content)
@@ -246,31 +271,6 @@ def _is_movable(folder: Path) -> bool:
     """Return whether a folder can be renamed without leaving the user's shell in a deleted directory."""
     is_fixed = not folder.is_dir() or os.path.ismount(folder) or not os.access(folder.parent, os.W_OK)
     return not is_fixed and not _real(Path()).is_relative_to(folder)
-
-
-@contextmanager
-def _locked(path: Path) -> Iterator[None]:
-    """Keep other writers of a file waiting for a moment. The lock is a folder, because browsers have no file locks."""
-    # The name is cut, because the file's own name may have the greatest length that the system allows.
-    lock = path.with_name(f".{path.name[:50]}.lock")
-    # The attempts are limited, because a lock never looks stale if a file server's clock is ahead.
-    for attempt in range(int(2 * STALE_LOCK / _PAUSE)):
-        try:
-            lock.mkdir()
-            break
-        except FileExistsError:
-            with suppress(OSError):
-                if time.time() - lock.stat().st_mtime > STALE_LOCK:
-                    lock.rmdir()
-        except PermissionError:  # Windows refuses the name while another process is removing the lock.
-            if attempt >= _RETRIES:
-                raise
-        time.sleep(_PAUSE)
-    try:
-        yield
-    finally:
-        with suppress(OSError):
-            lock.rmdir()
 
 
 @contextmanager

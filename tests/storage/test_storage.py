@@ -19,7 +19,7 @@ def files_in(folder):
 
 
 def refusing(number):
-    def refuse(*arguments):
+    def refuse(*arguments, **options):
         raise OSError(number, os.strerror(number))
 
     return refuse
