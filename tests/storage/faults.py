@@ -1,6 +1,7 @@
 """Real faults for a function that writes files: it runs in a forked process that is killed, or whose disk is full."""
 
 import ctypes
+import gc
 import os
 import resource
 import shutil
@@ -90,6 +91,8 @@ def interleaved(folder, save, other, after=""):
 def _in_child(prepare, save, finish=lambda: None):
     if not (child := os.fork()):
         code = 1
+        # A collection would copy most of the parent's memory.
+        gc.disable()
         try:
             # Under pytest these streams are files, which a size limit would affect too.
             sys.stdout = sys.stderr = open(os.devnull, "w")  # noqa: SIM115

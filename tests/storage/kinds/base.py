@@ -72,10 +72,14 @@ class StoredWork:
         self.save(folder)
         later = self.open(folder)
         assert earlier != later
+        checked = set()
 
         def trial(name, fault, *arguments):
             reset()
             outcome = fault(*arguments, lambda: self.save(folder))
+            if (state := (outcome, _state_of(folder))) in checked:
+                return outcome
+            checked.add(state)
             # The user comes back some seconds later, when the killed process's lock has expired.
             for lock in folder.rglob("*.lock"):
                 os.utime(lock, (0, 0))
@@ -87,3 +91,12 @@ class StoredWork:
             return outcome
 
         return trial
+
+
+def _state_of(folder):
+    """Return a folder's content, in which all unfinished writes in one place count as the same."""
+    return frozenset(
+        (name, None if is_unfinished or path.is_dir() else hash(path.read_bytes()))
+        for path in folder.rglob("*")
+        for name, is_unfinished, _rest in [str(path).partition(".~k8slab-")]
+    )

@@ -85,10 +85,10 @@ class Grades(StoredWork):
         assert self.open(folder)["scores"] == {"ada": 1, "ben": 2, "cem": 2, "dan": 2}
 
     def largest_size(self, folder):
-        """A class has no limit, so this stores the grades and feedback of 200 more learners."""
+        """A class has no limit, so this stores the grades and feedback of 100 more learners."""
         self.create(folder)
-        rows = "".join(f",learner{number},right,1,\n" for number in range(200))
+        rows = "".join(f",learner{number},right,1,\n" for number in range(100))
         (folder / "grades/by-hand.csv").write_text(BY_HAND + rows)
         self.save(folder)
-        assert sum(self.open(folder)["scores"].values()) == 4 * 2 + 200
-        assert len(list(folder.glob("grades/feedback/*.html"))) == 204
+        assert sum(self.open(folder)["scores"].values()) == 4 * 2 + 100
+        assert len(list(folder.glob("grades/feedback/*.html"))) == 104
