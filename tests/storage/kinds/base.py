@@ -55,7 +55,7 @@ class StoredWork:
         """Save with more and more free space, until the work fits."""
         trial, blocks = self._trials(folder), 0
         while trial(f"{blocks} free blocks", faults.with_free_space, 4096 * blocks, folder) == REFUSED:
-            blocks += 1 + blocks // 2
+            blocks += 1 if blocks < 6 else blocks
         assert blocks, "the save needs no space"
 
     def _trials(self, folder):

@@ -40,7 +40,7 @@ class Grades(StoredWork):
             (folder / f"in/{name}.ipynb").write_text(json.dumps(notebook("seconds = 350")))
         shutil.copytree(EXERCISES / "self-healing", folder / "exercises/self-healing")
         batch.grade_folder(folder / "in", folder / "exercises", folder, folder / "grades", trust=True)
-        (folder / "grades/by-hand.csv").write_text(f"{BY_HAND},ada,,-1,Copied\n")
+        (folder / "grades/by-hand.csv").write_text(f"{BY_HAND},ada,,-1,{'See me. ' * 1000}\n")
 
     def save(self, folder):
         # All results are in the folder's cache, so no process for running notebooks has to start.
