@@ -438,6 +438,10 @@ class Cluster:
 
     def dump_journal(self) -> str:
         """Return the setup and all inputs so far as text (``sim.journal``), for replaying this cluster."""
+        return self.whole_journal().dumps()
+
+    def whole_journal(self) -> Journal:
+        """Return a copy of the journal that starts with the setup, or with the saved state that the cluster had."""
         with self.gate.lock:
             self.gate.account()
             entries = list(self.journal)
@@ -447,7 +451,7 @@ class Cluster:
         else:
             whole.append(-BOOT, "setup", self.setup)
         whole.entries.extend(entries)
-        return whole.dumps()
+        return whole
 
 
 def replay(journal: Journal, until: int | None = None, library: Library | None = None) -> Cluster:

@@ -23,6 +23,7 @@ with lazy_imports(globals()):
 
 if TYPE_CHECKING:
     from contextlib import AbstractContextManager
+    from pathlib import Path
     from threading import RLock  # noqa: TID251 (only the type)
 
     from k8slab.apiserver.audit import AuditLog
@@ -35,6 +36,7 @@ if TYPE_CHECKING:
     from k8slab.lab.etcd import Etcd
     from k8slab.lab.recorder import Recorder
     from k8slab.serve.server import Server
+    from k8slab.storage import WorkFile
     from k8slab.terminal.host_network import Repository
     from k8slab.terminal.shell_state import Terminal
     from k8slab.terminal.typed_urls import TypedNames
@@ -75,6 +77,11 @@ class Core(LearnersCode):
     @cached_property
     def _repositories(self) -> dict[str, Repository]:
         """The real chart repositories that the user has added. A saved lab does not store them."""
+        return {}
+
+    @cached_property
+    def _saved_files(self) -> dict[Path, WorkFile]:
+        """The files that this lab was loaded from or saved to, which know whether another writer has changed them."""
         return {}
 
     def _begin(self, cluster: Cluster) -> None:

@@ -11,11 +11,10 @@ from typing import TYPE_CHECKING, Any
 from msgspec import Struct
 from msgspec.structs import astuple
 
-from k8slab import textfile
+from k8slab import storage, textfile
 from k8slab.cluster.controlplane.etcd_backup import take
 from k8slab.cluster.gate import locked
 from k8slab.cluster.persistence.formats import FormatError
-from k8slab.cluster.persistence.savedlab import replace
 from k8slab.errors import K8sLabError
 from k8slab.lab.memberring import MemberRing
 from k8slab.lab.ring import Ring
@@ -156,7 +155,7 @@ class Etcd:
         with self._cluster.gate.lock:
             text = f"{HEAD}{self.revision}\n{take(self._cluster.store)}\n"
         try:
-            replace(Path(path), text.encode())
+            storage.write(Path(path), text)
         except OSError as error:
             raise BackupError(f"cannot write {path}: {error.strerror}") from None
 

@@ -245,7 +245,8 @@ class Travel(Core):
         """Save the lab and its history to a file, which ``Lab.load`` opens in this and every later release.
 
         Args:
-            path: The file to write. An existing file is replaced.
+            path: The file to write. An existing file is replaced. If another program has changed it since this lab was
+                loaded from it or saved to it, that version is kept as ``NAME.conflict.k8slab``, and a notice says so.
 
         Raises:
             CommandError: The file cannot be written.
@@ -258,9 +259,15 @@ class Travel(Core):
             10.0
         """
         from k8slab.cluster.persistence import savedlab
+        from k8slab.storage import WorkFile
 
         try:
-            savedlab.write(self.cluster, Path(path))
+            file = WorkFile(Path(path))
+            if file.path not in self._saved_files and file.path.is_file():
+                file.read()
+            file = self._saved_files.setdefault(file.path, file)
+            if copy := file.overwrite(savedlab.dumps(self.cluster).encode()):
+                savedlab.LOG.warning("another program has changed %s; its version is kept as %s", path, copy.name)
         except OSError as error:
             raise CommandError(f'the path "{path}" cannot be written: {error.strerror}') from None
 
@@ -290,14 +297,19 @@ class Travel(Core):
             FormatError: The file is damaged, or a later release wrote it.
         """
         from k8slab.cluster.persistence import savedlab
+        from k8slab.storage import WorkFile
 
         library = Library(plugins=plugins, schedulers=schedulers, controllers=controllers, webhooks=webhooks)
         try:
-            return cls._of(savedlab.read(Path(path), library))
-        except FileNotFoundError:
-            raise CommandError(f'the path "{path}" does not exist') from None
+            file = WorkFile(Path(path))
+            content = file.read()
         except OSError as error:
             raise CommandError(f'the path "{path}" cannot be read: {error.strerror}') from None
+        if content is None:
+            raise CommandError(f'the path "{path}" does not exist')
+        lab = cls._of(savedlab.loads(savedlab.decode(content), str(Path(path)), library))
+        lab._saved_files[file.path] = file
+        return lab
 
     @classmethod
     def from_cluster(cls, source: Any, context: str | None = None, namespace: str | None = None, seed: int = 7) -> Self:

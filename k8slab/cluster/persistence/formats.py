@@ -13,6 +13,8 @@ from k8slab.errors import K8sLabError
 
 #: The layout of saved labs and data directories. Format 1, from the first release, has no header.
 FORMAT = 2
+#: The layout of a saved lab that has binary content (`binary_content.py`). Any other keeps `FORMAT`.
+CONTENT_FORMAT = 3
 #: Increases whenever a seed's history changes. `tools/raise_simulation.py` detects that with a digest of sample labs.
 SIMULATION = 10
 HISTORY = "4bc642b4a9ccf116"
@@ -47,13 +49,13 @@ def read_header(text: str, name: str) -> dict[str, Any]:
         found = None
     if not isinstance(found, dict) or found.get("kind") != KIND:
         return {"kind": KIND, "format": 1, "simulation": 1}
-    check_format(found.get("format"), name)
+    check_format(found.get("format"), name, CONTENT_FORMAT)
     return found
 
 
-def check_format(found: Any, name: str) -> None:
+def check_format(found: Any, name: str, newest: int = FORMAT) -> None:
     """Raise FormatError unless `found` is a format number that this version can read."""
-    if not isinstance(found, int) or not 1 <= found <= FORMAT:
+    if not isinstance(found, int) or not 1 <= found <= newest:
         raise FormatError(
-            f"{name} has format {found}, and this version of k8slab reads formats 1 to {FORMAT}: upgrade k8slab"
+            f"{name} has format {found}, and this version of k8slab reads formats 1 to {newest}: upgrade k8slab"
         )

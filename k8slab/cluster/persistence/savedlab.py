@@ -1,4 +1,4 @@
-"""Saved labs: JSON Lines files with a header, the journal's inputs, and the resulting state.
+"""Saved labs: JSON Lines files with a header, the journal's inputs, the resulting state, and binary content.
 
 The simulation version that wrote a file replays the inputs, which restores the lab exactly, down to its timers. Any
 other version continues from the saved state.
@@ -6,76 +6,101 @@ other version continues from the saved state.
 
 from __future__ import annotations
 
-import contextlib
 import hashlib
 import json
 import logging
-import os
 from collections.abc import Callable
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
-from k8slab import textfile
+from k8slab import storage, textfile
 from k8slab.cluster.build import version
 from k8slab.cluster.cluster import Cluster, replay
 from k8slab.cluster.controlplane import audit_log
 from k8slab.cluster.extensions.components import Library
+from k8slab.cluster.persistence.binary_content import Contents, Extractor, Packed
 from k8slab.cluster.persistence.dump import dump, surroundings
 from k8slab.cluster.persistence.encoding import encode_record
-from k8slab.cluster.persistence.formats import SIMULATION, FormatError, header, read_header
+from k8slab.cluster.persistence.formats import CONTENT_FORMAT, SIMULATION, FormatError, header, read_header
 from k8slab.cluster.persistence.frozen import format1
 from k8slab.cluster.persistence.load import load, load_packed
 from k8slab.cluster.persistence.machines import files_of, logs_of
-from k8slab.cluster.persistence.packing import pack, unpack
+from k8slab.cluster.persistence.packing import attach, pack, unpack
 from k8slab.errors import K8sLabError
 from k8slab.sim.clock import HOUR
-from k8slab.sim.journal import Journal, JournalError
+from k8slab.sim.journal import Entry, Journal, JournalError
 
 LOG = logging.getLogger("k8slab.cluster")
-STATE = "state"
+STATE, CONTENT = "state", "content"
 #: The exceptions that a missing field or a value of the wrong type raises. Records are not validated one by one.
 MALFORMED = (LookupError, TypeError, ValueError, AttributeError, ArithmeticError, RecursionError)
 #: A journal that runs longer than this is not replayed, because that would not finish.
 MAX_YEARS = 100
 
 
+class Parts(NamedTuple):
+    """A saved lab whose binary content is still separate, so that several labs can share it."""
+
+    text: str
+    extractor: Extractor
+
+
 def write(cluster: Cluster, path: Path) -> None:
     """Save a cluster to a file atomically. Raise OSError on failure."""
-    replace(path, dumps(cluster).encode())
+    storage.write(path, dumps(cluster))
 
 
 def dumps(cluster: Cluster) -> str:
     """Return the text of a saved lab."""
+    text, extractor = parts(cluster)
+    return text + content_lines(extractor.packed)
+
+
+def parts(cluster: Cluster, earlier: Parts | None = None) -> Parts:
+    """Return the parts of a saved lab. Those of an ``earlier`` save make that faster."""
+    extractor = Extractor(earlier.extractor if earlier else None)
     with cluster.gate.lock:
-        lines = cluster.dump_journal().splitlines()
+        lines = Journal(_with_references(entry, extractor) for entry in cluster.whole_journal()).dumps().splitlines()
         # A lab just opened from a saved state needs no new state, because its journal starts with that one.
         is_there = cluster.origin is not None and cluster.clock.now == cluster.origin[0] and not cluster.journal.entries
         is_there = is_there and not _has_logs(cluster)
-        records = "" if is_there else pack(map(encode_record, dump(cluster)))
+        records = "" if is_there else pack(map(extractor.encode, dump(cluster)))
         state = {"kind": STATE, "digest": digest(cluster), "records": records}
     body = "".join(f"{line}\n" for line in [*lines, json.dumps(state, separators=(",", ":"))])
     facts = {"version": version(), "lines": len(lines) + 1, "sha256": _checksum(body)}
-    return json.dumps(header() | facts) + "\n" + body
+    if extractor.packed:
+        facts |= {"format": CONTENT_FORMAT, "contents": list(extractor.packed)}
+    return Parts(json.dumps(header() | facts) + "\n" + body, extractor)
 
 
-def replace(path: Path, content: bytes) -> None:
-    """Write a file atomically, so that readers see either the old or the new content. Raise OSError on failure."""
-    path = path.resolve()
-    if path.exists() and not path.is_file():  # a pipe or a device has no old content to keep
-        path.write_bytes(content)
-        return
-    temporary = path.with_name(f".{path.name}.{os.getpid()}.new")
-    try:
-        with open(temporary, "wb") as file:
-            file.write(content)
-            file.flush()
-            os.fsync(file.fileno())
-        if path.exists():
-            temporary.chmod(path.stat().st_mode & 0o7777)
-        temporary.replace(path)
-    finally:
-        with contextlib.suppress(OSError):
-            temporary.unlink()
+def _with_references(entry: Entry, extractor: Extractor) -> Entry:
+    if entry.kind == STATE:
+        return entry._replace(data={"records": extractor.replace(entry.data["records"], _repack)})
+    return entry._replace(data=extractor.extract(entry.data))
+
+
+def _repack(records: str) -> tuple[str, Packed]:
+    """Return a packed state with references, and its contents. A state from format 2 has its binary files inline."""
+    extractor = Extractor()
+    return pack(map(extractor.encode, unpack(records))), extractor.packed
+
+
+def content_lines(packed: Packed) -> str:
+    """Return the last lines of a saved lab, which hold its binary content."""
+    return "".join(f'{{"kind":"{CONTENT}","digest":"{digest}","data":"{data}"}}\n' for digest, data in packed.items())
+
+
+def split(text: str) -> tuple[list[str], Packed]:
+    """Return the lines of a saved lab's journal and state, and its binary content. Raises one of `MALFORMED`."""
+    lines: list[str] = []
+    packed: Packed = {}
+    for line in text.partition("\n")[2].splitlines():
+        if not line.startswith(f'{{"kind":"{CONTENT}"'):
+            lines.append(line)
+        elif line.endswith("}"):  # `loads` reports a content that was cut off as missing.
+            content = json.loads(line)
+            packed[content["digest"]] = content["data"]
+    return lines, packed
 
 
 def read(path: Path, library: Library) -> Cluster:
@@ -99,7 +124,7 @@ def loads(text: str, name: str, library: Library, replayer: Callable[..., Cluste
                 raise FormatError(f"it covers more than {MAX_YEARS} years of lab time")
             LOG.warning("%s was saved by an earlier release (format 1); its saved state is restored", name)
             return load(format1.records(text, library), library)
-        return _current(found, text.partition("\n")[2], library, name, replayer or replay)
+        return _current(found, text, library, name, replayer or replay)
     except FormatError as error:
         raise FormatError(f"{name} is damaged: {error}") from None
     except MALFORMED as error:
@@ -108,35 +133,44 @@ def loads(text: str, name: str, library: Library, replayer: Callable[..., Cluste
 
 
 def _current(
-    found: dict[str, Any], body: str, library: Library, name: str, replayer: Callable[..., Cluster]
+    found: dict[str, Any], text: str, library: Library, name: str, replayer: Callable[..., Cluster]
 ) -> Cluster:
-    lines = body.splitlines()
+    lines, available = split(text)
     if len(lines) < found["lines"]:
         raise FormatError(f"it is truncated after {len(lines)} of {found['lines']} lines")
-    if _checksum(body) != found["sha256"]:
+    if _checksum("".join(f"{line}\n" for line in lines)) != found["sha256"]:
         raise FormatError("its contents do not match its checksum")
+    if not available.keys() >= set(found.get("contents", ())):
+        raise FormatError("it is truncated: the content of a file is missing")
+    packed = {digest: available[digest] for digest in found.get("contents", ())}
     state = json.loads(lines[-1])
+    records = state["records"] and attach(state["records"], packed)
     if found["simulation"] == SIMULATION:
-        cluster = _replayed("\n".join(lines[:-1]), library, state["digest"], replayer)
+        cluster = _replayed(lines[:-1], packed, library, state["digest"], replayer)
         # Another release may reach the same objects although its programs write other files.
-        is_own = found.get("version") == version() or not state["records"]
-        if cluster is not None and (is_own or _has_same_files(cluster, state["records"])):
-            if state["records"] and _has_logs(cluster):
-                audit_log.resume(cluster, logs_of(unpack(state["records"])))
+        is_own = found.get("version") == version() or not records
+        if cluster is not None and (is_own or _has_same_files(cluster, records)):
+            if records and _has_logs(cluster):
+                audit_log.resume(cluster, logs_of(unpack(records)))
             return cluster
     LOG.warning("%s was saved by another version of the simulation; its saved state is restored", name)
-    return load_packed(state["records"] or json.loads(lines[0])["records"], library)
+    return load_packed(records or attach(json.loads(lines[0])["records"], packed), library)
 
 
-def _replayed(journal: str, library: Library, wanted: str, replayer: Callable[..., Cluster]) -> Cluster | None:
+def _replayed(
+    lines: list[str], packed: Packed, library: Library, wanted: str, replayer: Callable[..., Cluster]
+) -> Cluster | None:
     """Replay a journal and return the cluster, or None if the result differs from the saved digest."""
     try:
-        entries = Journal.loads(journal)
+        contents, entries = Contents(packed), Journal()
+        for time, kind, data in Journal.loads("\n".join(lines)):
+            whole = {"records": attach(data["records"], packed)} if kind == STATE else contents.expand(data)
+            entries.entries.append(Entry(time, kind, whole))
         if _is_endless(entries):
             return None
         cluster = replayer(entries, library=library)
     except K8sLabError:
-        return None  # if code is missing, loading the state reports that
+        return None  # if code or content is missing, loading the state reports that
     return cluster if digest(cluster) == wanted else None
 
 

@@ -32,3 +32,18 @@ def test_files_that_cannot_be_read_say_so_in_one_line(tmp_path, text, message):
     with pytest.raises(FormatError, match=message) as error:
         Lab.load(path)
     assert "\n" not in str(error.value)
+
+
+def test_save_keeps_a_version_that_another_lab_has_saved_meanwhile(tmp_path, caplog):
+    path = tmp_path / "lab.k8slab"
+    Lab(workers=1).save(path)
+    Lab(workers=1).save(path)
+    mine, theirs = Lab.load(path), Lab.load(path)
+    for lab, seconds in ((theirs, 1), (theirs, 1), (mine, 5), (mine, 5)):
+        lab.run(seconds)
+        lab.save(path)
+    assert {file.name: Lab.load(file).now for file in tmp_path.iterdir()} == {
+        "lab.k8slab": 10,
+        "lab.conflict.k8slab": 2,
+    }
+    assert caplog.text.count("kept as lab.conflict.k8slab") == 1
