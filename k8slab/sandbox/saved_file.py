@@ -5,14 +5,16 @@ from __future__ import annotations
 import base64
 import json
 import zlib
+from collections.abc import Callable
 from functools import partial
-from typing import Any
+from typing import Any, NamedTuple
 
 import msgspec
 
 from k8slab.cluster.cluster import Cluster, begin, play
 from k8slab.cluster.extensions.components import Library
 from k8slab.cluster.persistence import savedlab
+from k8slab.cluster.persistence.binary_content import Contents
 from k8slab.cluster.persistence.formats import SIMULATION, FormatError, read_header
 from k8slab.errors import K8sLabError
 from k8slab.i18n import _
@@ -23,9 +25,20 @@ from k8slab.sandbox.limits import MEGABYTE, ReplayBudget, SandboxError
 from k8slab.sim.journal import Journal
 
 FORMAT = 1
-MAX_FILE, MAX_STATE = 30 * MEGABYTE, 100 * MEGABYTE
+#: The limits for a file from someone else: its size, its size when decompressed, and that with every copy of a content.
+#: They leave room for the largest download, which is in the journal and in several records of the state.
+MAX_FILE, MAX_STATE, MAX_COPIES = 50 * MEGABYTE, 100 * MEGABYTE, 300 * MEGABYTE
 #: After this many seconds of replay, a file opens from its saved state instead.
 REPLAY_SECONDS = 10
+#: The time for the replay of a file that has lost its state.
+RECOVERY_SECONDS = 120
+
+
+class DamagedError(SandboxError):
+    """A file is not an intact sandbox."""
+
+    def __init__(self, message: str = "") -> None:
+        super().__init__(message or _("The file is damaged or incomplete. Use another copy of it."))
 
 
 class Extras(msgspec.Struct):
@@ -41,7 +54,18 @@ class Extras(msgspec.Struct):
     #: The terminal's command history.
     history: list[str] = []
     #: The board's forks as saved labs, by name. The one that is shown is "", because the file itself holds it.
+    #: The file also holds their binary content.
     forks: dict[str, str] = {}
+
+
+class Opened(NamedTuple):
+    """What a sandbox's file holds, and a notice for the learner."""
+
+    lab: Lab
+    #: All forks by name, or none if there is only the one lab.
+    forks: dict[str, Lab]
+    extras: Extras
+    notice: str
 
 
 def with_extras(saved_lab: str, extras: Extras) -> str:
@@ -50,25 +74,45 @@ def with_extras(saved_lab: str, extras: Extras) -> str:
     return json.dumps(json.loads(header) | {"sandbox": msgspec.to_builtins(extras)}) + "\n" + body
 
 
-def open_file(text: str, is_own: bool) -> tuple[Lab, dict[str, Lab], Extras, str]:
-    """Return a file's lab, all its forks by name, its extras, and a notice. Raises SandboxError.
+def open_file(text: str, is_own: bool) -> Opened:
+    """Open a sandbox's file. Raises SandboxError.
 
     The limits on size do not apply to the learner's own sandbox, which must always open.
     """
+    return _open(text, is_own, _saved_cluster, REPLAY_SECONDS)
+
+
+def open_cut_off(text: str) -> Opened:
+    """Open the learner's own file that has lost its end, by replaying its complete lines. Raises SandboxError."""
+
+    def load(budget: ReplayBudget, saved_lab: str) -> Cluster:
+        if saved_lab is not text:  # The forks are in the first line, so they are whole.
+            return _saved_cluster(budget, saved_lab)
+        header, lines = _header(text), text.split("\n")[1:-1]
+        if len(lines) >= header["lines"] or "contents" in header:
+            raise DamagedError
+        return _replay(budget, Journal.loads("\n".join(lines)), Library())
+
+    return _open(text, True, load, RECOVERY_SECONDS)
+
+
+def _open(text: str, is_own: bool, loader: Callable[[ReplayBudget, str], Cluster], seconds: float) -> Opened:
     try:
         header = _header(text)
         extras = msgspec.convert(header.get("sandbox", {}), Extras)
         if not is_own:
-            _check_limits([text, *filter(None, extras.forks.values())])
-        load = partial(_load, extras=extras, budget=ReplayBudget(REPLAY_SECONDS), is_own=is_own)
-        lab = load(text)
-        forks = {name: load(fork) if fork else lab for name, fork in extras.forks.items()}
+            limits.check_size(len(text), MAX_FILE)
+            _check_limits(text, list(extras.forks.values()))
+        load = partial(loader, ReplayBudget(seconds))
+        lab = _lab(load(text), extras, is_own)
+        contents = savedlab.content_lines(savedlab.split(text)[1]) if extras.forks else ""
+        forks = {name: _lab(load(one + contents), extras, is_own) if one else lab for name, one in extras.forks.items()}
     except SandboxError:
         raise
     except (*savedlab.MALFORMED, EOFError, zlib.error, msgspec.MsgspecError, K8sLabError):
-        raise SandboxError(_("The file is damaged or incomplete. Use another copy of it.")) from None
+        raise DamagedError from None
     notice = _("Another release of k8slab saved this cluster. It continues from its saved state.")
-    return lab, forks, extras, "" if header["simulation"] == SIMULATION else notice
+    return Opened(lab, forks, extras, "" if header["simulation"] == SIMULATION else notice)
 
 
 def _header(text: str) -> dict[str, Any]:
@@ -78,35 +122,50 @@ def _header(text: str) -> dict[str, Any]:
     except FormatError as error:
         raise (newer if text.strip() else error) from None
     if header["format"] == 1:
-        raise SandboxError(_("The file is damaged, or is not a saved sandbox. Use a file that the sandbox has saved."))
+        raise DamagedError(_("The file is damaged, or is not a saved sandbox. Use a file that the sandbox has saved."))
     if header.get("sandbox", {}).get("format", FORMAT) > FORMAT:
         raise newer
     return header
 
 
-def _check_limits(saved_labs: list[str]) -> None:
-    """Check every set-up and saved state before any of them is loaded."""
-    limits.check_size(len(saved_labs[0]), MAX_FILE)
-    expanded = 0
-    for line in (line for text in saved_labs for line in text.partition("\n")[2].splitlines()):
-        entry = json.loads(line)
+def _check_limits(text: str, forks: list[str]) -> None:
+    """Check every set-up, saved state and binary content before any of them is loaded."""
+    lines, packed = savedlab.split(text)
+    for fork in forks:
+        fork_lines, own_content = savedlab.split(fork)
+        if own_content:  # Only the file's content is checked.
+            raise DamagedError
+        lines += fork_lines
+    size, contents = 0, Contents(packed)
+
+    def decompress(data: str) -> bytes:
+        nonlocal size
+        expanded = limits.decompress(base64.b64decode(data, validate=True), MAX_STATE)
+        limits.check_size(size := size + len(expanded), MAX_STATE)
+        return expanded
+
+    for data in packed.values():
+        decompress(data)
+    for entry in map(contents.expand, map(json.loads, lines)):
         limits.check_kind(entry["kind"])
         if entry["kind"] == "setup":
             limits.check_setup(entry)
-        if not entry.get("records"):
-            continue
-        state = limits.decompress(base64.b64decode(entry["records"]), MAX_STATE)
-        limits.check_size(expanded := expanded + len(state), MAX_STATE)
-        for record in map(json.loads, state.splitlines()):
+        state = decompress(entry["records"]) if entry.get("records") else b""
+        for record in map(contents.expand, map(json.loads, state.splitlines())):
             limits.check_setup(record["setup"] if record["kind"] == "cluster" else {})
             limits.check_kind(record.get("input", ""))
+    limits.check_size(contents.referenced, MAX_COPIES)
 
 
-def _load(text: str, extras: Extras, budget: ReplayBudget, is_own: bool) -> Lab:
+def _saved_cluster(budget: ReplayBudget, text: str) -> Cluster:
     _header(text)
-    lab = Lab._of(savedlab.loads(text, "the sandbox", Library(), partial(_replay, budget)))
+    return savedlab.loads(text, "the sandbox", Library(), partial(_replay, budget))
+
+
+def _lab(cluster: Cluster, extras: Extras, is_own: bool) -> Lab:
+    lab = Lab._of(cluster)
     if not is_own:
-        limits.check_pods(lab.cluster)
+        limits.check_pods(cluster)
     lab.namespace = extras.namespace
     if extras.kubeconfig:
         lab.contexts = parse(extras.kubeconfig, "")

@@ -1,4 +1,4 @@
-"""The kernel's side of the sandbox. The page calls the methods of `Sandbox` by name, and stores its file."""
+"""The kernel's side of the sandbox. The page calls the methods of `Sandbox` by name."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from k8slab.errors import K8sLabError
 from k8slab.i18n import _
 from k8slab.lab.lab import Lab
 from k8slab.sandbox import faults, presets, share_link
-from k8slab.sandbox.saved_file import Extras, open_file, with_extras
+from k8slab.sandbox.saved_file import MAX_FILE, Extras, Opened, open_file, with_extras
 from k8slab.sandbox.secret_warning import included_secrets
 from k8slab.widgets.player import player_of
 from k8slab.widgets.view import ClusterView
@@ -36,8 +36,8 @@ class Sandbox:
         self._is_own = False
         #: The pane that a command such as `minikube service` has asked for.
         self._requested = ""
-        #: The version and the text of each fork's last saved lab, so that only a changed fork is written again.
-        self._cache: dict[str, tuple[object, str]] = {}
+        #: The version and the parts of each fork's last saved lab, so that only a changed fork is written again.
+        self._cache: dict[str, tuple[object, savedlab.Parts]] = {}
 
     def choices(self) -> dict[str, dict[str, str]]:
         """Return the titles of the clusters and sample applications, by name."""
@@ -55,7 +55,10 @@ class Sandbox:
 
     def restore(self, text: str) -> dict[str, str]:
         """Open the learner's own saved sandbox."""
-        lab, forks, extras, notice = open_file(text, is_own=True)
+        return self._restore(open_file(text, is_own=True))
+
+    def _restore(self, opened: Opened) -> dict[str, str]:
+        lab, forks, extras, notice = opened
         self._show(lab, forks, is_own=True)
         self._widgets["terminal"]._history.extend(extras.history)
         with suppress(K8sLabError):  # An invalid address must not keep the learner from their cluster.
@@ -156,23 +159,27 @@ class Sandbox:
         with shown.lock:
             extras = self._extras()
         extras.draft = draft
+        others = {name: self._saved_lab(name, lab) for name, lab in forks.items() if lab is not shown}
         if len(forks) > 1:
-            extras.forks = {name: "" if lab is shown else self._saved_lab(name, lab) for name, lab in forks.items()}
-        return with_extras(self._saved_lab("", shown), extras)
+            extras.forks = {name: others[name].text if name in others else "" for name in forks}
+        return _file(extras, self._saved_lab("", shown), *others.values())
 
-    def _saved_lab(self, name: str, lab: Lab) -> str:
+    def _saved_lab(self, name: str, lab: Lab) -> savedlab.Parts:
         with lab.lock:
             version = (lab, lab.now, len(lab.cluster.journal))
-            if name not in self._cache or self._cache[name][0] != version:
-                self._cache[name] = (version, savedlab.dumps(lab.cluster))
-        return self._cache[name][1]
+            saved_version, parts = self._cache.get(name, (None, None))
+            if parts is None or saved_version != version:
+                parts = savedlab.parts(lab.cluster, parts)
+                self._cache[name] = (version, parts)
+        return parts
 
     def share(self) -> dict[str, Any]:
         """Return the link and the file of the cluster, without the editor's text and the command history."""
         lab = self.lab
         with lab.lock:
-            file = with_extras(self._saved_lab("", lab), Extras(namespace=lab.namespace))
-            return {"link": share_link.create_link(lab), "file": file, "secrets": included_secrets(lab.cluster)}
+            file = _file(Extras(namespace=lab.namespace), self._saved_lab("", lab))
+            link, secrets = share_link.create_link(lab), included_secrets(lab.cluster)
+        return {"link": link, "file": file, "secrets": secrets, "isTooLarge": len(file) > MAX_FILE}
 
     def fault_menu(self) -> list[dict[str, Any]]:
         """Return the things that can be broken now."""
@@ -202,3 +209,9 @@ class Sandbox:
         player = player_of(self.lab)
         player.held = False
         player.use()
+
+
+def _file(extras: Extras, shown: savedlab.Parts, *forks: savedlab.Parts) -> str:
+    """Return a sandbox's file, which holds each binary content of its labs once."""
+    packed = {digest: data for one in (shown, *forks) for digest, data in one.extractor.packed.items()}
+    return with_extras(shown.text, extras) + savedlab.content_lines(packed)

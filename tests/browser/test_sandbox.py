@@ -1,5 +1,7 @@
 """The sandbox in JupyterLab."""
 
+import random
+
 import pytest
 
 from k8slab import Lab
@@ -40,6 +42,38 @@ def test_the_sandbox_is_saved_in_its_folder(open_sandbox, folder, request, shot)
     sandbox.wait_until_saved()
     shot(sandbox.page, "sandbox-jupyterlab")
     assert Lab.load(folder / request.node.name / "sandbox.k8slab").get("deployment/shop").spec.replicas == 5
+
+
+def test_a_large_file_is_kept_beside_the_work_of_a_second_writer(open_sandbox, folder, request, tmp_path, shot):
+    file = folder / request.node.name / "sandbox.k8slab"
+    lab = Lab(workers=1)
+    # The file is larger than a websocket message.
+    data = random.Random(1).randbytes(8_500_000)
+    lab.faults.write_file("control-plane-1", "/root/tool.zip", data.decode(errors="surrogateescape"))
+    lab.save(tmp_path / "large.k8slab")
+    sandbox = open_sandbox()
+    sandbox.press("Start")
+    sandbox.sees("Saved")
+    sandbox.upload(tmp_path / "large.k8slab")
+    sandbox.press("Keep as my sandbox…", "Keep as my sandbox")
+    sandbox.sees("Previous sandbox")
+    sandbox.sees("Saved")
+    sandbox.run("wc -c tool.zip", "8500000 tool.zip")
+    sandbox.wait_until_saved()
+
+    other = Lab(workers=2)
+    other.kubectl("create namespace theirs", echo=False)
+    other.save(file)
+    sandbox.run("kubectl create namespace mine", "is saved as sandbox.conflict.k8slab")
+    shot(sandbox.page, "sandbox-conflict")
+    sandbox.press("Open the other version")
+    sandbox.sees("worker-2")
+    sandbox.run("kubectl get namespaces -o name", "namespace/theirs")
+    assert Lab.load(file.with_name("sandbox.conflict.k8slab")).get("namespace/mine")
+    sandbox.press("Previous sandbox")
+    sandbox.sees("This is your previous sandbox")
+    sandbox.run("kubectl get deployments -o name", "deployment.apps/shop")
+    assert Lab.load(file.with_name("sandbox-previous.k8slab")).get("namespace/theirs")
 
 
 @pytest.mark.thorough

@@ -2,6 +2,7 @@
 
 import base64
 import json
+import random
 
 import pytest
 
@@ -89,6 +90,40 @@ def test_limits_apply_to_an_upload_but_not_to_the_own_file(sandbox, monkeypatch,
     with pytest.raises(SandboxError, match="more than"):
         sandbox.open_upload(base64.b64encode(text.encode()).decode())
     sandbox.restore(text)
+
+
+def upload(lab, data, *names):
+    for name in names:
+        lab.faults.write_file("control-plane-1", f"/root/{name}", data.decode(errors="surrogateescape"))
+
+
+def test_forks_share_their_binary_content(sandbox):
+    data, sizes = random.Random(1).randbytes(200_000), []
+    for content in (b"a", data):
+        sandbox.create()
+        upload(sandbox.lab, content, "tool.zip")
+        sandbox._widget("board").branches.update({"one": sandbox.lab.fork(), "two": sandbox.lab.fork()})
+        sizes.append(len(text := sandbox.dump()))
+    assert sizes[1] - sizes[0] <= 1.5 * len(data)
+    sandbox.open_upload(base64.b64encode(text.encode()).decode())
+    assert (
+        "200000" in sandbox._widget("board").branches["two"].node("control-plane-1").run("wc -c /root/tool.zip").stdout
+    )
+
+
+@pytest.mark.parametrize(("limit", "size"), [("MAX_STATE", 2_000_000), ("MAX_COPIES", 8_000_000)])
+def test_content_that_expands_counts_towards_the_limits(sandbox, monkeypatch, limit, size):
+    monkeypatch.setattr(saved_file, limit, size)
+    sandbox.open_upload(base64.b64encode(sandbox.dump().encode()).decode())
+    upload(sandbox.lab, bytes(2_000_000), "a", "b")
+    with pytest.raises(SandboxError, match="more than"):
+        sandbox.open_upload(base64.b64encode(sandbox.dump().encode()).decode())
+
+
+def test_share_says_if_the_recipient_would_be_refused(sandbox, monkeypatch):
+    shared = sandbox.share()
+    monkeypatch.setattr("k8slab.sandbox.session.MAX_FILE", len(shared["file"]) - 1)
+    assert (shared["isTooLarge"], sandbox.share()["isTooLarge"]) == (False, True)
 
 
 def type_lines(lab, *lines):

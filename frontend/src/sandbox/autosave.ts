@@ -1,18 +1,7 @@
 // Decides when the sandbox is written, and knows whether it has unsaved work.
 
-export const FILE = "sandbox.k8slab";
-/** The sandbox from before the last reset. */
-export const PREVIOUS_FILE = "sandbox-previous.k8slab";
 /** If only the clock runs, the sandbox is saved at this interval. */
 const CLOCK_MILLISECONDS = 5000;
-
-export interface Storage {
-  /** The same for all tabs that use these files. */
-  id: string;
-  /** Return a file's text, or undefined if it does not exist. */
-  read(name: string): Promise<string | undefined>;
-  write(name: string, text: string): Promise<unknown>;
-}
 
 /** The result of `Sandbox.status` in `k8slab/sandbox/session.py`, and the editor's text. */
 export interface Status {

@@ -1,13 +1,13 @@
 // The site's storage for the sandbox. It has a database of its own, because only JupyterLite may create JupyterLite's.
 
-import type { Storage } from "./autosave";
+import { type Call, FILE, type Files, PREVIOUS_FILE } from "./files";
 
 const STORE = "files";
 
 /** Return the storage of the site at this address. */
-export function browserStorage(site: URL): Storage {
+export function browserStorage(site: URL) {
   const id = `k8slab sandbox - ${site.pathname}`;
-  const run = async <Result>(mode: IDBTransactionMode, act: (store: IDBObjectStore) => IDBRequest<Result>) => {
+  const run = async <Result>(mode: IDBTransactionMode, act: (store: IDBObjectStore) => IDBRequest<Result>[]) => {
     const database = await new Promise<IDBDatabase>((resolve, reject) => {
       const opening = indexedDB.open(id);
       opening.onupgradeneeded = () => opening.result.createObjectStore(STORE);
@@ -16,7 +16,7 @@ export function browserStorage(site: URL): Storage {
     });
     return new Promise<Result>((resolve, reject) => {
       const transaction = database.transaction(STORE, mode);
-      const request = act(transaction.objectStore(STORE));
+      const [request] = act(transaction.objectStore(STORE));
       // Full storage aborts the transaction after the request has succeeded.
       transaction.oncomplete = () => resolve(request.result);
       transaction.onabort = () => reject(transaction.error);
@@ -24,7 +24,32 @@ export function browserStorage(site: URL): Storage {
   };
   return {
     id,
-    read: (name) => run("readonly", (store) => store.get(name)),
-    write: (name, text) => run("readwrite", (store) => store.put(text, name)),
+    /** Return a file's text, or undefined if it does not exist. */
+    read: (name: string) => run<string | undefined>("readonly", (store) => [store.get(name)]),
+    /** Write all of these files or none. A file without a text is left as it is. */
+    write: (files: Record<string, string | undefined>) =>
+      run("readwrite", (store) =>
+        Object.entries(files).flatMap(([name, text]) => (text === undefined ? [] : [store.put(text, name)])),
+      ),
+  };
+}
+
+/** Return the sandbox's files in the site at this address. Only the tab with the Web Lock writes them. */
+export function browserFiles(site: URL, call: Call): Files {
+  const { id, read, write } = browserStorage(site);
+  return {
+    id,
+    has: async (name) => (await read(name)) !== undefined,
+    read: async (name) => (await read(name)) ?? "",
+    async restore(name) {
+      const text = await read(name);
+      return text === undefined ? null : call("restore", text);
+    },
+    async save(name, draft) {
+      await write({ [name]: await call<string>("dump", draft) });
+      return "";
+    },
+    swap: async () => write({ [FILE]: await read(PREVIOUS_FILE), [PREVIOUS_FILE]: await read(FILE) }),
+    setAside: async () => write({ [`sandbox-unreadable-${Date.now()}.k8slab`]: await read(FILE) }),
   };
 }

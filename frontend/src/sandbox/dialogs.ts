@@ -5,7 +5,7 @@ import { button, element } from "../terminal/dom";
 
 export type Choices = Record<"clusters" | "applications", Record<string, string>>;
 export type FaultMenu = { name: string; title: string; targets: string[] }[];
-export type Shared = { link: string; file: string; secrets: string[] };
+export type Shared = { link: string; file: string; secrets: string[]; isTooLarge: boolean };
 
 const paragraph = (text: string) => element("p", {}, text);
 const options = (titles: string[][]) => titles.map(([name, title = name]) => new Option(title, name));
@@ -81,7 +81,8 @@ function secretWarning(secrets: string[]): HTMLElement {
 }
 
 /** Offer a cluster as a file, and as a link if there is a `prefix` for links and the cluster fits into one. */
-export function offerShare(parent: HTMLElement, { link, file, secrets }: Shared, prefix?: string): Promise<boolean> {
+export function offerShare(parent: HTMLElement, shared: Shared, prefix?: string): Promise<boolean> {
+  const { link, file, secrets, isTooLarge } = shared;
   const about = _("The recipient gets a copy of this cluster with its whole history, including the terminal's files.");
   const body = [paragraph(about), ...(secrets.length ? [secretWarning(secrets)] : [])];
   const actions = [button(_("Download file"), () => download("shared.k8slab", file))];
@@ -100,7 +101,10 @@ export function offerShare(parent: HTMLElement, { link, file, secrets }: Shared,
     actions.push(button(_("Copy link"), copy));
   } else {
     if (prefix) body.push(paragraph(_("A link to this cluster would be too long.")));
-    body.push(paragraph(_("Send the file. The recipient opens it with Open file in their sandbox.")));
+    const advice = isTooLarge
+      ? _("The file is too large for a sandbox. The recipient opens it with Lab.load() in a notebook.")
+      : _("Send the file. The recipient opens it with Open file in their sandbox.");
+    body.push(paragraph(advice));
   }
   actions.at(-1)?.classList.add("is-primary");
   return show(parent, _("Share this cluster"), body, actions);

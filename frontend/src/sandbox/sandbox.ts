@@ -6,8 +6,9 @@ import { TabLock } from "../extension/notebook/tab-lock";
 import { _ } from "../i18n";
 import type { KernelClient } from "../site/kernel-client";
 import { button, element } from "../terminal/dom";
-import { Autosave, FILE, PREVIOUS_FILE, type Status, type Storage } from "./autosave";
+import { Autosave, type Status } from "./autosave";
 import { chooseFault, choosePreset, confirm, download, offerShare } from "./dialogs";
+import { type Call, FILE, type Files, type Opened, PREVIOUS_FILE } from "./files";
 import { Layout } from "./layout";
 import { Panes } from "./panes";
 
@@ -15,10 +16,10 @@ const POLL_MILLISECONDS = 250;
 const MAX_BACKOFF_MILLISECONDS = 1500;
 /** The kernel gives up a replay sooner (`k8slab/sandbox/limits.py`), unless it is stuck within one step. */
 const OPEN_SECONDS = { shared: 45, own: 180 };
-const MAX_FILE_MEGABYTES = 30;
+const MAX_FILE_MEGABYTES = 50;
 
 export interface Host {
-  storage: Storage;
+  files(call: Call): Files;
   /** Return a kernel. This is called again after the kernel has ended. */
   connect(): KernelClient;
   /** Whether the learner has asked for the sandbox, rather than scrolled past it. */
@@ -40,6 +41,7 @@ export class Sandbox {
   readonly node: HTMLElement;
   private readonly panes: Panes;
   private readonly layout: Layout;
+  private readonly files: Files;
   private readonly lock: TabLock;
   private readonly disposed = new AbortController();
   private readonly resetButton = this.action(_("Reset…"), () => this.reset());
@@ -52,6 +54,8 @@ export class Sandbox {
   private hasLock = false;
   /** Whether the learner has no stored sandbox yet. */
   private isNew = false;
+  /** The file that this tab saves to since another writer has changed the sandbox's own, or "". */
+  private conflictFile = "";
   /** The times of the learner's last input, and of the start of the last complete check for changes. */
   private times = { input: 0, check: 0 };
 
@@ -74,8 +78,9 @@ export class Sandbox {
     this.panes.select(host.editor && !host.isProminent() ? "editor" : "browser");
     this.layout = new Layout(this.panes, [...tools, chooser], host.navigation);
     this.node = this.layout.node;
+    this.files = host.files((method, ...args) => this.kernel.call(method, ...args));
     this.lock = new TabLock(
-      () => host.storage.id,
+      () => this.files.id,
       () => this.onLockLost(),
     );
     this.panes.onSelect = () => this.run(() => this.sync());
@@ -157,14 +162,21 @@ export class Sandbox {
     return { ...status, draft: this.host.editor?.draft ?? "" };
   }
 
-  private dump(): Promise<string> {
-    return this.kernel.call("dump", this.host.editor?.draft ?? "");
+  private async save(name: string): Promise<void> {
+    if (!this.hasLock) throw new Error(_("Your sandbox is open in another tab. Close that tab first."));
+    const used = await this.files.save(name, this.host.editor?.draft ?? "");
+    if (name === FILE) this.conflictFile = used;
+    this.isNew = false;
   }
 
-  private async write(name: string, text: string): Promise<void> {
-    if (!this.hasLock) throw new Error(_("Your sandbox is open in another tab. Close that tab first."));
-    await this.host.storage.write(name, text);
-    this.isNew = false;
+  private warnOfConflict(): void {
+    this.resetButton.hidden = this.previousButton.hidden = true;
+    const text = _("Another JupyterLab or program has changed {file}. The cluster in this tab is saved as {copy}.", {
+      file: FILE,
+      copy: this.conflictFile,
+    });
+    const openOther = button(_("Open the other version"), () => this.open());
+    this.layout.warn(text, openOther, this.keepButton());
   }
 
   /** Show new widgets, and save the changes. */
@@ -174,7 +186,8 @@ export class Sandbox {
     try {
       await autosave.update(await this.status(), isLeaving);
       this.times.check = began;
-      if (autosave.write) layout.warn("");
+      if (autosave.write && this.conflictFile) this.warnOfConflict();
+      else if (autosave.write) layout.warn("");
       layout.status.textContent = autosave.write && !this.isNew ? _("Saved") : "";
     } catch (error) {
       if (this.kernel.ended)
@@ -190,7 +203,9 @@ export class Sandbox {
   }
 
   private downloadButton(): HTMLElement {
-    return this.action(_("Download file"), async () => download(FILE, await this.dump()));
+    return this.action(_("Download file"), async () =>
+      download(FILE, await this.kernel.call("dump", this.host.editor?.draft ?? "")),
+    );
   }
 
   private async mayLeave(): Promise<boolean> {
@@ -228,24 +243,28 @@ export class Sandbox {
     this.layout.cover(text, ...actions);
   }
 
-  /** Open a cluster with a method of the kernel's sandbox, and show it. A kernel that takes too long is ended. */
-  private async load(owner: "own" | "shared", method: string, ...args: string[]): Promise<void> {
-    const [{ editor, storage }, seconds, isOwn] = [this.host, OPEN_SECONDS[owner], owner === "own"];
-    this.cover(_("Starting the cluster…"));
+  private connect(): void {
     if (!this.kernel || this.kernel.ended) this.kernel = this.host.connect();
+  }
+
+  /** Open a cluster in the kernel, and show it. A kernel that takes too long is ended. */
+  private async load(owner: "own" | "shared", open: () => Promise<Opened | null>): Promise<void> {
+    const [{ editor }, seconds, isOwn] = [this.host, OPEN_SECONDS[owner], owner === "own"];
+    this.cover(_("Starting the cluster…"));
+    this.conflictFile = "";
+    this.connect();
     // The first call downloads modules in the site, which must not count as replay time.
     await this.kernel.call("choices");
     const tooLong = _("This cluster takes more than {seconds} seconds to open.", { seconds });
     const timer = setTimeout(() => this.kernel.end(tooLong), seconds * 1000);
     try {
-      const { notice, draft } = await this.kernel.call<{ notice: string; draft?: string }>(method, ...args);
+      const { notice, draft } = (await open()) ?? (await this.kernel.call<Opened>("create"));
       if (editor) editor.draft = draft ?? editor.draft;
       this.resetButton.hidden = !isOwn;
-      this.previousButton.hidden = !isOwn || !(await storage.read(PREVIOUS_FILE).catch(() => ""));
+      this.previousButton.hidden = !isOwn || !(await this.files.has(PREVIOUS_FILE).catch(() => false));
       this.layout.cover("");
       this.layout.tell(notice);
-      const write = async () => this.write(FILE, await this.dump());
-      this.autosave = new Autosave(await this.status(), isOwn ? write : undefined);
+      this.autosave = new Autosave(await this.status(), isOwn ? () => this.save(FILE) : undefined);
     } finally {
       clearTimeout(timer);
     }
@@ -255,33 +274,40 @@ export class Sandbox {
     this.host.forgetLink?.();
     this.hasLock ||= await this.lock.tryAcquire();
     if (!this.hasLock) return this.waitForLock();
-    let stored: string | undefined;
     try {
-      stored = await this.host.storage.read(FILE);
-      this.isNew = stored === undefined;
       if (this.host.editor) this.host.editor.draft = "";
-      await (stored === undefined ? this.load("own", "create") : this.load("own", "restore", stored));
+      this.isNew = false;
+      await this.load("own", async () => {
+        const opened = await this.files.restore(FILE);
+        this.isNew = !opened;
+        return opened;
+      });
     } catch (error) {
-      this.offerRecovery(error, stored);
+      await this.offerRecovery(error);
     }
   }
 
-  private offerRecovery(error: unknown, stored?: string): void {
+  private async offerRecovery(error: unknown): Promise<void> {
+    // The kernel was ended if it took too long, and in JupyterLab only a kernel can read the file.
+    this.connect();
     const title = _("Your sandbox cannot be opened. Nothing has been changed.");
     const actions = [this.action(_("Try again"), () => this.openOwn())];
-    if (stored === undefined) actions.push(this.action(_("Continue without saving"), () => this.openUnsaved()));
-    else {
-      actions.push(button(_("Download file"), () => download(FILE, stored)));
-      actions.push(this.action(_("Download it and start again"), () => this.abandon(stored)));
-    }
+    if (await this.files.has(FILE).catch(() => false)) {
+      actions.push(this.action(_("Download file"), () => this.downloadStored()));
+      actions.push(this.action(_("Download it and start again"), () => this.abandon()));
+    } else actions.push(this.action(_("Continue without saving"), () => this.openUnsaved()));
     this.cover([title, reasonOf(error)].join("\n"), ...actions);
   }
 
+  private async downloadStored(): Promise<void> {
+    download(FILE, await this.files.read(FILE));
+  }
+
   /** Replace a file that cannot be opened. A copy stays in the storage, and the previous sandbox is not touched. */
-  private async abandon(stored: string): Promise<void> {
-    download(FILE, stored);
-    await this.write(`sandbox-unreadable-${Date.now()}.k8slab`, stored);
-    await this.loadAndSave("create");
+  private async abandon(): Promise<void> {
+    await this.downloadStored();
+    await this.files.setAside();
+    await this.loadAndSave(() => this.kernel.call("create"));
   }
 
   private async openUnsaved(): Promise<void> {
@@ -293,14 +319,17 @@ export class Sandbox {
     return button(_("Go to my sandbox"), () => this.open());
   }
 
+  private keepButton(): HTMLElement {
+    return this.action(_("Keep as my sandbox…"), () => this.keep());
+  }
+
   private async openShared(method: string, ...args: string[]): Promise<void> {
     this.hasLock = false;
     this.lock.release();
     try {
-      await this.load("shared", method, ...args);
+      await this.load("shared", () => this.kernel.call(method, ...args));
       const text = _("This is a copy of a shared cluster. Changes are not saved, and the terminal cannot fetch URLs.");
-      const keep = this.action(_("Keep as my sandbox…"), () => this.keep());
-      this.layout.warn(text, this.downloadButton(), keep, this.backButton());
+      this.layout.warn(text, this.downloadButton(), this.keepButton(), this.backButton());
     } catch (error) {
       this.cover([reasonOf(error), _("Your own sandbox is unchanged.")].join("\n"), this.backButton());
     }
@@ -319,9 +348,9 @@ export class Sandbox {
 
   // -- the toolbar's actions -----------------------------------------------------------------------------------------
 
-  private async loadAndSave(method: string, ...args: string[]): Promise<void> {
+  private async loadAndSave(open: () => Promise<Opened | null>): Promise<void> {
     try {
-      await this.load("own", method, ...args);
+      await this.load("own", open);
     } catch (error) {
       await this.openOwn();
       throw error;
@@ -337,25 +366,21 @@ export class Sandbox {
       this.isNew && !this.autosave?.isDirty,
     );
     if (!preset) return;
-    if (!this.isNew || this.autosave?.isDirty) await this.write(PREVIOUS_FILE, await this.dump());
+    if (!this.isNew || this.autosave?.isDirty) await this.save(PREVIOUS_FILE);
     if (preset[1]) this.panes.select("browser");
-    await this.loadAndSave("create", ...preset);
+    await this.loadAndSave(() => this.kernel.call("create", ...preset));
   }
 
   /** Swap the sandbox with the previous one. */
   private async undoReset(): Promise<void> {
-    const [current, previous] = [await this.dump(), await this.host.storage.read(PREVIOUS_FILE)];
-    if (previous === undefined) return;
-    try {
-      // The previous file is overwritten only after its cluster has opened.
-      await this.load("own", "restore", previous);
-      await this.write(PREVIOUS_FILE, current);
-    } catch (error) {
-      await this.loadAndSave("restore", current);
-      throw error;
-    }
-    if (this.autosave) this.autosave.isDirty = true;
-    await this.sync();
+    await this.save(FILE);
+    if (this.conflictFile || !(await this.files.has(PREVIOUS_FILE))) return;
+    await this.loadAndSave(async () => {
+      // The files are exchanged only after the previous cluster has opened.
+      const opened = await this.files.restore(PREVIOUS_FILE);
+      await this.files.swap();
+      return opened;
+    });
     this.layout.tell(_("This is your previous sandbox. Press the same button to switch back."));
   }
 
@@ -365,9 +390,8 @@ export class Sandbox {
     );
     if (!(await confirm(this.node, _("Keep as my sandbox"), about))) return;
     this.hasLock ||= await this.lock.tryAcquire();
-    const [shared, own] = [await this.dump(), await this.host.storage.read(FILE)];
-    if (own !== undefined) await this.write(PREVIOUS_FILE, own);
-    await this.write(FILE, shared);
+    await this.save(PREVIOUS_FILE);
+    await this.files.swap();
     await this.openOwn();
   }
 

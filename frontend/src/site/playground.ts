@@ -1,7 +1,7 @@
 // The site's sandbox. It is the first page's playground, and fills the window at `#sandbox` and `#share=`.
 
 import { _ } from "../i18n";
-import { browserStorage } from "../sandbox/browser-storage";
+import { browserFiles } from "../sandbox/browser-storage";
 import { Sandbox } from "../sandbox/sandbox";
 import { element } from "../terminal/dom";
 import { Kernel } from "./kernel";
@@ -22,7 +22,7 @@ export class Playground {
     const editor = new ManifestEditor((manifest) => this.kernel.call("apply", manifest));
     await editor.offerSamples().catch(console.warn);
     const sandbox = new Sandbox({
-      storage: browserStorage(site),
+      files: (call) => browserFiles(site, call),
       connect: () => {
         if (this.kernel.ended) this.kernel = new Kernel();
         return this.kernel;

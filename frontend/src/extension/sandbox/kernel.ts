@@ -5,6 +5,8 @@ import { _, language } from "../../i18n";
 import { KernelClient, READY } from "../../site/kernel-client";
 
 const TARGET = "k8slab.sandbox";
+/** The server closes a websocket that sends over 10 MiB at once. A character takes at most six bytes in JSON. */
+const PART_CHARACTERS = 1_000_000;
 
 const asView = (buffer: ArrayBuffer | ArrayBufferView) =>
   ArrayBuffer.isView(buffer) ? new DataView(buffer.buffer, buffer.byteOffset, buffer.byteLength) : new DataView(buffer);
@@ -46,7 +48,12 @@ export class SandboxKernel extends KernelClient {
   }
 
   protected post(ticket: number, name: string, args: unknown[]): void {
-    this.comm?.send({ ticket, name, args: args as never });
+    // Surrogates are escaped, so that no part ends inside a character.
+    const text = JSON.stringify(args).replace(/[\ud800-\udfff]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16)}`);
+    for (let start = 0; start < text.length; start += PART_CHARACTERS) {
+      const end = start + PART_CHARACTERS;
+      this.comm?.send({ ticket, name, part: text.slice(start, end), isLast: end >= text.length });
+    }
   }
 
   protected terminate(): void {

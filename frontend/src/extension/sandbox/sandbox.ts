@@ -4,31 +4,16 @@ import { ILabShell, ILayoutRestorer, type JupyterFrontEnd, type JupyterFrontEndP
 import { WidgetTracker } from "@jupyterlab/apputils";
 import { PageConfig, PathExt } from "@jupyterlab/coreutils";
 import { ILauncher } from "@jupyterlab/launcher";
-import type { Contents } from "@jupyterlab/services";
 import { terminalIcon } from "@jupyterlab/ui-components";
 import type { Message } from "@lumino/messaging";
 import { Widget } from "@lumino/widgets";
 import { _, language, pgettext } from "../../i18n";
-import { FILE, type Storage } from "../../sandbox/autosave";
+import { FILE, kernelFiles } from "../../sandbox/files";
 import { Sandbox } from "../../sandbox/sandbox";
 import { sitePage } from "../notebook/notebooks";
 import { SandboxKernel } from "./kernel";
 
 const COMMAND = "k8slab:sandbox";
-
-function folderStorage(contents: Contents.IManager, folder: string): Storage {
-  const text = { type: "file", format: "text" } as const;
-  return {
-    id: `k8slab sandbox - ${PageConfig.getBaseUrl()}${folder}`,
-    async read(name) {
-      const files: Contents.IModel[] = (await contents.get(folder, { content: true })).content;
-      if (!files.some((file) => file.name === name)) return undefined;
-      const { content } = await contents.get(PathExt.join(folder, name), { ...text, content: true });
-      return content.replace(/^\ufeff/, "");
-    },
-    write: (name, content) => contents.save(PathExt.join(folder, name), { ...text, content }),
-  };
-}
 
 class SandboxTab extends Widget {
   private readonly sandbox: Sandbox;
@@ -43,7 +28,7 @@ class SandboxTab extends Widget {
     Object.assign(this.title, { label: _("Sandbox"), icon: terminalIcon, closable: true });
     this.title.caption = PathExt.join(folder, FILE);
     this.sandbox = new Sandbox({
-      storage: folderStorage(serviceManager.contents, folder),
+      files: (call) => kernelFiles(`k8slab sandbox - ${PageConfig.getBaseUrl()}${folder}`, call),
       connect: () => new SandboxKernel(serviceManager, PathExt.join(folder, FILE)),
       isProminent: () => this.isVisible,
     });
