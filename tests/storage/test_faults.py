@@ -11,9 +11,11 @@ from k8slab.course.publishing import outline
 for module in ("resource", "jupyter_server", "papermill", "uvicorn"):
     pytest.importorskip(module)
 
-from tests.storage.kinds import course, data_directories, grades, links, notebooks, project  # noqa: E402
+from tests.storage.kinds import course, data_directories, grades, labs, links, notebooks, project  # noqa: E402
 
 KINDS = [
+    labs.SavedLab,
+    labs.Sandbox,
     links.ShareLink,
     data_directories.NewDataDirectory,
     data_directories.DataDirectory,
