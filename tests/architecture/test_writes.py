@@ -12,7 +12,9 @@ _SCRATCH = "writes into a private temporary folder"
 _STAGED = "fills the folder that `storage.writing_folder` yields"
 #: The functions that write directly, and why they may. A module's name alone stands for all of its functions.
 EXCEPTIONS = {
-    "storage.py": "is the one way",
+    "storage/files.py": "is the one way",
+    "storage/locks.py exclusive": "opens a lock file",
+    "storage/work_file.py _link": "gives a file a second name",
     "apps/python/stdlib/pathlib_module.py": "writes a simulated container's files",
     "cluster/cache/disk.py find": "writes the same bytes again, to update a cache entry's time",
     "cluster/persistence/conversion.py _convert": _STAGED,

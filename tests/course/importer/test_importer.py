@@ -284,7 +284,7 @@ def test_a_full_disk_leaves_the_course_as_it_was(imported, monkeypatch, failing)
     def files():
         return {path: path.read_bytes() for path in Path("course").rglob("*") if path.is_file()}
 
-    def temporary_file(path, *arguments, real=storage._temporary_file):
+    def temporary_file(path, *arguments, real=storage.files.temporary_file):
         if path.name == failing:
             raise OSError(errno.ENOSPC, "No space left on device")
         return real(path, *arguments)
@@ -292,7 +292,8 @@ def test_a_full_disk_leaves_the_course_as_it_was(imported, monkeypatch, failing)
     main(["course", "new", "course"])
     before = files()
     with monkeypatch.context() as patch:
-        patch.setattr(storage, "_temporary_file", temporary_file)
+        for module in (storage.files, storage.work_file):
+            patch.setattr(module, "temporary_file", temporary_file)
         assert imported({"README.md": "Text"}) != 0
     assert files() == before
     assert imported({}) == 0
