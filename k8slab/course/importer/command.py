@@ -138,9 +138,10 @@ def _write(course: Path, material: Material, files: dict[str, bytes]) -> bool:
         if listed and not is_new:
             course_file.write(listed.encode())
     except BaseException:
-        with suppress(OSError):
-            (course / LESSONS / f"{material.name}.ipynb").unlink()
-        shutil.rmtree(course / LESSONS / SUPPORT / material.name, ignore_errors=True)
+        if not is_new:  # A new course is never half written, and one that exists now is from another import.
+            with suppress(OSError):
+                (course / LESSONS / f"{material.name}.ipynb").unlink()
+            shutil.rmtree(course / LESSONS / SUPPORT / material.name, ignore_errors=True)
         raise
     return bool(listed)
 
