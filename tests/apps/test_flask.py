@@ -206,6 +206,8 @@ def lab():
     ],
 )
 def test_scripts_run_in_whatever_image_names_their_language(lab, command, said):
+    if command == "logs web":
+        lab.kubectl("exec web -- curl -s localhost:9000?who=ann", echo=False)
     assert said in lab.kubectl(command, echo=False).stdout
 
 

@@ -44,6 +44,7 @@ def shell(lab, pod, script, login=""):
 
 
 def test_another_member_leads_after_a_step_down(lab):
+    lab = lab.fork()
     states = "rs.status().members.map(m => m.stateStr).join()"
     assert shell(lab, "db-0", states) == "PRIMARY,SECONDARY,SECONDARY\n"
     assert shell(lab, "db-0", "rs.conf().members[1].votes + rs.conf().settings.heartbeatTimeoutSecs") == "11\n"
@@ -54,11 +55,11 @@ def test_another_member_leads_after_a_step_down(lab):
 
 
 def test_indexes_keep_what_differs_apart(lab):
-    assert shell(lab, "db-1", "db.u.createIndex({name: 1}, {unique: true})") == "name_1\n"
-    assert shell(lab, "db-1", 'db.u.insertOne({name: "a"}).acknowledged') == "true\n"
+    assert shell(lab, "db-0", "db.u.createIndex({name: 1}, {unique: true})") == "name_1\n"
+    assert shell(lab, "db-0", 'db.u.insertOne({name: "a"}).acknowledged') == "true\n"
     said = 'E11000 duplicate key error collection: test.u index: name_1 dup key: { name: "a" }'
-    assert shell(lab, "db-1", 'db.u.insertOne({name: "a"})').startswith(f"MongoServerError[DuplicateKey]: {said}")
-    assert shell(lab, "db-1", "db.u.getIndexes()") == (
+    assert shell(lab, "db-0", 'db.u.insertOne({name: "a"})').startswith(f"MongoServerError[DuplicateKey]: {said}")
+    assert shell(lab, "db-0", "db.u.getIndexes()") == (
         "[\n  { v: 2, key: { _id: 1 }, name: '_id_' },\n  { v: 2, key: { name: 1 }, name: 'name_1', unique: true }\n]\n"
     )
 

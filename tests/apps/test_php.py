@@ -129,24 +129,31 @@ def lab():
     return lab
 
 
-@pytest.mark.parametrize(
-    ("pod", "path", "said"),
-    [
-        ("shop", "localhost/?who=joe", "<li>1 joe</li>"),
-        ("shop", "localhost", "<li>2 it&#039;s me</li>"),
-        ("shop", "localhost/orders.php", '[{"id":1,"what":"tea"}]1'),
-        ("shop", "localhost/pdo.php", "HTTP/1.1 503"),
-        (
-            "shop",
-            "localhost/pdo.php",
-            "Connection failed: SQLSTATE[HY000] [2002] php_network_getaddresses: getaddrinfo",
-        ),
-        ("shop", "localhost/slow.php", '"GET"'),
-        ("dev", "localhost:8000/a/b?c=1", "/a/b?c=1"),
-    ],
-)
-def test_pages(lab, pod, path, said):
-    assert said in lab.kubectl(f"exec {pod} -- curl -si {path}", echo=False).stdout
+PAGES = [
+    ("shop", "localhost/?who=joe", "<li>1 joe</li>"),
+    ("shop", "localhost", "<li>2 it&#039;s me</li>"),
+    ("shop", "localhost/orders.php", '[{"id":1,"what":"tea"}]1'),
+    ("shop", "localhost/pdo.php", "HTTP/1.1 503"),
+    (
+        "shop",
+        "localhost/pdo.php",
+        "Connection failed: SQLSTATE[HY000] [2002] php_network_getaddresses: getaddrinfo",
+    ),
+    ("shop", "localhost/slow.php", '"GET"'),
+    ("dev", "localhost:8000/a/b?c=1", "/a/b?c=1"),
+]
+
+
+@pytest.fixture(scope="module")
+def outputs(lab):
+    """The output of each row. Some rows continue earlier ones, so all run once, in their order."""
+    lab = lab.fork()
+    return {(pod, path, said): lab.kubectl(f"exec {pod} -- curl -si {path}", echo=False) for pod, path, said in PAGES}
+
+
+@pytest.mark.parametrize(("pod", "path", "said"), PAGES)
+def test_pages(outputs, pod, path, said):
+    assert said in outputs[pod, path, said].stdout
 
 
 def test_logs_of_the_server_for_development(lab):

@@ -64,6 +64,7 @@ def test_pages_of_books_and_courses(lab):
 
 
 def test_applications_say_that_their_database_is_gone(lab):
+    lab = lab.fork()
     lab.kubectl("delete pod catalogue-db yelb-db", echo=False)
     lab.run("1m")
     assert json.loads(asked(lab, "front-end/catalogue"))["error"] == "database connection error"

@@ -47,6 +47,7 @@ def test_applications_answer(lab, image):
 
 
 def test_a_pet_keeps_what_it_is_given(lab):
+    lab = lab.fork()
     address = lab.get("pod", "application-0").status.podIP
     script = (
         f"kubectl exec application-0 -- mkdir /var/data; curl -s -X POST -d hey {address}:8080; curl -s {address}:8080"

@@ -101,34 +101,41 @@ def lab():
     return lab
 
 
-@pytest.mark.parametrize(
-    ("line", "said"),
-    [
-        ("exec consul-0 -- consul members", r"DC    Segment\nconsul-0  .* 1\.0\.2  2 +east  <all>\nconsul-1  10\."),
-        (
-            "exec consul-0 -- consul operator raft list-peers",
-            r"State +Voter.*\nconsul-0 .* leader .*\nconsul-1 .*:8300 +follower",
-        ),
-        ("exec consul-0 -- consul members -wan", r"\nconsul-1\.east +10\.\S+:8302"),
-        ("exec consul-1 -- consul kv put a b", r"^Success! Data written to: a$"),
-        ("exec consul-0 -- consul kv get a", r"^b$"),
-        ("logs vault", r"Storage: file\n +Version: Vault v1\.15"),
-        ("exec vault -- vault status", r"Initialized     false\nSealed          true\n"),
-        ("exec vault -- vault operator init -key-shares=1 -key-threshold=1", r"^Unseal Key 1: \S{44}\n\nInitial Root"),
-        ("exec vault -- vault status", r"Initialized        true\nSealed             true\n"),
-        ("exec tomcat -c tomcat -- java -version", r'^openjdk version "21\.'),
-        ("exec tomcat -c tomcat -- ls", r"^bin\nconf\nlib\nlogs\ntemp\nwebapps\nwebapps\.dist\nwork$"),
-        ("logs tomcat -c logs", r"(?m)^\d\d-Jan-2026 .*Catalina\.start Server startup in \[\d+\] milliseconds$"),
-        ("exec tomcat -c tomcat -- curl -s localhost:8080", r"HTTP Status 404 – Not Found.*Apache Tomcat/10\.1"),
-        (
-            "exec tomcat -c tomcat -- sh -c 'cp -r webapps.dist/* webapps; curl -s localhost:8080'",
-            r"<title>Apache Tomcat/10\.1\.\d+</title>",
-        ),
-        ("exec tomcat -c logs -- sh -c 'cat /logs/localhost_access_log.*'", r'"GET / HTTP/1\.1" 404 \d+\n.*" 200 \d+'),
-    ],
-)
-def test_they_do_what_they_are_configured_to_do(lab, line, said):
-    output = lab.kubectl(line, echo=False)
+COMMANDS = [
+    ("exec consul-0 -- consul members", r"DC    Segment\nconsul-0  .* 1\.0\.2  2 +east  <all>\nconsul-1  10\."),
+    (
+        "exec consul-0 -- consul operator raft list-peers",
+        r"State +Voter.*\nconsul-0 .* leader .*\nconsul-1 .*:8300 +follower",
+    ),
+    ("exec consul-0 -- consul members -wan", r"\nconsul-1\.east +10\.\S+:8302"),
+    ("exec consul-1 -- consul kv put a b", r"^Success! Data written to: a$"),
+    ("exec consul-0 -- consul kv get a", r"^b$"),
+    ("logs vault", r"Storage: file\n +Version: Vault v1\.15"),
+    ("exec vault -- vault status", r"Initialized     false\nSealed          true\n"),
+    ("exec vault -- vault operator init -key-shares=1 -key-threshold=1", r"^Unseal Key 1: \S{44}\n\nInitial Root"),
+    ("exec vault -- vault status", r"Initialized        true\nSealed             true\n"),
+    ("exec tomcat -c tomcat -- java -version", r'^openjdk version "21\.'),
+    ("exec tomcat -c tomcat -- ls", r"^bin\nconf\nlib\nlogs\ntemp\nwebapps\nwebapps\.dist\nwork$"),
+    ("logs tomcat -c logs", r"(?m)^\d\d-Jan-2026 .*Catalina\.start Server startup in \[\d+\] milliseconds$"),
+    ("exec tomcat -c tomcat -- curl -s localhost:8080", r"HTTP Status 404 – Not Found.*Apache Tomcat/10\.1"),
+    (
+        "exec tomcat -c tomcat -- sh -c 'cp -r webapps.dist/* webapps; curl -s localhost:8080'",
+        r"<title>Apache Tomcat/10\.1\.\d+</title>",
+    ),
+    ("exec tomcat -c logs -- sh -c 'cat /logs/localhost_access_log.*'", r'"GET / HTTP/1\.1" 404 \d+\n.*" 200 \d+'),
+]
+
+
+@pytest.fixture(scope="module")
+def outputs(lab):
+    """The output of each row. Some rows continue earlier ones, so all run once, in their order."""
+    lab = lab.fork()
+    return {(line, said): lab.kubectl(line, echo=False) for line, said in COMMANDS}
+
+
+@pytest.mark.parametrize(("line", "said"), COMMANDS)
+def test_they_do_what_they_are_configured_to_do(outputs, line, said):
+    output = outputs[line, said]
     assert re.search(said, output.stdout + output.stderr), output.stdout + output.stderr
 
 

@@ -42,8 +42,10 @@ def notebook(chromium, server, folder):
     made.run_all()
     wait_for_counts(made, Running=6)
     yield made
+    problems = made.external + made.errors
     made.close()
     server.dress("Light")
+    assert problems == []
 
 
 @pytest.fixture
@@ -104,12 +106,12 @@ def test_follows_the_theme(notebook, view):
 
 
 def test_step_lets_time_pass(notebook, view):
-    before = notebook.ask("lab.now")
+    after = notebook.ask("lab.clock.now") + 1_000_000
+    minutes, tenths = divmod(after // 100_000, 600)
+    text = f"{minutes}m{tenths // 10:02}s" if minutes else f"{tenths / 10:.1f}s"
     view.get_by_role("button", name="Step").click()
-    notebook.page.wait_for_function(
-        f"() => document.querySelector('.k8slab-clock').textContent === '{before + 1:.1f}s'"
-    )
-    assert notebook.ask("lab.now") == before + 1
+    notebook.page.wait_for_function("text => document.querySelector('.k8slab-clock').textContent === text", arg=text)
+    assert notebook.ask("lab.clock.now") == after
 
 
 def test_a_node_fails_when_the_button_is_pressed_and_recovers(notebook, view, shot):

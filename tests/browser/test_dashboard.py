@@ -108,10 +108,9 @@ def test_plain_outputs_withstand_the_styles_of_jupyterlab(notebook):
 @pytest.mark.parametrize("theme", ["Light", "Dark"])
 def test_forms_are_readable_and_accessible(notebook, theme, shot):
     page, forms = notebook.page, output(notebook, 2)
-    if theme == "Dark":
-        page.evaluate("() => jupyterapp.commands.execute('apputils:change-theme', {theme: 'JupyterLab Dark'})")
-        page.locator('body[data-jp-theme-light="false"]').wait_for(state="attached")
-        page.locator("#jupyterlab-splash").wait_for(state="detached")
+    page.evaluate("theme => jupyterapp.commands.execute('apputils:change-theme', {theme})", f"JupyterLab {theme}")
+    page.locator(f'body[data-jp-theme-name="JupyterLab {theme}"]').wait_for(state="attached")
+    page.locator("#jupyterlab-splash").wait_for(state="detached")
     for width in WIDTHS:
         forms.evaluate("(output, width) => { output.firstElementChild.style.maxWidth = width + 'px'; }", width)
         assert faults(forms) == [], width

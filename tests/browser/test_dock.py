@@ -26,11 +26,13 @@ CELLS = (
 
 @pytest.fixture(scope="module")
 def notebook(chromium, server, folder):
-    """One page for all tests here, which run in this order."""
+    """One page for all tests here. Each leaves it with all cells run, and with the first lab in the dock."""
     write_notebook(folder / "docked.ipynb", *CELLS)
     made = Notebook(chromium, server, "docked.ipynb", viewport=LAPTOP)
     made.run_all()
     made.page.locator("#k8slab-dock canvas").wait_for()
+    wait_for_dock(made, "2 Running")
+    assert made.errors == []
     yield made
     made.close()
 
@@ -55,7 +57,6 @@ def test_the_board_is_beside_the_notebook_and_not_in_it(notebook, shot):
     assert dock["x"] + dock["width"] <= LAPTOP["width"]
     inline = page.locator(".jp-Notebook .k8slab-view, .jp-Notebook [data-k8slab-kept]")
     assert inline.filter(has_not_text=re.compile("How many Pods|Sweep of")).count() == 0
-    assert notebook.errors == []
     shot(page, "docked")
 
 
@@ -111,10 +112,12 @@ def test_yaml_cells_are_yaml_and_kubectl_lines_are_plain(notebook):
 
 
 def test_the_dock_follows_the_variable_lab(notebook):
-    notebook.run("lab = Lab(workers=4)")
+    notebook.run("original, lab = lab, Lab(workers=4)")
     wait_for_dock(notebook, "worker-4")
     notebook.run("first = lab; first.dock(mode='owners'); lab.dock().view.selected = 'node/worker-4'")
     assert notebook.ask("lab.dock().view.lab is first")
+    notebook.run("lab = original; lab.dock(mode='board')")
+    wait_for_dock(notebook, "2 Running")
 
 
 def test_the_dock_follows_the_active_notebook_and_a_lesson_opens_with_it(notebook, folder):
@@ -133,7 +136,8 @@ def test_the_dock_follows_the_active_notebook_and_a_lesson_opens_with_it(noteboo
     shown.filter(has_text="worker-5").wait_for()
     page.evaluate("() => jupyterapp.shell.currentWidget.sessionContext.session.shutdown()")
     command(notebook, "docmanager:open", path="docked.ipynb")
-    shown.filter(has_text="worker-4", has_not_text="worker-5").wait_for()
+    shown.filter(has_text="worker-2", has_not_text="worker-5").wait_for()
+    page.evaluate("() => [...jupyterapp.shell.widgets('main')].find(one => /lesson/.test(one.context?.path)).dispose()")
 
 
 def test_a_restarted_kernel_fills_the_dock_again(notebook):
@@ -151,6 +155,8 @@ def test_a_reopened_notebook_shows_what_was_saved_and_no_error(notebook):
     page.get_by_text("Run this cell again").nth(1).wait_for()
     text = page.locator(".jp-Notebook").inner_text()
     assert "Error displaying widget" not in text and "Predict. How many Pods?" in text
+    notebook.run_all()
+    wait_for_dock(notebook, "2 Running")
 
 
 def test_the_first_lesson_shows_the_deleted_pod_and_its_replacement(chromium, server, folder, shot):

@@ -25,7 +25,20 @@ def notebook(chromium, server, folder):
     made.run_cells(2)
     made.page.locator(".k8slab-view canvas").wait_for()
     yield made
+    problems = made.external + made.errors
     made.close()
+    assert problems == []
+
+
+@pytest.fixture(autouse=True)
+def _new_view(notebook):
+    """Give each test a view of its own, because the tests change its mode and its branch."""
+    notebook.page.evaluate(
+        """() => { document.querySelector('.k8slab-view').dataset.used = '';
+            jupyterapp.shell.currentWidget.content.activeCellIndex = 1;
+            return jupyterapp.commands.execute('notebook:run-cell'); }"""
+    )
+    notebook.page.locator(".k8slab-view[data-time]:not([data-used]) canvas").wait_for()
 
 
 def test_requests_fly_while_time_passes(notebook, shot):

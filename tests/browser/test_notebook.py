@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from contextlib import closing
+
 import pytest
 
 from tests.browser.jupyter import Notebook, write_notebook
@@ -16,14 +18,24 @@ CELLS = (
 )
 
 
+def open_notebook(chromium, server, path):
+    write_notebook(path, *CELLS)
+    made = Notebook(chromium, server, path.name)
+    made.run_cells(1)
+    return closing(made)
+
+
 @pytest.fixture(scope="module")
 def notebook(chromium, server, folder):
-    """One page for all tests here, which run in this order."""
-    write_notebook(folder / "place.ipynb", *CELLS)
-    made = Notebook(chromium, server, "place.ipynb")
-    made.run_cells(1)
-    yield made
-    made.close()
+    with open_notebook(chromium, server, folder / "place.ipynb") as made:
+        yield made
+
+
+@pytest.fixture
+def own_notebook(chromium, server, folder):
+    """A notebook for a test that restarts the kernel."""
+    with open_notebook(chromium, server, folder / "restarted.ipynb") as made:
+        yield made
 
 
 def counts(notebook):
@@ -88,8 +100,10 @@ def test_a_wide_table_keeps_its_lines_and_scrolls(notebook, shot):
     assert notebook.errors == []
 
 
-def test_a_restarted_kernel_is_told_and_the_picture_stays_in_the_notebook(notebook, shot):
-    page = notebook.page
+def test_a_restarted_kernel_is_told_and_the_picture_stays_in_the_notebook(own_notebook, shot):
+    notebook, page = own_notebook, own_notebook.page
+    run_cell(notebook, 1)
+    page.locator(".k8slab-view canvas").wait_for()
     page.locator(".k8slab-view").scroll_into_view_if_needed()
     assert page.locator("[data-k8slab-kept]").first.is_hidden()
     notebook.run("lab.kubectl('scale deployment web --replicas=3', echo=False); lab.run('20s')")
@@ -100,7 +114,7 @@ def test_a_restarted_kernel_is_told_and_the_picture_stays_in_the_notebook(notebo
     page.locator(".k8slab-loss").wait_for()
     assert "run the cell again" in page.locator(".k8slab-loss").inner_text()
     page.evaluate("() => window.jupyterapp.commands.execute('docmanager:save')")
-    notebook.open("place.ipynb")
+    notebook.open("restarted.ipynb")
     picture = page.locator("[data-k8slab-kept] svg").first
     picture.wait_for()
     page.wait_for_timeout(3000)

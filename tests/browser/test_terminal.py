@@ -57,7 +57,9 @@ def run_cell(notebook, index):
 
 
 def test_time_runs_from_the_first_key_until_a_cell_runs(notebook, terminal):
+    run_cell(notebook, 1)
     assert notebook.ask("lab.playing") is False
+    terminal.focus()
     terminal.run("k run web --image=nginx", "pod/web created")
     terminal.run("k get pods -w", "web +1/1 +Running")
     terminal.press("Control+c")
@@ -240,7 +242,7 @@ def test_escape_sequences_change_nothing_and_type_nothing(notebook, terminal):
     """The shell filters its output too, so this message goes straight to the front end."""
     title = notebook.page.title()
     output = "\x1b]0;x\x07\x1b]52;c;eA==\x07\x1b]8;;#\x07<img src=x>\x1b[6n\x1b[c\x9b6n\x1b]11;red\x07\x1b[31mend\n"
-    notebook.ask(f"view.send({{'k': 'update', **view._tabs[1].state(), 'output': {output!r}}})")
+    notebook.ask(f"view.send({{'k': 'update', **view._tabs[min(view._tabs)].state(), 'output': {output!r}}})")
     terminal.wait_for(r"<img src=x>.*end\n.*#\Z")
     assert notebook.page.title() == title
     assert terminal.root.locator("img, a").count() == 0

@@ -123,6 +123,7 @@ spec:
         lab.kubectl(line, echo=False)
     lab.run("2m")
     lab.kubectl("exec tools -- bash -c 'apt-get update && apt-get install -y curl'", echo=False)
+    lab.kubectl("exec owner -- sh -c 'echo echo hi > /tmp/x.sh'", echo=False)
     edit = "sed -i 's#location / {#location /new { return 200 fresh; } location / {#' /etc/nginx/conf.d/default.conf"
     lab.kubectl(f'exec web -- bash -c "{edit}; nginx -s reload"', echo=False)
     return lab
@@ -244,6 +245,7 @@ def test_variants_of_official_images_exist(lab, image):
 
 def test_processes_under_proc(lab):
     """`/proc/NUMBER` tells of each process; `root` shows its files to a neighbour that shares its processes."""
+    lab = lab.fork()
     shown = lab.kubectl(
         "exec together -c tools -- sh -c 'cat /proc/7/comm /proc/18/comm; head -2 /proc/7/root/etc/nginx/nginx.conf'",
         echo=False,

@@ -88,6 +88,7 @@ def test_sentinel_says_where_the_master_is(lab):
 
 
 def test_programs_on_the_same_address_still_clash(lab):
+    lab = lab.fork()
     one = "{name: %s, image: ghcr.io/acme/%s, args: [--listen=127.0.0.1:8080], ports: [{containerPort: 8080}]}"
     containers = ", ".join(one % (name, name) for name in ("one", "two"))
     lab.apply(f"apiVersion: v1\nkind: Pod\nmetadata: {{name: clash}}\nspec: {{containers: [{containers}]}}\n")

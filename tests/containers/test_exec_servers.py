@@ -14,6 +14,7 @@ def lab():
         "run box --image=busybox -- sleep 10000",
         "run speed --image=networkstatic/iperf3 -- -s",
         "run tools --image=nicolaka/netshoot -- sleep 10000",
+        "run web --image=nginx --port=80 --expose",
     ):
         lab.kubectl(line, echo=False)
     lab.run("20s")
@@ -59,8 +60,6 @@ def test_iperf3_tells_what_passes_between_pods(lab):
 
 
 def test_tcpdump_shows_what_passes(lab):
-    lab.kubectl("run web --image=nginx --port=80 --expose", echo=False)
-    lab.run("10s")
     own, web = address(lab, "tools"), address(lab, "web")
     order = "timeout 5 tcpdump -i any -nn port 80 -c 5 & sleep 1; curl -s web > /dev/null; wait"
     said = run(lab, "tools", order)
@@ -202,6 +201,7 @@ def test_web_servers_can_be_installed(lab, image, install, start, server, said):
 
 
 def test_capabilities_have_names(lab):
+    lab.kubectl("run ubuntu --image=ubuntu:22.04 -- sleep 10000", echo=False)
     lab.kubectl("run caps --image=alpine -- sleep 10000", echo=False)
     lab.run("20s")
     shown = run(lab, "caps", "apk add libcap > /dev/null; capsh --decode=401; getpcaps 1").stdout.splitlines()
@@ -209,7 +209,7 @@ def test_capabilities_have_names(lab):
     assert shown[1].startswith("1: cap_chown,cap_dac_override,cap_fowner")
     refused = run(lab, "caps", "ip link add dummy0 type dummy")
     assert refused.stderr.startswith("ip: RTNETLINK answers: Operation not permitted\n")
-    assert "/usr/bin/passwd" in run(lab, "people", "find / -perm -4000 -type f").stdout
+    assert "/usr/bin/passwd" in run(lab, "ubuntu", "find / -perm -4000 -type f").stdout
 
 
 def test_find_sees_the_links_in_volumes(lab):

@@ -24,6 +24,7 @@ def call(lab, command):
 
 
 def test_rollout_status_ends_with_the_rollout(lab):
+    lab = lab.fork()
     call(lab, "set image deployment/web nginx=nginx:1.28")
     lines = call(lab, "rollout status deployment/web").stdout.splitlines()
     assert lines[-1] == 'deployment "web" successfully rolled out'
@@ -33,6 +34,9 @@ def test_rollout_status_ends_with_the_rollout(lab):
 
 
 def test_undo_brings_the_old_template_back(lab):
+    lab = lab.fork()
+    call(lab, "set image deployment/web nginx=nginx:1.28")
+    call(lab, "rollout status deployment/web")
     assert call(lab, "rollout undo deployment/web --to-revision=1").stdout == "deployment.apps/web rolled back\n"
     assert call(lab, "get deploy web -o jsonpath={..image}").stdout == "nginx"
     call(lab, "rollout status deployment/web")
@@ -40,6 +44,7 @@ def test_undo_brings_the_old_template_back(lab):
 
 
 def test_delete_waits_for_the_end(lab):
+    lab = lab.fork()
     before = lab.now
     call(lab, "run slow --image=busybox --restart=Never -- sleep 1000")
     call(lab, "wait --for=condition=Ready pod/slow")
@@ -49,6 +54,7 @@ def test_delete_waits_for_the_end(lab):
 
 
 def test_logs_come_from_the_kubelet(lab):
+    lab = lab.fork()
     call(lab, "run once --image=busybox --restart=Never -- echo hello")
     call(lab, "wait --for=jsonpath='{.status.phase}'=Succeeded pod/once")
     assert call(lab, "logs once").stdout == "hello\n"
@@ -56,12 +62,12 @@ def test_logs_come_from_the_kubelet(lab):
 
 
 def test_drain_moves_pods_to_the_other_node(lab):
+    lab = lab.fork()
     result = call(lab, "drain worker-1 --force --ignore-daemonsets")
     assert result.stdout.splitlines()[-1] == "node/worker-1 drained"
     call(lab, "rollout status deployment/web")
     nodes = call(lab, "get pods -l app=web -o jsonpath={.items[*].spec.nodeName}").stdout
     assert set(nodes.split()) == {"worker-2"}
-    call(lab, "uncordon worker-1")
 
 
 def test_describe_shows_events_of_the_pod(lab):

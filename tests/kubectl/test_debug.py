@@ -19,6 +19,7 @@ def kubectl(lab, command):
 
 
 def test_an_ephemeral_container(lab):
+    lab = lab.fork()
     out, err = kubectl(lab, "debug web -c look --profile=general --target=web --image=busybox -it -- sh -c 'echo seen'")
     assert out.startswith('Targeting container "web". If you don\'t see processes from this container')
     assert out.endswith("\nseen\n")
@@ -35,6 +36,7 @@ def test_an_ephemeral_container(lab):
 
 
 def test_a_container_that_a_file_changes(lab, tmp_path):
+    lab = lab.fork()
     wanted = tmp_path / "custom.yaml"
     wanted.write_text("env: [{name: COLOUR, value: red}]\nsecurityContext: {runAsUser: 1000}\n")
     kubectl(lab, f"debug web -c tinted --image=busybox --custom={wanted}")
@@ -46,6 +48,7 @@ def test_a_container_that_a_file_changes(lab, tmp_path):
 
 
 def test_a_command_that_still_runs_when_its_terminal_is_there(lab):
+    lab = lab.fork()
     _, err = kubectl(lab, "debug web -it --quiet --image=busybox -- sh -c 'sleep 3; echo done'")
     assert "TTY" not in err
 

@@ -122,7 +122,8 @@ def test_port_forward_tries_each_port(kubectl: Notebook) -> None:
     assert refused.stderr.endswith("error: lost connection to pod\n")
 
 
-def test_cp_there_and_back(kubectl: Notebook, tmp_path: Path) -> None:
+def test_cp_there_and_back(tmp_path: Path) -> None:
+    kubectl = Notebook()
     (tmp_path / "page.html").write_text("<h1>hello</h1>\n")
     assert kubectl(f"cp {tmp_path}/page.html web:/usr/share/nginx/html/index.html -c web").exit_code == 0
     assert kubectl(f"cp {tmp_path}/page.html web:/tmp -c web").exit_code == 0

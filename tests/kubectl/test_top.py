@@ -49,6 +49,7 @@ def test_all_namespaces(lab):
 
 
 def test_nodes(lab):
+    lab = lab.fork()
     lines = kubectl(lab, "top nodes").splitlines()
     assert lines[0] == "NAME              CPU(cores)   CPU(%)   MEMORY(bytes)   MEMORY(%)   "
     busy = next(line.split() for line in lines if "74" in line.split()[1])
@@ -56,8 +57,6 @@ def test_nodes(lab):
     lab.faults.crash("kubelet/worker-2")
     lab.run("20s")
     assert kubectl(lab, "top nodes").splitlines()[-1].split() == ["worker-2", *["<unknown>"] * 4]
-    lab.faults.heal()
-    lab.run("60s")
 
 
 @pytest.mark.parametrize(
@@ -197,6 +196,7 @@ def test_shares():
 
 
 def test_who_waits_for_a_file_uses_next_to_nothing(lab):
+    lab = lab.fork()
     script = "touch /var/log/1.log; tail -n+1 -F /var/log/1.log"
     lab.kubectl(f"run reader --image=busybox -- sh -c '{script}'", echo=False)
     lab.run("60s")

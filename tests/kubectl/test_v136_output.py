@@ -101,6 +101,7 @@ def test_what_is_said_to_the_server(lab):
 
 
 def test_a_revision_shows_its_cause(lab):
+    lab = lab.fork()
     ask(lab, "set image deployment/web nginx=nginx:1.28")
     ask(lab, "annotate deployment web kubernetes.io/change-cause=second")
     assert (
@@ -139,11 +140,13 @@ def test_a_legacy_code_page_is_named(lab, tmp_path):
 
 
 def test_json_then_yaml_in_one_file(lab):
+    lab = lab.fork()
     text = '{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"j"}}\n---\n' + CONFIG
     assert ask(lab, "apply -f -", text)[0] == "configmap/j created\nconfigmap/x created\n"
 
 
 def test_escaped_apostrophes_and_repeated_keys(lab):
+    lab = lab.fork()
     text = CONFIG.replace("{a: café}", '\n  a: "one"\n  a: "it\\\'s \\\\ \\"so\\""')
     assert lab.apply(text, echo=False)[0].data == {"a": 'it\'s \\ "so"'}
 
@@ -155,6 +158,7 @@ def test_an_error_is_called_one_once(lab):
 
 
 def test_the_command_line_is_recorded(lab):
+    lab = lab.fork()
     assert ask(lab, "set image deployment web nginx=nginx:1.26 -n default --record") == (
         "deployment.apps/web image updated\n",
         "Flag --record has been deprecated, --record will be removed in the future\n",

@@ -66,6 +66,8 @@ def test_of_two_servers_that_start_together_one_finds_its_port_taken(lab):
 
 
 def test_nginx_reads_its_configuration_anew(lab):
+    lab = lab.fork()
+
     def sh(script):
         return lab.kubectl(["exec", "web", "-c", "web", "--", "sh", "-c", script], echo=False)
 

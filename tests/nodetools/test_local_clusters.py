@@ -31,7 +31,14 @@ def lab():
     return Lab(workers=1)
 
 
+@pytest.fixture(scope="module")
+def outputs(lab):
+    """The output of each row. Some rows continue earlier ones, so all run once, in their order."""
+    lab = lab.fork()
+    return {(line, said): lab.kubectl(line, echo=False) for line, said in LINES}
+
+
 @pytest.mark.parametrize(("line", "said"), LINES)
-def test_lines(lab, line, said):
-    found = lab.kubectl(line, echo=False)
+def test_lines(outputs, line, said):
+    found = outputs[line, said]
     assert re.fullmatch(said, found.stdout), found.stdout + found.stderr

@@ -41,7 +41,10 @@ def test_shasum_is_every_sum(lab):
 
 def test_shasum_names_itself(lab):
     assert sh(lab, "shasum none").stderr == "shasum: none: No such file or directory\n"
-    assert sh(lab, "echo 00  a > s; shasum -c s").stderr == "shasum: WARNING: 1 computed checksum did NOT match\n"
+    assert (
+        sh(lab, "printf abc > a; echo 00  a > s; shasum -c s").stderr
+        == "shasum: WARNING: 1 computed checksum did NOT match\n"
+    )
 
 
 def test_visudo_reads_the_rules(lab):

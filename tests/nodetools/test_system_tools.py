@@ -186,9 +186,16 @@ def lab():
     return lab
 
 
+@pytest.fixture(scope="module")
+def outputs(lab):
+    """The output of each row. Some rows continue earlier ones, so all run once, in their order."""
+    lab = lab.fork()
+    return {(line, said): lab.node("control-plane-1").sh(line, echo=False) for line, said in LINES}
+
+
 @pytest.mark.parametrize(("line", "said"), LINES)
-def test_lines(lab, line, said):
-    found = lab.node("control-plane-1").sh(line, echo=False)
+def test_lines(outputs, line, said):
+    found = outputs[line, said]
     assert found.stdout == said or re.fullmatch(said, found.stdout), found.stdout + found.stderr
 
 

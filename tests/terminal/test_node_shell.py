@@ -12,11 +12,16 @@ CONFIGURATION = "/var/lib/kubelet/config.yaml"
 
 
 @pytest.fixture(scope="module")
-def lab():
+def started():
     made = Lab(workers=1)
     made.kubectl("run web --image=nginx", echo=False)
     made.run("20s")
     return made
+
+
+@pytest.fixture
+def lab(started):
+    return started.fork()
 
 
 def sh(lab, script, node="worker-1", **more):

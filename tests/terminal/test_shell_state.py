@@ -9,11 +9,16 @@ from k8slab import Lab
 
 
 @pytest.fixture(scope="module")
-def lab():
+def started():
     lab = Lab(workers=1)
     lab.kubectl("run web --image=nginx --port=80 --expose", echo=False)
     assert lab.run_until_ready("1m")
     return lab
+
+
+@pytest.fixture
+def lab(started):
+    return started.fork()
 
 
 def sh(lab, script):
@@ -96,8 +101,8 @@ spec:
         ("/api/v1/nodes/worker-1/proxy/metrics", "kubelet_node_name"),
     ],
 )  # fmt: skip
-def test_pages_that_belong_to_no_resource(lab, path, said):
-    assert said in lab.kubectl(f"get --raw {path}", echo=False).stdout
+def test_pages_that_belong_to_no_resource(started, path, said):
+    assert said in started.kubectl(f"get --raw {path}", echo=False).stdout
 
 
 def test_the_scheduler_listens_to_its_own_machine_alone(lab):
@@ -121,7 +126,6 @@ def test_a_copy_has_no_open_ports(lab):
 
 
 def test_a_job_belongs_to_the_terminal_and_not_to_its_line(lab):
-    sh(lab, "pkill kubectl")
     sh(lab, "kubectl port-forward web 8084:80 >/dev/null &")
     sh(lab, "sleep 600 & LAST=$!")
     assert sh(lab, "jobs").stdout == (

@@ -1,4 +1,4 @@
-"""Lines of lessons, in their order, as somebody types them on the first machine, with what the real programs print."""
+"""Lines of lessons, as somebody types them on the first machine, with what the real programs print."""
 
 import re
 
@@ -6,15 +6,38 @@ import pytest
 
 from k8slab import Lab
 
+SITE = "mkdir -p site/sub; echo hi > site/index.html; echo low > site/sub/x"
+COPY = "kubectl cp site web:/usr/share/nginx/html/"
+PUBLISH = "kubectl cp site/. web:/usr/share/nginx/html; kubectl exec web -- curl -s localhost"
+PAIR = (
+    """printf 'apiVersion: v1\nkind: Pod\nmetadata: {name: pair}\nspec:\n  volumes: [{name: logs, emptyDir: {}}]\n"""
+    """  containers:\n  - {name: web, image: nginx, volumeMounts: [{name: logs, mountPath: /var/log/nginx}]}\n"""
+    """  - {name: tail, image: busybox, command: [tail, -F, /logs/access.log], """
+    """volumeMounts: [{name: logs, mountPath: /logs}]}\n' | kubectl apply -f -; sleep 20; """
+    "kubectl exec pair -c web -- ls /var/log/nginx; kubectl exec pair -c web -- curl -so x localhost; sleep 2; "
+    "kubectl logs pair -c tail; kubectl exec pair -c web -- curl -so x localhost/nope; "
+    "kubectl exec pair -c web -- grep -c failed /var/log/nginx/error.log; kubectl logs pair -c web | grep -c GET"
+)
+SAFE = (
+    "openssl req -x509 -nodes -newkey rsa:2048 -keyout k -out c -subj /CN=safe 2>x; "
+    "kubectl create secret tls safe --cert=c --key=k; printf 'server { listen 443 ssl; ssl_certificate "
+    "/tls/tls.crt; ssl_certificate_key /tls/tls.key; return 200 hi; }' >safe.conf; "
+    "kubectl create configmap safe --from-file=safe.conf; printf 'apiVersion: v1\\nkind: Pod\\nmetadata: "
+    "{name: safe, labels: {app: safe}}\\nspec:\\n  volumes: [{name: c, configMap: {name: safe}}, "
+    "{name: t, secret: {secretName: safe}}]\\n  containers: [{name: c, image: nginx, volumeMounts: "
+    "[{name: c, mountPath: /etc/nginx/conf.d}, {name: t, mountPath: /tls}]}]' | kubectl apply -f -; "
+    "kubectl expose pod safe --port=443; sleep 20"
+)
+#: Each row has a line, its output, and the lines that must run before it.
 LINES = (
-    ("mkdir -p site/sub; echo hi > site/index.html; echo low > site/sub/x", ""),
-    ("kubectl cp site web:/usr/share/nginx/html/", ""),
-    ("kubectl exec web -- curl -s localhost/site/ localhost/site/sub/x", "hi\nlow\n"),
-    ("kubectl cp site/. web:/usr/share/nginx/html; kubectl exec web -- curl -s localhost", "hi\n"),
+    (SITE, ""),
+    (COPY, "", SITE),
+    ("kubectl exec web -- curl -s localhost/site/ localhost/site/sub/x", "hi\nlow\n", SITE, COPY),
+    (PUBLISH, "hi\n", SITE),
     ("kubectl cp web:/etc/nginx/conf.d /tmp/conf >/dev/null; ls /tmp/conf", "default.conf\n"),
     ("kubectl cp site/. web:/tmp/new/; kubectl cp site/index.html web:/tmp/page/; "
      "kubectl exec web -- ls /tmp/new /tmp/page",
-     "/tmp/page\n\n/tmp/new:\nindex.html\nsub\n"),
+     "/tmp/page\n\n/tmp/new:\nindex.html\nsub\n", SITE),
     ("kubectl cp web:/etc/hostname . 2>&1 | tail -1", "error: open .: is a directory\n"),
     ("kubectl logs -f web >/dev/null & sleep 1; kill %1; echo $?", "0\n"),
     ("head -2 /etc/os-release", 'PRETTY_NAME="Debian GNU/Linux 12 (bookworm)"\nNAME="Debian GNU/Linux"\n'),
@@ -46,7 +69,7 @@ LINES = (
      "Usage:\n  app [command]\n"),
     ("kubectl expose pod web --name=open --port=80 --type=NodePort; "
      "curl -s $(minikube service open --url)",
-     "service/open exposed\nhi\n"),
+     "service/open exposed\nhi\n", SITE, PUBLISH),
     ("kubectl run shell --image=busybox -it --rm -- sh 2>/dev/null; "
      "kubectl run shell --image=busybox -it --rm --restart=Never 2>/dev/null; kubectl get pod shell 2>&1",
      r'(?s).*pod "shell" deleted.*pod "shell" deleted.*"shell" not found\n'),
@@ -98,7 +121,8 @@ LINES = (
     ("kubectl exec shoot -- curl -s ifconfig.me; kubectl exec shoot -- ss -tuln", r"203.0.113.10\nNetid State .*\n"),
     ("kubectl exec shoot -- ethtool eth0 | tail -1; kubectl exec shoot -- cat /sys/class/net/eth0/iflink",
      "\tLink detected: yes\n7\n"),
-    ("kubectl exec shoot -- sh -c \"printf 'GET / HTTP/1.0\\r\\n\\r\\n' | socat - TCP:web:80 | tail -1\"", "hi\n"),
+    ("kubectl exec shoot -- sh -c \"printf 'GET / HTTP/1.0\\r\\n\\r\\n' | socat - TCP:web:80 | tail -1\"",
+     "hi\n", SITE, PUBLISH),
     ("printf 'apiVersion: v1\\nkind: Namespace\\nmetadata: {name: both}\\n---\\napiVersion: v1\\nkind: Pod\\n"
      "metadata: {name: it, namespace: both}\\nspec: {containers: [{name: it, image: nginx}]}' | kubectl apply -f -",
      "namespace/both created\npod/it created\n"),
@@ -114,23 +138,16 @@ LINES = (
      '(?s).*"serverAddress": "192.168.0.10:6443"\n.*4'),
     ("kubectl run own2 -qi --rm --restart=Never --image=curlimages/curl --command -- sh -c 'id; cd; pwd; touch a; ls'",
      r"uid=100\(curl_user\) gid=101\(curl_group\) groups=101\(curl_group\)\n/home/curl_user\na\npod .*\n"),
-    ("""printf 'apiVersion: v1\nkind: Pod\nmetadata: {name: pair}\nspec:\n  volumes: [{name: logs, emptyDir: {}}]\n"""
-     """  containers:\n  - {name: web, image: nginx, volumeMounts: [{name: logs, mountPath: /var/log/nginx}]}\n"""
-     """  - {name: tail, image: busybox, command: [tail, -F, /logs/access.log], """
-     """volumeMounts: [{name: logs, mountPath: /logs}]}\n' | kubectl apply -f -; sleep 20; """
-     "kubectl exec pair -c web -- ls /var/log/nginx; kubectl exec pair -c web -- curl -so x localhost; sleep 2; "
-     "kubectl logs pair -c tail; kubectl exec pair -c web -- curl -so x localhost/nope; "
-     "kubectl exec pair -c web -- grep -c failed /var/log/nginx/error.log; kubectl logs pair -c web | grep -c GET",
-     r"pod/pair created\naccess.log\nerror.log\n127.0.0.1 .*GET / HTTP/1.1.*\n1\n0\n"),
+    (PAIR, r"pod/pair created\naccess.log\nerror.log\n127.0.0.1 .*GET / HTTP/1.1.*\n1\n0\n"),
     ("kubectl logs pair -c web | grep -c notice; "
-     "kubectl exec pair -c web -- grep -c 'start worker process ' /var/log/nginx/error.log", "0\n4\n"),
+     "kubectl exec pair -c web -- grep -c 'start worker process ' /var/log/nginx/error.log", "0\n4\n", PAIR),
     ("""kubectl run py -qi --rm --restart=Never --image=python:3.12 -- python -c 'import socket
 print(socket.gethostbyname_ex("kubernetes.default.svc.cluster.local"))'""",
      r"\('kubernetes.default.svc.cluster.local', \[\], \['10.96.0.1'\]\)\npod .*\n"),
     ("kubectl exec web -- curl localhost 2>&1 >x | tr '\\r' '\\n' | tail -1; "
      "kubectl exec web -- curl -so x localhost 2>&1",
-     r"100     3  100     3    0     0  +\d+      0 --:--:-- --:--:-- --:--:--  +\d+\n"),
-    ("curl $(kubectl get pod web -o jsonpath={.status.podIP}) 2>&1", "hi\n"),
+     r"100     3  100     3    0     0  +\d+      0 --:--:-- --:--:-- --:--:--  +\d+\n", SITE, PUBLISH),
+    ("curl $(kubectl get pod web -o jsonpath={.status.podIP}) 2>&1", "hi\n", SITE, PUBLISH),
     ("curl $(kubectl get pod web -o jsonpath={.status.podIP}) 2>&1 >x | head -1",
      "  % Total    % Received % Xferd  Average Speed   Time    Time     Time  Current\n"),
     ("kubectl run old --image=nginx:1.14.2; sleep 20; curl -s $(kubectl get pod old -o jsonpath={.status.podIP})/nope",
@@ -138,22 +155,14 @@ print(socket.gethostbyname_ex("kubernetes.default.svc.cluster.local"))'""",
     ("kubectl run named -qi --rm --restart=Never --image=busybox --env=a.b=1 --env=c=2 -- sh -c 'env | grep =[12]$'",
      "c=2\nSHLVL=1\npod .*\n"),
     ("kubectl run named -qi --rm --restart=Never --image=busybox --env=a.b=1 -- env | grep ^a", "a.b=1\n"),
-    ("openssl req -x509 -nodes -newkey rsa:2048 -keyout k -out c -subj /CN=safe 2>x; "
-     "kubectl create secret tls safe --cert=c --key=k; printf 'server { listen 443 ssl; ssl_certificate "
-     "/tls/tls.crt; ssl_certificate_key /tls/tls.key; return 200 hi; }' >safe.conf; "
-     "kubectl create configmap safe --from-file=safe.conf; printf 'apiVersion: v1\\nkind: Pod\\nmetadata: "
-     "{name: safe, labels: {app: safe}}\\nspec:\\n  volumes: [{name: c, configMap: {name: safe}}, "
-     "{name: t, secret: {secretName: safe}}]\\n  containers: [{name: c, image: nginx, volumeMounts: "
-     "[{name: c, mountPath: /etc/nginx/conf.d}, {name: t, mountPath: /tls}]}]' | kubectl apply -f -; "
-     "kubectl expose pod safe --port=443; sleep 20",
-     r"(.* created\n)+.*exposed\n"),
+    (SAFE, r"(.* created\n)+.*exposed\n"),
     ("kubectl exec web -- curl -sS https://safe 2>&1 | head -1; kubectl exec web -- curl -sk https://safe; "
      "kubectl exec safe -- curl -s --cacert /tls/tls.crt https://safe; "
      "kubectl exec safe -- curl -sS --cacert /tls/tls.crt https://safe.default 2>&1 | head -1; "
      "kubectl exec shoot -- wget -qO- https://safe 2>&1 | sed -n 2p",
      "curl: (60) SSL certificate problem: self-signed certificate\nhihi"
      "curl: (60) SSL: certificate subject name 'safe' does not match target hostname 'safe.default'\n"
-     "  Self-signed certificate encountered.\n"),
+     "  Self-signed certificate encountered.\n", SAFE),
     ("printf 'apiVersion: v1\\nkind: Pod\\nmetadata: {name: envoy}\\nspec:\\n  containers:\\n"
      "  - {name: main, image: hashicorp/http-echo, args: [-text=main]}\\n"
      "  - {name: ambassador, image: alpine/socat, args: [\"TCP-LISTEN:8080,fork\", \"TCP:localhost:5678\"]}' "
@@ -170,6 +179,7 @@ print(socket.gethostbyname_ex("kubernetes.default.svc.cluster.local"))'""",
      "stat -Lc %F namespace'",
      "symbolic link\nregular file\n"),
 )  # fmt: skip
+BEFORE = {line: before for line, _, *before in LINES}
 
 
 @pytest.fixture(scope="module")
@@ -183,7 +193,10 @@ def lab():
     return lab
 
 
-@pytest.mark.parametrize(("line", "said"), LINES)
+@pytest.mark.parametrize(("line", "said"), [row[:2] for row in LINES])
 def test_lines(lab, line, said):
-    found = lab.node("control-plane-1").sh(line, echo=False)
+    node = lab.fork().node("control-plane-1")
+    for earlier in BEFORE[line]:
+        node.sh(earlier, echo=False)
+    found = node.sh(line, echo=False)
     assert found.stdout == said or re.fullmatch(said, found.stdout), found.stdout + found.stderr

@@ -108,6 +108,12 @@ def quiet() -> Lab:
     return troubled()[0]
 
 
+@pytest.fixture
+def no_boot_cache(monkeypatch):
+    """Boot each cluster, because a cached one was booted without the test's patches."""
+    monkeypatch.setattr("k8slab.cluster.cache.booted.order", lambda *_: None)
+
+
 def refusing_clients(begin):
     """Standing requests for none but the API server itself, which has no other way to renew its Lease."""
 
@@ -117,6 +123,7 @@ def refusing_clients(begin):
     return begin_own
 
 
+@pytest.mark.usefixtures("no_boot_cache")
 def test_the_history_is_that_of_beats_sent_one_by_one(quiet, monkeypatch):
     assert quiet.cluster.store.renewal_count > 200
     monkeypatch.setattr(Renewals, "begin", refusing_clients(Renewals.begin))
@@ -127,6 +134,7 @@ def test_the_history_is_that_of_beats_sent_one_by_one(quiet, monkeypatch):
     assert sent.history.digest() == quiet.history.digest()
 
 
+@pytest.mark.usefixtures("no_boot_cache")
 def test_leaving_silent_nodes_alone_changes_nothing(quiet, monkeypatch):
     looks = []
     check = NodeLifecycleController._check
