@@ -11,11 +11,13 @@ WORKERS ?= 2
 PYTEST := $(BIN)/python -m pytest -n $(WORKERS) --dist loadfile --no-loadscope-reorder
 # Tests of browsers and servers often wait, so they need one more worker to use all cores.
 PYTEST_WAITING := $(PYTEST) -n $$(($(WORKERS) + 1))
+# With this setting, each pytest process would compile every test file again.
+unexport PYTHONDONTWRITEBYTECODE
 FRONTEND := $(BIN)/python frontend/build.py --install-node
 # Installing builds the front end and copies the JupyterLab extension, so a change to it installs again.
 SOURCES := pyproject.toml constraints.txt k8slab/views/theme.py frontend/package-lock.json $(wildcard frontend/src/*.* frontend/src/*/*.* frontend/src/*/*/*.* k8slab/widgets/static/*)
 
-.PHONY: lab demo docs reference pictures lite lite-serve frontend test-tools test integration thorough thorough-solutions thorough-lessons thorough-browser quick oldest conformance windows release bench lint format clean
+.PHONY: lab demo docs reference pictures lite lite-serve frontend test-tools test integration tiers thorough thorough-solutions thorough-lessons thorough-browser quick oldest conformance windows release bench lint lint-types lint-python lint-frontend format clean
 
 lab: $(LEARNER)  ## JupyterLab on a fresh copy of the course
 	$(BIN)/k8slab lab
@@ -44,19 +46,23 @@ frontend: | $(BIN)/python
 	$(FRONTEND) --tools
 	$(FRONTEND)
 
-# Many tests start Python. Where PYTHONDONTWRITEBYTECODE is set, each would compile the whole package again.
+# Many tests start Python, so the package is compiled once beforehand.
 test-tools: $(STAMP)
 	$(FRONTEND) --tools
 	$(BIN)/python -m compileall -q -j $(WORKERS) k8slab
 
-# Playwright keeps an event loop running, so browser tests get processes of their own.
-test: test-tools  ## the quick tests, each lesson and reference solution, and three journeys in a browser
-	$(PYTEST) -m 'not browser and not integration and not thorough' $(addprefix --ignore tests/,browser lite serve)
-	$(PYTEST_WAITING) -m journey tests/browser
+# `.ci/run` sets TEST_OPTIONS=--retry-browser.
+test: test-tools  ## the quick tests, lesson 1, one graded exercise and one journey in a browser
+	$(PYTEST) --tier test $(TEST_OPTIONS)
 
-integration: test-tools  ## real clients, the built package, long tests, the browser site and the other browser tests
-	$(PYTEST_WAITING) -m 'integration and not thorough' $$($(BIN)/python -m tests.tiers integration)
-	$(PYTEST_WAITING) -m 'not journey and not thorough' tests/lite tests/browser
+integration: test-tools  ## the slow tests, the browser site and the other browser tests
+	$(PYTEST_WAITING) --tier integration $(TEST_OPTIONS)
+
+# A test that fails keeps its tier, so the other measurements are still used.
+tiers: test-tools  ## measure all tests, or those in FILES, and update the list of slow tests
+	@mkdir -p dist && rm -f dist/costs.jsonl
+	$(PYTEST) --costs dist/costs.jsonl --timeout 900 -m 'not browser and not thorough' $(TEST_OPTIONS) $(FILES); \
+	status=$$?; $(BIN)/python -m tools.assign_tiers dist/costs.jsonl && exit $$status
 
 thorough: test integration thorough-solutions thorough-lessons thorough-browser oldest  ## everything
 
@@ -73,9 +79,9 @@ thorough-browser: test-tools  ## the site's long journeys, every slide, and ever
 	$(PYTEST) -m 'not thorough' tests/lite/test_offline.py tests/browser/test_present.py
 
 # pytest exits with 5 if the folders hold only slow tests.
-quick: $(STAMP)  ## the test folders of the changed files, or of FILES, and every case of a changed lesson or exercise
+quick: $(STAMP)  ## the quick tests in the folders of the changed files, or of FILES, and every case of a changed lesson or exercise
 	@folders=$$($(BIN)/python tools/changed_tests.py $(FILES)) && if [ -n "$$folders" ]; then echo $$folders; \
-	$(BIN)/python -m pytest -n $(WORKERS) --dist loadfile -m 'not slow and not browser and not thorough' $$folders || [ $$? = 5 ]; fi
+	$(BIN)/python -m pytest -n $(WORKERS) --dist loadfile -m 'not slow and not thorough' $$folders || [ $$? = 5 ]; fi
 	@cases=$$($(BIN)/python tools/changed_tests.py --cases $(FILES)) && if [ -n "$$cases" ]; then echo "$$cases"; \
 	K8SLAB_THOROUGH=1 $(PYTEST) --dist load -k "$$cases" \
 	tests/notebooks tests/grader/test_rubrics.py tests/course/lessons/test_exercise_notebooks.py || [ $$? = 5 ]; fi
@@ -97,12 +103,18 @@ bench: $(STAMP)  ## figures beside named peers
 	$(BIN)/python -m compileall -q k8slab
 	$(BIN)/python -m benchmarks
 
-lint: $(STAMP)  ## style, banned APIs, types, layers
-	$(BIN)/ruff check .
-	$(BIN)/ruff format --check .
+lint: lint-types lint-python lint-frontend  ## types, style, banned APIs, layers
+
+lint-types: $(STAMP)
 	$(BIN)/mypy
 	$(BIN)/mypy frontend/build.py
+
+lint-python: $(STAMP)
+	$(BIN)/ruff check .
+	$(BIN)/ruff format --check .
 	$(BIN)/lint-imports
+
+lint-frontend: $(STAMP)
 	$(FRONTEND) --check
 
 format: $(STAMP)

@@ -11,20 +11,9 @@ from k8slab import i18n
 from k8slab.runtime import crash
 from k8slab.sim import gc_tuning
 from tests import lock_guard, tiers
+from tests.plugins import costs, retry, shuffle
 
 os.environ[crash.SWITCH] = "1"  # for the processes that tests start, too
-
-
-@pytest.fixture(scope="session")
-def playwright():
-    """Drives browsers; a process can have only one."""
-    from playwright.sync_api import expect, sync_playwright
-
-    from tests.browser.jupyter import PATIENCE
-
-    expect.set_options(timeout=PATIENCE)
-    with sync_playwright() as started:
-        yield started
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -51,8 +40,12 @@ def _language_is_reset():
     i18n.set_language(None)
 
 
-def pytest_configure(config):
-    config.pluginmanager.register(tiers)
+def pytest_addoption(pluginmanager):
+    for plugin in (tiers, costs, retry, shuffle):
+        pluginmanager.register(plugin)
+
+
+def pytest_configure():
     lock_guard.install()
     gc.set_threshold(gc_tuning.SELDOM)
 

@@ -1,64 +1,87 @@
-"""The markers by which the Makefile selects tests, and the summary of what a run has skipped.
+"""The tiers that `make test` and `make integration` run, their time limits, and the summary at the end of a run.
 
-`python -m tests.tiers MARKER` prints the paths of a marker's tests, so that pytest need not collect all others.
+A test's ID alone decides its tier, so each test is in exactly one. Tests marked `thorough` are in neither.
 """
 
 import os
+import re
 import shutil
-import sys
-from collections import Counter
+from collections import Counter, defaultdict
+from functools import cache
 from pathlib import Path
 
 import pytest
 
 from tests.browser.jupyter import CHROMIUM
+from tests.sampling import THOROUGH
 from tests.shared_data import MISSING, SHARED
 
-#: The tests of each marker, as beginnings of their IDs below `tests/`. pyproject.toml describes the markers.
-MARKED = {
-    "journey": (
-        "browser/test_dock.py::test_the_first_lesson_shows_the_deleted_pod_and_its_replacement",
-        "browser/test_home.py::test_a_learner_goes_from_home_through_a_lesson_and_back",
-        "browser/test_workbench.py::test_dead_scheduler_is_solved_in_the_workbench",
-    ),
-    "integration": (
-        "cli/test_installed.py",
-        "comparison/",
-        "containers/test_background_processes.py",
-        "course/incidents/test_incident.py",
-        "course/incidents/test_kinds.py",
-        "course/exam_tasks/test_exam_tasks.py::test_another_attempt_fails_exactly_the_checks_that_it_should",
-        "course/lessons/test_exercise_notebooks.py",
-        "diagnosis/test_rules.py::test_the_first_finding_is_the_cause",
-        "docs/test_examples.py::test_examples_run",
-        "docs/test_site.py",
-        "grader/test_dask.py",
-        "grader/test_exercises.py",
-        "grader/test_learner_extensions.py",
-        "grader/test_limits.py",
-        "grader/test_platforms.py::test_without_fork_the_reference_gets_all_points",
-        "grader/test_practice.py",
-        "kubectl/test_cluster.py::test_recorded_sessions_come_out_alike",
-        "lab/test_scenarios.py::test_each_goes_as_it_says",
-        "notebooks/test_stages.py::test_each_step_names_its_mistake",
-        "real_cluster/test_real_cluster.py",
-        "scheduler/test_recordings.py::test_every_recorded_decision_is_made_again",
-        "serve/",
-        "terminal/test_background_output.py",
-        "terminal/test_command_cost.py",
-        "widgets/test_threads.py::test_the_history_is_the_same_with_every_view_open",
-    ),
-    "thorough": (
-        "lite/test_language.py",
-        "lite/test_offline.py::test_the_course_is_downloaded_updated_and_used_offline[firefox]",
-        "lite/test_practice.py",
-        "lite/test_workbench.py",
-        "locales/test_chinese.py::test_the_first_lesson_of_each_part_runs_under_papermill",
-        "notebooks/test_lessons.py::test_every_cell_can_be_run_twice_after_wrong_answers",
-        "notebooks/test_pasted_commands.py",
-        "notebooks/test_task_samples.py::test_the_other_samples",
-    ),
-}
+#: The measured list of slow test functions, relative to the repository.
+SLOW_LIST = Path("tests/slow_tests.txt")
+BROWSER_FOLDERS = ("tests/browser/", "tests/lite/")
+#: The end-to-end tests that `make test` runs whatever they cost.
+SMOKE = (
+    "tests/browser/test_dock.py::test_the_first_lesson_shows_the_deleted_pod_and_its_replacement",
+    "tests/grader/test_batch.py::test_a_folder_with_bad_ones_among_the_good",
+    "tests/notebooks/test_lessons.py::test_runs_with_papermill_and_shows_what_it_says[first-cluster]",
+)
+#: The beginnings of the IDs of tests that get the marker `thorough`.
+THOROUGH_ONLY = (
+    "tests/lite/test_language.py",
+    "tests/lite/test_offline.py::test_the_course_is_downloaded_updated_and_used_offline[firefox]",
+    "tests/lite/test_practice.py",
+    "tests/lite/test_workbench.py",
+    "tests/locales/test_chinese.py::test_the_first_lesson_of_each_part_runs_under_papermill",
+    "tests/notebooks/test_lessons.py::test_every_cell_can_be_run_twice_after_wrong_answers",
+    "tests/notebooks/test_pasted_commands.py",
+    "tests/notebooks/test_task_samples.py::test_the_other_samples",
+)
+#: The time limit in seconds of the tests that are not quick. It covers building the browser site.
+LONG_TIMEOUT = 900
+#: The summary lists a quick test function if its cases take more than this many seconds on average.
+MUCH_TOO_SLOW = 2.5
+#: A word that may name a test, which a file can define, assign or import.
+TEST_NAME = re.compile(r"(?<=def )test\w*|(?<=class )Test\w*|(?<![\w./])(?:test_|Test[A-Z])\w*")
+
+
+def function_of(nodeid):
+    """Return a test's ID without its parameters."""
+    return nodeid.partition("[")[0]
+
+
+def read_slow(path):
+    """Return the IDs of the functions in a list of slow tests, in which they are indented below their files."""
+    found, file = set(), ""
+    for line in path.read_text(encoding="utf-8").splitlines():
+        if line.startswith(" "):
+            found.add(f"{file}::{line.strip()}")
+        else:
+            file = line
+    return found
+
+
+@cache
+def slow_functions(root):
+    return read_slow(root / SLOW_LIST)
+
+
+def is_quick(nodeid, root):
+    """Return whether a test is quick, which a new one is unless it needs a browser."""
+    return not nodeid.startswith(BROWSER_FOLDERS) and function_of(nodeid) not in slow_functions(root)
+
+
+def tier_of(nodeid, root):
+    return "test" if nodeid in SMOKE or is_quick(nodeid, root) else "integration"
+
+
+def may_have_tests(tier, file, root):
+    """Return whether a file must be collected for a tier. Importing the others would only take time."""
+    if tier == "integration":
+        return file.startswith(BROWSER_FOLDERS) or any(one.startswith(f"{file}::") for one in slow_functions(root))
+    if any(one.startswith(f"{file}::") for one in SMOKE):
+        return True
+    names = TEST_NAME.findall((root / file).read_text(encoding="utf-8"))
+    return not file.startswith(BROWSER_FOLDERS) and any(is_quick(f"{file}::{name}", root) for name in names or [""])
 
 
 def missing_tools():
@@ -76,13 +99,54 @@ def pytest_sessionstart():
         raise pytest.UsageError(f"CI {'; '.join(missing)}")
 
 
+def pytest_addoption(parser):
+    parser.addoption("--tier", choices=("test", "integration"), help="run the tests of this make target")
+
+
+def pytest_ignore_collect(collection_path, config):
+    if (tier := config.getoption("tier")) and collection_path.match("test_*.py"):
+        file = collection_path.relative_to(config.rootpath).as_posix()
+        return None if may_have_tests(tier, file, config.rootpath) else True
+    return None
+
+
 def pytest_itemcollected(item):
-    for marker, beginnings in MARKED.items():
-        if item.nodeid.removeprefix("tests/").startswith(beginnings):
-            item.add_marker(marker)
+    config = item.config
+    if item.nodeid.startswith(THOROUGH_ONLY):
+        item.add_marker("thorough")
+    if not is_quick(item.nodeid, config.rootpath):
+        item.add_marker("slow")
+    takes_long = THOROUGH or item.nodeid in SMOKE or any(map(item.get_closest_marker, ("slow", "thorough", "browser")))
+    # A test's own marker and `--timeout` have priority. Pyodide runs without pytest-timeout.
+    if takes_long and not item.get_closest_marker("timeout") and config.getoption("timeout", "absent") is None:
+        item.add_marker(pytest.mark.timeout(LONG_TIMEOUT))
 
 
-def pytest_terminal_summary(terminalreporter):
+def pytest_collection_modifyitems(config, items):
+    if tier := config.getoption("tier"):
+        kept, others = [], []
+        for item in items:
+            is_kept = tier_of(item.nodeid, config.rootpath) == tier and not item.get_closest_marker("thorough")
+            (kept if is_kept else others).append(item)
+        config.hook.pytest_deselected(items=others)
+        items[:] = kept
+
+
+def much_too_slow(reports, root):
+    """Return a line for each quick test function that took far too long, the slowest first."""
+    seconds = defaultdict(Counter)
+    for report in reports:
+        if report.nodeid not in SMOKE and is_quick(report.nodeid, root) and "thorough" not in report.keywords:
+            seconds[function_of(report.nodeid)][report.nodeid] += report.duration
+    means = Counter({name: cases.total() / len(cases) for name, cases in seconds.items()})
+    return [f"{mean:.1f} s {name}" for name, mean in means.most_common(20) if mean > MUCH_TOO_SLOW]
+
+
+def pytest_terminal_summary(terminalreporter, config):
+    reports = [one for group in terminalreporter.stats.values() for one in group if isinstance(one, pytest.TestReport)]
+    if lines := much_too_slow(reports, config.rootpath):
+        terminalreporter.section("quick tests that were much too slow")
+        terminalreporter.line("\n".join([*lines, "Make them faster, or measure their files: make tiers FILES=..."]))
     skipped = terminalreporter.stats.get("skipped", ())
     reasons = Counter(report.longrepr[2].removeprefix("Skipped: ") for report in skipped)
     lines = [f"{count} skipped: {reason}" for reason, count in reasons.most_common(8)]
@@ -90,7 +154,3 @@ def pytest_terminal_summary(terminalreporter):
     if lines:
         terminalreporter.section("not run")
         terminalreporter.line("\n".join(lines))
-
-
-if __name__ == "__main__":
-    print(*dict.fromkeys(f"tests/{beginning.partition('::')[0]}" for beginning in MARKED[sys.argv[1]]))

@@ -1,20 +1,90 @@
-"""The tiers name tests that exist, and a missing tool is an error in CI and a note elsewhere."""
+"""Each test is in one tier, which its measured cost decides. A missing tool is an error in CI and a note elsewhere."""
 
+import json
 import os
 import subprocess
 import sys
 
 import pytest
 
-from tests.tiers import MARKED
+from tests.architecture.sample_suite import SampleSuite
+from tests.tiers import SLOW_LIST, SMOKE, THOROUGH_ONLY, function_of, much_too_slow, read_slow
+from tools.assign_tiers import LIMIT, Record, as_text, assign, exists, update
 from tools.changed_tests import ROOT
 
 
 def test_the_marked_tests_exist():
-    for beginning in (one for beginnings in MARKED.values() for one in beginnings):
-        path, _, name = f"tests/{beginning}".partition("::")
-        assert (ROOT / path).exists()
-        assert not name or f"def {name.partition('[')[0]}(" in (ROOT / path).read_text(encoding="utf-8")
+    assert [one for one in (*SMOKE, *THOROUGH_ONLY) if "::" in one and not exists(function_of(one), ROOT)] == []
+    assert [one for one in THOROUGH_ONLY if not (ROOT / one.partition("::")[0]).is_file()] == []
+
+
+def test_the_list_of_slow_tests_has_no_stale_entry():
+    slow = read_slow(ROOT / SLOW_LIST)
+    stale = sorted(one for one in slow if not exists(one, ROOT))
+    assert stale == [], "these tests were renamed or removed; run: make tiers FILES=THEIR_FILES"
+
+
+def passed(name, own, **shared):
+    return Record(f"tests/test_a.py::{name}", "passed", own, shared)
+
+
+@pytest.mark.parametrize(
+    ("records", "before", "after"),
+    [
+        pytest.param([passed("a", 0.9), passed("b", 1.1)], "", "b", id="limit"),
+        pytest.param([passed("a[1]", 1.8), passed("a[2]", 0), passed("b[1]", 1.1)], "", "b", id="mean"),
+        pytest.param([passed("a", 0.9), passed("b", 0.7)], "ab", "a", id="noise"),
+        pytest.param([passed("a", 0.1)], "ab", "b", id="not measured"),
+        pytest.param([passed("a", 0.1, lab=1.5), passed("b", 0.1, lab=0)], "", "", id="fixture is divided"),
+        pytest.param([passed("a", 0.1, lab=3), passed("b", 0.1, lab=0), passed("c", 0.1)], "", "ab", id="all pay"),
+        pytest.param([passed("a", 5, lab=1.5), passed("b", 0.1, lab=0)], "", "ab", id="the last user pays alone"),
+        pytest.param([Record("tests/test_a.py::a", "skipped", 0, {})], "a", "a", id="skipped"),
+        pytest.param([Record("tests/test_a.py::a", "failed", 9, {})], "", "", id="failed"),
+    ],
+)  # fmt: skip
+def test_costs_decide_which_functions_are_slow(records, before, after):
+    before, after = ({f"tests/test_a.py::{name}" for name in names} for names in (before, after))
+    assert assign(records, before, limit=1) == after
+
+
+@pytest.mark.parametrize("speed", [0.01, 0.1])
+def test_a_refresh_is_the_same_on_any_machine_and_removes_stale_entries(tmp_path, speed):
+    (tmp_path / "tests").mkdir()
+    (tmp_path / "tests/test_a.py").write_text("def a(): ...\ndef b(): ...\ndef kept(): ...\ndef gone_away(): ...")
+    (tmp_path / SLOW_LIST).write_text(as_text({"tests/test_a.py::kept", "tests/test_a.py::gone", "tests/test_b.py::a"}))
+    common = {"outcome": "passed", "shared": {}, "reference": speed}
+    costs = {"a": 0.9 * LIMIT * speed, "b": 1.1 * LIMIT * speed}
+    lines = [json.dumps({"id": f"tests/test_a.py::{name}", "own": own, **common}) for name, own in costs.items()]
+    (tmp_path / "costs").write_text("\n".join(lines))
+    update(tmp_path / "costs", tmp_path)
+    assert read_slow(tmp_path / SLOW_LIST) == {"tests/test_a.py::b", "tests/test_a.py::kept"}
+
+
+def test_only_quick_tests_that_took_far_too_long_are_listed(tmp_path):
+    (tmp_path / "tests").mkdir()
+    (tmp_path / SLOW_LIST).write_text(as_text({"tests/test_a.py::slow"}))
+    seconds = {"slow": 9, "new": 9, "cases[1]": 4, "cases[2]": 0}
+    reports = [
+        pytest.TestReport(f"tests/test_a.py::{name}", ("", 0, ""), {}, "passed", None, "call", duration=duration)
+        for name, duration in seconds.items()
+    ]
+    assert much_too_slow(reports, tmp_path) == ["9.0 s tests/test_a.py::new"]
+
+
+def test_each_test_is_in_one_tier_and_has_its_time_limit(tmp_path):
+    marker = "request.node.get_closest_marker('timeout', pytest.mark.timeout(60))"
+    limit = f"def test_{{}}(request): assert {marker}.args == ({{}},)\n"
+    suite = SampleSuite(tmp_path, slow={"tests/test_mixed.py::test_slow", "tests/test_slow.py::test_slow"})
+    suite.write("test_mixed.py", limit.format("slow", 900) + limit.format("new", 60))
+    suite.write("test_slow.py", limit.format("slow", 900))
+    suite.write("test_other.py", "@pytest.mark.thorough\ndef test_rare(): assert False")
+    suite.write("browser/test_page.py", limit.format("page", 900))
+    assert suite.passed("--tier", "test") == ["tests/test_mixed.py::test_new"]
+    assert sorted(suite.passed("--tier", "integration")) == [
+        "tests/browser/test_page.py::test_page",
+        "tests/test_mixed.py::test_slow",
+        "tests/test_slow.py::test_slow",
+    ]
 
 
 @pytest.mark.parametrize(("ci", "code"), [("true", pytest.ExitCode.USAGE_ERROR), ("", pytest.ExitCode.OK)])

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.browser.jupyter import CHROMIUM, FLAGS, Server
+from tests.browser.jupyter import CHROMIUM, FLAGS, PATIENCE, Server
 
 SHOTS = os.environ.get("K8SLAB_SHOTS")
 
@@ -18,7 +18,6 @@ def pytest_collection_modifyitems(items):
     for item in items:
         if "tests/browser" in str(item.path):
             item.add_marker(pytest.mark.browser)
-            item.add_marker(pytest.mark.slow)
             if missing:
                 item.add_marker(pytest.mark.skip(reason=missing))
 
@@ -38,7 +37,17 @@ def _missing() -> str:
     return "" if Path(CHROMIUM).exists() else f"no Chromium at {CHROMIUM}"
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="package")
+def playwright():
+    """Drives browsers. It stops after this folder's tests, because its event loop would break the later ones."""
+    from playwright.sync_api import expect, sync_playwright
+
+    expect.set_options(timeout=PATIENCE)
+    with sync_playwright() as started:
+        yield started
+
+
+@pytest.fixture(scope="package")
 def chromium(playwright):
     browser = playwright.chromium.launch(executable_path=CHROMIUM, args=FLAGS)
     yield browser
@@ -50,7 +59,7 @@ def folder(tmp_path_factory):
     return tmp_path_factory.mktemp("notebooks")
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="package")
 def server(folder):
     made = Server(folder)
     yield made

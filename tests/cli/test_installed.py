@@ -16,7 +16,6 @@ import pytest
 
 from tests.cli import term
 
-pytestmark = pytest.mark.slow
 pytest.importorskip("hatchling")
 
 ROOT = Path(__file__).parents[2]

@@ -11,7 +11,6 @@ import pytest
 from lite.start import copy_manual
 
 ROOT = Path(__file__).parents[2]
-pytestmark = pytest.mark.slow
 
 
 @pytest.fixture(scope="module")

@@ -14,8 +14,6 @@ from k8slab.course.structure.release import release_notebook
 from k8slab.grader.reports.result import read_all
 from k8slab.terminal.shell_session import ShellSession
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture
 def course(tmp_path, monkeypatch):

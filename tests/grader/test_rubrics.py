@@ -21,7 +21,6 @@ REPEATED = set() if THOROUGH else {"project-update", "project-secure"}
 WITH_SAMPLES = {*sample(sorted(NAMES - WITH_STRESS - WITH_CHAOS), 12), "count-ready-pods"}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("exercise", sorted(NAMES - REPEATED))
 def test_right_and_wrong_solutions_get_their_points(exercise, template, monkeypatch):
     if not THOROUGH:

@@ -129,7 +129,6 @@ def test_an_instructor_translates_a_course_into_another_language(tmp_path, capsy
     assert "1 fuzzy" in capsys.readouterr().out
 
 
-@pytest.mark.slow
 def test_a_class_can_mix_languages(learners_copy, tmp_path):
     pytest.importorskip("papermill")
     (tmp_path / "in").mkdir()

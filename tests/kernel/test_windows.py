@@ -13,8 +13,6 @@ import pytest
 
 from k8slab.kernel import launch
 
-pytestmark = pytest.mark.slow
-
 ROOT = Path(__file__).parents[2]
 PRELUDE = """
 import os, signal, sys, tempfile

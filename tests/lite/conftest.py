@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from lite.serve import Handler, server
-from tests.browser.conftest import shot  # noqa: F401
+from tests.browser.conftest import playwright, shot  # noqa: F401
 from tests.browser.jupyter import CHROMIUM, FLAGS
 
 ROOT = Path(__file__).parents[2]
@@ -34,7 +34,6 @@ def pytest_collection_modifyitems(items):
     for item in items:
         if "tests/lite" in str(item.path):
             item.add_marker(pytest.mark.browser)
-            item.add_marker(pytest.mark.slow)
             if missing:
                 item.add_marker(pytest.mark.skip(reason=missing))
 
@@ -59,8 +58,8 @@ def address(tmp_path_factory):
         serving.shutdown()
 
 
-@pytest.fixture(scope="session")
-def chromium(playwright):
+@pytest.fixture(scope="package")
+def chromium(playwright):  # noqa: F811
     browser = playwright.chromium.launch(executable_path=CHROMIUM, args=[*FLAGS, ALONE])
     yield browser
     browser.close()

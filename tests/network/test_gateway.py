@@ -113,7 +113,6 @@ def test_headers_redirects_and_what_leads_nowhere():
     assert ask("/", gateway=GATEWAY.replace("port: 8000", "port: 8000, hostname: other.test")).status == 404
 
 
-@pytest.mark.slow
 def test_weights_share_requests():
     canary = ROUTE.replace(
         "backendRefs: [{name: web, port: 80}]",

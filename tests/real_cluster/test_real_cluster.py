@@ -18,7 +18,7 @@ from k8slab.widgets.inspection import Inspection
 from tests.real_cluster.control_plane import MISSING, ControlPlane, eventually
 from tests.real_cluster.shop import NODES, PASSWORD, open_shop
 
-pytestmark = [pytest.mark.slow, pytest.mark.skipif(bool(MISSING), reason=MISSING)]
+pytestmark = pytest.mark.skipif(bool(MISSING), reason=MISSING)
 EVERYTHING = "nodes,ns,pv,pvc,sa,cm,secrets,all,controllerrevisions,pdb,endpointslices"
 
 

@@ -16,8 +16,6 @@ from k8slab.scheduler.framework import CycleState
 from k8slab.scheduler.snapshot import rebuild
 from tests.scheduler.objects import Lab, node_dict, pod_dict
 
-pytestmark = pytest.mark.slow
-
 ZONES = ("a", "b", "")
 APPS = ("web", "db")
 KEYS = ("kubernetes.io/hostname", "topology.kubernetes.io/zone")

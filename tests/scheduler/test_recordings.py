@@ -10,7 +10,6 @@ from tests.shared_data import MISSING, SHARED
 FOLDER = SHARED / "golden" / "scheduler"
 
 
-@pytest.mark.slow
 @pytest.mark.skipif(not FOLDER.is_dir(), reason=MISSING)
 def test_every_recorded_decision_is_made_again():
     different = {scenario["id"]: found for scenario in scenarios(FOLDER, ()) if (found := Replay(scenario).play())}

@@ -21,8 +21,6 @@ CELLS = [
     "print(lab.now, [t.name for t in threading.enumerate() if 'k8slab' in t.name])",
 ]
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture(scope="module")
 def executed(tmp_path_factory):

@@ -7,8 +7,6 @@ from k8slab.controllers.registry import CONTROLLERS
 from k8slab.controllers.statefulset import identity
 from tools.raise_simulation import digest, labs, workloads
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture(scope="module")
 def finished():

@@ -68,7 +68,6 @@ def test_an_expanded_claim_passes_before_the_file_system_is_resized():
     assert all(one.passed for one in task.judge(lab))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", TEMPLATES)
 def test_every_check_fails_before_the_solution_and_passes_after_it(name):
     task = TEMPLATES[name].draw(1)
@@ -80,7 +79,6 @@ def test_every_check_fails_before_the_solution_and_passes_after_it(name):
     assert "k8slab:" not in transcript
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("name", "title"), sample(((name, title) for name in ATTEMPTS for title in ATTEMPTS[name]), 3))
 def test_another_attempt_fails_exactly_the_checks_that_it_should(name, title):
     attempt, task = ATTEMPTS[name][title], TEMPLATES[name].draw(2)

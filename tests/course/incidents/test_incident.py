@@ -11,8 +11,6 @@ from k8slab.course.incidents.plan import plan
 from k8slab.course.incidents.validation import problems
 from k8slab.diagnosis.behaviour.differences import differences
 
-pytestmark = pytest.mark.slow
-
 SEED = 2
 """Selects the shop, whose requests are the cheapest to simulate."""
 

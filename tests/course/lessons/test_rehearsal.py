@@ -8,8 +8,6 @@ import pytest
 from k8slab.course.lessons import rehearsal
 from k8slab.course.lessons.exercise import Exercise, ExerciseError
 
-pytestmark = pytest.mark.slow
-
 CHECKS = """
 from k8slab.course import check
 
