@@ -120,6 +120,14 @@ def test_content_that_expands_counts_towards_the_limits(sandbox, monkeypatch, li
         sandbox.open_upload(base64.b64encode(sandbox.dump().encode()).decode())
 
 
+def test_a_digest_cannot_add_unchecked_content(sandbox):
+    upload(sandbox.lab, bytes(1000), "a")
+    text = sandbox.dump()
+    text += text.splitlines(keepends=True)[-1].replace('"digest":"', '"digest":"a b ')
+    with pytest.raises(SandboxError, match="damaged"):
+        sandbox.open_upload(base64.b64encode(text.encode()).decode())
+
+
 def test_share_says_if_the_recipient_would_be_refused(sandbox, monkeypatch):
     shared = sandbox.share()
     monkeypatch.setattr("k8slab.sandbox.session.MAX_FILE", len(shared["file"]) - 1)

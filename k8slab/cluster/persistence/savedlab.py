@@ -99,6 +99,8 @@ def split(text: str) -> tuple[list[str], Packed]:
             lines.append(line)
         elif line.endswith("}"):  # `loads` reports a content that was cut off as missing.
             content = json.loads(line)
+            if not content["digest"].isalnum():  # `content_lines` and `attach` write a digest without escaping it.
+                raise ValueError(content["digest"])
             packed[content["digest"]] = content["data"]
     return lines, packed
 
