@@ -113,6 +113,9 @@ export class CourseFolder {
   }
 
   async write(path: string, data: Uint8Array): Promise<void> {
+    // The server would keep a version that it has not sent as a conflict, and `read` bypasses its contents manager.
+    const asFile = { type: "file", format: "base64", content: true } as const;
+    if (!sitePage()) await this.contents.get(this.serverPath(path), asFile).catch(() => undefined);
     const notebook = path.endsWith(".ipynb") && decode(data);
     if (notebook)
       await this.contents.save(this.serverPath(path), { type: "notebook", format: "json", content: notebook });
