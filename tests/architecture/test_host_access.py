@@ -13,6 +13,9 @@ MAY_USE_OS_PATH = {
     "runtime/host_barrier.py",
     "cluster/cache/disk.py",
     "serve/metrics.py",
+    "storage/files.py",
+    "storage/folders.py",
+    "storage/work_file.py",
     "apps/python/stdlib/modules.py",  # names the module that it simulates
 }
 MAY_OPEN_FILES = {
