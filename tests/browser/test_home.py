@@ -115,7 +115,7 @@ def test_a_learner_goes_from_home_through_a_lesson_and_back(chromium, server, fo
     home.get_by_role("button", name="Show as a notebook").click()
     page.wait_for_function("jupyterapp.shell.currentWidget.sessionContext.session?.kernel?.status === 'idle'")
     page.evaluate(RUN, "path")
-    page.get_by_text("it was renamed to progress.damaged.json").wait_for()
+    page.get_by_text("restored from its backup").wait_for()
     page.evaluate("jupyterapp.shell.currentWidget.sessionContext.shutdown()")
     context.close()
     assert [error for error in errors if "Cannot send" not in error] == []
