@@ -103,6 +103,7 @@ def test_a_learner_goes_from_home_through_a_lesson_and_back(chromium, server, fo
     # Two tasks with a weight of 3 each are 4.5 of the 9 that a domain needs.
     expect(home.locator(".is-strength li", has_text="Storage")).to_contain_text("50 %")
     expect(home).to_contain_text("Practice next: Troubleshooting")
+    expect(tabs).to_have_count(1, timeout=PATIENCE)
     assert titles() == ["Home"]
     assert geometry.horizontal_overflow(home) + geometry.accessibility(home) == []
     shot(page, "home")
