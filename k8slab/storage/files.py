@@ -138,7 +138,7 @@ def copy_permissions(source: Path, target: Path) -> None:
     with suppress(OSError):
         found = source.stat()
         target.chmod(found.st_mode & 0o7777)
-        if sys.platform != "win32" and sys.platform != "emscripten":
+        if hasattr(os, "chown") and sys.platform != "emscripten":
             os.chown(target, -1, found.st_gid)
             os.chown(target, found.st_uid, -1)
 
