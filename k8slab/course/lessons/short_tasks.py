@@ -149,6 +149,7 @@ class ShortTask(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     wait: str = ""
     undo: bool = True
     review: Replay | None = None
+    hint: str = ""
 
     def __post_init__(self) -> None:
         self.wrong_answers()
@@ -183,7 +184,8 @@ class ShortTask(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     def translated(self, *folders: Path) -> ShortTask:
         """Return the task with its prose translated with the catalogues in these folders."""
         checks = tuple(one.translated(*folders) for one in self.checks)
-        return msgspec.structs.replace(self, checks=checks, done=translate(self.done, *folders))
+        done, hint = translate(self.done, *folders), translate(self.hint, *folders)
+        return msgspec.structs.replace(self, checks=checks, done=done, hint=hint)
 
 
 class TaskResult(NamedTuple):

@@ -89,16 +89,35 @@ class TaskCells:
         name, position = self._identify(source, info)
         if not hasattr(type(self._lab), "fork"):
             return
+        self._close_above(name, position)
+        if name in self._tasks:
+            self._begin(self._visits.get(name) or self._visit(name), source)
+
+    def hint(self, name: str, source: str) -> None:
+        """Show a task's hint. If it has none, show what its checks say about the cell's source. Nothing changes."""
+        if (task := self._tasks.get(name)) is None or not hasattr(type(self._lab), "fork"):
+            return
+        lines = (task.hint,) if task.hint else task.judge(self._lab, Attempt(source), self._shell.user_ns).lines
+        self._show(TaskResult(None, _("Hint."), lines, task.answer))
+
+    def skip(self, name: str) -> None:
+        """Run a task's answer now, as the next cell would."""
+        if name in self._tasks and hasattr(type(self._lab), "fork"):
+            self._close_above(name, next((at for at, cell in enumerate(self._cells) if cell[2] == name), 0))
+            self._close_if_open(name)
+
+    def _close_above(self, name: str, position: int) -> None:
         if not any(task for _id, _source, task in self._cells):
             # Without the saved notebook, the order of the cells is unknown.
             above = [self._open.name] if self._open and self._open.name != name else []
         else:
             above = [task for _id, _source, task in self._cells[:position] if task in self._tasks and task != name]
         for task in above:
-            if task not in self._visits or self._visits[task] is self._open:
-                self._close(self._visits.get(task) or self._visit(task))
-        if name in self._tasks:
-            self._begin(self._visits.get(name) or self._visit(name), source)
+            self._close_if_open(task)
+
+    def _close_if_open(self, name: str) -> None:
+        if name not in self._visits or self._visits[name] is self._open:
+            self._close(self._visits.get(name) or self._visit(name))
 
     def _identify(self, source: str, info: Any) -> tuple[str, int]:
         """Return the running cell's task and its position in the lesson. A cell that the learner added has none."""
