@@ -11,7 +11,7 @@ from k8slab.i18n import N_, _
 from k8slab.views.theme import theme_css
 from k8slab.widgets.frontend_bundles import bundle, styles
 
-ASKED = N_("Choose an answer, then run the next cell.")
+ASKED = N_("Choose an answer, then continue.")
 CHOSEN = N_("Saved. You can change your choice until the answer is revealed.")
 
 

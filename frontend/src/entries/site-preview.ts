@@ -2,6 +2,7 @@
 
 import css from "../preview/style.css";
 import { previewTheme } from "../preview/theme";
+import { prefersAll } from "../show-all";
 import { element } from "../terminal/dom";
 import { themeCss } from "../theme";
 
@@ -25,7 +26,11 @@ async function show(path: string): Promise<void> {
   preview.querySelector("article")?.focus();
   const anchor = decodeURIComponent(location.hash.slice(1));
   const headings = [...preview.querySelectorAll("h1, h2, h3, h4")];
-  headings.find((heading) => heading.textContent.replaceAll(" ", "-") === anchor)?.scrollIntoView();
+  const linked = headings.find((heading) => heading.textContent.replaceAll(" ", "-") === anchor);
+  // The guided view begins with the introduction, and the later text answers the lesson's questions.
+  if (!linked && !prefersAll())
+    for (const later of preview.querySelectorAll(".is-code, .is-code ~ section")) later.remove();
+  linked?.scrollIntoView();
 }
 
 const path = new URLSearchParams(location.search).get("path") ?? "";

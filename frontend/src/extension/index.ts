@@ -8,6 +8,7 @@ import { dockPlugin } from "./dock/dock";
 import { fallbackPlugin } from "./dock/fallback";
 import { launcherPlugin } from "./dock/launcher";
 import { recordedPlugin } from "./dock/recorded";
+import { guidePlugin } from "./guide/plugin";
 import { homePlugin } from "./home/plugin";
 import { courseLinksPlugin } from "./notebook/course-links";
 import { earlyKernelPlugin } from "./notebook/early-kernel";
@@ -61,6 +62,7 @@ const plugins: JupyterFrontEndPlugin<unknown>[] = [
   homePlugin,
   courseLinksPlugin,
   restorePlugin,
+  guidePlugin,
 ];
 
 const sitePlugins = sitePage() ? [siteSettingsPlugin, siteMathPlugin, sitePreviewPlugin, ...siteKernelPlugins] : [];

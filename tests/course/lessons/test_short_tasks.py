@@ -66,6 +66,22 @@ def test_a_later_cell_runs_the_answer_of_an_unsolved_task(run, attempt, has_id):
     assert "junk" not in output
 
 
+@pytest.mark.parametrize(
+    ("own", "told"), [("", "The price is (none)."), ("  hint: Write two decimals.", "two decimals")]
+)
+def test_a_hint_changes_nothing_and_skipping_runs_the_answer_once(run, shell, tmp_path, own, told):  # noqa: F811
+    (tmp_path / "support/mine/tasks.yaml").write_text(TASKS + own)
+    run("setup")
+    shell.k8slab_tasks.hint("make", CELLS["task-make"])
+    output = run("added", "kubectl get cm -o name")
+    assert told in output and "1.10" not in output and "configmap/menu" not in output
+    run("task-make", "# task: make\nkubectl create configmap junk")
+    shell.k8slab_tasks.skip("make")
+    output = run("added", "kubectl get cm -o name")
+    assert "Task skipped" in output and "configmap/menu" in output and "junk" not in output
+    assert "Task skipped" not in run("later")
+
+
 def test_a_task_can_be_solved_elsewhere_and_tried_again_on_a_copy(run):
     run("setup")
     run("task-make")

@@ -9,7 +9,7 @@ import { renderWithout } from "./fallback";
 
 const MIME_TYPE = "application/vnd.k8slab.dock+json";
 
-type Form = "inline" | "docked" | "closed";
+type Form = "inline" | "pinned" | "docked" | "closed";
 
 class DockOutput extends Panel implements IRenderMime.IRenderer {
   private model: IRenderMime.IMimeModel | null = null;
@@ -32,7 +32,9 @@ class DockOutput extends Panel implements IRenderMime.IRenderer {
 
   private async draw(): Promise<void> {
     const { dock, model } = this;
-    const form = dock.fits ? (dock.isVisible ? "docked" : "closed") : "inline";
+    // `guide/pinned-board.ts` shows a lesson's board in a narrow window.
+    const narrow = this.notebook.content.hasClass("k8slab-lesson") ? "pinned" : "inline";
+    const form = dock.fits ? (dock.isVisible ? "docked" : "closed") : narrow;
     if (!model || form === this.form) return;
     this.form = form;
     this.widgets[0]?.dispose();
@@ -46,8 +48,8 @@ class DockOutput extends Panel implements IRenderMime.IRenderer {
   private note(form: Form): HTMLElement {
     const note = document.createElement("p");
     note.className = "k8slab-note k8slab-dock-note";
-    if (form === "docked") {
-      note.textContent = _("The live board is on the right →");
+    if (form !== "closed") {
+      note.textContent = form === "docked" ? _("The live board is on the right →") : _("The live board is above ↑");
       return note;
     }
     const button = document.createElement("button");

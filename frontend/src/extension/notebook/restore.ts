@@ -134,6 +134,8 @@ class RestoreBar extends Widget {
     await this.execute(setRestoring("False"));
     if (this.isDisposed || restarts !== this.restarts) return;
     this.dismiss();
+    // The guided view returns to its step by itself.
+    if (content.hasClass("k8slab-guided")) return;
     content.activeCellIndex = content.widgets.indexOf(cells[cells.length - 1]) + 1;
     await content.scrollToItem(content.activeCellIndex, "center");
     this.panel.activate();

@@ -1,0 +1,50 @@
+// Cuts off a lesson's tall results until the learner expands them. `guide.css` has the height.
+
+import type { CodeCell } from "@jupyterlab/cells";
+import type { Notebook } from "@jupyterlab/notebook";
+import { _ } from "../../i18n";
+import { button } from "../../terminal/dom";
+
+const MAX_HEIGHT = 480;
+const [TALL, EXPANDED] = ["k8slab-tall", "k8slab-expanded"];
+
+function watch(cell: CodeCell): void {
+  const area = cell.outputArea.node;
+  const toggle = button("", () => expand(!cell.hasClass(EXPANDED)), { class: "k8slab-expand" });
+  const expand = (isExpanded: boolean) => {
+    cell.toggleClass(EXPANDED, isExpanded);
+    toggle.textContent = isExpanded ? _("Show less") : _("Show the whole result");
+    toggle.ariaExpanded = String(isExpanded);
+  };
+  const measure = () => {
+    if (cell.isDisposed || !area.isConnected || cell.hasClass(TALL) === area.scrollHeight > MAX_HEIGHT) return;
+    if (cell.toggleClass(TALL)) cell.node.append(toggle);
+    else toggle.remove();
+  };
+  // A learner who opens or edits a part of the result must see all of it.
+  area.addEventListener("click", ({ target }) => (target as Element).closest("summary") && expand(true), true);
+  area.addEventListener("focusin", ({ target }) => isCutOff(target as Element, area) && expand(true), true);
+  cell.model.outputs.changed.connect((outputs) => outputs.length || expand(false), cell);
+  const observer = new ResizeObserver(() => requestAnimationFrame(measure));
+  observer.observe(area);
+  cell.disposed.connect(() => observer.disconnect());
+  toggle.dataset.lmSuppressShortcuts = "true";
+  expand(false);
+}
+
+function isCutOff(node: Element, area: HTMLElement): boolean {
+  return area.scrollTop > 0 || node.getBoundingClientRect().bottom > area.getBoundingClientRect().bottom;
+}
+
+/** Limit the height of the results of all cells, also of those that are added later. */
+export function limitResults(notebook: Notebook): void {
+  const watched = new WeakSet<CodeCell>();
+  const watchNewCells = () => {
+    for (const cell of notebook.widgets.filter(({ model }) => model.type === "code") as CodeCell[]) {
+      if (!watched.has(cell)) watch(cell);
+      watched.add(cell);
+    }
+  };
+  notebook.model?.cells.changed.connect(() => queueMicrotask(watchNewCells), notebook);
+  watchNewCells();
+}

@@ -1,0 +1,271 @@
+// What the guided view shows: the cells that are reached, and the buttons of the current step.
+
+import type { JupyterFrontEnd } from "@jupyterlab/application";
+import type { Cell, CodeCell } from "@jupyterlab/cells";
+import { NotebookActions, type NotebookPanel } from "@jupyterlab/notebook";
+import { ToolbarButton } from "@jupyterlab/ui-components";
+import { _, N_ } from "../../i18n";
+import { onRestartNotice } from "../../restart-notice";
+import { prefersAll, setPrefersAll } from "../../show-all";
+import { button, containsFocus, element } from "../../terminal/dom";
+import { type Action, BLANK, Guide } from "./guide";
+import { results, Scroller, whole } from "./scroller";
+import { kindOf } from "./steps";
+
+/** The buttons in their order on the screen, which does not depend on the main action. */
+const LABELS: Record<Action, string> = {
+  start: N_("Start"),
+  continue: N_("Continue"),
+  run: N_("Run"),
+  hint: N_("Hint"),
+  skip: N_("Skip"),
+};
+const [GUIDED, AHEAD, WITHOUT_CODE] = ["k8slab-guided", "k8slab-ahead", "k8slab-without-code"];
+
+export class GuidedView {
+  private readonly scroller: Scroller;
+  private readonly guide: Guide;
+  private readonly buttons = new Map<Action, HTMLButtonElement>();
+  private readonly key = element("span", { class: "k8slab-guide-key" });
+  private readonly count = element("span", { class: "k8slab-guide-count", role: "status" });
+  private readonly controls = element("div", { class: "k8slab-guide", role: "group", "aria-label": _("Steps") });
+  private readonly back = new ToolbarButton({ label: _("Step by step"), onClick: () => this.choose(false) });
+  private showsAll = prefersAll();
+  /** Whether the view has just shown all cells because the active one was ahead. A command may take that back. */
+  private hasJumped = false;
+  /** The cell that the learner has last acted on. */
+  private seen?: Cell;
+  private wasLost = false;
+  private frame = 0;
+
+  constructor(
+    app: JupyterFrontEnd,
+    private readonly panel: NotebookPanel,
+  ) {
+    const { content } = panel;
+    this.scroller = new Scroller(content);
+    this.guide = new Guide(
+      panel,
+      this.scroller,
+      () => this.draw(),
+      () => this.goToStep(),
+    );
+    this.addControls();
+    panel.toolbar.insertItem(0, "k8slab-guide", this.back);
+    content.model?.cells.changed.connect(() => queueMicrotask(() => this.draw()), content);
+    content.model?.contentChanged.connect(() => this.drawSoon(), content);
+    // Widgets and verdicts appear in the page some time after their cell has run.
+    new MutationObserver(() => this.drawSoon()).observe(content.viewportNode, { childList: true, subtree: true });
+    content.outerNode.addEventListener("scroll", () => this.drawSoon());
+    new ResizeObserver(() => this.drawSoon()).observe(content.viewportNode);
+    content.activeCellChanged.connect((_sender, cell) => this.onActive(cell), content);
+    content.node.addEventListener("keydown", (event) => this.onKey(event), true);
+    app.commands.commandExecuted.connect((_sender, { id }) => this.onCommand(id), content);
+    NotebookActions.executionScheduled.connect(
+      (_sender, run) => run.notebook === content && this.onScheduled(run.cell),
+      content,
+    );
+    NotebookActions.executed.connect((_sender, { notebook, cell, success }) => {
+      if (notebook !== content) return;
+      // The toolbar's Run button moves to the next cell, so pressing it again continues.
+      if (cell.model.type !== "code") this.guide.reach(cell);
+      this.draw();
+      if (!this.showsAll) void this.guide.onExecuted(cell, success);
+    }, content);
+    this.followLinks();
+    onRestartNotice(panel.node, () => this.onRestore());
+    this.draw();
+    if (!this.showsAll && this.guide.index) void panel.revealed.then(() => content.activeCellIndex || this.goToStep());
+  }
+
+  private addControls(): void {
+    const { content } = this.panel;
+    for (const [action, label] of Object.entries(LABELS) as [Action, string][])
+      this.buttons.set(
+        action,
+        button(_(label), () => this.perform(action)),
+      );
+    const all = button(_("Show all"), () => this.choose(true), { class: "k8slab-guide-all" });
+    this.controls.append(...this.buttons.values(), this.key, this.count, all);
+    // The notebook would move the focus to its active cell, and take Enter for itself.
+    this.controls.dataset.lmSuppressShortcuts = "true";
+    for (const type of ["mousedown", "focusin"])
+      this.controls.addEventListener(type, (event) => event.stopPropagation());
+    content.viewportNode.parentElement?.after(this.controls);
+  }
+
+  private drawSoon(): void {
+    this.frame ||= requestAnimationFrame(() => {
+      this.frame = 0;
+      this.draw();
+    });
+  }
+
+  private draw(): void {
+    const { guide, panel } = this;
+    if (panel.isDisposed) return;
+    guide.locate();
+    panel.content.toggleClass(GUIDED, !this.showsAll);
+    this.back.setHidden(!this.showsAll);
+    for (const [index, { cells }] of guide.steps.entries()) {
+      for (const cell of cells) {
+        cell.toggleClass(AHEAD, index > guide.index);
+        cell.toggleClass(WITHOUT_CODE, kindOf(cell).isHidden);
+      }
+    }
+    const actions = this.actions();
+    const hadFocus = containsFocus(this.controls);
+    for (const [action, node] of this.buttons) {
+      node.hidden = !actions.includes(action);
+      node.ariaDisabled = String(guide.isBusy);
+      node.classList.toggle("is-primary", action === actions[0] && action !== "skip");
+    }
+    if (hadFocus && (document.activeElement as HTMLElement).hidden) this.focusStep();
+    const total = guide.steps.length - 1;
+    setText(this.key, actions.length ? _("Shift+Enter: {action}", { action: _(LABELS[actions[0]]) }) : "");
+    setText(this.count, guide.index ? _("{number} of {count}", { number: guide.index, count: total }) : "");
+    this.controls.style.setProperty("--k8slab-progress", `${(100 * guide.index) / (total || 1)}%`);
+  }
+
+  private choose(showsAll: boolean): void {
+    setPrefersAll(showsAll);
+    this.showsAll = showsAll;
+    this.goToStep();
+  }
+
+  /** Show the current step from its start, and put the keyboard where the learner acts. */
+  private goToStep(): void {
+    this.draw();
+    const { cells } = this.guide.step;
+    if (!cells.length) return;
+    this.focusStep();
+    this.focusBlank();
+    this.scroller.hold(() => whole(cells));
+  }
+
+  /** Select a task's blank, so that typing replaces it. On a touch screen, the keyboard would cover the text. */
+  private focusBlank(): void {
+    const { editor, model } = this.guide.step.stop ?? {};
+    const blank = model?.sharedModel.source.indexOf(BLANK) ?? -1;
+    if (!editor || blank < 0 || !matchMedia("(pointer: fine)").matches) return;
+    const [start, end] = [blank, blank + BLANK.length].map((offset) => editor.getPositionAt(offset));
+    if (start && end) editor.setSelection({ start, end });
+    editor.focus();
+  }
+
+  private focusStep(): void {
+    const [{ content }, { cells, stop }] = [this.panel, this.guide.step];
+    const cell = stop ?? cells[0];
+    content.mode = "command";
+    content.activeCellIndex = content.widgets.indexOf(cell);
+    content.deselectAll();
+    void cell?.ready.then(() => content.mode === "command" && cell.node.focus({ preventScroll: true }));
+  }
+
+  /** Return the step's cell if the learner has not got there yet. It is not run or skipped unseen. */
+  private unseen(): Cell | undefined {
+    const { stop } = this.guide.step;
+    if (!stop || this.seen === stop || this.guide.isLost || !this.guide.index) return undefined;
+    return this.scroller.isBelow(stop) ? stop : undefined;
+  }
+
+  private actions(): Action[] {
+    return this.unseen() ? ["continue"] : this.guide.actions();
+  }
+
+  private async perform(action: Action): Promise<void> {
+    const unseen = this.unseen();
+    if (this.guide.isBusy) return;
+    if (unseen) this.scroller.pageTo(unseen);
+    else {
+      this.seen = this.guide.step.stop;
+      this.focusStep();
+      await this.guide.perform(action);
+    }
+    if (unseen || action === "hint") this.focusBlank();
+    this.draw();
+  }
+
+  private onKey(event: KeyboardEvent): void {
+    const { key, shiftKey, ctrlKey, metaKey, altKey, target } = event;
+    if (this.showsAll || key !== "Enter" || !shiftKey || ctrlKey || metaKey || altKey) return;
+    const [{ content }, { cells, stop }] = [this.panel, this.guide.step];
+    const cell = content.activeCell;
+    // An output's editor or terminal needs the key. Other widgets send it again from the cell.
+    if (!cell || (target as Element).closest(".jp-OutputArea :is(input, textarea, [contenteditable])")) return;
+    const isOwnCode = cell.model.type === "code" && cell !== stop && !cell.hasClass(AHEAD) && !kindOf(cell).isHidden;
+    const isEditedText = cell.model.type !== "code" && content.mode === "edit";
+    if ((isOwnCode || isEditedText) && !this.controls.contains(target as Node)) return;
+    event.preventDefault();
+    event.stopPropagation();
+    const [action] = this.actions();
+    if (this.guide.isLost) this.panel.node.querySelector<HTMLElement>(".k8slab-restore .is-primary")?.click();
+    else if (!cells.includes(cell) && !cell.hasClass(AHEAD)) this.goToStep();
+    else if (action && !event.repeat) void this.perform(action);
+  }
+
+  private onScheduled(cell: Cell): void {
+    this.drawSoon();
+    if (cell === this.guide.step.stop && !kindOf(cell).isHidden) this.seen = cell;
+    if (this.showsAll || !this.guide.isBusy || !this.guide.step.cells.includes(cell))
+      this.scroller.hold(() => results([cell as CodeCell]));
+  }
+
+  /** Show all cells before JupyterLab scrolls to the target of a link. Only some versions make that cell the active one. */
+  private followLinks(): void {
+    const { content } = this.panel;
+    const prepare = (fragment: string) => {
+      const anchor = fragment.replace(/^#(heading=|cell-id=)?/, "");
+      const target = anchor && content.widgets.find((cell) => hasAnchor(cell, anchor));
+      if (!target) return;
+      this.scroller.release();
+      content.mode = "command";
+      content.activeCellIndex = content.widgets.indexOf(target);
+    };
+    const setFragment = content.setFragment.bind(content);
+    content.setFragment = (fragment) => {
+      prepare(fragment);
+      return setFragment(fragment);
+    };
+    const onClick = ({ target }: Event) =>
+      prepare((target as Element).closest('a[href^="#"]')?.getAttribute("href") ?? "");
+    content.node.addEventListener("click", onClick, true);
+  }
+
+  /** Show all cells when a search, a link or the table of contents leads to one that is ahead. */
+  private onActive(cell: Cell | null): void {
+    if (this.showsAll || !cell?.hasClass(AHEAD)) return;
+    this.showsAll = this.hasJumped = true;
+    this.draw();
+    queueMicrotask(() => {
+      if (this.hasJumped) this.scroller.release();
+      this.hasJumped = false;
+    });
+  }
+
+  /** Hide the cells again if it was a command of the notebook, such as the down arrow, that left the step. */
+  private onCommand(id: string): void {
+    if (!this.hasJumped || !/^(notebook|runmenu):/.test(id)) return;
+    this.showsAll = this.hasJumped = false;
+    this.draw();
+    if (!id.includes("run") && this.panel.content.activeCell?.hasClass(AHEAD)) this.focusStep();
+  }
+
+  private onRestore(): void {
+    this.draw();
+    if (!this.showsAll && !this.guide.isLost && this.wasLost) this.goToStep();
+    this.wasLost = this.guide.isLost;
+  }
+}
+
+/** Tell whether a cell has this ID, or a heading with it. The cell need not be rendered yet. */
+function hasAnchor({ model }: Cell, anchor: string): boolean {
+  const headings = model.type === "markdown" ? (model.sharedModel.source.match(/(?<=^#+ +).+/gm) ?? []) : [];
+  const ids = [model.id, ...headings.map((text) => text.trim().replace(/[`*]/g, "").replaceAll(" ", "-"))];
+  return ids.some((id) => anchor === id || anchor === encodeURI(id));
+}
+
+/** Set a node's text only if it differs, because a screen reader announces each change. */
+function setText(node: HTMLElement, text: string): void {
+  if (node.textContent !== text) node.textContent = text;
+}
