@@ -104,7 +104,8 @@ def measure(*pythons: Path) -> list[dict[str, float]]:
         for _ in range(LESSONS):
             for page, found in samples.items():
                 page.evaluate(_SCROLL_TO_END)
-                link = page.locator("li:visible", has_text="Next lesson:").locator("a").element_handle()
+                item = page.locator(".jp-NotebookPanel:visible li", has_text="Next lesson:")
+                link = item.locator("a").element_handle()
                 # With two checkouts, each lesson is read during both pauses.
                 time.sleep(READING_SECONDS if len(pythons) == 1 else PAUSE_SECONDS)
                 found.append(page.evaluate(_OPEN_BOARD, link))

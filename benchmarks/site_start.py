@@ -112,8 +112,9 @@ def _show_board(page: Any) -> None:
 def _follow_next(page: Any) -> tuple[Any, float]:
     """Read, and click the link to the next lesson. Return its page, which may be a new tab, and the time."""
     page.wait_for_timeout(READING_MILLISECONDS)
-    link = page.locator("li", has_text="Next lesson").get_by_role("link").last
-    link.scroll_into_view_if_needed()
+    # The guided view hides this link until the last step.
+    link = page.locator("li", has_text="Next lesson").locator("a").last
+    link.wait_for(state="attached")
     before, began = page.evaluate(_PATH), time.monotonic()
     link.evaluate("link => link.click()")
     while (opened := _other_notebook(page.context, before)) is None:

@@ -1,0 +1,151 @@
+"""The guided view of lessons in JupyterLab, at a laptop's size and on a phone."""
+
+import json
+import os
+
+import pytest
+from playwright.sync_api import expect
+
+from k8slab.course.publishing.folder import prepare
+from tests.browser import geometry
+from tests.browser.guide import GuidedLearner, with_python_kernel
+from tests.browser.jupyter import Notebook
+from tests.notebooks.lessons import COURSE, NAMES, load
+
+LAPTOP, PHONE = {"width": 1366, "height": 768}, {"width": 390, "height": 844}
+#: The lessons that CI plays. The first has a test of its own.
+FIRST, OUTAGE = "first-cluster", "outage-liveness"
+EXECUTE = "([name, args]) => jupyterapp.commands.execute(name, args).then(() => {})"
+
+
+@pytest.fixture(scope="module")
+def course(folder):
+    prepare(folder / "guided")
+    return folder / "guided"
+
+
+@pytest.fixture
+def open_lesson(chromium, server, course, shot):
+    opened = []
+
+    def open_(name):
+        with_python_kernel(path := course / COURSE.entry(name).place)
+        server.dress("Dark" if name == OUTAGE else "Light")
+        opened.append(made := Notebook(chromium, server, path.relative_to(course.parent).as_posix(), viewport=LAPTOP))
+        server.dress("Light")
+        look = (lambda step: shot(made.page, f"guide-{name}-{step}")) if "K8SLAB_SHOTS" in os.environ else str
+        return made, GuidedLearner(made.page, name, look)
+
+    yield open_
+    for made in opened:
+        made.close()
+
+
+def text_on_page(page):
+    return page.locator(".jp-Notebook").inner_text()
+
+
+def test_a_beginner_takes_the_first_lesson(open_lesson, course):
+    notebook, learner = open_lesson(FIRST)
+    page, keyboard = notebook.page, notebook.page.keyboard
+    assert learner.buttons() == ["Start"]
+    learner.look("intro")
+    assert "Run an application" not in text_on_page(page) and "load_ext" not in text_on_page(page)
+    learner.press("Start")
+    page.locator("#k8slab-dock").get_by_text("4 of 4 nodes Ready").wait_for()
+    assert (learner.count, learner.buttons()) == ("1 of 16", ["Run", "Hint", "Skip"])
+    assert geometry.accessibility(learner.bar) == []
+
+    # The blank is selected, so typing replaces it. A wrong answer keeps the explanation hidden.
+    keyboard.type("1")
+    keyboard.press("Shift+Enter")
+    page.get_by_text("but the task needs 3").wait_for()
+    keyboard.press("ArrowDown")
+    assert (learner.buttons(), learner.active) == (["Run", "Hint", "Skip"], "task-create")
+    assert "That command created" not in text_on_page(page)
+    learner.write(learner.answers["task-create"])
+    for shown in ("✓ Correct", "That command created", "READY   STATUS"):
+        learner.buttons()
+        keyboard.press("Shift+Enter")
+        page.locator(".jp-Notebook").get_by_text(shown).filter(visible=True).first.wait_for()
+    learner.press("Continue")
+
+    learner.read()
+    learner.press("Hint")
+    assert "Hint." in learner.cell("task-nodes").inner_text()
+    learner.press("Skip")
+    assert "Task skipped." in learner.cell("task-nodes").inner_text()
+    page.locator(".k8slab-question:visible").wait_for()
+    assert learner.read() == ["Skip"] and "lesson.predict" not in text_on_page(page)
+    learner.play(until="why")
+    assert "Your prediction: Two" in learner.cell("reveal-deleted-pod").inner_text()
+
+    # The step has been reached, but its cell has not run.
+    count = learner.count
+    page.evaluate(EXECUTE, ["docmanager:save", {}])
+    page.evaluate("jupyterapp.shell.currentWidget.sessionContext.session.shutdown()")
+    notebook.open(f"guided/{COURSE.entry(FIRST).place}")
+    page.get_by_role("button", name="Restore my place").click()
+    page.locator(".k8slab-restore").wait_for(state="hidden")
+    assert (learner.count, learner.active, learner.read()) == (count, "why", ["Run"])
+    learner.play(until="task-fork")
+
+    page.set_viewport_size(PHONE)
+    board = page.locator(".k8slab-pinned .k8slab-view canvas")
+    board.wait_for()
+    assert learner.read() == ["Run", "Hint", "Skip"]
+    learner.look("phone")
+    for part in (board, learner.button("Run"), learner.cell("task-fork").get_by_text("___")):
+        box = part.bounding_box()
+        assert 0 <= box["x"] <= PHONE["width"] - box["width"] and 0 <= box["y"] <= PHONE["height"] - box["height"]
+    page.set_viewport_size(LAPTOP)
+    page.locator("#k8slab-dock canvas").wait_for()
+
+    # A link or a search that leads to a later cell shows all cells, but only until the learner returns.
+    page.evaluate("jupyterapp.shell.currentWidget.setFragment('#Summary')")
+    summary = page.get_by_text("Pods never move").filter(visible=True)
+    expect(summary).to_be_in_viewport()
+    page.get_by_role("button", name="Step by step").click()
+    expect(summary).to_have_count(0)
+    keyboard.press("Control+f")
+    keyboard.type("Pods never move")
+    page.locator(".jp-DocumentSearch-overlay").get_by_text("1/1").wait_for()
+    keyboard.press("Enter")
+    expect(summary).to_be_in_viewport()
+    keyboard.press("Escape")
+    page.get_by_role("button", name="Step by step").click()
+    assert "Pods never move" not in text_on_page(page)
+    learner.play()
+    assert learner.count == "16 of 16" and "Pods never move" in text_on_page(page)
+
+    # In the whole notebook too, Shift+Enter leaves a result in view.
+    learner.button("Show all").click()
+    assert page.evaluate("localStorage.getItem('k8slab:show-all')") == "true"
+    learner.cell("why").locator(".cm-content").fill("kubectl get pods -o yaml")
+    learner.forget_results()
+    keyboard.press("Shift+Enter")
+    expand = learner.cell("why").get_by_role("button", name="Show the whole result")
+    expand.wait_for()
+    learner.expect_in_view()
+    learner.look("all")
+    expand.click()
+    assert learner.cell("why").locator(".jp-OutputArea").bounding_box()["height"] > 1000
+
+    page.evaluate(EXECUTE, ["docmanager:save", {}])
+    saved, released = load(course / COURSE.entry(FIRST).place), load(COURSE.entry(FIRST).path)
+    assert "k8slab-" not in json.dumps([cell["metadata"] for cell in saved["cells"]])
+    assert [cell["metadata"] for cell in saved["cells"][:-1]] == [cell["metadata"] for cell in released["cells"]]
+    # JupyterLab logs the widgets that the first kernel took with it.
+    assert [error for error in notebook.errors if "widget model not found" not in error] == []
+
+
+@pytest.mark.parametrize(
+    "name", [pytest.param(name, marks=[pytest.mark.thorough] * (name != OUTAGE)) for name in NAMES if name != FIRST]
+)
+def test_each_result_of_a_lesson_is_in_view(open_lesson, name):
+    notebook, learner = open_lesson(name)
+    learner.press("Start")
+    learner.play()
+    reached, _of, total = learner.count.split()
+    assert reached == total and "Next steps" in text_on_page(notebook.page)
+    assert notebook.console == []
