@@ -63,6 +63,14 @@ def asking_share(notebooks):
     return sum(bool(task_of(one) or "challenge" in tags(one) or asks.search(source(one))) for one in code), len(code)
 
 
+def has_useful_hint(task, cell):
+    """Return whether a task has a hint that leaves out at least one of the lines that the learner must write."""
+    lines = set(task.answer.splitlines())
+    # An answer that only reorders the cell's lines has no new ones.
+    to_write = lines - set(source(cell).splitlines()) or lines
+    return bool(task.hint) and not all(line.strip() in task.hint for line in to_write)
+
+
 def structure_problems(name):
     """Return the ways in which a lesson falls short of the course's standard for short tasks."""
     entry = COURSE.entry(name)
@@ -71,10 +79,13 @@ def structure_problems(name):
     tasks, kinds = [cell for cell in code if task_of(cell)], {type(one) for one in review_items(entry.support).values()}
     recalled = re.fullmatch(r'lesson\.recall\("(.+?)", "(.+?)"\)', source(code[1]))
     earlier = [lesson.name for lesson in COURSE.lessons[: entry.number - 1]]
-    is_stage = name in STAGES
+    is_stage, defined = name in STAGES, load_tasks(entry.support)
     wanted = {
         "three tasks before the challenge": is_stage or sum(map(bool, map(task_of, code[:challenge]))) >= 3,
-        "one cell for each task in tasks.yaml": sorted(map(task_of, tasks)) == sorted(load_tasks(entry.support)),
+        "one cell for each task in tasks.yaml": sorted(map(task_of, tasks)) == sorted(defined),
+        "a hint on each task that is not its whole answer": all(
+            has_useful_hint(defined[task_of(cell)], cell) for cell in tasks if task_of(cell) in defined
+        ),
         "the ID task-NAME on each task": all(cell["id"] == f"task-{task_of(cell)}" for cell in tasks),
         "a question from an earlier lesson after the setup": not earlier or (recalled and recalled[1] in earlier),
         "a review of a task and of a prediction": is_stage or len(kinds) == 2,

@@ -1,4 +1,5 @@
 policy:
+  hint: A resource's name is the plural of its kind, in lowercase, as in `deployments`.
   answer: |
     apiVersion: admissionregistration.k8s.io/v1
     kind: ValidatingAdmissionPolicy
@@ -28,6 +29,7 @@ policy:
       '"pods"': '"Pod"'
 
 policy-binding:
+  hint: The name is the `metadata.name` of the policy above. Of the two actions in the text, one only prints a warning.
   answer: |
     apiVersion: admissionregistration.k8s.io/v1
     kind: ValidatingAdmissionPolicyBinding
@@ -63,6 +65,7 @@ policy-binding:
       'policyName: no-latest': 'policyName: latest'
 
 fixed-tag:
+  hint: Use `kubectl set image deployment NAME CONTAINER=IMAGE:TAG`. Remember that `web` is in the namespace `shop`.
   answer: |
     kubectl set image deployment web -n shop nginx=nginx:1.29
     lab.run("30s")

@@ -1,4 +1,5 @@
 raw:
+  hint: 'Look at the end of `url=` in the output above: first the namespace, then the resource as a lowercase plural.'
   answer: kubectl get --raw /api/v1/namespaces/default/services
   checks:
   - sent: api
@@ -18,6 +19,7 @@ raw:
     hint: Request the path with `kubectl get --raw`.
 
 accepted:
+  hint: 'Adapt the command that created `web`: `kubectl create deployment NAME --image=IMAGE --replicas=NUMBER`.'
   answer: |
     kubectl create deployment shop --image=nginx:1.29 --replicas=2
     lab.run("1m")
@@ -36,6 +38,7 @@ accepted:
       ' --replicas=2': ''
 
 grant:
+  hint: The cell's first line creates the Role. The value of `--as` in its last line ends with the account's namespace and name.
   answer: |
     kubectl create role pod-reader --verb=get,list,watch --resource=pods
     kubectl create rolebinding monitor --role=pod-reader --serviceaccount=default:monitor
@@ -75,6 +78,7 @@ grant:
       monitor: name
 
 logs:
+  hint: The binding is correct. Compare the Role's `--resource` with the subresource that the text above names.
   answer: |
     kubectl create role log-reader --verb=get --resource=pods/log
     kubectl create rolebinding monitor-logs --role=log-reader --serviceaccount=default:monitor

@@ -1,4 +1,5 @@
 approve:
+  hint: The form is `kubectl certificate ACTION NAME`. The name is the `metadata.name` of the request above, not a file name.
   answer: |
     %%node control-plane-1
     kubectl certificate approve anna
@@ -15,6 +16,7 @@ approve:
     hint: The file `anna.crt` does not hold the certificate. Keep the last three lines of the cell.
 
 context:
+  hint: '`openssl genrsa -out` wrote the key to a file. In the previous task, `>` wrote the certificate to another.'
   answer: |
     %%node control-plane-1
     kubectl config set-credentials anna --client-key=anna.key --client-certificate=anna.crt
@@ -32,6 +34,7 @@ context:
       anna.crt: anna.csr
 
 own-account:
+  hint: '`NAME` and `ACCOUNT` are the same word here, so it appears twice. Choose the namespace with `-n`.'
   answer: |
     kubectl set serviceaccount deployment reporter reporter -n shop
     lab.run("1m")
@@ -49,6 +52,7 @@ own-account:
       reporter reporter -n shop: reporter reporter
 
 create-account:
+  hint: Add the name of the account that the Pod template refers to. It must be in the Deployment's namespace, so use `-n`.
   answer: |
     kubectl create serviceaccount reporter -n shop
     lab.run("3m")

@@ -1,4 +1,5 @@
 menu:
+  hint: 'Both are in the ConfigMap at the top of this cell: one under `metadata`, and the other under `data`.'
   answer: |
     apiVersion: v1
     kind: ConfigMap
@@ -54,6 +55,7 @@ menu:
       'key: price': 'key: PRICE'
 
 secret:
+  hint: The form is `--from-literal=KEY=VALUE`, so the flag contains two equals signs.
   answer: |
     kubectl create secret generic db --from-literal=password=tomato
     kubectl get secret db -o yaml | grep password
@@ -79,6 +81,7 @@ secret:
       db: name
 
 guestbook:
+  hint: Use the `metadata.name` of the PersistentVolumeClaim in the cell above, not that of the StorageClass.
   answer: |
     apiVersion: apps/v1
     kind: Deployment
@@ -122,6 +125,7 @@ guestbook:
       'claimName: guests': 'claimName: disk'
 
 replace:
+  hint: 'Select the Pod by its label, as for the shop earlier: `kubectl delete pods -l KEY=VALUE`.'
   answer: |
     kubectl delete pods -l app=guestbook
     lab.run("1m")
@@ -148,6 +152,7 @@ replace:
       -l app=guestbook: guestbook
 
 photos:
+  hint: A claim needs a StorageClass that exists. Compare this `storageClassName` with that of the claim `orders`.
   answer: |
     apiVersion: v1
     kind: PersistentVolumeClaim
@@ -172,6 +177,7 @@ photos:
       disk: ssd
 
 release:
+  hint: With the reclaim policy `Delete`, a volume is deleted with its claim. Use `kubectl delete KIND NAME`; `pvc` is short for a claim's kind.
   answer: |
     kubectl delete pvc photos
     lab.run("30s")

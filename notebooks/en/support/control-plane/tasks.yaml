@@ -1,4 +1,5 @@
 stop-scheduler:
+  hint: The output of `ls` above lists four manifests. Use the scheduler's file name, with its extension.
   answer: |
     %%node control-plane-1
     rm -f /etc/kubernetes/manifests/kube-scheduler.yaml
@@ -15,6 +16,7 @@ stop-scheduler:
       .yaml: ''
 
 stop-controller-manager:
+  hint: Use `rm -f` as in the previous task, with the controller manager's file from the output of `ls` above.
   answer: |
     %%node control-plane-1
     cp ~/kube-scheduler.yaml /etc/kubernetes/manifests/
@@ -35,6 +37,7 @@ stop-controller-manager:
     hint: Your backup of the controller manager is gone. Remove the file in `/etc/kubernetes/manifests`, not the one in `~`.
 
 start-controller-manager:
+  hint: Your backups are in `~`. Use `cp SOURCE DIRECTORY`, like the line that restored the scheduler in the previous task.
   answer: |
     %%node control-plane-1
     cp ~/kube-controller-manager.yaml /etc/kubernetes/manifests/
@@ -66,6 +69,7 @@ start-controller-manager:
       web: name
 
 crictl:
+  hint: '`crictl` works without the API server. An earlier cell used it to list the containers on `control-plane-1`.'
   answer: |
     %%node worker-2
     crictl ps
@@ -86,6 +90,7 @@ crictl:
       crictl ps: kubectl get pods
 
 start-api-server:
+  hint: The kubelet reads static Pods from one directory only. Compare this destination with the path in the `rm` command above.
   answer: |
     %%node control-plane-1
     cp ~/kube-apiserver.yaml /etc/kubernetes/manifests/

@@ -1,4 +1,5 @@
 scale:
+  hint: The output above lists one object between the Deployment and its Pods. Its kind is at the start of its name.
   answer: |
     kubectl scale replicaset -l app=web --replicas=1
     lab.run("30s")
@@ -21,6 +22,7 @@ scale:
       replicaset: replicas
 
 resume:
+  hint: It takes one argument, the controller's name in quotes, like `lab.faults.pause` above.
   answer: |
     lab.faults.resume("replicaset-controller")
     lab.run("15s")
@@ -37,6 +39,7 @@ resume:
       '"replicaset-controller"': replicaset-controller
 
 events:
+  hint: A Deployment does not create Pods itself. Which kind of object is directly above the Pods in the view?
   answer: kubectl describe replicaset -l app=web --show-events | grep -m 1 "Error creating"
   checks:
   - sent: api
@@ -46,6 +49,7 @@ events:
       replicaset: deployment
 
 retry:
+  hint: Use `kubectl delete KIND NAME`. Both words are in the `kubectl create` command that added the quota.
   answer: |
     kubectl delete quota small
     lab.run("15m")
@@ -75,6 +79,7 @@ retry:
       - 7
 
 menu:
+  hint: The controller's `if` looks for `page` among the keys of the labels. Is `page` the key or the value in this cell?
   answer: |
     kubectl create configmap menu --from-literal=index.html="Soup, 4 euros"
     kubectl label configmap menu page=yes

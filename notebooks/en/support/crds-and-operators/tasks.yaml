@@ -1,4 +1,5 @@
 definition:
+  hint: The name has the form `PLURAL.GROUP`, and both parts are under `spec`. The table lists the two possible scopes.
   answer: |
     apiVersion: apiextensions.k8s.io/v1
     kind: CustomResourceDefinition
@@ -60,6 +61,7 @@ definition:
       Namespaced: Cluster
 
 backup:
+  hint: The form is `GROUP/VERSION`, as in `apps/v1`. The `APIVERSION` column above shows it for your kind.
   answer: |
     apiVersion: example.com/v1
     kind: Backup
@@ -74,6 +76,7 @@ backup:
       example.com/v1: apiextensions.k8s.io/v1
 
 explore:
+  hint: Use `kubectl explain KIND.FIELD.FIELD`, like the command that explained `backup.spec` above.
   answer: |
     kubectl get crds
     kubectl explain certificate.spec.issuerRef
@@ -91,6 +94,7 @@ explore:
       certificate.spec: spec
 
 restarted:
+  hint: Copy the `kubectl scale` command that stopped the operator, and change the number of replicas.
   answer: |
     kubectl scale deployment cert-manager -n cert-manager --replicas=1
     lab.run("30s")
@@ -102,6 +106,7 @@ restarted:
       ' -n cert-manager': ''
 
 released:
+  hint: 'The form is `{"FIELD": null}`, with the braces. The patch above shows which field under `metadata` was added.'
   answer: |
     kubectl patch backup nightly --type=merge -p '{"metadata": {"finalizers": null}}'
     kubectl get backups

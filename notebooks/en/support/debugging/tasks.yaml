@@ -1,4 +1,5 @@
 secret:
+  hint: Find the warning about `mailer` in the events above. It gives the name of the missing Secret in quotes.
   answer: |
     kubectl create secret generic smtp --from-literal=PASSWORD=tomato
     lab.run("30s")
@@ -12,6 +13,7 @@ secret:
     hint: '`mailer` still does not start. Keep the key `PASSWORD`.'
 
 previous:
+  hint: Repeat the `kubectl logs` command for `checkout`, and add the flag that shows the last terminated container.
   answer: |
     kubectl logs deployment/checkout --previous
     kubectl describe pod -l app=checkout | grep -A 2 "Last State"
@@ -31,6 +33,7 @@ previous:
     answer: kubectl logs deployment/checkout --previous
 
 top:
+  hint: '`--sort-by` takes the name of a resource, in lowercase. `memory` is one of the two choices.'
   answer: |
     kubectl top pods --sort-by=cpu
     kubectl top pods -l app=catalog --containers
@@ -49,6 +52,7 @@ top:
       =cpu: =CPU
 
 debug:
+  hint: '`--image` is the image that has the tools, with its tag. `--target` is the container whose processes you want to see.'
   answer: |
     kubectl debug search -qi --image=busybox:1.37 --target=search -- sh -c "ps; netstat -ltn"
     kubectl describe service search | grep TargetPort
@@ -63,6 +67,7 @@ debug:
     hint: The image is `{found}`, but must be `busybox:1.37`.
 
 fix-service:
+  hint: 'Use `kubectl patch service NAME -p ''{"spec": {"ports": [{"port": 80, "targetPort": PORT}]}}''`. On which port does the application listen?'
   answer: |
     kubectl patch service search -p '{"spec": {"ports": [{"port": 80, "targetPort": 9200}]}}'
     lab.run("5s")

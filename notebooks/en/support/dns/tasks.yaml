@@ -1,4 +1,5 @@
 names:
+  hint: From another namespace, a Service's name has the form `SERVICE.NAMESPACE`. In which namespace is `stock`?
   answer: |
     kubectl exec client -- wget -T 3 -qO- http://stock
     kubectl exec client -- wget -T 3 -qO- http://stock.warehouse | grep title
@@ -25,6 +26,7 @@ names:
       warehouse: name
 
 trailing-dot:
+  hint: Copy the last `lab.packet` call. One more character at the end of the host name makes it fully qualified.
   answer: lab.packet("pod/client", "http://example.com.")
   checks:
   - sent: packet
@@ -38,6 +40,7 @@ trailing-dot:
       com.: com
 
 edit:
+  hint: In vim, type `/cache` and press Enter. Press `i` and change the number. Then press `Esc`, type `:wq` and press Enter.
   answer: kubectl get configmap coredns -n kube-system -o yaml | sed 's/cache 30/cache 10/' | kubectl replace -f -
   wait: 0s
   checks:
@@ -55,6 +58,7 @@ edit:
     hint: CoreDNS cannot resolve names with this Corefile. Change only the number after `cache`.
 
 scale-up:
+  hint: Copy the `kubectl scale` command that stopped CoreDNS, and change the number. Keep its namespace.
   answer: |
     kubectl scale deployment coredns --replicas=2 -n kube-system
     lab.run("30s")
@@ -72,6 +76,7 @@ scale-up:
       ' -n kube-system': ''
 
 headless:
+  hint: 'The first blank is a whole `FIELD: VALUE` line, shown in the list above. The second is the Service''s `metadata.name`.'
   answer: |
     apiVersion: v1
     kind: Service

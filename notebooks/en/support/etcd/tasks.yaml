@@ -1,4 +1,5 @@
 prices:
+  hint: Each `--from-literal` takes one `KEY=VALUE` pair. The entry for `apple` in the same line shows how.
   answer: |
     kubectl create configmap prices --from-literal=apple=3 --from-literal=pear=2
     lab.etcd
@@ -14,6 +15,7 @@ prices:
       pear=2: pear:2
 
 then:
+  hint: An earlier cell saved `lab.etcd.revision` in a variable. Write that variable's name, without quotes.
   answer: lab.etcd.get("/registry/configmaps/default/prices", revision=before).data
   checks:
   - python: result["apple"]
@@ -30,6 +32,7 @@ then:
       =before: =lab.etcd.revision
 
 patch:
+  hint: Adapt the `kubectl patch` command for apples, and name only the key `pear`. The price is a string, so keep the quotes.
   answer: 'kubectl patch configmap prices -p ''{"data": {"pear": "5"}}'''
   checks:
   - get: configmap/prices .data.pear
@@ -48,6 +51,7 @@ patch:
       '{"pear"': '{"apple": "4", "pear"'
 
 backup:
+  hint: The line above it already has `etcdctl` and the certificates. Write only the subcommand, and then the file's path.
   answer: |
     %%node control-plane-1
     cd /etc/kubernetes/pki/etcd
@@ -72,6 +76,7 @@ backup:
       backup: name
 
 restore:
+  hint: '`sed` replaces the text after the first `#` with the text after the second. That new path must equal `--data-dir`.'
   answer: |
     %%node control-plane-1
     etcdutl snapshot restore /opt/backup.db --data-dir /var/lib/etcd-restored \

@@ -1,4 +1,5 @@
 create:
+  hint: Write the number in digits, directly after the `=`, with no space. Then press Shift+Enter.
   answer: kubectl create deployment hello --image=nginx:1.29 --replicas=3
   checks:
   - get: deployment/hello
@@ -16,6 +17,7 @@ create:
     vary: {hello: name, 3: [2, 4, 5]}
 
 nodes:
+  hint: The form is `kubectl get KIND`. The cell above used the kind `pods`. Which word names the machines?
   answer: kubectl get nodes
   done: The fourth node is the control plane, which manages the cluster.
   checks:
@@ -35,6 +37,7 @@ nodes:
     wrong: kubectl get pods
 
 fork:
+  hint: The Pod is replaced after about 50 + 300 seconds. Choose a positive number well below that, without a unit.
   answer: |
     what_if = lab.fork(at=failed_at + 120)
     what_if.recover_node("worker-2")
@@ -62,6 +65,7 @@ fork:
     wrong: {"120": "400"}
 
 cache:
+  hint: 'Adapt the command that created `hello`: `kubectl create deployment NAME --image=IMAGE --replicas=NUMBER`.'
   answer: |
     kubectl create deployment cache --image=redis:8.2 --replicas=2
     lab.run("15s")

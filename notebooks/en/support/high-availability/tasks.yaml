@@ -1,4 +1,5 @@
 shop:
+  hint: A node port is the port that opens on every node. It is not the Service's own port, which `--tcp` sets.
   answer: |
     kubectl create deployment shop --image=nginx:1.29 --replicas=2
     kubectl create service nodeport shop --tcp=80 --node-port=30080
@@ -17,6 +18,7 @@ shop:
     hint: Later cells need what the other lines of this cell create. Keep them as they were.
 
 still-serving:
+  hint: The form is `curl -I HOST:PORT`. A node calls itself `localhost`, and the port is the shop's node port.
   answer: |
     %%node worker-1
     curl -sI localhost:30080 | head -1
@@ -35,6 +37,7 @@ still-serving:
       localhost:30080: shop
 
 leases:
+  hint: List Leases like any other kind, with `kubectl get KIND -n NAMESPACE`. Then read the `HOLDER` column.
   answer: kubectl get leases -n kube-system kube-scheduler kube-controller-manager
   checks:
   - sent: api
@@ -56,6 +59,7 @@ leases:
     setup: lab = Lab(workers=1, control_planes=3, seed=7)
 
 first-failure:
+  hint: The output of `lab.etcd` above shows which member is the leader. Write the name of its node.
   answer: |
     lab.fail_node("control-plane-1")
     kubectl scale deployment shop --replicas=3
@@ -70,6 +74,7 @@ first-failure:
       control-plane-1: control-plane-3
 
 recover:
+  hint: It takes the node's name in quotes, like `lab.fail_node` above.
   answer: |
     lab.recover_node("control-plane-1")
     lab.run("6m")

@@ -1,4 +1,5 @@
 apps:
+  hint: '`--port` is the Service''s port. `--target-port` is the port on which the web servers listen, which the text above names.'
   answer: |
     kubectl create deployment shop --image=hashicorp/http-echo:1.0 -- /http-echo -text=shop
     kubectl create deployment api --image=hashicorp/http-echo:1.0 -- /http-echo -text=api
@@ -11,6 +12,7 @@ apps:
       =5678: =80
 
 ingress:
+  hint: Follow the backend for `/`. The number is the Service's own `--port` from the previous task, not its target port.
   answer: |
     apiVersion: networking.k8s.io/v1
     kind: Ingress
@@ -55,6 +57,7 @@ ingress:
       'number: 80': 'number: 5678'
 
 right-class:
+  hint: Copy the `kubectl patch` command that broke the Ingress, and change the value of `ingressClassName`.
   answer: |
     kubectl patch ingress shop -p '{"spec": {"ingressClassName": "traefik"}}'
     kubectl describe ingress shop | grep -A 5 Rules
@@ -76,6 +79,7 @@ right-class:
       shop: name
 
 route:
+  hint: '`parentRefs` needs the Gateway''s `metadata.name`, not its class. The path is the same as in the Ingress.'
   answer: |
     apiVersion: gateway.networking.k8s.io/v1
     kind: HTTPRoute
@@ -120,6 +124,7 @@ route:
       /api: /api/*
 
 blog:
+  hint: Adapt a `kubectl expose` line from the first task. Change the Deployment's name, and add its namespace with `-n`.
   answer: |
     kubectl create namespace blog
     kubectl create deployment blog -n blog --image=hashicorp/http-echo:1.0 -- /http-echo -text=blog
@@ -138,6 +143,7 @@ blog:
     hint: The Service has no endpoints. It must select the blog's Pods.
 
 allow-all:
+  hint: Add `allowedRoutes` to the `http` listener, with `namespaces` and `from` nested below it. Which value lets every namespace attach?
   answer: |
     apiVersion: gateway.networking.k8s.io/v1
     kind: Gateway

@@ -1,4 +1,5 @@
 init:
+  hint: The blank is only a file name, because the directory is already there. Unlike `admin.conf`, that name has no extension.
   answer: |
     %%node control-plane-1
     kubeadm init --pod-network-cidr=10.244.0.0/16
@@ -12,6 +13,7 @@ init:
       .kube/config: .kube/admin.conf
 
 network:
+  hint: '`kubectl apply -f FILE` applies a manifest that is in a file. Give the file''s full path.'
   answer: |
     %%node control-plane-1
     kubectl apply -f /etc/kubernetes/network.yaml
@@ -25,6 +27,7 @@ network:
       /etc/kubernetes/: ''
 
 join:
+  hint: '`ssh NODE COMMAND` runs a command on another machine. Change the line that starts with `$JOIN`. Which machine must join?'
   answer: |
     %%node control-plane-1
     JOIN=$(kubeadm token create --print-join-command)
@@ -43,6 +46,7 @@ join:
       $JOIN | tail: JOIN | tail
 
 certificates:
+  hint: This cell already runs on the control plane node, so the command needs no `ssh` and no flags. Then read the `EXPIRES` column.
   answer: |
     %%node control-plane-1
     kubeadm certs check-expiration
@@ -66,6 +70,7 @@ certificates:
       ___
 
 control-plane-kubelet:
+  hint: 'A drain leaves the node `SchedulingDisabled`. The text lists the steps in order: add the last one as `kubectl VERB NODE`, before `sleep`.'
   answer: |
     %%node control-plane-1
     kubectl drain control-plane-1 --ignore-daemonsets 2>&1 | grep drained

@@ -1,4 +1,5 @@
 events:
+  hint: '`get` shows only one line for a Pod. You need the verb that shows much more, and it starts with `d`.'
   answer: kubectl describe pod liveness | grep -E "Unhealthy|Killing"
   checks:
   - sent: api
@@ -12,6 +13,7 @@ events:
       describe: get
 
 previous:
+  hint: The form is `kubectl logs POD FLAG`. Write only the Pod's name, without the word `pod` before it.
   answer: kubectl logs liveness --previous --tail=5
   checks:
   - sent: api
@@ -28,6 +30,7 @@ previous:
       liveness: readiness
 
 with-startup:
+  hint: The probe allows `failureThreshold` times `periodSeconds` seconds. The application needs 60, so leave a good margin.
   answer: |
     apiVersion: v1
     kind: Pod
@@ -79,6 +82,7 @@ with-startup:
       - 80
 
 memory:
+  hint: '`--vm-bytes` says how much memory the container allocates. Set the limit well above that, and keep the unit `Mi`.'
   answer: |
     apiVersion: v1
     kind: Pod
@@ -113,6 +117,7 @@ memory:
     hint: Keep the command, and change only the limit.
 
 guaranteed:
+  hint: Use `kubectl set resources deployment NAME --requests=cpu=CPUS,memory=SIZE`, and add `--limits` with the same values. MiB is written `Mi`.
   answer: |
     kubectl create deployment db --image=redis:8.2
     kubectl set resources deployment db --requests=cpu=1,memory=256Mi --limits=cpu=1,memory=256Mi

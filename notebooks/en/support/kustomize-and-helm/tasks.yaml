@@ -1,4 +1,5 @@
 overlay:
+  hint: The path starts from the overlay's own directory, and `..` means one directory up. `count` is the number of replicas.
   answer: |
     %%terminal
     mkdir -p shop/staging
@@ -35,6 +36,7 @@ overlay:
       'count: 2': 'count: 1'
 
 install:
+  hint: The form is `--set KEY=VALUE`. In the output of `helm show values`, find the key that counts the replicas.
   answer: |
     helm install news lab/web --version 1.1.0 --set replicaCount=2 --set message=Headlines
     lab.run("30s")
@@ -63,6 +65,7 @@ install:
       - 4
 
 values-file:
+  hint: 'Each `--set KEY=VALUE` of your `helm install` command becomes one line, `KEY: VALUE`.'
   answer: |
     %%terminal
     cat > news.yaml <<'EOF'
@@ -91,6 +94,7 @@ values-file:
       : ''
 
 rollback:
+  hint: '`RELEASE` is the name that you gave to `helm install`. `REVISION` is a number, and the first installation is the first revision.'
   answer: |
     helm rollback news 1
     lab.run("30s")
@@ -108,6 +112,7 @@ rollback:
       news 1: news
 
 new-version:
+  hint: Only the `apiVersion` line must change. The `APIVERSION` column above shows the version that the cluster serves.
   answer: |
     apiVersion: policy/v1
     kind: PodDisruptionBudget

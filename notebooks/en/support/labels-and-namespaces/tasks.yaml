@@ -1,4 +1,5 @@
 service:
+  hint: Take the first label in the `LABELS` column above. In YAML, a colon and a space replace its `=`.
   answer: |
     apiVersion: v1
     kind: Service
@@ -27,6 +28,7 @@ service:
       'app: web': 'name: web'
 
 find:
+  hint: Add `-l KEY=VALUE` to `kubectl get pods`. In the `LABELS` column above, one Pod has a different value for `app`.
   answer: kubectl get pods -l app=debug
   checks:
   - sent: api
@@ -44,6 +46,7 @@ find:
       =debug: ''
 
 fix:
+  hint: Copy the `kubectl patch` command that broke the Service. Set `app` to the value that the Pods really have.
   answer: |
     kubectl patch service web -p '{"spec": {"selector": {"app": "web"}}}'
     lab.run("5s")
@@ -71,6 +74,7 @@ fix:
       - 5
 
 namespace:
+  hint: '`kubectl get pods` needs two flags here: one for all namespaces, and one that filters by label.'
   answer: |
     kubectl create namespace shop
     kubectl create deployment db --image=redis:8.2 -n shop

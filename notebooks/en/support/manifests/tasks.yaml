@@ -1,4 +1,5 @@
 read-back:
+  hint: The first sentence under "Your first manifest" names the format. Write it in lowercase.
   answer: |
     lab.run("10s")
     kubectl get deployment web -o yaml
@@ -17,6 +18,7 @@ read-back:
     hint: The cell did not read the Deployment `web`.
 
 explain:
+  hint: The form is `kubectl explain KIND.FIELD.FIELD`. In the manifest above, which top-level field contains `replicas`?
   answer: kubectl explain deployment.spec.replicas
   done: It takes an integer. The default is 1.
   checks:
@@ -47,6 +49,7 @@ explain:
     vary: {replicas: [replicas, strategy, selector, template]}
 
 typo:
+  hint: 'Run the cell: the error names an unknown field. Compare its spelling with the container''s fields in your first manifest.'
   answer: |
     apiVersion: v1
     kind: Pod
@@ -70,6 +73,7 @@ typo:
     hint: The Pod `demo` does not start. Keep the image `nginx:1.29`.
 
 type:
+  hint: The value of an environment variable must be a string. YAML reads digits as a number, unless they are in quotes.
   answer: |
     apiVersion: v1
     kind: Pod
@@ -102,6 +106,7 @@ type:
     vary: {timer: name, 30: [15, 45, 60, 120]}
 
 indentation:
+  hint: All fields of one list item must start in the same column. Count the spaces in the last two lines.
   answer: |
     apiVersion: v1
     kind: Pod
@@ -125,6 +130,7 @@ indentation:
     hint: The Pod `page` does not start. Keep the image `nginx:1.29`.
 
 selector:
+  hint: A Deployment must select its own Pods. Compare the label under `matchLabels` with the one in the `template`.
   answer: |
     apiVersion: apps/v1
     kind: Deployment
@@ -161,6 +167,7 @@ selector:
     vary: {blog: name, shop: name}
 
 fix:
+  hint: Use `kubectl set image deployment NAME CONTAINER=IMAGE`, as in the cell above. Check the spelling of the image.
   answer: |
     kubectl set image deployment blog blog=nginx:1.29
     lab.run("30s")

@@ -1,4 +1,5 @@
 job:
+  hint: The form is `kubectl VERB KIND NAME`. The verb is the same as for a new Deployment, and the kind is in lowercase.
   answer: |
     kubectl create job hello --image=busybox:1.37 -- echo hi
     lab.run("15s")
@@ -15,6 +16,7 @@ job:
       create job: run
 
 account:
+  hint: Use `kubectl delete KIND NAME -n NAMESPACE`. The text above names the account that every namespace has.
   answer: |
     kubectl create namespace team
     lab.run("10s")
@@ -41,6 +43,7 @@ account:
       default -n team: default
 
 token-secret:
+  hint: The account must exist in the namespace `team`. The output of the previous task lists the only one.
   answer: |
     apiVersion: v1
     kind: Secret
@@ -58,6 +61,7 @@ token-secret:
       'name: default': 'name: team'
 
 slices:
+  hint: The form is `kubectl expose deployment NAME --port=PORT`. The Service gets the Deployment's name.
   answer: |
     kubectl expose deployment web --port=80
     lab.run("5s")
@@ -72,6 +76,7 @@ slices:
       ' --port=80': ''
 
 turn-on:
+  hint: Look at the end of the `--controllers` line in the output above. Delete everything after `tokencleaner`, including the comma.
   answer: |
     %%node control-plane-1
     cd /etc/kubernetes/manifests
@@ -85,6 +90,7 @@ turn-on:
       ',-endpointslice': endpointslice
 
 public:
+  hint: Only `type` must change. The text above names the type that asks for an external IP address; copy its capital letters too.
   answer: |
     apiVersion: v1
     kind: Service

@@ -1,4 +1,5 @@
 allow-web:
+  hint: The first selector picks the server to protect, and the second the client to allow. `--labels` above shows each Pod's label.
   answer: |
     apiVersion: networking.k8s.io/v1
     kind: NetworkPolicy
@@ -39,6 +40,7 @@ allow-web:
     hint: '`blog` can still reach `api`. Allow only `web`.'
 
 deny:
+  hint: An empty selector is a pair of braces with nothing inside. The direction is the same as in the previous policy.
   answer: |
     apiVersion: networking.k8s.io/v1
     kind: NetworkPolicy
@@ -73,6 +75,7 @@ deny:
     hint: A rule allows connections, so this policy must have none.
 
 both:
+  hint: Both selectors must be in one list item, and each dash starts a new item. Keep the two selectors in the same column.
   answer: |
     apiVersion: networking.k8s.io/v1
     kind: NetworkPolicy
@@ -134,6 +137,7 @@ both:
     hint: A Pod outside `monitoring` gets through if it has the label `app=scraper`. Select both the namespace and the Pod.
 
 only-scraper:
+  hint: Copy the line above the blank, and change the Pod's name. A timeout is the expected result.
   answer: |
     kubectl exec scraper -n monitoring -- wget -T 3 -qO- http://api.default | grep title
     kubectl exec toolbox -n monitoring -- wget -T 3 -qO- http://api.default
@@ -154,6 +158,7 @@ only-scraper:
       toolbox -n monitoring: toolbox
 
 dns:
+  hint: Copy `web-to-api` under a new name. Under `to`, select CoreDNS by namespace and label in one item. Add `ports`, with one item for each protocol.
   answer: |
     apiVersion: networking.k8s.io/v1
     kind: NetworkPolicy

@@ -1,4 +1,5 @@
 fail:
+  hint: Pass the variable itself, without quotes. In quotes, Python would read it as a string, not as a variable.
   answer: |
     lab.fail_node(node)
     lab.run("30s")
@@ -15,6 +16,7 @@ fail:
       (node): ("node")
 
 tolerations:
+  hint: Use `kubectl describe KIND NAME` on the Pod, not on the StatefulSet. `Tolerations` is near the end of the output.
   answer: kubectl describe pod db-0 | grep -A 1 Tolerations
   checks:
   - sent: api
@@ -33,6 +35,7 @@ tolerations:
     wrong: kubectl get pod db-0
 
 out-of-service:
+  hint: The `Taints` output above shows two effects, each after a colon. One only keeps new Pods away, and you need the other.
   answer: |
     kubectl taint node -l test=failure node.kubernetes.io/out-of-service=nodeshutdown:NoExecute --overwrite
     lab.run("2m")
@@ -50,6 +53,7 @@ out-of-service:
       NoExecute: NoSchedule
 
 recover:
+  hint: Copy the `kubectl taint` command from the previous task, up to the end of the taint's key. A `-` directly after a key removes the taint.
   answer: |
     lab.recover_node(node)
     kubectl taint node -l test=failure node.kubernetes.io/out-of-service-

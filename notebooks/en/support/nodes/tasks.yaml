@@ -1,4 +1,5 @@
 requests:
+  hint: The form is `--requests=RESOURCE=AMOUNT`. A number of whole CPUs needs no unit.
   answer: |
     kubectl set resources deployment web --requests=cpu=2
     lab.run("1m")
@@ -16,6 +17,7 @@ requests:
       cpu=2: cpu=2m
 
 no-execute:
+  hint: The form is `kubectl taint node NODE KEY=VALUE:EFFECT`. Keep the key and the value, and use the effect that evicts running Pods.
   answer: |
     kubectl taint node worker-3 team=reports:NoSchedule-
     kubectl taint node worker-3 team=reports:NoExecute --overwrite
@@ -51,6 +53,7 @@ no-execute:
       - worker-3
 
 reports:
+  hint: The key and the value already match. Which effect does the taint have since the previous task?
   answer: |
     apiVersion: apps/v1
     kind: Deployment
@@ -101,6 +104,7 @@ reports:
     hint: Keep the `nodeSelector` for `worker-3`.
 
 no-new-pods:
+  hint: You need no taint. The paragraph above names a command for maintenance, which takes only the node's name.
   answer: |
     kubectl cordon worker-2
     kubectl get nodes

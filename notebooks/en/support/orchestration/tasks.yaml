@@ -1,4 +1,5 @@
 db:
+  hint: The form is `kubectl run NAME --image=IMAGE`. The tag after the colon is part of the image's name.
   answer: |
     kubectl run db --image=redis:8.2
     lab.run("15s")
@@ -20,6 +21,7 @@ db:
     vary: {db: name, "redis:8.2": ["redis:8.2", "nginx:1.29", "nginx:1.28"]}
 
 logs:
+  hint: Replace `POD` with the name of the shop's Pod. It comes directly after `kubectl run` in the cell's first line.
   answer: |
     kubectl run shop-1 --image=shop:1.0 --env=DB=$(kubectl get pod db -o jsonpath={.status.podIP})
     lab.run("30s")
@@ -43,6 +45,7 @@ logs:
       logs shop-1: logs shop
 
 declare:
+  hint: Change only the value after `DB=`. The second line creates a Service, and its name works as a hostname.
   answer: |
     kubectl create deployment db --image=redis:8.2
     kubectl expose deployment db --port=6379
@@ -87,6 +90,7 @@ declare:
     vary: {shop: name, db: [store, cache, orders]}
 
 publish:
+  hint: Use `kubectl expose deployment NAME --port=PORT`, as you did for `db`. Add the flag that gives the Service a node port.
   answer: |
     kubectl expose deployment storefront --port=80 --type=NodePort
     lab.run("5s")

@@ -1,4 +1,5 @@
 hpa:
+  hint: Use `kubectl get KIND`. A short name works in place of the kind.
   answer: kubectl get hpa
   wait: 0s
   checks:
@@ -12,6 +13,7 @@ hpa:
       hpa: deployments
 
 events:
+  hint: Use `kubectl describe KIND NAME`. The autoscaler's name is in the `NAME` column of the previous task's output.
   answer: kubectl describe hpa shop | grep "New size"
   wait: 0s
   checks:
@@ -29,6 +31,7 @@ events:
       hpa: deployment
 
 minimum:
+  hint: 'In JSON, a field has the form `"FIELD": VALUE`. The name needs double quotes, and a number has none.'
   answer: |
     kubectl patch hpa shop -p '{"spec":{"minReplicas":6}}'
     lab.run("70s")

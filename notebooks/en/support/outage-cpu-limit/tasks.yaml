@@ -1,4 +1,5 @@
 top:
+  hint: '`kubectl top` takes a kind, as `kubectl get` does. Copy the first line, and change the kind.'
   answer: |
     kubectl top nodes
     kubectl top pods
@@ -15,6 +16,7 @@ top:
       top pods: get pods
 
 stat:
+  hint: Everything after `--` runs in the container. The Linux command `cat FILE` prints a file.
   answer: kubectl exec deployment/api -- cat /sys/fs/cgroup/cpu.stat
   wait: 0s
   checks:
@@ -33,6 +35,7 @@ stat:
     - lab.traffic("svc/api", rps=30, duration="10s")
 
 limit:
+  hint: The flag has the form `--limits=RESOURCE=AMOUNT`, and the resource is `cpu`. Leave out `--requests`.
   answer: |
     kubectl set resources deployment api --limits=cpu=500m
     lab.run("20s")

@@ -1,4 +1,5 @@
 probe:
+  hint: You need the verb that shows an object's details and recent events. It is not `get`, and it starts with `d`.
   answer: kubectl describe deployment shop | grep Liveness
   wait: 0s
   checks:
@@ -16,6 +17,7 @@ probe:
     hint: The cell did not read the Deployment `shop`.
 
 events:
+  hint: The paragraph above names the reason that the kubelet records when it stops a container. Keep its capital letter.
   answer: kubectl get events --field-selector reason=Killing
   wait: 0s
   checks:
@@ -37,6 +39,7 @@ events:
       Killing: killing
 
 timeout:
+  hint: 'Write one field inside the braces, as `FIELD: VALUE`. YAML needs the space after the colon.'
   answer: |
     kubectl patch deployment shop -p \
       'spec: {template: {spec: {containers: [{name: shop, livenessProbe: {timeoutSeconds: 5}}]}}}'
@@ -61,6 +64,7 @@ timeout:
     vary: {5: [4, 6, 8]}
 
 replicas:
+  hint: List the numbers to compare, separated by a comma, like the list `timeout` in the sweep above.
   answer: |
     lab.sweep("""
         kubectl scale deployment shop --replicas={replicas}
@@ -80,6 +84,7 @@ replicas:
       '[4, 5]': '[]'
 
 spare:
+  hint: Each replica serves 10 requests per second. Round up, add the spares, and use `kubectl scale deployment NAME --replicas=NUMBER`.
   answer: |
     kubectl scale deployment shop --replicas=6
     lab.run("30s")

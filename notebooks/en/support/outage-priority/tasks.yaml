@@ -1,4 +1,5 @@
 events:
+  hint: A field selector has the form `FIELD=VALUE`. The field here is `reason`, and the value keeps its capital letter.
   answer: kubectl get events --field-selector reason=Preempted
   done: Each event names the victim, and the UID of the Pod that took its place.
   checks:
@@ -20,6 +21,7 @@ events:
       =Preempted: =preempted
 
 suspend:
+  hint: '`suspend` is a Boolean field, which is now `false`. JSON writes such values in lowercase, without quotes.'
   answer: |
     kubectl patch job tonight -p '{"spec": {"suspend": true}}'
     lab.run("15s")
@@ -37,6 +39,7 @@ suspend:
       'true': 'false'
 
 production:
+  hint: Use `kubectl create priorityclass NAME --value=NUMBER`. Unlike `standard`, this class must not be the default.
   answer: |
     kubectl create priorityclass production --value=1000
     kubectl patch deployment shop \

@@ -1,4 +1,5 @@
 events:
+  hint: A Deployment does not create Pods itself. It creates another object, which keeps the right number of replicas running.
   answer: kubectl describe replicaset -l app=shop
   done: The API server failed to call the webhook, so it rejected each Pod.
   checks:
@@ -13,6 +14,7 @@ events:
       replicaset: deployment
 
 emergency:
+  hint: Use `kubectl delete KIND NAME`. This kind belongs to no namespace, so you need no `-n`.
   answer: |
     kubectl delete validatingwebhookconfiguration policy
     kubectl rollout restart deployment shop
@@ -59,6 +61,7 @@ emergency:
       kubectl delete pods -l app=shop
 
 exempt:
+  hint: The webhook's own server must be able to start without it. `clientConfig` in this manifest names that server's namespace.
   answer: |
     apiVersion: admissionregistration.k8s.io/v1
     kind: ValidatingWebhookConfiguration

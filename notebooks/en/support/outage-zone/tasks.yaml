@@ -1,4 +1,5 @@
 zones:
+  hint: The flag `-L KEY`, with a capital letter, adds a column that shows the value of a label.
   answer: kubectl get nodes -L topology.kubernetes.io/zone
   done: "`worker-1` and `worker-2`, which run all six Pods, are both in zone `a`."
   checks:
@@ -26,6 +27,7 @@ zones:
       topology.kubernetes.io/zone: zone
 
 allow:
+  hint: The Pods on the failed nodes are not ready. Which of the two policies above lets you evict such Pods at any time?
   answer: |
     kubectl patch poddisruptionbudget shop \
       -p '{"spec": {"unhealthyPodEvictionPolicy": "AlwaysAllow"}}'
@@ -47,6 +49,7 @@ allow:
     vary: {shop: name}
 
 spread:
+  hint: '`topologyKey` is the key of a node label. Use the one that showed each node''s zone in the first task.'
   answer: |
     apiVersion: apps/v1
     kind: Deployment
@@ -87,6 +90,7 @@ spread:
     wrong: {"replicas: 6": "replicas: 4"}
 
 recover:
+  hint: The Pods on the failed nodes must be evicted, and the budget blocks that again. Repeat both steps of your earlier repair.
   answer: |
     kubectl patch poddisruptionbudget shop \
       -p '{"spec": {"unhealthyPodEvictionPolicy": "AlwaysAllow"}}'

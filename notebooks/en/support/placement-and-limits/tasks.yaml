@@ -1,4 +1,5 @@
 db:
+  hint: The cell above set labels as `KEY=VALUE`. `key` is the part before the `=`. Separate the two values with a comma.
   answer: |
     apiVersion: apps/v1
     kind: Deployment
@@ -47,6 +48,7 @@ db:
     hint: The Pods run on {found}, but only `worker-1` and `worker-2` have fast disks.
 
 restart:
+  hint: The form is `kubectl rollout restart KIND NAME`. Name the Deployment, not its Pods.
   answer: |
     kubectl rollout restart deployment db
     lab.run("30s")
@@ -66,6 +68,7 @@ restart:
     hint: A node is cordoned. Leave all workers in service.
 
 unstuck:
+  hint: 'The text above names the setting that lets an old Pod go first. Write it in JSON, as `"FIELD": NUMBER`.'
   answer: |
     kubectl patch deployment web \
       -p '{"spec": {"strategy": {"rollingUpdate": {"maxUnavailable": 1}}}}'
@@ -123,6 +126,7 @@ unstuck:
       web: name
 
 limit-range:
+  hint: A request cannot be higher than its limit, and `default` is the limit. Keep the numbers, and change which field they are under.
   answer: |
     apiVersion: v1
     kind: LimitRange

@@ -1,4 +1,5 @@
 pods:
+  hint: Copy the line that assigns `near` to its node, and change the node's name. Keep the indentation.
   answer: |
     apiVersion: v1
     kind: Pod
@@ -46,6 +47,7 @@ pods:
     hint: Later cells need what the other lines of this cell create. Keep them as they were.
 
 plugin:
+  hint: Use `kubectl get KIND -n NAMESPACE`, with the kind in lowercase.
   answer: kubectl get daemonsets -n kube-system
   checks:
   - sent: api
@@ -67,6 +69,7 @@ plugin:
     ask: Network plugins usually run one Pod on every node. List the workloads of that kind in `kube-system`.
 
 trace-broken:
+  hint: Use `lab.packet(SOURCE, TARGET)`, as before the route was removed. The variable `far_ip` still holds the address of `far`.
   answer: lab.packet("pod/client", far_ip)
   checks:
   - python: '"pod/default/client " + lab.get("pod/far").status.podIP + ":" in attempt.sent("packet")'
@@ -82,6 +85,7 @@ trace-broken:
       far_ip: '"far_ip"'
 
 restore:
+  hint: The two arguments are the nodes at the ends of the route. Compare them with the `remove_route` call above.
   answer: |
     lab.faults.restore_route("worker-1", "worker-2")
     lab.traffic("svc/web", source="pod/client", rps=100, duration="10s")

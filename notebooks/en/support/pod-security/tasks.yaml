@@ -1,4 +1,5 @@
 compare:
+  hint: '`runAsUser` takes a number without quotes, like `runAsGroup`. The word in `drop` is in capital letters.'
   answer: |
     apiVersion: v1
     kind: Pod
@@ -44,6 +45,7 @@ compare:
       '"ALL"': '"*"'
 
 writable:
+  hint: The log line above shows the path that nginx could not create. Use the top-level directory of that path.
   answer: |
     apiVersion: apps/v1
     kind: Deployment
@@ -86,6 +88,7 @@ writable:
       'Filesystem: true': 'Filesystem: false'
 
 mailer:
+  hint: Each `key` in the Pod must be one of the keys under `stringData` in the Secret. A variable's name can differ from its key.
   answer: |
     apiVersion: v1
     kind: Pod
@@ -133,6 +136,7 @@ mailer:
     hint: The manifest must not contain the password. Keep `secretKeyRef`.
 
 enforce:
+  hint: Use `kubectl label namespace NAME pod-security.kubernetes.io/MODE=STANDARD`, with the mode that rejects Pods.
   answer: kubectl label namespace secure pod-security.kubernetes.io/enforce=restricted
   checks:
   - get: namespace/secure .metadata.labels.pod-security\.kubernetes\.io/enforce
@@ -157,6 +161,7 @@ enforce:
       - baseline
 
 violations:
+  hint: A Deployment's Pods are created by its ReplicaSet. Read its events with `kubectl describe KIND -n NAMESPACE --show-events`.
   answer: kubectl describe replicaset -n secure --show-events | grep -m 1 -o "must set[^)]*"
   checks:
   - cell: output

@@ -1,4 +1,5 @@
 hello:
+  hint: 'After `--`, write the command as you would in a shell: its name, a space, and the text to print.'
   answer: kubectl run hello --image=busybox:1.37 -- echo hi
   wait: 10s
   checks:
@@ -11,6 +12,7 @@ hello:
       echo hi: hi
 
 job:
+  hint: The text above names the two policies that a Job allows. One of them restarts a container that fails, so take the other.
   answer: |
     apiVersion: batch/v1
     kind: Job
@@ -46,6 +48,7 @@ job:
       greeting: name
 
 localhost:
+  hint: Copy the first line, and add the file's name after the last `/` of the URL.
   answer: |
     kubectl exec site -c clock -- wget -qO- http://localhost/
     kubectl exec site -c clock -- wget -qO- http://localhost/time.html
@@ -57,6 +60,7 @@ localhost:
       localhost/time.html: time.html
 
 free-port:
+  hint: Use `kubectl set image pod NAME CONTAINER=IMAGE`. The `-c` in the cell above names the container that fails.
   answer: |
     kubectl set image pod clash second=redis:8.2
     lab.run("1m")

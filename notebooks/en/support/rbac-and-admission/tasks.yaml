@@ -1,4 +1,5 @@
 bind:
+  hint: The ClusterRole's name comes directly after `kubectl create clusterrole`. Write both names as they are, with no prefix.
   answer: |
     kubectl create namespace shop
     kubectl create clusterrole inspector --verb=get,list --resource=pods,nodes
@@ -30,6 +31,7 @@ bind:
     hint: Other users get these permissions too. Bind only the group `support`.
 
 fix:
+  hint: 'You need two commands: `kubectl delete KIND NAME` for the wrong binding, then `kubectl create rolebinding` as in the first task.'
   answer: |
     kubectl delete clusterrolebinding support-edit
     kubectl create rolebinding support-edit -n shop --clusterrole=edit --group=support
@@ -73,6 +75,7 @@ fix:
     hint: Other users get these permissions too. Bind only the group `support`.
 
 nodes:
+  hint: Nodes are cluster-scoped, so see the table for the kind of binding. Use `kubectl create KIND NAME --clusterrole=ROLE --group=GROUP`.
   answer: |
     kubectl create clusterrole node-reader --verb=get,list --resource=nodes
     kubectl create clusterrolebinding support-nodes --clusterrole=node-reader --group=support
@@ -102,6 +105,7 @@ nodes:
     hint: Other users get these permissions too. Bind only the group `support`.
 
 own-account:
+  hint: Replace the whole `--user` flag. The first line of the cell above shows the account's name and its namespace.
   answer: |
     kubectl create rolebinding reporter -n shop --clusterrole=view --serviceaccount=shop:reporter
     kubectl exec -n shop deploy/reporter -- kubectl get deployments

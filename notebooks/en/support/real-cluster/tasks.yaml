@@ -1,4 +1,5 @@
 web:
+  hint: '`--min-available` is the number of Pods that must stay ready. The cell''s first line says how many replicas there are.'
   answer: |
     kubectl create deployment web --image=nginx:1.29 --replicas=2
     kubectl create poddisruptionbudget web --selector=app=web --min-available=2
@@ -18,6 +19,7 @@ web:
     hint: Later cells need what the other lines of this cell create. Keep them as they were.
 
 decode:
+  hint: A pipe, `|`, sends one command's output to the next command. The cell above uses one for `grep`.
   answer: kubectl get secret db -o jsonpath='{.data.password}' | base64 -d
   checks:
   - sent: api
@@ -43,6 +45,7 @@ decode:
       swordfish: name
 
 uncordon:
+  hint: A drain first cordons the node, as `kubectl cordon NODE` does. The opposite command starts with `un`.
   answer: |
     kubectl uncordon worker-1
     kubectl get nodes

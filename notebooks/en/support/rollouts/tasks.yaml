@@ -1,4 +1,5 @@
 bounds:
+  hint: 'Use the values in the YAML example above: one extra Pod may exist, and none may be unavailable. Numbers need no quotes.'
   answer: |
     kubectl set image deployment shop shop=shop:1.0
     kubectl patch deployment shop \
@@ -27,6 +28,7 @@ bounds:
     hint: Later cells need what the other lines of this cell create. Keep them as they were.
 
 undo:
+  hint: The form is `--to-revision=NUMBER`. In the history above, find the last revision before the new home page.
   answer: |
     kubectl rollout undo deployment shop --to-revision=5
     lab.run("1m")
@@ -43,6 +45,7 @@ undo:
       =5: =1.2
 
 canary:
+  hint: Use the table's row for `shop-canary`. The selector and the Pod template need the same two labels.
   answer: |
     apiVersion: apps/v1
     kind: Deployment
@@ -90,6 +93,7 @@ canary:
       'track: canary': 'track: stable'
 
 no-canary:
+  hint: Use `kubectl delete KIND NAME` on the canary's Deployment. If you delete only its Pod, the Pod is replaced.
   answer: |
     kubectl delete deployment shop-canary
     lab.run("30s")
@@ -110,6 +114,7 @@ no-canary:
     hint: Keep the Service `shop`.
 
 pin:
+  hint: The table in the canary section lists the labels of the Deployment `shop`. Write the second one as `KEY=VALUE`.
   answer: kubectl set selector service shop app=shop,track=stable
   checks:
   - get: service/shop .spec.selector.track
@@ -128,6 +133,7 @@ pin:
     hint: The Service must select exactly the Pods of `shop`.
 
 switch:
+  hint: Adapt your `kubectl set selector` command. The manifest of `shop-green` shows which `track` the new Pods have.
   answer: |
     load = lab.traffic("svc/shop", rps=100)
     lab.run("5s")

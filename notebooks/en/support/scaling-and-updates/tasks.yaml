@@ -1,4 +1,5 @@
 scale:
+  hint: Divide the load by the 100 requests per second that one replica can handle. Then add a spare replica.
   answer: |
     kubectl scale deployment shop --replicas=3
     lab.run("30s")
@@ -12,6 +13,7 @@ scale:
       =3: =2
 
 probe:
+  hint: Copy the first four lines of the example, and change the path and the port. Line up `readinessProbe` with `resources`.
   answer: |
     apiVersion: apps/v1
     kind: Deployment
@@ -60,6 +62,7 @@ probe:
     hint: 'Keep `periodSeconds: 1` in the readiness probe.'
 
 undo:
+  hint: Replace `NAME` with the Deployment's name, as in the cell's first line. Without a flag, `undo` goes back one revision.
   answer: |
     kubectl rollout history deployment shop
     kubectl rollout undo deployment shop
@@ -92,6 +95,7 @@ undo:
       - '1.3'
 
 budget:
+  hint: Choose any name. The selector is the label in the shop's Pod template above. How many Pods may be unavailable at once?
   answer: |
     kubectl create poddisruptionbudget shop --selector=app=shop --max-unavailable=1
     lab.run("5s")

@@ -1,4 +1,5 @@
 realistic:
+  hint: Divide `1000m` by two, and keep the `m`. Without it, the number would mean whole CPUs.
   answer: |
     kubectl set resources deployment web --requests=cpu=500m
     lab.run("30s")
@@ -28,6 +29,7 @@ realistic:
       - 7
 
 drain:
+  hint: Use `kubectl drain NODE`. Add `--ignore-daemonsets`, or it refuses because of the system Pods that run on every node.
   answer: |
     kubectl drain worker-2 --ignore-daemonsets
     lab.run("30s")
@@ -59,6 +61,7 @@ drain:
     hint: '`worker-2` must accept Pods again, but has the taint `{found}`.'
 
 rebalance:
+  hint: The Deployment replaces each Pod that you delete. `kubectl delete pods -l KEY=VALUE` selects Pods by label.
   answer: |
     kubectl delete pods -l app=web
     lab.run("30s")
@@ -84,6 +87,7 @@ rebalance:
     hint: A worker has the taint `{found}`. Leave both workers in service.
 
 payment:
+  hint: '`priorityClassName` must name a PriorityClass that exists. Which one did the cell above create?'
   answer: |
     apiVersion: v1
     kind: Pod

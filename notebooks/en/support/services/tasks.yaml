@@ -1,4 +1,5 @@
 web:
+  hint: '`kubectl expose` creates a Service for a Deployment. nginx listens on the standard port for HTTP.'
   answer: |
     kubectl create deployment web --image=nginx:1.29 --replicas=3
     kubectl expose deployment web --port=80
@@ -29,6 +30,7 @@ web:
     hint: Later cells need what the other lines of this cell create. Keep them as they were.
 
 still-works:
+  hint: '`kubectl exec POD -- COMMAND` runs a command in a Pod. The client''s loop in the first task shows the `wget` command.'
   answer: kubectl exec client -- wget -T 3 -qO- http://web | grep title
   checks:
   - sent: http
@@ -46,6 +48,7 @@ still-works:
       http://web: http://localhost
 
 trace:
+  hint: 'Both are in the last line of the cell above: the Pod''s name after `exec`, and the URL at the end.'
   answer: lab.packet("pod/client", "http://web")
   checks:
   - sent: packet
@@ -55,6 +58,7 @@ trace:
       pod/client: internet
 
 target-port:
+  hint: Copy your colleague's `kubectl patch` command. Set `targetPort` to the port on which nginx listens.
   answer: |
     kubectl patch service web -p '{"spec": {"ports": [{"port": 80, "targetPort": 80}]}}'
     lab.run("5s")
@@ -80,6 +84,7 @@ target-port:
       - 8000
 
 public:
+  hint: It is one of the three fields in the table of ports above. A field's name starts with a lowercase letter.
   answer: |
     apiVersion: v1
     kind: Service
@@ -106,6 +111,7 @@ public:
       nodePort: NodePort
 
 private:
+  hint: 'Change the Service''s type with `kubectl patch service NAME -p ''{"spec": {"type": "TYPE"}}''`. Which type has no node port?'
   answer: |
     kubectl patch service public -p '{"spec": {"type": "ClusterIP"}}'
     lab.run("5s")

@@ -1,4 +1,5 @@
 gallery:
+  hint: The class must equal the `storageClassName` of the two volumes above. The claim's name is at the top of this cell.
   answer: |
     apiVersion: v1
     kind: PersistentVolumeClaim
@@ -55,6 +56,7 @@ gallery:
       'claimName: photos': 'claimName: large'
 
 delete:
+  hint: Use `kubectl delete KIND NAME`. Do not confuse `pvc`, the claim, with `pv`, the volume.
   answer: |
     kubectl scale deployment gallery --replicas=0
     kubectl delete pvc photos
@@ -77,6 +79,7 @@ delete:
     hint: Delete only the claim, and keep the volume.
 
 reuse:
+  hint: 'The form is `{"FIELD": null}`, with the braces. Which field of the volume still refers to the old claim?'
   answer: |
     kubectl patch pv large -p '{"spec": {"claimRef": null}}'
     lab.run("1m")
@@ -166,6 +169,7 @@ reuse:
       large: name
 
 class:
+  hint: The text above names two modes. You need the one that is not the default; copy its capital letters too.
   answer: |
     apiVersion: storage.k8s.io/v1
     kind: StorageClass
@@ -200,6 +204,7 @@ class:
     hint: Later cells need what the other lines of this cell create. Keep them as they were.
 
 expand:
+  hint: Only the unit is wrong. Compare it with `storage` in the claim's manifest above.
   answer: |
     kubectl patch pvc albums -p '{"spec": {"resources": {"requests": {"storage": "5Gi"}}}}'
     lab.run("2m")

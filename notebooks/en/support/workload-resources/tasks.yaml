@@ -1,4 +1,5 @@
 tolerate:
+  hint: The taint has no value, so use the operator that matches any value. `kubectl describe node control-plane-1` shows its effect under `Taints`.
   answer: |
     apiVersion: apps/v1
     kind: DaemonSet
@@ -30,6 +31,7 @@ tolerate:
       NoSchedule: NoExecute
 
 identity:
+  hint: Use `kubectl delete KIND NAME`. Delete only the Pod, so that the StatefulSet can replace it.
   answer: |
     kubectl exec db-1 -- touch /data/written-by-db-1
     kubectl delete pod db-1
@@ -53,6 +55,7 @@ identity:
     hint: '`db-0` was replaced too. Delete only `db-1`.'
 
 resize:
+  hint: Both blanks are field names from the text above. One counts the successes, and the other the Pods that run at once.
   answer: |
     apiVersion: batch/v1
     kind: Job
@@ -98,6 +101,7 @@ resize:
       - 3
 
 backup:
+  hint: The table has a row for this schedule. Keep the quotes, because YAML gives `*` a special meaning at the start of a value.
   answer: |
     apiVersion: batch/v1
     kind: CronJob
@@ -137,6 +141,7 @@ backup:
       '"* *': '"1 *'
 
 forbid:
+  hint: '`Replace` deletes each backup before it has finished. Which policy in the list above waits for the running Job?'
   answer: |
     kubectl patch cronjob backup -p '{"spec": {"concurrencyPolicy": "Forbid"}}'
     lab.run("8m")
