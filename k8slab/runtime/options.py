@@ -6,6 +6,7 @@ import re
 from itertools import takewhile
 from typing import TYPE_CHECKING, NamedTuple
 
+from k8slab.runtime.accepted_options import unaccepted
 from k8slab.runtime.busybox_usage import SYNOPSES
 from k8slab.runtime.long_options import letter_of
 from k8slab.runtime.outcome import Leave
@@ -167,6 +168,15 @@ def accept_only(shell: Context, argv: Argv, pattern: str) -> None:
                 raise _described(shell, name, word[2:])
             shell.complain(unknown_notice(name, word.partition("=")[0]))
             raise WrongOption(1)
+
+
+def check_options(shell: Context, program: str, argv: Argv) -> None:
+    """Report an option that `accepted_options` does not list. Raises WrongOption unless the program may continue."""
+    option, fails = unaccepted(program, argv)
+    if option:
+        shell.complain(unknown_notice(program, option))
+    if fails:
+        raise WrongOption(1)
 
 
 def _unknown(shell: Context, tool: str, said: str, option: str = "") -> WrongOption:

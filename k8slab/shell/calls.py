@@ -10,7 +10,7 @@ from k8slab.runtime import costs
 from k8slab.runtime.budget import OutOfMemory
 from k8slab.runtime.crash import CRASHED, crashed
 from k8slab.runtime.host_barrier import confined
-from k8slab.runtime.options import GNU_VERSIONS, WrongOption
+from k8slab.runtime.options import GNU_VERSIONS, WrongOption, check_options
 from k8slab.runtime.origin import Origin
 from k8slab.runtime.outcome import STEP, Departure, Jump, Leave, Refused
 from k8slab.runtime.servers import prepared, runs_source
@@ -252,6 +252,7 @@ class Calls(Programs):
         """Run the implementation of a simulated command, and return its exit code."""
         held = self.budget.held
         try:
+            check_options(self, name, argv)
             self.status = command(self, argv)
         except WrongOption as wrong:
             self.status = wrong.args[0]

@@ -1,11 +1,15 @@
 """An option that the real program has works, or gets a `k8slab:` line. The options come from the real `--help`."""
 
 import re
+import shlex
 import shutil
 import subprocess
 
 import pytest
 
+from k8slab import Lab
+from k8slab.runtime import queries
+from k8slab.runtime.accepted_options import unaccepted
 from k8slab.runtime.packages import commands_of, packages_of
 from k8slab.runtime.registry import plugins
 from tests.runtime.sandbox import Sandbox
@@ -84,3 +88,108 @@ def test_curl_checks_a_telnet_option_once_it_is_connected(option, code, is_open)
         return (int(is_open), "") if hasattr(query, "port") else "10.0.0.1"
 
     assert run("curl", "--telnet-option", option, "telnet://db:5432", world=world)[0] == (code if is_open else 7)
+
+
+EXEMPT = {
+    "treat it as an operand, as the real ones do": "echo printf true false test [ [[ expr yes",
+    "pass their arguments on": "entrypoint.sh docker-entrypoint.sh tini zgrep compiled k microk8s.kubectl",
+    "start a server": "zkServer.sh start-zookeeper agnhost",
+    "have no effect, and say so": "aws k3d aa-genprof aa-logprof falco sysdig tracee kubelet",
+}
+"""The commands that need not report a made-up option, by reason."""
+COMPLETE = """
+    curl wget nginx nginx-debug hey kubectx kubens kill dd sleep usleep redis-server redis-sentinel valkey-server
+""".split()
+"""The commands that print only the real program's error."""
+ON_NODE = {"kubectl": "get", "helm": "list", "crictl": "ps", "ps": "", "free": "", "nproc": ""}
+"""The commands that need a cluster to read their options, each with its subcommand."""
+
+
+def perform(command, argv, image="debian", files=None):
+    sandbox = Sandbox(files, limit=5)
+    sandbox.world = lambda query: [] if isinstance(query, queries.Processes) else sandbox.ask(query)
+    return sandbox.run(lambda shell, _: shell.perform(argv[0], command, argv), commands=commands_of(packages_of(image)))
+
+
+def is_reported(name, option, code, text):
+    if name in COMPLETE:
+        return bool(code) and bool(re.search(rf"{option.lstrip('-')}\b|invalid option", text))
+    return bool(re.search(rf"^k8slab: .*(-{option.lstrip('-')}\b|only nping)", text, re.M))
+
+
+@pytest.mark.parametrize("image", ["debian", "busybox"])
+def test_every_command_reports_a_made_up_option(image):
+    skipped = {*" ".join(EXEMPT.values()).split(), *ON_NODE}
+    if image == "busybox":
+        skipped.add("lsof")  # BusyBox's real lsof ignores its arguments
+    tables = (plugins().commands, *plugins().packages.values())
+    commands = {(name, each.module): each for table in tables for name, each in table.items() if name not in skipped}
+    silent = [
+        (name, module, options[0])
+        for (name, module), command in commands.items()
+        # No letter is free in every program, so one of several must be reported.
+        for options in (["--made-up"], ["-J", "-Y", "-Z", "-G", "-W"])
+        if not any(is_reported(name, each, *perform(command, [name, each], image)) for each in options)
+    ]
+    assert len(commands) > 400 and silent == []
+
+
+def test_commands_that_need_a_cluster_report_a_made_up_option():
+    lab = Lab(workers=1)
+    lab.kubectl("run box --image=busybox -- sleep 1d", echo=False)
+    lab.run("20s")
+    for line in (*(f"{name} {verb}" for name, verb in ON_NODE.items()), "kubectl exec box -- ps"):
+        for option in ("--made-up", "-Y"):
+            result = lab.node("control-plane-1").sh(f"{line} {option}", echo=False)
+            assert result.exit_code and option.lstrip("-") in result.stderr, (line, option)
+
+
+@pytest.mark.parametrize(
+    ("line", "option"),
+    [
+        ("psql -U ann -o result.txt -c 'select 1'", "-o"),
+        ("pg_dump --schema=sales shop", "--schema"),
+        ("pg_dump -n sales shop", "-n"),
+        ("mysql -BX -e 'select 1'", "-BX"),
+        ("mongoexport -d shop -c orders --query={}", "--query"),
+        ("kafka-consumer-groups.sh --reset-offsets --shift-by -2", "--shift-by"),
+        ("kubeadm upgrade apply v1.36.0 --dry-run", "--dry-run"),
+        ("kubeadm reset -f --dry-run", "--dry-run"),
+        ("apt-get -s install curl", "-s"),
+        ("nice -n 5 --made-up true", "--made-up"),
+    ],
+)
+def test_an_option_that_would_change_the_result_is_refused(line, option):
+    argv = shlex.split(line)
+    assert unaccepted(argv[0], argv) == (option, True)
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "pg_isready -U ann -d shop -h db -t5",
+        "pg_dump -Fc -n public --schema=public shop",
+        "mysqladmin ping -h db -uroot -pXYZ --connect_timeout=2 --ssl-mode=DISABLED",
+        "mysql -p -Nse -XYZ",
+        "mongosh --quiet --password -XYZ --eval 'db.stats()'",
+        "chown -R 999:999 -- -XYZ",
+        "sysctl -qw vm.max_map_count=262144",
+        "nice -n 5 ls -XYZ",
+        "python -umhttp.server --bind ::",
+        "bash -euo pipefail -c -XYZ",
+        "ip netns exec red ping -W 1 10.0.0.1",
+        "vault server -config=/vault -log-level=debug",
+        "kubeadm upgrade node --dry-run",
+    ],
+)
+def test_values_harmless_options_and_other_programs_options_are_accepted(line):
+    argv = shlex.split(line)
+    assert unaccepted(argv[0], argv) == ("", False)
+
+
+def test_a_refused_command_does_nothing_and_a_server_still_starts():
+    notice = "k8slab: the option {} of {} is not simulated, or does not exist\n"
+    refused = perform(COMMANDS["chown"], ["chown", "-v", "--from=7", "5", "/x"], files={"/x": ""})
+    assert refused == (1, notice.format("--from", "chown"))
+    code, text = perform(COMMANDS["stress"], ["stress", "--cpu", "1", "--cpu-load", "50"])
+    assert code is None and text.startswith(notice.format("--cpu-load", "stress")) and "1 cpu" in text

@@ -10,6 +10,7 @@ from k8slab.commands.unix import ps_procps
 from k8slab.commands.unix.processes import table
 from k8slab.commands.unix.ps_procps import Load, load_of, values_of
 from k8slab.runtime.jobs import written
+from k8slab.runtime.options import accept_only
 from k8slab.runtime.system_files import memory_of, tasks_of
 from k8slab.runtime.titles import Task
 from k8slab.sim.clock import SECOND
@@ -69,6 +70,7 @@ def ps(shell: JobContext, argv: Argv) -> int:
     rows, loads = census(shell, argv)
     if _is_procps(shell):
         return ps_procps.ps(shell, rows, argv, loads)
+    accept_only(shell, argv, "-[AadeflTuwx]*(o.*)?")
     words = [part for word in argv for part in (["-o", word[2:]] if re.match("-o.", word) else [word])]
     wanted = ",".join(word for flag, word in pairwise(words) if re.fullmatch("-[aefAlw]*o", flag))
     return _chosen(shell, rows, loads, (wanted or "pid,user,time,args").split(","))

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from k8slab.nodetools.system.kubernetes_packages import installed
 from k8slab.runtime import node_queries
-from k8slab.runtime.options import parse
+from k8slab.runtime.options import accept_only, parse
 from k8slab.runtime.origin import klog
 from k8slab.runtime.outcome import Leave
 from k8slab.runtime.path_lookup import found_in_path
@@ -44,6 +44,7 @@ def kubelet(shell: Context, argv: Argv) -> int:
 
 def hostname(shell: Context, argv: Argv) -> int:
     """Run `hostname`, with -i and -I. Setting a name writes it to `/etc/hostname`."""
+    accept_only(shell, argv, "-[fisIb]|--(fqdn|long|short|ip-address|all-ip-addresses)")
     words = [word for word in argv[1:] if not word.startswith("-")]
     if words:
         shell.store("/etc/hostname", f"{words[0]}\n")

@@ -23,7 +23,7 @@ LONG = {
     "username": "U", "host": "h", "port": "p", "dbname": "d", "command": "c", "file": "f", "tuples-only": "t",
     "no-align": "A", "expanded": "x", "csv": "csv", "no-psqlrc": "X", "set": "v", "variable": "v", "pset": "P",
     "version": "V", "list": "l", "quiet": "q", "no-password": "w", "password": "W", "field-separator": "F",
-    "single-transaction": "1", "html": "H", "echo-queries": "e", "echo-all": "a", "output": "o",
+    "single-transaction": "1", "html": "H", "echo-queries": "e", "echo-all": "a", "output": "o", "user": "U",
 }  # fmt: skip
 VALUED = frozenset("UhpdcfvPFRoL")
 KEYS = {"host": "h", "port": "p", "user": "U"}
@@ -128,7 +128,7 @@ class Order:
             letter = long.get(name[2:], name[2:]) if word.startswith("--") else word[1:2]
             if word[:1] != "-" or word == "-" or letter in ("w", "W", "no-password"):
                 connection += [word] if word[:1] != "-" else []
-            elif letter in "hpUd" or name in ("--host", "--port", "--username", "--dbname"):
+            elif letter in "hpUd" or name in ("--host", "--port", "--username", "--user", "--dbname"):
                 connection += [word] if sign or (word[1] != "-" and word[2:]) or not left else [word, left.pop(0)]
             elif word.startswith("--"):
                 found = value if sign or letter not in valued or not left else left.pop(0)
