@@ -3,6 +3,7 @@
 import ctypes
 import os
 import socket
+from contextlib import closing
 
 import pytest
 
@@ -91,3 +92,10 @@ def test_a_submission_cannot_turn_downloads_on(template):
         result = session.run(1, f"from k8slab import Lab\nLab(workers=1, downloads=True).apply('{server.url}/a.yaml')")
     session.close()
     assert "always off in the grader" in str(result) and server.paths == []
+
+
+def test_a_notebook_can_read_time_zones(template):
+    source = "import datetime, zoneinfo\nprint(datetime.datetime(2024, 1, 1, tzinfo=zoneinfo.ZoneInfo('Asia/Kolkata')))"
+    with closing(Session(template, 20)) as session:
+        (output,) = session.run(1, source)["outputs"]
+    assert output.get("text") == "2024-01-01 00:00:00+05:30\n", output

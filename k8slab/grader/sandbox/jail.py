@@ -16,6 +16,7 @@ import socket
 import sys
 import sysconfig
 import tempfile
+import zoneinfo
 from collections.abc import Callable, Collection, Iterable, Sequence
 from pathlib import Path
 from typing import NamedTuple
@@ -202,7 +203,8 @@ def readable_paths() -> list[str]:
     paths = {sysconfig.get_path(name) for name in ("stdlib", "platstdlib", "purelib", "platlib")}
     paths |= {os.path.join(sys.base_prefix, "lib"), os.path.join(sys.prefix, "lib"), *site.getsitepackages(), package}
     paths |= {"/usr/lib", "/usr/lib64", "/lib", "/lib64", "/usr/share/zoneinfo", "/etc/ld.so.cache", "/etc/localtime"}
-    paths |= {"/dev/null", "/dev/urandom", "/dev/zero"}
+    # A Python from conda has its own time zone files.
+    paths |= {"/dev/null", "/dev/urandom", "/dev/zero", *zoneinfo.TZPATH}
     return sorted(path for path in paths if path)
 
 

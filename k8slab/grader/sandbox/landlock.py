@@ -14,6 +14,8 @@ from collections.abc import Iterable
 _CREATE, _ADD, _RESTRICT = 444, 445, 446
 _PATH_BENEATH = 1
 _PR_SET_NO_NEW_PRIVS = 38
+#: Some of conda's builds of Python lack this flag, because they are compiled against an old C library.
+_O_PATH = getattr(os, "O_PATH", 0o10000000)
 
 # Access rights, by the ABI version that introduced them. Requesting a right that the kernel does not know fails.
 _READ = 0b1101  # execute, read_file, read_dir
@@ -78,7 +80,7 @@ def restrict(readable: Iterable[str], writable: Iterable[str], listable: Iterabl
 
 def _allow(ruleset: int, path: str, access: int) -> None:
     try:
-        fd = os.open(path, os.O_PATH | os.O_CLOEXEC)
+        fd = os.open(path, _O_PATH | os.O_CLOEXEC)
     except OSError:
         return
     try:
