@@ -4,6 +4,7 @@ import os
 import subprocess
 import sys
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 
@@ -141,3 +142,12 @@ def test_what_cannot_be_kept_is_made_again(tmp_path, monkeypatch):
     booted.remember("own", Own())
     assert isinstance(booted.copied("own"), Own)
     assert booted.SHELF.find("own") is None
+
+
+def test_a_template_in_use_is_not_evicted(monkeypatch):
+    for name, value in {"_MOULDS": {}, "MAX_MOULDS": 2, "FORESEEING": True, "SHELF": None}.items():
+        monkeypatch.setattr(booted, name, value)
+    for key in ("used", "unused", "new"):
+        booted.remember(key, SimpleNamespace(kubelets=()))
+        booted.copied("used")
+    assert [key for key in ("used", "unused", "new") if booted.copied(key)] == ["used", "new"]

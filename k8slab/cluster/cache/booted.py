@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 
 #: Preloaded clusters and prepared labs by cache key. Each is handed out once.
 _READY: dict[str, list[Any]] = {}
-#: The templates of recent cache keys, oldest first. A key that was requested only once maps to None.
+#: The templates of recent cache keys, least recently used first. A key that was requested only once maps to None.
 _MOULDS: dict[str, Mould | None] = {}
 MAX_MOULDS, MAX_NODES = 16, 30
 """The limits on cached keys and on the nodes of a cached cluster. A template takes at least half a megabyte."""
@@ -61,7 +61,11 @@ def copied(order: str | None) -> Any:
     if order is None:
         return None
     mould = _MOULDS.get(order) or _on_shelf(order)
-    return None if mould is None else mould.cast()
+    if mould is None:
+        return None
+    # The template moves to the end, so that the cache evicts those that are not in use.
+    _keep(order, mould)
+    return mould.cast()
 
 
 def _on_shelf(order: str) -> Mould | None:
@@ -70,7 +74,6 @@ def _on_shelf(order: str) -> Mould | None:
     if content is None:
         return None
     mould: Mould = pickle.loads(content)
-    _keep(order, mould)
     return mould
 
 
