@@ -31,6 +31,8 @@ FLAGS = [
     "--disable-background-networking",
     "--disable-component-update",
     "--disable-sync",
+    # No other machine is looked up or reached. `course.test` is this machine, but not a secure context.
+    "--host-resolver-rules=MAP course.test 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost",
 ]
 #: JupyterLab's debugger logs this when a kernel restarts or ends while one of its requests is open.
 _DEBUGGER_INTERRUPTED = re.compile("Could not restore the debugger state|Canceled future for debug_request")
@@ -38,8 +40,14 @@ _SETTINGS = {
     "apputils-extension/notification": {"fetchNews": "false", "checkForUpdates": False, "doNotDisturbMode": True},
     "notebook-extension/tracker": {"windowingMode": "none"},
 }
-#: The build check and Plotly's 5 MB of JavaScript would add seconds of CPU time to every page load.
-_PAGE_CONFIG = {"buildCheck": False, "disabledExtensions": {"jupyterlab-plotly": True}}
+#: The server's own files, which leave out what would add seconds of CPU time to its start or to every page load.
+_FILES = {
+    "config/labconfig/page_config.json": {"buildCheck": False},
+    # The search for language servers starts npm.
+    "config/jupyter_server_config.json": {"LanguageServerManager": {"autodetect": False}},
+    # This entry hides Plotly's 5 MB of JavaScript, which JupyterLab loads even if the extension is disabled.
+    "extensions/jupyterlab-plotly/package.json": {"name": "jupyterlab-plotly", "version": "0"},
+}
 
 
 class Server:
@@ -50,8 +58,9 @@ class Server:
         self.settings = self.state / "settings" / "@jupyterlab"
         for name, values in _SETTINGS.items():
             self.set(name, values)
-        (self.state / "config/labconfig").mkdir(parents=True)
-        (self.state / "config/labconfig/page_config.json").write_text(json.dumps(_PAGE_CONFIG))
+        for name, values in _FILES.items():
+            (self.state / name).parent.mkdir(parents=True, exist_ok=True)
+            (self.state / name).write_text(json.dumps(values))
         self._log = (self.state / "server.log").open("w")
         self.process = subprocess.Popen(
             self._command(root), env=self._environment(), cwd=root, stdout=self._log, stderr=self._log
@@ -75,6 +84,7 @@ class Server:
             *("--IdentityProvider.token=", "--PasswordIdentityProvider.password_required=False"),
             *("--ServerApp.disable_check_xsrf=True", "--LabApp.expose_app_in_browser=True"),
             *("--LabApp.news_url=", "--LabApp.extension_manager=readonly"),
+            f"--LabApp.extra_labextensions_path={self.state / 'extensions'}",
         ]
 
     def _environment(self) -> dict[str, str]:
@@ -119,6 +129,7 @@ class Server:
         except subprocess.TimeoutExpired:
             self.process.kill()
         self._log.close()
+        shutil.rmtree(self.state, ignore_errors=True)
 
 
 class Notebook:
@@ -132,19 +143,16 @@ class Notebook:
         options.setdefault("viewport", {"width": 1240, "height": 1250})
         self.context = browser.new_context(color_scheme=scheme, service_workers="block", **options)
         self.context.set_default_timeout(PATIENCE)
-        self.context.route("**/*", self._route)
+        # A route would send every request through this process, and would turn off the browser's cache.
+        self.context.on("request", self._note)
         self.page = self.context.new_page()
         self.page.on("console", lambda message: message.type == "error" and self.console.append(message.text))
         self.page.on("pageerror", lambda error: self.console.append(str(error)))
         self.open(name)
 
-    def _route(self, route: Any) -> None:
-        url = route.request.url
-        if url.startswith((self._url, "data:", "blob:", "about:")):
-            route.continue_()
-        else:
-            self.external.append(url)
-            route.abort()
+    def _note(self, request: Any) -> None:
+        if not request.url.startswith((self._url, "data:", "blob:", "about:")):
+            self.external.append(request.url)
 
     def open(self, name: str) -> None:
         """Open the notebook and wait for its kernel."""

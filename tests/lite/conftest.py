@@ -16,8 +16,6 @@ from tests.browser.jupyter import CHROMIUM, FLAGS
 
 ROOT = Path(__file__).parents[2]
 SITE = ROOT / "dist/lite"
-#: Names of other machines are not even looked up. `course.test` is this machine, but not a secure context.
-ALONE = "--host-resolver-rules=MAP course.test 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"
 
 
 class WithoutDotFiles(Handler):
@@ -60,6 +58,6 @@ def address(tmp_path_factory):
 
 @pytest.fixture(scope="package")
 def chromium(playwright):  # noqa: F811
-    browser = playwright.chromium.launch(executable_path=CHROMIUM, args=[*FLAGS, ALONE])
+    browser = playwright.chromium.launch(executable_path=CHROMIUM, args=FLAGS)
     yield browser
     browser.close()
