@@ -1,6 +1,7 @@
 """Every kind of stored work survives a kill during a write, a full disk, a second writer and its largest size."""
 
 import re
+import tempfile
 from functools import cache
 from pathlib import Path
 
@@ -40,6 +41,12 @@ _read_course = cache(outline.read_course)
 @pytest.fixture(autouse=True)
 def _bundled_course_is_read_once(monkeypatch):
     monkeypatch.setattr(outline, "read_course", _read_course)
+
+
+@pytest.fixture(autouse=True)
+def _temporary_folders_belong_to_the_test(tmp_path_factory, monkeypatch):
+    """Collect the temporary folders that killed processes cannot remove."""
+    monkeypatch.setattr(tempfile, "tempdir", str(tmp_path_factory.mktemp("temporary")))
 
 
 # The forked process uses no lock that another thread of the tests could hold.
