@@ -8,6 +8,7 @@ import os
 import pytest
 
 from k8slab import i18n
+from k8slab.cluster.cache import booted
 from k8slab.runtime import crash
 from k8slab.sim import gc_tuning
 from tests import lock_guard, tiers
@@ -48,6 +49,16 @@ def pytest_addoption(pluginmanager):
 def pytest_configure():
     lock_guard.install()
     gc.set_threshold(gc_tuning.SELDOM)
+    # The tests use many more cluster set-ups than a notebook.
+    booted.MAX_MOULDS = 64
+
+
+def pytest_runtest_protocol(item):
+    """Let Hypothesis scan newly imported modules for constants before a test starts, because that can take seconds."""
+    if item.get_closest_marker("hypothesis"):
+        from hypothesis.internal.conjecture import providers
+
+        getattr(providers, "_get_local_constants", tuple)()
 
 
 def pytest_unconfigure():
