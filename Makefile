@@ -51,7 +51,7 @@ test-tools: $(STAMP)
 	$(FRONTEND) --tools
 	$(BIN)/python -m compileall -q -j $(WORKERS) k8slab
 
-# `.ci/run` sets TEST_OPTIONS=--retry-browser.
+# `.ci/run` adds --retry-browser to TEST_OPTIONS.
 test: test-tools  ## the quick tests, lesson 1, one graded exercise and one journey in a browser
 	$(PYTEST) --tier test $(TEST_OPTIONS)
 
