@@ -1,9 +1,10 @@
-// The dock: a side panel with the live board of the active notebook.
+// The dock: a side panel with the live board of the notebook in front.
 
 import type { JupyterFrontEnd, JupyterFrontEndPlugin } from "@jupyterlab/application";
 import { INotebookTracker, type NotebookPanel } from "@jupyterlab/notebook";
 import { LabIcon } from "@jupyterlab/ui-components";
 import { Token } from "@lumino/coreutils";
+import { MessageLoop } from "@lumino/messaging";
 import { Signal } from "@lumino/signaling";
 import { StackedPanel } from "@lumino/widgets";
 import { _ } from "../../i18n";
@@ -18,6 +19,9 @@ const WIDE_ENOUGH = "(min-width: 1000px)";
 const ROOM_FOR_FILES = 1600;
 /** The renderer with the lowest rank wins, and ipywidgets has -10. */
 const BEFORE_WIDGETS = -20;
+
+/** The class of a tab that has a board of its own, such as the sandbox. */
+export const HAS_OWN_BOARD = "k8slab-has-own-board";
 
 /** Methods that the shells of JupyterLab and Jupyter Notebook have, beyond the interface that they declare. */
 interface SidePanels {
@@ -47,11 +51,19 @@ export class Dock extends StackedPanel {
     this.node.setAttribute("aria-label", _("Cluster"));
     this.wide.addEventListener("change", () => this.arrange());
     tracker.currentChanged.connect(() => this.arrange());
+    this.shell.currentChanged?.connect(() => this.arrange());
   }
 
   /** Whether the window has room for the dock. */
   get fits(): boolean {
     return this.wide.matches;
+  }
+
+  /** The notebook that the dock belongs to. It keeps the dock while the user edits a file beside it. */
+  private get front(): NotebookPanel | undefined {
+    const current = this.shell.currentWidget;
+    if (current?.isVisible && current.hasClass(HAS_OWN_BOARD)) return undefined;
+    return [this.tracker.currentWidget, ...this.docks.keys()].find((one) => one?.isVisible) ?? undefined;
   }
 
   /** Return a notebook's part of the dock. */
@@ -62,6 +74,11 @@ export class Dock extends StackedPanel {
       dock.hide();
       this.docks.set(notebook, dock);
       this.addWidget(dock);
+      // A tab can come to the front without taking the keyboard focus, which the shell and the tracker follow.
+      MessageLoop.installMessageHook(notebook, (_notebook, { type }) => {
+        if (type === "after-show" || type === "after-hide") this.arrange();
+        return true;
+      });
       notebook.disposed.connect(() => {
         this.docks.get(notebook)?.dispose();
         this.docks.delete(notebook);
@@ -71,7 +88,7 @@ export class Dock extends StackedPanel {
     return dock;
   }
 
-  /** Show the dock whenever this notebook is the active one. */
+  /** Show the dock whenever this notebook is in front. */
   enable(notebook: NotebookPanel): void {
     const dock = this.of(notebook);
     dock.enabled = true;
@@ -79,11 +96,11 @@ export class Dock extends StackedPanel {
     this.arrange();
   }
 
-  /** Open or close the dock to suit the active notebook. Call it after `NotebookDock.lend` and `takeBack`. */
+  /** Open or close the dock to suit the tab in front. Call it after `NotebookDock.lend` and `takeBack`. */
   arrange(): void {
     // The saved layout would overwrite what is done before it is restored.
     void this.app.restored.then(() => {
-      const active = this.tracker.currentWidget && this.docks.get(this.tracker.currentWidget);
+      const active = this.front && this.docks.get(this.front);
       const offered = Boolean(active?.enabled && !active.isLent && this.fits);
       for (const dock of this.docks.values()) dock.setHidden(!offered || dock !== active);
       if (offered && !this.offered) this.open();
@@ -105,7 +122,7 @@ export class Dock extends StackedPanel {
       this.makeRoom();
     }
     this.shell.activateById(this.id);
-    this.tracker.currentWidget?.activate();
+    this.front?.activate();
   }
 
   protected override onAfterShow(): void {
@@ -121,7 +138,7 @@ export const IDock = new Token<Dock>("k8slab:IDock", "The side panel with the li
 
 export const dockPlugin: JupyterFrontEndPlugin<Dock> = {
   id: "k8slab:dock",
-  description: "Shows the live board and the terminal beside the active notebook.",
+  description: "Shows the live board and the terminal beside the notebook in front.",
   autoStart: true,
   requires: [INotebookTracker],
   provides: IDock,
