@@ -9,7 +9,7 @@ from k8slab.errors import ApiError, K8sLabError
 from k8slab.kubectl.failure import CommandError, is_lost
 
 # i18n: engine
-REAL_HELM = "For Helm's other features, run real Helm against `lab.serve()`: see the manual's page on Helm."
+REAL_HELM = "For Helm's other features, connect real Helm to a lab: see Real clients in the manual."
 
 
 class HelmError(Exception):

@@ -20,7 +20,7 @@ INTERACTIVE = frozenset("sh bash ash dash python python3 node irb sqlite3 vi vim
 """Commands that are useless without interactive input."""
 NOBODY_TYPES = (
     "interactive input is not available here, so {0} exited immediately. Pass a command (kubectl exec POD -- {0} "
-    "...), or put its input in a cell that starts with %%kubectl exec -i POD -- {0}"
+    "...), or pipe its input into kubectl exec -i POD -- {0}"
 )
 OWN_PROMPT = (
     "interactive input is not available here, so the image's own prompt exits immediately. Pass a command after "

@@ -33,7 +33,7 @@ def chosen(shell: Context, name: str) -> None:
 
 def stays(shell: Context, what: str) -> int:
     """Print a notice that the command does not change the lab's cluster."""
-    shell.complain(f"k8slab: `{what}` does not change the lab's cluster: create a new Lab() to get a new cluster")
+    shell.complain(f"k8slab: `{what}` does not change the lab's cluster: start a new lab to get a new cluster")
     return 0
 
 

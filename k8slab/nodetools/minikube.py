@@ -63,7 +63,7 @@ def minikube(shell: Context, argv: Argv) -> int:
         "docker-env": "export MINIKUBE_ACTIVE_DOCKERD=\"minikube\"\n", "config": "", "update-context": "",
     }.get(verb)  # fmt: skip
     if said is None:
-        shell.complain(f"k8slab: `minikube {verb}` is not simulated: use kubectl or lab.faults to change the cluster")
+        shell.complain(f"k8slab: `minikube {verb}` is not simulated: use kubectl or the board to change the cluster")
         return 1
     shell.write(said)
     return 0
@@ -263,7 +263,7 @@ def _profile(shell: Context, argv: Argv, rest: Argv) -> int:
 
 def _node(shell: Context, argv: Argv, rest: Argv) -> int:
     if rest[:1] != ["list"]:
-        shell.complain("k8slab: minikube cannot change a lab's nodes: set their number with Lab(workers=3)")
+        shell.complain("k8slab: minikube cannot change a lab's nodes: they are chosen when the lab is created")
         return 1
     shell.write("".join(f"{name}\t{address}\n" for name, address in _nodes(shell)))
     return 0

@@ -140,7 +140,7 @@ def test_helm_is_imported_on_first_use():
     ],
 )
 def test_other_commands_point_to_real_helm(shared, line):
-    assert "real Helm against `lab.serve()`" in failure(shared, f"helm {line}")
+    assert "connect real Helm to a lab" in failure(shared, f"helm {line}")
 
 
 def test_a_refusal_says_what_to_do_in_the_lab_before_it_mentions_real_helm(shared):
@@ -162,7 +162,7 @@ def test_a_refusal_says_what_to_do_in_the_lab_before_it_mentions_real_helm(share
 )
 def test_other_chart_features_point_to_real_helm(shared, chart, files):
     chart(files)
-    assert "real Helm against `lab.serve()`" in failure(shared, "helm install a ./c")
+    assert "connect real Helm to a lab" in failure(shared, "helm install a ./c")
 
 
 @pytest.mark.parametrize(

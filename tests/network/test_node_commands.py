@@ -80,7 +80,7 @@ def test_a_proxy_that_writes_nftables(lab):
 def test_rules_are_changed_with_faults(lab):
     for command in ("ip route del 10.244.2.0/24", "nft flush ruleset"):
         refused = sh(lab, command)
-        assert refused.exit_code and "lab.faults" in refused.stderr
+        assert refused.exit_code and "changed with faults" in refused.stderr
 
 
 def test_many_machines_are_in_a_larger_network():

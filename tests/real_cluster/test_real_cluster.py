@@ -161,7 +161,7 @@ def test_a_dump_gives_the_same_twin_without_secret_values(real, tmp_path, kinds,
 
 def test_applying_a_dump_points_to_from_cluster(real):
     output = Lab().kubectl("apply -f -", real.kubectl("get nodes,ns,all -A -o yaml"), echo=False)
-    assert "Lab.from_cluster" in output.stderr.splitlines()[-1]
+    assert "see Real clusters in the manual" in output.stderr.splitlines()[-1]
 
 
 @pytest.mark.parametrize("call", [Lab.from_cluster, Lab.watch])

@@ -62,7 +62,7 @@ _EVERYTHING = (
 )
 _DUMP = (
     "k8slab: this is a dump of another cluster. Applying it gives its objects new UIDs and its Nodes no machines. "
-    'To make a lab from it, use lab = Lab.from_cluster("FILE").'
+    "To make a lab from it, see Real clusters in the manual."
 )
 _RETRIES = 5
 

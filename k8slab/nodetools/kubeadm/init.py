@@ -73,7 +73,7 @@ def init(shell: JobContext, words: Argv, flags: dict[str, str]) -> int:
         return 1
     given = shell.ask(node_queries.InitObjects())
     if not given:
-        shell.complain("k8slab: a lab has only one cluster: add this node with kubeadm join, or create another Lab()")
+        shell.complain("k8slab: a lab has only one cluster: add this node with kubeadm join")
         return 1
     if words or "--dry-run" in flags:
         return 0

@@ -165,7 +165,7 @@ def join(shell: JobContext, words: Argv, flags: dict[str, str]) -> int:
         return 1
     if as_control_plane != is_one_of_several:
         shell.complain(
-            "k8slab: changing the role of a node is not simulated: the control plane nodes of Lab(control_planes=3) "
+            "k8slab: changing the role of a node is not simulated: in a lab with several control plane nodes, those "
             "join with --control-plane, and workers without it"
         )
         return 1
@@ -262,13 +262,13 @@ def reset(shell: JobContext, words: Argv, flags: dict[str, str]) -> int:
     has_data = f"{MANIFESTS}/etcd.yaml" in shell.files
     founding = shell.ask(node_queries.InitObjects())
     if founding is None and f"{MANIFESTS}/kube-apiserver.yaml" in shell.files:
-        shell.complain("k8slab: a control plane node is reset only from its own shell, not from a Pod: %%node NAME")
+        shell.complain("k8slab: a control plane node is reset only from its own shell, not from a Pod")
         return 1
     etcd = Etcd(shell, "127.0.0.1") if has_data and founding == {} else None
     members = etcd.member_count() if etcd is not None else 0
     if members == 1:
         shell.complain(
-            "k8slab: resetting the last of several control plane nodes is not simulated: create another Lab()"
+            "k8slab: resetting the last of several control plane nodes is not simulated: start a new lab instead"
         )
         return 1
     shell.write(READING.format("reset") if KUBECONFIG in shell.files else "")

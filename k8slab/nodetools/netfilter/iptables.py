@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from k8slab.runtime.context import Context
 
 Argv = list[str]
-MINE = "k8slab: use lab.faults to change the lab's network, for example lab.faults.remove_route(...)"
+MINE = "k8slab: the lab's network is changed with faults, not with this command: see Faults in the manual"
 FLAGS = "BROADCAST,MULTICAST,UP,LOWER_UP"
 SPELT = (
     (r"--dst-type (\S+)", r"ADDRTYPE match dst-type \1"),
