@@ -24,11 +24,13 @@ def command_hint(command: str, output: Output, policy: HelpPolicy) -> str:
     return hint_line(hint) if hint else ""
 
 
-def line_hint(line: str) -> str:
+def line_hint(line: str, has_cells: bool = True) -> str:
     """Return a "Hint:" line for something typed in a terminal that works only in a cell, or ""."""
-    if re.match(r"\s*(?:lab|lesson|exercise)\.\w+\(", line):
-        return hint_line(_("This line is Python, so it belongs in a cell. In the terminal, lab time passes by itself."))
-    return ""
+    if not re.match(r"\s*(?:lab|lesson|exercise)\.\w+\(", line):
+        return ""
+    if not has_cells:
+        return hint_line(_("This terminal runs shell commands, such as kubectl. Lab time passes by itself."))
+    return hint_line(_("This line is Python, so it belongs in a cell. In the terminal, lab time passes by itself."))
 
 
 def hint_line(hint: str) -> str:

@@ -56,6 +56,8 @@ class Core(LearnersCode):
     _downloads = _is_exam = False
     _journals_requests = False
     """Whether the requests of curl and other clients on a node are journalled. A task would count them as changes."""
+    _has_cells = True
+    """Whether the user can run Python. In the sandbox they cannot, so messages and views name no Python calls."""
     _recorder: Recorder | None = None
     _commands: Any = None
     """The log of commands that an incident keeps for its post-mortem (`course.incidents.commands.CommandLog`)."""

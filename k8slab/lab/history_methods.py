@@ -212,7 +212,7 @@ class Travel(Core):
         """Return a lab with this lab's help policy, for a cluster that was replayed from its journal."""
         fork = self._of(replayed)
         fork._help, fork._downloads, fork._is_exam = self._help, self._downloads, self._is_exam
-        fork._repositories = dict(self._repositories)
+        fork._repositories, fork._has_cells = dict(self._repositories), self._has_cells
         return fork
 
     def become(self, other: Core) -> None:

@@ -1,1 +1,1 @@
-"""The sandbox and the site's playground: a saved cluster without a notebook. Its page is ``frontend/src/sandbox/``."""
+"""The sandbox: a saved cluster without a notebook. Its page is ``frontend/src/sandbox/``."""

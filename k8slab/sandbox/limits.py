@@ -18,6 +18,8 @@ from k8slab.sim.journal import Entry
 
 MEGABYTE = 1_000_000
 MAX_WORKERS, MAX_PODS, MAX_SECONDS = 50, 2000, 30
+#: The number of characters of a sender's question.
+MAX_QUESTION = 500
 
 
 class SandboxError(K8sLabError):
@@ -28,15 +30,20 @@ class LimitError(SandboxError):
     """A cluster is too large for the sandbox, or takes too long to replay."""
 
     def __init__(self, reason: str) -> None:
-        super().__init__(
-            f"{reason} " + _("A notebook has no such limit: ask for the cluster's file, and open it with Lab.load().")
-        )
+        super().__init__(f"{reason} " + _("Ask the sender for a simpler cluster, or see Sharing in the manual."))
 
 
 def check_size(size: int, limit: int) -> None:
     """Raise LimitError if a number of bytes exceeds a limit."""
     if size > limit:
         raise LimitError(_("This cluster has more than {size} MB of data.").format(size=f"{limit / MEGABYTE:g}"))
+
+
+def checked_question(text: str) -> str:
+    """Return a sender's question as one line of printable characters. Raises SandboxError if it is too long."""
+    if len(text) > MAX_QUESTION:
+        raise SandboxError(_("The question has more than {n} characters. It must be shortened.").format(n=MAX_QUESTION))
+    return " ".join("".join(one if one.isprintable() else " " for one in text).split())
 
 
 def decompress(data: bytes, limit: int) -> bytes:

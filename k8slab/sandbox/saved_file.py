@@ -47,7 +47,7 @@ class Extras(msgspec.Struct):
     format: int = FORMAT
     namespace: str = "default"
     kubeconfig: str = ""
-    #: The text in the playground's editor.
+    #: The text in the site's YAML editor.
     draft: str = ""
     #: The browser's address.
     url: str = ""
@@ -56,6 +56,8 @@ class Extras(msgspec.Struct):
     #: The board's forks as saved labs, by name. The one that is shown is "", because the file itself holds it.
     #: The file also holds their binary content.
     forks: dict[str, str] = {}
+    #: What the sender of a shared file asks.
+    question: str = ""
 
 
 class Opened(NamedTuple):

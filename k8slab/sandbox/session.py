@@ -11,7 +11,7 @@ from k8slab.cluster.persistence import savedlab
 from k8slab.errors import K8sLabError
 from k8slab.i18n import _
 from k8slab.lab.lab import Lab
-from k8slab.sandbox import faults, presets, share_link
+from k8slab.sandbox import faults, limits, presets, share_link
 from k8slab.sandbox.saved_file import MAX_FILE, Extras, Opened, open_file, with_extras
 from k8slab.sandbox.secret_warning import included_secrets
 from k8slab.widgets.player import player_of
@@ -22,7 +22,8 @@ from k8slab.widgets.view_requests import HOSTS
 class Sandbox:
     """One cluster with its widgets. Arguments and results are JSON values.
 
-    A method that opens a cluster returns the editor's ``draft`` and a ``notice``. If it fails, nothing changes.
+    A method that opens a cluster returns the editor's ``draft`` and a ``notice``, and for a shared cluster the
+    sender's ``question``. If it fails, nothing changes.
     """
 
     lab: Lab
@@ -68,20 +69,21 @@ class Sandbox:
     def open_upload(self, content: str) -> dict[str, str]:
         """Open an untrusted file, whose bytes are given in base64."""
         lab, forks, extras, notice = open_file(savedlab.decode(base64.b64decode(content)), is_own=False)
+        question = limits.checked_question(extras.question)
         self._show(lab, forks, is_own=False)
-        return {"notice": notice, "draft": extras.draft}
+        return {"notice": notice, "draft": extras.draft, "question": question}
 
     def open_link(self, link: str) -> dict[str, str]:
         """Open an untrusted link."""
-        lab, notice = share_link.open_link(link)
+        lab, notice, question = share_link.open_with_question(link)
         self._show(lab, {}, is_own=False)
-        return {"notice": notice, "draft": ""}
+        return {"notice": notice, "draft": "", "question": question}
 
     def _show(self, lab: Lab, forks: dict[str, Lab], is_own: bool) -> None:
         self.close()
         self._is_own = is_own
         for one in (lab, *forks.values()):
-            one.downloads = is_own
+            one.downloads, one._has_cells = is_own, False
         board = ClusterView(lab, system=False)
         if lab in forks.values():
             board.branches.clear()
@@ -94,7 +96,8 @@ class Sandbox:
     def _follow(self, lab: Lab) -> None:
         """Move the widgets beside the board to a lab."""
         self.lab, lab._journals_requests, HOSTS[lab] = lab, True, self._request_pane
-        for name in self._widgets.keys() - {"board"}:
+        self._widgets["browser"]._move_to(lab)
+        for name in self._widgets.keys() - {"board", "browser"}:
             self._widgets[name].lab = lab
 
     def _forks(self) -> dict[str, Lab]:
@@ -139,7 +142,8 @@ class Sandbox:
         with lab.lock:
             store = lab.cluster.store
             clock = {"time": lab.now, "playing": lab.playing, "writes": store.revision - store.renewal_count}
-        return {"models": models, "version": self._version, **clock, "pane": requested}
+        branch = next((name for name, one in self._forks().items() if one is lab), "")
+        return {"models": models, "version": self._version, **clock, "pane": requested, "branch": branch}
 
     def _widget(self, name: str) -> Any:
         if name == "chaos" and name not in self._widgets:
@@ -173,12 +177,12 @@ class Sandbox:
                 self._cache[name] = (version, parts)
         return parts
 
-    def share(self) -> dict[str, Any]:
+    def share(self, question: str = "") -> dict[str, Any]:
         """Return the link and the file of the cluster, without the editor's text and the command history."""
-        lab = self.lab
+        lab, question = self.lab, limits.checked_question(question)
         with lab.lock:
-            file = _file(Extras(namespace=lab.namespace), self._saved_lab("", lab))
-            link, secrets = share_link.create_link(lab), included_secrets(lab.cluster)
+            file = _file(Extras(namespace=lab.namespace, question=question), self._saved_lab("", lab))
+            link, secrets = share_link.create_link(lab, question), included_secrets(lab.cluster)
         return {"link": link, "file": file, "secrets": secrets, "isTooLarge": len(file) > MAX_FILE}
 
     def fault_menu(self) -> list[dict[str, Any]]:

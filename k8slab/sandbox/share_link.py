@@ -31,29 +31,48 @@ MAX_COMPRESSED, MAX_EXPANDED = 100_000, 2_000_000
 _DIGEST_LENGTH = 16
 
 
-class _Header(msgspec.Struct):
+class _Header(msgspec.Struct, omit_defaults=True):
     simulation: int
     digest: str
     namespace: Annotated[str, msgspec.Meta(pattern=r"^[^\x00-\x1f\x7f-\x9f]{1,253}\Z")]
+    question: str = ""
 
 
-def create_link(lab: Lab) -> str:
+def create_link(lab: Lab, question: str = "") -> str:
     """Return the value for a link's ``#share=``, or "" if the cluster does not fit into a link."""
     with lab.lock:
-        journal = lab.cluster.dump_journal().encode()
-        header = _Header(SIMULATION, digest(lab.cluster)[:_DIGEST_LENGTH], lab.namespace)
-    content = msgspec.json.encode(header) + b"\n" + journal
-    if lab.cluster.origin or len(content) > MAX_EXPANDED:
+        journal = lab.cluster.whole_journal()
+        # Encoding a journal that holds a large download takes seconds.
+        if lab.cluster.origin or _text_length([entry.data for entry in journal]) > MAX_EXPANDED:
+            return ""
+        header = _Header(SIMULATION, digest(lab.cluster)[:_DIGEST_LENGTH], lab.namespace, question)
+        content = msgspec.json.encode(header) + b"\n" + journal.dumps().encode()
+    if len(content) > MAX_EXPANDED:
         return ""
     link = f"{FORMAT}.{base64.urlsafe_b64encode(zlib.compress(content, 9)).decode().rstrip('=')}"
     return link if len(link) <= MAX_LENGTH else ""
 
 
+def _text_length(value: object) -> int:
+    """Return the number of characters in the strings of a JSON value, which its encoding cannot be shorter than."""
+    if isinstance(value, dict):
+        return sum(map(_text_length, value.values()))
+    if isinstance(value, list | tuple):
+        return sum(map(_text_length, value))
+    return len(value) if isinstance(value, str) else 0
+
+
 def open_link(link: str) -> tuple[Lab, str]:
     """Replay a link. Return its lab, and a notice if the history differs from the sender's. Raises SandboxError."""
+    return open_with_question(link)[:2]
+
+
+def open_with_question(link: str) -> tuple[Lab, str, str]:
+    """Return the results of `open_link`, and the sender's question."""
     try:
         first, _newline, journal = _decode(link).partition("\n")
         header = msgspec.json.decode(first, type=_Header)
+        question = limits.checked_question(header.question)
         cluster, failures = _replay(Journal.loads(journal).entries, header.simulation == SIMULATION)
     except SandboxError:
         raise
@@ -64,11 +83,12 @@ def open_link(link: str) -> tuple[Lab, str]:
     lab = Lab._of(cluster)
     lab.namespace = header.namespace
     if not failures and digest(cluster)[:_DIGEST_LENGTH] == header.digest:
-        return lab, ""
-    return lab, _(
+        return lab, "", question
+    notice = _(
         "The history differs from the sender's, probably because another release of k8slab made the link. "
         "Names, times and results may differ. For the exact state, ask the sender for the file."
     )
+    return lab, notice, question
 
 
 def _decode(link: str) -> str:

@@ -6,7 +6,7 @@ from collections.abc import MutableSequence
 from typing import TYPE_CHECKING, NamedTuple
 
 from k8slab.terminal.host_disk import HostDisk
-from k8slab.terminal.host_network import IN_EXAM, OFF, HostNetwork, TypedUrls
+from k8slab.terminal.host_network import IN_EXAM, OFF, OFF_IN_COPY, HostNetwork, TypedUrls
 
 if TYPE_CHECKING:
     from k8slab.kubectl.terminal import Keyboard
@@ -37,7 +37,7 @@ class Caller(NamedTuple):
 
 def download_refusal(lab: Lab) -> str:
     """Return why a lab downloads nothing, or ""."""
-    return IN_EXAM if lab._is_exam else "" if lab._downloads else OFF
+    return IN_EXAM if lab._is_exam else "" if lab._downloads else OFF if lab._has_cells else OFF_IN_COPY
 
 
 def host_network(lab: Lab, typed: TypedUrls | None = None) -> HostNetwork:

@@ -23,6 +23,7 @@ if TYPE_CHECKING:
     from k8slab.terminal.downloads.rules import Download
 
 OFF = N_("Downloads are off. To turn them on, create the lab with Lab(downloads=True), or run lab.downloads = True.")
+OFF_IN_COPY = N_("Downloads are off in a shared cluster. To turn them on, press Keep as my sandbox.")
 IN_EXAM = N_("Downloads are always off in an exam.")
 FORBIDDEN = N_("Downloads are always off in the grader, and wherever K8SLAB_DOWNLOADS is set to off.")
 NOT_TYPED = N_(

@@ -332,6 +332,8 @@ class _ScriptRun(NodeAccess):
                 f"k8slab: interactive input is not available here: run `ssh {name} COMMAND`, or start a cell with "
                 f'"%%node {name}"\n'
             )
+            if not self.lab._has_cells:
+                notice = f"k8slab: interactive input is not available here: run `ssh {name} COMMAND`\n"
             return Output("", notice, UNREACHABLE)
 
         def run(command: str, place: str) -> tuple[str, str]:

@@ -33,6 +33,7 @@ class Lab(Protocol):
     playing: bool
     _downloads: bool
     _is_exam: bool
+    _has_cells: bool
     _credential_files: tuple[str, ...]
     background: dict[str, Background]
 

@@ -142,7 +142,7 @@ class ShellSession:
             return
         self._command = (self._command if is_continued else "") + line[:MAX_COMMAND]
         if not is_continued and self._is_helpful and self.lab._help.gives_hints:
-            self._console.hints.extend(filter(None, [line_hint(line)]))
+            self._console.hints.extend(filter(None, [line_hint(line, self.lab._has_cells)]))
         if not line.isascii():
             # kubectl checks a here-document when it reads it.
             mistakes = fullwidth.in_script(self._command, with_manifests=False)

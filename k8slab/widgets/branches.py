@@ -34,11 +34,16 @@ class Branches(dict[str, Any]):
 
         The new branch becomes the one shown. ``time`` is in microseconds.
         """
+        name = self.name_for(time)
+        self[name] = self.choose(self.at).fork(at=time / SECOND)
+        self.choose(len(self) - 1)
+        return name
+
+    def name_for(self, time: int) -> str:
+        """Return an unused name for a branch that starts at a lab time, in microseconds."""
         name = _("from {time}").format(time=format_duration(time))
         while name in self:
             name += "'"
-        self[name] = self.choose(self.at).fork(at=time / SECOND)
-        self.choose(len(self) - 1)
         return name
 
     def choose(self, number: int) -> Any:

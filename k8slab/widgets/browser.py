@@ -87,6 +87,11 @@ class BrowserView(PageAttributes, KeptWidget):
         if lab is not self.lab:
             self.browser = type(self._browser)(lab)
 
+    def _move_to(self, lab: Any) -> None:
+        """Show the current address on another branch of the lab."""
+        if lab is not self.lab:
+            self.browser = self._browser._moved_to(lab)
+
     @property
     def browser(self) -> Any:
         """The page, history and cookies that this widget shows."""

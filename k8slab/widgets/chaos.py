@@ -1,4 +1,4 @@
-"""The panel that runs `lab.chaos` from the dock and the playground."""
+"""The panel that runs `lab.chaos` from the dock and the sandbox."""
 
 from __future__ import annotations
 

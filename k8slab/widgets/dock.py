@@ -11,6 +11,9 @@ from collections.abc import Mapping
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
+from k8slab.errors import K8sLabError
+from k8slab.i18n import _
+from k8slab.sim.clock import SECOND
 from k8slab.widgets.cell_versions import Cell, CellVersions
 from k8slab.widgets.view_requests import HOSTS
 
@@ -44,6 +47,8 @@ class Dock:
         self._versions = CellVersions()
         self._options: Mapping[str, Any] = {}
         self._labs = 0
+        # The name and the lab of the branch to which the terminal and the browser have moved, until the next cell.
+        self._branch: tuple[str, Any] | None = None
         self._records = False
         self._feed: RecordingFeed | None = None
         self._variable: Any = None  # the value of `lab` after the last cell
@@ -105,8 +110,42 @@ class Dock:
         if self._feed is not None:
             self._feed.refresh()
         # An action in the past moves the board to a fork, but cells go on working on the original lab.
-        if self.view is not None and self.view.lab is not self.lab:
+        if self.view is not None and (self.view.lab is not self.lab or self._branch is not None):
             self.view.follow(self.lab)
+        if self._branch is not None:
+            self._move_panes(None)
+            self._announce()
+
+    @property
+    def _pane_lab(self) -> Any:
+        """The lab of the terminal and the browser."""
+        return self.lab if self._branch is None else self._branch[1]
+
+    @property
+    def _can_fork(self) -> bool:
+        """Whether the terminal may move to a branch. Work on a branch would be neither recorded nor graded."""
+        return self._has_tabs and not self._records and self.practice is None
+
+    def _continue_from(self, view: ClusterView, time: int) -> None:
+        """Move the board, the terminal and the browser to a new branch that starts at a lab time, in microseconds."""
+        try:
+            name, fork = view.branches.name_for(time), view.lab.fork(at=time / SECOND)
+        except K8sLabError as error:
+            view.report(error)
+            return
+        fork.namespace = self._pane_lab.namespace
+        view.show_branch(name, fork)
+        self._move_panes((name, fork))
+        view._say(_("Created the branch {name}. The next cell returns to the original.").format(name=name), "info")
+
+    def _move_panes(self, branch: tuple[str, Any] | None) -> None:
+        if self._branch is not None:
+            HOSTS.pop(self._branch[1], None)
+        self._branch = branch
+        if self.terminal is not None:
+            self.terminal.lab = self._pane_lab
+        if self.browser is not None:
+            self.browser._move_to(self._pane_lab)
 
     def _after_cell(self, _result: Any = None) -> None:
         value = self._shell.user_ns.get("lab")
@@ -123,8 +162,9 @@ class Dock:
     def _follow(self, lab: Any, selected: str = "") -> None:
         if lab is not self.lab:
             if self.lab is not None:
+                HOSTS.pop(self._pane_lab, None)
                 HOSTS.pop(self.lab, None)
-            self.lab = lab
+            self.lab, self._branch = lab, None
             self._labs += self.practice is None
             if self._feed is not None:
                 self._feed.close()
@@ -154,7 +194,7 @@ class Dock:
 
     def _open_browser(self) -> Any:
         if self.browser is None:
-            self.browser = self.lab.browser()
+            self.browser = self._pane_lab.browser()
         return self.browser
 
     def _open_chaos(self) -> None:
@@ -180,13 +220,15 @@ class Dock:
             return
         wanted = data.get("open")
         if wanted == "terminal" and self.lab is not None and self.terminal is None:
-            self.terminal = self.lab.shell()
+            self.terminal = self._pane_lab.shell()
         elif wanted == "browser" and self._has_tabs:
             self._open_browser()
         elif wanted == "chaos" and self._has_tabs and self.chaos is None:
             self._open_chaos()
         elif wanted == "recording":
             self._start_recording(comm, data.get("cells", []))
+        elif "fork" in data and self._can_fork and self.view is not None:
+            self._continue_from(self.view, int(data["fork"]))
         self._announce()
 
     def _start_recording(self, comm: Any, cells: list[Cell]) -> None:
@@ -230,8 +272,9 @@ class Dock:
         models = {"board": getattr(self.view, "model_id", ""), "terminal": getattr(self.terminal, "model_id", "")}
         models |= {name: tab.model_id for name, tab in (("browser", self.browser), ("chaos", self.chaos)) if tab}
         models |= {} if self._has_tabs else {"onlyBoard": True}
-        HOSTS[self.lab] = self._show_tab
-        self._send({**models, "labs": self._labs})
+        HOSTS[self.lab] = HOSTS[self._pane_lab] = self._show_tab
+        branch = self._branch[0] if self._branch else ""
+        self._send({**models, "labs": self._labs, "branch": branch, "canFork": self._can_fork})
 
     def _send(self, data: dict[str, Any]) -> None:
         self._versions.add(data.get("recorded", ()))

@@ -80,6 +80,8 @@ class Inspection:
                 told = tell(self._lab, target, what, typed)
         except K8sLabError as error:
             told = {"command": "", "text": translate_engine(str(error))}
+        if not self._lab._has_cells:
+            told.pop("call", None)
         return {"k": "told", "target": target, "what": what, "typed": typed, **told}
 
 
@@ -91,4 +93,4 @@ def _component_card(lab: Any, selected: str) -> Any:
         return None
     down = name in stopped(lab.cluster, lab.cluster.clock.now)
     lines = list(getattr(lab.cluster.components.get(name), "lines", ()))[-5:]
-    return about_part(selected, name, down, [str(line).strip() for line in lines])
+    return about_part(selected, name, down, [str(line).strip() for line in lines], lab._has_cells)

@@ -328,12 +328,11 @@ class ClusterView(KeptWidget):
         """
         name = self.branches.fork(time)
         self._choose(self.branches.at)
-        self._say(
-            _("Created the branch {name}. In the notebook it is view.lab. The original is unchanged.").format(
-                name=name
-            ),
-            "info",
-        )
+        if self._lab._has_cells:
+            text = _("Created the branch {name}. In the notebook it is view.lab. The original is unchanged.")
+        else:
+            text = _("Created the branch {name}. The Branch menu leads back to the original.")
+        self._say(text.format(name=name), "info")
 
     def _add_branch(self, name: str, lab: Any) -> None:
         self.branches[name] = lab

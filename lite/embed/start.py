@@ -1,4 +1,4 @@
-"""The clusters of the site's first page: the node failure at its top, and the playground.
+"""The clusters of the site's first page: the node failure at its top, and the sandbox.
 
 The page (`frontend/src/site/`) uses `CALLS` and `sandbox`. The site builder records `demo_view` as a picture.
 """
@@ -140,7 +140,7 @@ def _step(title: str, text: str, last: bool = False) -> Step:
 
 @cache
 def sandbox() -> Any:
-    """Return the playground's sandbox. It is imported on first use, so that the demo starts without it."""
+    """Return the page's sandbox. It is imported on first use, so that the demo starts without it."""
     from k8slab.sandbox.session import Sandbox
 
     return Sandbox()

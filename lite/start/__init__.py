@@ -1,4 +1,4 @@
-"""The site's first page: a running cluster, the course by parts, and a playground."""
+"""The site's first page: a running cluster, the course by parts, and the sandbox."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ def write(course: Path, site: Path, url: str = "") -> None:
     """Write the first page in each language of a learner's copy of a course. `url` is the site's public address."""
     folder = site / "static/start"
     folder.mkdir(parents=True, exist_ok=True)
-    for name in ("start", "playground"):
+    for name in ("start", "sandbox"):
         shutil.copy(BUNDLES / f"site-{name}.js", folder / f"{name}.js")
     shutil.copy(BUNDLES / "LICENSES.txt", folder)
     shutil.copy(HERE / "preview.png", site)
@@ -78,7 +78,7 @@ def _catalogue() -> Catalogue:
 
 
 def samples() -> dict[str, str]:
-    """Return the playground's manifests by title, which is the comment in a file's first line."""
+    """Return the sandbox's sample manifests by title, which is the comment in a file's first line."""
     texts = (path.read_text("utf-8").partition("\n") for path in sorted(HERE.glob("samples/*.yaml")))
     return {_catalogue().gettext(title.removeprefix("# ")): manifest for title, _newline, manifest in texts}
 

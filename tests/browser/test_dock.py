@@ -75,11 +75,27 @@ def test_the_error_of_a_widget_without_a_kernel_is_hidden_beside_its_still_pictu
         assert displays[0] == "none" != displays[1], widget
 
 
-def test_the_terminal_opens_below_the_board(notebook):
+def test_the_terminal_opens_below_the_board_and_follows_it_to_a_fork(notebook, shot):
     toggle = notebook.page.locator(".k8slab-dock-toggle")
     toggle.click()
     notebook.page.locator("#k8slab-dock .xterm-rows", has_text="root@").wait_for()
+    dock = notebook.page.locator("#k8slab-dock")
+    dock.get_by_role("slider", name="Timeline").press("Home")
+    dock.get_by_text("This pane still shows the present.").filter(visible=True).wait_for()
+    shot(notebook.page, "dock-rewound")
+    dock.get_by_role("button", name="Continue from here").click()
+    wait_for_dock(notebook, "The next cell returns to the original")
+    dock.locator(".k8slab-dock-terminal .k8slab-pane-mark").wait_for(state="hidden")
+    notebook.run("pass")
+    wait_for_dock(notebook, "2 Running")
     toggle.click()
+
+
+def test_the_dock_closes_while_another_tab_is_in_front(notebook):
+    command(notebook, "launcher:create")
+    notebook.page.locator("#k8slab-dock").wait_for(state="hidden")
+    notebook.page.evaluate("() => jupyterapp.shell.currentWidget.close()")
+    notebook.page.locator("#k8slab-dock canvas").wait_for()
 
 
 def test_a_closed_dock_opens_again_from_the_cell(notebook):

@@ -3,6 +3,7 @@
 import random
 
 import pytest
+from playwright.sync_api import expect
 
 from k8slab import Lab
 from tests.browser.jupyter import PATIENCE
@@ -42,6 +43,18 @@ def test_the_sandbox_is_saved_in_its_folder(open_sandbox, folder, request, shot)
     sandbox.wait_until_saved()
     shot(sandbox.page, "sandbox-jupyterlab")
     assert Lab.load(folder / request.node.name / "sandbox.k8slab").get("deployment/shop").spec.replicas == 5
+
+    sandbox.root.get_by_role("slider", name="Timeline").press("Home")
+    marks = sandbox.root.get_by_text("This pane still shows the present.")
+    expect(marks).to_have_count(2)
+    shot(sandbox.page, "sandbox-rewound")
+    assert "lab." not in sandbox.root.inner_text()
+    sandbox.press("Continue from here")
+    sandbox.sees("Created the branch")
+    expect(sandbox.root.locator(".k8slab-pane-mark:visible")).to_have_count(0, timeout=PATIENCE)
+    expect(sandbox.root.locator(".xterm-rows")).not_to_contain_text("scaled")
+    sandbox.run("kubectl get deploy/shop -o jsonpath='wants {.spec.replicas}'", "wants 3")
+    shot(sandbox.page, "sandbox-continued")
 
 
 def test_a_large_file_is_kept_beside_the_work_of_a_second_writer(open_sandbox, folder, request, tmp_path, shot):

@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 import contextlib
+import re
 
 import pytest
+from playwright.sync_api import expect
 
 from tests.browser.firefox import FIREFOX, Firefox
+from tests.browser.jupyter import PATIENCE
 from tests.browser.sandbox import SandboxPage
 from tests.lite.learner import Learner
 
@@ -36,15 +39,18 @@ def sandbox(chromium, address):
     assert (learner.strangers, learner.errors) == ([], [])
 
 
-def share(sandbox):
+def share(sandbox, question=""):
     sandbox.press("Share…")
+    sandbox.root.get_by_label("Your question").fill(question)
+    sandbox.press("Copy link")
+    expect(sandbox.root).to_contain_text(re.compile(r"link is copied|Ctrl\+C"), timeout=PATIENCE)
     return sandbox.root.get_by_label("Link", exact=True).input_value()
 
 
 def test_work_survives_a_link_a_reload_and_a_reset(sandbox, shot):
     sandbox.run("kubectl create secret generic key --from-literal=a=b", "secret/key created")
     shot(sandbox.page, "sandbox-site")
-    link = share(sandbox)
+    link = share(sandbox, "Why is <b>this</b> slow?")
     sandbox.sees("default/key")
     shot(sandbox.page, "sandbox-share")
     sandbox.press("Close")
@@ -54,10 +60,13 @@ def test_work_survives_a_link_a_reload_and_a_reset(sandbox, shot):
     sandbox.sees("cut off")
     sandbox.page.goto(link)
     sandbox.sees("4 Running")
+    sandbox.sees("The sender asks: Why is <b>this</b> slow?")
+    shot(sandbox.page, "sandbox-question")
     assert "history differs" not in sandbox.root.inner_text()
     sandbox.run("kubectl delete deploy/shop", "deleted")
     sandbox.press("Go to my sandbox", "Discard changes")
     sandbox.sees("6 Running")
+    assert "The sender asks" not in sandbox.root.inner_text()
 
     sandbox.press("Reset…", "Reset")
     sandbox.sees("4 Running")

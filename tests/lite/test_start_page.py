@@ -54,10 +54,8 @@ def test_the_picture_needs_no_python_and_an_early_click_fails_the_node(page, add
     wait_for_text(page, "#demo-title", "6 replicas run on 3 workers")
 
 
-def test_the_playground_applies_yaml_and_shares_its_cluster_with_the_terminal(page, address, shot):
-    if page.url == "about:blank":
-        page.goto(address)
-    page.get_by_role("link", name="Playground").click()
+def test_the_playgrounds_address_opens_the_sandbox_at_its_yaml_editor(page, address, shot):
+    page.goto(f"{address}#playground")
     apply, editor = page.get_by_role("button", name="Apply"), page.get_by_label("Manifest in YAML")
     apply.click()
     wait_for_text(page, "#output", "deployment.apps/web created\nservice/web created")
@@ -69,7 +67,7 @@ def test_the_playground_applies_yaml_and_shares_its_cluster_with_the_terminal(pa
     page.locator("[data-pane=terminal] .xterm").click()
     page.keyboard.type("kubectl scale deployment/web --replicas=4\n")
     wait_for_text(page, "[data-pane=board] .k8slab-legend", "4 Running")
-    shot(page, "start-playground")
+    shot(page, "start-yaml")
 
     editor.fill(POD.replace("kind: Pod", "kind: <b>Pod</b>"))
     editor.press("Shift+Enter")
@@ -86,19 +84,25 @@ def test_the_playground_applies_yaml_and_shares_its_cluster_with_the_terminal(pa
     page.keyboard.type("kubectl delete pod mine\n")
     wait_for_text(page, "[data-pane=terminal]", 'pod "mine" deleted')
     page.locator("[data-pane=board]").get_by_role("button", name="Pause").click()
+    page.get_by_role("link", name="Back to the course").click()
+    expect(page.locator("#workspace")).to_be_hidden()
+    page.get_by_role("link", name="Paste your YAML").click()
+    expect(editor).to_contain_text("name: mine")
 
 
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 def test_the_page_is_readable_at_every_width(page, address, scheme):
-    if page.url == "about:blank":
-        page.goto(address)
+    page.goto(f"{address}#yaml")
+    page.locator("[data-pane=board] canvas").wait_for()
     page.emulate_media(color_scheme=scheme, reduced_motion="reduce")
     for width in WIDTHS:
         page.set_viewport_size({"width": width, "height": 768})
         # A board adapts to the width only while it is in the window.
-        for board in ("#workspace", "[data-pane=board]", "#demo"):
+        for fragment, board in (("#yaml", "[data-pane=board]"), ("#top", "#demo")):
+            page.goto(address + fragment)
             page.locator(board).scroll_into_view_if_needed()
             page.evaluate("async () => { for (let i = 0; i < 6; i++) await new Promise(requestAnimationFrame) }")
-        assert faults(page.locator("body")) == [], width
+            assert faults(page.locator("body")) == [], (fragment, width)
+            if width == WIDTHS[-1]:
+                assert accessibility(page.locator("html")) == []
         assert page.locator(".contents").evaluate("list => list.getBoundingClientRect().bottom + scrollY") < 600, width
-    assert accessibility(page.locator("html")) == []

@@ -3,6 +3,7 @@
 import base64
 import json
 import random
+import re
 
 import pytest
 
@@ -10,6 +11,8 @@ from k8slab import Lab
 from k8slab.sandbox import faults, limits, presets, saved_file
 from k8slab.sandbox.limits import SandboxError
 from tests.browser.firefox import wait_for
+
+PYTHON = re.compile(r"\blab\.[a-z]|\.lab\b|Lab[.(]|%%|Python|\bcell\b")
 
 
 def with_header(text, **changes):
@@ -180,6 +183,44 @@ def test_work_continues_in_a_fork_but_not_in_the_run_of_an_experiment(sandbox):
         wait_for(lambda: board.lab is sandbox.lab, "the board to return")
     sandbox.restore(sandbox.dump())
     assert sandbox._widget("board").branch == {"names": ["original", "from 1s"], "at": 1}
+
+
+def test_a_fork_takes_the_browser_with_its_address_and_the_terminal(sandbox):
+    lab, board, browser = sandbox.lab, sandbox._widget("board"), sandbox._widget("browser")
+    url, time = browser.url, lab.clock.now
+    lab.run(1)
+    lab.kubectl("delete deployment web", echo=False)
+    lab.run(5)
+    assert browser.reload().status != 200
+    board.intent = {"verb": "fork", "args": {"past": time}}
+    wait_for(lambda: board.notice, "the fork")
+    assert sandbox.status([])["branch"] == list(board.branches)[1]
+    assert sandbox._widget("terminal").lab is browser.lab is board.lab is not lab
+    assert (browser.url, browser.status, browser.auto_reload) == (url, 200, True)
+    assert not PYTHON.search(board.notice["text"])
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        *("minikube stop", "minikube node add", "minikube mount a", "kind delete cluster", "ip route add 1.0.0.0/8"),
+        *("helm plugin list", "kubectl exec -t deploy/web -- sh", "curl https://example.com/a.yaml", "lab.run(1)"),
+    ],
+)
+def test_the_terminal_names_no_python(sandbox, line):
+    sandbox.lab.downloads = False
+    output = type_lines(sandbox.lab, line).replace(line, "")
+    assert output.strip() and not PYTHON.search(output)
+
+
+def test_the_inspector_names_no_python(sandbox):
+    inspection, pod = sandbox._widget("board")._inspection, sandbox.lab.list("pods", "default")[0].metadata.name
+    asked = {"target": f"pod/default/{pod}", "t": sandbox.lab.clock.now}
+    with sandbox.lab.lock:
+        shown = [inspection.answer(asked | {"what": "why", "past": past}) for past in (False, True)]
+        shown.append(inspection.card("component/kube-scheduler", None))
+    assert shown[0]["html"] and shown[1]["html"] and shown[2]["card"]["actions"]
+    assert not PYTHON.search(str(shown))
 
 
 @pytest.mark.parametrize("url", ["http://[", "svc/gone"])

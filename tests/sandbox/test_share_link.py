@@ -36,6 +36,23 @@ def test_a_link_opens_the_same_cluster_with_downloads_off(sandbox):
     assert (sandbox.lab.namespace, sender.downloads, sandbox.lab.downloads) == ("kube-system", True, False)
 
 
+def test_a_link_and_a_file_carry_a_question(sandbox):
+    shared = sandbox.share(" Why <b>Pending</b>?\n为什么\x1b\u202e\ud800")
+    file = base64.b64encode(shared["file"].encode()).decode()
+    for opened in (sandbox.open_link(shared["link"]), sandbox.open_upload(file)):
+        assert opened["question"] == "Why <b>Pending</b>? 为什么"
+    for too_long in (lambda: sandbox.share("?" * 501), lambda: open_link(create_link(sandbox.lab, "?" * 501))):
+        with pytest.raises(SandboxError, match="more than 500 characters"):
+            too_long()
+
+
+def test_a_journal_with_a_large_file_is_not_encoded(monkeypatch):
+    lab = Lab(workers=1)
+    lab.faults.write_file("worker-1", "/root/large", "a" * 2_000_001)
+    monkeypatch.delattr("k8slab.sim.journal.Journal.dumps")
+    assert create_link(lab) == ""
+
+
 def test_a_stored_link_of_format_1_opens():
     lab, _notice = open_link((Path(__file__).parent / "stored/format-1.link").read_text())
     assert lab.get("deployment/web").spec.template.spec.containers[0].image == "nginx:no-such-tag"

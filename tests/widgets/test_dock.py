@@ -101,3 +101,27 @@ def test_cells_that_a_kernel_has_found_or_replayed_are_no_conflict(dock: Dock) -
     show(dock, "exercise")
     recorder_of(dock.lab).replay("pasted", "")
     assert Page(dock, {**cells, "pasted": "%%recorded pasted\n"}).conflict is None
+
+
+@pytest.mark.parametrize("is_recorded", [False, True])
+def test_the_panes_continue_in_a_fork_until_the_next_cell_unless_work_is_recorded(
+    dock: Dock, is_recorded: bool
+) -> None:
+    dock.show(lab := Lab(workers=1), {})
+    lab.run("10s")
+    dock._connect(comm := Mock(), None)
+    for data in (
+        *[{"open": "recording"}] * is_recorded,
+        {"open": "terminal"},
+        {"open": "browser"},
+        {"fork": 4_000_000},
+    ):
+        dock._on_message(comm, {"content": {"data": data}})
+    lab._player.frame(0)
+    assert dock.view is not None and dock.view.lab is dock.terminal.lab is dock.browser.lab
+    assert dock.terminal.lab.now == (10 if is_recorded else 4)
+    assert comm.send.call_args.args[0]["canFork"] is not is_recorded
+    dock._before_cell()
+    dock.view._player.frame(0)
+    assert dock.view.lab is dock.terminal.lab is dock.browser.lab is lab
+    assert comm.send.call_args.args[0]["branch"] == ""

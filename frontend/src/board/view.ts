@@ -19,6 +19,7 @@ import { CatchUp } from "./catch-up";
 import { EventList } from "./events";
 import { INTERACTIVE, Interactive } from "./interactive";
 import { MapTools } from "./map";
+import { MOMENT_EVENT, type Moment } from "./moment";
 import { SlideZoom, slideWidth } from "./slide-zoom";
 import { type Mirror, Toolbar } from "./toolbar";
 import type { ClusterNode, Thing } from "./types";
@@ -95,6 +96,7 @@ class View {
   private stagedAt = 0;
   private reportedWidth = 0;
   private wasPaused = true;
+  private reportedMoment = "";
 
   constructor(
     readonly session: Session,
@@ -227,11 +229,33 @@ class View {
   request(): void {
     // The notebook shows its saved picture until the kernel has answered.
     if (this.root.hidden && this.session.timeline.seq >= 0) takePlace(this.root, this.model.get("kept"));
+    this.reportMoment();
     if (this.timers.frame || this.closing.signal.aborted || !this.visible || document.hidden) return;
     this.timers.frame = requestAnimationFrame((now) => {
       this.timers.frame = 0;
       this.frame(now);
     });
+  }
+
+  /** Tell the page which branch and time the board shows. A notice is reported too, because a fork can fail. */
+  private reportMoment(): void {
+    const { timeline } = this.session;
+    const { names, at }: { names: string[]; at: number } = this.model.get("branch");
+    const key = JSON.stringify([timeline.live, names, at, this.model.get("notice")?.n]);
+    if (key === this.reportedMoment || !this.root.isConnected) return;
+    this.reportedMoment = key;
+    const detail: Moment = {
+      isPast: !timeline.live,
+      branches: names,
+      branch: names[at],
+      time: () => Math.round(timeline.time),
+      fork: () => this.act("fork", ""),
+      show: (name) =>
+        name === names[at]
+          ? this.replay.scrub(Infinity)
+          : this.session.intend("branch", "", { at: names.indexOf(name) }),
+    };
+    this.root.dispatchEvent(new CustomEvent(MOMENT_EVENT, { bubbles: true, detail }));
   }
 
   private frame(now: number): void {
@@ -443,6 +467,7 @@ class View {
   }
 
   toast(notice: Notice | null): void {
+    this.reportMoment();
     if (!notice?.text) return;
     const isError = notice.level === "error";
     this.message.textContent = notice.text;

@@ -7,6 +7,7 @@ import { Kernel, siteUrl } from "../site/kernel";
 import { describe, part } from "../site/page";
 import { showPicture } from "../site/picture";
 import { showProgress } from "../site/progress";
+import { wantsSandbox } from "../site/sandbox-address";
 
 async function startKernel(): Promise<Kernel> {
   // Python's download would compete with the picture's. Without a picture, the live board still comes.
@@ -15,32 +16,29 @@ async function startKernel(): Promise<Kernel> {
   return new Kernel();
 }
 
-async function startPlayground(kernel: Promise<Kernel>): Promise<void> {
+async function loadSandbox(): Promise<void> {
+  if (hasSandbox) return;
+  hasSandbox = true;
   try {
-    const module: typeof import("./site-playground") = await import(
-      /* webpackIgnore: true */ siteUrl("static/start/playground.js")
+    const module: typeof import("./site-sandbox") = await import(
+      /* webpackIgnore: true */ siteUrl("static/start/sandbox.js")
     );
-    await new module.Playground(await kernel).start();
+    await module.startSandbox(await kernel);
   } catch (error) {
-    for (const note of document.querySelectorAll("#playground .loading")) note.textContent = describe(error);
+    for (const note of document.querySelectorAll("#workspace .loading")) note.textContent = describe(error);
   }
 }
 
-/** Let the playground fill the window if the address names the sandbox or a shared cluster. */
+/** Show the sandbox in place of the page if the address names it. */
 function followFragment(): void {
-  document.documentElement.classList.toggle("is-sandbox", /^#(sandbox$|share=)/.test(location.hash));
-  document.getElementById(location.hash.slice(1))?.scrollIntoView();
+  if (document.documentElement.classList.toggle("is-sandbox", wantsSandbox())) void loadSandbox();
+  else document.getElementById(location.hash.slice(1))?.scrollIntoView();
 }
 
+const kernel = startKernel();
+let hasSandbox = false;
 followFragment();
 addEventListener("hashchange", followFragment);
-const kernel = startKernel();
 void new Demo(kernel).start();
 void showProgress();
 void new OfflinePanel().start();
-const visibility = new IntersectionObserver((entries) => {
-  if (!entries.some((entry) => entry.isIntersecting)) return;
-  visibility.disconnect();
-  void startPlayground(kernel);
-});
-visibility.observe(part("#playground"));

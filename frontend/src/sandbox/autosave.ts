@@ -13,6 +13,8 @@ export interface Status {
   playing: boolean;
   /** The pane that a command has asked for, or "". */
   pane: string;
+  /** The board's branch that the browser and the terminal show. */
+  branch: string;
   draft: string;
 }
 

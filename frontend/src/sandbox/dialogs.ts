@@ -7,6 +7,9 @@ export type Choices = Record<"clusters" | "applications", Record<string, string>
 export type FaultMenu = { name: string; title: string; targets: string[] }[];
 export type Shared = { link: string; file: string; secrets: string[]; isTooLarge: boolean };
 
+/** The kernel has the same limit (`k8slab/sandbox/limits.py`). */
+const MAX_QUESTION = 500;
+
 const paragraph = (text: string) => element("p", {}, text);
 const options = (titles: string[][]) => titles.map(([name, title = name]) => new Option(title, name));
 
@@ -80,32 +83,68 @@ function secretWarning(secrets: string[]): HTMLElement {
   return element("div", { class: "is-warning", role: "alert" }, title, list);
 }
 
-/** Offer a cluster as a file, and as a link if there is a `prefix` for links and the cluster fits into one. */
-export function offerShare(parent: HTMLElement, shared: Shared, prefix?: string): Promise<boolean> {
-  const { link, file, secrets, isTooLarge } = shared;
-  const about = _("The recipient gets a copy of this cluster with its whole history, including the terminal's files.");
-  const body = [paragraph(about), ...(secrets.length ? [secretWarning(secrets)] : [])];
-  const actions = [button(_("Download file"), () => download("shared.k8slab", file))];
-  if (prefix && link) {
-    const input = element("input", { readonly: "", value: prefix + link, "aria-label": _("Link") });
-    const result = element("p", { role: "status" }, _("Nothing is uploaded: the link itself holds the cluster."));
-    const copy = async () => {
-      input.select();
-      const isCopied = await navigator.clipboard?.writeText(input.value).then(
-        () => true,
-        () => false,
-      );
-      result.textContent = isCopied ? _("The link is copied.") : _("Press Ctrl+C to copy the link.");
-    };
-    body.push(input, result);
-    actions.push(button(_("Copy link"), copy));
-  } else {
-    if (prefix) body.push(paragraph(_("A link to this cluster would be too long.")));
-    const advice = isTooLarge
-      ? _("The file is too large for a sandbox. The recipient opens it with Lab.load() in a notebook.")
-      : _("Send the file. The recipient opens it with Open file in their sandbox.");
-    body.push(paragraph(advice));
-  }
+/**
+ * Offer a cluster as a file, and as a link if there is a `prefix` for links and the cluster fits into one.
+ * `share` returns both with the sender's question.
+ */
+export async function offerShare(parent: HTMLElement, share: (question: string) => Promise<Shared>, prefix?: string) {
+  let [asked, shared] = ["", await share("")];
+  const question = element("textarea", { rows: "2", maxlength: String(MAX_QUESTION) });
+  const input = element("input", { readonly: "", value: prefix + shared.link, "aria-label": _("Link") });
+  const hasLink = Boolean(prefix && shared.link);
+  const result = element("p", { role: "status" }, shareAdvice(shared, prefix));
+
+  /** Put the question into the link and the file. Returns whether they are up to date. */
+  const update = async () => {
+    try {
+      while (asked !== question.value) {
+        const text = question.value;
+        [asked, shared] = [text, await share(text)];
+        result.textContent = shareAdvice(shared, prefix);
+      }
+      input.value = shared.link && prefix + shared.link;
+      return true;
+    } catch (error) {
+      result.textContent = _("The action failed: {reason}", { reason: (error as Error).message });
+      return false;
+    }
+  };
+  let updates = Promise.resolve(true);
+  const queueUpdate = () => {
+    updates = updates.then(update);
+    return updates;
+  };
+  const copy = async () => {
+    if (!(await queueUpdate()) || !input.value) return;
+    input.select();
+    const isCopied = await navigator.clipboard?.writeText(input.value).then(
+      () => true,
+      () => false,
+    );
+    result.textContent = isCopied ? _("The link is copied.") : _("Press Ctrl+C to copy the link.");
+  };
+  // A cluster without a link can be large, so its file is written again only for the download.
+  if (hasLink) question.addEventListener("input", queueUpdate);
+
+  const body = [
+    paragraph(_("The recipient gets a copy of this cluster with its whole history, including the terminal's files.")),
+    ...(shared.secrets.length ? [secretWarning(shared.secrets)] : []),
+    element("label", {}, _("Your question (optional)"), question),
+    ...(hasLink ? [input] : []),
+    result,
+  ];
+  const actions = [
+    button(_("Download file"), async () => (await queueUpdate()) && download("shared.k8slab", shared.file)),
+    ...(hasLink ? [button(_("Copy link"), copy)] : []),
+  ];
   actions.at(-1)?.classList.add("is-primary");
   return show(parent, _("Share this cluster"), body, actions);
+}
+
+function shareAdvice({ link, isTooLarge }: Shared, prefix?: string): string {
+  if (prefix && link) return _("Nothing is uploaded: the link itself holds the cluster.");
+  const advice = isTooLarge
+    ? _("The file is too large for a sandbox. Only a notebook can open it.")
+    : _("Send the file. The recipient opens it with Open file in their sandbox.");
+  return prefix ? [_("A link to this cluster would be too long."), advice].join(" ") : advice;
 }

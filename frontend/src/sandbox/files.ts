@@ -11,6 +11,8 @@ export type Call = <Result>(method: string, ...args: string[]) => Promise<Result
 export interface Opened {
   notice: string;
   draft?: string;
+  /** What the sender of a shared cluster asks. */
+  question?: string;
 }
 
 export interface Files {

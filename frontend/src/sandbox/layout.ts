@@ -17,6 +17,7 @@ export class Layout {
   readonly status = element("span", { class: "k8slab-sandbox-status" });
   private readonly tools = element("span", { class: "k8slab-sandbox-row" });
   private readonly banner = row("k8slab-sandbox-notice is-warning");
+  private readonly question = row("k8slab-sandbox-notice k8slab-sandbox-question");
   private readonly notice = row("k8slab-sandbox-notice");
   private readonly message = row("k8slab-sandbox-message");
 
@@ -33,14 +34,14 @@ export class Layout {
     const title = element("strong", {}, _("Sandbox"));
     const bar = element("div", { class: "k8slab-sandbox-row k8slab-sandbox-bar" });
     bar.append(title, navigation ?? "", this.status, this.tools);
-    this.node.append(bar, this.banner, this.notice, this.message, panes.node);
+    this.node.append(bar, this.banner, this.question, this.notice, this.message, panes.node);
   }
 
   /** Show a message in place of the cluster. With no text, show the cluster again. */
   cover(text: string, ...actions: HTMLElement[]): void {
     fill(this.message, text, actions);
     this.panes.node.hidden = this.tools.inert = Boolean(text);
-    for (const part of [this.banner, this.notice, this.status]) part.replaceChildren();
+    for (const part of [this.banner, this.question, this.notice, this.status]) part.replaceChildren();
   }
 
   closeDialogs(): void {
@@ -50,6 +51,12 @@ export class Layout {
   /** Show a warning that stays, or remove it. */
   warn(text: string, ...actions: HTMLElement[]): void {
     if (this.banner.firstChild?.textContent !== text) fill(this.banner, text, actions);
+  }
+
+  /** Show the question of a shared cluster's sender, as plain text. */
+  ask(question: string): void {
+    const text = element("p", {}, element("strong", {}, _("The sender asks:")), " ", element("bdi", {}, question));
+    this.question.replaceChildren(...(question ? [text] : []));
   }
 
   /** Show a notice that the learner can close. */

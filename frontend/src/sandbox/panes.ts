@@ -1,5 +1,6 @@
 // The sandbox's panes: the board, the terminal, and tabs for the browser, the editor and the chaos experiments.
 
+import { PaneMarks } from "../board/pane-marks";
 import { _ } from "../i18n";
 import type { KernelClient } from "../site/kernel-client";
 import type { Cleanup } from "../site/widgets";
@@ -13,6 +14,7 @@ export class Panes {
   private readonly tabs = new Map<string, HTMLElement>();
   private readonly shown = new Map<string, { id: string; cleanup: Cleanup }>();
   private readonly hasBoard = element("input", { type: "checkbox", checked: "" });
+  private readonly marks: PaneMarks;
   onSelect?: () => unknown;
   private selected = "";
 
@@ -25,6 +27,10 @@ export class Panes {
       this.places[name] = side.appendChild(name === "editor" && editor ? editor : pane(name));
     }
     this.node.append(side, this.places.board, this.places.terminal);
+    const { board, browser, terminal } = this.places;
+    // The kernel moves the browser and the terminal to the branch that the board shows.
+    this.marks = new PaneMarks(board, [browser, terminal], (moment) => moment.fork());
+    this.select("browser");
   }
 
   /** The names of the visible widgets. The kernel creates a tab's widget when it is first shown. */
@@ -52,22 +58,25 @@ export class Panes {
     return element("label", {}, box, _("Board"));
   }
 
-  /** Render the widgets whose model IDs have changed. */
-  async show(kernel: KernelClient, models: Record<string, string>): Promise<void> {
+  /** Render the widgets whose model IDs have changed. `branch` is the one that the browser and the terminal show. */
+  async show(kernel: KernelClient, models: Record<string, string>, branch: string): Promise<void> {
+    this.marks.update(branch);
     for (const [name, id] of Object.entries(models)) {
       if (this.shown.get(name)?.id === id) continue;
-      this.shown.get(name)?.cleanup();
-      const host = element("div");
-      this.places[name].replaceChildren(host);
+      this.remove(name);
+      const host = this.places[name].appendChild(element("div"));
       this.shown.set(name, { id, cleanup: await kernel.show(id, host) });
     }
   }
 
   clear(): void {
-    for (const [name, { cleanup }] of this.shown) {
-      cleanup();
-      this.places[name].replaceChildren();
-    }
-    this.shown.clear();
+    for (const name of this.shown.keys()) this.remove(name);
+    this.marks.clear();
+  }
+
+  private remove(name: string): void {
+    this.shown.get(name)?.cleanup();
+    for (const host of this.places[name].querySelectorAll(":scope > :not(.k8slab-pane-mark)")) host.remove();
+    this.shown.delete(name);
   }
 }

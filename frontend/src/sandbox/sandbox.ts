@@ -22,8 +22,8 @@ export interface Host {
   files(call: Call): Files;
   /** Return a kernel. This is called again after the kernel has ended. */
   connect(): KernelClient;
-  /** Whether the learner has asked for the sandbox, rather than scrolled past it. */
-  isProminent(): boolean;
+  /** Whether the learner has come to paste a manifest. */
+  wantsEditor?(): boolean;
   editor?: { node: HTMLElement; draft: string };
   navigation?: HTMLElement;
   /** The start of a share link. Only the site has one. */
@@ -71,11 +71,12 @@ export class Sandbox {
       this.resetButton,
       this.previousButton,
       button(_("Open file…"), () => chooser.click()),
-      this.action(_("Share…"), async () => offerShare(this.node, await this.kernel.call("share"), host.linkPrefix)),
+      this.action(_("Share…"), () =>
+        offerShare(this.node, (question) => this.kernel.call("share", question), host.linkPrefix),
+      ),
     ];
     this.previousButton.hidden = true;
     this.panes = new Panes(host.editor?.node);
-    this.panes.select(host.editor && !host.isProminent() ? "editor" : "browser");
     this.layout = new Layout(this.panes, [...tools, chooser], host.navigation);
     this.node = this.layout.node;
     this.files = host.files((method, ...args) => this.kernel.call(method, ...args));
@@ -83,6 +84,7 @@ export class Sandbox {
       () => this.files.id,
       () => this.onLockLost(),
     );
+    if (host.wantsEditor?.()) this.panes.select("editor");
     this.panes.onSelect = () => this.run(() => this.sync());
     this.guardUnload();
     void this.poll();
@@ -94,12 +96,18 @@ export class Sandbox {
     await this.run(async () => {
       if (await this.mayLeave()) await (link === undefined ? this.openOwn() : this.openShared("open_link", link));
     });
-    await this.offerChoice();
+    await this.welcome();
   }
 
-  /** Offer the clusters and sample applications to a learner who has no sandbox yet. */
-  offerChoice(): Promise<unknown> {
-    return this.run(async () => this.isNew && this.autosave?.write && this.host.isProminent() && this.reset());
+  /** Show the editor if it is wanted. Otherwise offer a learner who has no sandbox yet the clusters and applications. */
+  async welcome(): Promise<void> {
+    if (this.host.wantsEditor?.()) this.panes.select("editor");
+    else await this.run(async () => this.isNew && this.autosave?.write && this.reset());
+  }
+
+  /** Close the dialogs, which would block the page while the sandbox is hidden. */
+  closeDialogs(): void {
+    this.layout.closeDialogs();
   }
 
   /** Save, and end the kernel. Returns false if the learner stays because of unsaved work. */
@@ -158,7 +166,7 @@ export class Sandbox {
   private async status(): Promise<Status> {
     const status = await this.kernel.call<Status>("status", this.panes.wanted);
     if (status.pane) this.panes.select(status.pane);
-    await this.panes.show(this.kernel, status.models);
+    await this.panes.show(this.kernel, status.models, status.branch);
     return { ...status, draft: this.host.editor?.draft ?? "" };
   }
 
@@ -258,11 +266,12 @@ export class Sandbox {
     const tooLong = _("This cluster takes more than {seconds} seconds to open.", { seconds });
     const timer = setTimeout(() => this.kernel.end(tooLong), seconds * 1000);
     try {
-      const { notice, draft } = (await open()) ?? (await this.kernel.call<Opened>("create"));
+      const { notice, draft, question = "" } = (await open()) ?? (await this.kernel.call<Opened>("create"));
       if (editor) editor.draft = draft ?? editor.draft;
       this.resetButton.hidden = !isOwn;
       this.previousButton.hidden = !isOwn || !(await this.files.has(PREVIOUS_FILE).catch(() => false));
       this.layout.cover("");
+      this.layout.ask(question);
       this.layout.tell(notice);
       this.autosave = new Autosave(await this.status(), isOwn ? () => this.save(FILE) : undefined);
     } finally {
@@ -337,7 +346,8 @@ export class Sandbox {
 
   private async openFile(file: File): Promise<void> {
     const size = MAX_FILE_MEGABYTES;
-    if (file.size > size * 1e6) throw new Error(_("The file is over {size} MB. Open it with Lab.load().", { size }));
+    if (file.size > size * 1e6)
+      throw new Error(_("The file is over {size} MB, which is too large for a sandbox.", { size }));
     const reader = new FileReader();
     await new Promise((onloadend) => Object.assign(reader, { onloadend }).readAsDataURL(file));
     if (reader.error) throw reader.error;

@@ -1,4 +1,4 @@
-// The playground's YAML editor, with its samples and the output of kubectl apply.
+// The YAML editor of the site's sandbox, with its samples and the output of kubectl apply.
 
 import { defaultKeymap, history, historyKeymap } from "@codemirror/commands";
 import { yamlLanguage } from "@codemirror/lang-yaml";

@@ -5,10 +5,11 @@ from __future__ import annotations
 import re
 from collections import deque
 from collections.abc import Iterable, Mapping
+from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 from urllib.parse import urlencode
 
-from k8slab.errors import CommandError
+from k8slab.errors import CommandError, K8sLabError
 from k8slab.i18n import _
 from k8slab.lab.browser.cookies import CookieJar
 from k8slab.lab.browser.loading import SERVICE, Loader, Request, absolute_url, start_page
@@ -117,11 +118,28 @@ class Browser(PageAttributes):
             if not self.loaded.url:
                 self.loaded = start_page(self.lab)
             elif self.auto_reload and not self.loaded.is_post and self._moment() != self._loaded_at:
-                self._turn += 1
-                fork = self.lab.fork()
-                with fork.lock:
-                    loader = Loader(self.lab, fork.cluster, CookieJar(self._cookies), self._turn)
-                    self.loaded, self._loaded_at = loader.load(Request(self.loaded.url)), self._moment()
+                self._preview(self.loaded.url)
+
+    def _moved_to(self, lab: Any) -> Browser:
+        """Return a browser with this one's address, history and cookies on another branch, which it does not change."""
+        moved = Browser(lab)
+        moved.auto_reload, moved.history, moved._cookies = (
+            self.auto_reload,
+            self.history.copy(),
+            CookieJar(self._cookies),
+        )
+        if self.loaded.url:
+            # A lab that cannot be copied, or that lacks the Service, shows its entry points.
+            with lab.lock, suppress(K8sLabError):
+                moved._preview(self.loaded.url)
+        return moved
+
+    def _preview(self, url: str) -> None:
+        self._turn += 1
+        fork = self.lab.fork()
+        with fork.lock:
+            loader = Loader(self.lab, fork.cluster, CookieJar(self._cookies), self._turn)
+            self.loaded, self._loaded_at = loader.load(Request(url)), self._moment()
 
     def _moment(self) -> tuple[int, int]:
         return self.lab.cluster.clock.now, len(self.lab.cluster.journal)

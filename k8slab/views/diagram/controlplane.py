@@ -89,13 +89,14 @@ def _note(title: str, usual: str, snapshot: Any, components: Collection[str], st
     return _("leader on {n}").format(n=lease.spec.holderIdentity.partition("_")[0])
 
 
-def about_part(selected: str, name: str, down: bool, log: Sequence[str] = ()) -> dict[str, Any]:
+def about_part(selected: str, name: str, down: bool, log: Sequence[str] = (), has_cells: bool = True) -> dict[str, Any]:
     """Return the details that the inspector panel shows for a selected cluster component.
 
     The format is that of `views.object.object_card`. ``log`` has the last lines of a learner's controller.
     """
     about = _KUBELET if selected.startswith("kubelet/") else _described(name)[1]
     verb = "start" if down else "crash"
+    call = f'lab.faults.{verb}("{name}")' if has_cells else ""
     return {
         "title": name,
         "kind": _("Component"),
@@ -107,9 +108,7 @@ def about_part(selected: str, name: str, down: bool, log: Sequence[str] = ()) ->
         ],
         "conditions": [],
         "events": [],
-        "actions": [
-            [verb, pgettext("program", "Start") if down else _("Crash"), f'lab.faults.{verb}("{name}")', not down]
-        ],
+        "actions": [[verb, pgettext("program", "Start") if down else _("Crash"), call, not down]],
     }
 
 

@@ -57,6 +57,8 @@ def _cluster(view: ViewInput) -> Any:
     if view.past is None or view.past >= view.cluster.clock.now:
         return view.cluster
     if sum(revision <= view.snapshot.revision for revision in view.cluster.trace.writes) > MAX_REPLAY:
+        if not view.lab._has_cells:
+            raise K8sLabError(_("This history is too long to replay here. Press Continue from here, or To now."))
         raise K8sLabError(_("This history is too long to replay here. Use lab.fork(at=...).reachability() instead."))
     key = (view.past, view.snapshot.revision)
     if view.memory.get("replayed", (None,))[0] != key:
@@ -295,7 +297,8 @@ def _path(view: ViewInput, probe: Probe) -> str:
     """Return the packet's hops, with the call of `lab.packet` that traces it. That call supports only TCP."""
     journey, meta = probe.journey, probe.client.metadata
     target = f"https://{journey.target}" if journey.target == model.API_NAME else journey.target
-    call = f'lab.packet("pod/{meta.name}", "{target}", "{meta.namespace}")' if target[:3] in ("tcp", "htt") else ""
+    has_call = view.lab._has_cells and target[:3] in ("tcp", "htt")
+    call = f'lab.packet("pod/{meta.name}", "{target}", "{meta.namespace}")' if has_call else ""
     return details(_("Path of the packet"), line("code muted", call), journey_html(journey, view.theme), opened=True)
 
 

@@ -1,4 +1,4 @@
-"""`k8slab chaos`, and the panel of the dock and the playground."""
+"""`k8slab chaos`, and the panel of the dock and the sandbox."""
 
 import json
 

@@ -19,6 +19,10 @@ export interface Models {
   chaos?: string;
   /** Whether the lab has no other tabs. */
   onlyBoard?: boolean;
+  /** The board's branch that the terminal and the browser show, if it is not the first. */
+  branch?: string;
+  /** Whether they may move to a branch. They may not if the learner's actions are recorded. */
+  canFork?: boolean;
   /** How many labs this kernel's dock has shown. */
   labs: number;
 }
@@ -108,6 +112,11 @@ export class Connection {
   /** Ask the kernel for a widget, unless it exists. */
   request(name: TabName | "terminal"): void {
     if (this.models.board && !this.models[name]) this.comm?.send({ open: name });
+  }
+
+  /** Move the board, the browser and the terminal to a new branch that starts at a lab time, in microseconds. */
+  fork(time: number): void {
+    this.comm?.send({ fork: time });
   }
 
   /** Pass a click in the panel of an incident or an exam to the kernel. */

@@ -2,6 +2,7 @@
 
 import type { NotebookPanel } from "@jupyterlab/notebook";
 import { BoxPanel, SplitPanel, Widget } from "@lumino/widgets";
+import { PaneMarks } from "../../board/pane-marks";
 import { _ } from "../../i18n";
 import { Connection } from "./connection";
 import { WidgetSlot } from "./slot";
@@ -39,6 +40,12 @@ export class NotebookDock extends SplitPanel {
     SplitPanel.setStretch(this.board, 1);
     this.takeBack();
     this.connection.changed.connect(this.refresh, this);
+    const panes = [this.board.pane("browser"), this.terminal.node];
+    const marks = new PaneMarks(this.board.pane("board"), panes, (moment) => this.connection.fork(moment.time()));
+    this.connection.changed.connect((_sender, { board, branch = "", canFork = false }) => {
+      if (board) marks.update(branch, canFork);
+      else marks.clear();
+    }, this);
   }
 
   /** Hand the board and the terminal to another layout, such as the workbench, until `takeBack` is called. */

@@ -40,6 +40,11 @@ export class DockTabs extends BoxPanel {
     this.select("board");
   }
 
+  /** Return the element of a tab's content. */
+  pane(name: TabName): HTMLElement {
+    return (this.tabs.get(name) as { slot: WidgetSlot }).slot.node;
+  }
+
   select(selected: TabName): void {
     this.used.add(selected);
     for (const [name, { tab, slot }] of this.tabs) {

@@ -10,6 +10,7 @@ import { Widget } from "@lumino/widgets";
 import { _, language, pgettext } from "../../i18n";
 import { FILE, kernelFiles } from "../../sandbox/files";
 import { Sandbox } from "../../sandbox/sandbox";
+import { HAS_OWN_BOARD } from "../dock/dock";
 import { sitePage } from "../notebook/notebooks";
 import { SandboxKernel } from "./kernel";
 
@@ -25,12 +26,12 @@ class SandboxTab extends Widget {
     super();
     this.id = `k8slab-sandbox-${encodeURIComponent(folder)}`;
     this.node.tabIndex = -1;
+    this.addClass(HAS_OWN_BOARD);
     Object.assign(this.title, { label: _("Sandbox"), icon: terminalIcon, closable: true });
     this.title.caption = PathExt.join(folder, FILE);
     this.sandbox = new Sandbox({
       files: (call) => kernelFiles(`k8slab sandbox - ${PageConfig.getBaseUrl()}${folder}`, call),
       connect: () => new SandboxKernel(serviceManager, PathExt.join(folder, FILE)),
-      isProminent: () => this.isVisible,
     });
     this.node.append(this.sandbox.node);
     // The kernel's links to lessons are relative to its folder, and not to the page's address.

@@ -1,1 +1,0 @@
-export { Playground } from "../site/playground";

@@ -1,0 +1,42 @@
+// The site's sandbox, which takes the place of the first page.
+
+import { _ } from "../i18n";
+import { browserFiles } from "../sandbox/browser-storage";
+import { Sandbox } from "../sandbox/sandbox";
+import { element } from "../terminal/dom";
+import { Kernel } from "./kernel";
+import { ManifestEditor } from "./manifest-editor";
+import { part } from "./page";
+import { SHARE, sharedLink, wantsEditor, wantsSandbox } from "./sandbox-address";
+
+export async function startSandbox(kernel: Kernel): Promise<void> {
+  const site = new URL(".", location.href);
+  part("#workspace").append(part<HTMLTemplateElement>("#manifest").content);
+  const editor = new ManifestEditor((manifest) => kernel.call("apply", manifest));
+  await editor.offerSamples().catch(console.warn);
+  let openedLink = sharedLink();
+  const sandbox = new Sandbox({
+    files: (call) => browserFiles(site, call),
+    connect: () => {
+      if (kernel.ended) kernel = new Kernel();
+      return kernel;
+    },
+    wantsEditor,
+    editor: Object.assign(editor, { node: part(".manifest") }),
+    navigation: element("a", { href: "#top" }, _("← Back to the course")),
+    linkPrefix: site.href + SHARE,
+    forgetLink: () => {
+      openedLink = undefined;
+      if (sharedLink() !== undefined) history.replaceState(null, "", "#sandbox");
+    },
+  });
+  part("#workspace").replaceChildren(sandbox.node);
+  addEventListener("hashchange", () => {
+    sandbox.closeDialogs();
+    if (!wantsSandbox()) return;
+    const link = sharedLink();
+    void (link === openedLink ? sandbox.welcome() : sandbox.open(link));
+    openedLink = link ?? openedLink;
+  });
+  await sandbox.open(openedLink);
+}
