@@ -47,13 +47,18 @@ def test_the_next_notebook_opens_in_the_same_page_with_a_new_kernel(chromium, ad
     page = learner.page
     page.add_init_script(HOLD_KERNEL)
     page.goto(f"{address}notebooks/index.html?path=lessons/01-first-cluster.ipynb")
-    cell = page.locator(".jp-CodeCell").first
-    cell.locator(".cm-content").click()
-    page.keyboard.press("Shift+Enter")
-    expect(cell.locator(".jp-InputPrompt")).to_have_text("[*]:", timeout=PATIENCE)
+    start = page.get_by_role("button", name="Start", exact=True)
+    start.click()
+    expect(start).to_be_disabled(timeout=PATIENCE)
     with page.expect_worker(lambda worker: "spare" in worker.url):
         page.evaluate("release()")
         page.locator("#k8slab-dock").get_by_text("4 of 4 nodes Ready").wait_for()
+    expect(page.locator(".k8slab-guide-count")).to_have_text("1 of 16", timeout=PATIENCE)
+    page.get_by_role("button", name="Hint").click()
+    page.get_by_text("Hint.", exact=True).wait_for()
+    page.get_by_role("button", name="Skip").click()
+    page.get_by_text("Task skipped.").wait_for()
+    page.get_by_role("button", name="Show all").click()
     wrong, count = page.evaluate(WRONG_DEFAULTS)
     assert wrong == [] and count > 30
 

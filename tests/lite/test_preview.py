@@ -4,6 +4,7 @@ import pytest
 from bs4 import BeautifulSoup
 
 from lite import preview
+from tests.browser.guide import SHOW_ALL
 from tests.lite.learner import Learner
 
 #: Keeps JupyterLab from starting until the test calls `startJupyter()`.
@@ -53,6 +54,10 @@ def test_the_text_needs_no_jupyter_and_the_notebook_keeps_the_place(chromium, ad
     learner = Learner(chromium, address, dark=True)
     page = learner.page
     page.add_init_script(DELAY_JUPYTER)
+    page.goto(f"{address}notebooks/index.html?path=zh/lessons/04-pods.ipynb")
+    page.locator("#k8slab-preview h1").wait_for()
+    assert page.locator("#k8slab-preview section").count() == 1, "the guided view begins with the introduction"
+    page.add_init_script(SHOW_ALL)
     page.goto(f"{address}notebooks/index.html?path=zh/lessons/04-pods.ipynb")
     heading = page.locator("#k8slab-preview[lang=zh][data-theme=dark] h2").nth(3)
     heading.evaluate("node => node.scrollIntoView()")

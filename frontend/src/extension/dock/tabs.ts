@@ -4,10 +4,12 @@ import type { NotebookPanel } from "@jupyterlab/notebook";
 import { BoxPanel, Widget } from "@lumino/widgets";
 import { _, N_ } from "../../i18n";
 import { button, element } from "../../terminal/dom";
+import { courseMetadata } from "../notebook/notebooks";
 import type { Connection, TabName } from "./connection";
 import { WidgetSlot } from "./slot";
 
 const WAITING = N_("Run the notebook's first code cell (Shift+Enter). The cluster will appear here.");
+const STARTING = N_("Start the lesson (Shift+Enter). The cluster will appear here.");
 const TITLES: [TabName, string][] = [
   ["board", N_("Cluster")],
   ["browser", N_("Browser")],
@@ -30,7 +32,7 @@ export class DockTabs extends BoxPanel {
     this.addWidget(this.bar);
     for (const [name, title] of TITLES) {
       const tab = bar.appendChild(button(_(title), () => this.select(name)));
-      const slot = new WidgetSlot(notebook, _(WAITING));
+      const slot = new WidgetSlot(notebook, _(courseMetadata(notebook).lesson ? STARTING : WAITING));
       slot.addClass(`k8slab-dock-${name}`);
       BoxPanel.setStretch(slot, 1);
       this.tabs.set(name, { tab, slot });
