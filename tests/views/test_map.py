@@ -192,6 +192,16 @@ def test_a_selector_highlights_what_it_matches(original, options, pods, sentence
     assert set(re.findall(r'k8s-pod k8s-matched" title="Pod (\w+)', shown)) == pods and sentence in shown
 
 
+def test_a_typed_selector_dims_neither_the_service_of_its_pods_nor_a_problem(shop):
+    def bright(selector):
+        content = draw(shop, selector=selector).html
+        return set(re.findall(r'class="k8s-item(?![^"]*k8s-dim)[^>]*data-key="(service/[^"]*)"', content))
+
+    assert bright("tier=back") == {"service/default/api", "service/default/db"}
+    run(shop, "set selector service web app=wbe")
+    assert "service/default/web" in bright("tier=back")
+
+
 def test_layers_and_unknown_names(original):
     text = draw(original, hide="storage, config").text
     assert "Ingress/shop" in text and not re.search("Secret|ConfigMap|Persistent|StorageClass", text)

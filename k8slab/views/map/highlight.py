@@ -74,7 +74,17 @@ def _matching(content: Map, text: str) -> Highlight:
     sentence = _matches(selector, pods)
     if others := len(matched) - pods:
         sentence += " " + _("Other objects that match: {count}.").format(count=others)
-    return Highlight(None, frozenset(content.holders.get(key, key) for key in matched), matched, sentence, True)
+    cards = {content.holders.get(key, key) for key in matched}
+    # A Service or a policy that selects these Pods belongs to them, whatever its own labels are.
+    cards |= {source for source, target in content.links if target in cards and _has_selector(content, source)}
+    # A problem and the line that explains it are never dimmed.
+    cards |= {key for key, card in content.cards.items() if card.problems or card.is_missing}
+    return Highlight(None, frozenset(cards), matched, sentence, True)
+
+
+def _has_selector(content: Map, key: Key) -> bool:
+    obj = content.graph.objects.get(key)
+    return obj is not None and pod_selector(obj) is not None
 
 
 def _reached(content: Map, start: Key, side: int) -> frozenset[Key]:
