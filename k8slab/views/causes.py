@@ -19,6 +19,8 @@ from k8slab.views.theme import Theme
 
 #: The picture shows at most this many steps, the newest ones.
 MAX_STEPS = 36
+#: The pixels that the unfolded steps may take, and that each current problem takes from them.
+_HEIGHT, _PROBLEM = 320, 55
 _HEAD = (N_("TIME"), N_("REVISION"), N_("WHO"), N_("OBJECT"), N_("WHAT"), N_("WHY"), N_("BECAUSE OF"))
 
 
@@ -47,7 +49,7 @@ def causes_html(graph: Any, theme: Theme = "auto", present: Sequence[str] = ()) 
         line("title", _("What led to {title}").format(title=own[-1].title) if own else _("Causes")),
         line("muted", _("Oldest first. Lines connect each cause to its effects.")),
         line("muted", earlier.format(n=f"{omitted:,}") if omitted else ""),
-        steps_html(steps[omitted:]),
+        steps_html(steps[omitted:], _HEIGHT - _PROBLEM * len(present)),
         tables(summary, table(head, rows, wide=(5, 6))),
         css=CSS + CAUSE_CSS,
         theme=theme,

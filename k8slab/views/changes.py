@@ -5,12 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import Any, NamedTuple
 
-from k8slab.i18n import N_, _
+from k8slab.i18n import N_, _, ngettext
 from k8slab.views.frame import details, frame, table
 from k8slab.views.state import node_state, node_status, pod_state
 
 #: The kinds that change constantly and are left out of the summary.
 NOISE = frozenset({"Lease", "Event", "ControllerRevision"})
+#: The table shows this many differences unfolded.
+MAX_ROWS = 14
 _HEAD = (N_("Kind"), N_("Name"), N_("Change"))
 
 
@@ -52,8 +54,10 @@ def changes_html(found: Sequence[Difference], rows: Sequence[tuple[str, str, lis
         _("All {n} changed objects").format(n=len(rows)),
         table((_("Key"), _("Change"), _("Fields")), fields, wide=(2,)),
     )
-    listed = table(tuple(map(_, _HEAD)), found, wide=(2,)) if found else _note(_("only heartbeats and events"))
-    return frame(listed, every)
+    head, rest = tuple(map(_, _HEAD)), found[MAX_ROWS:]
+    listed = table(head, found[:MAX_ROWS], wide=(2,)) if found else _note(_("only heartbeats and events"))
+    summary = ngettext("{n} more change", "{n} more changes", len(rest)).format(n=len(rest))
+    return frame(listed, details(summary, table(head, rest, wide=(2,))) if rest else "", every)
 
 
 def _note(text: str) -> str:

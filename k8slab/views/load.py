@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from itertools import cycle
 
 from k8slab.i18n import N_, _, translate_engine
 from k8slab.network.tally import Loss, Tally
@@ -11,21 +11,23 @@ from k8slab.sim.duration import format_duration
 from k8slab.views.charts import plot
 from k8slab.views.charts.model import PALETTE, Mark
 from k8slab.views.charts.requests import load_chart
-from k8slab.views.frame import columns, table
-from k8slab.views.panel import bold, count, div, heading, line, panel, span, tables
+from k8slab.views.frame import columns, details, fit, table
+from k8slab.views.panel import count, div, line, panel, span, tables
 
 TENTH = SECOND // 10
-#: The lists have one row for each colour except that of lost requests.
-MAX_ROWS = len(PALETTE) - 1
+#: If no request was lost, the shares of at most this many Pods are shown unfolded.
+MAX_ROWS = 6
 PERCENTS = (50, 95, 99)
 EMPTY = N_('No time has passed yet. Run lab.run("30s"), then show the load again.')
 
 _CSS = """
-.k8s-lists{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(300px,100%),1fr));gap:14px 24px;
- margin-top:12px}
-.k8s-share{display:flex;justify-content:space-between;gap:10px;margin-top:4px}
-.k8s-share .k8s-muted{white-space:nowrap}
+.k8s-plot{margin-top:6px}
+.k8s-shares{display:grid;grid-template-columns:repeat(auto-fill,minmax(min(190px,100%),1fr));gap:0 20px}
+.k8s-share{display:flex;justify-content:space-between;gap:10px;margin-top:4px;white-space:nowrap}
+.k8s-share>:first-child,.k8s-source{overflow:hidden;text-overflow:ellipsis}
+.k8s-source{display:-webkit-box;-webkit-box-orient:vertical;-webkit-line-clamp:2}
 .k8s-meter{height:6px;min-width:3px;border-radius:3px}
+.k8s-losses summary{color:var(--k8s-vermillion-line)}
 """
 
 
@@ -45,24 +47,21 @@ def load_text(title: str, tally: Tally) -> str:
 
 
 def load_html(title: str, tally: Tally, end: int, marks: tuple[Mark, ...] = ()) -> str:
-    """Return the results of a `lab.traffic` run as an HTML panel, up to ``end`` (microseconds)."""
+    """Return the results of a `lab.traffic` run as an HTML panel, up to ``end`` (microseconds).
+
+    The headline and the chart come first. The lists are folded, so that the panel's height does not depend on them.
+    """
     if not tally.requests:
         return panel(line("title", title), line("muted", _(EMPTY)))
     chart = load_chart(tally, title, end)._replace(marks=marks)
-    losses = [(translate_engine(loss.why), loss.place or "-", loss.requests, _when(loss)) for loss in tally.losses]
     return panel(
-        line("title", title),
-        div("bad" if tally.lost else "good", bold(headline(tally))),
-        *(line("muted", text) for text in _latencies(tally)),
-        heading(_("Requests per second")),
+        line("title bad" if tally.lost else "title good", headline(tally)),
+        line("muted source", title),
+        line("muted", " · ".join(_latencies(tally))),
         plot.plot_html(chart),
         plot.marks_html(chart),
-        div("lists", *(div("", *part) for part in (list(_answers(tally)), list(_losses(tally))) if part)),
-        tables(
-            _("Tables of all results"),
-            table((_("Answered by"), _("Requests")), _answered(tally), numbers=(1,)),
-            table((_("Lost"), _("At"), _("Requests"), _("When")), losses, numbers=(2,)) if losses else "",
-        ),
+        _losses(tally) if tally.lost else "",
+        _answers(tally) if tally.answered else "",
         css=plot.CSS + _CSS,
     )
 
@@ -76,30 +75,28 @@ def headline(tally: Tally) -> str:
     )
 
 
-def _answers(tally: Tally) -> Iterator[str]:
-    ranked = _answered(tally)
-    if ranked:
-        yield heading(_("Answered by"))
-    # The order of first answers is stable, so each Pod keeps its row and colour while a dashboard updates.
-    top = dict(ranked[:MAX_ROWS])
-    for place, colour in zip((place for place in tally.answered if place in top), PALETTE, strict=False):
-        yield div("share", span("", _short(place)), span("muted", f"{top[place]:,}"))
-        yield div("meter", style=f"width:{top[place] / ranked[0][1]:.1%};background:var(--k8s-{colour})")
-    yield from _more(len(ranked))
+def _answers(tally: Tally) -> str:
+    """Return a bar for each Pod's share of the responses."""
+    most, shares = max(tally.answered.values()), []
+    # The order of first answers is stable, so each Pod keeps its place and colour while a dashboard updates.
+    # The last colour stands for lost requests.
+    for (place, number), colour in zip(tally.answered.items(), cycle(PALETTE[:-1])):
+        name = div("share", span("", _short(place), title=place), span("muted", f"{number:,}"))
+        shares.append(div("", name, div("meter", style=f"width:{number / most:.1%};background:var(--k8s-{colour})")))
+    summary = _("Answered by {pods}").format(pods=count(len(shares), "Pod"))
+    return details(summary, div("shares", *shares), opened=not tally.lost and len(shares) <= MAX_ROWS)
 
 
-def _losses(tally: Tally) -> Iterator[str]:
-    if tally.lost:
-        yield heading(_("Lost"))
-    for loss in tally.losses[:MAX_ROWS]:
-        where = ", ".join(filter(None, (_short(loss.place), _when(loss))))
-        yield div("card", line("bad", f"{loss.requests:,} × {translate_engine(loss.why)}"), line("muted", where))
-    yield from _more(len(tally.losses))
-
-
-def _more(rows: int) -> Iterator[str]:
-    if rows > MAX_ROWS:
-        yield line("muted", _("The tables list {n} more.").format(n=rows - MAX_ROWS))
+def _losses(tally: Tally) -> str:
+    """Return a folded table of the losses, the largest first. Its summary describes that one."""
+    ranked = sorted(tally.losses, key=lambda loss: -loss.requests)
+    rows = [(f"{one.requests:,}", translate_engine(one.why), _short(one.place) or "-", _when(one)) for one in ranked]
+    where = ", ".join(filter(None, (_short(ranked[0].place), _when(ranked[0]))))
+    summary = f"{rows[0][0]} × {fit(rows[0][1], 400, 13)} ({fit(where, 400, 13)})"
+    if len(rows) > 1:
+        summary = _("Largest of {n} losses: {loss}").format(n=f"{len(rows):,}", loss=summary)
+    head = (_("Requests"), _("Lost"), _("At"), _("When"))
+    return div("losses", tables(summary, table(head, rows, numbers=(0,))))
 
 
 def _latencies(tally: Tally) -> list[str]:

@@ -92,7 +92,7 @@ def journey_html(journey: Journey, theme: Theme = "auto") -> str:
     advice = _("{sentence}.").format(sentence=translate_engine(journey.remedy))
     remedy = div("card place", bold(_("What to do: ")), span("", advice)) if journey.remedy else ""
     title = line("title", f"{_place(journey.source)[0]} → {journey.target}")
-    return panel(title, line(tone, result), *cards, remedy, css=_CSS, theme=theme)
+    return panel(title, line(tone, result), remedy, *cards, css=_CSS, theme=theme)
 
 
 def journey_svg(journey: Journey, theme: Theme = "auto") -> str:

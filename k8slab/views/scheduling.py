@@ -77,10 +77,14 @@ def _filter_step(explanation: Any) -> Iterable[str]:
     )
     yield line("muted", ", ".join(_active_filters(explanation)))
     rejected = _rejected(explanation)
+    # Nodes that were rejected for the same reason share a card.
+    verdicts: dict[str, list[str]] = {}
     for node in rejected[:MAX_NODES]:
         reason = div("bad", bold(f"✗ {node.rejected_by}: " if node.rejected_by else "✗ "), span("", _reasons(node)))
         advice = line("", _("Fix: {advice}").format(advice=_advice(node)) if _advice(node) else "")
-        yield div("card verdict", line("", node.name), div("", reason, advice))
+        verdicts.setdefault(div("", reason, advice), []).append(node.name)
+    for verdict, names in verdicts.items():
+        yield div("card verdict", div("", *(line("", name) for name in names)), verdict)
     yield line("muted", _more(rejected))
     passed = [node.name for node in explanation.nodes if node.feasible]
     if passed:

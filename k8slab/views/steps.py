@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from itertools import accumulate
+from math import ceil, inf
 from typing import NamedTuple
 
-from k8slab.i18n import N_, _
+from k8slab.i18n import N_, _, ngettext
 from k8slab.sim.duration import format_duration
-from k8slab.views.frame import cell_width, esc
+from k8slab.views.frame import cell_width, details, esc, text_width
 from k8slab.views.panel import bold, div, legend, line, span, swatch
 
 
@@ -41,16 +43,18 @@ LANES = {
 }
 #: Pixels: the offset of a dot from the top of its row, the spacing of tracks, and the maximum total width of all
 #: tracks.
-_DOT, _TRACK, _TRACKS = 17, 12, 60
+_DOT, _TRACK, _TRACKS = 15, 12, 60
 #: A change of at most this many characters shares the line with the object's name.
-_SHORT = 24
+_SHORT = 26
+#: Pixels: the height of a line of text, a row's height without its text, and the text's width in a lesson.
+_LINE, _MARGINS, _WIDTH = 19, 10, 540
 
 CSS = """
 .k8s-step{display:flex;column-gap:6px}
-.k8s-when{flex:none;width:54px;padding-top:8px;text-align:right;font-size:12px;white-space:nowrap}
+.k8s-when{flex:none;width:54px;padding-top:6px;text-align:right;font-size:12px;white-space:nowrap}
 .k8s-graph{flex:none;position:relative}
 .k8s-graph svg{position:absolute;inset:0;width:100%;height:100%;margin:0;overflow:visible}
-.k8s-step .k8s-card{flex:1;min-width:0;margin:2px 0;padding:4px 10px}
+.k8s-step .k8s-card{flex:1;min-width:0;margin:2px 0;padding:2px 10px}
 .k8s-step .k8s-own{border-color:var(--k8s-accent)}
 .k8s-what{display:flex;flex-wrap:wrap;justify-content:space-between;align-items:baseline;column-gap:12px}
 .k8s-what .k8s-muted{font-size:12px}
@@ -78,8 +82,11 @@ def lane_of(actor: str) -> str:
     return "Controllers"
 
 
-def steps_html(steps: Sequence[Step]) -> str:
-    """Render a timeline of API writes as HTML, oldest first. The enclosing `panel` must include `CSS`."""
+def steps_html(steps: Sequence[Step], height: float = inf) -> str:
+    """Render a timeline of API writes as HTML, oldest first. The enclosing `panel` must include `CSS`.
+
+    The oldest steps are folded, so that the others take about ``height`` pixels at most.
+    """
     present = {lane_of(step.actor) for step in steps}
     key = legend((swatch(colour), _(lane)) for lane, colour in LANES.items() if lane in present)
     rows, shown = [], ""
@@ -87,7 +94,16 @@ def steps_html(steps: Sequence[Step]) -> str:
         time = format_duration(step.time) if step.time else "0s"
         rows.append(div("step", div("when muted", time if time != shown else ""), graph, _card(step), role="listitem"))
         shown = time
-    return key + div("", *rows, role="list")
+    folded = sum(total > height for total in list(accumulate(map(_height, reversed(steps))))[1:])
+    summary = ngettext("{n} earlier step", "{n} earlier steps", folded).format(n=folded)
+    earlier = details(summary, div("", *rows[:folded], role="list")) if folded else ""
+    return key + earlier + div("", *rows[folded:], role="list")
+
+
+def _height(step: Step) -> int:
+    """Estimate the height of a step's row in pixels."""
+    texts = (step.detail if cell_width(step.detail) > _SHORT else "", step.why and _("Reason: ") + step.why)
+    return _MARGINS + _LINE * (1 + sum(ceil(text_width(text, 13) / _WIDTH) for text in texts))
 
 
 def tracks(steps: Sequence[Step]) -> list[tuple[int, int]]:

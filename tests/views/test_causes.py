@@ -9,7 +9,7 @@ import networkx
 import pytest
 
 from k8slab.views.causes import cause_steps, causes_html, causes_text
-from k8slab.views.steps import Step, lane_of, tracks
+from k8slab.views.steps import Step, lane_of, steps_html, tracks
 
 CHAIN: list[tuple[Any, ...]] = [
     (100, 0, "kubernetes-admin", "Deployment", "web", "created", "kubectl", ()),
@@ -112,6 +112,14 @@ def test_long_chains_keep_the_newest_and_say_what_is_missing():
     html = causes_html(graph)
     assert "also lists 64 earlier steps" in html
     assert html.count("<tr") == 101
+
+
+def test_the_oldest_steps_of_a_long_chain_are_folded():
+    steps = [Step(number, number, "x", f"Pod p{number}", "created") for number in range(20)]
+    folded, _end, visible = steps_html(steps, 300).partition("</details>")
+    assert "10 earlier steps" in folded and "Pod p9" in folded
+    assert "Pod p10" in visible and "Pod p19" in visible and "Pod p9" not in visible
+    assert "<details" not in steps_html(steps) + steps_html(steps[:1], 0)
 
 
 def test_a_line_never_runs_through_an_unrelated_step():

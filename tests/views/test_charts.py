@@ -130,6 +130,25 @@ def test_traffic_is_charted_as_requests_per_second(loaded):
     assert len(set(re.findall(r'k8s-meter" style="[^"]*--k8s-(\w+)', load.html))) == 3
 
 
+def test_a_traffic_report_leads_with_the_largest_loss_and_folds_its_lists():
+    lab = Lab(workers=1)
+    lab.kubectl("create deployment web --image=nginx:1.29 --replicas=8", echo=False)
+    lab.kubectl("expose deployment web --port=80", echo=False)
+    lab.run("10s")
+    load = lab.traffic("svc/web", rps=200)
+    for pod in lab.list("pods"):
+        lab.run("1s")
+        lab.kubectl(f"delete pod {pod.metadata.name} --wait=false", echo=False)
+    lab.kubectl("scale deployment web --replicas=0", echo=False)
+    lab.run("5s")
+    largest = max(one.requests for one in load.losses)
+    assert load.losses[0].requests < largest
+    marks, losses, answers = re.findall("<details><summary>(.*?)</summary>", load.html)
+    assert "marks" in marks and f"losses: {largest:,} × connection refused" in losses and "Answered by" in answers
+    assert load.html.index("% answered") < load.html.index("<svg") < load.html.index("<details")
+    assert load.html.count("<tr") == len(load.losses) + 1
+
+
 def test_commands_and_faults_are_marked(loaded):
     charts = loaded[0].charts("replicas")
     assert [(round(mark.time), mark.text, mark.fault) for mark in charts.graph[0].marks] == [

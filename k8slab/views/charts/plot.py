@@ -11,7 +11,7 @@ from k8slab.i18n import _
 from k8slab.sim.clock import SECOND
 from k8slab.sim.duration import format_duration
 from k8slab.views.charts.model import AREA, DOTS, STEP, Chart, Line, Mark
-from k8slab.views.frame import Svg, esc
+from k8slab.views.frame import Svg, details, esc, text_width
 from k8slab.views.panel import div, legend, span, swatch
 from k8slab.views.theme import colour
 
@@ -22,6 +22,8 @@ _TOP, _PLOT, _BELOW, _WIDE = 26, 120, 22, 1000
 _CLOSE = 0.075
 #: A numbered group names this many of its marks.
 _NAMED = 3
+#: A legend of marks that is wider than this many pixels, about two lines in a notebook, is folded.
+_UNFOLDED = 1000
 
 CSS = """
 .k8s-plot{padding:0 22px 0 46px}
@@ -70,7 +72,10 @@ def sparkline(chart: Chart, top: float) -> str:
 
 
 def marks_html(chart: Chart) -> str:
-    """Return the HTML legend for the numbered command and fault markers on a chart's time axis."""
+    """Return the HTML legend for the numbered command and fault markers on a chart's time axis.
+
+    A long legend is folded.
+    """
     entries = []
     for index, group in enumerate(mark_groups(chart), 1):
         # Faults are named in preference to commands, because they explain more of a chart.
@@ -81,6 +86,8 @@ def marks_html(chart: Chart) -> str:
         when = first if group[-1].time - group[0].time < 1 else _("{first} to {last}").format(first=first, last=last)
         flag = span("flag bad" if any(mark.fault for mark in group) else "flag muted", index)
         entries.append((flag, f"{when}: {', '.join(named)}{more}"))
+    if sum(40 + text_width(text, 12) for _flag, text in entries) > _UNFOLDED:
+        return details(_("Commands and faults at the numbered marks"), legend(entries))
     return legend(entries) if entries else ""
 
 
