@@ -3,7 +3,24 @@
 from __future__ import annotations
 
 import sys
-from typing import Any
+from collections.abc import Iterator
+from contextlib import contextmanager
+from typing import TYPE_CHECKING, Any
+
+if TYPE_CHECKING:
+    from k8slab.widgets.shell import ShellView
+
+_collectors: list[list[ShellView]] = []
+
+
+@contextmanager
+def opened_editors() -> Iterator[list[ShellView]]:
+    """Collect the editors that open during a `with` block."""
+    _collectors.append([])
+    try:
+        yield _collectors[-1]
+    finally:
+        _collectors.pop()
 
 
 def show_editor(lab: Any, command: str) -> bool:
@@ -20,5 +37,7 @@ def show_editor(lab: Any, command: str) -> bool:
         return False
     from IPython.display import display
 
-    display(ShellView(lab, command=command))
+    display(editor := ShellView(lab, command=command))
+    for editors in _collectors:
+        editors.append(editor)
     return True

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from base64 import b64decode, b64encode
 from collections import deque
+from collections.abc import Callable
 from html import escape
 from itertools import count
 from typing import Any
@@ -58,6 +59,8 @@ class ShellView(KeptWidget):
         self._history: deque[str] = deque(maxlen=MAX_HISTORY)
         self._views: set[str] = set()  # the IDs of the front ends that display this widget
         self._clock: tuple[int, bool, bool] | None = None  # the clock state last sent to them
+        #: A function that the player calls once, when ``command`` has ended.
+        self.on_exit: Callable[[], None] | None = None
         super().__init__(command=command)
         self.on_msg(self._on_message)
         self.observe(self._on_intent, "intent")
@@ -261,6 +264,9 @@ class ShellView(KeptWidget):
             self._clock = clock
             self.send({"k": "clock", **dict(zip(("time", "playing", "held"), clock, strict=True))})
         self._kept.renew()
+        if self.on_exit is not None and self._tabs and all(tab.mode == "closed" for tab in self._tabs.values()):
+            on_exit, self.on_exit = self.on_exit, None
+            on_exit()
 
     def report(self, error: BaseException) -> None:
         """Show an error from the lab's update loop above the terminal."""

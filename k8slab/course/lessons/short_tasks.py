@@ -189,7 +189,10 @@ class ShortTask(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 
 
 class TaskResult(NamedTuple):
-    """The message below a task's cell. `passed` is None if nothing was checked, and `answer` is shown on request."""
+    """The message below a task's cell. `passed` is None if nothing was checked, and `answer` is shown on request.
+
+    `output` is what the cell's lines printed that ran after its editor had closed.
+    """
 
     passed: bool | None
     headline: str
@@ -197,10 +200,11 @@ class TaskResult(NamedTuple):
     answer: str = ""
     failed: Expectation | None = None
     footer: str = ""
+    output: str = ""
 
     def text(self) -> str:
         """Return the message as text, without the answer."""
-        return "\n".join(filter(None, (self.headline, *self.lines, self.footer)))
+        return "\n".join(filter(None, (self.output.strip(), self.headline, *self.lines, self.footer)))
 
     def html(self) -> str:
         """Return the message as HTML."""
@@ -209,7 +213,7 @@ class TaskResult(NamedTuple):
             parts.append(block("muted small", marked(self.footer)))
         if self.answer:
             parts.append(collapsed(_("Show the answer"), code_block(self.answer, "wrapped")))
-        return result_box("task", self.passed, *parts)
+        return code_block(self.output) + result_box("task", self.passed, *parts)
 
 
 def typed(source: str) -> str:

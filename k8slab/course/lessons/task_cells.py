@@ -9,11 +9,13 @@ import sys
 from contextlib import ExitStack, redirect_stderr, redirect_stdout, suppress
 from io import StringIO
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
+from uuid import uuid4  # noqa: TID251 (an output's ID must differ between kernels, and is no part of a history)
 
 from k8slab.course.checks.answers import field
 from k8slab.course.lessons.rehearsal import session_notebook
 from k8slab.course.lessons.short_tasks import BLANK, MARKER, Attempt, ShortTask, TaskResult, typed
+from k8slab.course.lessons.task_editor import stopping_at_edit, when_closed
 from k8slab.course.records.results import Records
 from k8slab.course.structure.release import read_notebook
 from k8slab.errors import K8sLabError
@@ -21,9 +23,11 @@ from k8slab.i18n import _
 from k8slab.sim import request_log
 from k8slab.sim.clock import SECOND
 from k8slab.sim.duration import parse_duration
+from k8slab.widgets.editor import opened_editors
 
 if TYPE_CHECKING:
     from k8slab.lab import Lab
+    from k8slab.widgets.shell import ShellView
 
 #: A line of a cell that only lets lab time pass.
 _WAIT = re.compile(r'^lab\.run\("((?:\d+[smh])+)"\)$', re.M)
@@ -54,6 +58,17 @@ class _Visit:
         self.took = 0.0
 
 
+class _Run(NamedTuple):
+    """A run of a task's cell: its lab, that lab's `moment` and time before it, and the lines that have not run yet."""
+
+    lab: Lab
+    before: tuple[object, ...]
+    started: float
+    attempt: Attempt
+    rest: str
+    is_on_copy: bool
+
+
 class TaskCells:
     """The short tasks of the lesson that runs in an IPython shell. `results` lists the messages shown so far."""
 
@@ -65,12 +80,15 @@ class TaskCells:
         #: The latest task, until a later cell of the lesson runs.
         self._open: _Visit | None = None
         self._finish: Any = None
+        #: The ID of the message that waits for an editor to close, or "".
+        self._waiting = ""
         self.results: list[TaskResult] = []
 
     def attach(self) -> None:
         """Register the hooks, in place of those of an earlier `Lesson`."""
         shell, earlier = self._shell, getattr(self._shell, "k8slab_tasks", None)
         if earlier is not None:
+            earlier._stop_waiting()
             shell.events.unregister("pre_run_cell", earlier._before_cell)
             shell.events.unregister("post_run_cell", earlier._after_cell)
         else:
@@ -153,6 +171,7 @@ class TaskCells:
 
     def _close(self, visit: _Visit) -> None:
         """Run a task's answer, unless the learner has solved the task in its cell or elsewhere."""
+        self._stop_waiting()
         task, self._open = self._tasks[visit.name], None
         if visit.is_solved or task.judge(self._lab, visit.attempt, self._shell.user_ns).passed:
             # Later cells rely on the time that the answer waits, which the learner's own answer may leave out.
@@ -167,6 +186,7 @@ class TaskCells:
 
     def _begin(self, visit: _Visit, source: str) -> None:
         """Prepare the lab for an attempt, and start to collect the cell's output."""
+        self._stop_waiting()
         task, live = self._tasks[visit.name], self._lab
         if _has_blank(source):
             todo = _("Replace `___` with your answer, then run the cell again.")
@@ -181,38 +201,78 @@ class TaskCells:
         errors = streams.enter_context(redirect_stderr(_Copying(sys.stderr, parts)))
         streams.enter_context(redirect_stdout(_Copying(sys.stdout, parts)))
         requests, started = streams.enter_context(request_log.recording()), self._lab.now
+        editors = streams.enter_context(opened_editors())
+        rest = streams.enter_context(stopping_at_edit(self._shell, source))
 
         def finish(ran: Any) -> None:
             streams.close()
-            lab, value = self._lab, getattr(ran, "result", None)
+            lab, value, has_run = self._lab, getattr(ran, "result", None), getattr(ran, "success", False)
             if is_on_copy:
                 self._shell.user_ns["lab"] = live
-            has_error = errors.is_used or not getattr(ran, "success", False)
-            attempt = Attempt(source, "".join(parts) + _text_of(value), value, has_error, requests)
-            result = task.judge(lab, attempt, self._shell.user_ns)
-            # Running a cell as it was handed out is no attempt, unless the task was solved in the terminal.
-            if result.passed or all(cell[1] != source.strip() for cell in self._cells):
-                self._records.note_result(self._lesson, f"task-{visit.name}", correct=result.passed)
-            footer = _("This ran on a copy of the cluster as it was before the task.") if is_on_copy else ""
-            if not is_on_copy:
-                visit.attempt, visit.is_solved = attempt, bool(result.passed)
-                visit.took = getattr(lab, "now", started) - started if result.passed else 0.0
-                visit.has_changed_lab = moment(lab) != start
-                if not result.passed and visit.has_changed_lab and visit.before is not None:
-                    footer = _("Edit the cell and run it again. The lab undoes this attempt first.")
-            self._show(result._replace(footer=footer))
+            else:
+                visit.is_solved, visit.has_changed_lab = False, moment(lab) != start
+            attempt = Attempt(source, "".join(parts) + _text_of(value), value, errors.is_used or not has_run, requests)
+            run = _Run(lab, start, started, attempt, rest if has_run else "", is_on_copy)
+            if editors:
+                self._check_later(visit, run, editors)
+            else:
+                self._show(self._check(visit, run))
 
         self._finish = finish
+
+    def _check_later(self, visit: _Visit, run: _Run, editors: list[ShellView]) -> None:
+        """Show a message that the result of the check replaces when the cell's editors have closed."""
+        self._waiting = message = uuid4().hex
+
+        def check() -> None:
+            if self._waiting == message:
+                self._waiting = ""
+                self._show(self._check(visit, run), message, is_update=True)
+
+        todo = _("Save your change and close the editor. The lab then checks your answer.")
+        self._show(TaskResult(None, _("Your turn."), (todo,), self._tasks[visit.name].answer), message)
+        when_closed(editors, check)
+
+    def _stop_waiting(self) -> None:
+        message, self._waiting = self._waiting, ""
+        if message:
+            why = _("Another cell ran before the editor was closed.")
+            self._show(TaskResult(None, _("Not checked."), (why,)), message, is_update=True)
+
+    def _check(self, visit: _Visit, run: _Run) -> TaskResult:
+        """Run the lines that were held back, then check and record the attempt."""
+        lab, attempt, output = run.lab, run.attempt, ""
+        if run.rest.strip():
+            live, self._shell.user_ns["lab"] = self._lab, lab
+            later, lab = run_code(self._shell, run.rest), self._lab
+            if live is not run.lab:
+                self._shell.user_ns["lab"] = live
+            output, sent = later.output, (*attempt.requests, *later.requests)
+            has_error = attempt.has_error or later.has_error
+            attempt = Attempt(attempt.source, attempt.output + output, later.result, has_error, sent)
+        result = self._tasks[visit.name].judge(lab, attempt, self._shell.user_ns)
+        # Running a cell as it was handed out is no attempt, unless the task was solved in the terminal.
+        if result.passed or all(cell[1] != attempt.source.strip() for cell in self._cells):
+            self._records.note_result(self._lesson, f"task-{visit.name}", correct=result.passed)
+        footer = _("This ran on a copy of the cluster as it was before the task.") if run.is_on_copy else ""
+        if not run.is_on_copy:
+            visit.attempt, visit.is_solved = attempt, bool(result.passed)
+            visit.took = getattr(lab, "now", run.started) - run.started if result.passed else 0.0
+            visit.has_changed_lab = moment(lab) != run.before
+            if not result.passed and visit.has_changed_lab and visit.before is not None:
+                footer = _("Edit the cell and run it again. The lab undoes this attempt first.")
+        return result._replace(footer=footer, output=output)
 
     def _after_cell(self, result: Any) -> None:
         finish, self._finish = self._finish, None
         if finish is not None:
             finish(result)
 
-    def _show(self, result: TaskResult) -> None:
+    def _show(self, result: TaskResult, display_id: str = "", is_update: bool = False) -> None:
         self.results.append(result)
         sys.stdout.flush()
-        self._shell.display_pub.publish({"text/plain": result.text(), "text/html": result.html()}, {})
+        options = {"transient": {"display_id": display_id}, "update": is_update} if display_id else {}
+        self._shell.display_pub.publish({"text/plain": result.text(), "text/html": result.html()}, {}, **options)
 
 
 def run_code(shell: Any, code: str) -> Attempt:

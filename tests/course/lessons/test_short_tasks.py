@@ -107,6 +107,64 @@ def test_a_task_that_is_pasted_further_down_changes_the_learners_cluster(run, tm
     assert "Replace `___`" in run(cell, CELLS["task-make"])
 
 
+EDIT = """# task: make
+kubectl create configmap menu --from-literal=price=9
+kubectl edit configmap menu
+kubectl get configmap menu -o jsonpath='now {.data.price}'"""
+
+
+@pytest.fixture
+def close_editor(shell, monkeypatch, capsys):  # noqa: F811
+    """A function that saves a price in the editor that a cell has opened, closes it, and returns the new output."""
+    pytest.importorskip("anywidget")
+    editors = []
+    monkeypatch.setattr("k8slab.kernel.input_box.can_type", lambda _shell: True)
+    monkeypatch.setattr(shell, "kernel", object(), raising=False)
+    monkeypatch.setattr("IPython.display.display", editors.append)
+    # The test runs the player's frames itself.
+    monkeypatch.setattr("k8slab.widgets.player.Player._start", lambda _player: None)
+
+    def close(price):
+        editor = editors.pop()
+        editor._on_message(None, {"k": "hello", "view": "a"}, None)
+        editor._player.frame(0)
+        assert not capsys.readouterr().out, "nothing is checked while the editor is open"
+        text = editor._tabs[1].state()["edit"]["text"].replace('"9"', f'"{price}"')
+        for kind in ("save", "finish"):
+            editor._on_message(None, {"k": kind, "view": "a", "tab": 1, "text": text}, None)
+        editor._player.frame(0)
+        editor.close()
+        return capsys.readouterr().out
+
+    return close
+
+
+def test_a_task_with_kubectl_edit_is_checked_when_the_editor_closes(run, close_editor, tmp_path):
+    run("setup")
+    output = run("task-make", EDIT)
+    assert "close the editor" in output and "correct" not in output.lower() and "now" not in output
+    assert records.Records(tmp_path).results("mine") == {}
+    assert "now 2\n✗ Not correct yet\nThe price is 2." in close_editor("2")
+    assert "already exists" not in run("task-make", EDIT), "the wrong attempt is undone"
+    assert "now 1.10\n✓ Correct" in close_editor("1.10")
+    assert "skipped" not in run("later")
+
+
+def test_an_editor_that_closes_after_its_task_was_skipped_is_not_checked(run, close_editor, tmp_path):
+    run("setup")
+    run("task-make", EDIT)
+    output = run("later")
+    assert "Not checked" in output and "Task skipped" in output
+    assert close_editor("1.10") == ""
+    assert records.Records(tmp_path).results("mine") == {}
+
+
+def test_the_lines_after_a_kubectl_edit_that_opens_no_editor_run_at_once(run):
+    run("setup")
+    output = run("task-make", EDIT)
+    assert "there is no editor" in output and "now 9\n✗ Not correct yet" in output
+
+
 def test_a_copy_of_the_open_task_is_another_attempt(run):
     run("setup")
     run("task-make", answer("2"))
