@@ -10,7 +10,7 @@ task-read-back:
 - says: There is also a `status`
   output: '(?m)^status:'
 task-typo:
-- says: path of the unknown field
+- says: the line or the path of a field
   probe: the_four_mistakes_give_their_errors
 diagnose:
 - says: suggests a fix that it has tried on a fork

@@ -2,6 +2,7 @@
 
 
 def the_outage_continues(lab):
-    before = lab.loads[0].lost
-    lab.run("1m")
-    assert lab.loads[0].lost - before > 32 * 60 / 3
+    for _minute in range(4):
+        before = lab.loads[0].lost
+        lab.run("1m")
+        assert lab.loads[0].lost - before > 34 * 60 / 3

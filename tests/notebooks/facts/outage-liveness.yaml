@@ -13,8 +13,8 @@ trigger:
 diagnose:
 - says: The kubelet stopped it each time
   output: livenessProbe
-- says: this outage happens to end by itself
-  output: also goes away without it
+- says: as the diagnosis has verified on a fork
+  output: (?s)Fix \(verified on a copy.*tcpSocket
 trigger-again:
 - says: No container restarts
   output: 1/1 +Running +0 +\d
@@ -22,8 +22,8 @@ trigger-again:
 - says: and then the queues drain
   output: none lost
 sweep:
-- says: It collapses with 2 seconds, and survives with 3
-  output: \n2 +[\d,]{3,} +[1-9]\n3 +0 +0\n5 +0 +0
+- says: It collapses with 3 seconds, and survives with 4
+  output: \n3 +[\d,]{3,} +[1-9]\n4 +0 +0\n8 +0 +0
 task-replicas:
 - says: Five replicas survive the loss of one Pod
   output: \n4 +\d{3} +[1-9]\n5 +0 +0

@@ -59,6 +59,7 @@ typo:
       containers:
       - name: demo
         image: nginx:1.29
+  done: The field's name had a typo, so the cluster did not know the field.
   checks:
   - get: pod/demo
     hint: The cluster does not accept the Pod `demo` yet.
@@ -86,6 +87,7 @@ type:
         env:
         - name: TIMEOUT
           value: "30"
+  done: 'YAML reads `30` as a number, but an environment variable must be a string: `"30"`. The reverse is true for `replicas`, which must be a number without quotes.'
   checks:
   - get: pod/timer
     hint: The cluster does not accept the Pod `timer` yet.
@@ -116,6 +118,7 @@ indentation:
       containers:
       - name: page
         image: nginx:1.29
+  done: '`image` had one space too many, so the text was not valid YAML. It must line up with `name`.'
   checks:
   - get: pod/page
     hint: The cluster does not accept the Pod `page` yet.
@@ -148,6 +151,7 @@ selector:
           containers:
           - name: blog
             image: nginx:1.29
+  done: The selector did not match the labels. Such a Deployment would never find its own Pods, so the cluster rejects it.
   checks:
   - get: deployment/blog
     hint: The cluster does not accept the Deployment `blog` yet.

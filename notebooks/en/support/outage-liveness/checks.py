@@ -18,7 +18,7 @@ def survives(case):
     observe.eventually(lab, lambda: observe.rolled_out(lab, "shop"), 120)
     pods = observe.deployed(lab, "shop")
     case.expect(pods, "the shop has no ready Pod")
-    load = lab.traffic("svc/shop", rps=32, timeout="5s")
+    load = lab.traffic("svc/shop", rps=34, timeout="8s")
     lab.run("10s")
     lab.kubectl(f"delete pod {pods[0].metadata.name}", echo=False)
     lab.run("40s")

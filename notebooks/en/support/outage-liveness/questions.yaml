@@ -9,7 +9,7 @@ one-pod:
     right: true
     why: Busy Pods fail their liveness probes, and each restart overloads the others. The chart turns green when Pods come back, but only until their probes fail again.
   review:
-    ask: Four replicas run at 80% of their capacity. Their liveness probe requests the home page, with a timeout of 1 second. You delete one Pod. What do you find 90 seconds later?
+    ask: Four replicas run at 85% of their capacity. Their liveness probe requests the home page, with a timeout of 1 second. You delete one Pod. What do you find 90 seconds later?
     setup: lab = lesson.lab()
     run: |
       kubectl delete $(kubectl get pods -o name | head -n 1)

@@ -1,4 +1,4 @@
-"""A shop at 80% of its capacity, with a strict liveness probe. With the challenge's seed, it has just lost a Pod."""
+"""A shop at 85% of its capacity, with a strict liveness probe. With the challenge's seed, it has just lost a Pod."""
 
 from k8slab import Lab, Program
 
@@ -34,7 +34,8 @@ def scenario(seed):
     lab.images["shop:1.0"] = Program(ready_after="20s", cpu_per_request="50ms", backlog=100, ports=(80,))
     lab.apply(SHOP, echo=False)
     lab.run("50s")
-    lab.traffic("svc/shop", rps=32, timeout="5s")
+    # With less load, the Pods can come back at the same time, which ends the outage without a fix.
+    lab.traffic("svc/shop", rps=34, timeout="8s")
     lab.run("10s")
     if seed == CHALLENGE_SEED:
         lab.kubectl(f"delete pod {lab.list('pods', namespace='default')[0].metadata.name}", echo=False)

@@ -42,13 +42,13 @@ timeout:
   hint: 'Write one field inside the braces, as `FIELD: VALUE`. YAML needs the space after the colon.'
   answer: |
     kubectl patch deployment shop -p \
-      'spec: {template: {spec: {containers: [{name: shop, livenessProbe: {timeoutSeconds: 5}}]}}}'
+      'spec: {template: {spec: {containers: [{name: shop, livenessProbe: {timeoutSeconds: 8}}]}}}'
     lab.run("30s")
   wait: 0s
   checks:
   - get: deployment/shop .spec.template.spec.containers[0].livenessProbe.timeoutSeconds
-    is: 5
-    hint: 'The probe''s timeout is {found}. Write `timeoutSeconds: 5`.'
+    is: 8
+    hint: 'The probe''s timeout is {found}. Write `timeoutSeconds: 8`.'
     causes:
     - cell: source
       has: Seconds:\S
@@ -56,12 +56,12 @@ timeout:
     wrong:
       timeoutSeconds: periodSeconds
   review:
-    ask: Busy Pods of the Deployment `shop` fail their liveness probe. Make the probe of the container `shop` wait 5 seconds for a response.
+    ask: Busy Pods of the Deployment `shop` fail their liveness probe. Make the probe of the container `shop` wait 8 seconds for a response.
     setup: lab = lesson.lab()
     start: |
       kubectl patch deployment shop -p \
         'spec: {template: {spec: {containers: [{name: shop, livenessProbe: {___}}]}}}'
-    vary: {5: [4, 6, 8]}
+    vary: {8: [5, 6, 7]}
 
 replicas:
   hint: List the numbers to compare, separated by a comma, like the list `timeout` in the sweep above.
@@ -93,6 +93,6 @@ spare:
   checks:
   - python: len(observe.deployed(lab, "shop"))
     is: 6
-    hint: '`shop` has {found} ready replicas. Each serves 10 of the 32 requests per second, and you need two spares.'
+    hint: '`shop` has {found} ready replicas. Each serves 10 of the 34 requests per second, and you need two spares.'
     wrong:
       =6: =5
