@@ -49,7 +49,7 @@ class Fix:
         tried: Whether the commands ran on a fork.
         verified: Whether it works, is needed, has no side effects, and is not a question.
         works: Whether the symptom went away on the fork.
-        is_needed: Whether the symptom stayed on a fork without the fix.
+        is_needed: Whether the symptom stayed or came back on a fork without the fix.
         effects: What else became worse or more open there, and what the commands remove.
         question: What the user must confirm, because nothing shows that the chosen object or port is the intended one.
     """

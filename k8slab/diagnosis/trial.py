@@ -22,6 +22,8 @@ from k8slab.sim.clock import SECOND
 _PAUSES = (20, 40, 90, 200)
 #: The symptom must stay away this many seconds, because a container that crashes looks healthy after each start.
 _CONFIRMATION = 70
+#: The seconds before each further check of an unchanged fork that has recovered by itself.
+_RECHECKS = (60,) * 6
 MAX_TRIALS = 4
 
 
@@ -60,7 +62,7 @@ class Trials:
             fixes[index] = replace(fix, is_guess=fix.is_guess and outcome == Outcome.UNCHANGED, tried=True)
             if fixed is not None and outcome == Outcome.CURED:
                 fixes[index] = self._compared(fork, fixed, finding, fixes[index])
-                if not fixes[index].effects:
+                if fixes[index].works and not fixes[index].effects:
                     break
             elif fixed is not None and helped is None and not fixes[index].is_guess:
                 helped = fork
@@ -97,6 +99,11 @@ class Trials:
         """Return a fix that has cured the symptom with its verdict, which needs the unchanged fork."""
         control, unchanged = self._control(fork.cluster.clock.now, finding)
         losses, is_needed = lost_data(unchanged, fixed), self._outcome(finding, unchanged) != Outcome.CURED
+        # An intermittent fault also looks cured between two failures, with or without the fix.
+        if not is_needed and self._returns(control, finding):
+            if self._returns(fork, finding):
+                return fix
+            is_needed = True
         # A container reads its configuration when it starts, so a change can break other workloads much later.
         users = _users(unchanged, fixed)
         # A rollback can return to Pods that still run, although no new one could start.
@@ -115,6 +122,11 @@ class Trials:
         )
         is_verified = is_needed and not effects and not fix.question
         return replace(fix, works=True, is_needed=is_needed, effects=effects, verified=is_verified)
+
+    def _returns(self, lab: Subject, finding: Finding) -> bool:
+        """Return whether the symptom comes back on a fork of a lab that looks cured."""
+        later = lab.fork()
+        return any(self._outcome(finding, self._observed(later, pause)) != Outcome.CURED for pause in _RECHECKS)
 
     def _control(self, time: int, finding: Finding) -> tuple[Subject, Table]:
         """Return an unchanged fork and its table, at a fixed fork's time or up to ten seconds later."""

@@ -39,6 +39,13 @@ def test_a_fix_that_is_too_small_for_the_load_is_not_verified():
     assert expect_fix(lab, "Deployment/shop", "spec.replicas").fix.description == "Run 4 replicas."
 
 
+def test_an_overload_that_returns_is_not_said_to_go_away():
+    lab = shop(capacity=10, backlog=20)
+    lab.traffic("svc/shop", rps="0s=15,20s=15,21s=1,400s=1,401s=15,420s=15,421s=1", timeout="1s")
+    lab.run("20s")
+    assert expect_fix(lab, "Deployment/shop", "spec.replicas").fix.is_needed
+
+
 def test_no_finding_without_losses_or_without_load():
     assert not find(lost_replica("tcpSocket")).findings
     lab = short_spike()
