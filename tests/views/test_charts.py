@@ -8,7 +8,9 @@ import pytest
 
 from k8slab import Lab
 from k8slab.lab import CommandError
-from k8slab.views.charts.model import STEP, Chart, Line
+from k8slab.network.tally import Tally
+from k8slab.views.charts.model import STEP, Chart, Line, Mark
+from k8slab.views.load import load_html
 
 LOOP = "while sleep 0.5; do wget -q -O- http://web; done"
 
@@ -131,22 +133,20 @@ def test_traffic_is_charted_as_requests_per_second(loaded):
 
 
 def test_a_traffic_report_leads_with_the_largest_loss_and_folds_its_lists():
-    lab = Lab(workers=1)
-    lab.kubectl("create deployment web --image=nginx:1.29 --replicas=8", echo=False)
-    lab.kubectl("expose deployment web --port=80", echo=False)
-    lab.run("10s")
-    load = lab.traffic("svc/web", rps=200)
-    for pod in lab.list("pods"):
-        lab.run("1s")
-        lab.kubectl(f"delete pod {pod.metadata.name} --wait=false", echo=False)
-    lab.kubectl("scale deployment web --replicas=0", echo=False)
-    lab.run("5s")
-    largest = max(one.requests for one in load.losses)
-    assert load.losses[0].requests < largest
-    marks, losses, answers = re.findall("<details><summary>(.*?)</summary>", load.html)
-    assert "marks" in marks and f"losses: {largest:,} × connection refused" in losses and "Answered by" in answers
-    assert load.html.index("% answered") < load.html.index("<svg") < load.html.index("<details")
-    assert load.html.count("<tr") == len(load.losses) + 1
+    tally = Tally(0)
+    for second in range(30):
+        tally.answer(second * 10**6, f"pod/default/web-{second}", 1000)
+        for _request in range(9 if second == 20 else 1):
+            tally.lose(second * 10**6, f"pod/default/web-{second}", "timed out")
+    marks = tuple(Mark(second, f"delete pods/web-{second}") for second in range(30))
+    shown = load_html("web", tally, 30 * 10**6, marks)
+    assert re.findall("<details><summary>(.*?)</summary>", shown) == [
+        "Commands and faults at the numbered marks",
+        "Largest of 30 losses: 9 × timed out (web-20, at 20s)",
+        "Answered by 30 Pods",
+    ]
+    assert shown.index("38 lost") < shown.index("<svg") < shown.index("<details")
+    assert re.findall(r"<td>(web-\d+)", shown)[:2] == ["web-20", "web-0"]
 
 
 def test_commands_and_faults_are_marked(loaded):
