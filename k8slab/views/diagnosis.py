@@ -34,6 +34,9 @@ _CSS = f"""
 .k8s-finding summary:hover{{color:var(--k8s-accent)}}
 .k8s-finding summary:focus-visible,.k8s-output:focus-visible{{outline:2px solid var(--k8s-accent);outline-offset:-1px}}
 .k8s-finding summary span{{font-weight:400}}
+.k8s-folded{{padding-top:4px}}
+.k8s-folded>details{{border:0}}
+.k8s-folded>details>summary{{padding:0 0 2px;font-weight:400}}
 .k8s-reveal{{display:grid;grid-template-columns:minmax(0,1fr);gap:6px;padding:0 0 8px 14px}}
 .k8s-console{{padding:5px 0;border-radius:5px;background:var(--k8s-panel);font:12px/1.5 {MONO}}}
 .k8s-command{{padding:0 8px;font-weight:600;white-space:pre-wrap;user-select:all}}
@@ -62,7 +65,7 @@ class DiagnosisDisplay(Display, Diagnosis):
 
 
 def diagnosis_html(found: Diagnosis, lessons: Lessons, notice: str = "") -> str:
-    """Return the result of `lab.diagnose` as HTML. Only the first step of the first problem is open."""
+    """Return the result of `lab.diagnose` as HTML. Later problems are folded to their object and symptom."""
     notes = [" ".join((one.explanation, *one.details)) for one in found.notes[:MAX_FINDINGS]]
     omitted = len(found.findings[MAX_FINDINGS:])
     more = ngettext("{n} more finding is in the text version.", "{n} more findings are in the text version.", omitted)
@@ -101,18 +104,18 @@ def _finding(finding: Finding, lessons: Lessons, is_first: bool) -> str:
         (_("The cause"), "", cause),
         (_("The fix"), _verdict(finding.fix), _fix(finding.fix)) if finding.fix else ("", "", []),
     ]
-    return div(
-        "card finding",
-        div("", bold(finding.object), " ", span("muted", where)),
-        # A chain of one clause has only the cause, which the second step reveals.
-        div("symptom", prose(as_sentence(finding.chain[0])) if finding.chain[1:] else ""),
-        *(
-            f"<details{' open' if is_first and number == 1 else ''}><summary>{number}. {esc(title)} {verdict}</summary>"
-            f"{div('reveal', *parts)}</details>"
-            for number, (title, verdict, parts) in enumerate((step for step in steps if step[2]), 1)
-        ),
-        lesson_html(*lessons(finding.lesson)) if finding.lesson else "",
+    name = f"{bold(finding.object)} {span('muted', where)}"
+    # A chain of one clause has only the cause, which the second step reveals.
+    symptom = div("symptom", prose(as_sentence(finding.chain[0])) if finding.chain[1:] else "")
+    body = "".join(
+        f"<details{' open' if is_first and number == 1 else ''}><summary>{number}. {esc(title)} {verdict}</summary>"
+        f"{div('reveal', *parts)}</details>"
+        for number, (title, verdict, parts) in enumerate((step for step in steps if step[2]), 1)
     )
+    body += lesson_html(*lessons(finding.lesson)) if finding.lesson else ""
+    if is_first:
+        return div("card finding", div("", name), symptom, body)
+    return div("card finding folded", f"<details><summary>{name}{symptom}</summary>{body}</details>")
 
 
 def _evidence(evidence: Evidence) -> str:
