@@ -8,7 +8,9 @@ import pytest
 
 from k8slab import Lab
 from k8slab.lab import CommandError
-from k8slab.views.charts.model import STEP, Chart, Line
+from k8slab.network.tally import Tally
+from k8slab.views.charts.model import STEP, Chart, Line, Mark
+from k8slab.views.load import load_html
 
 LOOP = "while sleep 0.5; do wget -q -O- http://web; done"
 
@@ -128,6 +130,23 @@ def test_traffic_is_charted_as_requests_per_second(loaded):
     # One of three endpoints is on the failed node.
     assert all(value == pytest.approx(30, abs=8) for time, value in lost.items() if time > 41)
     assert len(set(re.findall(r'k8s-meter" style="[^"]*--k8s-(\w+)', load.html))) == 3
+
+
+def test_a_traffic_report_leads_with_the_largest_loss_and_folds_its_lists():
+    tally = Tally(0)
+    for second in range(30):
+        tally.answer(second * 10**6, f"pod/default/web-{second}", 1000)
+        for _request in range(9 if second == 20 else 1):
+            tally.lose(second * 10**6, f"pod/default/web-{second}", "timed out")
+    marks = tuple(Mark(second, f"delete pods/web-{second}") for second in range(30))
+    shown = load_html("web", tally, 30 * 10**6, marks)
+    assert re.findall("<details><summary>(.*?)</summary>", shown) == [
+        "Commands and faults at the numbered marks",
+        "Largest of 30 losses: 9 × timed out (web-20, at 20s)",
+        "Answered by 30 Pods",
+    ]
+    assert shown.index("38 lost") < shown.index("<svg") < shown.index("<details")
+    assert re.findall(r"<td>(web-\d+)", shown)[:2] == ["web-20", "web-0"]
 
 
 def test_commands_and_faults_are_marked(loaded):
