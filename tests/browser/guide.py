@@ -123,7 +123,9 @@ class GuidedLearner:
             choices.first.click()
             self.button("Continue").wait_for()
         assert "Continue" in self.buttons(), self.cell(self.active).inner_text()
-        self.press("Continue")
+        count = self.count
+        while self.count == count:
+            self.press("Continue")
 
     def play(self, until=None):
         """Play the steps up to the one that waits at a cell, or to the end of the lesson."""

@@ -176,7 +176,10 @@ export class GuidedView {
   private async perform(action: Action): Promise<void> {
     const unseen = this.unseen();
     if (this.guide.isBusy) return;
+    // The answer to a prediction may be below a tall result.
+    const answer = action === "continue" && this.guide.step.after.findLast(({ model }) => model.outputs.length);
     if (unseen) this.scroller.pageTo(unseen);
+    else if (answer && this.scroller.isBelow(answer)) this.scroller.pageTo(answer);
     else {
       this.seen = this.guide.step.stop;
       this.focusStep();
