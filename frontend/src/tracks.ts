@@ -102,5 +102,15 @@ export function progressIn<Step extends Candidate & { minutes: number }>(
   return { track, steps, next, isFinished, time: isFinished ? _("Finished") : left };
 }
 
+/** The number at the start of a lesson's title. Other steps have none. */
+export const LESSON_NUMBER = /^\d+\. /;
+
+/** Return a title with the lesson's number in a track. A lesson outside the track has no number. */
+export function titleIn({ track, steps }: TrackProgress<{ title: string }>, step: { title: string }): string {
+  if (!track.steps.length || !LESSON_NUMBER.test(step.title)) return step.title;
+  const number = steps.filter(({ title }) => LESSON_NUMBER.test(title)).indexOf(step) + 1;
+  return step.title.replace(LESSON_NUMBER, number ? `${number}. ` : "");
+}
+
 export const queryOf = (values: object) =>
   new URLSearchParams(Object.entries(values).map(([name, value]) => [name, String(value)]));

@@ -20,7 +20,7 @@ from tests.browser.terminal import LAPTOP, PATIENCE  # noqa: E402
 COURSE = """title: <b>Two</b> days
 parts:
 - {title: <i>Monday</i>, lessons: [{name: first-cluster, exercises: [keep-three]}]}
-- {title: Tuesday, lessons: [storage]}
+- {title: Tuesday, lessons: [{name: storage, exercises: [project-run]}]}
 """
 KERNELS = "async () => (await (await fetch('/api/sessions')).json()).map(one => one.path).filter(p => /^home/.test(p))"
 RUN = """async id => { const { commands, shell } = jupyterapp, { content } = shell.currentWidget;
@@ -30,6 +30,24 @@ RUN = """async id => { const { commands, shell } = jupyterapp, { content } = she
 
 def finish(overview, name):
     overview.progress.note(name, overview.checks(overview.course.entry(name)))
+
+
+def edit_a_milestones_file(page, root, shot):
+    """Open a milestone from the home page, type into its new file beside the brief, and return."""
+    page.get_by_role("link", name="Project 1: run the shop").first.click()
+    page.wait_for_function("jupyterapp.shell.currentWidget.sessionContext?.session?.kernel?.status === 'idle'")
+    for cell in ("setup", "files"):
+        page.evaluate(RUN, cell)
+    pane = page.locator("#k8slab-dock .k8slab-file-pane")
+    expect(pane.get_by_role("button", pressed=True)).to_have_text("api.yaml")
+    pane.locator(".cm-content").click()
+    page.keyboard.type("# dd")
+    wait_for(lambda: (root / "shop/api.yaml").read_text() == "# dd", "the file to be saved")
+    page.locator(".k8slab-files a", has_text="web.yaml").click()
+    expect(pane).to_contain_text("kind: Pod")
+    shot(page, "project-file")
+    assert geometry.accessibility(pane) == []
+    page.get_by_role("link", name="Course overview and your progress").click()
 
 
 def test_a_learner_goes_from_home_through_a_lesson_and_back(chromium, server, folder, tmp_path, shot):
@@ -48,6 +66,7 @@ def test_a_learner_goes_from_home_through_a_lesson_and_back(chromium, server, fo
 
     home.get_by_role("heading", name="<i>Monday</i>").wait_for()
     assert page.evaluate(KERNELS) == []
+    expect(home.locator(".is-part", has_text="Tuesday").get_by_role("link")).to_have_text(["Project 1: run the shop"])
     home.get_by_role("link", name="Start the course").click()
 
     page.wait_for_function("jupyterapp.shell.currentWidget.sessionContext?.session?.kernel?.status === 'idle'")
@@ -108,6 +127,7 @@ def test_a_learner_goes_from_home_through_a_lesson_and_back(chromium, server, fo
     assert geometry.horizontal_overflow(home) + geometry.accessibility(home) == []
     shot(page, "home")
 
+    edit_a_milestones_file(page, root, shot)
     (root / ".k8slab/progress.json").write_text('{"$format": 2}')
     expect(home).to_contain_text("progress.json was written by a newer version", timeout=PATIENCE)
     expect(home).not_to_contain_text("damaged")

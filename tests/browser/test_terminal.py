@@ -56,6 +56,22 @@ def run_cell(notebook, index):
     return notebook.page.locator(".jp-CodeCell").nth(index)
 
 
+def test_the_terminal_names_the_key_that_leaves_it(terminal):
+    note = terminal.root.get_by_text("Press Shift+Tab to leave the terminal.")
+    expect(note).to_be_visible()
+    terminal.press("Shift+Tab")
+    expect(note).to_be_hidden()
+    terminal.focus()
+    for editor, keys in (("vi", ":q"), ("nano", "")):
+        terminal.edit(f"{editor} leave.txt")
+        expect(note).to_be_visible()
+        terminal.press("Shift+Tab")
+        expect(note).to_be_hidden()
+        terminal.editor.locator(".cm-content").click()
+        terminal.press(*keys, "Enter" if keys else "Control+x")
+        terminal.wait_for_prompt()
+
+
 def test_time_runs_from_the_first_key_until_a_cell_runs(notebook, terminal):
     run_cell(notebook, 1)
     assert notebook.ask("lab.playing") is False

@@ -120,10 +120,9 @@ def test_links_show_a_definition_and_open_other_files(learner, shot):
     page = learner.page
     learner.open("lessons/01-first-cluster.ipynb")
     page.locator("#k8slab-preview").wait_for(state="detached")
-    page.locator(".jp-Notebook a[href*='glossary.md']", has_text="node").first.click()
-    dialog = page.locator(".jp-Dialog-body")
-    assert [one.strip("¶") for one in dialog.locator("h3:visible").first.inner_text().split()] == ["Node"]
-    assert dialog.locator("h3").count() == len(learner.context.pages) == 1
+    page.locator(".jp-Notebook a.k8slab-term", has_text="node").first.click()
+    assert page.get_by_role("tooltip").locator("h3").inner_text() == "Node"
+    assert len(learner.context.pages) == 1
     shot(page, "glossary")
     page.goto(f"{learner.address}tree/index.html?path=lessons/glossary.md")
     page.get_by_text("Short definitions of the terms").wait_for()

@@ -8,6 +8,7 @@ import { dockPlugin } from "./dock/dock";
 import { fallbackPlugin } from "./dock/fallback";
 import { launcherPlugin } from "./dock/launcher";
 import { recordedPlugin } from "./dock/recorded";
+import { glossaryPlugin } from "./glossary/plugin";
 import { guidePlugin } from "./guide/plugin";
 import { homePlugin } from "./home/plugin";
 import { courseLinksPlugin } from "./notebook/course-links";
@@ -19,10 +20,9 @@ import { sitePage } from "./notebook/notebooks";
 import { restorePlugin } from "./notebook/restore";
 import { savingPlugin } from "./notebook/saving";
 import { titlesPlugin } from "./notebook/titles";
-import { projectEditorPlugin } from "./project/editor";
+import { projectEditorPlugin } from "./project/plugin";
 import { sandboxPlugin } from "./sandbox/sandbox";
 import { siteBrandingPlugin } from "./site/branding";
-import { siteGlossaryPlugin } from "./site/glossary";
 import { siteKernelPlugins } from "./site/kernels";
 import { siteMathPlugin } from "./site/math";
 import { siteNavigationPlugin } from "./site/navigation";
@@ -55,7 +55,7 @@ const plugins: JupyterFrontEndPlugin<unknown>[] = [
   sandboxPlugin,
   practiceLinkPlugin,
   siteBrandingPlugin,
-  siteGlossaryPlugin,
+  glossaryPlugin,
   siteNavigationPlugin,
   backupPlugin,
   offlineLinkPlugin,

@@ -5,7 +5,16 @@ import { _ } from "../i18n";
 import { type Candidate, type Entry, nextStep, type Records } from "../next-step";
 import { splitFormat } from "../record-format";
 import { element } from "../terminal/dom";
-import { CHOICE, type PracticeStep, pendingChoice, pendingKey, progressIn, suggestion, type Track } from "../tracks";
+import {
+  CHOICE,
+  type PracticeStep,
+  pendingChoice,
+  pendingKey,
+  progressIn,
+  suggestion,
+  type Track,
+  titleIn,
+} from "../tracks";
 import { part } from "./page";
 
 /** The checks that have passed, by the name of the lesson or exercise. */
@@ -92,7 +101,7 @@ function askForGoal(select: HTMLSelectElement, steps: Step[], records: Records, 
     select.value = chosen?.track.name ?? "";
     const test = element("a", { href: placement }, _("Skip what you know: placement test, 20 min"));
     part("#goal-summary").replaceChildren(chosen?.track.summary ?? "", " ", chosen?.track.placement ? test : "");
-    if (chosen) showNext(chosen.next, hasBegun);
+    if (chosen) showNext(chosen.next && { ...chosen.next, title: titleIn(chosen, chosen.next) }, hasBegun);
   };
   let choice = pendingChoice(".", records[CHOICE]) ?? records[CHOICE] ?? (hasBegun ? undefined : suggestion(tracks));
   show(choice);

@@ -3,8 +3,11 @@
 import { FitAddon } from "@xterm/addon-fit";
 import { Unicode11Addon } from "@xterm/addon-unicode11";
 import { type ITheme, Terminal } from "@xterm/xterm";
+import { _, N_ } from "../i18n";
 import { firstCharacter, type Line } from "./readline";
 
+/** Tab completes a command, so the terminal must name the key that moves the focus instead. */
+export const LEAVING = N_("Press Shift+Tab to leave the terminal.");
 const SCROLLBACK_LINES = 5000;
 /** A hidden browser tab parses output slowly, so only this many characters may wait for it. */
 const MAX_BACKLOG = 500_000;
@@ -90,7 +93,10 @@ export class Screen {
   /** Fit the terminal to its element. The line being edited is redrawn, because xterm.js does not reflow it. */
   fit(): void {
     if (!this.host.clientWidth || !this.host.clientHeight) return;
-    if (!this.terminal.element) this.terminal.open(this.host);
+    if (!this.terminal.element) {
+      this.terminal.open(this.host);
+      this.terminal.textarea?.setAttribute("aria-description", _(LEAVING));
+    }
     this.terminal.options.fontSize = fontSize(this.host.clientWidth);
     const size = this.fitter.proposeDimensions();
     if (!size || (size.cols === this.terminal.cols && size.rows === this.terminal.rows)) return;

@@ -11,6 +11,7 @@ import { Clock } from "./clock";
 import { button, containsFocus, element } from "./dom";
 import { FileBar } from "./files";
 import type { KernelMessage, TabUpdate, ViewMessage } from "./protocol";
+import { LEAVING } from "./screen";
 import { Tab } from "./tab";
 import css from "./terminal.css";
 import { isDarkPage, terminalTheme, watchTheme } from "./theme";
@@ -49,7 +50,8 @@ class TerminalView {
       { class: "k8slab-terminal-paused" },
       _("Lab time is paused. Resume it, or skip ahead."),
     );
-    root.append(bar, this.files.node, this.notice, this.panes);
+    const keys = element("div", { class: "k8slab-terminal-keys" }, _(LEAVING));
+    root.append(bar, this.files.node, this.notice, this.panes, keys);
     this.panes.append(paused);
     root.hidden = true;
     root.classList.toggle("is-single-command", Boolean(model.get("command")));

@@ -25,7 +25,7 @@ class ExamPanel:
     stores_actions = True
 
     def __init__(self, exam: Exam) -> None:
-        self._exam, self._home = exam, back_to_track()
+        self._exam, self._onward = exam, back_to_track()
         self._checked: dict[int, str] = {}
         self._solutions: set[int] = set()
         self._is_reviewing = False  # Whether a task is open for review after the exam.
@@ -224,16 +224,19 @@ class ExamPanel:
         time = _("{minutes} min").format(minutes=math.ceil(sum(result.seconds) / 60))
         summary = summary.format(percent=PASS_PERCENT, time=time)
         more = [button(_("New exam"), "open", {"practice": exam.kind})]
+        # A failed exam is still the track's next step, so the drill comes first.
+        is_done = bool(self._onward) and (result.passed or not result.weakest)
         if result.weakest:
             drill = {"practice": exam.kind, "domain": result.weakest}
-            more.insert(0, button(_("Drill this domain"), "open", drill, primary=True))
+            more.insert(0, button(_("Drill this domain"), "open", drill, primary=not is_done))
+        more = [] if exam.assessment else more
+        more = [*self._onward, *more] if is_done else [*more, *({**one, "primary": False} for one in self._onward)]
         blocks: list[Block] = [
             self._about(),
             {"markdown": f"# {result.headline()}\n\n{summary}", "top": True},
             {"html": result.domains_html()},
             {"markdown": result.advice()},
-            {"buttons": [] if exam.assessment else more},
-            *self._home,
+            {"buttons": more},
             {"markdown": "## " + _("Your tasks")},
             {"note": _("Each row shows your points and your time. Click it for the details and a worked solution.")},
         ]

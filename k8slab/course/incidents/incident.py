@@ -15,7 +15,7 @@ from k8slab.course.checks.task import Task
 from k8slab.course.incidents import checks, users
 from k8slab.course.incidents.catalogue import IncidentError, all_faults
 from k8slab.course.incidents.commands import CommandLog
-from k8slab.course.incidents.plan import alert, incident_values, plan
+from k8slab.course.incidents.plan import alert, incident_values, linked_draw, plan
 from k8slab.course.incidents.record import Record, cell_id
 from k8slab.course.incidents.scenario import SOURCE
 from k8slab.course.lessons import help_log
@@ -76,6 +76,7 @@ class Incident:
         adaptive: Whether to select the kinds of fault that you have not seen first, and then those that you failed to
             fix. Only notebooks in your course folder have that history. In a track, the faults come from the lessons
             that you have finished.
+        draw: The code for the faults in a link from **Copy link**. It takes precedence over ``adaptive``.
 
     Attributes:
         seed (int): The seed.
@@ -107,9 +108,12 @@ class Incident:
         *,
         latest: bool = False,
         adaptive: bool = False,
+        draw: str = "",
     ) -> None:
         own = incident_values(7 if seed is None else seed, level, topics, faults, latest=latest)
-        if adaptive or seed is None:
+        if draw:
+            own["draw"] = linked_draw(own, draw)
+        elif adaptive or seed is None:
             records = records_here()
             # A notebook that is opened again would otherwise first show another fault, because its own is now seen.
             known = records.read("incident").get(cell_id(own), {}).get("draw") if seed is not None else None

@@ -24,7 +24,7 @@ class IncidentPanel:
         self.incident = incident
         self._feedback = self._report = ""
         self._is_solved = False
-        self._home = back_to_track()
+        self._onward = back_to_track()
 
     @property
     def lab(self) -> Lab:
@@ -57,38 +57,51 @@ class IncidentPanel:
     def page(self) -> Page:
         """Return the current contents of the pane."""
         incident = self.incident
-        link = {"practice": "incident", "seed": incident.seed, "level": incident.level}
-        another = button(_("New incident"), "open", {"practice": "incident", "level": incident.level})
+        about = _("Incident {seed} · level {level}").format(seed=incident.seed, level=incident.level)
         if self._report:
             buttons = [button(_("← Back to the cluster"), "back")]
-            buttons += [] if incident.assessment else [{**another, "primary": True}]
-            return Page([{"buttons": buttons}, *self._home, {"html": self._report}], wide=True)
-        about = _("Incident {seed} · level {level}").format(seed=incident.seed, level=incident.level)
+            if incident.assessment:
+                return Page([{"buttons": buttons + self._onward}, {"html": self._report}], wide=True)
+            another = {"practice": "incident", "level": incident.level}
+            buttons += [button(_("New incident"), "open", another, primary=not self._onward), *self._onward]
+            return Page(
+                [{"note": about, "link": self._link()}, {"buttons": buttons}, {"html": self._report}], wide=True
+            )
         warning = _(
             "The post-mortem reveals the cause and the repair. Press Check first if you think that it is solved."
         )
         if incident.assessment:
             about, warning = self._rules(), warning + " " + _("Your instructor sees that you read it.")
+        onward = self._onward if self._is_solved else []
         buttons = [button(_("Check"), "check", primary=not self._is_solved)]
         if incident.allows("hints"):
             buttons.append(button(_("Hint"), "hint", disabled=not incident.has_hints))
         if incident.allows("postmortem"):
             confirm = "" if self._is_solved else warning
-            buttons.append(button(_("Post-mortem"), "report", primary=self._is_solved, confirm=confirm))
+            buttons.append(button(_("Post-mortem"), "report", primary=self._is_solved and not onward, confirm=confirm))
         hints = (
             _("**Hint {number}:** {hint}").format(number=number, hint=hint)
             for number, hint in enumerate(incident.hints_shown, 1)
         )
         blocks: list[Block] = [
-            {"note": about, "link": link if incident.is_standard else None},
+            {"note": about, "link": self._link()},
             {"html": _rate(incident.success_rate(), incident.recent_rates()), "style": "pinned"},
-            {"buttons": buttons},
+            {"buttons": buttons + onward},
             {"markdown": translate(incident.task.text)},
-            *(one if self._is_solved else {"markdown": ""} for one in self._home),
             {"html": self._feedback, "reveal": True},
             {"markdown": "\n\n".join(hints), "reveal": True},
         ]
         return Page(blocks)
+
+    def _link(self) -> dict[str, object] | None:
+        """Return the values of the link that opens the same incident, or None if a link cannot or must not do that."""
+        incident = self.incident
+        link: dict[str, object] = {"practice": "incident", "seed": incident.seed, "level": incident.level}
+        if incident.is_standard:
+            return link
+        if incident.assessment or incident._is_assigned or incident.task.own["faults"]:
+            return None
+        return link | {"draw": incident._plan.draw.code}
 
     def act(self, verb: str, value: Any, progress: Callable[[str], object]) -> None:
         """Handle a button click."""

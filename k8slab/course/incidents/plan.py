@@ -10,10 +10,12 @@ from functools import cache
 from pathlib import Path
 from typing import Any, NamedTuple
 
+import msgspec
+
 from k8slab.course.checks.task import filled
 from k8slab.course.incidents import base_catalogue, catalogue
 from k8slab.course.incidents.catalogue import AREAS, COMPONENTS, Distraction, Fault, IncidentError
-from k8slab.course.incidents.record import Draw
+from k8slab.course.incidents.record import DAMAGED_LINK, Draw
 from k8slab.i18n import _
 from k8slab.sim.seed import ALPHANUMS, Streams
 
@@ -110,6 +112,24 @@ def plan(own: Mapping[str, Any], priorities: Mapping[str, int] | None = None) ->
         values["traffic"] = traffic
     faults = [Planned(kind, component, values | _target(component, values)) for kind, component in kinds]
     return Plan(application, values, tuple(faults), tuple(distractions))
+
+
+def linked_draw(own: Mapping[str, Any], code: str) -> Any:
+    """Return the value of ``own["draw"]`` for the code in a link.
+
+    Raises:
+        IncidentError: The code is damaged, or no incident of this level has its faults.
+    """
+    draw = msgspec.to_builtins(Draw.from_code(code))
+    try:
+        kinds, distractions = _look_up({**own, "draw": draw})
+    except IncidentError:
+        raise IncidentError(_(DAMAGED_LINK)) from None
+    counts = (2 if own["level"] == 3 else 1, 2 if own["level"] > 1 else 0)
+    is_repeated = len(set(distractions)) < len(distractions)
+    if (len(kinds), len(distractions)) != counts or is_repeated or (kinds[1:] and not can_combine(*kinds)):
+        raise IncidentError(_(DAMAGED_LINK))
+    return draw
 
 
 def alert(own: Mapping[str, Any]) -> str:

@@ -18,6 +18,7 @@ from k8slab.course.incidents.plan import Plan, Planned
 from k8slab.course.incidents.scenario import NOTE
 from k8slab.course.lessons.predict import marked
 from k8slab.course.lessons.steps import lesson_titles
+from k8slab.course.lessons.track_choice import chosen_track
 from k8slab.diagnosis.behaviour.requests import stop_loads
 from k8slab.i18n import _, ngettext, translate, translate_engine
 from k8slab.network.tally import Tally
@@ -109,6 +110,8 @@ def write_postmortem(task: Task, plan: Plan, lab: Lab, log: CommandLog) -> PostM
     notes = [index for index, entry in enumerate(prepared) if entry.kind == "note" and NOTE in entry.data]
     tally, alert = _finished(lab, plan), prepared[notes[-1]].time
     lessons = lesson_titles()
+    if chosen := chosen_track():
+        lessons |= {lesson.name: chosen.title(lesson) for lesson in chosen.course.lessons}
     diagnoses = diagnose(start.fork(), plan)
     causes = []
     for fault, first, end in zip(plan.faults, notes, notes[1:], strict=False):
@@ -220,7 +223,8 @@ def _printed(diagnosis: Diagnosis) -> list[tuple[str, str]]:
 
 def _lessons(report: PostMortem) -> list[str]:
     titles = dict.fromkeys(cause.lesson for cause in report.causes)
-    return [_("Lesson {title}").format(title=translate(title)) for title in titles]
+    numbered, other = _("Lesson {title}"), _("Lesson: {title}")
+    return [(numbered if title[:1].isdigit() else other).format(title=translate(title)) for title in titles]
 
 
 def _request_notes(report: PostMortem) -> Iterator[str]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from base64 import urlsafe_b64decode, urlsafe_b64encode
 from collections.abc import Mapping
 from typing import Annotated, Any
 
@@ -10,10 +11,11 @@ import msgspec
 
 from k8slab.course.incidents.catalogue import IncidentError
 from k8slab.course.lessons.assessment import KEY, digest
-from k8slab.i18n import _
+from k8slab.i18n import N_, _
 
 HEADER = "# This cell holds your incident: its faults, which give the answer away, and the number of hints shown."
 ASSESSED_HEADER = "# This cell holds the number of hints that were shown in your incident."
+DAMAGED_LINK = N_("The link to this incident is damaged, or comes from another release. Ask for the link again.")
 
 
 class Draw(msgspec.Struct, frozen=True):
@@ -24,6 +26,19 @@ class Draw(msgspec.Struct, frozen=True):
 
     faults: Annotated[tuple[tuple[str, str], ...], msgspec.Meta(min_length=1, max_length=2)]
     distractions: Annotated[tuple[str, ...], msgspec.Meta(max_length=2)]
+
+    @property
+    def code(self) -> str:
+        """The draw in a link. It is encoded, because the names give the answer away."""
+        return urlsafe_b64encode(msgspec.json.encode(self)).decode().rstrip("=")
+
+    @classmethod
+    def from_code(cls, code: str) -> Draw:
+        """Decode the draw of a link. Raise IncidentError if it is invalid."""
+        try:
+            return msgspec.json.decode(urlsafe_b64decode(code + "=="), type=cls)
+        except (msgspec.MsgspecError, RecursionError, TypeError, ValueError):
+            raise IncidentError(_(DAMAGED_LINK)) from None
 
 
 class Record(msgspec.Struct):

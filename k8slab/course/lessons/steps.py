@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import NamedTuple
 from urllib.parse import quote, urlencode
 
-from k8slab.course.lessons.track_choice import chosen_track
+from k8slab.course.lessons.track_choice import chosen_track, title_of
 from k8slab.course.records.progress import course_root
 from k8slab.course.structure.content import CourseError, is_handed_out
 from k8slab.course.structure.links import START
@@ -32,7 +32,9 @@ def lesson_link(name: str) -> Step:
     """Return a lesson's title and link, or only its title if the learner has no copy of it."""
     with suppress(CourseError):
         root = course_root(Path.cwd())
-        if root and (entry := read_course(root).entry(name)) and (step := _step(entry.title, entry.path)):
+        course = read_course(root) if root else None
+        entry = course.entry(name) if course else None
+        if entry and (step := _step(title_of(entry, chosen_track(course)), entry.path)):
             return step
     # The browser site's package has no bundled course.
     with suppress(CourseError):
@@ -47,7 +49,7 @@ def step_after(name: str) -> Step | None:
         step = chosen.after(name)
         if isinstance(step, Practice):
             return Step(step.title, f"#{urlencode(step.query)}")
-        return home_link() if step is None else _step(step.title, step.path)
+        return home_link() if step is None else _step(chosen.title(step), step.path)
     with suppress(CourseError):
         following = read_course(course_root(Path.cwd())).after(name)
         if following is not None and not is_handed_out(following.path):

@@ -35,6 +35,6 @@ def button(label: str, verb: str, value: Any = None, **more: Any) -> Block:
 
 
 def back_to_track() -> list[Block]:
-    """Return a link to the home page for a learner who follows a track."""
+    """Return the button that opens the next step, for a learner who follows a track."""
     home = home_link() if chosen_track() else None
-    return [{"markdown": f"**[{_('Continue your track')}]({home.link})**"}] if home else []
+    return [button(_("Continue your track"), "continue", home.link, primary=True)] if home else []

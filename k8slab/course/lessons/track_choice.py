@@ -1,4 +1,4 @@
-"""The learner's chosen track, and what it means for the next step, recall questions and incidents.
+"""The learner's chosen track, and what it means for lesson numbers, the next step, recall questions and incidents.
 
 The home page writes the choice to `.k8slab/track.json`. It has a file of its own, because a page cannot take the lock
 under which kernels write the other records.
@@ -35,6 +35,13 @@ class ChosenTrack:
         self.lessons = [step for step in self.steps if isinstance(step, LessonEntry)]
         results = Records(course.root).read("placement")
         self.skipped = {course.renamed.get(name, name) for name, one in results.items() if one.get("passed") is True}
+
+    def title(self, entry: Entry) -> str:
+        """Return a title with the lesson's number in this track. A lesson outside the track has no number."""
+        if not isinstance(entry, LessonEntry) or not self.track.steps:
+            return entry.title
+        title = entry.title.partition(". ")[2]
+        return f"{self.lessons.index(entry) + 1}. {title}" if entry in self.lessons else title
 
     def after(self, name: str) -> Entry | Practice | None:
         """Return the step that follows a lesson or exercise; None for the last step, or one outside the track."""
@@ -74,6 +81,11 @@ class ChosenTrack:
         if lesson in finished or lesson in self.skipped:
             return 0 if is_preferred else 1
         return 2 if is_preferred else 3 + names.index(lesson)
+
+
+def title_of(entry: Entry, chosen: ChosenTrack | None) -> str:
+    """Return a title with the lesson's number in the chosen track, or else in the course."""
+    return chosen.title(entry) if chosen else entry.title
 
 
 def chosen_track(course: Course | None = None) -> ChosenTrack | None:

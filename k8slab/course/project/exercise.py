@@ -87,7 +87,7 @@ class ProjectExercise(Exercise):
         """Show links that open your files in the editor.
 
         Args:
-            *new: The names of empty files to create, unless they exist.
+            *new: The names of empty files to create, unless they exist. The first opens beside the notebook.
 
         Raises:
             K8sLabError: A name is invalid, or the folder cannot be read or written.
@@ -96,7 +96,8 @@ class ProjectExercise(Exercise):
             return None
         wanted = files.validated(dict.fromkeys(map(str, new), ""))
         files.write_folder(self.path, {name: "" for name in wanted if not (self.path / name).exists()})
-        return views.FileList(_relative(self.path), files.read_folder(self.path), self._ignored())
+        first = str(new[0]) if new else ""
+        return views.FileList(_relative(self.path), files.read_folder(self.path), self._ignored(), first)
 
     def _ignored(self) -> list[str]:
         """Return a note that names what is in the folder, but is not applied."""

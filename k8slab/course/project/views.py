@@ -18,21 +18,27 @@ _TITLES = (N_("Running"), N_("Exposed"), N_("Persistent"), N_("Updatable"), N_("
 
 
 class FileList:
-    """The project's files, as links that open them in JupyterLab's editor. ``path`` is relative to the notebook."""
+    """The project's files, as links that open them in an editor.
 
-    def __init__(self, path: str, names: Iterable[str], notes: Sequence[str]) -> None:
-        self._path, self._names, self._notes = path, list(names), notes
+    ``path`` is relative to the notebook. The extension opens the file ``first`` without a click.
+    """
+
+    def __init__(self, path: str, names: Iterable[str], notes: Sequence[str], first: str = "") -> None:
+        self._path, self._names, self._notes, self._first = path, list(names), notes, first
         self._title = _("Your files in `{folder}`").format(folder=path.rpartition("/")[2])
 
     def __repr__(self) -> str:
         return "\n".join([self._title, *(f"  {name}" for name in self._names), *self._notes])
 
     def _repr_html_(self) -> str:
-        paths = {name: f"{self._path}/{name}" for name in self._names}
-        # Jupyter rewrites a link's address, so the site's editor reads the path from the title.
-        links = (f'<a href="{quote(path)}" title="{escape(path)}">{escape(name)}</a>' for name, path in paths.items())
+        links = map(self._link, self._names)
         notes = (block("row", marked(note)) for note in self._notes)
         return result_box("files", None, block("strong", marked(self._title)), _row(links), *notes)
+
+    def _link(self, name: str) -> str:
+        path, mark = f"{self._path}/{name}", ' class="is-first"' if name == self._first else ""
+        # Jupyter rewrites a link's address, so the extension's editor reads the path from the title.
+        return f'<a href="{quote(path)}" title="{escape(path)}"{mark}>{escape(name)}</a>'
 
 
 def scorecard(states: Sequence[bool | None]) -> str:

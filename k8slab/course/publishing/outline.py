@@ -13,6 +13,7 @@ from typing import Any
 from k8slab import storage
 from k8slab.course.exams.paper import DOMAINS
 from k8slab.course.lessons.path import CoursePath
+from k8slab.course.project.files import MILESTONES
 from k8slab.course.review.items import review_items
 from k8slab.course.structure.syllabus import OUTLINE, Course, Entry, LessonEntry, read_course
 from k8slab.course.structure.tracks import Practice
@@ -67,6 +68,8 @@ def _step(entry: Entry, overview: CoursePath) -> dict[str, Any]:
     if isinstance(entry, LessonEntry):
         step["exercises"] = [_step(one, overview) for one in entry.exercises]
         step["reviews"] = list(review_items(entry.support))
+    elif entry.name in MILESTONES:
+        step["isMilestone"] = True
     return step
 
 

@@ -2,19 +2,21 @@
 
 from __future__ import annotations
 
+import json
 import math
-from collections.abc import Iterator
+from contextlib import suppress
 from html import escape
 from time import time  # noqa: TID251 (the test runs on the real clock, which never reaches a lab)
 from typing import Any
 
 from k8slab.course.lessons.path import CoursePath
 from k8slab.course.lessons.short_tasks import ShortTask
+from k8slab.course.records.progress import FOLDER
 from k8slab.course.records.results import Records
 from k8slab.course.review.items import TaskVariant, review_items
 from k8slab.course.review.schedule import DueItem
 from k8slab.course.review.session import Review, button, html, result_list
-from k8slab.course.structure.syllabus import LessonEntry
+from k8slab.course.structure.syllabus import OUTLINE, LessonEntry
 from k8slab.course.structure.tracks import PLACEMENT_MINUTES
 from k8slab.i18n import _, ngettext
 
@@ -30,39 +32,63 @@ class Placement(Review):
         self._deadline = 0.0
         #: Whether the learner can skip each lesson that this attempt has tested.
         self._results: dict[LessonEntry, bool] = {}
-        self._first: list[DueItem] = []
+        #: The lessons that are still to be tested, each with the number of its items.
+        self._waiting: list[tuple[LessonEntry, int]] = []
         super().__init__()
 
     def _open(self) -> None:
         """Stay on the introduction, because the clock must start only when the learner is ready."""
 
     def _has_items(self) -> bool:
-        return bool(self._first)
+        return bool(self._waiting)
 
-    def _open_lessons(self) -> Iterator[list[DueItem]]:
-        """Yield the items of each open lesson, tasks first. Lessons that no earlier attempt reached come first."""
+    def _open_lessons(self) -> list[tuple[LessonEntry, int]]:
+        """Return each open lesson with the number of its items. Lessons that no earlier attempt reached come first."""
         overview, tested = CoursePath(self._root, self._root), Records(self._root).read("placement")
+        self._chosen = overview.chosen
         if overview.chosen is None:
-            return
+            return []
         done = overview.chosen.skipped | {one.name for one in overview.finished()}
+        outlined, found = self._outlined_items(), []
         for lesson in sorted(overview.chosen.lessons, key=lambda one: one.name in tested):
-            items = {} if lesson.name in done else review_items(lesson.support)
+            names = [] if lesson.name in done else outlined.get(lesson.name) or list(review_items(lesson.support))
+            if any(name.startswith("task-") for name in names):
+                found.append((lesson, len(names)))
+        return found
+
+    def _outlined_items(self) -> dict[str, list[str]]:
+        """Return the names of each lesson's items from the outline. Reading all lessons takes long in a browser."""
+        with suppress(OSError, ValueError, LookupError, TypeError):
+            parts = json.loads((self._root / FOLDER / OUTLINE).read_bytes())["parts"]
+            return {lesson["names"][0]: list(lesson["reviews"]) for part in parts for lesson in part["lessons"]}
+        return {}
+
+    def _next_round(self) -> list[DueItem]:
+        """Return the items of the next waiting lesson, tasks first; none if no lesson is left."""
+        while self._waiting:
+            lesson, _count = self._waiting.pop(0)
+            items = review_items(lesson.support)
             if tasks := {name: item for name, item in items.items() if isinstance(item, ShortTask)}:
-                yield [DueItem(f"{lesson.name}/{name}", lesson, item) for name, item in {**tasks, **items}.items()]
+                return [DueItem(f"{lesson.name}/{name}", lesson, item) for name, item in {**tasks, **items}.items()]
+        return []
+
+    def _items_left(self, in_round: int = 0) -> str:
+        """Return the text for the number of items left. It is an upper limit, because a wrong answer ends a lesson."""
+        count = in_round + sum(count for _lesson, count in self._waiting)
+        return ngettext("{count} item left", "At most {count} items left", count).format(count=count)
 
     def _show_overview(self) -> None:
-        # Lessons are read one at a time, because reading all of them takes long in a browser.
-        self._lessons = self._open_lessons()
-        self._first, parts = next(self._lessons, []), []
+        self._waiting, parts = self._open_lessons(), []
         if self._deadline:
             count = sum(self._results.values())
             text = ngettext("You can skip {count} lesson.", "You can skip {count} lessons.", count).format(count=count)
             labels = {True: _("You can skip this lesson."), False: _("This lesson stays in your track.")}
-            rows = [(passed, lesson.title, labels[passed]) for lesson, passed in self._results.items()]
+            rows = [(passed, self._title(lesson), labels[passed]) for lesson, passed in self._results.items()]
             parts.append(result_list(f"{_('The test has ended.')} {text}", rows))
-        if self._first:
+        if self._waiting:
             label = _("Test the remaining lessons") if self._deadline else _("Start the test")
-            parts.append(button(label, lambda: self._start(self._first), not self._deadline))
+            parts.append(button(label, lambda: self._start(self._next_round()), not self._deadline))
+            parts.append(html(escape(self._items_left())))
         else:
             parts.append(html(escape(_("There are no lessons to test. Choose your goal on the home page."))))
         self.panel.children = parts
@@ -77,7 +103,7 @@ class Placement(Review):
         if time() >= self._deadline:
             index = len(self._round)
         elif index == len(self._round) or self._round[index].lesson in self._results:
-            self._round, index = next(self._lessons, []), 0
+            self._round, index = self._next_round(), 0
         super()._show_item(index)
 
     def _end(self) -> None:
@@ -90,7 +116,10 @@ class Placement(Review):
 
     def _place(self, index: int) -> str:
         minutes = math.ceil((self._deadline - time()) / 60)
-        return _("Lesson {title} · {minutes} min left").format(title=self._round[index].lesson.title, minutes=minutes)
+        place = _("Lesson {title} · {minutes} min left").format(
+            title=self._title(self._round[index].lesson), minutes=minutes
+        )
+        return f"{place} · {self._items_left(len(self._round) - index)}"
 
     def _footer(self) -> list[Any]:
         return [button(_("End the test"), self._end)]

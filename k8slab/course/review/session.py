@@ -14,9 +14,11 @@ from k8slab.course.lessons.exercise import running_shell
 from k8slab.course.lessons.predict import marked
 from k8slab.course.lessons.questions import Question
 from k8slab.course.lessons.short_tasks import TaskResult
+from k8slab.course.lessons.track_choice import chosen_track, title_of
 from k8slab.course.records.progress import course_root
 from k8slab.course.review.items import PredictionVariant, TaskVariant
 from k8slab.course.review.schedule import DueItem, Schedule
+from k8slab.course.structure.syllabus import LessonEntry
 from k8slab.errors import K8sLabError
 from k8slab.i18n import _, ngettext
 from k8slab.lab import Lab
@@ -48,7 +50,7 @@ class Review:
         self._shell, root = running_shell(), course_root(Path.cwd())
         if root is None or self._shell is None:
             raise K8sLabError(_("the review runs in your copy of the course: start `k8slab lab` and open review.ipynb"))
-        self._root = root
+        self._root, self._chosen = root, chosen_track()
         self._schedule = Schedule(root, datetime.now().astimezone() + timedelta(days=days_ahead))  # noqa: TID251
         #: The seed of the items' names and numbers.
         self._draw = str(self._schedule.now.date())
@@ -82,7 +84,7 @@ class Review:
             right = sum(correct for correct, _days in self._verdicts.values())
             summary = _("Round finished: {right} of {total} correct at the first attempt.")
             answered = (one for one in self._round if one.name in self._verdicts)
-            rows = [(self._verdicts[one.name][0], one.lesson.title, self._comes_back(one)) for one in answered]
+            rows = [(self._verdicts[one.name][0], self._title(one.lesson), self._comes_back(one)) for one in answered]
             results.append(result_list(summary.format(right=right, total=len(self._verdicts)), rows))
         if due:
             lines.append(ngettext("{count} item is due.", "{count} items are due.", len(due)).format(count=len(due)))
@@ -123,7 +125,10 @@ class Review:
 
     def _place(self, index: int) -> str:
         text = _("Item {number} of {total}, from lesson {title}")
-        return text.format(number=index + 1, total=len(self._round), title=self._round[index].lesson.title)
+        return text.format(number=index + 1, total=len(self._round), title=self._title(self._round[index].lesson))
+
+    def _title(self, lesson: LessonEntry) -> str:
+        return title_of(lesson, self._chosen)
 
     def _footer(self) -> list[Any]:
         return []

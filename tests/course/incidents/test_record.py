@@ -38,6 +38,22 @@ def shell():
     InteractiveShell.clear_instance()
 
 
+@pytest.mark.parametrize(
+    ("level", "code"),
+    [
+        (1, Draw((("image-tag", "api"),), ()).code[:-5]),
+        (1, "商店"),
+        (1, 7),
+        (1, Draw((("no-such-fault", "api"),), ()).code),
+        (2, Draw((("image-tag", "api"),), ()).code),
+        (3, Draw((("image-tag", "api"),) * 2, plan(incident_values()).draw.distractions).code),
+    ],
+)
+def test_a_link_with_impossible_faults_is_refused(level, code):
+    with pytest.raises(IncidentError, match="link to this incident is damaged"):
+        Incident(7, level, draw=code)
+
+
 def test_a_seed_alone_draws_what_it_drew_in_0_3_0(monkeypatch):
     # The digest was computed with that release.
     assert digest_of_draws() == "c8d113f3dd40311b"

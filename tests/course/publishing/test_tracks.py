@@ -5,18 +5,22 @@ from __future__ import annotations
 import json
 import re
 from types import SimpleNamespace
+from unittest.mock import Mock
 
 import pytest
 
 from k8slab.course import Incident, Lesson
+from k8slab.course.incidents.panel import IncidentPanel
 from k8slab.course.lessons.path import CoursePath
-from k8slab.course.lessons.steps import step_after
+from k8slab.course.lessons.steps import lesson_link, step_after
 from k8slab.course.lessons.track_choice import chosen_track
 from k8slab.course.publishing.folder import prepare
 from k8slab.course.publishing.track_validation import track_problems
 from k8slab.course.records.results import Records
+from k8slab.course.review.items import review_items
 from k8slab.course.structure.syllabus import CourseError, read_course
 from k8slab.grader.authoring.course_check import check_course
+from k8slab.lab.lesson_links import lesson_link as diagnosis_link
 from tests.course.review.test_review import parts
 from tests.notebooks.conftest import run_cell, shell  # noqa: F401
 
@@ -97,6 +101,9 @@ def test_course_check_reports_each_track(tmp_path):
 
 def test_next_steps_recall_and_reviews_follow_the_track(root):
     assert step_after("first-cluster").link == "lessons/03-dns.ipynb"
+    assert step_after("first-cluster").title.startswith("2. DNS")
+    assert [lesson_link(name).title[:6] for name in ("dns", "pods")] == ["2. DNS", "Pods"]
+    assert diagnosis_link("pods") == ("Pods", "lessons/02-pods.ipynb")
     assert step_after("dns") == ("An incident of level 1", "#practice=incident&level=1")
     assert step_after("storage").link == "start.ipynb"
     assert Lesson("dns", root / "lessons/support/dns").recall("pods", "any").lead == "From lesson 1:"
@@ -107,6 +114,23 @@ def test_next_steps_recall_and_reviews_follow_the_track(root):
         choose(root, name)
         assert step_after("first-cluster").link == "exercises/keep-three/exercise.ipynb"
         assert [one.name for one in CoursePath(root, root).finished()] == ["pods"]
+        assert lesson_link("dns").title.startswith("3. DNS")
+
+
+@pytest.mark.parametrize(("track", "main"), [("short", "Continue your track"), ("none", "New incident")])
+def test_the_main_button_after_an_incident_continues_the_track(root, track, main):
+    choose(root, track)
+    incident = Mock(assessment=None, hints_shown=[], success_rate=lambda: 1, recent_rates=list, task=Mock(text=""))
+    panel = IncidentPanel(incident)
+
+    def primary():
+        return [one["label"] for block in panel.page().blocks for one in block.get("buttons", ()) if one.get("primary")]
+
+    assert primary() == ["Check"]
+    panel._is_solved = True
+    assert primary() == [main if track == "short" else "Post-mortem"]
+    panel._report = "<p>The cause</p>"
+    assert primary() == [main]
 
 
 def test_incidents_use_what_the_track_has_taught(root, monkeypatch):
@@ -133,7 +157,10 @@ def test_only_right_first_answers_in_time_earn_a_skip(root, run_cell, monkeypatc
     def press(label):
         next(one for one in parts(panel) if getattr(one, "description", "") == label).click()
 
+    own, later = (len(review_items(root / "lessons/support" / name)) for name in ("first-cluster", "dns"))
+    assert f"At most {own + later} items left" in panel.children[1].value
     press("Start the test")
+    assert f"At most {own + later} items left" in panel.children[0].value
     name, count = re.search(r"named <code>(\w+)</code> with (\d)", panel.children[1].value).groups()
     if mistake == "shown":
         press("Show the answer")
@@ -145,7 +172,10 @@ def test_only_right_first_answers_in_time_earn_a_skip(root, run_cell, monkeypatc
         assert not chosen_track().skipped
         press("Next item")
         if "first cluster" not in panel.children[0].value:
+            assert re.search(f"Lesson 2. DNS.*At most {later} items left", panel.children[0].value)
             break
+        own -= 1
+        assert f"At most {own + later} items left" in panel.children[0].value
         if mistake == "late" and choice == last:
             monkeypatch.setattr("k8slab.course.review.placement.time", lambda: float("inf"))
         panel.children[1].chosen = panel.children[1].choices.index(choice) + 1

@@ -1,10 +1,13 @@
 """Exams and incidents record their results, and adaptive ones select unseen and failed tasks first."""
 
+from unittest.mock import MagicMock
+
 import pytest
 
 from k8slab.course import Exam, Incident
 from k8slab.course.exam_tasks import _pages, templates
 from k8slab.course.exams.panel import ExamPanel
+from k8slab.course.incidents.panel import IncidentPanel
 from k8slab.course.records.results import Records
 
 
@@ -62,6 +65,19 @@ def test_an_adaptive_incident_has_another_fault_and_keeps_it(records):
     assert records.read("fault")[fault]["score"] == 0
     assert Incident(seed=7, level=1, adaptive=True).task.text == first.task.text
     assert fault not in Incident(level=1).dumps()
+
+
+def test_the_link_to_an_adaptive_incident_opens_the_same_faults(records, monkeypatch):
+    # The plan decides everything about an incident, and building its cluster takes seconds.
+    monkeypatch.setattr("k8slab.course.checks.task.Task.lab", lambda _task: MagicMock())
+    plain = Incident(seed=7, level=2, latest=True)
+    assert IncidentPanel(plain)._link() == {"practice": "incident", "seed": 7, "level": 2}
+    records.write(f"fault/{plain._plan.faults[0].kind.name}", {"score": 1})
+    sent = Incident(seed=7, level=2, latest=True, adaptive=True)
+    link = IncidentPanel(sent)._link()
+    assert sent._plan.faults[0].kind.name not in str(link)
+    received = Incident(seed=link["seed"], level=link["level"], latest=True, draw=link["draw"])
+    assert received._plan == sent._plan != plain._plan
 
 
 def test_every_exam_task_has_documentation():

@@ -1,19 +1,22 @@
-// The printable finish page of a track: what the learner did, their results, and the next step on a real cluster.
+// The printable finish page of a track: what the learner did, their results, the next track, and a step on a real cluster.
 
 import { Dialog, Printing, showDialog } from "@jupyterlab/apputils";
+import type { Contents } from "@jupyterlab/services";
 import { Widget } from "@lumino/widgets";
 import { _, language, ngettext } from "../../i18n";
 import { recordsOf } from "../../next-step";
 import { element } from "../../terminal/dom";
-import { isSkipped, type PracticeStep, successes, type TrackProgress } from "../../tracks";
+import { isSkipped, type PracticeStep, progressIn, successes, type TrackProgress } from "../../tracks";
+import { copyButton, incidentOf } from "../workbench/share-link";
 import css from "./finish.css";
+import { chooseTrack } from "./goals";
 import { type Course, isFinished, isNotebook, partsOf, pointsOf, type Step } from "./outline";
-import { percent } from "./parts";
+import { type Child, percent } from "./parts";
 
 /** A longer list gets two columns, so that it fits on one sheet. */
 const ONE_COLUMN = 16;
 
-const row = (...cells: string[]) => element("li", {}, ...cells.map((text) => element("span", {}, text)));
+const row = (...cells: Child[]) => element("li", {}, ...cells.map((cell) => element("span", {}, cell)));
 
 function practiceRow({ records }: Course, step: PracticeStep): HTMLElement {
   if (!step.passed) return row("○", step.title, step.link.level ? _("Not solved") : _("Not passed"));
@@ -21,7 +24,8 @@ function practiceRow({ records }: Course, step: PracticeStep): HTMLElement {
   const hints = Number(latest.hints);
   const solved = hints ? ngettext("Solved with {n} hint", "Solved with {n} hints", hints) : _("Solved");
   const passed = _("Passed: {score}", { score: percent(Number(latest.percent) / 100) });
-  return row("✓", step.title, step.link.level ? solved : passed);
+  if (!step.link.level) return row("✓", step.title, passed);
+  return row("✓", element("span", {}, step.title, ...copyButton(incidentOf(latest))), solved);
 }
 
 function lessonRow(course: Course, lesson: Step, exercises: Step[]): HTMLElement {
@@ -36,10 +40,13 @@ function figures(course: Course, steps: Step[]): HTMLElement {
   const checked = steps.filter((step) => step.total && !isSkipped(step, course.records));
   const done = (isLesson: boolean) => checked.filter((step) => "exercises" in step === isLesson).map(isFinished);
   const answers = steps
-    .flatMap(({ names }) => recordsOf(course.records, `result/${names[0]}`).map(([, { first }]) => first))
-    .filter((first) => typeof first === "boolean");
-  const figure = (label: string, count: number, all: number) =>
-    all ? [element("p", {}, element("b", {}, `${count} / ${all}`), label)] : [];
+    .flatMap(({ names }) => recordsOf(course.records, `result/${names[0]}`))
+    .filter(([, { first }]) => typeof first === "boolean");
+  const tasks = answers.filter(([name]) => name.startsWith("task-")).map(([, { first }]) => first === true);
+  // A prediction comes before its explanation, so a wrong one is no mistake.
+  const predictions = answers.filter(([name]) => !/^(task|recall)-/.test(name)).length;
+  const tile = (label: string, value: string) => element("p", {}, element("b", {}, value), label);
+  const figure = (label: string, count: number, all: number) => (all ? [tile(label, `${count} / ${all}`)] : []);
   const share = (label: string, results: boolean[]) => figure(label, results.filter(Boolean).length, results.length);
   const { earned, available } = pointsOf(course, steps);
   return element(
@@ -48,8 +55,23 @@ function figures(course: Course, steps: Step[]): HTMLElement {
     ...share(_("Lessons"), done(true)),
     ...share(_("Exercises"), done(false)),
     ...figure(_("Points"), earned, available),
-    ...share(_("Right at the first attempt"), answers),
+    ...share(_("Tasks right at the first attempt"), tasks),
+    ...(predictions ? [tile(_("Predictions made"), `${predictions}`)] : []),
   );
+}
+
+/** Return the first unfinished track after a finished one, in the order of the course file. */
+function nextTrack({ tracks, steps, records, chosen }: Course): TrackProgress<Step> | undefined {
+  if (!chosen?.isFinished) return undefined;
+  const at = tracks.indexOf(chosen.track);
+  const others = [...tracks.slice(at + 1), ...tracks.slice(0, at)];
+  return others.map((track) => progressIn(track, steps, records)).find(({ isFinished }) => !isFinished);
+}
+
+function offer(next?: TrackProgress<Step>): HTMLElement[] {
+  if (!next) return [];
+  const heading = _("Your next track: {title}", { title: next.track.title });
+  return [element("h2", {}, heading), element("p", {}, next.track.summary, " ", element("small", {}, next.time))];
 }
 
 function finishPage(course: Course, { track, steps, time }: TrackProgress<Step>): HTMLElement {
@@ -71,17 +93,22 @@ function finishPage(course: Course, { track, steps, time }: TrackProgress<Step>)
     figures(course, steps.filter(isNotebook)),
     element("h2", {}, _("What you did")),
     element("ul", { class: rows.length > ONE_COLUMN ? "is-long" : "" }, ...rows),
+    ...offer(nextTrack(course)),
     element("h2", {}, _("Your next step on a real cluster")),
     element("p", {}, ...afterwards.split("`").map((text, at) => (at % 2 ? element("code", {}, text) : text))),
     element("small", {}, _("These results come from checks on simulated clusters. This page is not a certificate.")),
   );
 }
 
-export async function showFinish(course: Course): Promise<void> {
+export async function showFinish(contents: Contents.IManager, course: Course): Promise<void> {
   const { chosen } = course;
   if (!chosen) return;
   const page = () => new Widget({ node: element("div", {}, finishPage(course, chosen)) });
-  const buttons = [Dialog.cancelButton({ label: _("Close") }), Dialog.okButton({ label: _("Print") })];
-  if ((await showDialog({ title: _("Your results"), body: page(), buttons })).button.accept)
-    await Printing.printWidget(page());
+  const next = nextTrack(course)?.track;
+  const print = Dialog.createButton({ label: _("Print"), accept: !next, actions: ["print"] });
+  const onward = next ? [Dialog.okButton({ label: _("Start “{title}”", { title: next.title }) })] : [];
+  const buttons = [Dialog.cancelButton({ label: _("Close") }), print, ...onward];
+  const { button } = await showDialog({ title: _("Your results"), body: page(), buttons });
+  if (button.actions.includes("print")) await Printing.printWidget(page());
+  else if (button.accept && next) await chooseTrack(contents, course, next.name);
 }

@@ -1,7 +1,9 @@
 // The home page's question for the learner's goal, and the file that stores the answer.
 
+import { showErrorMessage } from "@jupyterlab/apputils";
 import { PageConfig, PathExt } from "@jupyterlab/coreutils";
 import type { Contents } from "@jupyterlab/services";
+import { Signal } from "@lumino/signaling";
 import { _ } from "../../i18n";
 import type { Entry } from "../../next-step";
 import { FORMAT, FORMAT_KEY } from "../../record-format";
@@ -10,11 +12,24 @@ import { CHOICE, pendingChoice, pendingKey, progressIn } from "../../tracks";
 import { CourseFolder, encode, TRACK } from "../backup/files";
 import { type Course, readCourse } from "./outline";
 
+/** Emitted when this page has saved the choice of a track. */
+export const trackChosen = new Signal<object, void>({});
+
 /** Save the chosen track for all editions of a course. A file with a newer format stays as it is. */
 export async function saveChoice(contents: Contents.IManager, course: Course, choice: Entry): Promise<void> {
   if (course.newerFormat.some((path) => path.endsWith(TRACK))) return;
   const folder = new CourseFolder(contents, course.language === "en" ? course.root : PathExt.dirname(course.root));
   await folder.write(TRACK, encode({ [FORMAT_KEY]: FORMAT, [CHOICE]: choice }));
+  trackChosen.emit();
+}
+
+/** Save the track that the learner has clicked, or say why that failed. */
+export async function chooseTrack(contents: Contents.IManager, course: Course, name: string): Promise<void> {
+  try {
+    await saveChoice(contents, course, { name, at: new Date().toISOString() });
+  } catch (error) {
+    await showErrorMessage(_("Your goal was not saved"), (error as Error).message);
+  }
 }
 
 /** Save the choice that the site's first page has left. That page cannot write files before JupyterLite has run. */

@@ -6,13 +6,14 @@ import type { Contents } from "@jupyterlab/services";
 import { _ } from "../../i18n";
 import { element } from "../../terminal/dom";
 import { isSkipped } from "../../tracks";
-import { type AnyStep, type Course, isFinished, isNotebook, readCourse } from "./outline";
+import { type AnyStep, type Course, isFinished, isMilestone, isNotebook, readCourse } from "./outline";
 import { link, stepAnchor } from "./parts";
 
 /** Return a step's line in the words of the stored list, with `{link}` in place of its link. */
 function lineOf(step: AnyStep): string {
   const values = { link: "{link}", minutes: step.minutes };
   if ("exercises" in step) return _("Next lesson: {link} ({minutes} min)", values);
+  if (isMilestone(step)) return _("Milestone: {link} ({minutes} min)", values);
   if (isNotebook(step)) return _("Exercise: {link} ({minutes} min)", values);
   return _("Practice: {link} ({minutes} min)", values);
 }

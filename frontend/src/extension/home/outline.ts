@@ -12,6 +12,7 @@ import {
   progressIn,
   type Track,
   type TrackProgress,
+  titleIn,
 } from "../../tracks";
 import { CourseFolder, decode, RECORD_FILES, validEntries } from "../backup/files";
 
@@ -24,6 +25,8 @@ export interface Step extends Candidate {
   checks: Record<string, number>;
   /** The points that the learner has earned. This field, `passed` and `total` are filled in from the progress. */
   points: number;
+  /** Whether the step is a milestone of the project. */
+  isMilestone?: boolean;
 }
 
 export interface Lesson extends Step {
@@ -69,7 +72,7 @@ export interface Course extends Outline {
 
 export type AnyStep = Step | PracticeStep;
 
-/** A lesson, an incident or a mock exam, with the exercises that follow it. */
+/** A lesson, a milestone of the project, an incident or a mock exam, with the exercises that follow it. */
 export interface Row {
   step: AnyStep;
   exercises: Step[];
@@ -80,8 +83,13 @@ const FOLDER = ".k8slab";
 export const isFinished = ({ passed, total }: Candidate) => total > 0 && passed === total;
 export const stepsOf = (lessons: Lesson[]): Step[] => lessons.flatMap((lesson) => [lesson, ...lesson.exercises]);
 export const isNotebook = (step: AnyStep): step is Step => "path" in step;
-export const kindOf = (step: AnyStep) =>
-  "exercises" in step ? _("Lesson") : isNotebook(step) ? _("Exercise") : _("Practice");
+export const isLesson = (step: AnyStep): boolean => "exercises" in step;
+export const isMilestone = (step: AnyStep) => isNotebook(step) && Boolean(step.isMilestone);
+
+export function kindOf(step: AnyStep): string {
+  if (!isNotebook(step)) return _("Practice");
+  return isLesson(step) ? _("Lesson") : step.isMilestone ? _("Project") : _("Exercise");
+}
 
 /** Return the earned and the available points of steps. Lessons that the learner can skip have none. */
 export function pointsOf({ records }: Course, steps: AnyStep[]) {
@@ -98,8 +106,9 @@ export function partsOf({ chosen, steps, parts }: Course): { title: string; rows
     const group = groups.at(-1);
     const row = group?.rows.at(-1);
     const title = parts.find(({ lessons }) => lessons.includes(step as Lesson))?.title ?? _("Practice");
-    if (row && "exercises" in row.step && isNotebook(step) && !("exercises" in step)) row.exercises.push(step);
-    else if (group?.title === title) group.rows.push({ step, exercises: [] });
+    const followsLesson = row && isNotebook(row.step) && isNotebook(step) && !isLesson(step);
+    if (followsLesson && !step.isMilestone) row.exercises.push(step);
+    else if (group && (followsLesson || group.title === title)) group.rows.push({ step, exercises: [] });
     else groups.push({ title, rows: [{ step, exercises: [] }] });
   }
   return groups;
@@ -149,6 +158,8 @@ export async function readCourse(contents: Contents.IManager, root: string): Pro
   const tracks = outline.tracks ?? [];
   const track = tracks.find(({ name }) => name === records[CHOICE]?.name);
   const chosen = track && progressIn(track, steps, records);
+  const titles = steps.map((step) => (chosen ? titleIn(chosen, step) : step.title));
+  for (const [at, step] of steps.entries()) step.title = titles[at];
   const hasBegun = Object.keys({ ...progress, ...results }).length > 0;
   return { ...outline, tracks, chosen, hasBegun, root, steps, records, damaged, setAside, newerFormat };
 }

@@ -4,7 +4,18 @@ import { _, ngettext } from "../../i18n";
 import { recordsOf } from "../../next-step";
 import { button, element } from "../../terminal/dom";
 import { isSkipped } from "../../tracks";
-import { type AnyStep, type Course, isFinished, isNotebook, kindOf, partsOf, pointsOf, type Row } from "./outline";
+import {
+  type AnyStep,
+  type Course,
+  isFinished,
+  isLesson,
+  isMilestone,
+  isNotebook,
+  kindOf,
+  partsOf,
+  pointsOf,
+  type Row,
+} from "./outline";
 import { bar, card, link, note, stepAnchor } from "./parts";
 import { type Saved, unfinishedAttempt } from "./practice";
 
@@ -20,6 +31,8 @@ const minutes = (count: number) => _("{minutes} min", { minutes: count });
 const total = (steps: AnyStep[], count: (step: AnyStep) => number) => steps.reduce((sum, step) => sum + count(step), 0);
 const checksPassed = (steps: AnyStep[]) =>
   total(steps, ({ passed }) => passed) / (total(steps, (one) => one.total) || 1);
+/** Tell whether a step stays visible while its part is folded: a milestone of the project, an incident or an exam. */
+const isLandmark = (step: AnyStep) => isMilestone(step) || !isNotebook(step);
 const stepsIn = (rows: Row[]) => rows.flatMap(({ step, exercises }) => [step, ...exercises]);
 
 function pointsAndTime(course: Course): HTMLElement[] {
@@ -68,6 +81,7 @@ function stepLink(course: Course, step: AnyStep, next: AnyStep | undefined): HTM
   const [state, mark, label] = markOf(course, step);
   const symbol = element("span", { class: `is-mark is-${state}`, role: "img", "aria-label": label }, mark);
   const node = stepAnchor(course, step, "is-step", symbol, element("span", {}, step.title));
+  if (isLandmark(step)) node.classList.add("is-landmark");
   if (step === next) node.ariaCurrent = "step";
   return node;
 }
@@ -91,7 +105,8 @@ export function pathCard(course: Course, next: AnyStep | undefined, actions: Act
     const done = checked.filter(isFinished).length;
     const isReached = done > 0 && done === checked.length;
     const isCurrent = steps.some((step) => step === next);
-    const count = "exercises" in rows[0].step ? ngettext("{n} lesson", "{n} lessons", rows.length) : "";
+    const lessons = rows.filter(({ step }) => isLesson(step)).length;
+    const count = lessons ? ngettext("{n} lesson", "{n} lessons", lessons) : "";
     const status = done ? _("{done} of {all} complete", { done, all: checked.length }) : count;
     const summary = element(
       "summary",
@@ -104,8 +119,11 @@ export function pathCard(course: Course, next: AnyStep | undefined, actions: Act
       element("h3", {}, title || _("Lessons")),
       element("span", { class: "is-note" }, isReached ? _("Milestone reached") : status),
     );
-    const node = element("details", {}, summary, element("ol", {}, ...rows.map((one) => rowItem(course, one, next))));
-    node.open = isCurrent || (course.chosen?.steps.length ?? Infinity) <= SHORT_TRACK;
+    const list = (listed: Row[]) => element("ol", {}, ...listed.map((one) => rowItem(course, one, next)));
+    const details = element("details", {}, summary, list(rows));
+    details.open = isCurrent || (course.chosen?.steps.length ?? Infinity) <= SHORT_TRACK;
+    const landmarks = rows.filter(({ step }) => isLandmark(step)).map(({ step }) => ({ step, exercises: [] }));
+    const node = element("div", { class: "is-part" }, details, ...(landmarks.length ? [list(landmarks)] : []));
     node.classList.toggle("is-reached", isReached);
     return node;
   });

@@ -1,7 +1,6 @@
 // The home page. It takes the place of the cells of `start.ipynb`, and needs no kernel.
 
 import type { JupyterFrontEnd, JupyterFrontEndPlugin } from "@jupyterlab/application";
-import { showErrorMessage } from "@jupyterlab/apputils";
 import { PathExt } from "@jupyterlab/coreutils";
 import { INotebookTracker, type NotebookPanel } from "@jupyterlab/notebook";
 import type { Contents } from "@jupyterlab/services";
@@ -15,11 +14,12 @@ import { CHOICE, suggestion } from "../../tracks";
 import { delayKernel } from "../notebook/early-kernel";
 import { forEachNotebook, isHome, PATH_CALL } from "../notebook/notebooks";
 import { showFinish } from "./finish";
-import { goals, saveChoice, savePendingChoice } from "./goals";
+import { chooseTrack, goals, saveChoice, savePendingChoice, trackChosen } from "./goals";
+import { showNumber } from "./lesson-number";
 import { type Course, list, readCourse } from "./outline";
 import { type Child, link } from "./parts";
 import { type Actions, continueCard, pathCard } from "./path";
-import { examCard, examsOf, incidentCard, reviewCard, type Saved, strengthCard } from "./practice";
+import { examCard, examsOf, incidentCard, readSaved, reviewCard, strengthCard } from "./practice";
 import { startReview } from "./review";
 import css from "./style.css";
 
@@ -34,7 +34,7 @@ class Home extends Widget {
   private refreshes = 0;
   private course?: Course;
   private readonly actions: Actions = {
-    showFinish: () => this.course && showFinish(this.course),
+    showFinish: () => this.course && showFinish(this.contents, this.course),
     openSandbox: () => this.app.commands.execute("k8slab:sandbox", { cwd: this.course?.root }),
   };
 
@@ -65,6 +65,7 @@ class Home extends Widget {
     const refresh = () => void (this.isVisible && !document.hidden && this.refresh().catch(console.warn));
     const timer = setInterval(refresh, REFRESH_MILLISECONDS);
     document.addEventListener("visibilitychange", refresh);
+    trackChosen.connect(refresh, this);
     this.disposed.connect(() => {
       clearInterval(timer);
       document.removeEventListener("visibilitychange", refresh);
@@ -85,24 +86,18 @@ class Home extends Widget {
 
   private async choose(name: string): Promise<void> {
     if (!this.course) return;
-    try {
-      await saveChoice(this.contents, this.course, { name, at: new Date().toISOString() });
-      await this.refresh();
-      this.node.querySelector<HTMLElement>('[aria-pressed="true"]')?.focus();
-    } catch (error) {
-      await showErrorMessage(_("Your goal was not saved"), (error as Error).message);
-    }
+    await chooseTrack(this.contents, this.course, name);
+    await this.refresh();
+    this.node.querySelector<HTMLElement>('[aria-pressed="true"]')?.focus();
   }
 
   /** Read the records and draw them. Returns whether the folder has an outline. */
   async refresh(): Promise<boolean> {
     const [root, number] = [PathExt.dirname(this.panel.context.path), ++this.refreshes];
-    const [course, files] = await Promise.all([readCourse(this.contents, root), list(this.contents, root, "practice")]);
+    const [course, saved] = await Promise.all([readCourse(this.contents, root), readSaved(this.contents, root)]);
     if (!course) return false;
     const notices = await this.notices(course);
     if (number !== this.refreshes) return true;
-    const notebooks = files.filter(({ type }) => type === "notebook");
-    const saved: Saved = new Map(notebooks.map((file) => [PathExt.basename(file.name, ".ipynb"), file.last_modified]));
     const next = course.chosen ? course.chosen.next : nextStep(course.steps, course.records);
     this.course = course;
     this.draw(
@@ -238,6 +233,7 @@ export const homePlugin: JupyterFrontEndPlugin<void> = {
     forEachNotebook(tracker, (panel) => {
       void showHome(panel, app);
       void startReview(panel);
+      void showNumber(app.serviceManager.contents, panel);
     });
   },
 };

@@ -1,11 +1,12 @@
 // The home page's cards for the review, incidents and exams, and the strength in each exam's domains.
 
 import { PathExt } from "@jupyterlab/coreutils";
+import type { Contents } from "@jupyterlab/services";
 import { _, language, ngettext } from "../../i18n";
 import { type Entry, recordsOf } from "../../next-step";
 import { element } from "../../terminal/dom";
 import { PASS_PERCENT, type Practice } from "../../tracks";
-import type { Course } from "./outline";
+import { type Course, list } from "./outline";
 import { bar, type Child, card, link, note, percent, practiceLink } from "./parts";
 import { dueDates, strengths, weakest } from "./strength";
 
@@ -16,6 +17,11 @@ const EXAM = /^(ckad?)(?:-([a-z]+))?-\d+$/;
 
 /** The time at which each notebook in the folder `practice` was saved, by name without the suffix. */
 export type Saved = Map<string, string>;
+
+export async function readSaved(contents: Contents.IManager, root: string): Promise<Saved> {
+  const notebooks = (await list(contents, root, "practice")).filter(({ type }) => type === "notebook");
+  return new Map(notebooks.map((file) => [PathExt.basename(file.name, ".ipynb"), file.last_modified]));
+}
 
 const day = (time: string | number) =>
   new Date(time).toLocaleDateString(language(), { month: "short", day: "numeric" });

@@ -19,9 +19,9 @@ function titleOf(notebook: NotebookPanel): string | undefined {
 }
 
 /** Show the title in the tab. It is drawn by CSS, because changing `title.label` would rename the file. */
-async function showTitle(notebook: NotebookPanel): Promise<void> {
+export async function showTitle(notebook: NotebookPanel, change = (title: string) => title): Promise<void> {
   await notebook.context.ready;
-  const heading = titleOf(notebook);
+  const heading = change(titleOf(notebook) ?? "");
   if (!heading) return;
   notebook.title.dataset = { ...notebook.title.dataset, k8slab: heading };
   // Each title gets a rule, because only Chromium passes the value of attr() from the tab to its label.

@@ -1,26 +1,19 @@
-// Opens a project file below its link in the site's one-notebook page, which has no editor tabs.
+// An editor for one of the project's files. It saves each change, and keeps another writer's version.
 
 import { defaultKeymap, history, historyKeymap, indentWithTab } from "@codemirror/commands";
 import { type Extension, Transaction } from "@codemirror/state";
 import { drawSelection, EditorView, keymap, lineNumbers } from "@codemirror/view";
-import type { JupyterFrontEndPlugin } from "@jupyterlab/application";
-import { IEditorLanguageRegistry, jupyterTheme } from "@jupyterlab/codemirror";
+import { jupyterTheme } from "@jupyterlab/codemirror";
 import { PathExt } from "@jupyterlab/coreutils";
-import { INotebookTracker } from "@jupyterlab/notebook";
 import type { Contents } from "@jupyterlab/services";
 import { _ } from "../../i18n";
 import { element } from "../../terminal/dom";
-import { forEachNotebook, sitePage } from "../notebook/notebooks";
-
-const PROJECT_FILE = /(^|\/)shop\/[^/]+\.(ya?ml|json)$/;
-/** The style is inline, because JupyterLab's rules for editors override a theme. */
-const frame = EditorView.editorAttributes.of({ style: "border: 1px solid var(--jp-border-color1); height: 26em" });
 
 /** The last read or write. Each waits for the one before it, so that a read never returns an older text. */
 let queue: Promise<unknown> = Promise.resolve();
 
-class FileEditor {
-  private readonly status = element("div", { role: "status", style: "margin: 0.5em 0 0.2em" });
+export class FileEditor {
+  private readonly status = element("div", { role: "status" });
   readonly node = element("div", { class: "k8slab-file-editor", "data-lm-suppress-shortcuts": "true" }, this.status);
   private readonly view: EditorView;
   /** The file's text at the last read or write. */
@@ -30,21 +23,29 @@ class FileEditor {
 
   constructor(
     private readonly contents: Contents.IManager,
-    private readonly path: string,
+    readonly path: string,
     language: Extension,
   ) {
     this.view = new EditorView({
       parent: this.node,
       extensions: [
         keymap.of([{ key: "Mod-s", run: () => true }, indentWithTab, ...defaultKeymap, ...historyKeymap]),
-        [history(), lineNumbers(), drawSelection(), language, frame, jupyterTheme],
-        EditorView.contentAttributes.of({ "aria-label": PathExt.basename(path) }),
+        [history(), lineNumbers(), drawSelection(), language, jupyterTheme],
+        EditorView.contentAttributes.of({ "aria-label": PathExt.basename(path), tabindex: "0" }),
         EditorView.updateListener.of(({ docChanged }) => docChanged && this.enqueue(() => this.save())),
       ],
     });
     // A cell or another tab may have replaced the file.
-    this.node.addEventListener("focusin", () => this.enqueue(() => this.load()));
+    this.node.addEventListener("focusin", () => this.reload());
+    this.reload();
+  }
+
+  reload(): void {
     this.enqueue(() => this.load());
+  }
+
+  focus(): void {
+    this.view.focus();
   }
 
   private enqueue(step: () => Promise<void>): void {
@@ -58,7 +59,7 @@ class FileEditor {
                 "This file was also changed elsewhere. That version is kept as {file}. Delete the one that you do not need.",
                 { file: this.copy },
               )
-            : _("Your changes are saved as you type."),
+            : _("Saved as you type. Escape, then Tab leaves the editor."),
         ),
       (error) => show(String(error)),
     );
@@ -105,29 +106,3 @@ class FileEditor {
     this.node.remove();
   }
 }
-
-export const projectEditorPlugin: JupyterFrontEndPlugin<void> = {
-  id: "k8slab:project-editor",
-  description: "Edits the project's files inside a notebook of the browser site.",
-  autoStart: true,
-  requires: [INotebookTracker, IEditorLanguageRegistry],
-  activate(app, tracker: INotebookTracker, languages: IEditorLanguageRegistry) {
-    if (sitePage() !== "notebooks") return;
-    let editor: FileEditor | undefined;
-    forEachNotebook(tracker, (panel) => {
-      const onClick = async (event: MouseEvent) => {
-        const link = (event.target as Element).closest<HTMLElement>(".k8slab-files a");
-        const path = PathExt.join(PathExt.dirname(panel.context.path), link?.title ?? "");
-        if (!link || !PROJECT_FILE.test(path)) return;
-        event.preventDefault();
-        event.stopPropagation();
-        const language = await languages.getLanguage("text/x-yaml").catch(() => null);
-        editor?.dispose();
-        editor = new FileEditor(app.serviceManager.contents, path, language?.support ?? []);
-        link.closest(".k8slab-files")?.after(editor.node);
-        editor.node.scrollIntoView({ block: "nearest" });
-      };
-      panel.node.addEventListener("click", onClick, true);
-    });
-  },
-};

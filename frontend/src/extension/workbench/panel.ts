@@ -14,8 +14,7 @@ import { clearRecorded } from "../dock/recorded";
 import { hasVariable } from "../notebook/kernel-variables";
 import { courseMetadata } from "../notebook/notebooks";
 import { cellsToReplay, hiddenCells, type Part, partsOf, setSkipped } from "./cells";
-import type { Practice } from "./practice-link";
-import { confirmed, PracticeView } from "./practice-view";
+import { confirmed, type Exits, PracticeView } from "./practice-view";
 import { TaskPane } from "./task";
 
 /** In a narrower panel the three panes are stacked. */
@@ -42,7 +41,7 @@ export class Workbench extends BoxPanel {
     private readonly dock: NotebookDock,
     languages: IEditorLanguageRegistry,
     leave: () => void,
-    openPractice: (practice: Practice) => void,
+    exits: Exits,
   ) {
     super({ spacing: 0 });
     this.addClass("k8slab-workbench");
@@ -57,7 +56,7 @@ export class Workbench extends BoxPanel {
     const { board, terminal } = dock.lend();
     this.terminal = terminal;
     const isPractice = courseMetadata(panel).practice;
-    const practice = isPractice ? new PracticeView(panel, dock.connection, openPractice, () => this.resume()) : null;
+    const practice = isPractice ? new PracticeView(panel, dock.connection, exits, () => this.resume()) : null;
     if (practice) {
       this.task.addWidget(practice);
       dock.connection.practiceChanged.connect(this.onPractice, this);

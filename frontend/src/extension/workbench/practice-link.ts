@@ -3,33 +3,30 @@
 
 import type { JupyterFrontEnd, JupyterFrontEndPlugin } from "@jupyterlab/application";
 import { showErrorMessage } from "@jupyterlab/apputils";
-import { PageConfig, PathExt } from "@jupyterlab/coreutils";
+import { PathExt } from "@jupyterlab/coreutils";
 import { INotebookTracker, type NotebookPanel } from "@jupyterlab/notebook";
 import { _, language } from "../../i18n";
-import { queryOf } from "../../tracks";
 import { createNotebook } from "../dock/launcher";
+import { list } from "../home/outline";
 import { rootOf, sitePage } from "../notebook/notebooks";
 import { navigate, pageOf } from "../site/navigation";
+import { isDraw } from "./share-link";
 
 export interface Practice {
   practice: string;
   seed?: number;
   level?: number;
   domain?: string;
+  /** The encoded faults of an incident, if its seed alone would select others. */
+  draw?: string;
 }
 
-const FOLDER = "practice";
+export const FOLDER = "practice";
 const MAX_RANDOM_SEED = 100_000;
-
-/** Return the address that opens a practice in the browser site, or "" outside the site. */
-export function linkTo(practice: Practice): string {
-  const query = queryOf(practice);
-  return sitePage() ? `${new URL("tree/index.html", new URL(PageConfig.getBaseUrl(), location.href))}?${query}` : "";
-}
 
 /** Read a link's values. Throws an error that says which of them is wrong. Chat programs add others, which are ignored. */
 function parse(query: URLSearchParams): Practice {
-  const read = (name: string, pattern: RegExp, rule: string) => {
+  const read = (name: string, pattern: { test(value: string): boolean }, rule: string) => {
     const value = query.get(name);
     if (value === null || pattern.test(value)) return value ?? undefined;
     const found = `${name}=${value.slice(0, 40)}`;
@@ -42,24 +39,24 @@ function parse(query: URLSearchParams): Practice {
   const seed = read("seed", /^\d{1,9}$/, _("A seed is a whole number with at most nine digits."));
   const found = { practice, seed: seed === undefined ? undefined : Number(seed) };
   if (practice === "incident") {
-    return { ...found, level: Number(read("level", /^[123]$/, _("The level must be 1, 2 or 3.")) ?? 1) };
+    const level = Number(read("level", /^[123]$/, _("The level must be 1, 2 or 3.")) ?? 1);
+    return { ...found, level, draw: read("draw", { test: isDraw }, _("This code is cut off or damaged.")) };
   }
   return { ...found, domain: read("domain", /^[a-z]{1,20}$/, _("A domain is one word, such as networking.")) };
 }
 
-/** Open the notebook of a practice, and create it in `folder` if it is new. Without a seed, it is adaptive. */
-export async function openPractice(app: JupyterFrontEnd, wanted: Practice, folder: string): Promise<void> {
-  const { practice, level, domain, seed = 1 + Math.floor(Math.random() * MAX_RANDOM_SEED) } = wanted;
-  const isIncident = practice === "incident";
-  const name = isIncident
-    ? `incident-${seed}-level-${level}`
-    : [practice, domain, seed].filter((x) => x !== undefined).join("-");
-  const adaptive = wanted.seed === undefined ? ", adaptive=True" : "";
-  const code = isIncident
-    ? `from k8slab.course import Incident\n\nincident = Incident(seed=${seed}, level=${level}, latest=True${adaptive})\nincident`
-    : `from k8slab.course import Exam\n\nexam = Exam("${practice}", seed=${seed}${domain ? `, domain="${domain}"` : ""}${adaptive})\nexam`;
-  const path = PathExt.join(folder, `${name}.ipynb`);
-  await createNotebook(app, path, `%load_ext k8slab\n${code}`, { workbench: true, practice: true });
+/** Return the path of a practice's notebook. An incident with the same seed and other faults gets another name. */
+async function pathOf({ serviceManager }: JupyterFrontEnd, folder: string, name: string, draw?: string) {
+  const files = await list(serviceManager.contents, PathExt.dirname(folder), PathExt.basename(folder));
+  for (let number = 1; ; number++) {
+    const path = PathExt.join(folder, `${name}${number > 1 ? `-${number}` : ""}.ipynb`);
+    if (!name.startsWith("incident") || !files.some((file) => file.path === path)) return path;
+    const { content } = await serviceManager.contents.get(path, { content: true });
+    if (/, draw=\\"([\w-]+)/.exec(JSON.stringify(content))?.[1] === draw) return path;
+  }
+}
+
+export async function showNotebook(app: JupyterFrontEnd, path: string): Promise<void> {
   // Jupyter Notebook would open a second tab, which browsers block unless it directly follows a click.
   if (sitePage() === "tree") location.replace(pageOf(path));
   else if (sitePage() === "notebooks" && app.shell.currentWidget) await navigate(app, path);
@@ -67,10 +64,30 @@ export async function openPractice(app: JupyterFrontEnd, wanted: Practice, folde
   else await app.commands.execute("docmanager:open", { path });
 }
 
-/** Open another practice beside this one, and end this one's kernel, because each holds several clusters. */
-export async function replacePractice(app: JupyterFrontEnd, panel: NotebookPanel, wanted: Practice): Promise<void> {
+/** Open the notebook of a practice, and create it in `folder` if it is new. Without a seed, it is adaptive. */
+export async function openPractice(app: JupyterFrontEnd, wanted: Practice, folder: string): Promise<void> {
+  const { practice, level, domain, draw, seed = 1 + Math.floor(Math.random() * MAX_RANDOM_SEED) } = wanted;
+  const isIncident = practice === "incident";
+  const name = isIncident
+    ? `incident-${seed}-level-${level}`
+    : [practice, domain, seed].filter((x) => x !== undefined).join("-");
+  const selection = draw ? `, draw="${draw}"` : wanted.seed === undefined ? ", adaptive=True" : "";
+  const code = isIncident
+    ? `from k8slab.course import Incident\n\nincident = Incident(seed=${seed}, level=${level}, latest=True${selection})\nincident`
+    : `from k8slab.course import Exam\n\nexam = Exam("${practice}", seed=${seed}${domain ? `, domain="${domain}"` : ""}${selection})\nexam`;
+  const path = await pathOf(app, folder, name, draw);
+  await createNotebook(app, path, `%load_ext k8slab\n${code}`, { workbench: true, practice: true });
+  await showNotebook(app, path);
+}
+
+/** Open another practice beside this one. */
+export const replacePractice = (app: JupyterFrontEnd, panel: NotebookPanel, wanted: Practice) =>
+  leavePractice(panel, () => openPractice(app, wanted, PathExt.dirname(panel.context.path)));
+
+/** Save a practice, open something else, and end the practice's kernel, because it holds several clusters. */
+export async function leavePractice(panel: NotebookPanel, open: () => Promise<void>): Promise<void> {
   await panel.context.save();
-  await openPractice(app, wanted, PathExt.dirname(panel.context.path));
+  await open();
   if (sitePage() === "notebooks" || PathExt.basename(PathExt.dirname(panel.context.path)) !== FOLDER) return;
   await panel.sessionContext.shutdown();
   panel.dispose();

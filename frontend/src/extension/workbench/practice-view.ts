@@ -1,18 +1,19 @@
 // The panel of an incident or an exam in the task pane. The kernel describes it in blocks (`k8slab/widgets/practice.py`).
 
-import { Dialog, Notification, showDialog } from "@jupyterlab/apputils";
+import { Dialog, showDialog } from "@jupyterlab/apputils";
 import type { NotebookPanel } from "@jupyterlab/notebook";
 import { Widget } from "@lumino/widgets";
 import { _ } from "../../i18n";
 import { button, element } from "../../terminal/dom";
 import type { Connection } from "../dock/connection";
-import { linkTo, type Practice } from "./practice-link";
+import type { Practice } from "./practice-link";
+import { copyButton } from "./share-link";
 
 const LAST_MINUTES = 10;
 
 export interface Button {
   label: string;
-  /** What the kernel is asked to do. The verb `open` opens the practice that `value` names instead. */
+  /** What the kernel is asked to do. The verbs `open` and `continue` pass `value` to `Exits` instead. */
   verb: string;
   value: unknown;
   title?: string;
@@ -43,6 +44,13 @@ export interface Block {
   top?: boolean;
 }
 
+/** The buttons that leave a practice. */
+export interface Exits {
+  open(practice: Practice): void;
+  /** Open the track's next step. `home` is the link to the home page, relative to the notebook. */
+  continueTrack(home: string): void;
+}
+
 export class PracticeView extends Widget {
   /** The page's buttons for the workbench's bar. */
   readonly toolbar = element("span", { class: "k8slab-workbench-actions" });
@@ -57,7 +65,7 @@ export class PracticeView extends Widget {
   constructor(
     private readonly panel: NotebookPanel,
     private readonly connection: Connection,
-    private readonly open: (practice: Practice) => void,
+    private readonly exits: Exits,
     private readonly afterAction: () => void,
   ) {
     super();
@@ -107,7 +115,7 @@ export class PracticeView extends Widget {
     if (block.markdown) node.append(this.markdown(block.markdown));
     // The kernel has escaped everything that came from the learner, as it does for a cell's output.
     if (block.html) node.innerHTML = block.html;
-    if (block.note) node.append(element("span", {}, block.note), ...(block.link ? copyButton(block.link) : []));
+    if (block.note) node.append(element("span", {}, block.note), ...copyButton(block.link));
     if (typeof block.timer === "number") node.append(this.clock);
     for (const one of block.buttons ?? []) node.append(this.button(one));
     return node;
@@ -149,7 +157,8 @@ export class PracticeView extends Widget {
 
   private async click({ label, verb, value, confirm }: Button): Promise<void> {
     if (confirm && !(await confirmed(label, confirm))) return;
-    if (verb === "open") this.open(value as Practice);
+    if (verb === "open") this.exits.open(value as Practice);
+    else if (verb === "continue") this.exits.continueTrack(String(value));
     else this.act(verb, value);
   }
 
@@ -189,18 +198,4 @@ export class PracticeView extends Widget {
 export async function confirmed(label: string, body: string): Promise<boolean> {
   const buttons = [Dialog.cancelButton(), Dialog.warnButton({ label })];
   return (await showDialog({ title: label, body, buttons, defaultButton: 0 })).button.accept;
-}
-
-/** Return the button that copies a link. Only the browser site has an address that other people can open. */
-function copyButton(practice: Practice): HTMLElement[] {
-  const link = linkTo(practice);
-  const copy = async () => {
-    try {
-      await navigator.clipboard.writeText(link);
-      Notification.success(_("The link is copied. It opens the same tasks, without your work."), { autoClose: 4000 });
-    } catch {
-      await showDialog({ title: _("Copy link"), body: link, buttons: [Dialog.okButton()] });
-    }
-  };
-  return link ? [button(_("Copy link"), copy)] : [];
 }

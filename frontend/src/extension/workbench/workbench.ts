@@ -12,6 +12,7 @@ import { type Dock, IDock } from "../dock/dock";
 import { courseMetadata, forEachNotebook, whenMetadata } from "../notebook/notebooks";
 import { whenWritable } from "../notebook/saving";
 import { adoptPractice, createsLab, setSkipped } from "./cells";
+import { continueTrack } from "./continue-track";
 import { Workbench } from "./panel";
 import practiceCss from "./practice.css";
 import { type Practice, replacePractice } from "./practice-link";
@@ -25,8 +26,11 @@ function offerWorkbench(app: JupyterFrontEnd, panel: NotebookPanel, dock: Dock, 
   const open = () => {
     if (dock.of(panel).isLent) return;
     sessionStorage.setItem(key(), "open");
-    const replace = (practice: Practice) => void replacePractice(app, panel, practice);
-    const workbench: Workbench = new Workbench(panel, dock.of(panel), languages, () => leave(workbench), replace);
+    const exits = {
+      open: (practice: Practice) => void replacePractice(app, panel, practice),
+      continueTrack: (home: string) => void continueTrack(app, panel, home),
+    };
+    const workbench: Workbench = new Workbench(panel, dock.of(panel), languages, () => leave(workbench), exits);
     for (const part of notebookParts) part.hide();
     BoxLayout.setStretch(workbench, 1);
     (panel.layout as BoxLayout).addWidget(workbench);

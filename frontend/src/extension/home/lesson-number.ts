@@ -1,0 +1,39 @@
+// A lesson's number in its heading and its tab. The notebook stores the number in the whole course, and the chosen
+// track replaces it only on the screen, so that a change of track edits no notebook.
+
+import { PathExt } from "@jupyterlab/coreutils";
+import type { NotebookPanel } from "@jupyterlab/notebook";
+import type { Contents } from "@jupyterlab/services";
+import { LESSON_NUMBER } from "../../tracks";
+import { courseMetadata, rootOf } from "../notebook/notebooks";
+import { showTitle } from "../notebook/titles";
+import { trackChosen } from "./goals";
+import { readCourse } from "./outline";
+
+export async function showNumber(contents: Contents.IManager, panel: NotebookPanel): Promise<void> {
+  await panel.context.ready;
+  const { lesson, exercise } = courseMetadata(panel);
+  const cell = panel.content.widgets.find(({ model }) => /^# \d+\. /m.test(model.sharedModel.source));
+  if (!lesson || exercise || cell?.model.type !== "markdown") return;
+  /** The number with its full stop, or "" for a lesson outside the track. */
+  let number: string | undefined;
+  const renumber = (title: string) => (number === undefined ? title : number + title.replace(LESSON_NUMBER, ""));
+  const draw = () => {
+    const text = cell.node.querySelector(".jp-RenderedMarkdown h1")?.firstChild;
+    if (text instanceof Text) text.data = renumber(text.data);
+  };
+  const read = async () => {
+    const course = await readCourse(contents, rootOf(panel)).catch(() => undefined);
+    const step = course?.steps.find(({ path }) => PathExt.join(course.root, path) === panel.context.path);
+    if (!step || panel.isDisposed) return;
+    number = LESSON_NUMBER.exec(step.title)?.[0] ?? "";
+    draw();
+    await showTitle(panel, renumber);
+  };
+  // JupyterLab renders the cell later, and again after each edit.
+  const observer = new MutationObserver(draw);
+  observer.observe(cell.node, { childList: true, subtree: true });
+  panel.disposed.connect(() => observer.disconnect());
+  trackChosen.connect(read, panel);
+  await read();
+}
