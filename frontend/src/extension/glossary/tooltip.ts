@@ -9,6 +9,7 @@ const GAP = 6;
 
 export class Tooltip {
   private readonly node = element("div", { id: "k8slab-definition", role: "tooltip" });
+  private readonly openers = new WeakMap<Element, () => Promise<void>>();
   private link?: HTMLElement;
   private timer = 0;
   private frame = 0;
@@ -17,6 +18,8 @@ export class Tooltip {
     this.node.addEventListener("pointerenter", () => clearTimeout(this.timer));
     this.node.addEventListener("pointerleave", (event) => this.onLeave(event));
     window.addEventListener("keydown", (event) => this.onKey(event), true);
+    // JupyterLab follows a link before the click reaches it.
+    window.addEventListener("click", (event) => this.onClick(event), true);
     window.addEventListener("pointerdown", ({ target }) => this.contains(target) || this.close(), true);
   }
 
@@ -28,12 +31,16 @@ export class Tooltip {
     link.addEventListener("focus", open);
     // A click on the tooltip takes the focus from the link, and must be able to select text.
     link.addEventListener("blur", () => this.link === link && !this.node.matches(":hover") && this.close());
-    link.addEventListener("click", (event) => {
-      if (event.ctrlKey || event.metaKey || event.shiftKey) return;
-      event.preventDefault();
-      event.stopPropagation();
-      void open();
-    });
+    this.openers.set(link, open);
+  }
+
+  private onClick(event: MouseEvent): void {
+    const link = (event.target as Element).closest?.("a");
+    const open = link && this.openers.get(link);
+    if (!open || event.ctrlKey || event.metaKey || event.shiftKey) return;
+    event.preventDefault();
+    event.stopPropagation();
+    void open();
   }
 
   private contains(target: EventTarget | null): boolean {

@@ -14,7 +14,11 @@ let queue: Promise<unknown> = Promise.resolve();
 
 export class FileEditor {
   private readonly status = element("div", { role: "status" });
-  readonly node = element("div", { class: "k8slab-file-editor", "data-lm-suppress-shortcuts": "true" }, this.status);
+  readonly node = element(
+    "div",
+    { class: "k8slab-file-editor k8slab-yaml-cell", "data-lm-suppress-shortcuts": "true" },
+    this.status,
+  );
   private readonly view: EditorView;
   /** The file's text at the last read or write. */
   private saved = "";
