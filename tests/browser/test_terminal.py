@@ -62,14 +62,14 @@ def test_the_terminal_names_the_key_that_leaves_it(terminal):
     terminal.press("Shift+Tab")
     expect(note).to_be_hidden()
     terminal.focus()
-    for editor, keys in (("vi", ":q"), ("nano", "")):
-        terminal.edit(f"{editor} leave.txt")
+    for editor, keys in (("vim", (":", "q", "!", "Enter")), ("nano", ("Control+x",))):
+        terminal.edit(f"{editor} /tmp/leave.txt")
         expect(note).to_be_visible()
         terminal.press("Shift+Tab")
         expect(note).to_be_hidden()
         terminal.editor.locator(".cm-content").click()
-        terminal.press(*keys, "Enter" if keys else "Control+x")
-        terminal.wait_for_prompt()
+        terminal.press(*keys)
+        expect(terminal.editor).to_have_count(0)
 
 
 def test_time_runs_from_the_first_key_until_a_cell_runs(notebook, terminal):

@@ -1,13 +1,14 @@
 // Shows the definition of a term that links to the glossary, without leaving the notebook.
 
 import type { JupyterFrontEndPlugin } from "@jupyterlab/application";
+import { Dialog, showDialog } from "@jupyterlab/apputils";
 import { PathExt } from "@jupyterlab/coreutils";
 import { INotebookTracker, type NotebookPanel } from "@jupyterlab/notebook";
 import type { Contents } from "@jupyterlab/services";
 import { addStyle } from "../../bundles";
 import { _ } from "../../i18n";
 import { element } from "../../terminal/dom";
-import { forEachNotebook } from "../notebook/notebooks";
+import { forEachNotebook, sitePage } from "../notebook/notebooks";
 import css from "./style.css";
 import { Tooltip } from "./tooltip";
 
@@ -31,6 +32,16 @@ async function definition(contents: Contents.IManager, panel: NotebookPanel, pat
   return renderer.node;
 }
 
+/** Show the whole glossary in a dialog, because the site's one-notebook page has no tab for it. */
+async function showGlossary(contents: Contents.IManager, panel: NotebookPanel, path: string): Promise<void> {
+  const { content } = await contents.get(path, { type: "file", format: "text", content: true });
+  const { rendermime } = panel.content;
+  const body = rendermime.createRenderer("text/markdown");
+  await body.renderModel(rendermime.createModel({ data: { "text/markdown": content } }));
+  Object.assign(body.node.style, { maxWidth: "36em", overflow: "auto" });
+  await showDialog({ body, buttons: [Dialog.okButton()] });
+}
+
 export const glossaryPlugin: JupyterFrontEndPlugin<void> = {
   id: "k8slab:glossary",
   description: "Shows the definition of a linked term on hover, focus or tap.",
@@ -43,8 +54,14 @@ export const glossaryPlugin: JupyterFrontEndPlugin<void> = {
       const { rendermime } = panel.content;
       const original = rendermime.linkHandler;
       const handleLink = (node: HTMLElement, path: string, anchor?: string) => {
-        original?.handleLink(node, path, anchor);
-        if (!anchor || PathExt.basename(path) !== "glossary.md") return;
+        const isGlossary = PathExt.basename(path) === "glossary.md";
+        if (isGlossary && sitePage() === "notebooks") {
+          node.onclick = (event) => {
+            event.preventDefault();
+            void showGlossary(serviceManager.contents, panel, path);
+          };
+        } else original?.handleLink(node, path, anchor);
+        if (!isGlossary || !anchor) return;
         node.classList.add("k8slab-term");
         tooltip.attach(node, () => definition(serviceManager.contents, panel, path, anchor));
       };

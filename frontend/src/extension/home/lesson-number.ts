@@ -19,8 +19,10 @@ export async function showNumber(contents: Contents.IManager, panel: NotebookPan
   let number: string | undefined;
   const renumber = (title: string) => (number === undefined ? title : number + title.replace(LESSON_NUMBER, ""));
   const draw = () => {
-    const text = cell.node.querySelector(".jp-RenderedMarkdown h1")?.firstChild;
-    if (text instanceof Text) text.data = renumber(text.data);
+    // The table of contents puts an element before a heading's text.
+    const nodes = cell.node.querySelector(".jp-RenderedMarkdown h1")?.childNodes ?? [];
+    const text = [...nodes].find((node) => node instanceof Text);
+    if (text) text.data = renumber(text.data);
   };
   const read = async () => {
     const course = await readCourse(contents, rootOf(panel)).catch(() => undefined);
