@@ -63,13 +63,16 @@ def test_the_terminal_names_the_key_that_leaves_it(terminal):
     expect(note).to_be_hidden()
     terminal.focus()
     for editor, keys in (("vim", (":", "q", "!", "Enter")), ("nano", ("Control+x",))):
-        terminal.edit(f"{editor} /tmp/leave.txt")
+        # xterm.js has missed the release of Shift+Tab, and ignores inserted text until the next key.
+        terminal.keyboard.type(f"{editor} /tmp/leave.txt\n")
+        terminal.wait_for_editor()
         expect(note).to_be_visible()
         terminal.press("Shift+Tab")
         expect(note).to_be_hidden()
         terminal.editor.locator(".cm-content").click()
         terminal.press(*keys)
         expect(terminal.editor).to_have_count(0)
+        terminal.wait_for_prompt()
 
 
 def test_time_runs_from_the_first_key_until_a_cell_runs(notebook, terminal):
