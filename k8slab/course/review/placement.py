@@ -45,9 +45,9 @@ class Placement(Review):
     def _open_lessons(self) -> list[tuple[LessonEntry, int]]:
         """Return each open lesson with the number of its items. Lessons that no earlier attempt reached come first."""
         overview, tested = CoursePath(self._root, self._root), Records(self._root).read("placement")
-        self._chosen = overview.chosen
         if overview.chosen is None:
             return []
+        self._chosen = overview.chosen
         done = overview.chosen.skipped | {one.name for one in overview.finished()}
         outlined, found = self._outlined_items(), []
         for lesson in sorted(overview.chosen.lessons, key=lambda one: one.name in tested):
