@@ -120,8 +120,11 @@ class GuidedLearner:
         elif "Skip" in buttons:
             choices = self.cell(self.active).get_by_role("radio")
             self.expect_in_view()
-            choices.first.click()
+            choices.first.press("Space")
             self.button("Continue").wait_for()
+            # A question from an earlier lesson shows its answer at once, and must keep the keyboard.
+            self.cell(self.active).get_by_text("Choose an answer").filter(visible=True).wait_for(state="hidden")
+            assert self.cell(self.active).evaluate("cell => cell.contains(document.activeElement)")
         assert "Continue" in self.buttons(), self.cell(self.active).inner_text()
         count = self.count
         while self.count == count:

@@ -98,6 +98,9 @@ def test_a_beginner_takes_the_first_lesson(open_lesson, course):
     for part in (board, learner.button("Run"), learner.cell("task-fork").get_by_text("___")):
         box = part.bounding_box()
         assert 0 <= box["x"] <= PHONE["width"] - box["width"] and 0 <= box["y"] <= PHONE["height"] - box["height"]
+    page.locator(".k8slab-pinned").get_by_role("button", name="Terminal").click()
+    page.locator(".k8slab-pinned .xterm-rows", has_text="root@").wait_for()
+    learner.look("phone-terminal")
     page.set_viewport_size(LAPTOP)
     page.locator("#k8slab-dock canvas").wait_for()
 
@@ -115,6 +118,18 @@ def test_a_beginner_takes_the_first_lesson(open_lesson, course):
     keyboard.press("Escape")
     page.get_by_role("button", name="Step by step").click()
     assert "Pods never move" not in text_on_page(page)
+    page.locator("#k8slab-dock").get_by_role("slider").press("Home")
+    page.locator("#k8slab-dock .k8slab-view.is-past").wait_for()
+    learner.play(until="challenge")
+    expect(page.locator("#k8slab-dock .k8slab-view.is-past")).to_have_count(0)
+
+    # Lines that the learner adds stay above the buttons, and Shift+Enter runs them.
+    learner.cell("challenge").locator(".cm-content").click()
+    keyboard.type("\n\n\n\n\n\nkubectl get nodes")
+    line = learner.cell("challenge").locator(".cm-line").last.bounding_box()
+    assert line["y"] + line["height"] <= learner.bar.bounding_box()["y"]
+    keyboard.press("Shift+Enter")
+    page.locator(".k8slab-feedback[data-passed=false]").wait_for()
     learner.play()
     assert learner.count == "16 of 16" and "Pods never move" in text_on_page(page)
 

@@ -69,5 +69,6 @@ def test_the_text_needs_no_jupyter_and_the_notebook_keeps_the_place(chromium, ad
     after = page.locator("h2", has_text=title).bounding_box()
     assert title in page.evaluate("document.querySelector('.jp-Cell.jp-mod-active:focus').textContent")
     assert after == pytest.approx(before, abs=5)
+    page.wait_for_function("document.querySelector('.jp-Notebook img').naturalWidth > 100")
     assert learner.errors == []
     learner.close()

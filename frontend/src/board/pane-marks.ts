@@ -35,6 +35,11 @@ export class PaneMarks {
     this.draw();
   }
 
+  /** End a rewind of the board. */
+  showPresent(): void {
+    if (this.moment?.isPast) this.moment.show(this.moment.branch);
+  }
+
   /** Remove the marks, because the board is gone. */
   clear(): void {
     this.follow(undefined);

@@ -27,6 +27,7 @@ import { siteKernelPlugins } from "./site/kernels";
 import { siteMathPlugin } from "./site/math";
 import { siteNavigationPlugin } from "./site/navigation";
 import { offlineLinkPlugin } from "./site/offline-link";
+import { sitePicturesPlugin } from "./site/pictures";
 import { sitePreviewPlugin } from "./site/preview";
 import { siteSettingsPlugin } from "./site/settings";
 import css from "./style.css";
@@ -65,6 +66,8 @@ const plugins: JupyterFrontEndPlugin<unknown>[] = [
   guidePlugin,
 ];
 
-const sitePlugins = sitePage() ? [siteSettingsPlugin, siteMathPlugin, sitePreviewPlugin, ...siteKernelPlugins] : [];
+const sitePlugins = sitePage()
+  ? [siteSettingsPlugin, siteMathPlugin, sitePicturesPlugin, sitePreviewPlugin, ...siteKernelPlugins]
+  : [];
 
 export default [...sitePlugins, languagePlugin, ...plugins.map(afterTranslation)];

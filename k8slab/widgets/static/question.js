@@ -59,7 +59,7 @@ function render({ model, el }) {
     status.textContent = model.get("status");
     el.replaceChildren(head, list, status);
     takePlace(el, model.get("kept"));
-    if (focused) el.querySelector("input:checked")?.focus({ preventScroll: true });
+    if (focused) (el.querySelector("input:checked:enabled") ?? el).focus({ preventScroll: true });
   }
 
   const press = (event) => passOn(event, el);

@@ -1,9 +1,10 @@
 // One notebook's part of the dock: its board, and below it a terminal that opens on demand.
 
-import type { NotebookPanel } from "@jupyterlab/notebook";
+import { NotebookActions, type NotebookPanel } from "@jupyterlab/notebook";
 import { BoxPanel, SplitPanel, Widget } from "@lumino/widgets";
 import { PaneMarks } from "../../board/pane-marks";
 import { _ } from "../../i18n";
+import { courseMetadata } from "../notebook/notebooks";
 import { Connection } from "./connection";
 import { WidgetSlot } from "./slot";
 import { DockTabs } from "./tabs";
@@ -45,6 +46,10 @@ export class NotebookDock extends SplitPanel {
     this.connection.changed.connect((_sender, { board, branch = "", canFork = false }) => {
       if (board) marks.update(branch, canFork);
       else marks.clear();
+    }, this);
+    // A lesson's text describes the board as it is after each cell.
+    NotebookActions.executionScheduled.connect((_sender, run) => {
+      if (run.notebook === notebook.content && courseMetadata(notebook).lesson) marks.showPresent();
     }, this);
   }
 

@@ -1,33 +1,40 @@
-// Pins a lesson's board above its cells in a window that is too narrow for the dock.
+// Pins a lesson's board and terminal above its cells in a window that is too narrow for the dock.
 
 import type { NotebookPanel } from "@jupyterlab/notebook";
 import { type BoxLayout, BoxPanel } from "@lumino/widgets";
 import { _ } from "../../i18n";
-import { button } from "../../terminal/dom";
+import { button, element } from "../../terminal/dom";
 import type { Dock } from "../dock/dock";
 
 export function pinBoard(panel: NotebookPanel, dock: Dock): void {
-  const [own, pinned] = [dock.of(panel), new BoxPanel({ spacing: 0 })];
-  const show = (isShown: boolean) => {
-    own.board.setHidden(!isShown);
-    pinned.toggleClass("is-closed", !isShown);
-    toggle.textContent = isShown ? _("Hide the board") : _("Show the board");
-    panel.fit();
+  const [own, pinned] = [dock.of(panel), new BoxPanel({ spacing: 1 })];
+  const show = (hasBoard: boolean, hasTerminal = false) => {
+    own.board.setHidden(!hasBoard);
+    if (hasTerminal) pinned.addWidget(own.lend().terminal);
+    else if (own.terminal.parent === pinned) own.terminal.hide();
+    pinned.toggleClass("is-closed", !hasBoard);
+    pinned.toggleClass("has-terminal", hasTerminal);
+    terminal.ariaExpanded = String(hasTerminal);
+    toggle.textContent = hasBoard ? _("Hide") : _("Show the board");
   };
-  const toggle = button("", () => show(own.board.isHidden), { class: "k8slab-pinned-toggle" });
+  const terminal = button(_("Terminal"), () => show(true, !pinned.hasClass("has-terminal")));
+  const toggle = button("", () => show(own.board.isHidden));
   pinned.addClass("k8slab-pinned");
-  pinned.node.append(toggle);
+  pinned.node.append(element("div", { class: "k8slab-pinned-buttons" }, terminal, toggle));
   pinned.hide();
   (panel.layout as BoxLayout).insertWidget([...panel.children()].indexOf(panel.content), pinned);
+  // `guide.css` sets the height, which also grows for an object's details.
+  const observer = new ResizeObserver(() => panel.fit());
+  observer.observe(pinned.node);
+  panel.disposed.connect(() => observer.disconnect());
 
   const arrange = () => {
     const isWanted = !dock.fits && Boolean(own.connection.models.board) && !panel.content.isHidden;
     if (isWanted === (own.board.parent === pinned)) return;
+    show(true);
     pinned.setHidden(!isWanted);
     if (isWanted) pinned.addWidget(own.board);
     else own.takeBack();
-    BoxPanel.setStretch(own.board, 1);
-    show(true);
     dock.arrange();
   };
   dock.changed.connect(arrange, pinned);

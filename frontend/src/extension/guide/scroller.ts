@@ -12,7 +12,7 @@ export interface Range {
 
 const MARGIN = 6;
 /** The room below a range, for the buttons of a step or the first lines of the next cell. */
-const ROOM_BELOW = 56;
+export const ROOM_BELOW = 56;
 const BUTTONS = 40;
 const FIRST_LINES = 150;
 /** JupyterLab scrolls to the active cell some frames after a change. */

@@ -59,6 +59,8 @@ export class GuidedView {
     content.outerNode.addEventListener("scroll", () => this.drawSoon());
     new ResizeObserver(() => this.drawSoon()).observe(content.viewportNode);
     content.activeCellChanged.connect((_sender, cell) => this.onActive(cell), content);
+    for (const type of ["input", "paste", "change"])
+      content.node.addEventListener(type, (event) => this.onEdit(event), true);
     content.node.addEventListener("keydown", (event) => this.onKey(event), true);
     app.commands.commandExecuted.connect((_sender, { id }) => this.onCommand(id), content);
     NotebookActions.executionScheduled.connect(
@@ -205,6 +207,14 @@ export class GuidedView {
     if (this.guide.isLost) this.panel.node.querySelector<HTMLElement>(".k8slab-restore .is-primary")?.click();
     else if (!cells.includes(cell) && !cell.hasClass(AHEAD)) this.goToStep();
     else if (action && !event.repeat) void this.perform(action);
+  }
+
+  /** Note that the learner has got to the step's cell, and keep the explanation of a choice in view. */
+  private onEdit({ type, target }: Event): void {
+    const { stop } = this.guide.step;
+    if (this.showsAll || !stop?.node.contains(target as Node)) return;
+    if (type === "change" && kindOf(stop).role === "question") this.scroller.hold(() => results([stop]));
+    this.seen = stop;
   }
 
   private onScheduled(cell: Cell): void {
