@@ -158,9 +158,15 @@ def test_what_is_not_well_is_said(server: Server, monkeypatch: pytest.MonkeyPatc
 # -- limits ------------------------------------------------------------------------------------------------------------
 
 
+def refusals(server: Server) -> float:
+    family = families(server).get("apiserver_request_terminations")
+    return sum(one.value for one in (family.samples if family else ()) if one.labels.get("code") == "429")
+
+
 def test_too_many_requests_are_refused(server: Server) -> None:
     nobody, token = Caller(server, "nobody"), {"Authorization": "Bearer alices-token"}
     keeper = server.app.gatekeeper
+    before = refusals(server)
     keeper.under_way["readOnly"] += 2
     try:
         answer = nobody("GET", "/api/v1/nodes", headers=token)
@@ -172,7 +178,7 @@ def test_too_many_requests_are_refused(server: Server) -> None:
     finally:
         keeper.under_way["readOnly"] -= 2
     assert nobody("GET", "/api/v1/nodes", headers=token).code == 403
-    assert value(families(server), "apiserver_request_terminations_total", code="429") == 1
+    assert refusals(server) == before + 1
 
 
 def test_watches_are_bounded(server: Server) -> None:
