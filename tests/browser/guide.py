@@ -29,6 +29,8 @@ _PROBLEMS = f"""() => {{
     const name = cell.model.id;
     if (height > 480) problems.push(`${{name}} is ${{height}} px tall`);
     if (top < view.top - 1 || top + Math.min(height, 24) > end + 1) problems.push(`${{name}} starts at ${{top}}`);
+    const verdict = cell.node.querySelector(".k8slab-task")?.getBoundingClientRect();
+    if (verdict?.top > bottom) problems.push(`${{name}} hides its verdict`);
     for (const button of cell.outputArea.node.querySelectorAll("button.k8slab-button")) {{
       const box = button.getBoundingClientRect();
       if (box.bottom > Math.min(bottom, end)) problems.push(`${{name}} hides its button ${{button.textContent}}`);

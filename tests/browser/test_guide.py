@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 
 import pytest
 from playwright.sync_api import expect
@@ -63,6 +64,8 @@ def test_a_beginner_takes_the_first_lesson(open_lesson, course):
     keyboard.press("ArrowDown")
     assert (learner.buttons(), learner.active) == (["Run", "Hint", "Skip"], "task-create")
     assert "That command created" not in text_on_page(page)
+    learner.write(learner.answers["task-create"] + "\nkubectl get nodes -o yaml")
+    learner.press("Run")
     learner.write(learner.answers["task-create"])
     for shown in ("✓ Correct", "That command created", "READY   STATUS"):
         learner.buttons()
@@ -74,7 +77,7 @@ def test_a_beginner_takes_the_first_lesson(open_lesson, course):
     learner.press("Hint")
     assert "Hint." in learner.cell("task-nodes").inner_text()
     learner.press("Skip")
-    assert "Task skipped." in learner.cell("task-nodes").inner_text()
+    assert re.search("(?s)worker-3 +Ready.*Task skipped", learner.cell("task-nodes").inner_text())
     page.locator(".k8slab-question:visible").wait_for()
     assert learner.read() == ["Skip"] and "lesson.predict" not in text_on_page(page)
     learner.play(until="why")
@@ -101,6 +104,7 @@ def test_a_beginner_takes_the_first_lesson(open_lesson, course):
     page.locator(".k8slab-pinned").get_by_role("button", name="Terminal").click()
     page.locator(".k8slab-pinned .xterm-rows", has_text="root@").wait_for()
     learner.look("phone-terminal")
+    assert board.bounding_box()["height"] > 50
     page.set_viewport_size(LAPTOP)
     page.locator("#k8slab-dock canvas").wait_for()
 
@@ -130,7 +134,12 @@ def test_a_beginner_takes_the_first_lesson(open_lesson, course):
     assert line["y"] + line["height"] <= learner.bar.bounding_box()["y"]
     keyboard.press("Shift+Enter")
     page.locator(".k8slab-feedback[data-passed=false]").wait_for()
-    learner.play()
+    learner.buttons()
+    learner.press("Skip")
+    expect(learner.bar).to_contain_text("To finish this lesson")
+    learner.cell("challenge").locator(".cm-content").fill(learner.answers["challenge"])
+    keyboard.press("Shift+Enter")
+    expect(learner.bar).not_to_contain_text("To finish this lesson")
     assert learner.count == "16 of 16" and "Pods never move" in text_on_page(page)
 
     # In the whole notebook too, Shift+Enter leaves a result in view.

@@ -119,10 +119,10 @@ class TaskCells:
         self._show(TaskResult(None, _("Hint."), lines, task.answer))
 
     def skip(self, name: str) -> None:
-        """Run a task's answer now, as the next cell would."""
+        """Run a task's answer now, as the next cell would, and show its result."""
         if name in self._tasks and hasattr(type(self._lab), "fork"):
             self._close_above(name, next((at for at, cell in enumerate(self._cells) if cell[2] == name), 0))
-            self._close_if_open(name)
+            self._close_if_open(name, shows_result=True)
 
     def _close_above(self, name: str, position: int) -> None:
         if not any(task for _id, _source, task in self._cells):
@@ -133,9 +133,9 @@ class TaskCells:
         for task in above:
             self._close_if_open(task)
 
-    def _close_if_open(self, name: str) -> None:
+    def _close_if_open(self, name: str, shows_result: bool = False) -> None:
         if name not in self._visits or self._visits[name] is self._open:
-            self._close(self._visits.get(name) or self._visit(name))
+            self._close(self._visits.get(name) or self._visit(name), shows_result)
 
     def _identify(self, source: str, info: Any) -> tuple[str, int]:
         """Return the running cell's task and its position in the lesson. A cell that the learner added has none."""
@@ -169,7 +169,7 @@ class TaskCells:
             self._shell.user_ns["lab"] = visit.before.fork()
         visit.has_changed_lab = False
 
-    def _close(self, visit: _Visit) -> None:
+    def _close(self, visit: _Visit, shows_result: bool) -> None:
         """Run a task's answer, unless the learner has solved the task in its cell or elsewhere."""
         self._stop_waiting()
         task, self._open = self._tasks[visit.name], None
@@ -180,9 +180,18 @@ class TaskCells:
                 self._lab.run(rest)
             return
         self._undo(visit)
-        run_code(self._shell, task.answer)
-        note = _("The lab ran the answer to the skipped task `{name}`, so that you can continue.")
-        self._show(TaskResult(None, _("Task skipped."), (note.format(name=visit.name),), task.answer))
+        ran = run_code(self._shell, task.answer)
+        lines = [
+            _("The lab ran the answer to the skipped task `{name}`, so that you can continue.").format(name=visit.name)
+        ]
+        if shows_result:
+            print(ran.output.removesuffix(_text_of(ran.result)), end="", flush=True)
+            if _text_of(ran.result):
+                from IPython.display import display
+
+                display(ran.result)
+            lines.append(task.done)
+        self._show(TaskResult(None, _("Task skipped."), tuple(lines), task.answer))
 
     def _begin(self, visit: _Visit, source: str) -> None:
         """Prepare the lab for an attempt, and start to collect the cell's output."""

@@ -78,7 +78,7 @@ def test_a_hint_changes_nothing_and_skipping_runs_the_answer_once(run, shell, tm
     run("task-make", "# task: make\nkubectl create configmap junk")
     shell.k8slab_tasks.skip("make")
     output = run("added", "kubectl get cm -o name")
-    assert "Task skipped" in output and "configmap/menu" in output and "junk" not in output
+    assert "configmap/menu created\nTask skipped" in output and "junk" not in output
     assert "Task skipped" not in run("later")
 
 

@@ -7,7 +7,7 @@ import { restartNotice } from "../../restart-notice";
 import { WIDGET_MIME_TYPE } from "../dock/slot";
 import { sourceOf } from "../workbench/cells";
 import { belowResults, results, type Scroller, whole } from "./scroller";
-import { codeLines, kindOf, type Step, stepsOf, taskName } from "./steps";
+import { codeLines, isEdited, kindOf, type Step, stepsOf, taskName } from "./steps";
 
 export type Action = "start" | "run" | "hint" | "skip" | "continue";
 
@@ -63,6 +63,13 @@ export class Guide {
     return Boolean(restartNotice(this.panel.node));
   }
 
+  /** Whether the learner has come to the end without passing the challenge, which alone finishes a lesson. */
+  get hasOpenChallenge(): boolean {
+    const isOpen = ({ stop, after }: Step) =>
+      stop && kindOf(stop).role === "challenge" && after.some((cell) => isCheck(cell) && !isPassed(cell));
+    return !this.step.stop && this.steps.some(isOpen);
+  }
+
   private get stopAndAfter(): CodeCell[] {
     const { stop, after } = this.step;
     return stop ? [stop, ...after] : [];
@@ -112,7 +119,7 @@ export class Guide {
     if (this.isDone && !this.isBusy) return isUnchanged ? (isHidden ? next : [...next, "run"]) : ["run", ...next];
     if (role !== "task" && role !== "challenge") return this.stopAndAfter.some(isCheck) ? ["run", "skip"] : ["run"];
     const hint: Action[] = role === "task" || this.stopAndAfter.some(isCheck) ? ["hint"] : [];
-    const isUntouched = sourceOf(stop).includes(BLANK) || !codeLines(stop).length;
+    const isUntouched = !isEdited(stop) && (sourceOf(stop).includes(BLANK) || !codeLines(stop).length);
     // Shift+Enter passes a blank in the whole notebook too. Here it takes a second press.
     return isUnchanged && isUntouched && !this.isBusy ? ["skip", "run", ...hint] : ["run", ...hint, "skip"];
   }
@@ -169,35 +176,42 @@ export class Guide {
     for (const cell of after) await this.run(cell);
   }
 
+  /** Show a task's hint. A challenge's hints come from its check, which must see what the learner has written. */
   private async hint(stop: CodeCell): Promise<void> {
     this.holdResults();
     const check = this.stopAndAfter.find(isCheck);
     if (kindOf(stop).role !== "task") {
-      if (check) await this.run(check);
-    } else if (this.hinted !== stop) await this.callTasks(stop, "hint", taskName(stop), sourceOf(stop));
+      if (isEdited(stop) && (stop.model.isDirty || !hasRun(stop))) await this.attempt(stop);
+      else if (check) await this.run(check);
+      return;
+    }
+    const future = this.hinted !== stop && this.callTasks("hint", taskName(stop), sourceOf(stop));
+    if (!future) return;
     this.hinted = stop;
+    // The hint goes below the result of an attempt.
+    future.onIOPub = (message) => {
+      if (!KernelMessage.isDisplayDataMsg(message) || stop.isDisposed) return;
+      if (!stop.model.outputs.length) stop.model.trusted = true;
+      stop.model.outputs.add({ output_type: "display_data", data: message.content.data, metadata: {} });
+    };
+    await future.done.catch(() => {});
   }
 
+  /** Show the result of a task's answer in place of the learner's. */
   private async skip(stop: CodeCell): Promise<void> {
-    if (kindOf(stop).role !== "task") return;
-    // The answer replaces the reminder to fill in the blank, but not the result of an attempt.
-    if (sourceOf(stop).includes(BLANK)) stop.model.outputs.clear();
-    await this.callTasks(stop, "skip", taskName(stop));
+    const future = kindOf(stop).role === "task" && this.callTasks("skip", taskName(stop));
+    if (!future) return;
+    stop.outputArea.future = future;
+    stop.model.trusted = true;
+    await future.done.catch(() => {});
   }
 
-  /** Call a method of `TaskCells` in `course/lessons/task_cells.py`, and show its messages below the task. */
-  private async callTasks({ model }: CodeCell, method: "hint" | "skip", ...values: string[]): Promise<void> {
+  /** Call a method of `TaskCells` in `course/lessons/task_cells.py`. */
+  private callTasks(method: "hint" | "skip", ...values: string[]) {
     const code = `get_ipython().k8slab_tasks.${method}(*${JSON.stringify(values)})`;
     // The board is refreshed only after a request that is not silent.
     const request = { code, silent: method === "hint", store_history: false, stop_on_error: false };
-    const future = this.panel.sessionContext.session?.kernel?.requestExecute(request);
-    if (!future) return;
-    future.onIOPub = (message) => {
-      if (!KernelMessage.isDisplayDataMsg(message) || model.isDisposed) return;
-      if (!model.outputs.length) model.trusted = true;
-      model.outputs.add({ output_type: "display_data", data: message.content.data, metadata: {} });
-    };
-    await future.done.catch(() => {});
+    return this.panel.sessionContext.session?.kernel?.requestExecute(request, method === "hint");
   }
 
   private async advance(): Promise<void> {
@@ -214,7 +228,8 @@ export class Guide {
     for (const cell of due) await this.run(cell);
     // Text without a heading explains the result above it, so that result stays in view.
     const explains = !/^\s*#/.test(sourceOf(next.cells[0])) && left.stop && kindOf(left.stop).role !== "setup";
-    const above = left.stop && (explains || answers.length) ? [left.stop, ...left.after] : [];
+    const isSkipped = left.stop && kindOf(left.stop).role === "task" && !isPassed(left.stop);
+    const above = left.stop && (explains || isSkipped || answers.length) ? [left.stop, ...left.after] : [];
     this.scroller.hold((height) => (above.length ? belowResults(above, next.cells, height) : whole(next.cells)));
   }
 }

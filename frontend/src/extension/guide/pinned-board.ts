@@ -21,6 +21,7 @@ export function pinBoard(panel: NotebookPanel, dock: Dock): void {
   const toggle = button("", () => show(own.board.isHidden));
   pinned.addClass("k8slab-pinned");
   pinned.node.append(element("div", { class: "k8slab-pinned-buttons" }, terminal, toggle));
+  BoxPanel.setStretch(own.board, 1);
   pinned.hide();
   (panel.layout as BoxLayout).insertWidget([...panel.children()].indexOf(panel.content), pinned);
   // `guide.css` sets the height, which also grows for an object's details.

@@ -32,7 +32,7 @@ const CALLS: [Role, RegExp][] = [
 const INERT = /^(\w+$|(from|import) |[\s)\]])/;
 
 /** A cell keeps its first role, so that the steps do not change while the learner types or adds cells. */
-const kinds = new WeakMap<ICellModel, Kind>();
+const kinds = new WeakMap<ICellModel, Kind & { source: string }>();
 
 /** Return a cell's lines that are neither empty nor comments. */
 export const codeLines = (cell: Cell): string[] => sourceOf(cell).match(/^[ \t]*[^#\s].*/gm) ?? [];
@@ -59,6 +59,9 @@ function classify(cell: Cell, isFirstCode: boolean): Kind {
 
 export const kindOf = (cell: Cell): Kind => kinds.get(cell.model) ?? { role: "passive", isHidden: false };
 
+/** Tell whether the learner has changed a cell since the notebook was opened. */
+export const isEdited = (cell: Cell): boolean => kinds.get(cell.model)?.source !== sourceOf(cell);
+
 /** Return the index of the last cell of the step that waits at `index`. */
 function endOfStep(cells: readonly Cell[], index: number): number {
   const [role, ...later] = cells.slice(index).map((cell) => kindOf(cell).role);
@@ -74,7 +77,7 @@ function endOfStep(cells: readonly Cell[], index: number): number {
 export function stepsOf(cells: readonly Cell[]): Step[] {
   let isFirstCode = true;
   for (const cell of cells) {
-    if (!kinds.has(cell.model)) kinds.set(cell.model, classify(cell, isFirstCode));
+    if (!kinds.has(cell.model)) kinds.set(cell.model, { ...classify(cell, isFirstCode), source: sourceOf(cell) });
     isFirstCode &&= kindOf(cell).role === "passive";
   }
   const isActive = (cell: Cell): cell is CodeCell => kindOf(cell).role !== "passive";

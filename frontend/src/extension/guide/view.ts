@@ -27,6 +27,7 @@ export class GuidedView {
   private readonly guide: Guide;
   private readonly buttons = new Map<Action, HTMLButtonElement>();
   private readonly key = element("span", { class: "k8slab-guide-key" });
+  private readonly note = element("span", {});
   private readonly count = element("span", { class: "k8slab-guide-count", role: "status" });
   private readonly controls = element("div", { class: "k8slab-guide", role: "group", "aria-label": _("Steps") });
   private readonly back = new ToolbarButton({ label: _("Step by step"), onClick: () => this.choose(false) });
@@ -59,7 +60,7 @@ export class GuidedView {
     content.outerNode.addEventListener("scroll", () => this.drawSoon());
     new ResizeObserver(() => this.drawSoon()).observe(content.viewportNode);
     content.activeCellChanged.connect((_sender, cell) => this.onActive(cell), content);
-    for (const type of ["input", "paste", "change"])
+    for (const type of ["input", "paste", "change", "click"])
       content.node.addEventListener(type, (event) => this.onEdit(event), true);
     content.node.addEventListener("keydown", (event) => this.onKey(event), true);
     app.commands.commandExecuted.connect((_sender, { id }) => this.onCommand(id), content);
@@ -88,7 +89,7 @@ export class GuidedView {
         button(_(label), () => this.perform(action)),
       );
     const all = button(_("Show all"), () => this.choose(true), { class: "k8slab-guide-all" });
-    this.controls.append(...this.buttons.values(), this.key, this.count, all);
+    this.controls.append(...this.buttons.values(), this.key, this.note, this.count, all);
     // The notebook would move the focus to its active cell, and take Enter for itself.
     this.controls.dataset.lmSuppressShortcuts = "true";
     for (const type of ["mousedown", "focusin"])
@@ -125,6 +126,7 @@ export class GuidedView {
     if (hadFocus && (document.activeElement as HTMLElement).hidden) this.focusStep();
     const total = guide.steps.length - 1;
     setText(this.key, actions.length ? _("Shift+Enter: {action}", { action: _(LABELS[actions[0]]) }) : "");
+    setText(this.note, guide.hasOpenChallenge ? _("To finish this lesson, run a right answer to its challenge.") : "");
     setText(this.count, guide.index ? _("{number} of {count}", { number: guide.index, count: total }) : "");
     this.controls.style.setProperty("--k8slab-progress", `${(100 * guide.index) / (total || 1)}%`);
   }
@@ -147,12 +149,8 @@ export class GuidedView {
 
   /** Select a task's blank, so that typing replaces it. On a touch screen, the keyboard would cover the text. */
   private focusBlank(): void {
-    const { editor, model } = this.guide.step.stop ?? {};
-    const blank = model?.sharedModel.source.indexOf(BLANK) ?? -1;
-    if (!editor || blank < 0 || !matchMedia("(pointer: fine)").matches) return;
-    const [start, end] = [blank, blank + BLANK.length].map((offset) => editor.getPositionAt(offset));
-    if (start && end) editor.setSelection({ start, end });
-    editor.focus();
+    const editor = this.guide.step.stop?.editor;
+    if (editor && matchMedia("(pointer: fine)").matches && selectBlank(editor)) editor.focus();
   }
 
   private focusStep(): void {
@@ -187,7 +185,7 @@ export class GuidedView {
       this.focusStep();
       await this.guide.perform(action);
     }
-    if (unseen || action === "hint") this.focusBlank();
+    if (unseen || action === "hint" || action === "run") this.focusBlank();
     this.draw();
   }
 
@@ -214,6 +212,9 @@ export class GuidedView {
     const { stop } = this.guide.step;
     if (this.showsAll || !stop?.node.contains(target as Node)) return;
     if (type === "change" && kindOf(stop).role === "question") this.scroller.hold(() => results([stop]));
+    // A tap puts the caret between the underscores.
+    if (type === "click" && stop.editor?.hasFocus())
+      selectBlank(stop.editor, stop.editor.getOffsetAt(stop.editor.getCursorPosition()));
     this.seen = stop;
   }
 
@@ -269,6 +270,15 @@ export class GuidedView {
     if (!this.showsAll && !this.guide.isLost && this.wasLost) this.goToStep();
     this.wasLost = this.guide.isLost;
   }
+}
+
+/** Select the first blank, or the one that touches an offset. Returns whether there is one. */
+function selectBlank(editor: NonNullable<Cell["editor"]>, offset?: number): boolean {
+  const at = editor.model.sharedModel.getSource().indexOf(BLANK, (offset ?? 0) - BLANK.length);
+  const [start, end] =
+    at < 0 || at > (offset ?? at) ? [] : [at, at + BLANK.length].map((one) => editor.getPositionAt(one));
+  if (start && end) editor.setSelection({ start, end });
+  return Boolean(start);
 }
 
 /** Tell whether a cell has this ID, or a heading with it. The cell need not be rendered yet. */

@@ -21,6 +21,7 @@ import { TaskPane } from "./task";
 const SIDE_BY_SIDE_PIXELS = 900;
 /** The shares of task, terminal and board. On a laptop they give the terminal 80 columns. */
 const SHARES = [0.245, 0.48, 0.275];
+const STACKED_SHARES = [0.36, 0.36, 0.28];
 
 export class Workbench extends BoxPanel {
   private readonly parts: Part[];
@@ -116,7 +117,8 @@ export class Workbench extends BoxPanel {
   }
 
   private arrange(): void {
-    this.panes.setRelativeSizes(this.panes.widgets.map((pane, index) => (pane.isHidden ? 0 : SHARES[index])));
+    const shares = this.panes.orientation === "vertical" ? STACKED_SHARES : SHARES;
+    this.panes.setRelativeSizes(this.panes.widgets.map((pane, index) => (pane.isHidden ? 0 : shares[index])));
   }
 
   /** Return a checkbox that shows or hides a pane, which makes room for wide output in the terminal. */
