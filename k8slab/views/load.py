@@ -23,9 +23,8 @@ EMPTY = N_('No time has passed yet. Run lab.run("30s"), then show the load again
 _CSS = """
 .k8s-plot{margin-top:6px}
 .k8s-shares{display:grid;grid-template-columns:repeat(auto-fill,minmax(min(190px,100%),1fr));gap:0 20px}
-.k8s-share{display:flex;justify-content:space-between;gap:10px;margin-top:4px;white-space:nowrap}
-.k8s-share>:first-child,.k8s-source{overflow:hidden;text-overflow:ellipsis}
-.k8s-source{display:-webkit-box;-webkit-box-orient:vertical;-webkit-line-clamp:2}
+.k8s-share{display:flex;justify-content:space-between;gap:10px;margin-top:4px}
+.k8s-share .k8s-muted{white-space:nowrap}
 .k8s-meter{height:6px;min-width:3px;border-radius:3px}
 .k8s-losses summary{color:var(--k8s-vermillion-line)}
 """
@@ -56,7 +55,7 @@ def load_html(title: str, tally: Tally, end: int, marks: tuple[Mark, ...] = ()) 
     chart = load_chart(tally, title, end)._replace(marks=marks)
     return panel(
         line("title bad" if tally.lost else "title good", headline(tally)),
-        line("muted source", title),
+        line("muted", title),
         line("muted", " · ".join(_latencies(tally))),
         plot.plot_html(chart),
         plot.marks_html(chart),
@@ -81,7 +80,7 @@ def _answers(tally: Tally) -> str:
     # The order of first answers is stable, so each Pod keeps its place and colour while a dashboard updates.
     # The last colour stands for lost requests.
     for (place, number), colour in zip(tally.answered.items(), cycle(PALETTE[:-1])):
-        name = div("share", span("", _short(place), title=place), span("muted", f"{number:,}"))
+        name = div("share", span("", _short(place)), span("muted", f"{number:,}"))
         shares.append(div("", name, div("meter", style=f"width:{number / most:.1%};background:var(--k8s-{colour})")))
     summary = _("Answered by {pods}").format(pods=count(len(shares), "Pod"))
     return details(summary, div("shares", *shares), opened=not tally.lost and len(shares) <= MAX_ROWS)
