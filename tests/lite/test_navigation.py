@@ -54,6 +54,8 @@ def test_the_next_notebook_opens_in_the_same_page_with_a_new_kernel(chromium, ad
         page.evaluate("release()")
         page.locator("#k8slab-dock").get_by_text("4 of 4 nodes Ready").wait_for()
     expect(page.locator(".k8slab-guide-count")).to_have_text("1 of 16", timeout=PATIENCE)
+    page.locator("#k8slab-dock canvas").click(position={"x": 60, "y": 20})
+    page.locator(".k8slab-inspector").get_by_text("Roles").wait_for()
     page.get_by_role("button", name="Hint").click()
     page.get_by_text("Hint.", exact=True).wait_for()
     page.get_by_role("button", name="Skip").click()

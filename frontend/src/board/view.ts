@@ -393,7 +393,8 @@ class View {
     const mode = this.model.get("mode");
     const hasInspector = mode === "map" || !INTERACTIVE.includes(mode);
     const target = hasInspector ? this.model.get("selected") : "";
-    const card = detail?.target === target && past === (detail.t !== null) ? detail.card : null;
+    // In the browser site, the kernel's None arrives as undefined.
+    const card = detail?.target === target && past === (typeof detail.t === "number") ? detail.card : null;
     const answers = told?.what === "compare" || (told?.target === target && told.what === this.inspector.tab);
     const [thing, refusal] = [hasInspector ? this.board.selection() : null, mirror.actions];
     this.inspector.show({ target, thing, replica, past, card, told: answers ? told : null, refusal });

@@ -6,12 +6,11 @@ import { KernelMessage } from "@jupyterlab/services";
 import { restartNotice } from "../../restart-notice";
 import { WIDGET_MIME_TYPE } from "../dock/slot";
 import { sourceOf } from "../workbench/cells";
+import { BLANK } from "./blank";
 import { belowResults, results, type Scroller, whole } from "./scroller";
 import { codeLines, isEdited, kindOf, type Step, stepsOf, taskName } from "./steps";
 
 export type Action = "start" | "run" | "hint" | "skip" | "continue";
-
-export const BLANK = "___";
 
 const isRunning = ({ model }: CodeCell) => model.executionState === "running";
 const hasRun = (cell: Cell) =>

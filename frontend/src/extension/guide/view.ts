@@ -8,7 +8,8 @@ import { _, N_ } from "../../i18n";
 import { onRestartNotice } from "../../restart-notice";
 import { prefersAll, setPrefersAll } from "../../show-all";
 import { button, containsFocus, element } from "../../terminal/dom";
-import { type Action, BLANK, Guide } from "./guide";
+import { selectBlank, selectClickedBlank } from "./blank";
+import { type Action, Guide } from "./guide";
 import { results, Scroller, whole } from "./scroller";
 import { kindOf } from "./steps";
 
@@ -212,9 +213,7 @@ export class GuidedView {
     const { stop } = this.guide.step;
     if (this.showsAll || !stop?.node.contains(target as Node)) return;
     if (type === "change" && kindOf(stop).role === "question") this.scroller.hold(() => results([stop]));
-    // A tap puts the caret between the underscores.
-    if (type === "click" && stop.editor?.hasFocus())
-      selectBlank(stop.editor, stop.editor.getOffsetAt(stop.editor.getCursorPosition()));
+    if (type === "click") void selectClickedBlank(stop.editor);
     this.seen = stop;
   }
 
@@ -270,15 +269,6 @@ export class GuidedView {
     if (!this.showsAll && !this.guide.isLost && this.wasLost) this.goToStep();
     this.wasLost = this.guide.isLost;
   }
-}
-
-/** Select the first blank, or the one that touches an offset. Returns whether there is one. */
-function selectBlank(editor: NonNullable<Cell["editor"]>, offset?: number): boolean {
-  const at = editor.model.sharedModel.getSource().indexOf(BLANK, (offset ?? 0) - BLANK.length);
-  const [start, end] =
-    at < 0 || at > (offset ?? at) ? [] : [at, at + BLANK.length].map((one) => editor.getPositionAt(one));
-  if (start && end) editor.setSelection({ start, end });
-  return Boolean(start);
 }
 
 /** Tell whether a cell has this ID, or a heading with it. The cell need not be rendered yet. */
