@@ -75,7 +75,8 @@ def test_waiting_has_a_limit_of_its_own(run):
 def test_waiting_for_a_busy_machine_is_not_the_learners():
     """A process that could run but does not get a CPU uses nothing."""
     meter = Meter(os.getpid())
-    meter._queued = lambda: 1000.0
+    queued = meter._queued() + 1000
+    meter._queued = lambda: queued
     assert meter.read().waited == 0
 
 
