@@ -396,6 +396,9 @@ class Query:
             raise unsimulated(f"{name}({', '.join(term.kind.title for term in terms)})")
         if name in ("string_agg", "array_agg", "group_concat") and self.words[self.at] != "over":
             self._joined(at, inner)
+        elif AGGREGATES.fullmatch(name) and any(own == "order" for own, _ in inner):
+            # Only some versions of SQLite accept this, and an answer must not depend on the version.
+            raise unsimulated(f"ORDER BY in {name}()")
         self._as_text(*terms * (name in ("concat", "concat_ws")))
         if self.words[self.at + 1] == "(" and self._skip("filter"):
             self._primary()
