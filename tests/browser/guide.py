@@ -3,7 +3,7 @@
 import json
 
 from k8slab.course.lessons.short_tasks import load_tasks, solved
-from tests.notebooks.lessons import COURSE, load, source
+from tests.notebooks.lessons import COURSE, load, source, tags
 
 #: A script that opens lessons as whole notebooks, for the tests of other features.
 SHOW_ALL = "try { localStorage.setItem('k8slab:show-all', 'true'); } catch {}"
@@ -57,6 +57,9 @@ class GuidedLearner:
         self.answers = {cell["id"]: solved(source(cell), tasks) for cell in code}
         if (solution := entry.support / "solution.py").is_file():
             self.answers["challenge"] = solution.read_text(encoding="utf-8")
+        elif solutions := [cell for cell in code if "instructor" in tags(cell)]:
+            # A challenge that starts from a faulty manifest has its solution in an instructor's cell.
+            self.answers["challenge"] = source(solutions[0])
 
     def buttons(self):
         """Wait until the step's cells have run, and return its actions."""

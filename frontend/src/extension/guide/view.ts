@@ -11,7 +11,7 @@ import { button, containsFocus, element } from "../../terminal/dom";
 import { selectBlank, selectClickedBlank } from "./blank";
 import { type Action, Guide } from "./guide";
 import { results, Scroller, whole } from "./scroller";
-import { kindOf } from "./steps";
+import { isEdited, kindOf } from "./steps";
 
 /** The buttons in their order on the screen, which does not depend on the main action. */
 const LABELS: Record<Action, string> = {
@@ -166,7 +166,7 @@ export class GuidedView {
   /** Return the step's cell if the learner has not got there yet. It is not run or skipped unseen. */
   private unseen(): Cell | undefined {
     const { stop } = this.guide.step;
-    if (!stop || this.seen === stop || this.guide.isLost || !this.guide.index) return undefined;
+    if (!stop || this.seen === stop || isEdited(stop) || this.guide.isLost || !this.guide.index) return undefined;
     return this.scroller.isBelow(stop) ? stop : undefined;
   }
 
