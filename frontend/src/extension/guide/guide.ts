@@ -5,6 +5,7 @@ import { NotebookActions, type NotebookPanel } from "@jupyterlab/notebook";
 import { KernelMessage } from "@jupyterlab/services";
 import { restartNotice } from "../../restart-notice";
 import { WIDGET_MIME_TYPE } from "../dock/slot";
+import { outputsOf } from "../notebook/notebooks";
 import { sourceOf } from "../workbench/cells";
 import { BLANK } from "./blank";
 import { belowResults, results, type Scroller, whole } from "./scroller";
@@ -18,10 +19,6 @@ const hasRun = (cell: Cell) =>
 const isCheck = (cell: Cell) => kindOf(cell).role === "check";
 const isPassed = (cell?: Cell) =>
   Boolean(cell?.node.querySelector(":is(.k8slab-task, .k8slab-feedback)[data-passed=true]"));
-
-function outputsOf({ model: { outputs } }: CodeCell) {
-  return Array.from({ length: outputs.length }, (_, index) => outputs.get(index));
-}
 
 /** Where the learner is in a lesson, and what they can do there. */
 export class Guide {

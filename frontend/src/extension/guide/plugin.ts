@@ -6,11 +6,11 @@ import { IEditorExtensionRegistry } from "@jupyterlab/codemirror";
 import { INotebookTracker } from "@jupyterlab/notebook";
 import { addStyle } from "../../bundles";
 import { type Dock, IDock } from "../dock/dock";
-import { forEachNotebook, whenMetadata } from "../notebook/notebooks";
+import { forEachCodeCell, forEachNotebook, whenMetadata } from "../notebook/notebooks";
 import css from "./guide.css";
 import { pinBoard } from "./pinned-board";
 import { ROOM_BELOW } from "./scroller";
-import { limitResults } from "./tall-results";
+import { limitResult } from "./tall-results";
 import { GuidedView } from "./view";
 
 /** An editor scrolls its caret into view, which must be above the buttons of the step. */
@@ -33,7 +33,7 @@ export const guidePlugin: JupyterFrontEndPlugin<void> = {
       const start = () => {
         panel.content.addClass("k8slab-lesson");
         new GuidedView(app, panel);
-        limitResults(panel.content);
+        forEachCodeCell(panel.content, limitResult);
         pinBoard(panel, dock);
       };
       void whenMetadata(

@@ -1,14 +1,13 @@
 // Cuts off a lesson's tall results until the learner expands them. `guide.css` has the height.
 
 import type { CodeCell } from "@jupyterlab/cells";
-import type { Notebook } from "@jupyterlab/notebook";
 import { _ } from "../../i18n";
 import { button } from "../../terminal/dom";
 
 const MAX_HEIGHT = 480;
 const [TALL, EXPANDED] = ["k8slab-tall", "k8slab-expanded"];
 
-function watch(cell: CodeCell): void {
+export function limitResult(cell: CodeCell): void {
   const area = cell.outputArea.node;
   const toggle = button("", () => expand(!cell.hasClass(EXPANDED)), { class: "k8slab-expand" });
   const expand = (isExpanded: boolean) => {
@@ -34,17 +33,4 @@ function watch(cell: CodeCell): void {
 
 function isCutOff(node: Element, area: HTMLElement): boolean {
   return area.scrollTop > 0 || node.getBoundingClientRect().bottom > area.getBoundingClientRect().bottom;
-}
-
-/** Limit the height of the results of all cells, also of those that are added later. */
-export function limitResults(notebook: Notebook): void {
-  const watched = new WeakSet<CodeCell>();
-  const watchNewCells = () => {
-    for (const cell of notebook.widgets.filter(({ model }) => model.type === "code") as CodeCell[]) {
-      if (!watched.has(cell)) watch(cell);
-      watched.add(cell);
-    }
-  };
-  notebook.model?.cells.changed.connect(() => queueMicrotask(watchNewCells), notebook);
-  watchNewCells();
 }

@@ -10,6 +10,7 @@ import { prefersAll, setPrefersAll } from "../../show-all";
 import { button, containsFocus, element } from "../../terminal/dom";
 import { selectBlank, selectClickedBlank } from "./blank";
 import { type Action, Guide } from "./guide";
+import { activateLinkTargets } from "./links";
 import { results, Scroller, whole } from "./scroller";
 import { isEdited, kindOf } from "./steps";
 
@@ -76,7 +77,7 @@ export class GuidedView {
       this.draw();
       if (!this.showsAll) void this.guide.onExecuted(cell, success);
     }, content);
-    this.followLinks();
+    activateLinkTargets(content, () => this.scroller.release());
     onRestartNotice(panel.node, () => this.onRestore());
     this.draw();
     if (!this.showsAll && this.guide.index) void panel.revealed.then(() => content.activeCellIndex || this.goToStep());
@@ -128,7 +129,10 @@ export class GuidedView {
     const total = guide.steps.length - 1;
     setText(this.key, actions.length ? _("Shift+Enter: {action}", { action: _(LABELS[actions[0]]) }) : "");
     setText(this.note, guide.hasOpenChallenge ? _("To finish this lesson, run a right answer to its challenge.") : "");
-    setText(this.count, guide.index ? _("{number} of {count}", { number: guide.index, count: total }) : "");
+    const count = guide.index ? _("{number} of {count}", { number: guide.index, count: total }) : "";
+    if (count !== this.count.textContent)
+      panel.node.dispatchEvent(new CustomEvent("k8slab-step", { bubbles: true, detail: { step: guide.index, steps: total } }));
+    setText(this.count, count);
     this.controls.style.setProperty("--k8slab-progress", `${(100 * guide.index) / (total || 1)}%`);
   }
 
@@ -224,27 +228,6 @@ export class GuidedView {
       this.scroller.hold(() => results([cell as CodeCell]));
   }
 
-  /** Show all cells before JupyterLab scrolls to the target of a link. Only some versions make that cell the active one. */
-  private followLinks(): void {
-    const { content } = this.panel;
-    const prepare = (fragment: string) => {
-      const anchor = fragment.replace(/^#(heading=|cell-id=)?/, "");
-      const target = anchor && content.widgets.find((cell) => hasAnchor(cell, anchor));
-      if (!target) return;
-      this.scroller.release();
-      content.mode = "command";
-      content.activeCellIndex = content.widgets.indexOf(target);
-    };
-    const setFragment = content.setFragment.bind(content);
-    content.setFragment = (fragment) => {
-      prepare(fragment);
-      return setFragment(fragment);
-    };
-    const onClick = ({ target }: Event) =>
-      prepare((target as Element).closest('a[href^="#"]')?.getAttribute("href") ?? "");
-    content.node.addEventListener("click", onClick, true);
-  }
-
   /** Show all cells when a search, a link or the table of contents leads to one that is ahead. */
   private onActive(cell: Cell | null): void {
     if (this.showsAll || !cell?.hasClass(AHEAD)) return;
@@ -269,13 +252,6 @@ export class GuidedView {
     if (!this.showsAll && !this.guide.isLost && this.wasLost) this.goToStep();
     this.wasLost = this.guide.isLost;
   }
-}
-
-/** Tell whether a cell has this ID, or a heading with it. The cell need not be rendered yet. */
-function hasAnchor({ model }: Cell, anchor: string): boolean {
-  const headings = model.type === "markdown" ? (model.sharedModel.source.match(/(?<=^#+ +).+/gm) ?? []) : [];
-  const ids = [model.id, ...headings.map((text) => text.trim().replace(/[`*]/g, "").replaceAll(" ", "-"))];
-  return ids.some((id) => anchor === id || anchor === encodeURI(id));
 }
 
 /** Set a node's text only if it differs, because a screen reader announces each change. */

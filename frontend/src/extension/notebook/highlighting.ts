@@ -8,7 +8,7 @@ import type { Cell } from "@jupyterlab/cells";
 import { type CodeMirrorEditor, IEditorLanguageRegistry } from "@jupyterlab/codemirror";
 import { INotebookTracker, type NotebookPanel } from "@jupyterlab/notebook";
 import { KUBECTL_LINE, type Language, languageOf } from "./cell-language";
-import { forEachNotebook, usesK8slab } from "./notebooks";
+import { forEachCodeCell, forEachNotebook, usesK8slab } from "./notebooks";
 
 const YAML_EDITING = [
   indentUnit.of("  "),
@@ -60,19 +60,9 @@ function watchCell(notebook: NotebookPanel, cell: Cell, languages: IEditorLangua
   void update();
 }
 
-function watchNotebook(notebook: NotebookPanel, languages: IEditorLanguageRegistry): void {
-  const watched = new WeakSet<Cell>();
-  const watchNewCells = () => {
-    for (const cell of notebook.content.widgets) {
-      if (cell.model.type !== "code" || watched.has(cell)) continue;
-      watched.add(cell);
-      void cell.ready.then(() => cell.isDisposed || watchCell(notebook, cell, languages));
-    }
-  };
-  void notebook.context.ready.then(() => {
-    notebook.model?.cells.changed.connect(() => queueMicrotask(watchNewCells), notebook);
-    watchNewCells();
-  });
+async function watchNotebook(notebook: NotebookPanel, languages: IEditorLanguageRegistry): Promise<void> {
+  await notebook.context.ready;
+  forEachCodeCell(notebook.content, (cell) => cell.ready.then(() => cell.isDisposed || watchCell(notebook, cell, languages)));
 }
 
 export const highlightingPlugin: JupyterFrontEndPlugin<void> = {

@@ -2,7 +2,7 @@
 
 import type { Cell, CodeCell } from "@jupyterlab/cells";
 import { PathExt } from "@jupyterlab/coreutils";
-import type { INotebookTracker, NotebookPanel } from "@jupyterlab/notebook";
+import type { INotebookTracker, Notebook, NotebookPanel } from "@jupyterlab/notebook";
 
 /** The type of output with which the kernel shows an incident or an exam. */
 const PRACTICE = "application/vnd.k8slab.practice+json";
@@ -66,12 +66,28 @@ export async function whenMetadata(panel: NotebookPanel, test: (about: CourseMet
   look();
 }
 
-/** Tell whether a cell's output is an incident or an exam. */
-export function showsPractice(cell: Pick<Cell, "model">): boolean {
-  if (cell.model.type !== "code") return false;
-  const { outputs } = (cell as CodeCell).model;
-  return Array.from({ length: outputs.length }, (_, index) => outputs.get(index)).some(({ data }) => PRACTICE in data);
+/** Call `visit` once for every code cell, also for those that are added later. */
+export function forEachCodeCell(notebook: Notebook, visit: (cell: CodeCell) => void): void {
+  const visited = new WeakSet<Cell>();
+  const visitNewCells = () => {
+    for (const cell of notebook.widgets) {
+      if (cell.model.type === "code" && !visited.has(cell)) visit(cell as CodeCell);
+      visited.add(cell);
+    }
+  };
+  notebook.model?.cells.changed.connect(() => queueMicrotask(visitNewCells), notebook);
+  visitNewCells();
 }
+
+/** Return a cell's outputs. They come from the model, so the cell need not be drawn yet. */
+export function outputsOf(cell: Pick<Cell, "model">) {
+  if (cell.model.type !== "code") return [];
+  const { outputs } = (cell as CodeCell).model;
+  return Array.from({ length: outputs.length }, (_, index) => outputs.get(index));
+}
+
+/** Tell whether a cell's output is an incident or an exam. */
+export const showsPractice = (cell: Pick<Cell, "model">) => outputsOf(cell).some(({ data }) => PRACTICE in data);
 
 /** Tell whether a notebook uses k8slab. The extension leaves all other notebooks alone. */
 export function usesK8slab(panel: NotebookPanel): boolean {

@@ -1,7 +1,7 @@
 // Opens the project's files beside a milestone's brief: above the docked board, or in a narrow window below their links.
 
 import type { JupyterFrontEndPlugin } from "@jupyterlab/application";
-import type { Cell, CodeCell } from "@jupyterlab/cells";
+import type { Cell } from "@jupyterlab/cells";
 import { IEditorLanguageRegistry } from "@jupyterlab/codemirror";
 import { PathExt } from "@jupyterlab/coreutils";
 import { INotebookTracker, NotebookActions, type NotebookPanel } from "@jupyterlab/notebook";
@@ -11,7 +11,7 @@ import { addStyle } from "../../bundles";
 import { _ } from "../../i18n";
 import { button, element } from "../../terminal/dom";
 import { type Dock, IDock } from "../dock/dock";
-import { forEachNotebook } from "../notebook/notebooks";
+import { forEachNotebook, outputsOf } from "../notebook/notebooks";
 import { FileEditor } from "./editor";
 import css from "./style.css";
 
@@ -21,10 +21,9 @@ const LINKS = ".k8slab-files a";
 /** The editor gets this many times as much of the dock's spare height as the board. */
 const STRETCH = 5;
 
-/** Return the links to files in a cell's outputs. They come from the model, because the cell may not be drawn yet. */
+/** Return the links to files in a cell's outputs. */
 function linksIn(cell: Cell): HTMLElement[] {
-  const outputs = cell.model.type === "code" ? (cell as CodeCell).model.outputs : undefined;
-  const pages = Array.from({ length: outputs?.length ?? 0 }, (_, at) => String(outputs?.get(at).data["text/html"]));
+  const pages = outputsOf(cell).map(({ data }) => String(data["text/html"]));
   const html = pages.find((one) => one.includes("k8slab-files"));
   return html ? [...new DOMParser().parseFromString(html, "text/html").querySelectorAll<HTMLElement>(LINKS)] : [];
 }

@@ -39,8 +39,8 @@ export function copyButton(practice?: Practice | null): HTMLElement[] {
       setTimeout(() => node.replaceChildren(_("Copy link")), COPIED_MILLISECONDS);
     } catch {
       // Pages without HTTPS have no clipboard. A dialog would wait behind the finish page, which is a dialog too.
-      const field = element("input", { readonly: "", value: link, "aria-label": _("Link") });
-      node.replaceWith(field);
+      const field = element("input", { readonly: "", value: link });
+      node.replaceWith(element("label", {}, _("Copy this link:"), " ", field));
       field.focus();
       field.select();
     }
