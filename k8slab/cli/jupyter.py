@@ -28,8 +28,15 @@ def add(commands: Commands) -> None:
     site.set_defaults(run=_site)
 
     hub = commands.add_parser("hub", help="set up JupyterHub for a class")
-    hub.add_argument("out", type=Path, metavar="DIR", help="folder for the configuration and the learners' course")
+    hub.add_argument("out", type=Path, metavar="DIR", help="folder for the configuration, the course and submissions")
     hub.add_argument("--course", type=Path, metavar="DIR", help=_COURSE)
+    hub.add_argument(
+        "--instructor",
+        action="append",
+        default=[],
+        metavar="LOGIN",
+        help="add a login that may see all submissions and return feedback; can be repeated",
+    )
     hub.set_defaults(run=_hub, extra="hub")
 
     kernel = commands.add_parser("kernel", help="manage the Jupyter kernel that runs kubectl and YAML cells")
@@ -62,11 +69,14 @@ def _site(arguments: argparse.Namespace) -> int:
 
 def _hub(arguments: argparse.Namespace) -> int:
     from k8slab.grader.sources import PACKAGE, bundled_solutions, installed_solutions
+    from k8slab.hub.configuration import problems
     from k8slab.kernel.hub import write_hub
 
     if installed_solutions():
         raise K8sLabError(f"learners could read {PACKAGE} in this environment: install the hub in another one")
-    config = write_hub(arguments.out, arguments.course)
+    config = write_hub(arguments.out, arguments.course, arguments.instructor)
+    for problem in problems(config):
+        say(f"warning: {problem}")
     if checkout := bundled_solutions():
         say(f"warning: k8slab runs from {checkout}, where learners can read the solutions: install its wheel instead")
     say(f"Wrote {config} and the learners' course. Start the hub with: jupyterhub -f {config}")

@@ -1,12 +1,14 @@
 """JupyterHub for a class on one Linux machine: each account gets JupyterLab and its own copy of the course.
 
 Run as a program, this module starts one learner's server: ``python -m k8slab.kernel.hub [COURSE] [OPTIONS]``.
+The option ``--k8slab-service=URL`` connects it to the service of `k8slab.hub`.
 """
 
 from __future__ import annotations
 
 import os
 import sys
+from collections.abc import Sequence
 from importlib import import_module
 from pathlib import Path
 from typing import Any
@@ -15,11 +17,14 @@ from k8slab import storage
 from k8slab.course.publishing.folder import START, prepare
 from k8slab.course.publishing.handout import release_course
 from k8slab.course.structure.content import content
+from k8slab.hub import configuration
+from k8slab.hub.protocol import URL_VARIABLE
 from k8slab.kernel.launch import jupyter_environment
 
 #: The learner's copy of the course, in their home folder.
 COPY = "k8slab-course"
 CONFIG_FILE, COURSE = "jupyterhub_config.py", "course"
+_SERVICE_OPTION = "--k8slab-service="
 _CONFIG = f'''"""JupyterHub settings, written by `k8slab hub`. Add your own below; running it again keeps this file."""
 
 from pathlib import Path
@@ -35,11 +40,16 @@ configure(c, Path(__file__).with_name("{COURSE}"))
 '''
 
 
-def configure(config: Any, course: Path | None = None) -> None:
-    """Set JupyterHub's options. ``course`` is a released course that all accounts can read (default: bundled)."""
+def configure(config: Any, course: Path | None = None, service_port: int = 0) -> None:
+    """Set JupyterHub's options. ``course`` is a released course that all accounts can read (default: bundled).
+
+    The service is added if ``k8slab hub`` has created its folder next to the course. It listens on ``service_port``.
+    """
     config.Authenticator.allow_all = True
     # -P keeps a folder named k8slab in the learner's home from replacing the package.
     config.Spawner.cmd = [sys.executable, "-P", "-m", "k8slab.kernel.hub", *([str(course.resolve())] if course else [])]
+    if course and (course.parent / configuration.DATA).is_dir():
+        config.Spawner.cmd.append(_SERVICE_OPTION + configuration.add_service(config, course.absolute(), service_port))
     config.Spawner.default_url = f"/lab/tree/{COPY}/{START}"
     # Idle kernels can stop, because running a notebook's cells again restores its lab.
     config.Spawner.args = [
@@ -48,15 +58,18 @@ def configure(config: Any, course: Path | None = None) -> None:
     ]
 
 
-def write_hub(folder: Path, source: Path | None = None) -> Path:
+def write_hub(folder: Path, source: Path | None = None, instructors: Sequence[str] = ()) -> Path:
     """Write the learners' version of a course and a configuration file to a folder; return that file.
 
-    An existing configuration file is kept. Raises K8sLabError.
+    An existing configuration file is kept, and ``instructors`` are added to the earlier ones. Raises K8sLabError.
     """
+    for login in instructors:
+        configuration.require_login(login)
     release_course(source, folder / COURSE)
     # Each learner's server reads the course with the learner's own permissions.
     for path in (folder, folder / COURSE, *(folder / COURSE).rglob("*")):
         path.chmod(path.stat().st_mode | (0o055 if path.is_dir() else 0o044))
+    configuration.prepare_service(folder, instructors)
     if not (folder / CONFIG_FILE).exists():
         storage.write(folder / CONFIG_FILE, _CONFIG)
     return folder / CONFIG_FILE
@@ -67,6 +80,9 @@ def main() -> None:
     has_course = len(sys.argv) > 1 and not sys.argv[1].startswith("-")
     prepare(Path(COPY), Path(sys.argv.pop(1)) if has_course else content())
     os.environ.update(jupyter_environment())
+    if len(sys.argv) > 1 and sys.argv[1].startswith(_SERVICE_OPTION):
+        os.environ[URL_VARIABLE] = sys.argv.pop(1).removeprefix(_SERVICE_OPTION)
+        os.environ["JUPYTER_CONFIG_PATH"] += f"{os.pathsep}{configuration.SERVER_SETTINGS}"
     import_module("jupyterhub.singleuser").main()
 
 

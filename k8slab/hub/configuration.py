@@ -1,0 +1,88 @@
+"""The service's part of JupyterHub's configuration, and its files in the hub's folder."""
+
+from __future__ import annotations
+
+import os
+import re
+import sys
+from collections.abc import Iterable
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from k8slab import storage, textfile
+from k8slab.errors import K8sLabError
+from k8slab.hub.protocol import ACCESS_SCOPE, INSTRUCTOR_SCOPE, INSTRUCTORS, SERVICE
+
+if TYPE_CHECKING:
+    from traitlets.config import Config
+
+DATA, INSTRUCTORS_FILE = "class-data", "instructors.txt"
+#: The settings folder that enables `server_extension.py` in a learner's server.
+SERVER_SETTINGS = Path(__file__).parent / "settings"
+#: Only root can listen on a port below 1024, so a learner cannot take the service's place while it is down.
+ROOT_PORT, USER_PORT = 810, 10810
+#: An assignment that discards what `add_service` has added.
+_ASSIGNED = re.compile(r"^c\.(JupyterHub\.(?:services|load_roles|custom_scopes)) *=", re.MULTILINE)
+_HEADER = "# The logins that may open the class page, one on each line. Restart the hub after a change.\n"
+
+
+def prepare_service(folder: Path, added: Iterable[str] = ()) -> None:
+    """Create the service's private folder in a hub's folder, and add logins to the list of instructors."""
+    (folder / DATA).mkdir(mode=0o700, exist_ok=True)
+    path, known = folder / INSTRUCTORS_FILE, instructors(folder)
+    lines = (textfile.read(path) if path.exists() else _HEADER).splitlines()
+    storage.write(path, "\n".join([*lines, *(login for login in dict.fromkeys(added) if login not in known), ""]))
+
+
+def require_login(login: str) -> None:
+    """Raise K8sLabError if a text cannot be a login on the hub."""
+    if not login or login != login.strip() or not login.isprintable() or "/" in login or login.startswith("#"):
+        raise K8sLabError(f"{login!r} is not a login: give the name with which the instructor logs in to the hub")
+
+
+def instructors(folder: Path) -> list[str]:
+    """Return the logins in a hub's list of instructors."""
+    path = folder / INSTRUCTORS_FILE
+    lines = map(str.strip, textfile.read(path).splitlines() if path.exists() else ())
+    return [line for line in lines if line and not line.startswith("#")]
+
+
+def problems(config_file: Path) -> list[str]:
+    """Return a message for each reason why the service of this hub would not work as intended."""
+    found = [
+        f"{config_file} replaces {option}, which the service needs: add to it with .append() or .update() instead"
+        for option in _ASSIGNED.findall(textfile.read(config_file))
+    ]
+    if not instructors(config_file.parent):
+        found.append(f"only members of the hub's group {INSTRUCTORS} can see submissions: add --instructor LOGIN")
+    return found
+
+
+def add_service(config: Config, course: Path, port: int = 0) -> str:
+    """Add the service, its scope and its roles to JupyterHub's options, and return its URL on this machine."""
+    url = f"http://127.0.0.1:{port or (ROOT_PORT if os.geteuid() == 0 else USER_PORT)}"
+    hub, folder = config.JupyterHub, course.parent
+    hub.services.append(
+        {
+            "name": SERVICE,
+            "url": url,
+            "command": [sys.executable, "-P", "-m", "k8slab.hub.service", str(course), str(folder / DATA)],
+            "oauth_no_confirm": True,
+            "oauth_client_allowed_scopes": [INSTRUCTOR_SCOPE],
+        }
+    )
+    hub.custom_scopes.update({INSTRUCTOR_SCOPE: {"description": "Read all submissions, and return feedback"}})
+    hub.load_roles.extend(
+        [
+            {"name": "user", "scopes": ["self", ACCESS_SCOPE]},
+            {"name": INSTRUCTORS, "scopes": [INSTRUCTOR_SCOPE], "users": instructors(folder), "groups": [INSTRUCTORS]},
+            {
+                "name": "k8slab-service",
+                "scopes": ["list:users", "read:users:groups", "read:roles:users"],
+                "services": [SERVICE],
+            },
+        ]
+    )
+    # A server's token never has the instructors' scope, so no notebook can read the work of the class.
+    config.Spawner.server_token_scopes = ["users:activity!user", "access:servers!server", ACCESS_SCOPE]
+    return url

@@ -1,0 +1,113 @@
+"""Storage of returned feedback, from the zip that ``k8slab return`` writes for nbgrader's layout."""
+
+from __future__ import annotations
+
+import io
+import re
+import threading
+import zipfile
+import zlib
+from collections import defaultdict
+from collections.abc import Sequence
+from pathlib import Path
+from typing import NamedTuple
+
+from k8slab import storage
+from k8slab.hub.protocol import Refused
+from k8slab.hub.submissions import TIMESTAMP, Version, folder_name
+
+ZIP_NAME = "feedback-nbgrader.zip"
+MAX_ZIP_BYTES, MAX_FILE_BYTES, MAX_UNPACKED_BYTES = 256 * 2**20, 64 * 2**20, 2**30
+#: The files for learners are pages, and the saved labs that those link to.
+_FILE = r"[\w@+-][\w.@+-]{0,200}\.(?:html|k8slab)"
+_MEMBER = re.compile(rf"feedback/([^/]+)/([^/]+)/({_FILE}|{re.escape(TIMESTAMP)})")
+
+
+class Returned(NamedTuple):
+    """A learner's feedback page for one exercise, and the number of the graded version (0 if it is unknown)."""
+
+    page: str
+    version: int
+
+
+class Upload(NamedTuple):
+    """The number of pages that an upload has returned, and the zip's folders that match no submission."""
+
+    pages: int
+    skipped: list[str]
+
+
+class FeedbackStore:
+    """The feedback of all learners, in folders `LOGIN/EXERCISE/`."""
+
+    def __init__(self, folder: Path) -> None:
+        self._folder = folder
+        self._lock = threading.Lock()
+
+    def find(self, versions: Sequence[Version]) -> Returned | None:
+        """Return the feedback on a learner's versions for one exercise, if there is any."""
+        folder = self._folder_of(versions[0])
+        try:
+            page, timestamp = min(folder.glob("*.html")), (folder / TIMESTAMP).read_bytes()
+        except (ValueError, OSError):
+            return None
+        return Returned(page.name, next((one.number for one in versions if one.timestamp.encode() == timestamp), 0))
+
+    def read(self, version: Version, name: str) -> bytes:
+        """Return a page or a saved lab from the feedback for a version's learner and exercise. Raises Refused."""
+        path = self._folder_of(version) / name
+        if not re.fullmatch(_FILE, name) or not path.is_file():
+            raise Refused(404, "there is no such feedback")
+        return path.read_bytes()
+
+    def add(self, data: bytes, versions: Sequence[Version]) -> Upload:
+        """Store the feedback in a zip, in place of earlier feedback for the same learners and exercises.
+
+        The folders' names come from the stored ``versions``, never from the zip. Raises Refused before anything is
+        stored, or OSError.
+        """
+        known = {(folder_name(one.login), one.exercise): one for one in versions}
+        with self._lock, _opened(data) as archive:
+            pages = _pages(archive)
+            matching = pages.keys() & known.keys()
+            if not matching:
+                raise Refused(
+                    400,
+                    f"this zip has no feedback for work that was handed in here: upload the file {ZIP_NAME} "
+                    "that `k8slab return` wrote",
+                )
+            for key in matching:
+                with storage.writing_folder(self._folder_of(known[key]), replace=True) as staged:
+                    for name, member in pages[key].items():
+                        storage.write(staged / name, archive.read(member), sync=False)
+        return Upload(len(matching), sorted("/".join(key) for key in pages.keys() - matching))
+
+    def _folder_of(self, version: Version) -> Path:
+        return self._folder / folder_name(version.login) / version.exercise
+
+
+def _opened(data: bytes) -> zipfile.ZipFile:
+    """Open a zip, after reading all of it once. Raises Refused if it is damaged or too large."""
+    try:
+        archive = zipfile.ZipFile(io.BytesIO(data))
+        sizes = [member.file_size for member in archive.infolist()]
+        if max(sizes, default=0) > MAX_FILE_BYTES or sum(sizes) > MAX_UNPACKED_BYTES:
+            raise Refused(413, "this zip is too large when it is unpacked: grade and return fewer exercises at a time")
+        if archive.testzip() is None:
+            return archive
+    except (zipfile.BadZipFile, zlib.error, EOFError, RuntimeError, ValueError, OSError):
+        pass
+    raise Refused(400, f"this is not a complete zip: upload the file {ZIP_NAME} that `k8slab return` wrote")
+
+
+def _pages(archive: zipfile.ZipFile) -> dict[tuple[str, str], dict[str, zipfile.ZipInfo]]:
+    """Return the files of each folder that has a page and a timestamp, by learner and exercise."""
+    folders: dict[tuple[str, str], dict[str, zipfile.ZipInfo]] = defaultdict(dict)
+    for member in archive.infolist():
+        if match := _MEMBER.fullmatch(member.filename):
+            folders[match[1], match[2]][match[3]] = member
+    return {
+        key: files
+        for key, files in folders.items()
+        if TIMESTAMP in files and any(name.endswith(".html") for name in files)
+    }

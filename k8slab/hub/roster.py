@@ -1,0 +1,71 @@
+"""The hub's list of users, divided into learners and instructors."""
+
+from __future__ import annotations
+
+import asyncio
+import time
+from typing import NamedTuple
+
+import msgspec
+from tornado.httpclient import AsyncHTTPClient, HTTPClientError
+from tornado.log import app_log
+
+from k8slab.hub.protocol import INSTRUCTORS
+
+CACHE_SECONDS = 30
+
+
+class _User(msgspec.Struct):
+    name: str
+    roles: list[str] = []
+    groups: list[str] = []
+
+
+class _Pagination(msgspec.Struct):
+    total: int
+
+
+class _Page(msgspec.Struct):
+    items: list[_User]
+    pagination: _Pagination = msgspec.field(name="_pagination")
+
+
+class Members(NamedTuple):
+    """The logins of a class. They decide what is listed and counted, but never what is permitted."""
+
+    learners: frozenset[str] = frozenset()
+    instructors: frozenset[str] = frozenset()
+    is_current: bool = False
+
+
+class Roster:
+    """A cache of the hub's users. ``api_url`` and ``token`` are those that the hub has given to the service."""
+
+    def __init__(self, api_url: str, token: str) -> None:
+        self._url = f"{api_url}/users"
+        self._headers = {"Authorization": f"token {token}", "Accept": "application/jupyterhub-pagination+json"}
+        self._members, self._expires = Members(), 0.0
+        self._lock = asyncio.Lock()
+
+    async def members(self) -> Members:
+        """Return the hub's users, or the last known ones if the hub does not answer."""
+        async with self._lock:
+            if time.monotonic() >= self._expires:
+                try:
+                    self._members = await self._fetch()
+                except (HTTPClientError, OSError, ValueError) as error:
+                    app_log.warning("cannot list the hub's users: %s", error)
+                    self._members = self._members._replace(is_current=False)
+                self._expires = time.monotonic() + CACHE_SECONDS
+        return self._members
+
+    async def _fetch(self) -> Members:
+        users: list[_User] = []
+        while True:
+            response = await AsyncHTTPClient().fetch(f"{self._url}?offset={len(users)}", headers=self._headers)
+            page = msgspec.json.decode(response.body, type=_Page)
+            users += page.items
+            if not page.items or len(users) >= page.pagination.total:
+                break
+        instructors = frozenset(one.name for one in users if INSTRUCTORS in (*one.roles, *one.groups))
+        return Members(frozenset(one.name for one in users) - instructors, instructors, True)
