@@ -83,6 +83,8 @@ class Settings(NamedTuple):
     """The assignment of each exercise that has one."""
     staged: Path | None = None
     """The folder for feedback pages, if they move to ``out`` only together with the grades."""
+    observe: Callable[[Evidence], object] | None = None
+    """A function that receives the answers of each run, which a rehearsal compares with those of the session."""
 
     @property
     def pages(self) -> Path:
@@ -261,6 +263,8 @@ def _run_for(learner: str, task: Task, settings: Settings, template: Template) -
         journal = found.journal if rubric.journal else None
         scenario = scenario_of(exercise, own)
         evidence = Evidence(found.answers, found.files, journal, scenario, own, found.code, language_of(one.path))
+        if settings.observe:
+            settings.observe(evidence)
         tests = template.bench.judge(rubric, evidence, settings.check_seconds, lend=lend, trust=settings.trust)
     isolation = jail.weakest([session.tier, *(test.pop("isolation") for test in tests)])
     tests = excuse(tests, evidence, rubric, exercise, template)

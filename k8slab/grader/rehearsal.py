@@ -1,35 +1,94 @@
-"""Runs ``exercise.rehearse()`` in the grader's sandbox (Linux only), with the arguments of ``course.rehearsal.main``.
+"""The rehearsal: grading of one submission with an exercise's public checks.
 
-This module runs as a program, because the course package does not import the grader.
+``exercise.rehearse()`` runs this module as a program, because the course package does not import the grader.
 """
 
 from __future__ import annotations
 
-import os
+import contextlib
 import sys
+import tempfile
+from collections.abc import Callable
+from pathlib import Path
 
-from k8slab.course.lessons import rehearsal
-from k8slab.course.lessons.learner_values import LEARNER
-from k8slab.grader.sandbox import jail
+import msgspec
+
+from k8slab import storage
+from k8slab.course.lessons.exercise import CHECK_SEED, load_checks
+from k8slab.course.lessons.rehearsal import LIMIT, Rehearsed
+from k8slab.grader.backends.papermill_import import load_papermill
+from k8slab.grader.checks.messages import Evidence
+from k8slab.grader.checks.reference import Reference
+from k8slab.grader.checks.rubric import Rubric
+from k8slab.grader.grade import Settings, grade_one
+from k8slab.grader.reports.feedback import HEADINGS
+from k8slab.grader.reports.result import Result
+from k8slab.grader.sandbox.forks import Template
+from k8slab.grader.submission import Submission
 
 
-def main() -> None:
-    """Fork into a new PID namespace, confine the process to the home folder, and run the rehearsal there."""
-    home, learner = os.environ["HOME"], os.environ[LEARNER]
-    namespaces = jail.enter_namespaces()
-    if child := os.fork():
-        os.waitpid(child, 0)
-        return
-    jail.die_with_parent()
-    os.setsid()
-    jail.close_standard_streams()
-    jail.set_limits(jail.Limits())
-    jail.lock(home, namespaces)
-    os.environ[LEARNER] = learner
-    rehearsal.main(*sys.argv[1:])
-    # A thread that the notebook left running must not delay the result.
-    os._exit(0)
+def public_rubric(exercise: Path) -> Rubric:
+    """Return a rubric with the public checks of the exercise in a folder. Raises K8sLabError if they do not load."""
+    names = dict.fromkeys(name for check in load_checks(exercise / "checks.py") for name in check.answers)
+    answers = [name for name in names if name != "journal"]
+    name = exercise.name
+    return Rubric(name, name, answers, "journal" in names, CHECK_SEED, exercise, exercise, pictures=False)
+
+
+def grade_public(
+    one: Submission,
+    exercise: Path,
+    learner: str = "",
+    *,
+    timeout: float = LIMIT,
+    template: Template | None = None,
+    observe: Callable[[Evidence], object] | None = None,
+) -> Result:
+    """Grade a submission as ``k8slab grade`` does, but with the public checks of the exercise in a folder.
+
+    ``learner`` is the login that selects per-learner values. ``template`` is one that is already running, and
+    ``observe`` receives the answers. Where there is no jail, the submission runs without one. No file is kept.
+    Raises K8sLabError if the checks do not load.
+    """
+    exercise = exercise.resolve()
+    with contextlib.ExitStack() as stack:
+        # The template warms up while this process loads the checks and papermill.
+        running = template or stack.enter_context(contextlib.closing(Template()))
+        rubric = public_rubric(exercise)
+        load_papermill()
+        running.__enter__()
+        # The notebook in the exercise's folder may be the learner's own, so it must not serve as the reference.
+        running.references.setdefault(rubric.digest(), Reference(Evidence({}, {}, None), {}, []))
+        out = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="k8slab-")))
+        for part in ("feedback", "executed"):
+            (out / part).mkdir()
+        settings = Settings(exercise.parent, out, {exercise.name: rubric}, exercise.name, timeout, timeout / 2)
+        one = one._replace(logins=(learner,) if learner else one.logins, any_login=True)
+        result = grade_one(one, settings._replace(observe=observe), running)
+    return msgspec.structs.replace(result, executed="", feedback="")
+
+
+def rehearsed(
+    notebook: Path, exercise: Path, learner: str, timeout: float, template: Template | None = None
+) -> Rehearsed:
+    """Grade a notebook file with the public checks, and return what ``exercise.rehearse()`` shows."""
+    seen: list[Evidence] = []
+    one = Submission("rehearsal", notebook)
+    result = grade_public(one, exercise, learner, timeout=timeout, template=template, observe=seen.append)
+    return Rehearsed(
+        answers=seen[0].answers if seen else {},
+        errors=[*result.flags, *result.refused],
+        verdicts={test["name"]: (test["status"] == "passed", test["output"]) for test in result.tests},
+        hints={test["name"]: test["hint"] for test in result.tests},
+        problem="" if result.verdict == "graded" else f"{HEADINGS[result.verdict]}\n{result.message}",
+    )
+
+
+def main(notebook: str, exercise: str, learner: str, timeout: str, out: str) -> None:
+    """Grade a notebook file, and write the result to the file ``out`` as JSON."""
+    found = rehearsed(Path(notebook), Path(exercise), learner, float(timeout))
+    storage.write(Path(out), msgspec.json.encode(found), sync=False)
 
 
 if __name__ == "__main__":
-    main()
+    main(*sys.argv[1:])

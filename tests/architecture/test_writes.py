@@ -23,7 +23,7 @@ EXCEPTIONS = {
     "cluster/persistence/keeper.py restore": _SCRATCH,
     "cluster/persistence/private_files.py lock": "opens a lock file, which must not be replaced",
     "cluster/persistence/upgrade.py upgrade": "reads a temporary copy, and gives the old database a second name",
-    "course/lessons/rehearsal.py": _SCRATCH,
+    "course/lessons/rehearsal.py rehearse": _SCRATCH,
     "course/translation/edition.py": f"{_SCRATCH}, or {_STAGED}",
     "grader/backends/buckets.py read": _SCRATCH,
     "grader/backends/dask_cluster.py _grade": _SCRATCH,

@@ -8,6 +8,7 @@ import os
 import sys
 import textwrap
 from collections.abc import Iterable, Sequence
+from contextlib import suppress
 from pathlib import Path
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
@@ -28,7 +29,7 @@ from k8slab.course.checks.answers import (
 from k8slab.course.checks.check import Check, Verdict, checks_of, run_checks
 from k8slab.course.checks.desired_state import Start
 from k8slab.course.checks.prepared import prepare, scenario_of
-from k8slab.course.lessons import help_log
+from k8slab.course.lessons import help_log, rehearsal
 from k8slab.course.lessons.assessment import KEY, assessment_of
 from k8slab.course.lessons.cell_history import CellHistory, history_of
 from k8slab.course.lessons.feedback import START_AGAIN
@@ -36,7 +37,6 @@ from k8slab.course.lessons.feedback import Feedback as Feedback
 from k8slab.course.lessons.learner_values import Task, learner_here, own_values
 from k8slab.course.lessons.predict import Prediction, Reveal
 from k8slab.course.lessons.questions import Question, load_questions
-from k8slab.course.lessons.rehearsal import CannotRehearse, notebook_path, rehearse
 from k8slab.course.lessons.shell import plain_answers
 from k8slab.course.lessons.short_tasks import load_tasks
 from k8slab.course.lessons.steps import lesson_link, step_after
@@ -47,6 +47,7 @@ from k8slab.course.records.progress import Progress, course_root
 from k8slab.course.structure.content import find, nearest
 from k8slab.errors import K8sLabError
 from k8slab.i18n import N_, _, set_language, translate
+from k8slab.installer import install_command
 from k8slab.sim.journal import Journal
 
 if TYPE_CHECKING:
@@ -62,8 +63,9 @@ IN_BROWSER = N_(
     "These checks used your current session. To make sure that the notebook also works from the top, as it must for "
     "grading, choose Kernel > Restart Kernel and Run All Cells."
 )
+CHANGED = N_("The notebook changed while it was being checked. Run this cell again before you submit.")
 LATER = "Checked once the whole notebook has run."
-#: True if this process runs a notebook only to collect its answers (`rehearsal.py`). No checks run during that.
+#: True if this process runs a notebook only to collect its answers, as the grader's worker does. It runs no checks.
 REHEARSING = False
 #: The seed of the labs that public checks create.
 CHECK_SEED = 11
@@ -73,7 +75,7 @@ PUBLIC_MODULE = "public_checks"
 def _runs_for_answers() -> bool:
     """Return whether this process runs a notebook only to collect its answers for checking.
 
-    This is so in `Exercise.rehearse`, a grader's worker and nbgrader's kernel.
+    This is so in a grader's worker, also during `Exercise.rehearse`, and in nbgrader's kernel.
     """
     return REHEARSING or os.environ.get("NBGRADER_EXECUTION") == "autograde"
 
@@ -284,36 +286,64 @@ class Exercise(Answerable):
         return scenario_of(self.folder, self.own)
 
     def rehearse(self) -> Feedback:
-        """Run your saved notebook from the top in a separate process, as grading does, and check the result.
+        """Grade your saved notebook with the public checks, in an empty folder and with the grader's own code.
 
         Save the notebook first. A browser cannot start a process, so there the current session is checked instead.
+
+        Returns:
+            The results. Their attribute ``submission`` has the bytes of the notebook, or None if it cannot be sent.
         """
         if _runs_for_answers():
             return Feedback([], {}, LATER)
-        if sys.platform == "emscripten":
-            checked = self.check()
-            feedback = self._feedback(checked.verdicts, IN_BROWSER)
-            feedback.warning = checked.warning
-            return feedback
-        namespace = _namespace()
-        names = [name for name in self._names() if name != "journal"]
         try:
-            found = rehearse(notebook_path(self.folder, namespace), names, self.folder, self.learner)
-        except CannotRehearse as error:
+            return self._rehearse() if rehearsal.has_grader() else self._rehearse_session()
+        except rehearsal.CannotRehearse as error:
             return Feedback([], {}, "", [str(error)])
-        notes = [*found.errors, *_differences(found.answers, namespace)]
+
+    def _saved(self) -> bytes:
+        return rehearsal.saved_notebook(self.folder, _namespace())
+
+    def _rehearse(self) -> Feedback:
+        """Have the grader check the saved notebook. Raises CannotRehearse."""
+        # JupyterLab may save the latest edit or recorded action only after the first attempt has begun.
+        for _attempt in range(2):
+            submission = self._saved()
+            found = rehearsal.rehearse(submission, self.folder, self.learner)
+            if is_current := rehearsal.code_cells(self._saved()) == rehearsal.code_cells(submission):
+                break
+        if not is_current:
+            return Feedback([], {}, "", warning=CHANGED)
         verdicts = []
         for one in self._checks:
             passed, reason = found.verdicts.get(one.name, (False, "it was not checked"))
             verdicts.append(Verdict(one, passed, reason, hint=found.hints.get(one.name, "")))
+        differences, unsaved = self._compare_with_session(found.answers, verdicts)
+        notes = [*found.errors, *differences]
+        feedback = self._feedback(verdicts, SAVED, notes)
+        if unsaved:
+            # Hints about the task would mislead a learner who has already solved it.
+            hints = {one.name: one.hint for one in verdicts if one.name not in unsaved and not self._assessment}
+            feedback = Feedback(verdicts, hints, SAVED, notes, warning=UNSAVED, folder=self.folder)
+        feedback.warning, feedback.submission = found.problem or feedback.warning, submission
+        return feedback
+
+    def _compare_with_session(self, answers: dict[str, Any], verdicts: list[Verdict]) -> tuple[list[str], set[str]]:
+        """Return notes on the answers that differ in this session, and the names of the checks that only it passes."""
         failed = {one.name for one in verdicts if not one.passed}
         unsaved = {one.name for one in self.check().verdicts if one.passed} & failed if failed else set()
-        feedback = self._feedback(verdicts, SAVED, notes)
-        if not unsaved:
-            return feedback
-        # Hints about the task would mislead a learner who has already solved it.
-        hints = {one.name: one.hint for one in verdicts if one.name not in unsaved and not self._assessment}
-        return Feedback(verdicts, hints, SAVED, notes, warning=UNSAVED, folder=self.folder)
+        return _differences(answers, _namespace()), unsaved
+
+    def _rehearse_session(self) -> Feedback:
+        """Check the current session, where the grader cannot run."""
+        checked, notes = self.check(), []
+        if sys.platform != "emscripten":
+            note = _("To rehearse with the grader, install it: `{command}`")
+            notes.append(note.format(command=install_command("k8slab[grading]")))
+        feedback = self._feedback(checked.verdicts, IN_BROWSER, notes)
+        feedback.warning = checked.warning
+        with suppress(rehearsal.CannotRehearse):
+            feedback.submission = self._saved()
+        return feedback
 
     def judge(self, answers: dict[str, Any], lab: Lab | None, replay: bool = False) -> list[Verdict]:
         """Run all public checks and return their verdicts, without recording progress.

@@ -28,11 +28,13 @@ class Feedback:
     All texts are English, and are translated when they are shown, with the catalogue in the exercise's ``folder``.
     In a stage, ``steps`` has the titles of all checks, and those that did not run are shown as locked.
     ``manifests`` has the YAML that was derived from the learner's work, by answer name.
+    After a rehearsal, ``submission`` is the saved notebook exactly as it was rehearsed and as it is to be sent.
     """
 
     steps: Sequence[str] = ()
     #: HTML that is shown above the results.
     header = ""
+    submission: bytes | None = None
 
     def __init__(
         self,

@@ -1,7 +1,7 @@
-"""A trial run of grading: run a learner's notebook in a new process, and collect its answers.
+"""The learner's side of a rehearsal: find the saved notebook, and have the grader check it in a new process.
 
-The running kernel may still hold variables from cells that were since changed or deleted. On Linux the new process is
-sandboxed as in grading (``k8slab.grader.rehearsal``). It also runs the public checks.
+The running kernel may still hold variables from cells that were since changed or deleted, so only the saved bytes
+count. ``k8slab.grader.rehearsal`` grades them.
 """
 
 # i18n: results
@@ -10,23 +10,25 @@ from __future__ import annotations
 
 import json
 import os
-import shutil
 import subprocess
 import sys
 import tempfile
-from collections.abc import Iterable
+import time  # noqa: TID251 (JupyterLab saves in real time)
+from collections.abc import Callable
+from importlib.util import find_spec
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from k8slab.course.lessons.learner_values import LEARNER, learner_here
-from k8slab.course.lessons.shell import is_skipped, make_shell, plain_answers
+import msgspec
+
+from k8slab.course.lessons.shell import is_skipped
 from k8slab.course.structure.content import is_handed_out
 from k8slab.errors import K8sLabError
 
-#: The timeout for the whole notebook in seconds, as in grading.
+#: The CPU time for the whole notebook in seconds, as in grading.
 LIMIT = 60
-#: The maximum number of files, and of bytes, that are copied from the notebook's folder.
-MAX_FILES, MAX_BYTES = 1_000, 64 * 2**20
+#: The seconds to wait for JupyterLab, which saves a course notebook soon after each change.
+SAVING = 5
 RESTART = "Choose Kernel > Restart Kernel and Run All Cells, then look at the results of the checks again."
 
 
@@ -35,12 +37,16 @@ class CannotRehearse(K8sLabError):
 
 
 class Rehearsed(NamedTuple):
-    """The result of a trial run of a notebook: answers, cell errors and the public checks' results."""
+    """The grader's result for a notebook: its answers, notes on its cells, and the public checks' results.
+
+    ``problem`` says why the notebook was not graded completely.
+    """
 
     answers: dict[str, Any]
     errors: list[str]
     verdicts: dict[str, tuple[bool, str]]
     hints: dict[str, str] = {}
+    problem: str = ""
 
 
 def session_notebook(namespace: dict[str, Any]) -> Path | None:
@@ -62,92 +68,49 @@ def notebook_path(folder: Path, namespace: dict[str, Any]) -> Path:
     raise CannotRehearse(f"The saved notebook cannot be found from here. {RESTART}")
 
 
-def rehearse(notebook: Path, names: Iterable[str], exercise: Path, learner: str = "") -> Rehearsed:
-    """Run a saved notebook in a new process, in a copy of its folder, and then run the exercise's checks.
-
-    Raises CannotRehearse if the process cannot run or times out.
-    """
-    with tempfile.TemporaryDirectory(prefix="k8slab-") as home:
-        work, out = Path(home, notebook.parent.name or "notebook"), Path(home, "rehearsed.json")
-        public = Path(home, exercise.name)
-        is_linux = sys.platform == "linux"
-        module = "k8slab.grader.rehearsal" if is_linux else "k8slab.course.lessons.rehearsal"
-        command = [sys.executable, "-P", "-m", module, str(work / notebook.name), str(out), str(public), learner]
-        try:
-            _copy(notebook.parent, work)
-            _copy(exercise, public)
-            shutil.copyfile(notebook, work / notebook.name)
-            env = _environment(home) if is_linux else None
-            subprocess.run([*command, *names], cwd=work, env=env, capture_output=True, timeout=LIMIT, check=False)
-            return Rehearsed(**json.loads(out.read_text(encoding="utf-8")))
-        except subprocess.TimeoutExpired:
-            raise CannotRehearse(
-                f"The notebook and its checks did not finish within {LIMIT} seconds, the time limit in grading. "
-                "Look for a loop that never ends."
-            ) from None
-        except (OSError, ValueError, TypeError):
-            # A browser cannot start processes. For any other failure, a kernel restart shows the cause.
-            raise CannotRehearse(f"Your notebook could not be run in a separate process here. {RESTART}") from None
-
-
-def _environment(home: str) -> dict[str, str]:
-    """Return the environment variables that Python needs to import this k8slab, plus the learner's login."""
-    installed = [one for one in sys.path if Path(one).name in ("site-packages", "dist-packages")]
-    path = [str(Path(__file__).parents[3]), *installed]
-    inherited = {name: os.environ[name] for name in ("LANG", "LD_LIBRARY_PATH", "PYTHONHOME") if name in os.environ}
-    return inherited | {"HOME": home, "PYTHONPATH": os.pathsep.join(path), LEARNER: learner_here()}
-
-
-def _copy(source: Path, target: Path) -> None:
-    """Copy a folder up to the limits, upper levels first, without notebooks and hidden files."""
-    pending, files, room = [(source, target)], MAX_FILES, MAX_BYTES
-    for folder, copy in pending:
-        copy.mkdir(exist_ok=True)
-        for path in sorted(folder.glob("[!.]*")):
-            files -= 1
-            if files < 0:
-                return
-            if path.is_dir():
-                pending.append((path, copy / path.name))
-            elif path.suffix != ".ipynb" and path.is_file() and os.access(path, os.R_OK):
-                size = path.stat().st_size
-                if size <= room:
-                    room -= size
-                    shutil.copyfile(path, copy / path.name)
-
-
-def main(notebook: str, out: str, public: str, learner: str, *names: str) -> None:
-    """Run all cells in order, continuing after errors, and write the result as JSON. This runs in the new process."""
-    from k8slab.course.lessons import exercise
-    from k8slab.lab import Lab
-
-    # The checks run afterwards, on the state that the cells leave behind.
-    exercise.REHEARSING = True
-    opened = exercise.Exercise(Path(public).name, public, learner)
-    cells = json.loads(Path(notebook).read_text(encoding="utf-8-sig"))["cells"]
-    shell = make_shell()
-    shell.display_pub.publish = lambda *args, **options: None
-    # Modules beside the notebook can be imported, as in a kernel.
-    sys.path.insert(0, "")
-    errors = []
-    code = ["" if is_skipped(cell) else cell["source"] for cell in cells if cell["cell_type"] == "code"]
-    for number, source in enumerate(code, 1):
-        text = source if isinstance(source, str) else "".join(source)
-        result = shell.run_cell(text, store_history=True)
-        error = result.error_before_exec or result.error_in_exec
-        if error is not None:
-            errors.append(f"Code cell {number} ended with {type(error).__name__}: {str(error)[:300]}")
-    answers, _ = plain_answers(shell.user_ns, names)
-    lab = shell.user_ns["lab"] if isinstance(shell.user_ns.get("lab"), Lab) else None
-    verdicts, hints = {}, {}
+def saved_notebook(folder: Path, namespace: dict[str, Any]) -> bytes:
+    """Return the content of the notebook that ``notebook_path`` finds. Raises CannotRehearse."""
     try:
-        for one in opened.judge(answers, lab, replay=lab is None or not lab.cluster.extensions.brought):
-            verdicts[one.name] = one.passed, one.reason
-            hints[one.name] = one.hint
-    except Exception as error:
-        errors.append(f"A check ended with {type(error).__name__}: {str(error)[:300]}")
-    Path(out).write_text(json.dumps(Rehearsed(answers, errors, verdicts, hints)._asdict()), encoding="utf-8")
+        return notebook_path(folder, namespace).read_bytes()
+    except OSError:
+        raise CannotRehearse(f"The saved notebook cannot be found from here. {RESTART}") from None
 
 
-if __name__ == "__main__":
-    main(*sys.argv[1:])
+def code_cells(notebook: bytes) -> list[str]:
+    """Return the sources of the cells that grading runs; none if the data is not a notebook."""
+    try:
+        cells = [cell for cell in json.loads(notebook)["cells"] if cell["cell_type"] == "code" and not is_skipped(cell)]
+        sources = ["".join(cell["source"]).replace("\r\n", "\n") for cell in cells]
+    except (ValueError, KeyError, TypeError, RecursionError):
+        return []
+    return [source for source in sources if source.strip()]
+
+
+def wait_for_save(is_saved: Callable[[], bool]) -> None:
+    """Wait until the saved notebook has a cell that was just stored, but no longer than ``SAVING`` seconds."""
+    for _ in range(10 * SAVING):
+        if is_saved():
+            return
+        time.sleep(0.1)
+
+
+def has_grader() -> bool:
+    """Return whether the grader can run here. It needs processes, and the extra ``grading``."""
+    return sys.platform != "emscripten" and all(map(find_spec, ("papermill", "jinja2")))
+
+
+def rehearse(submission: bytes, exercise: Path, learner: str = "") -> Rehearsed:
+    """Grade a notebook with the public checks of the exercise in a folder. Raises CannotRehearse."""
+    # The new process must import this k8slab, which may not be the installed one.
+    installed = [one for one in sys.path if Path(one).name in ("site-packages", "dist-packages")]
+    environment = os.environ | {"PYTHONPATH": os.pathsep.join([str(Path(__file__).parents[3]), *installed])}
+    with tempfile.TemporaryDirectory(prefix="k8slab-") as home:
+        notebook, out = Path(home, "submission.ipynb"), Path(home, "rehearsed.json")
+        arguments = [str(notebook), str(exercise.resolve()), learner, str(LIMIT), str(out)]
+        try:
+            notebook.write_bytes(submission)
+            command = [sys.executable, "-P", "-m", "k8slab.grader.rehearsal", *arguments]
+            subprocess.run(command, env=environment, stdin=subprocess.DEVNULL, capture_output=True, check=False)
+            return msgspec.json.decode(out.read_bytes(), type=Rehearsed)
+        except (OSError, ValueError, msgspec.MsgspecError):
+            raise CannotRehearse(f"Your notebook could not be run in a separate process here. {RESTART}") from None

@@ -13,6 +13,7 @@ from k8slab.course.checks import observe
 from k8slab.course.checks.check import Failed, Verdict
 from k8slab.course.lessons.exercise import CHECK_SEED, LATER, Exercise, ExerciseError, _runs_for_answers, running_shell
 from k8slab.course.lessons.feedback import Feedback
+from k8slab.course.lessons.rehearsal import wait_for_save
 from k8slab.course.project import experiments, files, notebook_copy, shop, views
 from k8slab.course.project.files import ANSWER, CODE, MILESTONES, Files, ProjectError
 from k8slab.hints.manifest import field, objects_in
@@ -195,18 +196,29 @@ class ProjectExercise(Exercise):
         return [*(one.passed for one in verdicts[own:]), all(one.passed for one in verdicts[:own]), *later]
 
     def rehearse(self) -> Feedback:
-        """Compare the files in your saved notebook, which are graded, with those in your folder."""
-        if _runs_for_answers():
-            return Feedback([], {}, LATER)
-        found, carried = self._read(), notebook_copy.saved(self.folder)
+        """Grade your saved notebook with the public checks, once it has the current files of your folder.
+
+        Returns:
+            The results. Their attribute ``submission`` has the bytes of the notebook, or None if it cannot be sent.
+        """
+        if _runs_for_answers() or self._solution:
+            return super().rehearse()
+        found = self._read()
+        if found and notebook_copy.store(found):
+            wait_for_save(lambda: notebook_copy.saved(self.folder) == found)
+        carried = notebook_copy.saved(self.folder)
         names = ", ".join(f"`{one}`" for one in sorted(found | carried) if found.get(one) != carried.get(one))
         if carried and not names:
-            return Feedback([], {}, "", [_("The saved notebook has your current files. You can submit it.")])
+            return super().rehearse()
         warning = _(
             "Do not submit yet: the saved notebook lacks your current version of {names}. Run `exercise.check()`, "
             "save the notebook, and run this cell again."
         )
         return Feedback([], {}, "", warning=warning.format(names=names))
+
+    def _compare_with_session(self, answers: dict[str, Any], verdicts: list[Verdict]) -> tuple[list[str], set[str]]:
+        # Only the files count, and `rehearse` has compared them.
+        return [], set()
 
 
 def _objects(found: Files) -> set[tuple[str, str, str]]:

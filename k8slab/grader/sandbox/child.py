@@ -21,6 +21,7 @@ from k8slab.grader.sandbox import frames
 #: The child's start-up code. It imports the parent's k8slab, which may not be the installed one.
 _START = """
 import sys
+sys.path += [path for path in sys.argv[4:] if path not in sys.path]
 sys.path.insert(0, sys.argv[1])
 import k8slab
 del sys.path[0]
@@ -59,7 +60,9 @@ class Child:
         self.channel, theirs = socket.socketpair()
         self._module, self._is_ready = module, False
         self._log = tempfile.TemporaryFile()  # noqa: SIM115  # closed with the process
-        arguments = [str(Path(__file__).parents[3]), module, str(theirs.fileno())]
+        # An isolated interpreter does not find the libraries that `pip install --user` has installed.
+        installed = [path for path in sys.path if Path(path).name in ("site-packages", "dist-packages")]
+        arguments = [str(Path(__file__).parents[3]), module, str(theirs.fileno()), *installed]
         start = functools.partial(subprocess.Popen, stderr=self._log, env=environment)
         with theirs:
             if sys.platform == "win32":
