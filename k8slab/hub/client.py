@@ -88,10 +88,11 @@ def client_here() -> Client | None:
     return Client(url, token) if url and token else None
 
 
-def report_later(client: Client, answer: AnswerReport) -> None:
+def report_later(answer: AnswerReport) -> None:
     """Send an answer in the background, so that a lesson never waits. It is lost if the service is down."""
-    with suppress(queue.Full):
-        _outbox().put_nowait((client, answer))
+    if (client := client_here()) is not None:
+        with suppress(queue.Full):
+            _outbox().put_nowait((client, answer))
 
 
 @cache

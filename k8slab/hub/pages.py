@@ -96,7 +96,7 @@ class OverviewHandler(InstructorHandler):
 
     async def get(self) -> None:
         """Show the class page."""
-        classroom, members = self.classroom, await self.classroom.roster.members()
+        classroom, members = self.classroom, await self.classroom.roster.members(max_age=0)
         by_exercise: dict[str, list[Work]] = defaultdict(list)
         for one in await to_thread(classroom.work):
             by_exercise[one.newest.exercise].append(one)
@@ -119,7 +119,7 @@ class ExerciseHandler(InstructorHandler):
 
     async def get(self, name: str) -> None:
         """Show the exercise's page."""
-        classroom, members = self.classroom, await self.classroom.roster.members()
+        classroom, members = self.classroom, await self.classroom.roster.members(max_age=0)
         work = await to_thread(classroom.work, name)
         title = classroom.catalogue.title(name) if work else classroom.catalogue.exercise(name).title
         missing = sorted(members.learners - {one.newest.login for one in work})

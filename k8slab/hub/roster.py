@@ -12,8 +12,6 @@ from tornado.log import app_log
 
 from k8slab.hub.protocol import INSTRUCTORS
 
-CACHE_SECONDS = 30
-
 
 class _User(msgspec.Struct):
     name: str
@@ -44,19 +42,19 @@ class Roster:
     def __init__(self, api_url: str, token: str) -> None:
         self._url = f"{api_url}/users"
         self._headers = {"Authorization": f"token {token}", "Accept": "application/jupyterhub-pagination+json"}
-        self._members, self._expires = Members(), 0.0
+        self._members, self._fetched = Members(), float("-inf")
         self._lock = asyncio.Lock()
 
-    async def members(self) -> Members:
-        """Return the hub's users, or the last known ones if the hub does not answer."""
+    async def members(self, max_age: float = 30) -> Members:
+        """Return a list that is at most ``max_age`` seconds old, or the last known one if the hub does not answer."""
         async with self._lock:
-            if time.monotonic() >= self._expires:
+            if time.monotonic() - self._fetched >= max_age:
                 try:
                     self._members = await self._fetch()
                 except (HTTPClientError, OSError, ValueError) as error:
                     app_log.warning("cannot list the hub's users: %s", error)
                     self._members = self._members._replace(is_current=False)
-                self._expires = time.monotonic() + CACHE_SECONDS
+                self._fetched = time.monotonic()
         return self._members
 
     async def _fetch(self) -> Members:

@@ -10,6 +10,7 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
+from traitlets.config import Config
 
 from k8slab.cli import main
 from k8slab.kernel import hub
@@ -35,7 +36,7 @@ def test_each_learner_on_the_hub_gets_a_copy_of_the_course(tmp_path, monkeypatch
         assert main(["course", "new", str(tmp_path / "course")]) == 0
         assert main(["hub", str(tmp_path / "hub"), "--course", str(tmp_path / "course")]) == 0
         path = tmp_path / "hub/jupyterhub_config.py"
-    config = SimpleNamespace(Authenticator=SimpleNamespace(), Spawner=SimpleNamespace())
+    config = Config()
     runpy.run_path(str(path), {"get_config": lambda: config})
     assert config.Spawner.cmd[:4] == [sys.executable, "-P", "-m", hub.__name__]
     started = []
@@ -47,6 +48,7 @@ def test_each_learner_on_the_hub_gets_a_copy_of_the_course(tmp_path, monkeypatch
     assert started == [[hub.__name__, *config.Spawner.args]]
     assert Path(config.Spawner.default_url.removeprefix("/lab/tree/")).is_file()
     assert Path("k8slab-course/exercises/my-exercise/checks.py").is_file() == is_own
+    assert ("K8SLAB_HUB_SERVICE" in os.environ) == is_own
 
 
 @pytest.mark.parametrize("on_binder", [False, True])

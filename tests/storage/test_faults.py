@@ -12,7 +12,7 @@ from k8slab.course.publishing import outline
 for module in ("resource", "jupyter_server", "papermill", "uvicorn"):
     pytest.importorskip(module)
 
-from tests.storage.kinds import course, data_directories, grades, labs, links, notebooks, project  # noqa: E402
+from tests.storage.kinds import course, data_directories, grades, hub, labs, links, notebooks, project  # noqa: E402
 
 KINDS = [
     labs.SavedLab,
@@ -32,6 +32,7 @@ KINDS = [
     notebooks.StoredIncident,
     notebooks.StoredExam,
     grades.Grades,
+    hub.HandedIn,
 ]
 FAULTS = ["kill", "full_disk", "second_writer", "largest_size"]
 

@@ -11,6 +11,7 @@ import { recordedPlugin } from "./dock/recorded";
 import { glossaryPlugin } from "./glossary/plugin";
 import { guidePlugin } from "./guide/plugin";
 import { homePlugin } from "./home/plugin";
+import { hubPlugin } from "./hub/plugin";
 import { courseLinksPlugin } from "./notebook/course-links";
 import { earlyKernelPlugin } from "./notebook/early-kernel";
 import { highlightingPlugin } from "./notebook/highlighting";
@@ -63,6 +64,7 @@ const plugins: JupyterFrontEndPlugin<unknown>[] = [
   homePlugin,
   courseLinksPlugin,
   restorePlugin,
+  hubPlugin,
   guidePlugin,
 ];
 

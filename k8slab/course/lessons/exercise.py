@@ -46,11 +46,13 @@ from k8slab.course.records import results
 from k8slab.course.records.progress import Progress, course_root
 from k8slab.course.structure.content import find, nearest
 from k8slab.errors import K8sLabError
+from k8slab.hub.protocol import URL_VARIABLE, AnswerReport
 from k8slab.i18n import N_, _, set_language, translate
 from k8slab.installer import install_command
 from k8slab.sim.journal import Journal
 
 if TYPE_CHECKING:
+    from k8slab.course.lessons.hand_in import HandIn
     from k8slab.lab import Lab
 
 SAVED = N_("This is the result of your saved notebook, run from the top. Grading may use further checks.")
@@ -300,6 +302,30 @@ class Exercise(Answerable):
         except rehearsal.CannotRehearse as error:
             return Feedback([], {}, "", [str(error)])
 
+    def hand_in(self) -> HandIn | Feedback:
+        """Rehearse your saved notebook, and send it to your instructor. This needs a JupyterHub from ``k8slab hub``.
+
+        The notebook is sent even if checks fail. You can hand in again, and the hub keeps every version.
+
+        Returns:
+            The receipt, or the reason why there is none, and the results of the rehearsal.
+
+        Raises:
+            ExerciseError: This is a lesson, or the notebook does not run on such a hub.
+        """
+        if _runs_for_answers() or results.restoring:
+            return Feedback([], {}, LATER)
+        from k8slab.course.lessons.hand_in import send
+        from k8slab.hub.client import client_here
+
+        if not self.is_graded:
+            raise ExerciseError(_("a lesson is not handed in: only exercises are"))
+        if (client := client_here()) is None:
+            raise ExerciseError(
+                _("there is no hub to hand in to: run `exercise.rehearse()`, and download the notebook")
+            )
+        return send(client, self.name, self.rehearse())
+
     def _saved(self) -> bytes:
         return rehearsal.saved_notebook(self.folder, _namespace())
 
@@ -492,7 +518,15 @@ class Lesson(Exercise):
         """Record the learner's answers to a question. While a lesson is restored, select the recorded answer."""
         if results.restoring and (stored := self._records.results(self.name).get(item)) and stored.answer.isdigit():
             asked.preselect(int(stored.answer))
-        asked.on_answer = lambda number, correct: self._records.note_result(self.name, item, str(number), correct)
+
+        def note(number: int, correct: bool | None) -> None:
+            self._records.note_result(self.name, item, str(number), correct)
+            if URL_VARIABLE in os.environ and not (asked.is_instant or results.restoring):
+                from k8slab.hub.client import report_later
+
+                report_later(AnswerReport(self.name, item, number, is_final=correct is not None))
+
+        asked.on_answer = note
         return asked
 
 

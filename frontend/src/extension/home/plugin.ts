@@ -11,8 +11,10 @@ import { _ } from "../../i18n";
 import { nextStep } from "../../next-step";
 import { button, element } from "../../terminal/dom";
 import { CHOICE, suggestion } from "../../tracks";
+import { isOnHub } from "../hub/service";
 import { delayKernel } from "../notebook/early-kernel";
 import { forEachNotebook, isHome, PATH_CALL } from "../notebook/notebooks";
+import { classCard } from "./class";
 import { showFinish } from "./finish";
 import { chooseTrack, goals, saveChoice, savePendingChoice, trackChosen } from "./goals";
 import { showNumber } from "./lesson-number";
@@ -58,7 +60,12 @@ class Home extends Widget {
       element("header", {}, column(...text(0, middle)), column(this.slot("languages"), this.slot("continue"))),
       this.slot("notices"),
       this.slot("goals"),
-      element("div", { class: "is-columns" }, column(this.slot("path")), column(this.slot("practice"))),
+      element(
+        "div",
+        { class: "is-columns" },
+        column(this.slot("path")),
+        column(this.slot("class"), this.slot("practice")),
+      ),
       element("div", { class: "is-columns is-even" }, this.slot("strength")),
       element("footer", {}, ...text(middle), button(_("Show as a notebook"), leave, { class: "is-button" })),
     );
@@ -113,6 +120,8 @@ class Home extends Widget {
       "strength",
       examsOf(course).map((kind) => strengthCard(course, kind)),
     );
+    // The page does not wait for the hub's service, which may be down.
+    if (isOnHub()) void classCard(course).then((card) => this.draw("class", [card]));
     return true;
   }
 

@@ -51,7 +51,7 @@ export function partsOf(panel: NotebookPanel): Part[] {
 /** Return the code cells that the workbench does not show, except recorded ones and those that change nothing. */
 export function hiddenCells(panel: NotebookPanel): CodeCell[] {
   const shown = new Set<Cell>(partsOf(panel).map(({ cell }) => cell));
-  const isInert = (source: string) => !/^\s*[^#\s]/m.test(source) || source.includes("exercise.rehearse(");
+  const isInert = (source: string) => !/^\s*[^#\s]/m.test(source) || /exercise\.(rehearse|hand_in)\(/.test(source);
   return panel.content.widgets
     .filter((cell) => !shown.has(cell) && !isRecorded(cell) && !isInert(sourceOf(cell)))
     .filter(isCode);

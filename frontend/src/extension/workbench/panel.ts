@@ -11,6 +11,7 @@ import { _ } from "../../i18n";
 import { button, element } from "../../terminal/dom";
 import type { NotebookDock } from "../dock/notebook-dock";
 import { clearRecorded } from "../dock/recorded";
+import { handInButton } from "../hub/hand-in";
 import { hasVariable } from "../notebook/kernel-variables";
 import { courseMetadata } from "../notebook/notebooks";
 import { cellsToReplay, hiddenCells, type Part, partsOf, setSkipped } from "./cells";
@@ -78,6 +79,7 @@ export class Workbench extends BoxPanel {
       ...(practice ? [practice.toolbar] : []),
       button(_("Save"), () => panel.context.save()),
       button(_("Download notebook"), () => this.download(), { title: _("Download the notebook to hand in") }),
+      ...handInButton(panel),
     );
     this.addWidget(new Widget({ node: bar }));
     this.addWidget(this.panes);
