@@ -69,7 +69,7 @@ thorough: test integration thorough-solutions thorough-lessons thorough-browser 
 thorough-solutions thorough-lessons thorough-browser: export K8SLAB_THOROUGH = 1
 
 thorough-solutions: test-tools  ## every sample solution and kind of incident
-	$(PYTEST) --dist load tests/grader/test_rubrics.py tests/course/exam_tasks/test_exam_tasks.py tests/course/incidents/test_kinds.py
+	$(PYTEST) --dist load tests/grader/test_rubrics.py tests/grader/test_rehearsal.py tests/course/exam_tasks/test_exam_tasks.py tests/course/incidents/test_kinds.py
 
 thorough-lessons: test-tools  ## every lesson with wrong answers and in the terminal, and some in Chinese
 	$(PYTEST) --dist load -m thorough tests/notebooks tests/locales

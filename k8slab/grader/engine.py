@@ -15,6 +15,7 @@ from typing import IO, Any
 
 from nbformat import NotebookNode, from_dict
 
+from k8slab.course.lessons import stored_files
 from k8slab.grader.run_cache import Player
 from k8slab.grader.sandbox.meter import Allowance
 from k8slab.grader.sandbox.session import Session, Template
@@ -63,6 +64,8 @@ class _CellRunner:
         """
         cells = [(number, cell) for number, cell in enumerate(nb_man.nb.cells, 1) if cell.cell_type == "code"]
         cells = [(number, cell) for number, cell in cells if cell.source.strip()]
+        # The stored files must exist before any cell reads them, wherever their cell is.
+        cells.sort(key=lambda one: not stored_files.is_cell(one[1].source))
         if session is not None:
             for number, cell in cells:
                 nb_man.cell_start(cell, number - 1)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import sys
 from functools import partial
+from pathlib import Path
 from typing import Any
 
 from k8slab.errors import K8sLabError
@@ -22,6 +23,7 @@ class RecordedMagics:
 
     def __init__(self, shell: Any) -> None:
         self.shell = shell
+        self._has_files = False
 
     def recorded(self, line: str, cell: str) -> None:
         """Replay the terminal and board actions that k8slab recorded in a ``%%recorded ID`` cell.
@@ -31,7 +33,7 @@ class RecordedMagics:
         """
         from IPython.core.error import UsageError
 
-        from k8slab.course.lessons import help_log
+        from k8slab.course.lessons import help_log, stored_files
         from k8slab.course.project import files
         from k8slab.kernel.magics import existing_lab
         from k8slab.kernel.unrun import ABOVE, after_restart
@@ -45,6 +47,9 @@ class RecordedMagics:
             return
         if line.startswith(help_log.CELL_PREFIX):
             help_log.restore(self.shell.user_ns, cell.splitlines())
+            return
+        if line.strip() == stored_files.CELL_ID:
+            self._restore_files(cell)
             return
         if line.strip() == files.CELL_ID:
             # The first copy counts, because that is the one that a check updates.
@@ -62,6 +67,20 @@ class RecordedMagics:
             raise UsageError(translate_engine(str(error))) from None
         if failures:
             sys.stderr.write(_(FAILED) + "".join(f"  {failure}\n" for failure in failures))
+
+    def _restore_files(self, text: str) -> None:
+        """Create the files of the first such cell for grading. In a learner's session, the files on disk count."""
+        from IPython.core.error import UsageError
+
+        from k8slab.course.lessons import exercise, stored_files
+
+        if self._has_files or not exercise._runs_for_answers():
+            return
+        self._has_files = True
+        try:
+            stored_files.restore(stored_files.from_cell(text), Path.cwd())
+        except K8sLabError as error:
+            raise UsageError(str(error)) from None
 
     def _restore_exam(self, name: str, text: str) -> None:
         """Resume the exam that is displayed, and store the attempt in the variable that grading reads."""

@@ -93,6 +93,11 @@ class Dock:
         for comm in tuple(self._comms):
             comm.send({"recorded": [cell]})
 
+    def discard(self, name: str) -> None:
+        """Remove a cell that ``store`` wrote from the notebook."""
+        for comm in tuple(self._comms):
+            comm.send({"discarded": name})
+
     def _follow_practice(self, lab: Any) -> None:
         self._variable = self._shell.user_ns["lab"] = lab
         if lab is not None:

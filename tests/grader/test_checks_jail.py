@@ -184,10 +184,11 @@ def test_a_rehearsal_and_its_checks_reach_nothing(course, canaries, monkeypatch)
     monkeypatch.delenv("JPY_SESSION_NAME", raising=False)
     folder = course.exercises / "probe"
     (folder / "number.txt").write_text("3")
-    files = "number = int(open('number.txt').read())\nopen('number.txt', 'w').write('4')"
+    files = "import os\nnumber = 3 + os.path.exists('number.txt')\nopen('number.txt', 'w').write('4')"
     (folder / "exercise.ipynb").write_text(json.dumps(notebook(f"code = {canaries.probe()!r}", "exec(code)", files)))
     found = Exercise("probe", course.exercises).rehearse()
-    assert (found.passed, found.notes) == (True, ()), found
+    assert found.passed, found
+    assert len(found.notes) == 1 and "`true`, which was skipped" in found.notes[0]
     assert (folder / "number.txt").read_text() == "3"
     canaries.assert_untouched()
 

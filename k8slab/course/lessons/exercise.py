@@ -34,6 +34,7 @@ from k8slab.course.lessons.assessment import KEY, assessment_of
 from k8slab.course.lessons.cell_history import CellHistory, history_of
 from k8slab.course.lessons.feedback import START_AGAIN
 from k8slab.course.lessons.feedback import Feedback as Feedback
+from k8slab.course.lessons.file_tracker import tracker_of
 from k8slab.course.lessons.learner_values import Task, learner_here, own_values
 from k8slab.course.lessons.predict import Prediction, Reveal
 from k8slab.course.lessons.questions import Question, load_questions
@@ -112,6 +113,8 @@ class Exercise(Answerable):
 
     footer = N_("If you hand this in for a class, grading may use further checks and other clusters.")
     is_graded = True
+    #: Whether the notebook stores the files that it reads.
+    _stores_files = True
 
     def __init__(self, name: str, folder: str | Path | None = None, learner: str = "", language: str = "") -> None:
         self.name = name
@@ -140,6 +143,8 @@ class Exercise(Answerable):
         # The answers that a notebook gives for grading must not depend on its language.
         if language and not _runs_for_answers():
             set_language(language)
+        is_tracked = self.is_graded and self._stores_files and not _runs_for_answers()
+        self._files = tracker_of(running_shell(), self._saved) if is_tracked else None
 
     def _watch_setup(self, shell: Any) -> None:
         """Record the state of ``lab`` after the running cell, because a setup cell's objects are not an answer."""
@@ -288,17 +293,23 @@ class Exercise(Answerable):
     def rehearse(self) -> Feedback:
         """Grade your saved notebook with the public checks, in an empty folder and with the grader's own code.
 
-        Save the notebook first. A browser cannot start a process, so there the current session is checked instead.
+        Save the notebook first. The files that it reads are stored in it, and the result lists them. A browser cannot
+        start a process, so there the current session is checked instead.
 
         Returns:
             The results. Their attribute ``submission`` has the bytes of the notebook, or None if it cannot be sent.
         """
         if _runs_for_answers():
             return Feedback([], {}, LATER)
+        if self._files:
+            self._files.update()
         try:
-            return self._rehearse() if rehearsal.has_grader() else self._rehearse_session()
+            feedback = self._rehearse() if rehearsal.has_grader() else self._rehearse_session()
         except rehearsal.CannotRehearse as error:
             return Feedback([], {}, "", [str(error)])
+        if self._files and feedback.verdicts:
+            self._files.report(feedback)
+        return feedback
 
     def _saved(self) -> bytes:
         return rehearsal.saved_notebook(self.folder, _namespace())

@@ -42,6 +42,9 @@ class ProjectExercise(Exercise):
         ['code.yaml', 'web.yaml']
     """
 
+    # Only the folder `shop` is graded, and `notebook_copy.py` stores it.
+    _stores_files = False
+
     def __init__(self, name: str, folder: str | Path | None = None, learner: str = "", language: str = "") -> None:
         if name not in MILESTONES:
             raise ExerciseError(f"the project has no milestone {name!r}: choose one of {', '.join(MILESTONES)}")

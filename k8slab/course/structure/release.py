@@ -21,6 +21,8 @@ PUBLIC, HIDDEN = "### PUBLIC CHECKS", "### HIDDEN CHECKS"
 LESSON = "lesson"
 #: The tag of the cells that explain how to submit. A learner without an instructor does not get them.
 SUBMISSION = "submission"
+#: The first line of the cell with the files that a notebook reads. In an author's notebook, they may be the solution.
+FILES_CELL = "%%recorded notebook-files"
 
 _REGION = re.compile(rf"^([ \t]*){BEGIN}[ \t\r]*\n.*?^[ \t]*{END}[ \t\r]*$", re.S | re.M)
 #: Misspelled markers and those of other tools are recognized too, so that nothing secret is released by mistake.
@@ -83,6 +85,8 @@ def release_notebook(notebook: dict[str, Any]) -> dict[str, Any]:
         if "instructor" in cell.get("metadata", {}).get("tags", ()) or kind_of_checks(cell):
             continue
         source = "".join(cell["source"])
+        if source.startswith(FILES_CELL):
+            continue
         released = {**cell, "source": strip_solution(source, f"cell {number}").splitlines(keepends=True)}
         if cell["cell_type"] == "code":
             if re.search(r"^@check\(", source, re.M):

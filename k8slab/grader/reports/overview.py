@@ -14,6 +14,8 @@ from k8slab.grader.reports.similarity import Alike, alike
 FILE = "class.html"
 #: The maximum number of learners named next to a common mistake.
 NAMED = 8
+#: The start of the notes on a notebook's cells, answers and files.
+_ON_THE_RUN = ("Cell ", "`")
 
 _PAGE = """<!doctype html>
 <html lang="en"><head><meta charset="utf-8">
@@ -50,7 +52,8 @@ on average{% if part.late %}; {{ part.late }} late{% endif %}</div>
 <table>{% for one in part.odd %}<tr>
 <td class="name"><a href="{{ one.feedback | urlencode }}">{{ name_of(one) }}</a></td>
 <td>{{ headings[one.verdict] }}
-<span class="soft">{{ sentence(one.message) }}</span></td></tr>{% endfor %}</table>{% endif %}
+<span class="soft">{% for reason in reasons(one) %}{{ "<br>" | safe if not loop.first }}{{ reason | marked }}
+{% endfor %}</span></td></tr>{% endfor %}</table>{% endif %}
 <h3>Checks, hardest first</h3>
 <table>{% for title, passed, percent in part.checks %}
 <tr><td>{{ title | marked }}</td><td class="number">{{ passed }} of {{ part.results | length }}</td>
@@ -125,10 +128,22 @@ def page(
         "headings": HEADINGS,
         "warnings": warnings,
     }
-    shown["sentence"] = sentence
+    shown["reasons"] = _reasons
     return template_of(_PAGE).render(
         shown, style=STYLE, named=NAMED, name_of=lambda one: names[one.learner], percent_of=percent_of
     )
+
+
+def _reasons(result: Result) -> list[str]:
+    """Return why a result has no points or is incomplete: its message, notes on its run, and the first failed check."""
+    reasons = [sentence(result.message)] if result.message else []
+    if not result.score:
+        failed = [test for test in result.tests if test["status"] != "passed"]
+        reasons += [flag for flag in result.flags if flag.startswith(_ON_THE_RUN)][:2]
+        if result.penalty:
+            reasons.append(f"The late penalty is {round(result.penalty, 2):g} points.")
+        reasons += [f"{test['title']}: {sentence(test['output'] or 'no points')}" for test in failed[:1]]
+    return reasons
 
 
 def _names(results: Sequence[Result]) -> dict[str, str]:
@@ -158,7 +173,7 @@ def _part(title: str, results: list[Result], out: Path, names: dict[str, str], h
     checks, mistakes = _checks(results), _mistakes([one for one in results if not one.parts])
     late = sum(bool(result.origin.late) for result in results)
     everybody = sorted(results, key=lambda one: name_of(one).casefold())
-    notes = {flag for result in results for flag in result.flags if not flag.startswith(("Cell ", "`"))}
+    notes = {flag for result in results for flag in result.flags if not flag.startswith(_ON_THE_RUN)}
     return _Part(
         title,
         results,

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import os
+import re
 import shutil
 import signal
 import socket
@@ -28,6 +29,19 @@ MAX_REBOOTS = 5
 SHARE = 0.6
 #: The timeouts in seconds for collecting answers, and for an interrupted cell to stop.
 ANSWERING, ENDING = 10, 2
+#: The maximum number of notes on skipped commands. A result has few notes, and those on errors must fit too.
+MAX_SKIPPED = 2
+
+SKIPPED = N_(
+    "Cell {number} has the command `{command}`, which was skipped, because grading starts no programs. The rest of the "
+    "notebook was run. Commands for the lab, such as kubectl and helm, need no `!` or `%%bash`."
+)
+MISSING = N_("Cell {number} could not read `{path}`. Grading has only the files that were submitted with the notebook.")
+#: The errors of kubectl, Kustomize and Helm for a missing file or folder.
+_NO_FILE = re.compile(
+    r"""path "([^"\n]{1,200})" (?:does not exist|not found)|evalsymlink failure on '([^'\n]{1,200})'"""
+    r"|(?:open|reading) ([^\s/][^\s:]{0,200}): no such file or directory"
+)
 
 
 class Found(NamedTuple):
@@ -70,7 +84,7 @@ class Session:
         self._found = Found({}, {}, {}, None)
         self._done: list[str] = []
         self._whole = True
-        self._reboots = 0
+        self._reboots = self._skipped = 0
         self.verdict, self.tier = "graded", TIERS[0]
         self.guilty: list[tuple[int, str]] = []
         self.errors: list[str] = []
@@ -125,12 +139,22 @@ class Session:
             error = next((one for one in shown if one["output_type"] == "error"), {"ename": "an error", "evalue": ""})
             problem = f"{error['ename']}: {error['evalue'][:300]}"
             self.errors.append(N_("Cell {number} ended with {error}").format(number=number, error=problem))
+        self._note_limits(number, answer.get("skipped"), shown)
         if self._fork is not None and status in ("ok", "error"):
             self._done.append(source)
         if self._names and status != "crashed":
             self._collect_answers()
         self.told[number] = {"status": status, "outputs": shown}
         return self.told[number]
+
+    def _note_limits(self, number: int, skipped: object, shown: list[dict[str, Any]]) -> None:
+        """Add notes on what works on the learner's computer but not in grading: missing files, and programs."""
+        errors = "".join(one["text"] for one in shown if one.get("name") == "stderr")
+        if missing := _NO_FILE.search(errors):
+            self.errors.append(MISSING.format(number=number, path=_as_code("".join(missing.groups("")))))
+        if skipped and self._skipped < MAX_SKIPPED:
+            self._skipped += 1
+            self.errors.append(SKIPPED.format(number=number, command=_as_code(str(skipped))))
 
     def answers(self, names: Sequence[str]) -> Found:
         """Collect and return the notebook's answers from the cells that have run."""
@@ -248,6 +272,12 @@ class Session:
         if self._fork is not None:
             self._fork.end()
             self._fork = None
+
+
+def _as_code(text: str) -> str:
+    """Return a learner's text as one short line that can appear between backticks."""
+    line = " ".join(clean(text[:200]).replace("`", "'").split())
+    return line if len(line) <= 80 else line[:79] + "…"
 
 
 def _is_result(answer: dict[str, Any]) -> bool:

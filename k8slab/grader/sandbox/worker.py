@@ -20,7 +20,7 @@ from k8slab.cluster.cache import booted
 from k8slab.course.lessons.shell import journal_of, learner_of, make_shell, plain_answers
 from k8slab.grader.checks import submitted_files
 from k8slab.grader.checks.replay import MAX_BYTES as MAX_JOURNAL
-from k8slab.grader.sandbox import frames
+from k8slab.grader.sandbox import frames, programs
 from k8slab.grader.sandbox.extension_host import Lent, described
 from k8slab.sim.gc_tuning import seldom
 
@@ -63,6 +63,8 @@ class Worker:
         self._channel, self._shell, self._home = channel, shell, home
         self._outputs: list[dict[str, Any]] = []
         self._room = 0
+        #: The first command of the running cell that would have started a program.
+        self._skipped = ""
         # Store only the count: in a fork, touching each module name would copy its memory page.
         self._imported = len(sys.modules)
 
@@ -90,13 +92,17 @@ class Worker:
 
     def _run(self, source: str) -> dict[str, Any]:
         outputs = self._outputs = []
-        self._room = MAX_RICH
+        self._room, self._skipped = MAX_RICH, ""
         error = self._execute(source)
         if isinstance(error, MemoryError):
             return {"status": "memory", "outputs": outputs}
         if error is not None:
             outputs.append(_error_output(error))
-        return {"status": "ok" if error is None else "error", "outputs": _plain(outputs)}
+        return {"status": "ok" if error is None else "error", "outputs": _plain(outputs), "skipped": self._skipped}
+
+    def skip(self, command: str) -> None:
+        """Note that the running cell tried to start a program."""
+        self._skipped = self._skipped or command[:200]
 
     def _execute(self, source: str) -> BaseException | None:
         """Run a cell and return its exception, if any.
@@ -172,6 +178,7 @@ def serve(channel: socket.socket, shell: Any, home: str) -> None:
     shell.displayhook.write_output_prompt = lambda: None
     shell.displayhook.finish_displayhook = lambda: None
     builtins.input = _no_input  # type: ignore[assignment]
+    programs.replace(shell, home, worker.skip)
     # Make the modules beside the notebook importable, as in a Jupyter kernel.
     sys.path.insert(0, "")
     with seldom():

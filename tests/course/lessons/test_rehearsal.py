@@ -55,14 +55,16 @@ def exercise(tmp_path, monkeypatch):
 
 
 SETUP = 'from k8slab.course import Exercise\nexercise = Exercise("count")\nlab = exercise.lab()'
+PASSED = rehearsal.Rehearsed({}, [], {"three": (True, ""), "pod": (True, "")})
 
 
 def test_it_runs_the_saved_notebook_from_the_top(exercise):
     count, save = exercise
-    save(SETUP, "number = 3", "exercise.check(number=number)", "exercise.rehearse()")
+    path = save(SETUP, "number = 3", "exercise.check(number=number)", "exercise.rehearse()")
     found = count.rehearse()
     assert found.passed, found
     assert not found.notes
+    assert found.submission == path.read_bytes()
 
 
 def test_what_only_lives_in_the_session_is_found(exercise, monkeypatch):
@@ -71,7 +73,7 @@ def test_what_only_lives_in_the_session_is_found(exercise, monkeypatch):
     monkeypatch.setattr("IPython.get_ipython", lambda: Shell(number=3))
     found = count.rehearse()
     assert [one.passed for one in found.verdicts] == [False, True]
-    assert "Code cell 2 ended with NameError" in found.notes[0]
+    assert "Cell 2 ended with NameError" in found.notes[0]
     assert "`number` is different in this session" in found.notes[1]
     assert found.notes[1] in repr(found)
     assert repr(found).startswith("! Save the notebook")
@@ -81,8 +83,29 @@ def test_what_only_lives_in_the_session_is_found(exercise, monkeypatch):
 def test_a_notebook_saved_under_another_name_is_the_one_that_counts(exercise, monkeypatch):
     count, save = exercise
     save(SETUP, "number = 2")
-    monkeypatch.setenv("JPY_SESSION_NAME", str(save(SETUP, "number = 3", name="mine.ipynb")))
-    assert count.rehearse().passed
+    mine = save(SETUP, "number = 3", name="mine.ipynb")
+    monkeypatch.setenv("JPY_SESSION_NAME", str(mine))
+    monkeypatch.setattr(rehearsal, "rehearse", lambda *_: PASSED)
+    assert count.rehearse().submission == mine.read_bytes()
+
+
+@pytest.mark.parametrize("edits", [1, 2])
+def test_a_pass_is_only_reported_for_the_notebook_that_is_saved_now(exercise, monkeypatch, edits):
+    count, save = exercise
+    path, graded = save(SETUP), []
+
+    def grade(submission, *_):
+        graded.append(submission)
+        if len(graded) <= edits:
+            save(SETUP, f"number = {len(graded)}")
+        return PASSED
+
+    monkeypatch.setattr(rehearsal, "rehearse", grade)
+    found = count.rehearse()
+    if edits == 1:
+        assert found.passed and found.submission == graded[1] == path.read_bytes()
+    else:
+        assert not found.passed and found.submission is None and "changed while" in found.warning
 
 
 def test_without_a_notebook_or_processes_it_says_what_to_do(exercise, monkeypatch):
@@ -99,21 +122,27 @@ def test_without_a_notebook_or_processes_it_says_what_to_do(exercise, monkeypatc
     assert not found.passed
 
 
-def test_in_a_browser_it_checks_the_session(exercise, monkeypatch):
-    count, _ = exercise
+@pytest.mark.parametrize("is_browser", [True, False])
+def test_without_the_grader_it_checks_the_session(exercise, monkeypatch, is_browser):
+    count, save = exercise
+    path = save(SETUP)
     lab = count.lab()
     monkeypatch.setattr("IPython.get_ipython", lambda: Shell(number=3, lab=lab))
-    monkeypatch.setattr("sys.platform", "emscripten")
+    if is_browser:
+        monkeypatch.setattr("sys.platform", "emscripten")
+    else:
+        monkeypatch.setattr(rehearsal, "find_spec", lambda name: None)
     found = count.rehearse()
-    assert found.passed
+    assert found.passed and found.submission == path.read_bytes()
+    assert ("[grading]" in repr(found)) != is_browser
     assert "Restart Kernel and Run All Cells" in repr(found)
 
 
 def test_a_notebook_without_an_end_is_told(exercise, monkeypatch):
     count, save = exercise
     save("while True: pass")
-    monkeypatch.setattr(rehearsal, "LIMIT", 3)
-    assert "within 3 seconds" in repr(count.rehearse())
+    monkeypatch.setattr(rehearsal, "LIMIT", 1)
+    assert "A cell took too long and was stopped.\ncell 1 (timeout)" in count.rehearse().warning
 
 
 def test_an_exercise_without_a_scenario_says_so(exercise):

@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 
 from k8slab.course import Case, ProjectExercise, observe
+from k8slab.course.lessons.rehearsal import Rehearsed
 from k8slab.course.lessons.shell import make_shell, plain_answers
 from k8slab.course.project import files, notebook_copy
 from k8slab.course.project.milestones import data, run
@@ -70,13 +71,16 @@ def test_a_file_name_from_a_notebook_is_never_a_path(shop, name):
     assert not run.parts_run.run(Case({files.ANSWER: files.reference(1) | {name: "# text"}})).passed
 
 
-def test_an_edit_after_the_last_check_is_reported(shop):
+def test_an_edit_after_the_last_check_is_reported(shop, monkeypatch):
+    monkeypatch.setattr("k8slab.course.lessons.rehearsal.rehearse", lambda *_: Rehearsed({}, [], {}))
     save_notebook(MINE)
     exercise = ProjectExercise("project-run")
     (shop / "web.yaml").write_bytes(MINE["web.yaml"].replace("\n", "\r\n").encode("utf-16"))
-    assert not exercise.rehearse().warning
+    rehearsed = exercise.rehearse()
+    assert not rehearsed.warning and b"%%recorded project-files" in rehearsed.submission
     (shop / "web.yaml").write_text("kind: [")
-    assert "`web.yaml`" in exercise.rehearse().warning
+    rehearsed = exercise.rehearse()
+    assert "`web.yaml`" in rehearsed.warning and rehearsed.submission is None
     feedback = exercise.check()
     assert feedback.warning == notebook_copy.PASTE and "rejected `web.yaml`" in feedback.verdicts[0].reason
 

@@ -14,13 +14,13 @@ import type { NotebookDock } from "./notebook-dock";
 import { VersionQuestion } from "./version-question";
 
 const MAGIC = "%%recorded ";
-const PRACTICE_ID = /^(exam|incident|help|project)-/;
+const PRACTICE_ID = /^(exam|incident|help|project|notebook)-/;
 
 export function isRecorded(cell: Cell): cell is CodeCell {
   return cell.model.type === "code" && cell.model.sharedModel.source.startsWith(MAGIC);
 }
 
-/** Tell whether a cell stores an exam, an incident, the help used or project files, rather than actions on one lab. */
+/** Tell whether a cell stores an exam, an incident, the help used or files, rather than actions on one lab. */
 function isPracticeCell(cell: Cell): boolean {
   return isRecorded(cell) && PRACTICE_ID.test(cell.model.sharedModel.source.slice(MAGIC.length));
 }
@@ -65,14 +65,15 @@ function store(model: INotebookModel, { id, source, after, previous, initial }: 
   model.sharedModel.insertCell(index, { cell_type: "code", source, metadata });
 }
 
-/** Return the recorded cells with their places. Logs of help and project files are no part of a kernel's state. */
+/** Return the recorded cells with their places. Logs of help and copies of files are no part of a kernel's state. */
 function storedCells(model: INotebookModel): RecordedCell[] {
   const found: RecordedCell[] = [];
   let after = "";
   for (const cell of model.cells) {
     const [id, previous] = [idOf(cell), found.at(-1)?.id ?? ""];
     if (!id) after = cell.id;
-    else if (!/^(help|project)-/.test(id)) found.push({ id, source: cell.sharedModel.source, after, previous });
+    else if (!/^(help|project|notebook)-/.test(id))
+      found.push({ id, source: cell.sharedModel.source, after, previous });
   }
   return found;
 }
@@ -104,8 +105,12 @@ class Recording {
   private mark(): void {
     for (const cell of this.panel.content.widgets.filter(isRecorded)) {
       cell.addClass("k8slab-recorded");
-      if (idOf(cell.model) !== "project-files") continue;
-      const label = _("Your files at the last check, stored for grading");
+      const id = idOf(cell.model);
+      if (!id.endsWith("-files")) continue;
+      const label =
+        id === "project-files"
+          ? _("Your files at the last check, stored for grading")
+          : _("The files that this notebook reads, stored for grading");
       cell.node.style.setProperty("--k8slab-recorded-label", JSON.stringify(label));
     }
   }
