@@ -25,6 +25,7 @@ export function activateLinkTargets(notebook: Notebook, onFollow: () => void): v
     activate(fragment);
     return setFragment(fragment);
   };
-  const onClick = ({ target }: Event) => activate((target as Element).closest('a[href^="#"]')?.getAttribute("href") ?? "");
+  const onClick = ({ target }: Event) =>
+    activate((target as Element).closest('a[href^="#"]')?.getAttribute("href") ?? "");
   notebook.node.addEventListener("click", onClick, true);
 }

@@ -131,7 +131,9 @@ export class GuidedView {
     setText(this.note, guide.hasOpenChallenge ? _("To finish this lesson, run a right answer to its challenge.") : "");
     const count = guide.index ? _("{number} of {count}", { number: guide.index, count: total }) : "";
     if (count !== this.count.textContent)
-      panel.node.dispatchEvent(new CustomEvent("k8slab-step", { bubbles: true, detail: { step: guide.index, steps: total } }));
+      panel.node.dispatchEvent(
+        new CustomEvent("k8slab-step", { bubbles: true, detail: { step: guide.index, steps: total } }),
+      );
     setText(this.count, count);
     this.controls.style.setProperty("--k8slab-progress", `${(100 * guide.index) / (total || 1)}%`);
   }

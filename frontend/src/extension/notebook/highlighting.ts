@@ -62,7 +62,9 @@ function watchCell(notebook: NotebookPanel, cell: Cell, languages: IEditorLangua
 
 async function watchNotebook(notebook: NotebookPanel, languages: IEditorLanguageRegistry): Promise<void> {
   await notebook.context.ready;
-  forEachCodeCell(notebook.content, (cell) => cell.ready.then(() => cell.isDisposed || watchCell(notebook, cell, languages)));
+  forEachCodeCell(notebook.content, (cell) =>
+    cell.ready.then(() => cell.isDisposed || watchCell(notebook, cell, languages)),
+  );
 }
 
 export const highlightingPlugin: JupyterFrontEndPlugin<void> = {
