@@ -31,7 +31,7 @@ class ForgottenError(CompactedError):
         self.begins = begins
 
     def __str__(self) -> str:
-        return f"this lab's history starts at {self.begins}; use Lab(history=...) to keep more of it"
+        return f"this lab's history starts at {self.begins}, because older changes have been compacted"
 
 
 class Change(NamedTuple):

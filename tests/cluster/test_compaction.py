@@ -14,7 +14,7 @@ def test_the_past_has_an_end(tmp_path):
     lab.kubectl("create cronjob tick --image=busybox:1.37 --schedule='*/5 * * * *' -- date", echo=False)
     lab.run("6h")
     assert len(lab.cluster.trace.writes) < len(lab.history) < lab.history.revision
-    with pytest.raises(K8sLabError, match=r"^this lab's history starts at \d+\.?\d*s; use Lab\(history=\.\.\.\)"):
+    with pytest.raises(K8sLabError, match=r"^this lab's history starts at \d+\.?\d*s, because older changes"):
         lab.at("1h")
     assert lab.at("5h").get("configmaps", "default", "old").data == {"a": "1"}
     made = int(lab.get("configmap/old").metadata.resourceVersion)

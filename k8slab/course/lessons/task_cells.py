@@ -116,7 +116,8 @@ class TaskCells:
         if (task := self._tasks.get(name)) is None or not hasattr(type(self._lab), "fork"):
             return
         lines = (task.hint,) if task.hint else task.judge(self._lab, Attempt(source), self._shell.user_ns).lines
-        self._show(TaskResult(None, _("Hint."), lines, task.answer))
+        # The result of an attempt, which stays above the hint, already offers the answer.
+        self._show(TaskResult(None, _("Hint."), lines, "" if name in self._visits else task.answer))
 
     def skip(self, name: str) -> None:
         """Run a task's answer now, as the next cell would, and show its result."""

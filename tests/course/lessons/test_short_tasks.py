@@ -76,6 +76,8 @@ def test_a_hint_changes_nothing_and_skipping_runs_the_answer_once(run, shell, tm
     output = run("added", "kubectl get cm -o name")
     assert told in output and "1.10" not in output and "configmap/menu" not in output
     run("task-make", "# task: make\nkubectl create configmap junk")
+    shell.k8slab_tasks.hint("make", CELLS["task-make"])
+    assert [bool(one.answer) for one in shell.k8slab_tasks.results] == [True, True, False]
     shell.k8slab_tasks.skip("make")
     output = run("added", "kubectl get cm -o name")
     assert "configmap/menu created\nTask skipped" in output and "junk" not in output
