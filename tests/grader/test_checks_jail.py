@@ -185,7 +185,8 @@ def test_a_rehearsal_and_its_checks_reach_nothing(course, canaries, monkeypatch)
     folder = course.exercises / "probe"
     (folder / "number.txt").write_text("3")
     files = "import os\nnumber = 3 + os.path.exists('number.txt')\nopen('number.txt', 'w').write('4')"
-    (folder / "exercise.ipynb").write_text(json.dumps(notebook(f"code = {canaries.probe()!r}", "exec(code)", files)))
+    cells = notebook(f"code = {canaries.probe()!r}", "exec(code)", files, base={})
+    (folder / "exercise.ipynb").write_text(json.dumps(cells))
     found = Exercise("probe", course.exercises).rehearse()
     assert found.passed, found
     assert len(found.notes) == 1 and "`true`, which was skipped" in found.notes[0]

@@ -324,6 +324,10 @@ class Exercise(Answerable):
                 break
         if not is_current:
             return Feedback([], {}, "", warning=CHANGED)
+        if not found.verdicts:
+            feedback = Feedback([], {}, "", found.errors, warning=found.problem)
+            feedback.submission = submission
+            return feedback
         verdicts = []
         for one in self._checks:
             passed, reason = found.verdicts.get(one.name, (False, "it was not checked"))

@@ -134,7 +134,7 @@ def test_without_the_grader_it_checks_the_session(exercise, monkeypatch, is_brow
         monkeypatch.setattr(rehearsal, "find_spec", lambda name: None)
     found = count.rehearse()
     assert found.passed and found.submission == path.read_bytes()
-    assert ("[grading]" in repr(found)) != is_browser
+    assert ("install it" in repr(found)) != is_browser
     assert "Restart Kernel and Run All Cells" in repr(found)
 
 
