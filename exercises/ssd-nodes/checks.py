@@ -5,6 +5,16 @@ from k8slab.course import check, observe
 FAST = ("ssd", "nvme")
 #: The disks of the workers of the public checks. An empty string leaves the node without the label.
 DISKS = ("", "ssd", "ssd", "hdd", "nvme")
+OTHER_APPLICATION = """
+apiVersion: apps/v1
+kind: DaemonSet
+metadata: {name: disk-monitor}
+spec:
+  selector: {matchLabels: {app: disk-monitor}}
+  template:
+    metadata: {labels: {app: disk-monitor}}
+    spec: {containers: [{name: monitor, image: "busybox:1.37", command: [sleep, infinity]}]}
+"""
 
 
 def started(case, disks):
@@ -29,7 +39,8 @@ def nodes_after_scaling(lab, replicas):
 
 def expect_only_fast(case, disks):
     """Expect a Pod on every fast node and on no other node, even when there are too many replicas."""
-    nodes = nodes_after_scaling(case.begin(started, disks), 7)
+    lab = case.begin(started, disks)
+    nodes = nodes_after_scaling(lab, 7)
     for number, disk in enumerate(disks, 1):
         node = f"worker-{number}"
         case.expect(
@@ -43,6 +54,21 @@ def expect_only_fast(case, disks):
             f"with 7 replicas, no Pod runs on `{node}`, which has `disk={disk}`",
             hint="Select nodes by their `disk` label, and list both values in one expression.",
         )
+    expect_beside_others(case, lab, set(nodes))
+
+
+def expect_beside_others(case, lab, fast):
+    """Expect that the Pods return to the fast nodes after another application has started on every worker."""
+    lab.kubectl("scale deployment search --replicas=0", echo=False)
+    lab.apply(OTHER_APPLICATION, echo=False)
+    lab.run("10s")
+    avoided = fast - set(nodes_after_scaling(lab, 7))
+    case.expect(
+        not avoided,
+        f"no Pod of `search` runs on `{min(avoided, default='')}` while another application runs there",
+        hint="The `labelSelector` of the `podAntiAffinity` must match only the Pods of `search`. "
+        "An empty selector matches every Pod in the namespace.",
+    )
 
 
 @check("The Pods run on both kinds of fast node, and on no others", points=2, answers=("manifest",))

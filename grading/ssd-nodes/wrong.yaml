@@ -177,3 +177,19 @@ apart-within-a-revision:
                   matchLabelKeys: [pod-template-hash]
   points: 4
   told: during the update, two Pods shared a node
+
+avoids-every-pod:
+  thought: An empty selector matches my Pods, whatever their labels are.
+  cells:
+    manifest:
+      replace: ["labelSelector:\n              matchLabels:\n                app: search", "labelSelector: {}"]
+  points: 4
+  told: while another application runs there
+
+avoids-every-application:
+  thought: My Pods have the label `app`, so I select that key.
+  cells:
+    manifest:
+      replace: ["matchLabels:\n                app: search", "matchExpressions: [{key: app, operator: Exists}]"]
+  points: 4
+  told: must match only the Pods of `search`
