@@ -1,1 +1,1 @@
-"drop --sort-by=memory in `top pods -A -l tier=batch --sort-by=memory --no...`": In the reference's variant, the largest Pod is also listed first, so the answer is the same.
+"drop --sort-by=memory in `top pods -A -l tier=batch --sort-by=memory --no...`": The answer is a Pod's name, and it is still the right one, because this variant lists the largest Pod first.

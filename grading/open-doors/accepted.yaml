@@ -1,1 +1,1 @@
-"drop `return` in doors()": The controller then logs an error for a deleted Deployment, but the garbage collector still deletes its Service.
+"drop `return` in doors()": A deleted Deployment needs no action from the controller, because the garbage collector deletes its Service. The exception changes no object.

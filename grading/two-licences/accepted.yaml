@@ -1,1 +1,1 @@
-"drop `\"both licences are in use\"` from `not is_render(pod) or node.name in used or len(...` in licences()": False rejects the node too, only without an explanation.
+"drop `\"both licences are in use\"` from `not is_render(pod) or node.name in used or len(...` in licences()": The scheduler rejects a node for False as it does for a string, so every Pod is placed by the task's rule.

@@ -88,8 +88,8 @@ policy_egress:
   "drop -s in `kubectl -n maple exec deployment/reviews -- cur...`": This request only tests the result.
   "drop `kubectl -n maple exec deployment/reviews -- cur...`": This request only tests the result.
   "drop spec.egress[1].ports[1].protocol in NetworkPolicy reviews-egress": TCP is the default protocol.
-  "drop spec.policyTypes in NetworkPolicy reviews-egress": Ingress is denied too, but the task states only the outgoing connections.
-  "empty spec.podSelector in NetworkPolicy reviews-egress": Other Pods are restricted too, but the task states only what this Deployment's Pods may do.
+  "drop spec.policyTypes in NetworkPolicy reviews-egress": The outgoing connections are the same, and no Service or client connects to these Pods.
+  "empty spec.podSelector in NetworkPolicy reviews-egress": The Deployment's Pods can open the same connections, and the other Pods in the namespace open none.
 policy_ingress:
   "drop spec.policyTypes in NetworkPolicy inventory-ingress": A policy without egress rules defaults to the type Ingress.
 policy_labels:
@@ -124,7 +124,7 @@ slow_start:
   "change spec.template.spec.containers[0].startupProbe.periodSeconds to 6 in `kubectl -n onyx patch deployment checkout -p '{...`": The startup probe still allows 144 seconds, and the application needs 40.
   "drop spec.template.spec.containers[0].startupProbe.periodSeconds in `kubectl -n onyx patch deployment checkout -p '{...`": The startup probe still allows 240 seconds, and the application needs 40.
 spread_replicas:
-  "empty spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0].labelSelector": The replicas avoid all Pods in the namespace, which includes each other.
+  "empty spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0].labelSelector": The namespace has no other Pods, so the empty selector matches exactly the replicas.
 stateful_set:
   "change --tcp 80 to 20 in `kubectl -n lagoon create service clusterip ledg...`": The task names no port, and the DNS records of a headless Service need none.
   "change --tcp 80 to 320 in `kubectl -n lagoon create service clusterip ledg...`": The task names no port, and the DNS records of a headless Service need none.
@@ -135,12 +135,12 @@ static_pod:
 static_volume:
   "change spec.resources.requests.storage to 2Gi in PersistentVolumeClaim ledger": The task gives no size for the claim, which binds to the same volume.
 upgrade_control_plane:
-  "drop -y in `apt-get install -y kubeadm='1.36.3-*'`": The lab's apt-get installs the package without asking.
-  "drop -y in `apt-get install -y kubelet='1.36.3-*' kubectl='...`": The lab's apt-get installs the package without asking.
-  "drop `apt-get update`": The lab's package index already has the version.
+  "drop -y in `apt-get install -y kubeadm='1.36.3-*'`": The flag only skips a confirmation.
+  "drop -y in `apt-get install -y kubelet='1.36.3-*' kubectl='...`": The flag only skips a confirmation.
+  "drop `apt-get update`": The node's package index already lists the version.
   "drop `apt-mark hold kubeadm kubelet kubectl`": The task does not ask to hold the packages.
   "drop `apt-mark unhold kubeadm kubelet kubectl`": The lab's apt-get installs the named version of a held package too.
   "drop `kubectl drain control-plane-1 --ignore-daemonsets`": The task says that draining is not graded.
-  "drop `systemctl daemon-reload`": The restarted kubelet runs the new version without a reload of its unit.
+  "drop `systemctl daemon-reload`": The patch release does not change the kubelet's unit.
 user_certificate:
   "change pod-lister to pod-listerx in `kubectl -n fjord create rolebinding pod-lister...`": The task does not name the binding.
