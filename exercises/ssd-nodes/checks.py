@@ -54,7 +54,7 @@ def expect_only_fast(case, disks):
             f"with 7 replicas, no Pod runs on `{node}`, which has `disk={disk}`",
             hint="Select nodes by their `disk` label, and list both values in one expression.",
         )
-    expect_beside_others(case, lab, set(nodes))
+    expect_beside_others(case, lab, sorted(nodes))
 
 
 def expect_beside_others(case, lab, fast):
@@ -62,13 +62,14 @@ def expect_beside_others(case, lab, fast):
     lab.kubectl("scale deployment search --replicas=0", echo=False)
     lab.apply(OTHER_APPLICATION, echo=False)
     lab.run("10s")
-    avoided = fast - set(nodes_after_scaling(lab, 7))
-    case.expect(
-        not avoided,
-        f"no Pod of `search` runs on `{min(avoided, default='')}` while another application runs there",
-        hint="The `labelSelector` of the `podAntiAffinity` must match only the Pods of `search`. "
-        "An empty selector matches every Pod in the namespace.",
-    )
+    nodes = nodes_after_scaling(lab, 7)
+    for node in fast:
+        case.expect(
+            node in nodes,
+            f"no Pod of `search` runs on `{node}` while another application runs there",
+            hint="The `labelSelector` of the `podAntiAffinity` must match only the Pods of `search`. "
+            "An empty selector matches every Pod in the namespace.",
+        )
 
 
 @check("The Pods run on both kinds of fast node, and on no others", points=2, answers=("manifest",))
