@@ -53,9 +53,23 @@ def problems(config_file: Path) -> list[str]:
         f"{config_file} replaces {option}, which the service needs: add to it with .append() or .update() instead"
         for option in _ASSIGNED.findall(textfile.read(config_file))
     ]
-    if not instructors(config_file.parent):
+    logins = instructors(config_file.parent)
+    found += [
+        f"this machine has no account {login}: create it, or remove it from {config_file.with_name(INSTRUCTORS_FILE)}"
+        for login in logins
+        if not _has_account(login)
+    ]
+    if not logins:
         found.append(f"only members of the hub's group {INSTRUCTORS} can see submissions: add --instructor LOGIN")
     return found
+
+
+def _has_account(login: str) -> bool:
+    try:
+        Path(f"~{login}").expanduser()
+    except RuntimeError:
+        return False
+    return True
 
 
 def add_service(config: Config, course: Path, port: int = 0) -> str:

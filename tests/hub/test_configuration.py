@@ -38,8 +38,9 @@ def test_an_invalid_login_changes_nothing(folder, login, capsys):
 
 
 def test_settings_that_would_disable_the_service_are_named(folder):
-    file = hub.write_hub(folder, instructors=["ines"])
+    file = hub.write_hub(folder, instructors=["root"])
     assert configuration.problems(file) == []
+    assert "no account k8slab-typo" in configuration.problems(hub.write_hub(folder, instructors=["k8slab-typo"]))[0]
     file.write_text(file.read_text() + "c.JupyterHub.load_roles = []\n")
     (folder / "instructors.txt").unlink()
     first, second = configuration.problems(file)
