@@ -64,7 +64,6 @@ def figures() -> Iterator[Figure]:
                 pool.submit(_hand_in, client, notebook, start, number // GROUP)
                 for number, (client, notebook) in enumerate(zip(clients, notebooks, strict=True))
             ]
-            # The first receipt of a group arrives while the service is still storing the rest of that group.
             futures[LEARNERS // 2].result()
             hub.kill_service()
             killed = time.monotonic() - start

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from types import TracebackType
-from typing import Any
+from typing import Any, cast
 
 from jupyterhub.services.auth import HubOAuthenticated
 from tornado import web
+from tornado.http1connection import HTTP1Connection
 
 from k8slab.hub.classroom import Classroom
 from k8slab.hub.protocol import ACCESS_SCOPE, INSTRUCTOR_SCOPE, Refused
@@ -24,6 +25,11 @@ class Handler(HubOAuthenticated, web.RequestHandler):
         """The state of the service."""
         classroom: Classroom = self.settings["classroom"]
         return classroom
+
+    @property
+    def connection(self) -> HTTP1Connection:
+        """The request's connection."""
+        return cast(HTTP1Connection, self.request.connection)
 
     def set_default_headers(self) -> None:
         """Keep answers out of caches, and stop browsers from guessing their type."""
@@ -90,8 +96,8 @@ class Upload(Handler):
         length = self.request.headers.get("Content-Length", "")
         if length.isdecimal() and int(length) > self.max_bytes:
             raise Refused(413, f"the file is larger than {self.max_bytes >> 20} MiB")
-        self.request.connection.set_max_body_size(self.max_bytes)
-        self.request.connection.set_body_timeout(self.seconds)
+        self.connection.set_max_body_size(self.max_bytes)
+        self.connection.set_body_timeout(self.seconds)
         try:
             await super().prepare()
             self.admit()

@@ -142,7 +142,7 @@ class DownloadHandler(InstructorHandler):
                 await self.flush()
         except OSError:
             # Without the closed connection, a browser would report the partial zip as a complete download.
-            self.request.connection.close()
+            self.connection.close()
             raise
 
 

@@ -11,6 +11,7 @@ from urllib.parse import urlsplit
 
 from jupyterhub.services.auth import HubOAuth, HubOAuthCallbackHandler
 from tornado import web
+from tornado.httpserver import HTTPServer
 from tornado.log import access_log
 
 from k8slab import storage
@@ -48,8 +49,8 @@ def _log_failure(handler: web.RequestHandler) -> None:
 
 async def _serve(course: Path, data: Path) -> None:
     address = urlsplit(os.environ["JUPYTERHUB_SERVICE_URL"])
-    limits = {"max_body_size": MAX_BODY_BYTES, "body_timeout": 20, "idle_connection_timeout": 60}
-    application(course, data).listen(address.port or 80, address.hostname, backlog=1024, xheaders=True, **limits)
+    server = HTTPServer(application(course, data), xheaders=True, max_body_size=MAX_BODY_BYTES, body_timeout=20)
+    server.listen(address.port or 80, address.hostname, backlog=1024)
     await asyncio.Event().wait()
 
 

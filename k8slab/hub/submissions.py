@@ -120,7 +120,8 @@ class Submissions:
         name = f"{folder_name(login)}+{exercise}+{time.strftime(_TIME)}+v{number}"
         version = Version(login, exercise, number, time, self._folder / exercise / name)
         # `k8slab return` expects nbgrader's secret, which is any text that identifies a submission.
-        files = {NOTEBOOK: notebook, TIMESTAMP: version.timestamp, SECRET: hashlib.sha256(notebook).hexdigest()}
+        secret = hashlib.sha256(notebook).hexdigest()
+        files = {NOTEBOOK: notebook, TIMESTAMP: version.timestamp.encode(), SECRET: secret.encode()}
         with storage.writing_folder(version.folder) as staged:
             for file, content in files.items():
                 storage.write(staged / file, content, sync=False)  # `writing_folder` flushes them together.
