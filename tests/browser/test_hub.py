@@ -41,6 +41,7 @@ def test_a_learner_hands_in_and_gets_feedback(chromium, hub, tmp_path):
 
     learner.locator(".k8slab-home a.is-step", has_text="Pods").click()
     expect(learner.locator(".k8slab-live-notice")).to_contain_text("your current step and your predictions")
+    learner.locator(".k8slab-guide").get_by_role("button", name="Start").click()
     instructor.get_by_role("link", name="Open the live view").click()
     expect(instructor.locator("header")).to_contain_text("1 learner")
     instructor.get_by_role("link", name="Class page").click()

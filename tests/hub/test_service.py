@@ -96,7 +96,7 @@ def test_an_assignment_goes_from_handing_in_to_feedback(hub, instructor, tmp_pat
         own = sessions[login].get(url)
         assert ("ann" in own.text.partition("</title>")[0]) == (login == "ann")
         assert own.headers["Content-Security-Policy"].startswith("sandbox allow-downloads; default-src 'none'")
-        assert instructor.get(url).text == own.text
+        assert instructor.get(url).text == own.text and "attempt 1" not in own.text
         assert sessions[other].get(url).status_code == 403
     outside = (
         hub.pages + "feedback/ann/self-healing/..%2F..%2F%252E.%253Cb%253E%252Beve%2526%2Fself-healing%2Fexercise.html"

@@ -45,7 +45,9 @@ def _submission(one: HandIn, several: bool, used: set[str]) -> Submission:
         terms=one.terms,
     )
     files = tuple((file.name, file.path) for file in one.files)
-    left_out = tuple((left.name, left.why) for left in one.left_out if not why_no_work(left.name))
+    # A learner's feedback does not list earlier attempts, which are normal and would look like mistakes.
+    current = (left for left in one.left_out if not left.why.endswith("a newer one counts"))
+    left_out = tuple((left.name, left.why) for left in current if not why_no_work(left.name))
     # A group's members try the same logins in the same order, so that their notebook runs only once.
     own = () if one.terms.group else (one.id,)
     logins = tuple(dict.fromkeys(filter(None, (*own, *one.logins, one.key))))
