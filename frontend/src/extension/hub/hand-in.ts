@@ -1,11 +1,12 @@
 // The Hand in button. It saves the notebook, and shows the result of `exercise.hand_in()` in a dialog.
 
 import { Dialog } from "@jupyterlab/apputils";
-import type { NotebookPanel } from "@jupyterlab/notebook";
+import { NotebookActions, type NotebookPanel } from "@jupyterlab/notebook";
 import { OutputAreaModel, SimplifiedOutputArea } from "@jupyterlab/outputarea";
 import { Panel, Widget } from "@lumino/widgets";
 import { _ } from "../../i18n";
 import { button, element } from "../../terminal/dom";
+import { hasVariable } from "../notebook/kernel-variables";
 import { courseMetadata } from "../notebook/notebooks";
 import { save } from "../notebook/saving";
 import { isOnHub } from "./service";
@@ -60,6 +61,11 @@ async function run(panel: NotebookPanel, output: SimplifiedOutputArea): Promise<
   await panel.sessionContext.ready;
   const kernel = panel.sessionContext.session?.kernel;
   if (!kernel) return _("This notebook has no kernel. Go back to the notebook and select one.");
+  // The kernel can store the project's files in the notebook only after the set-up cell has connected it to this page.
+  if (courseMetadata(panel).project && !(await hasVariable(panel, "exercise"))) {
+    const setup = panel.content.widgets.filter(({ model }) => model.getMetadata("tags")?.includes("setup"));
+    await NotebookActions.runCells(panel.content, setup, panel.sessionContext);
+  }
   // Running code ends the current recording, so that the saved notebook has the latest terminal commands.
   await kernel.requestExecute({ code: "pass", store_history: false }).done;
   if (!(await save(panel))) return _("The notebook could not be saved.");
