@@ -53,7 +53,7 @@ def replace(shell: InteractiveShell, home: str, skipped: Callable[[str], object]
     def interpreter(name: str) -> Callable[[str, str], object]:
         return lambda _line, _cell: skipped(f"%%{name}")
 
-    class Popen(subprocess.Popen):  # type: ignore[type-arg]
+    class Popen(subprocess.Popen):
         def __new__(cls, args: str | Sequence[object], *_more: object, **options: object) -> Any:
             # Libraries expect the jail's error, and handle it.
             if not _is_notebook(sys._getframe(1), home):
