@@ -18,6 +18,9 @@ with lazy_imports(globals()):
 if TYPE_CHECKING:
     from k8slab.diagnosis.findings import Finding
 
+WORKLOADS = ("Pod", "Deployment", "StatefulSet", "DaemonSet", "Job", "CronJob")
+#: The kinds that a workload creates from its template, so that a hint can speak of both as one.
+_CREATED = ("Pod", "ReplicaSet", "Job")
 _STUCK = ("ErrImagePull", "ImagePullBackOff", "InvalidImageName", "CreateContainerConfigError")
 
 
@@ -41,7 +44,7 @@ def for_cluster(lab: Any, own: str = "") -> str:
     is_taint = last is not None and last.field.endswith(("tolerations", "taints"))
     if not first and pending and pending[0].spec.nodeSelector and is_taint:
         first, last = last, None
-    return "\n".join(filter(None, (_hint(first), own, _hint(last))))
+    return "\n".join(filter(None, (for_finding(first), own, for_finding(last))))
 
 
 def _is_learners(one: Any) -> bool:
@@ -68,8 +71,14 @@ def _finding(lab: Any, objects: list[Any]) -> Finding | None:
     return findings[0]
 
 
-def _hint(finding: Finding | None) -> str:
+def for_finding(finding: Finding | None) -> str:
+    """Return a hint that names the object to change and the cause, or "" without a finding."""
     if finding is None:
         return ""
     name, cause = finding.object, finding.chain[-1]
+    subject = finding.affected[-1] if finding.affected else finding.key
+    is_own = subject == finding.key or (subject.kind in _CREATED and finding.key.kind in WORKLOADS)
+    if not is_own and cause.startswith(("it ", "its ")):
+        # The pronoun stands for the object that shows the symptom.
+        return f"Look at `{subject}`: {cause}. The object to change is `{name}`."
     return f"Look at `{name}`: {cause}."

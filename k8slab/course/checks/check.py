@@ -17,7 +17,7 @@ from k8slab.course.checks.prepared import FOREIGN, diagnosis_is_hint, prepare, s
 from k8slab.course.checks.shortcuts import replay_prepared, without_shortcuts
 from k8slab.errors import K8sLabError
 from k8slab.hints.manifest import for_rejection
-from k8slab.hints.state import for_cluster
+from k8slab.hints.state import WORKLOADS, for_cluster, for_finding
 from k8slab.i18n import ENGLISH, using
 from k8slab.sim.journal import Journal
 
@@ -35,7 +35,6 @@ _NOISE = re.compile(
     r'|Error from server(?: \(\w+\))?: error when \w+ "STDIN": |\w+ in version "[^"]*" cannot be handled as a \w+: '
 )
 _WRONG_TYPE = re.compile(r"json: cannot unmarshal \w+ into Go struct field \w+\.(\S+) of type \S+")
-_WORKLOADS = ("Pod", "Deployment", "StatefulSet", "DaemonSet", "Job", "CronJob")
 #: A cluster has settled when nothing has changed for QUIET, which is longer than an image pull. A check waits at most
 #: SETTLING for that.
 QUIET, SETTLING = "20s", "90s"
@@ -406,9 +405,8 @@ def _workload_hint(lab: Lab) -> str:
     """
     found = lab._help.find(lab)
     for one in found.findings if found else ():
-        if one.key.kind in _WORKLOADS and not one.namespace.startswith("kube-"):
-            name, cause = one.object, one.chain[-1]
-            return f"Look at `{name}`: {cause}."
+        if one.key.kind in WORKLOADS and not one.namespace.startswith("kube-"):
+            return for_finding(one)
     return ""
 
 

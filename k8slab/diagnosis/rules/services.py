@@ -338,6 +338,11 @@ def _stray(view: Observer, obj: Any, stray: Any, server: Any) -> Finding:
     relabel = fix(
         _("Remove the selected labels from those Pods, or delete them."), patch(template.owner, {path: labels})
     )
+    # The object to change is not the Service, so the cause has to name it.
+    cause = _(
+        "the selector of the Service `{service}` also matches the Pods of `{name}`, which do not listen on its port"
+    )
+    cause = cause.format(service=obj.metadata.name, name=template.owner.metadata.name)
     return problem(template.owner, path, cause, "labels-and-namespaces", evidence, relabel)
 
 

@@ -6,8 +6,11 @@ from k8slab import Lab
 from k8slab.course.checks.answers import objects_in
 from k8slab.course.checks.check import Case, Failed
 from k8slab.course.lessons.shell import make_shell, plain_answers
+from k8slab.diagnosis.findings import Finding
+from k8slab.diagnosis.graph import Key
 from k8slab.grader.run_cache import _read
 from k8slab.hints import state as hints
+from k8slab.hints.state import for_finding
 
 CHECKS = """
 from k8slab.course import check
@@ -354,6 +357,15 @@ def test_the_state_of_a_cluster_gives_hints():
     lab.apply(POD.format("picky", "nginx:1.29") + "  nodeSelector:\n    disk: ssd\n", echo=False)
     lab.run("5s")
     assert "`Pod/picky`: its `nodeSelector` requires `disk=ssd`" in hints.for_cluster(lab)
+
+
+def test_a_hint_keeps_the_subject_of_its_cause():
+    service, deployment, pod = (Key(kind, "default", "web") for kind in ("Service", "Deployment", "Pod"))
+    finding = Finding(deployment, "", ("its selector is too wide",), affected=(service,))
+    assert for_finding(finding).startswith("Look at `Service/web`: its selector is too wide.")
+    assert "`Deployment/web`" in for_finding(finding)
+    finding = Finding(deployment, "", ("it exits",), affected=(deployment, pod))
+    assert for_finding(finding) == "Look at `Deployment/web`: it exits."
 
 
 def test_the_hint_names_each_taint_that_a_pending_pod_does_not_tolerate():
