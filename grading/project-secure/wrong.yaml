@@ -73,3 +73,15 @@ service-port:
             - port: 80
   points: 0
   told: A connection is blocked
+
+one-outside-network:
+  thought: The office network is not the internet.
+  cells:
+    policies:
+      replace:
+      - '    - namespaceSelector: {}'
+      - |2-
+            - namespaceSelector: {}
+            - ipBlock: {cidr: 198.51.100.0/24}
+  points: 17
+  told: can connect to the external address 198.51.100.

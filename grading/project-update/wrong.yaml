@@ -67,3 +67,36 @@ renamed-service:
           name: front
   points: 0
   told: has no Service `web`
+
+one-replica-with-a-long-pause:
+  thought: The old Pod serves until its replacement is ready.
+  cells:
+    web: |
+      %%solution web.yaml
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web}
+      spec:
+        replicas: 1
+        selector: {matchLabels: {app: web}}
+        template:
+          metadata: {labels: {app: web}}
+          spec:
+            containers:
+            - name: web
+              image: python:3.13-alpine
+              command: [python, /app/web.py]
+              env:
+              - {name: SHOP_NAME, valueFrom: {configMapKeyRef: {name: settings, key: name}}}
+              - {name: VERSION, value: '2'}
+              volumeMounts: [{name: code, mountPath: /app}]
+              readinessProbe: {httpGet: {path: /healthz, port: 8080}, periodSeconds: 2}
+              lifecycle: {preStop: {sleep: {seconds: 10}}}
+            volumes: [{name: code, configMap: {name: shop-code}}]
+      ---
+      apiVersion: v1
+      kind: Service
+      metadata: {name: web}
+      spec: {selector: {app: web}, ports: [{port: 80, targetPort: 8080}]}
+  points: 15
+  told: '`http://shop.example.com/` lost'

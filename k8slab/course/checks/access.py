@@ -146,8 +146,7 @@ def future_pods(lab: Lab) -> list[Any]:
     peers = [peer for _, named in _rules(policies) for peer in named]
     selectors = [*(policy.spec.podSelector for policy in policies), *(peer.podSelector for peer in peers)]
     label_sets = {_labels_text(labels): labels for one in (None, *selectors) for labels in _label_sets(one)}
-    namespaces = [one.metadata.name for one in lab.list("namespaces")] + [_NEW_NAMESPACE]
-    namespaces += [one[_NAME] for peer in peers for one in _label_sets(peer.namespaceSelector) if _NAME in one]
+    namespaces = [*(one.metadata.name for one in lab.list("namespaces")), *_future_namespaces(lab)]
     network = lab.cluster.cni
     spec = PodSpec(containers=(), nodeName=next(iter(network.stacks)))
     found: list[Any] = []
@@ -159,6 +158,18 @@ def future_pods(lab: Lab) -> list[Any]:
             found.append(
                 Pod(metadata=ObjectMeta(name=name, namespace=namespace, labels=labels), spec=spec, status=status)
             )
+    return found
+
+
+def _future_namespaces(lab: Lab) -> dict[str, dict[str, str]]:
+    """Return the labels of a plain new namespace, and of one for each selector that no existing namespace matches."""
+    existing = {one.metadata.name: one.metadata.labels or {} for one in lab.list("namespaces")}
+    peers = (peer for _, named in _rules(lab.list("networkpolicies")) for peer in named)
+    found = {_NEW_NAMESPACE: {_NAME: _NEW_NAMESPACE}}
+    for labels in (labels for peer in peers for labels in _label_sets(peer.namespaceSelector)):
+        name = labels.get(_NAME, f"{_NEW_NAMESPACE} {_labels_text(labels)}")
+        if name not in existing and not any(labels.items() <= one.items() for one in existing.values()):
+            found[name] = {_NAME: name, **labels}
     return found
 
 
@@ -204,12 +215,13 @@ def _owner(one: Any) -> str:
 class _ViewWithNewNamespaces:
     """The network's view of policies and namespaces, in which every namespace exists."""
 
-    def __init__(self, view: Any) -> None:
-        self._view = view
+    def __init__(self, view: Any, future: dict[str, dict[str, str]]) -> None:
+        self._view, self._future = view, future
         self.policies = cache(view.policies)
 
     def namespace(self, name: str) -> Any:
-        return self._view.namespace(name) or Namespace(metadata=ObjectMeta(name=name, labels={_NAME: name}))
+        labels = self._future.get(name, {_NAME: name})
+        return self._view.namespace(name) or Namespace(metadata=ObjectMeta(name=name, labels=labels))
 
 
 def _matrix(lab: Lab, pod: Any, direction: str, future: bool, both_ends: bool) -> Iterator[tuple[Connection, bool]]:
@@ -219,7 +231,7 @@ def _matrix(lab: Lab, pod: Any, direction: str, future: bool, both_ends: bool) -
     if direction not in (EGRESS, INGRESS):
         raise ValueError(f"direction must be {EGRESS!r} or {INGRESS!r}, not {direction!r}")
     network = lab.cluster.cni
-    view: Any = _ViewWithNewNamespaces(network.view)
+    view: Any = _ViewWithNewNamespaces(network.view, _future_namespaces(lab))
     rules = _rules(lab.list("networkpolicies"))
     pods = [one for one in lab.list("pods") if one.status.podIP and not one.spec.hostNetwork and not is_terminal(one)]
     if future:

@@ -33,10 +33,18 @@ from k8slab.course.checks.access import connections as connections
 from k8slab.course.checks.access import future_pods as future_pods
 from k8slab.course.checks.access import permissions as permissions
 from k8slab.course.checks.access import range_edges as range_edges
+from k8slab.course.checks.admission import PolicyValues as PolicyValues
+from k8slab.course.checks.admission import admitted_variant as admitted_variant
+from k8slab.course.checks.admission import expect_restricted as expect_restricted
+from k8slab.course.checks.admission import policy_values as policy_values
+from k8slab.course.checks.admission import rejection as rejection
+from k8slab.course.checks.admission import trial_pod as trial_pod
 from k8slab.course.checks.check import Case, Failed
 from k8slab.course.checks.equivalence import is_image as is_image
 from k8slab.course.checks.equivalence import runs_all_year as runs_all_year
 from k8slab.course.checks.equivalence import same_schedule as same_schedule
+from k8slab.course.checks.time_limits import expect_restart_after_hang as expect_restart_after_hang
+from k8slab.course.checks.time_limits import longest_delay as longest_delay
 from k8slab.diagnosis.behaviour import requests
 from k8slab.network import hops
 from k8slab.views.state import is_ready as is_ready
@@ -116,6 +124,12 @@ def _containers_with(pod: Any, image: str) -> list[Any]:
 def restarts(pod: Any) -> int:
     """Count the restarts of all containers of a Pod."""
     return sum(one.restartCount or 0 for one in (pod.status.containerStatuses if pod.status else None) or ())
+
+
+def has_token(pod: Any) -> bool:
+    """Return whether a Pod has a volume with a ServiceAccount token, wherever it is mounted."""
+    sources = (source for one in pod.spec.volumes or () if one.projected for source in one.projected.sources or ())
+    return any(one.serviceAccountToken for one in sources)
 
 
 def spread(lab: Lab, pods: Iterable[Any], label: str = "topology.kubernetes.io/zone") -> dict[str, int]:
@@ -328,6 +342,15 @@ def expect_response(case: Case, lab: Lab, url: str, wanted: str, hint: str = "",
     for _ in range(requests_needed(lab)):
         answer = proxy_response(lab, url, **request)
         case.expect(answer == wanted, f"`{url}` answers `{answer}`, but it should answer `{wanted}`", hint)
+
+
+def expect_same_over_https(case: Case, lab: Lab, url: str, hint: str, certificate: str, header: str = "") -> None:
+    """Fail a check unless Traefik answers an HTTP URL in the same way over HTTPS, with this certificate."""
+    if requests_needed(lab) > 1:
+        # A route that splits its traffic has no single answer to compare with.
+        return
+    wanted, secure = proxy_response(lab, url, header), url.replace("http:", "https:", 1)
+    expect_response(case, lab, secure, wanted, hint, header=header, certificate=certificate)
 
 
 def eventually(lab: Lab, condition: Callable[[], object], seconds: int = 360) -> bool:

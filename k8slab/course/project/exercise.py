@@ -163,9 +163,8 @@ class ProjectExercise(Exercise):
         if not all(observe.find(lab, "services", part) for part in shop.PORTS):
             raise ProjectError(_("the shop is not in this cluster yet: run the cell with `exercise.apply(lab)` first"))
         chosen = list(names) or (experiments.FAILURES if self.name == MILESTONES[-1] else experiments.UPDATES)
-        return lab.chaos(
-            experiments.TARGETS, experiments=chosen, objectives=experiments.OBJECTIVES, rps=experiments.RPS, fixes=False
-        )
+        urls = experiments.targets(lab, chosen)
+        return lab.chaos(urls, experiments=chosen, objectives=experiments.OBJECTIVES, rps=experiments.RPS, fixes=False)
 
     def check(self, lab: Any = None, task: int | None = None, yaml: str = "", **answers: Any) -> Feedback:
         """Check your saved files on new clusters, and store a copy of them in the notebook for grading.

@@ -2,16 +2,17 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from k8slab.course.checks.check import Case
-from k8slab.course.project.shop import Shop
+from k8slab.course.project.shop import HOST, Shop
 from k8slab.i18n import N_
 
 if TYPE_CHECKING:
     from k8slab.lab import Lab
 
-#: Each part gets its own requests, which cost a third as much to simulate as the whole page.
+#: Each part gets its own requests, because the page fails for as long as the database may be down.
 TARGETS = ["http://web/healthz", "http://api/healthz", "svc/db"]
 UPDATES, FAILURES = ["rollout", "bad-rollout", "delete-pod"], ["drain", "node-failure", "zone-failure"]
 #: A single database cannot serve while it restarts, or while its node is down.
@@ -23,10 +24,22 @@ RPS = 10
 _CUSTOMER = "loyal-customer"
 
 
+def targets(lab: Lab, experiments: Sequence[str]) -> list[str]:
+    """Return the URL at which customers enter, and those of the parts.
+
+    Unlike kube-proxy, the Ingress controller sends no request to a terminating Pod. The whole page costs three times as
+    much to simulate as `/healthz`, so only the shortest experiment loads it, unless there is no route to `/healthz`.
+    """
+    is_enough = "delete-pod" not in experiments and "<main>ok</main>" in Shop(Case({}), lab.fork()).visit("/healthz")
+    return [f"http://{HOST}/{'healthz' if is_enough else ''}", *TARGETS]
+
+
 def expect_survival(shop: Shop, *experiments: str) -> None:
     """Fail unless the shop meets the objectives in these experiments, and keeps an order that was placed before."""
     shop.order(_CUSTOMER)
-    shop.case.chaos(shop.lab, TARGETS, experiments=list(experiments), objectives=OBJECTIVES, rps=RPS, check=_has_order)
+    shop.expect_visible(_CUSTOMER)
+    urls = targets(shop.lab, experiments)
+    shop.case.chaos(shop.lab, urls, experiments=list(experiments), objectives=OBJECTIVES, rps=RPS, check=_has_order)
 
 
 def _has_order(lab: Lab) -> bool | str:

@@ -24,6 +24,7 @@ HOST = "shop.example.com"
 PORTS = {"web": 80, "api": 80, "db": 6379}
 #: The seconds for which a check waits until the shop is ready.
 START_TIMEOUT = 120
+ROUTE_HINT = "Route all paths of this host to the Service `web`. `kubectl describe ingress` shows your rules."
 
 #: The latest started lab by seed and files, because nearly all checks begin with it.
 _STARTED: dict[str, Lab] = {}
@@ -166,6 +167,20 @@ class Shop:
         """Run curl on a node, and return the response body or the error."""
         output = self.lab.node(node).sh(shlex.join(["curl", "-sS", "-m", "10", *arguments]), echo=False)
         return str(output.stdout or output.stderr)
+
+    def visit(self, path: str, *options: str, host: str = HOST) -> str:
+        """Send a request to Traefik's load balancer, as a customer does."""
+        balancer = self.lab.get("service/traefik", namespace="traefik").status.loadBalancer
+        self.case.expect(balancer and balancer.ingress, "the Service `traefik` has no external IP address")
+        return self.curl(f"http://{host}{path}", "--resolve", f"{host}:80:{balancer.ingress[0].ip}", *options)
+
+    def expect_visible(self, text: str, hint: str = ROUTE_HINT) -> None:
+        """Fail unless customers see a text, whichever Pod gets their request."""
+        # The route may lead to other Pods than the Service `web` does, and each replica of Traefik takes them in turn.
+        servers = len(observe.pods(self.lab)) - len(self.pods("api", "db"))
+        for _ in range(max(observe.requests_needed(self.lab), 2 * servers)):
+            page = self.visit("/")
+            self.case.expect(text in page, f"customers see `{excerpt(page)}` at `http://{HOST}/`", hint)
 
     def responses(self, part: str, *options: str) -> list[str]:
         """Send a request to each Pod of a part. It comes from the Pod's own node, which no NetworkPolicy blocks."""

@@ -4,7 +4,7 @@ import pytest
 
 from k8slab import Lab
 from k8slab.course import observe
-from k8slab.course.checks.check import Failed
+from k8slab.course.checks.check import Case, Failed
 from k8slab.course.checks.observe import Permission
 
 POLICY = """
@@ -129,3 +129,32 @@ def test_one_wrong_endpoint_fails_a_service(lab):
     lab.kubectl("run stray --image=busybox:1.37 --labels=app=web -- sleep 1d", echo=False)
     lab.run("20s")
     assert not observe.serves(lab, "web") and not observe.accepts(lab, "web", 80)
+
+
+@pytest.mark.parametrize(
+    ("version", "reason"), [("v1.21", "capabilities"), ("v1.22", "runAsUser: 0"), ("v1.33", "another host")]
+)
+def test_an_old_version_of_the_restricted_standard_admits_too_much(lab, version, reason):
+    label = "pod-security.kubernetes.io/enforce"
+    lab.kubectl(f"label namespace shop {label}=restricted", echo=False)
+    observe.expect_restricted(Case({}), lab, "shop")
+    lab.kubectl(f"label namespace shop {label}-version={version}", echo=False)
+    with pytest.raises(Failed, match=reason):
+        observe.expect_restricted(Case({}), lab, "shop")
+
+
+@pytest.mark.parametrize(("scopes", "variant"), [("", ""), ("--scopes=NotTerminating", "activeDeadlineSeconds: 3600")])
+def test_the_scope_of_a_quota_lets_a_variant_in(lab, scopes, variant):
+    lab.kubectl(f"create quota none -n shop --hard=pods=0 {scopes}", echo=False)
+    lab.run("2s")
+    pod = observe.trial_pod("shop")
+    assert "exceeded quota" in observe.rejection(lab, pod)
+    assert observe.admitted_variant(lab, pod) == variant
+
+
+def test_a_policy_can_admit_a_namespace_that_does_not_exist_yet(lab):
+    rules = "ingress: [{from: [{namespaceSelector: {matchLabels: {team: ops}}}]}]"
+    lab.apply(POLICY.format(direction="Ingress", rules=rules), echo=False)
+    lab.run("2s")
+    assert not observe.connections(lab, lab.get("pod/a"), "Ingress")
+    assert "team=ops" in observe.connections(lab, lab.get("pod/a"), "Ingress", future=True)[0].peer

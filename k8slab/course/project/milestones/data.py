@@ -43,6 +43,7 @@ def named(case: Case) -> None:
         "after the name was changed in the ConfigMaps and the Pods were replaced, the page does not show it",
         "Set `SHOP_NAME` with `configMapKeyRef` or `envFrom`.",
     )
+    shop.expect_visible("<h1>Renamed</h1>")
 
 
 @check("The database requires a password, which comes from a Secret", points=5, answers=(ANSWER,))

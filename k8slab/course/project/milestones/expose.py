@@ -8,24 +8,15 @@ from k8slab.course.checks import observe
 from k8slab.course.checks.check import Case, check
 from k8slab.course.project.files import ANSWER
 from k8slab.course.project.milestones.run import running
-from k8slab.course.project.shop import HOST, Shop, excerpt
-
-_ROUTE_HINT = "Route all paths of this host to the Service `web`. `kubectl describe ingress` shows your rules."
-
-
-def _request(shop: Shop, host: str, path: str, *options: str) -> str:
-    """Send a request to Traefik's load balancer."""
-    balancer = shop.lab.get("service/traefik", namespace="traefik").status.loadBalancer
-    shop.case.expect(balancer and balancer.ingress, "the Service `traefik` has no external IP address")
-    return shop.curl(f"http://{host}{path}", "--resolve", f"{host}:80:{balancer.ingress[0].ip}", *options)
+from k8slab.course.project.shop import HOST, ROUTE_HINT, Shop, excerpt
 
 
 def _published(case: Case) -> Shop:
     shop = running(case)
     shop.order("first-customer")
-    page = _request(shop, HOST, "/")
+    page = shop.visit("/")
     is_shop = "first-customer</li>" in page
-    case.expect(is_shop, f"`http://{HOST}/` shows `{excerpt(page)}` instead of the shop", _ROUTE_HINT)
+    case.expect(is_shop, f"`http://{HOST}/` shows `{excerpt(page)}` instead of the shop", ROUTE_HINT)
     return shop
 
 
@@ -33,9 +24,10 @@ def _published(case: Case) -> Shop:
 def published(case: Case) -> None:
     """Submit the page's form through Traefik."""
     shop = _published(case)
-    page = _request(shop, HOST, "/order", "-L", "-d", "item=Tea&customer=from-outside")
+    page = shop.visit("/order", "-L", "-d", "item=Tea&customer=from-outside")
     is_placed = "from-outside</li>" in page and shop.shows("from-outside")
-    case.expect(is_placed, f"the form is sent to `/order`, which shows `{excerpt(page)}`", _ROUTE_HINT)
+    case.expect(is_placed, f"the form is sent to `/order`, which shows `{excerpt(page)}`", ROUTE_HINT)
+    shop.expect_visible("from-outside</li>")
 
 
 @check("Other host names get the status 404", points=4, answers=(ANSWER,))
@@ -44,7 +36,7 @@ def other_hosts(case: Case) -> None:
     shop = _published(case)
     for host, path in [("blog.example.com", "/"), *observe.routed_paths(shop.lab)]:
         case.expect(
-            host == HOST or _request(shop, host, path).startswith("404 page not found"),
+            host == HOST or shop.visit(path, host=host).startswith("404 page not found"),
             f"Traefik also routes `http://{host}{path}`",
             "A rule without a `host`, and a `defaultBackend`, match every host.",
         )
@@ -55,7 +47,7 @@ def internal(case: Case) -> None:
     """Look for routes, Services and host ports that lead to them."""
     shop = _published(case)
     for host, path in observe.routed_paths(shop.lab):
-        case.expect(not _request(shop, host, path).startswith("{"), f"`http://{host}{path}` leads to the API")
+        case.expect(not shop.visit(path, host=host).startswith("{"), f"`http://{host}{path}` leads to the API")
     for pod in shop.pods("api", "db"):
         name = pod.metadata.name
         has_port = any(port.hostPort for one in pod.spec.containers for port in one.ports or ())

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from ipaddress import ip_address
+from ipaddress import ip_address, ip_network
 from typing import Any
 
 from k8slab.course.checks import observe
@@ -15,7 +15,16 @@ from k8slab.course.project.files import ANSWER
 from k8slab.course.project.milestones.run import running
 from k8slab.course.project.shop import Shop
 
-_TOKEN = "/var/run/secrets/kubernetes.io/serviceaccount/token"
+#: The ranges that are not routed on the internet. Those for documentation stand for the internet in the lab.
+_PRIVATE = (
+    "0.0.0.0/8",
+    "10.0.0.0/8",
+    "100.64.0.0/10",
+    "127.0.0.0/8",
+    "169.254.0.0/16",
+    "172.16.0.0/12",
+    "192.168.0.0/16",
+)
 
 
 def _working(case: Case) -> Shop:
@@ -56,7 +65,7 @@ def confined(case: Case) -> None:
             "Set `readOnlyRootFilesystem` in the container's `securityContext`.",
         )
         case.expect(
-            shop.execute(pod, container, "ls", _TOKEN).exit_code,
+            not observe.has_token(pod),
             f"`{name}` has a token for the Kubernetes API",
             "Set `automountServiceAccountToken: false` in the Pod's `spec`.",
         )
@@ -83,9 +92,9 @@ def no_internet(case: Case) -> None:
     """Try connections to addresses outside the cluster."""
     shop = _working(case)
     for pod in observe.pods(shop.lab):
-        for one in observe.connections(shop.lab, pod, "Egress"):
+        for one in observe.connections(shop.lab, pod, "Egress", future=True):
             case.expect(
-                not _is_public(one.peer),
+                one.pod is not None or not _is_public(one.peer),
                 f"`{pod.metadata.name}` can connect to {one}",
                 "Limit egress to the shop's Pods and to DNS in `kube-system`. A rule without `to` allows any address.",
             )
@@ -94,4 +103,4 @@ def no_internet(case: Case) -> None:
 def _is_public(peer: str) -> bool:
     """Return whether the description of a peer has a public IP address."""
     address = re.search(r"\b\d+\.\d+\.\d+\.\d+\b", peer)
-    return address is not None and ip_address(address[0]).is_global
+    return address is not None and not any(ip_address(address[0]) in ip_network(one) for one in _PRIVATE)

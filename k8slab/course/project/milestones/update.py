@@ -20,6 +20,8 @@ def version(case: Case) -> None:
     hint = "Set the environment variable `VERSION`. Its value is a string, so it needs quotes."
     case.expect(shop.shows("version 2,"), "the front end does not run version 2", hint)
     case.expect(all('"version": "2"' in one for one in shop.responses("api")), "the API does not run version 2", hint)
+    for text in ("version 2,", "version 2<br>"):
+        shop.expect_visible(text)
 
 
 @check("Updates lose no request, even if the new version cannot start", points=10, answers=(ANSWER,), hint=_HINT)
