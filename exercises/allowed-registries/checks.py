@@ -1,10 +1,13 @@
 """Public checks of this exercise. You can run them as often as you like."""
 
 import json
+import re
 
-from k8slab.course import check
+from k8slab.course import check, observe
 
 OWN, FOREIGN = "registry.example.com/shop/web:1.4", "nginx:1.29"
+NAME = "kubernetes.io/metadata.name"
+REGISTRIES = ("docker.io/library", "registry.k8s.io", "quay.io", "ghcr.io")
 SIMILAR = (
     *("registry.example.com.test/web:1.4", "mirror.test/registry.example.com/web:1.4"),
     *("my-registry.example.com/web:1.4", "registry-example.com/web:1.4"),
@@ -22,6 +25,19 @@ def create(lab, namespace, images, init_images=(), options="--dry-run=server"):
 
 def is_denied(output):
     return output.exit_code and "ValidatingAdmissionPolicy" in output.stderr
+
+
+def other_images(lab):
+    """Return images from well-known registries, and those that the policy's expressions could make an exception for."""
+    words = [one for one in observe.policy_values(lab).words if "registry.example.com" not in one]
+    named = [image for word in words for image in (word, f"{word.rstrip('/:')}/web:1.4")]
+    return [*(f"{registry}/web:1.4" for registry in REGISTRIES), *named]
+
+
+def expect_image_kept(case, lab, container, init_images):
+    create(lab, "shop", [OWN], init_images, options="")
+    output = lab.kubectl(f"-n shop set image pod/checked {container}={FOREIGN}", echo=False)
+    case.expect(is_denied(output), f"`kubectl set image` can change a Pod's image to `{FOREIGN}`")
 
 
 def enforced(case):
@@ -53,6 +69,17 @@ def containers(case):
         "a Pod with a foreign image is accepted if its init container has an allowed one",
         "`A && B || C` is true whenever C is. Add parentheses, or write two `validations`.",
     )
+    for image in other_images(lab):
+        reason = f"the image `{image}` is accepted"
+        case.expect(
+            observe.rejection(lab, observe.trial_pod("shop", {"image": image})), reason, "Allow only one registry."
+        )
+    variant = observe.admitted_variant(lab, observe.trial_pod("shop", {"image": FOREIGN}))
+    case.expect(
+        not variant,
+        f"a Pod with a foreign image is accepted with `{variant}`",
+        "The rule holds for every Pod, whoever creates it. Remove the exception.",
+    )
 
 
 @check(
@@ -61,8 +88,15 @@ def containers(case):
     hint="They are in a separate list, `object.spec.initContainers`. Add a second expression.",
 )
 def init_containers(case):
-    output = create(case.begin(enforced), "shop", [OWN], [OWN, FOREIGN])
-    case.expect(is_denied(output), f"a Pod whose init container has the image `{FOREIGN}` is accepted")
+    lab = case.begin(enforced)
+    for images in ([OWN, FOREIGN], [FOREIGN, OWN]):
+        output = create(lab, "shop", [OWN], images)
+        case.expect(is_denied(output), f"a Pod whose init container has the image `{FOREIGN}` is accepted")
+    for image in other_images(lab):
+        # An exception for all containers already loses the points of that check.
+        if is_denied(create(lab, "shop", [image])):
+            reason = f"a Pod whose init container has the image `{image}` is accepted"
+            case.expect(is_denied(create(lab, "shop", [OWN], [image])), reason)
 
 
 @check(
@@ -87,9 +121,10 @@ def similar_names(case):
 )
 def updates(case):
     lab = case.begin(enforced)
-    create(lab, "shop", [OWN], options="")
-    output = lab.kubectl(f"-n shop set image pod/checked app-0={FOREIGN}", echo=False)
-    case.expect(is_denied(output), f"`kubectl set image` can change a Pod's image to `{FOREIGN}`")
+    # A policy that ignores init containers already loses the point of that check.
+    if is_denied(create(lab, "shop", [OWN], [FOREIGN])):
+        expect_image_kept(case, lab.fork(), "init-0", [OWN])
+    expect_image_kept(case, lab, "app-0", [])
     case.expect(
         not is_denied(lab.kubectl("-n shop delete pod checked --wait=false", echo=False)),
         "the policy rejects the deletion of a Pod",
@@ -113,3 +148,28 @@ def namespaces(case):
     for namespace in ("sandbox", "kube-system", "default"):
         accepted = not create(lab, namespace, [FOREIGN]).exit_code
         case.expect(accepted, f"the namespace `{namespace}` rejects the image `{FOREIGN}`")
+    for number, (key, value) in enumerate(named_labels(lab)):
+        for labels in ({key: value}, {key: value, "environment": "production"}):
+            name = labels.pop(NAME, f"new-{number}")
+            expect_namespace(case, lab, name, labels)
+
+
+def named_labels(lab):
+    """Return the labels of namespaces that the policy or its binding could treat differently."""
+    values = observe.policy_values(lab)
+    words = [word for word in values.words if re.fullmatch(r"[a-z][a-z-]*[a-z]", word)]
+    return [*values.namespace_labels, *((key, word) for word in words for key in (NAME, "environment"))]
+
+
+def expect_namespace(case, lab, name, labels):
+    """Create or relabel a namespace, and expect that only its label `environment` decides."""
+    lab.kubectl(["create", "namespace", name], echo=False)
+    lab.run("1s")
+    pairs = [f"{key}={value}" for key, value in labels.items()]
+    lab.kubectl(["label", "namespace", name, "--overwrite", *pairs], echo=False)
+    labels = lab.get(f"namespace/{name}").metadata.labels
+    denied, shown = is_denied(create(lab, name, [FOREIGN])), ",".join(f"{key}={value}" for key, value in labels.items())
+    if labels.get("environment") == "production":
+        case.expect(denied, f"a production namespace with the labels `{shown}` accepts foreign images")
+    else:
+        case.expect(not denied, f"a namespace with the labels `{shown}` rejects the image `{FOREIGN}`")

@@ -96,7 +96,7 @@ def expires(case):
 
 def expect_deletion_expires(case, has_events, hint):
     """Expect that a deletion expires on time, with or without events about the ReplicaSet."""
-    lab, writes = unseen_deletion(case, 600)
+    lab, writes = unseen_deletion(case, 900)
 
     def wait(seconds):
         lab.run(seconds)
@@ -118,6 +118,16 @@ def expect_deletion_expires(case, has_events, hint):
     wait(40)
     reason = "after one expectation has expired, the controller does not wait for the next one"
     case.expect(count(writes, "create") == before <= 2, reason, hint)
+    if has_events:
+        # An event has started this expectation, so the controller's timer was already running.
+        for pod in active_pods(lab):
+            lab.client.delete("pods", pod.metadata.name, "default", grace_period_seconds=0)
+        lab.run("320s")
+        case.expect(
+            count(writes, "create") > before,
+            "an expectation begins between two retries, and after 6 minutes its Pod has not been replaced",
+            "An earlier delay that is still running takes the place of a new one. Return at most a minute.",
+        )
 
 
 @component_check(

@@ -55,6 +55,10 @@ def https(case):
     certificate = given_certificate(lab)
     for path, service in (("/", "shop"), ("/api", "api")):
         observe.expect_response(case, lab, f"https://shop.example.com{path}", service, hint, certificate=certificate)
+    named = [path for host, path in observe.routed_paths(lab) if host == "shop.example.com"]
+    for path in dict.fromkeys(("/status", "/status/17", "/api/orders", *named)):
+        observe.expect_same_over_https(case, lab, f"http://shop.example.com{path}", hint, certificate)
+    observe.expect_same_over_https(case, lab, "http://shop.example.com/api/orders", hint, certificate, BETA)
 
 
 @check("Only API requests with the header `X-Version: beta` go to `api-beta`", points=2, answers=("journal",))

@@ -33,6 +33,18 @@ def cpu(request, limit):
     return {"requests": {"cpu": request}, "limits": {"cpu": limit}}
 
 
+def expect_rejected(case, lab, reason, *resources, **spec):
+    """Expect that a Pod is rejected, also with the fields by which the scope of a quota can leave it out."""
+    pod = observe.trial_pod(NAMESPACE, *({"resources": one} for one in resources), **spec)
+    case.expect(observe.rejection(lab, pod), reason)
+    variant = observe.admitted_variant(lab, pod)
+    case.expect(
+        not variant,
+        f"the limits do not apply to a Pod with `{variant}`",
+        "A quota with `scopes` or a `scopeSelector` counts only some Pods. Leave these fields out.",
+    )
+
+
 @check(
     "A container without resource settings gets the default requests and limits",
     points=2,
@@ -64,7 +76,14 @@ def defaults(case):
 )
 def maximum(case):
     lab = case.begin(emptied)
-    case.expect(not create(lab, cpu("100m", "1001m")), "a container with a CPU limit of 1001m is accepted")
+    reason, allowed, too_high = (
+        "a container with a CPU limit of 1001m is accepted",
+        cpu("100m", "100m"),
+        cpu("1", "1001m"),
+    )
+    for resources in ([cpu("100m", "1001m")], [allowed, too_high]):
+        expect_rejected(case, lab, reason, *resources)
+    expect_rejected(case, lab, reason, allowed, initContainers=[{"resources": too_high}])
     case.expect(
         create(lab, cpu("100m", "1"), cpu("100m", "1")), "a Pod whose two containers each have a limit of 1 is rejected"
     )
@@ -83,7 +102,7 @@ def cpu_budget(case):
     for one, limit in ((lab.fork(), "1"), (lab, "500m")):
         for used in range(0, 2000, 500):
             case.expect(create(one, cpu("500m", limit)), f"a request of 500m is rejected when only {used}m is in use")
-        case.expect(not create(one, cpu("10m", "10m")), "another Pod is accepted although 2 CPUs are already requested")
+        expect_rejected(case, one, "another Pod is accepted although 2 CPUs are already requested", cpu("1m", "1m"))
 
 
 @check(
@@ -96,3 +115,6 @@ def pod_budget(case):
     lab = case.begin(emptied)
     accepted = sum(create(lab, cpu("100m", "100m")) is not None for _ in range(14))
     case.expect(accepted == 12, f"{accepted} of 14 small Pods were accepted, instead of 12")
+    nothing = {field: {"cpu": "0", "memory": "0"} for field in ("requests", "limits")}
+    for resources in (cpu("100m", "100m"), nothing):
+        expect_rejected(case, lab, "a 13th Pod is accepted if it requests nothing", resources)

@@ -2,7 +2,8 @@
 
 from k8slab.course import check, observe
 
-ENFORCE = "label namespace shop pod-security.kubernetes.io/enforce=restricted --overwrite"
+LABEL = "pod-security.kubernetes.io/enforce"
+ENFORCE = f"label namespace shop {LABEL}=restricted {LABEL}-version=latest --overwrite"
 
 
 def serving(case, lab):
@@ -62,10 +63,4 @@ def read_only(case):
     hint="Label the namespace with the mode `enforce` and the standard `restricted`. `warn` rejects nothing.",
 )
 def enforced(case):
-    lab = case.replay()
-    for options, reason in (
-        ("--privileged", "the namespace `shop` accepts a privileged Pod"),
-        ("", "the namespace `shop` accepts a Pod that runs as root"),
-    ):
-        created = lab.kubectl(f"run admission-test -n shop --image=nginx:1.29 --dry-run=server {options}", echo=False)
-        case.expect(created.exit_code and "PodSecurity" in created.stderr, reason)
+    observe.expect_restricted(case, case.replay(), "shop")

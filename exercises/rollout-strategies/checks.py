@@ -2,6 +2,7 @@
 
 import json
 
+from k8slab.course import observe
 from k8slab.course.stages import deployment
 from k8slab.course.stages.component_checks import (
     active_pods,
@@ -52,11 +53,13 @@ def recreate_problem(lab, since):
 @component_check("`Recreate` waits until the old Pods have disappeared", points=2)
 def recreates(case):
     # By name, one of the empty ReplicaSets is listed before the one with the last Pod, and the other after it.
-    for skipped in ((), ("bad", "typo")):
-        expect_recreate(case, skipped)
+    expect_recreate(case, ("bad", "typo"), "10s")
+    # A short wait ends just after a reconcile, which is the worst moment for a timer. A long one shows a backoff.
+    for wait in ("1s", "62s"):
+        expect_recreate(case, (), wait)
 
 
-def expect_recreate(case, skipped):
+def expect_recreate(case, skipped, wait):
     """Expect a `Recreate` update to nginx:1.29, after updates to the `skipped` tags that never get a Pod."""
     lab = started(case, 2, "{type: Recreate}")
     since = lab.history.revision
@@ -66,9 +69,16 @@ def expect_recreate(case, skipped):
     add_finalizer(lab, name)
     for tag in skipped:
         update(lab, tag, "1s")
-    update(lab, "1.29", "10s" if skipped else "62s")
+    update(lab, "1.29", wait)
     lab.client.patch("pods", name, {"metadata": {"finalizers": None}}, "default")
-    lab.run("11s")
+    lab.run_until(lambda lab: not observe.find(lab, "pods", name), "1m")
+    lab.run("10.5s")
+    case.expect(
+        size(lab, "1.29"),
+        "10 seconds after the last old Pod has disappeared, the new ReplicaSet has not been scaled up",
+        "No event about the Deployment shows this. Ask for another call within 10 seconds while an old Pod is left.",
+    )
+    lab.run("500ms")
     problem = recreate_problem(lab, since)
     hint = (
         "A ReplicaSet's status leaves out terminating Pods. List the Pods, and ask for another call while any is left."

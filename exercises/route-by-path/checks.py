@@ -68,10 +68,14 @@ def other_hosts(case):
 @check("HTTPS works with the given certificate", points=2, answers=("journal",))
 def https(case):
     lab = case.begin(published)
-    answer = observe.proxy_response(lab, "https://shop.example.com/", certificate=given_certificate(lab))
+    certificate = given_certificate(lab)
+    answer = observe.proxy_response(lab, "https://shop.example.com/", certificate=certificate)
     case.expect(
         not answer.startswith("curl:"),
         f"`https://shop.example.com/` fails: {answer}",
         "Under `spec.tls`, list the host and name your Secret. `kubectl get secrets` must show it in `default`. "
         "If you replaced `tls.crt` with a new certificate, run the set-up cell to start again.",
     )
+    hint = "Put all paths into the Ingress that has `spec.tls`."
+    for path in ("/", "/cart", "/api", "/api/orders/17"):
+        observe.expect_same_over_https(case, lab, f"http://shop.example.com{path}", hint, certificate)

@@ -8,8 +8,8 @@ def autoscalers(lab):
     return [one for one in found if one.spec.scaleTargetRef.name == "shop"]
 
 
-def on_sale(case):
-    """Return the learner's cluster after four minutes of sale traffic."""
+def quiet(case):
+    """Return the learner's cluster on a normal day."""
     lab = case.replay()
     case.expect(autoscalers(lab), "shop has no HorizontalPodAutoscaler, so it cannot scale automatically")
     pods = observe.deployed(lab, "shop", ready=False)
@@ -17,8 +17,36 @@ def on_sale(case):
     for load in lab.loads:
         load.stop()  # a test that is still running would add to the sale
     lab.run("30s")
-    lab.traffic("svc/shop", rps=100, duration="4m")
+    # Replicas that are left from a test would hide an autoscaler that scales up too slowly.
+    observe.eventually(lab, lambda: len(observe.deployed(lab, "shop")) <= 2, 720)
     return lab
+
+
+def on_sale(case, wait=0, duration="4m"):
+    """Return the learner's cluster after the sale traffic, and the last second in which a request failed."""
+    lab = quiet(case)
+    lab.run(wait)
+    sale = lab.traffic("svc/shop", rps=100, duration=duration)
+    return lab, max((number for number, second in enumerate(sale.seconds) if second.lost), default=0)
+
+
+def expect_in_time(case, lab, last_failure):
+    """Expect that no request fails after four minutes, also if the sale starts just after the autoscaler has run."""
+    load = lab.traffic("svc/shop", rps=100, duration="1m")
+    replicas = len(observe.deployed(lab, "shop"))
+    case.expect(
+        not load.lost,
+        f"after four minutes, the shop has {replicas} replicas, and {load.lost} of {load.requests} requests fail",
+        hint="The autoscaler has reached its `maxReplicas`."
+        if replicas == autoscalers(lab)[0].spec.maxReplicas
+        else "",
+    )
+    seconds = observe.longest_delay(lambda wait: on_sale(case, wait, "5m")[1] if wait else last_failure, 30, 240)
+    case.expect(
+        seconds <= 240,
+        f"if the sale starts at another moment, requests still fail after {seconds} seconds",
+        hint="The autoscaler gets new metrics only at intervals. Let it scale up sooner.",
+    )
 
 
 @check(
@@ -30,16 +58,8 @@ def on_sale(case):
     "capacity.",
 )
 def grows(case):
-    lab = case.begin(on_sale)
-    load = lab.traffic("svc/shop", rps=100, duration="1m")
-    replicas = len(observe.deployed(lab, "shop"))
-    case.expect(
-        not load.lost,
-        f"after four minutes, the shop has {replicas} replicas, and {load.lost} of {load.requests} requests fail",
-        hint="The autoscaler has reached its `maxReplicas`."
-        if replicas == autoscalers(lab)[0].spec.maxReplicas
-        else "",
-    )
+    lab, last_failure = case.begin(on_sale)
+    expect_in_time(case, lab, last_failure)
     maximum = max(one.spec.maxReplicas for one in autoscalers(lab))
     case.expect(
         maximum <= 8,

@@ -37,6 +37,25 @@ def replacement_delay(case, lab):
     return lab.now - power_cut
 
 
+def expect_fast_replacement(case):
+    """Cut the power at the worst moment between two heartbeats."""
+    lab = started(case, "fast_manifest", 4)
+
+    def delay_after(wait):
+        case.labs.append(lab.fork())
+        case.labs[-1].run(wait)
+        return replacement_delay(case, case.labs[-1])
+
+    # The extra second is for the controllers, which need a moment to create the Pod.
+    delay = observe.longest_delay(delay_after, period=15, limit=101)
+    hint = "If the power is cut just after a heartbeat, the node gets its taint up to a minute later."
+    reason = f"the replacement was created {delay:.0f} seconds after the power cut"
+    case.expect(delay <= 101, reason, hint if delay < 300 else "")
+    case.labs[-1].run("45s")
+    is_ready = len(replicas(case.labs[-1])) == 3
+    case.expect(is_ready, "a replacement Pod was created, but it does not become ready on another node")
+
+
 def eviction_delays(case):
     """Measure the delay with the default settings. It depends on how long ago the last heartbeat was."""
     delays = []
@@ -107,11 +126,7 @@ def measured(case):
     "`tolerationSeconds: 20`.",
 )
 def impatient(case):
-    lab = started(case, "fast_manifest", 4)
-    delay = replacement_delay(case, lab)
-    case.expect(delay <= 100, f"the replacement was created {delay:.0f} seconds after the power cut")
-    lab.run("45s")
-    case.expect(len(replicas(lab)) == 3, "a replacement Pod was created, but it does not become ready on another node")
+    expect_fast_replacement(case)
 
 
 @check(

@@ -3,7 +3,6 @@
 from k8slab.course import check, observe
 
 READ_VERBS = ("get", "list", "watch")
-TOKEN = "/var/run/secrets/kubernetes.io/serviceaccount/token"
 AUDITED = ("nodes", "persistentvolumes")
 
 
@@ -79,9 +78,8 @@ def default_account(case):
     hint="Set `automountServiceAccountToken: false` in the Pod template. Existing Pods keep their token.",
 )
 def no_token(case):
-    lab, pod = running(case, "web")
-    found = lab.kubectl(f"-n shop exec {pod.metadata.name} -- ls {TOKEN}", echo=False)
-    case.expect(found.exit_code, "the `web` Pod still has a token")
+    _, pod = running(case, "web")
+    case.expect(not observe.has_token(pod), "the `web` Pod still has a token")
 
 
 @check("The group `auditors` can read nodes and PersistentVolumes, and nothing else", points=2, answers=("journal",))

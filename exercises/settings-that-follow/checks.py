@@ -2,6 +2,9 @@
 
 from k8slab.course import check, observe
 
+#: The kubelet can need 90 seconds to update a volume, which leaves this many of the two minutes.
+AFTER_KUBELET = 30
+
 
 def started(case, workers):
     """Apply the manifest to a lab with a menu that the manifest cannot know."""
@@ -37,6 +40,54 @@ def served(case, lab):
     return {lab.kubectl(command, echo=False).stdout.strip() for command in commands}
 
 
+def mounts_menu(pod):
+    sources = (
+        one for volume in pod.spec.volumes or () for one in (volume.projected and volume.projected.sources) or (volume,)
+    )
+    return any(one.configMap and one.configMap.name == "menu" for one in sources)
+
+
+def expect_updates(case, lab, *meals):
+    """Change the menu several times, each time as soon as the page shows the last change.
+
+    That is the worst moment for a loop that copies the file, because it has just run.
+    """
+    pods = replicas(case, lab)
+    before = {pod.metadata.uid: observe.restarts(pod) for pod in pods}
+    for meal in meals:
+        change_menu(lab, meal)
+        # A change of a Pod makes the kubelet update its volumes at once, which leaves only the learner's own delay.
+        for pod in filter(mounts_menu, pods):
+            lab.patch(f"pod/{pod.metadata.name}", {"metadata": {"annotations": {"menu": meal}}})
+        delay = page_delay(case, lab, meal, before)
+        case.expect(delay <= 120, "two minutes after the ConfigMap changed, the page does not show the new text")
+        case.expect(
+            delay <= AFTER_KUBELET + 1 or not any(map(mounts_menu, pods)),
+            f"the page changed {delay} seconds after the volume. The kubelet can need 90 seconds to update the volume, "
+            "so a change can take more than two minutes",
+            hint="Mount the ConfigMap where nginx reads it, or copy the file at least every 30 seconds.",
+        )
+    lab.run("2m")
+    expect_no_restart(case, lab, before)
+
+
+def page_delay(case, lab, meal, before):
+    """Return the seconds until all replicas serve a meal, or a number above 120 if that takes longer."""
+    for delay in range(1, 122):
+        lab.run("1s")
+        # Requests cost time, so they get rarer after the first limit.
+        if delay <= AFTER_KUBELET + 1 or delay % 5 == 0:
+            expect_no_restart(case, lab, before)
+            if len(observe.deployed(lab, "page")) == len(before) and served(case, lab) == {meal}:
+                break
+    return delay
+
+
+def expect_no_restart(case, lab, before):
+    after = {pod.metadata.uid: observe.restarts(pod) for pod in observe.deployed(lab, "page", ready=False)}
+    case.expect(after == before, "a Pod was replaced, or a container was restarted")
+
+
 @check(
     "The page comes from the ConfigMap",
     answers=("manifest",),
@@ -57,13 +108,4 @@ def shown(case):
     "Mount the whole ConfigMap as a directory.",
 )
 def follows(case):
-    lab = case.begin(started, 1)
-    before = {pod.metadata.uid: observe.restarts(pod) for pod in replicas(case, lab)}
-    for meal in ("Cake", "Tea"):
-        change_menu(lab, meal)
-        lab.run("2m")
-        after = {pod.metadata.uid: observe.restarts(pod) for pod in observe.deployed(lab, "page", ready=False)}
-        case.expect(after == before, "a Pod was replaced, or a container was restarted")
-        case.expect(
-            served(case, lab) == {meal}, "two minutes after the ConfigMap changed, the page does not show the new text"
-        )
+    expect_updates(case, case.begin(started, 1), "Cake", "Tea")

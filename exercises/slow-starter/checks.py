@@ -26,6 +26,11 @@ def restarts(lab):
     return max(map(observe.restarts, pods(lab)))
 
 
+def expect_restart_after_hang(case, ready_after):
+    """Let the application hang at any time after the two minutes that its start may take."""
+    observe.expect_restart_after_hang(case, lambda age: started(case, ready_after, age), "stock:1.0", 120)
+
+
 @check(
     "It starts without a restart, even when it needs two minutes",
     answers=("manifest",),
@@ -50,16 +55,7 @@ def comes_up(case):
     hint="Keep the liveness probe as it was.",
 )
 def restarted(case):
-    lab = started(case, "58s", hangs_after="180s")
-    lab.run("175s")
-    case.expect(not restarts(lab), "the application is restarted before it has hung")
-    lab.run("68s")
-    case.expect(
-        all(map(observe.restarts, pods(lab))),
-        "a minute after the application hung, it had not been restarted",
-        hint="After startup, only the liveness probe can trigger a restart. It acts after `periodSeconds` times "
-        "`failureThreshold`.",
-    )
+    expect_restart_after_hang(case, "58s")
 
 
 @check(

@@ -96,24 +96,9 @@ def expect_survives_deletion(case, rps, index):
     expect_survival(case, lab)
 
 
-def expect_restart_after_hang(case, rps, *moments):
-    """Let the containers hang at several moments, because a rare or late probe can notice one of them by chance."""
+def expect_restart_after_hang(case, rps):
     expect_no_restarts(case, case.begin(after_burst, rps))
-    for seconds in moments:
-        expect_restart(case, seconds)
-
-
-def expect_restart(case, seconds):
-    lab = started(case, seconds)
-    # The containers start a few seconds after the manifest is applied.
-    lab.run(seconds + 8)
-    servers = [one for pod in observe.pods(lab) for one in statuses(pod) if observe.is_image(one.image, "search:1.0")]
-    case.expect(
-        servers and all(one.restartCount for one in servers),
-        "a minute after a container hung, it had not been restarted",
-        hint="Only a liveness probe that requests the page notices the errors. It acts after `periodSeconds` times "
-        "`failureThreshold`, and not before `initialDelaySeconds`.",
-    )
+    observe.expect_restart_after_hang(case, lambda age: started(case, age), "search:1.0", 32)
 
 
 BURST = "0s=32,5s=32,6s=50,20s=50,21s=32"
@@ -143,4 +128,4 @@ def deletion(case):
     hint="Keep an `httpGet` liveness probe.",
 )
 def hang(case):
-    expect_restart_after_hang(case, BURST, 35, 65, 95, 125)
+    expect_restart_after_hang(case, BURST)

@@ -1,7 +1,5 @@
 """Public checks of the exercise "Survive the loss of a webhook's server"."""
 
-import re
-
 from k8slab.course import check, observe, replicas
 from k8slab.objects import to_dict
 
@@ -42,20 +40,22 @@ def admits(lab, namespace, options=""):
     return not lab.kubectl(command, echo=False).exit_code
 
 
-def exemptions(lab):
-    """Return the namespace names and the Pod labels that the webhooks may treat differently."""
-    names, labels = set(), {"app=shop"}
-    for webhook in (one for each in lab.list("validatingwebhookconfigurations") for one in each.webhooks or ()):
-        for rule in webhook.namespaceSelector.matchExpressions or ():
-            names.update(rule.values or ())
-        for rule in webhook.objectSelector.matchExpressions or ():
-            labels.update(f"{rule.key}={value}" for value in rule.values or ("true",))
-        for condition in webhook.matchConditions or ():
-            words = re.findall(r"""["'](\w[\w./-]*)["']""", condition.expression)[:6]
-            names.update(words)
-            if "labels" in condition.expression:
-                labels.update(f"{key}={value}" for key in ("app", *words) for value in words)
-    return sorted(names), sorted(labels)
+def named_namespaces(lab):
+    """Return the names of the namespaces that the webhooks may treat differently."""
+    values = observe.policy_values(lab)
+    return sorted({*values.words, *(value for _key, value in values.namespace_labels)})
+
+
+def expect_no_exemption(case, lab, namespace):
+    """Expect that a Pod is also rejected if it resembles the policy server, or has what the webhooks name."""
+    hint = "Anyone can put a label on a Pod, or choose its name and image. Exempt namespaces instead."
+    lookalike = observe.trial_pod(namespace, {"name": "policy", "image": IMAGE})
+    for label in ("app=shop", "app=policy"):
+        reason = f"while the policy server is down, a Pod with the label `{label}` is admitted in `{namespace}`"
+        case.expect(not admits(lab, namespace, f"--labels={label}"), reason, hint)
+    variant = observe.admitted_variant(lab, lookalike) if observe.rejection(lab, lookalike) else f"image: {IMAGE}"
+    reason = f"while the policy server is down, a Pod with `{variant}` is admitted in `{namespace}`"
+    case.expect(not variant, reason, hint)
 
 
 def controller_creates_pod(lab, namespace):
@@ -66,7 +66,7 @@ def controller_creates_pod(lab, namespace):
 
 def expect_enforced(case, shops, namespace):
     lab = case.begin(started, shops)
-    names, labels = exemptions(lab)
+    names = named_namespaces(lab)
     new = [one for one in (namespace, *names) if not lab.kubectl(["create", "namespace", one], echo=False).exit_code]
     lab.run("1s")
     for name in ("default", namespace):
@@ -82,12 +82,8 @@ def expect_enforced(case, shops, namespace):
             f"while the policy server is down, a Pod is admitted in the namespace `{name}`",
             hint="Keep `failurePolicy: Fail`, and list only the namespaces that are exempt.",
         )
-        for label in labels:
-            case.expect(
-                not admits(lab, name, f"--labels={label}"),
-                f"while the policy server is down, a Pod with the label `{label}` is admitted in `{name}`",
-                hint="Anyone can put a label on a Pod. Exempt namespaces instead.",
-            )
+    for name in ("default", namespace):
+        expect_no_exemption(case, lab, name)
     case.expect(
         admits(lab, "kube-system") and controller_creates_pod(lab, "kube-system"),
         "while the policy server is down, a Pod is rejected in the namespace `kube-system`",

@@ -86,6 +86,7 @@ def conflicts(case):
     expect_records(case, lab, "shop.example=default/rival", ASK_AGAIN)
     expect_published(case, lab, "rival", True)
     expect_move_to_taken_host(case)
+    expect_handover(case)
 
 
 def expect_record_kept(case, lab, record):
@@ -93,6 +94,26 @@ def expect_record_kept(case, lab, record):
     expect_records(case, lab, "shop.example=default/shop", hint)
     is_same = observe.find(lab, "configmaps", "shop.example", "dns") == record
     case.expect(is_same, "the record `shop.example` is changed or deleted while its Website keeps the host", hint)
+
+
+def expect_handover(case):
+    """Free a host after a long wait, and again just after the last Website has looked, which is the worst moment."""
+    lab = published(case)
+    website(lab, "second", wait="0s")
+    website(lab, "third", wait="3m")
+
+    def holder(lab):
+        return records(lab).get("shop.example", {}).get("website", "").removeprefix("default/")
+
+    for _ in range(2):
+        earlier = holder(lab)
+        delete(lab, earlier, wait="0s")
+        case.expect(
+            lab.run_until(lambda lab, earlier=earlier: holder(lab) not in ("", earlier), "31s"),
+            "a Website has waited for minutes, and does not get the host within 30 seconds after it becomes free",
+            "Ask for another call within 30 seconds, however long the Website has waited.",
+        )
+        lab.run("1s")
 
 
 def expect_move_to_taken_host(case):

@@ -114,3 +114,17 @@ one-more-client:
         ingress: [{from: [{podSelector: {matchLabels: {app: admin}}}]}]
   points: 5
   told: a future Pod in `shop` with the labels `{app=admin}`
+
+namespaces-of-the-future:
+  thought: The operations team will get namespaces later.
+  cells:
+    monitoring:
+      replace:
+      - '    ports:'
+      - |2-
+            - namespaceSelector:
+                matchLabels:
+                  team: operations
+            ports:
+  points: 5
+  told: team=operations

@@ -166,3 +166,62 @@ all-operations:
         - expression: "!has(object.spec.initContainers) || object.spec.initContainers.all(c, c.image.startsWith('registry.example.com/'))"
   points: 6
   told: rejects the deletion of a Pod
+
+not-for-controllers:
+  thought: The controllers belong to the cluster, so I trust them.
+  cells:
+    policy:
+      replace:
+      - '  validations:'
+      - |2-
+          matchConditions:
+          - name: exception
+            expression: "!request.userInfo.username.startsWith('system:')"
+          validations:
+  points: 5
+  told: replicaset-controller
+
+label-to-opt-out:
+  thought: A team may need an exception in an emergency.
+  cells:
+    binding:
+      replace:
+      - '    namespaceSelector:'
+      - |2-
+            objectSelector:
+              matchExpressions: [{key: unscanned, operator: DoesNotExist}]
+            namespaceSelector:
+  points: 5
+  told: unscanned
+
+second-registry:
+  thought: Kubernetes' own images are safe.
+  cells:
+    policy:
+      replace:
+      - '"object.spec.containers.all(c, c.image.startsWith(''registry.example.com/''))'
+      - '"object.spec.containers.all(c, c.image.startsWith(''registry.example.com/'') || c.image.startsWith(''mirror.gcr.io/''))'
+  points: 5
+  told: mirror.gcr.io/
+
+one-namespace-left-out:
+  thought: An old application cannot move yet.
+  cells:
+    binding:
+      replace:
+      - '      matchLabels:'
+      - |2-
+              matchExpressions: [{key: kubernetes.io/metadata.name, operator: NotIn, values: [legacy]}]
+              matchLabels:
+  points: 5
+  told: name=legacy
+
+init-containers-only-at-creation:
+  thought: An init container has run before anyone can change it.
+  cells:
+    policy:
+      replace:
+      - '"!has(object.spec.initContainers) ||'
+      - '"request.operation == ''UPDATE'' || !has(object.spec.initContainers) ||'
+  points: 6
+  told: set image

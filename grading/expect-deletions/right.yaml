@@ -116,3 +116,11 @@ compares-with-the-cache:
                       writes.append((pod.metadata.uid, False, now))
               self.report(client, rs, pods)
               return "10s" if writes else None
+
+retry-every-minute:
+  thought: The task allows another minute.
+  cells:
+    controller:
+      replace:
+      - RETRY = "30s"
+      - RETRY = "60s"

@@ -120,3 +120,13 @@ repeats-a-create:
               return client.create(client.controlled(new_pod(rs), rs))
   points: 3
   told: at one point
+
+retry-every-two-minutes:
+  thought: The third retry comes after exactly 6 minutes.
+  cells:
+    controller:
+      replace:
+      - RETRY = "30s"
+      - RETRY = "120s"
+  points: 3
+  told: begins between two retries

@@ -110,3 +110,29 @@ unknown-protocol:
     gateway: {replace: ["protocol: HTTP\n", "protocol: HTTPx\n"]}
   points: 5
   told: must have the protocol
+
+https-for-two-paths:
+  thought: Only the shop and its API need HTTPS.
+  cells:
+    route:
+      replace:
+      - |2
+          - name: public
+      - |2
+          - name: public
+            sectionName: http
+    delete:
+    - kubectl delete ingress shop
+    - |
+      apiVersion: gateway.networking.k8s.io/v1
+      kind: HTTPRoute
+      metadata: {name: secure}
+      spec:
+        parentRefs: [{name: public, sectionName: https}]
+        hostnames: [shop.example.com]
+        rules:
+        - backendRefs: [{name: shop, port: 80}]
+        - matches: [{path: {value: /api}}]
+          backendRefs: [{name: api, port: 8080}]
+  points: 5
+  told: https://shop.example.com/status

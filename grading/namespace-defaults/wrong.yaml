@@ -71,3 +71,24 @@ twice-the-limits:
     budget: kubectl create quota budget -n research --hard=limits.cpu=4,pods=12
   points: 4
   told: not `limits.cpu`
+
+only-lasting-pods:
+  thought: Short experiments need no budget.
+  cells:
+    budget: kubectl create quota budget -n research --hard=requests.cpu=2,pods=12 --scopes=NotTerminating
+  points: 3
+  told: activeDeadlineSeconds
+
+only-pods-with-requests:
+  thought: Every Pod gets the default requests.
+  cells:
+    budget: kubectl create quota budget -n research --hard=requests.cpu=2,pods=12 --scopes=NotBestEffort
+  points: 5
+  told: if it requests nothing
+
+a-little-more:
+  thought: A few millicores make no difference.
+  cells:
+    budget: kubectl create quota budget -n research --hard=requests.cpu=2005m,pods=12
+  points: 4
+  told: although 2 CPUs

@@ -87,3 +87,8 @@ label-first:
             volumes: [{name: cache, emptyDir: {}}]
     look: ''
     label: ''
+
+version-1-34:
+  thought: No later version rejects more Pods.
+  cells:
+    label: kubectl label namespace shop pod-security.kubernetes.io/enforce=restricted pod-security.kubernetes.io/enforce-version=v1.34

@@ -101,3 +101,24 @@ only-a-warning:
     label: kubectl label namespace shop pod-security.kubernetes.io/warn=restricted
   points: 5
   told: accepts a privileged Pod
+
+version-1-21:
+  thought: A pinned version does not change under me.
+  cells:
+    label: kubectl label namespace shop pod-security.kubernetes.io/enforce=restricted pod-security.kubernetes.io/enforce-version=v1.21
+  points: 5
+  told: keeps its capabilities
+
+version-1-22:
+  thought: This version has the rule about capabilities.
+  cells:
+    label: kubectl label namespace shop pod-security.kubernetes.io/enforce=restricted pod-security.kubernetes.io/enforce-version=v1.22
+  points: 5
+  told: 'runAsUser: 0'
+
+version-1-33:
+  thought: A recent version has all the rules.
+  cells:
+    label: kubectl label namespace shop pod-security.kubernetes.io/enforce=restricted pod-security.kubernetes.io/enforce-version=v1.33
+  points: 5
+  told: An older `enforce-version`

@@ -71,3 +71,11 @@ slow-polling:
       class Slow(StrategyController):
           def reconcile(self, client, request):
               return "9s" if super().reconcile(client, request) else None
+
+polls-every-10-seconds:
+  thought: The task allows 10 seconds.
+  cells:
+    controller:
+      replace:
+      - self.retry = "2s"
+      - self.retry = "10s"

@@ -82,3 +82,13 @@ resizes-only-once:
               send(client, rs, replicas)
   points: 4
   told: conflict
+
+polls-every-14-seconds:
+  thought: On average, the wait is well below 10 seconds.
+  cells:
+    controller:
+      replace:
+      - self.retry = "2s"
+      - self.retry = "14s"
+  points: 4
+  told: has not been scaled up

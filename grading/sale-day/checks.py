@@ -1,6 +1,6 @@
 """Hidden checks of the exercise "Fix an autoscaler"."""
 
-from public_checks import autoscalers, on_sale
+from public_checks import autoscalers, expect_in_time, on_sale
 
 from k8slab.course import check, observe
 
@@ -13,13 +13,7 @@ from k8slab.course import check, observe
     "maxReplicas. See `kubectl describe hpa shop`.",
 )
 def grows(case):
-    lab = case.begin(on_sale)
-    load = lab.traffic("svc/shop", rps=100, duration="1m")
-    replicas = len(observe.deployed(lab, "shop"))
-    case.expect(
-        not load.lost,
-        f"after four minutes, the shop has {replicas} replicas, and {load.lost} of {load.requests} requests fail",
-    )
+    expect_in_time(case, *case.begin(on_sale))
 
 
 @check(
@@ -29,7 +23,7 @@ def grows(case):
     hint="minReplicas and maxReplicas set the autoscaler's bounds.",
 )
 def shrinks(case):
-    lab = case.begin(on_sale)
+    lab, _ = case.begin(on_sale)
     case.expect(len(observe.deployed(lab, "shop")) > 2, "the shop did not scale up")
     maximum = max(one.spec.maxReplicas for one in autoscalers(lab))
     case.expect(

@@ -63,3 +63,15 @@ other-image:
     try: ''
   points: 0
   told: does not run the image shop:1.0
+
+slow-but-scaled-up:
+  thought: One more Pod every five minutes is enough, because my test ended with enough replicas.
+  cells:
+    repair: |
+      kubectl set resources deployment shop --requests=cpu=200m
+      kubectl patch hpa shop -p '{"spec": {"maxReplicas": 8, "behavior": {"scaleUp": {"policies": [{"type": "Pods", "value": 1, "periodSeconds": 300}]}}}}'
+      kubectl scale deployment shop --replicas=5
+      lab.run("20s")
+    try: ''
+  points: 2
+  told: requests fail

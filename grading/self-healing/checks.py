@@ -1,6 +1,6 @@
 """Hidden checks of the exercise "Self-healing"."""
 
-from public_checks import eviction_delays, replacement_delay, replicas, started
+from public_checks import eviction_delays, expect_fast_replacement, replicas, started
 
 from k8slab.course import check, observe
 
@@ -67,11 +67,7 @@ def measured(case):
     hint="The toleration for node.kubernetes.io/unreachable decides how long a Pod waits on a node without power.",
 )
 def replaced_quickly(case):
-    lab = started(case, "fast_manifest", 4)
-    delay = replacement_delay(case, lab)
-    case.expect(delay <= 100, f"the replacement was created {delay:.0f} seconds after the power cut")
-    lab.run("45s")
-    case.expect(len(replicas(lab)) == 3, "a replacement Pod was created, but it does not become ready on another node")
+    expect_fast_replacement(case)
 
 
 @check(

@@ -130,3 +130,20 @@ node-stays-down:
             containers:
             - name: web
               image: nginx:1.29
+
+near-the-limit:
+  thought: The node gets its taint after at most a minute.
+  cells:
+    fast:
+      replace:
+      - |-
+        unreachable
+                operator: Exists
+                effect: NoExecute
+                tolerationSeconds: 20
+      - |-
+        unreachable
+                operator: Exists
+                effect: NoExecute
+                tolerationSeconds: 40
+    eviction: eviction_seconds = 350

@@ -178,3 +178,22 @@ not-scaled:
       eviction_seconds = 350
   points: 9
   told: not 5
+
+tolerates-50-seconds:
+  thought: The node is NotReady after 50 seconds, which leaves 50.
+  cells:
+    fast:
+      replace:
+      - |-
+        unreachable
+                operator: Exists
+                effect: NoExecute
+                tolerationSeconds: 20
+      - |-
+        unreachable
+                operator: Exists
+                effect: NoExecute
+                tolerationSeconds: 50
+    eviction: eviction_seconds = 350
+  points: 8
+  told: just after a heartbeat

@@ -65,3 +65,14 @@ all-verbs:
       kubectl create clusterrolebinding auditors --clusterrole=capacity-reader --group=auditors
   points: 5
   told: the group also has the permission
+
+token-at-another-path:
+  thought: The web server may need a token later, so I mount one elsewhere.
+  cells:
+    web:
+      replace:
+      - '{"automountServiceAccountToken": false}'
+      - '{"automountServiceAccountToken": false, "volumes": [{"name": "token", "projected": {"sources": [{"serviceAccountToken": {"path": "token"}}]}}], "containers": [{"name": "nginx", "volumeMounts":
+        [{"name": "token", "mountPath": "/token"}]}]}'
+  points: 6
+  told: still has a token

@@ -1,8 +1,8 @@
 """Hidden checks of the exercise "Update a page without a restart"."""
 
-from public_checks import change_menu, replicas, served, started
+from public_checks import expect_updates, served, started
 
-from k8slab.course import check, observe
+from k8slab.course import check
 
 
 @check(
@@ -23,13 +23,4 @@ def shown(case):
     hint="Environment variables, and files that are mounted with subPath, keep their value while the container runs.",
 )
 def follows(case):
-    lab = case.begin(started, 2)
-    before = {pod.metadata.uid: observe.restarts(pod) for pod in replicas(case, lab)}
-    for meal in ("Beans", "Plums"):
-        change_menu(lab, meal)
-        lab.run("2m")
-        after = {pod.metadata.uid: observe.restarts(pod) for pod in observe.deployed(lab, "page", ready=False)}
-        case.expect(after == before, "a Pod was replaced, or a container was restarted")
-        case.expect(
-            served(case, lab) == {meal}, "two minutes after the ConfigMap changed, the page does not show the new text"
-        )
+    expect_updates(case, case.begin(started, 2), "Beans", "Plums", "Bread")

@@ -109,3 +109,21 @@ copied-by-a-sidecar:
                 name: menu
             - name: html
               emptyDir: {}
+
+copied-every-30-seconds:
+  thought: The kubelet needs at most 90 seconds, which leaves 30.
+  cells:
+    manifest:
+      replace:
+      - |2-
+                - name: menu
+                  mountPath: /usr/share/nginx/html
+              volumes:
+      - |2-
+                - {name: html, mountPath: /usr/share/nginx/html}
+              - name: copy
+                image: busybox:1.37
+                command: [sh, -c, "while true; do cp /menu/index.html /html/; sleep 30; done"]
+                volumeMounts: [{name: menu, mountPath: /menu}, {name: html, mountPath: /html}]
+              volumes:
+              - {name: html, emptyDir: {}}

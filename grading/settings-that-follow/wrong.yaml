@@ -122,3 +122,43 @@ fixed-text:
               command: [sh, -c, "echo Soup, 5 euros > /usr/share/nginx/html/index.html; exec nginx -g 'daemon off;'"]
   points: 0
   told: does not serve the text
+
+copied-every-two-minutes:
+  thought: The task allows two minutes.
+  cells:
+    manifest:
+      replace:
+      - |2-
+                - name: menu
+                  mountPath: /usr/share/nginx/html
+              volumes:
+      - |2-
+                - {name: html, mountPath: /usr/share/nginx/html}
+              - name: copy
+                image: busybox:1.37
+                command: [sh, -c, "while true; do cp /menu/index.html /html/; sleep 120; done"]
+                volumeMounts: [{name: menu, mountPath: /menu}, {name: html, mountPath: /html}]
+              volumes:
+              - {name: html, emptyDir: {}}
+  points: 2
+  told: at least every 30 seconds
+
+copied-every-40-seconds:
+  thought: The kubelet needs about a minute, so 40 seconds more are fine.
+  cells:
+    manifest:
+      replace:
+      - |2-
+                - name: menu
+                  mountPath: /usr/share/nginx/html
+              volumes:
+      - |2-
+                - {name: html, mountPath: /usr/share/nginx/html}
+              - name: copy
+                image: busybox:1.37
+                command: [sh, -c, "while true; do cp /menu/index.html /html/; sleep 40; done"]
+                volumeMounts: [{name: menu, mountPath: /menu}, {name: html, mountPath: /html}]
+              volumes:
+              - {name: html, emptyDir: {}}
+  points: 2
+  told: The kubelet can need 90 seconds

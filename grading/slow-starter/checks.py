@@ -1,6 +1,6 @@
 """Hidden checks of the exercise "Probes for a slow application"."""
 
-from public_checks import pods, restarts, started
+from public_checks import expect_restart_after_hang, pods, restarts, started
 
 from k8slab.course import check, observe
 
@@ -30,16 +30,7 @@ def comes_up(case):
     hint="Only a liveness probe notices a hang, and a long period or a high threshold makes it react slowly.",
 )
 def restarted(case):
-    lab = started(case, "55s", hangs_after="170s")
-    lab.run("165s")
-    case.expect(not restarts(lab), "the application is restarted before it has hung")
-    lab.run("68s")
-    case.expect(
-        all(map(observe.restarts, pods(lab))),
-        "a minute after the application hung, it had not been restarted",
-        hint="After startup, only the liveness probe can trigger a restart. It acts after `periodSeconds` times "
-        "`failureThreshold`.",
-    )
+    expect_restart_after_hang(case, "55s")
 
 
 @check(

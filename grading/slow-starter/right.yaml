@@ -111,3 +111,15 @@ two-replicas-and-a-service:
                   port: http
                 periodSeconds: 5
                 failureThreshold: 60
+
+three-times-20-seconds:
+  thought: Three failed probes take at most a minute.
+  cells:
+    manifest:
+      replace:
+      - |-
+        periodSeconds: 5
+                startupProbe:
+      - |-
+        periodSeconds: 20
+                startupProbe:

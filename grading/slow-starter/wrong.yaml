@@ -158,3 +158,47 @@ other-image:
                 failureThreshold: 36
   points: 0
   told: does not run the image stock:1.0
+
+three-times-24-seconds:
+  thought: A hang is usually noticed after two and a half periods.
+  cells:
+    manifest:
+      replace:
+      - |-
+        periodSeconds: 5
+                startupProbe:
+      - |-
+        periodSeconds: 24
+                startupProbe:
+  points: 3
+  told: had not been restarted
+
+one-rare-probe:
+  thought: One failed probe is enough, so it can be rare.
+  cells:
+    manifest:
+      replace:
+      - |-
+        periodSeconds: 5
+                startupProbe:
+      - |-
+        periodSeconds: 70
+                  failureThreshold: 1
+                startupProbe:
+  points: 3
+  told: had not been restarted
+
+long-initial-delay:
+  thought: The liveness probe can wait for more than three minutes, to be safe.
+  cells:
+    manifest:
+      replace:
+      - |-
+        periodSeconds: 5
+                startupProbe:
+      - |-
+        periodSeconds: 5
+                  initialDelaySeconds: 200
+                startupProbe:
+  points: 3
+  told: hung 120 seconds after its start

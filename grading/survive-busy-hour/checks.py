@@ -34,4 +34,4 @@ def deletion(case):
     hint="Keep an `httpGet` liveness probe.",
 )
 def hang(case):
-    expect_restart_after_hang(case, BURST, *range(32, 150, 10))
+    expect_restart_after_hang(case, BURST)

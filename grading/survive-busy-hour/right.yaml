@@ -94,3 +94,16 @@ five-small-replicas:
                 failureThreshold: 3
                 timeoutSeconds: 10
     try: ''
+
+twice-30-seconds:
+  thought: Two failed probes take at most a minute.
+  cells:
+    manifest:
+      replace:
+      - |-
+        periodSeconds: 3
+                  failureThreshold: 3
+      - |-
+        periodSeconds: 30
+                  failureThreshold: 2
+    try: ''

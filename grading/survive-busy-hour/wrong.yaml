@@ -207,3 +207,18 @@ unlimited-sidecar:
     try: ""
   points: 0
   told: no CPU limit
+
+twice-34-seconds:
+  thought: Two rare probes take about a minute.
+  cells:
+    manifest:
+      replace:
+      - |-
+        periodSeconds: 3
+                  failureThreshold: 3
+      - |-
+        periodSeconds: 34
+                  failureThreshold: 2
+    try: ''
+  points: 4
+  told: had not been restarted

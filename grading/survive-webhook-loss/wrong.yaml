@@ -221,3 +221,31 @@ other-probe:
       - "exec: {command: [\"true\"]}"
   points: 0
   told: readiness probe has changed
+
+exempts-its-image:
+  thought: The server's own image needs no check.
+  cells:
+    manifest:
+      replace:
+      - '  failurePolicy: Fail'
+      - |2-
+          failurePolicy: Fail
+          matchConditions:
+          - name: exception
+            expression: "!object.spec.containers.exists(c, c.image.contains('policy'))"
+  points: 4
+  told: 'image: registry.example.com/policy'
+
+exempts-critical-pods:
+  thought: Critical Pods must always start.
+  cells:
+    manifest:
+      replace:
+      - '  failurePolicy: Fail'
+      - |2-
+          failurePolicy: Fail
+          matchConditions:
+          - name: exception
+            expression: "!has(object.spec.priorityClassName) || object.spec.priorityClassName != 'system-cluster-critical'"
+  points: 4
+  told: system-cluster-critical

@@ -85,3 +85,16 @@ cleans-up-only-after-creating:
               self.retry = None if is_published else "10s"
   points: 2
   told: shop.example=default/shop, store.example
+
+backs-off:
+  thought: A Website that has waited for long can ask less often.
+  cells:
+    controller:
+      replace:
+      - self.retry = None if is_published else "10s"
+      - |-
+        self.tries = getattr(self, "tries", {})
+                tries = self.tries[key(site)] = self.tries.get(key(site), 0) + 1
+                self.retry = None if is_published else "10s" if tries < 12 else "45s"
+  points: 4
+  told: however long the Website has waited

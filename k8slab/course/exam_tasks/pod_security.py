@@ -2,6 +2,7 @@
 
 from random import Random
 
+from k8slab.course.checks import observe
 from k8slab.course.checks.check import Case, check
 from k8slab.course.exam_tasks._setup import BUSYBOX, Own, Setup, script, values
 from k8slab.course.exam_tasks._state import State
@@ -52,13 +53,14 @@ def scenario(seed: int, own: Own) -> Lab:
 @check("The namespace enforces the standard", points=1, answers=("journal",))
 def enforced(case: Case) -> None:
     state = State(case)
-    state.equal(LABEL, state.get("Namespace", "{ns}", None).metadata.labels.get(LABEL), "restricted")
+    state.get("Namespace", "{ns}", None)
+    observe.expect_restricted(case, state.lab, state.ns)
 
 
 @check("New Pods of the Deployment are admitted", points=3, answers=("journal",))
 def complies(case: Case) -> None:
     state = State(case)
-    state.kubectl(f"label namespace {{ns}} {LABEL}=restricted --overwrite")
+    state.kubectl(f"label namespace {{ns}} {LABEL}=restricted {LABEL}-version=latest --overwrite")
     state.get("Deployment")
     state.expect(state.recreate_pods(), "the `restricted` standard rejects the Deployment's Pods")
     state.equal("id -u", state.exec(state.available()[0], "id -u"), "{user}")

@@ -84,6 +84,12 @@ helm_upgrade:
   the values are reused: {replace: ["-f values.yaml", "--reuse-values --install --wait"]}
   the values are saved with their heading: {replace: [" | grep -v USER-SUPPLIED", ""]}
 limit_range:
+  the quota leaves out Pods with a deadline: {replace: ["--hard=", "--scopes=NotTerminating --hard="], fails: [totals]}
+  the quota leaves out Pods without requests: {replace: ["--hard=", "--scopes=NotBestEffort --hard="], fails: [totals]}
+  a second quota is lower: {after: "kubectl -n {ns} create quota small --hard=pods=5", fails: [totals]}
+  a lower maximum for each Pod:
+    replace: ["    max: {memory: 1Gi}", "    max: {memory: 1Gi}\n  - {type: Pod, max: {memory: 900Mi}}"]
+    fails: [maximum, totals]
   a CPU quota rejects Pods without resources: {replace: ["--hard=", "--hard=requests.cpu=2,"], fails: [defaults]}
   test Pods use up the quota:
     replace: ["memory={total}Gi", "memory={total}Gi; kubectl -n {ns} create deploy t --image=nginx --replicas=21; sleep 9"]
@@ -156,6 +162,10 @@ canary:
 slow_start:
   the startup probe gives up too early: {replace: ['24},', '2},'], fails: [stable, ready]}
 pod_security:
+  an old version of the standard:
+    after: kubectl label namespace {ns} pod-security.kubernetes.io/enforce-version=v1.24
+    fails: [enforced]
+  the current version of the standard: {after: "kubectl label namespace {ns} pod-security.kubernetes.io/enforce-version=v1.36"}
   no seccomp profile: {replace: [seccompProfile, "# seccompProfile"], fails: [complies]}
 service_account:
   the ServiceAccount turns the token off:

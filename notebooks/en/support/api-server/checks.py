@@ -1,6 +1,6 @@
 """The challenge: grant a ServiceAccount exactly the permissions that it needs."""
 
-from k8slab.course import check
+from k8slab.course import check, observe
 
 DEPLOYER = "system:serviceaccount:shop:deployer"
 VERBS = ("get", "list", "patch")
@@ -29,8 +29,6 @@ def allowed(case):
     hint="List only the three verbs and the one resource. Use a RoleBinding, not a ClusterRoleBinding.",
 )
 def no_more(case):
-    lab = case.replay()
-    tried = [(verb, "deployments", "shop") for verb in ("create", "update", "delete", "watch")]
-    tried += [("get", "secrets", "shop"), ("get", "pods", "shop"), ("get", "deployments", "default")]
-    extra = [f"{verb} {resource} in {where}" for verb, resource, where in tried if can(lab, verb, resource, where)]
-    case.expect(not extra, f"it can also {'; '.join(extra)}")
+    wanted = [observe.Permission(verb, "deployments.apps", "shop") for verb in VERBS]
+    extra = [one for one in observe.permissions(case.replay(), DEPLOYER) if one not in wanted]
+    case.expect(not extra, f"it also has the permission {next(iter(extra), None)}")

@@ -29,9 +29,8 @@ def comes_up(case):
     hint="Add a `livenessProbe` for port 80. `periodSeconds` times `failureThreshold` must be under 60 seconds.",
 )
 def restarted(case):
-    lab, pod = started(case, hangs_after="200s")
+    _, pod = started(case)
     case.expect(
         observe.restarts(pod) == 0, "it was restarted before it hung", hint="Get the startup probe right first."
     )
-    lab.run("80s")
-    case.expect(observe.restarts(lab.get(f"pod/{pod.metadata.name}")) == 1, "it was still hanging after a minute")
+    observe.expect_restart_after_hang(case, lambda age: started(case, age)[0], "stock:1.0", 120)

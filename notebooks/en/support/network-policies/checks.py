@@ -11,7 +11,7 @@ def accepted(case):
         "there is no NetworkPolicy",
         hint="Start from the manifest of `api-from-web`, and run your YAML cell.",
     )
-    return observe.connections(lab, case.only(observe.deployed(lab, "db"), "`db` Pod"), "Ingress")
+    return observe.connections(lab, case.only(observe.deployed(lab, "db"), "`db` Pod"), "Ingress", future=True)
 
 
 def is_needed(connection):
@@ -24,7 +24,8 @@ def is_needed(connection):
     hint="Under `from`, select the clients with `app: orders`. Under `ports`, name the port 6379.",
 )
 def allowed(case):
-    case.expect(any(map(is_needed, accepted(case))), "the connection from `orders` is blocked")
+    is_allowed = any(is_needed(one) and one.pod.metadata.uid for one in accepted(case))
+    case.expect(is_allowed, "the connection from `orders` is blocked")
 
 
 @check(

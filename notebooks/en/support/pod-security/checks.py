@@ -9,6 +9,7 @@ def runs_restricted(case):
     lab.kubectl("create namespace secure", echo=False)
     lab.kubectl("label namespace secure pod-security.kubernetes.io/enforce=restricted", echo=False)
     case.apply(lab)
+    observe.expect_restricted(case, lab, "secure")
     lab.run("30s")
     case.expect(observe.find(lab, "deployments", "worker", "secure"), "the namespace secure has no Deployment worker")
     pods = observe.deployed(lab, "worker", "secure", ready=False)
