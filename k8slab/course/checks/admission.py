@@ -126,7 +126,7 @@ def _values(data: Any, key: str) -> Iterator[Any]:
 
 
 def _labels(policies: list[Any], selector: str) -> list[tuple[str, str]]:
-    found = []
+    found: list[tuple[str, str]] = []
     for one in _values(policies, selector):
         found += (one.get("matchLabels") or {}).items()
         rules = one.get("matchExpressions") or ()
