@@ -191,7 +191,7 @@ opt-out-label:
         sideEffects: None
           objectSelector: {matchExpressions: [{key: skip-policy, operator: DoesNotExist}]}
   points: 4
-  told: skip-policy=true
+  told: skip-policy
 exempts-controllers:
   thought: Controllers must always be able to replace Pods.
   cells:
