@@ -19,6 +19,9 @@ def quiet(case):
     lab.run("30s")
     # Replicas that are left from a test would hide an autoscaler that scales up too slowly.
     observe.eventually(lab, lambda: len(observe.deployed(lab, "shop")) <= 2, 720)
+    # A scaling policy still counts the replicas that were removed during its period.
+    rules = [one.spec.behavior.scaleUp for one in autoscalers(lab) if one.spec.behavior]
+    lab.run(max((policy.periodSeconds for one in rules if one for policy in one.policies or ()), default=0))
     return lab
 
 
