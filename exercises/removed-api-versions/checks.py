@@ -71,5 +71,10 @@ def cron_job(case):
     )
     gaps = [later - earlier for earlier, later in pairwise(minutes)]
     case.expect(gaps == [5, 5], "the report does not succeed once every five minutes")
+    case.expect(
+        lab.kubectl(f"logs job/report-{minutes[-1]}", echo=False).stdout.strip(),
+        "the report's Job prints nothing",
+        hint="Keep the container's image and `args`. Only the CronJob's `apiVersion` changes.",
+    )
     is_complete = observe.runs_all_year(lab.get("cronjob/report").spec.schedule)
     case.expect(is_complete, "the schedule leaves out some hours, days or months")

@@ -143,3 +143,11 @@ hourly-report:
                   {name: report, image: 'busybox:1.37', args: [date]}]}}}}}
   points: 5
   told: "once every five minutes"
+
+report-without-its-command:
+  thought: The new API version has no `args`.
+  cells:
+    manifest:
+      replace: ["            args:\n            - date", ""]
+  points: 5
+  told: prints nothing

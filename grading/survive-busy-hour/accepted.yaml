@@ -1,9 +1,9 @@
 # Mutants that still do everything that the task states.
-"change spec.template.spec.containers[0].readinessProbe.httpGet.path to /x in Deployment search": The simulated server answers every path alike.
+"change spec.template.spec.containers[0].readinessProbe.httpGet.path to /x in Deployment search": The application answers on every path, so the probe gives the same results.
 "change spec.template.spec.containers[0].readinessProbe.periodSeconds to 3 in Deployment search": A Pod is still ready while it is busy, and not while it starts.
 "drop spec.template.spec.containers[0].resources.requests in Deployment search": The budget counts limits, and the node has enough CPU for any of these requests.
 "change spec.template.spec.containers[0].resources.requests.cpu to 62m in Deployment search": The budget counts limits, and the node has enough CPU for any of these requests.
-"change spec.template.spec.containers[0].livenessProbe.httpGet.path to /x in Deployment search": The simulated server answers every path alike.
+"change spec.template.spec.containers[0].livenessProbe.httpGet.path to /x in Deployment search": The application answers on every path, so the probe gives the same results.
 "change spec.template.spec.containers[0].livenessProbe.periodSeconds to 2 in Deployment search": The probe still tolerates a burst and restarts a hung container within a minute.
 "change spec.template.spec.containers[0].livenessProbe.failureThreshold to 2 in Deployment search": The probe still tolerates a burst and restarts a hung container within a minute.
 "change spec.template.spec.containers[0].name to searchx in Deployment search": The task requires the image, not the name of the container.

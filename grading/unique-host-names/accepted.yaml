@@ -1,1 +1,1 @@
-"drop `{}` from `record.data or {}` in claim()": Every record has data, and the task has no host that is named like another ConfigMap.
+"drop `{}` from `record.data or {}` in claim()": The task says that the namespace holds only records and kube-root-ca.crt, and all of these have data.
