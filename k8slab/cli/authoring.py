@@ -75,6 +75,7 @@ def _add_exercise(commands: Commands) -> None:
         "--nbgrader", action="store_true", help="write nbgrader's source version into the nbgrader course in --out"
     )
     target.add_argument("--gradescope", action="store_true", help="write an autograder zip instead of the handout")
+    target.add_argument("--files", action="store_true", help="write a starter repository instead of a notebook")
     release.add_argument(
         "--visibility",
         choices=("visible", "after_due_date", "after_published", "hidden"),
@@ -183,6 +184,8 @@ def _release(arguments: argparse.Namespace) -> int:
     rubrics = of_course if is_elsewhere else arguments.rubrics
     if (arguments.visibility or arguments.trust) and not arguments.gradescope:
         raise K8sLabError("--visibility and --trust apply only to an autograder: add --gradescope")
+    if arguments.files:
+        return _release_starter(exercise, rubrics, arguments)
     if not arguments.nbgrader and not arguments.gradescope:
         return _release_handout(exercise, rubrics, arguments)
     if arguments.language != "en":
@@ -203,6 +206,21 @@ def _release(arguments: argparse.Namespace) -> int:
             return 0
         say(f"wrote {write_source(sources.exercises / name, rubric, arguments.out)}")
     say(f"Now run in {arguments.out}: nbgrader generate_assignment {name}")
+    return 0
+
+
+def _release_starter(exercise: Path, rubrics: Path, arguments: argparse.Namespace) -> int:
+    from k8slab.grader.authoring.starter import write_starter
+
+    if arguments.language != "en" or arguments.roster:
+        raise K8sLabError(
+            "a starter repository is not translated and has no time limit: leave out --language and --roster"
+        )
+    folder, dropped = write_starter(exercise, rubrics, arguments.out)
+    say(f"wrote {folder}")
+    for sentence in dropped:
+        say(f"note: README.md leaves out this text about the notebook: {sentence}")
+    say("Read README.md, and add your k8slab wheel beside it: learners and the workflow install it.")
     return 0
 
 

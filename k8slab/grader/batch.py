@@ -14,6 +14,7 @@ from typing import Any, NamedTuple
 
 from k8slab import storage
 from k8slab.course.checks.check import Verdict
+from k8slab.course.project import files as project
 from k8slab.course.structure.release import ReleaseError, read_exercise, release_notebook
 from k8slab.errors import K8sLabError
 from k8slab.grader import batch_options as orders
@@ -45,6 +46,8 @@ from k8slab.grader.reports.result import (
     who,
     write_all,
 )
+from k8slab.grader.repository.conversion import convert, takes_files
+from k8slab.grader.repository.settings_file import named_exercise
 from k8slab.grader.sandbox import jail
 from k8slab.grader.sandbox.session import Template
 from k8slab.grader.sources import NOT_INSTALLED, Sources, open_sources
@@ -78,7 +81,7 @@ def grade_folder(
     upload: str = "",
     template: Template | None = None,
 ) -> int:
-    """Grade every notebook in folders and zips; writes grades.csv, grades.json, feedback/ and executed/ to ``out``.
+    """Grade every submission in folders and zips; writes grades.csv, grades.json, feedback/ and executed/ to ``out``.
 
     The arguments are the options of ``k8slab grade``. The checks come from ``course``, or else from ``exercises`` and
     ``rubrics``, or else from the bundled course. Submissions may be at a storage address (``storage.py``).
@@ -150,12 +153,12 @@ def grade_all(
         settings = _settings(order, sources, rubrics, needed, out)._replace(home=home)
         if not order.trust and not jail.shuts_in():
             raise K8sLabError(jail.WEAK)
-        hand_ins = _collect(order, Path(unpacked))
+        hand_ins = _collect(order, Path(unpacked), settings)
         learners, identities = gradebook.ClassList(map(Path, order.rosters)), Identities(home or out)
         claim_of = functools.cache(claimed)
         enrolment = _enrol(hand_ins, learners, identities, claim_of, order, settings)
         found = [one._replace(any_login=True) for one in intake.submissions(hand_ins)]
-        claims = [claim_of(one.path) if one.name else "" for one in found]
+        claims = [_claim(one, claim_of, settings) for one in hand_ins]
         exercises = [*rubrics, *sources.unavailable]
         compared = [] if order.any_exercise else hand_ins
         wrong = mismatches(compared, claims, exercises, order.exercise, settings.assignments)
@@ -163,9 +166,11 @@ def grade_all(
             raise K8sLabError(NOT_INSTALLED)
         staged = stack.enter_context(_updating(out))
         by_hand = ByHand.read(home or out, order.unlimited_points, not order.by_hand_after_penalty)
-        intake.write_list(hand_ins, staged / "handed-in.csv", enrolment.missing)
         settings = settings._replace(by_hand=by_hand, staged=staged, coming=len(found))
         settings = settings._replace(many=bool(dask) or len(found) >= MANY * workers, usual=_usual(claims, settings))
+        assigned = (rubrics.get(settings.exercise or claim or settings.usual) for claim in claims)
+        found = [convert(one, rubric, Path(unpacked)) for one, rubric in zip(found, assigned, strict=True)]
+        intake.write_list(hand_ins, staged / "handed-in.csv", enrolment.missing, found)
         results = {
             found[number].learner: _wrong_exercise(found[number], claims[number], expected, settings)
             for number, expected in wrong.expected.items()
@@ -245,10 +250,10 @@ def _enrol(
     settings: Settings,
 ) -> Enrolment:
     """Match hand-ins to learners. Raises K8sLabError for an unreadable roster cell if there is a deadline."""
-    usual = _usual([claim_of(one.notebook.path) for one in hand_ins if one.notebook], settings)
+    usual = _usual([_claim(one, claim_of, settings) for one in hand_ins], settings)
 
     def scope_of(one: intake.HandIn) -> Scope:
-        exercise = settings.exercise or (one.notebook and claim_of(one.notebook.path)) or usual
+        exercise = settings.exercise or _claim(one, claim_of, settings) or usual
         assignment = settings.assignments.get(exercise)
         return Scope(exercise, assignment.name, assignment.groups) if assignment else Scope(exercise)
 
@@ -264,6 +269,13 @@ def _enrol(
         more = f" ({len(enrolment.bad_cells)} rows have such a problem)" if enrolment.bad_cells[1:] else ""
         raise K8sLabError(enrolment.bad_cells[0] + more)
     return enrolment
+
+
+def _claim(one: intake.HandIn, claim_of: Callable[[Path], str], settings: Settings) -> str:
+    """Return the exercise that a hand-in names. One repository serves several milestones, so --exercise overrides it."""
+    if one.notebook:
+        return claim_of(one.notebook.path)
+    return "" if settings.exercise else named_exercise(one.files)
 
 
 def _unknown_assignments(learners: gradebook.ClassList, exercises: list[str], settings: Settings) -> list[str]:
@@ -296,6 +308,8 @@ def _handouts(exercises: Path, names: Iterable[str]) -> dict[str, dict[str, Any]
     for name in names:
         with suppress(ReleaseError):
             found[name] = release_notebook(read_exercise(exercises / name))
+            starter = project.reference(project.MILESTONES.index(name)) if name in project.MILESTONES else {}
+            found[name]["cells"] += [{"cell_type": "code", "source": text} for text in starter.values()]
     return found
 
 
@@ -307,12 +321,17 @@ def _rubrics(order: Order, sources: Sources, grades: list[Path]) -> dict[str, Ru
     return {name: rubric._replace(private=private) for name, rubric in rubrics.items()}
 
 
-def _collect(order: Order, unpacked: Path) -> intake.HandIns:
+def _collect(order: Order, unpacked: Path, settings: Settings) -> intake.HandIns:
+    def files_replace(notebook: intake.File) -> bool:
+        return takes_files(settings.rubrics.get(settings.exercise or claimed(notebook.path)))
+
     paths = [
         fetch(place, unpacked / "fetched" / str(number) / name_of(place)) if is_address(place) else Path(place)
         for number, place in enumerate(order.submissions)
     ]
-    return intake.collect(paths, unpacked, names=order.names, every_attempt=order.best_attempt)
+    return intake.collect(
+        paths, unpacked, names=order.names, every_attempt=order.best_attempt, files_replace=files_replace
+    )
 
 
 def _without_points(one: Submission, exercise: str, verdict: str, message: str, settings: Settings) -> Result:
@@ -334,7 +353,7 @@ def _without_points(one: Submission, exercise: str, verdict: str, message: str, 
 
 
 def _wrong_exercise(one: Submission, claim: str, expected: str, settings: Settings) -> Result:
-    message = f"the notebook is for the exercise {claim!r}, but the assignment is {expected!r}"
+    message = f"the {'notebook' if one.name else 'repository'} is for the exercise {claim!r}, but the assignment is {expected!r}"
     return _without_points(one, expected, WRONG_EXERCISE, message, settings)
 
 
@@ -409,7 +428,7 @@ def _progress(results: Iterator[Result], total: int, leave: bool = True) -> Iter
 
     from k8slab.terminal_escaping import unescaped
 
-    with tqdm(total=total, desc="grading", unit="notebook", leave=leave, file=unescaped(sys.stderr)) as bar:
+    with tqdm(total=total, desc="grading", unit="submission", leave=leave, file=unescaped(sys.stderr)) as bar:
         for result in results:
             bar.update()
             yield result

@@ -6,6 +6,7 @@ import base64
 import contextlib
 import functools
 import json
+import posixpath
 import tempfile
 from collections.abc import Callable, Iterator, Mapping
 from functools import partial
@@ -34,9 +35,11 @@ from k8slab.grader.reports.late_penalty import Rule, charge
 from k8slab.grader.reports.manual_points import ByHand
 from k8slab.grader.reports.plaintext import clean_all
 from k8slab.grader.reports.result import Result, lab_file
+from k8slab.grader.repository.report import VARIABLE as FILES_REPORT
+from k8slab.grader.repository.report import Report
 from k8slab.grader.run_cache import Player
 from k8slab.grader.sandbox import jail
-from k8slab.grader.sandbox.session import Session, Template
+from k8slab.grader.sandbox.session import Found, Session, Template
 from k8slab.grader.submission import (
     Submission,
     Unreadable,
@@ -122,6 +125,9 @@ def attempt(step: Callable[[], Step], one: Submission, settings: Settings) -> St
 def finish(result: Result, one: Submission, settings: Settings) -> Result:
     """Complete a result with the learner, origin, late penalty and manual points, and write its feedback page."""
     result.student, result.origin = one.student, one.origin
+    if one.graded_files:
+        result.files, result.submission = list(one.graded_files), posixpath.commonpath(one.graded_files) or "."
+        result.flags += one.notes
     assignment = settings.assignments.get(result.exercise)
     # A total needs all exercises of its assignment, so there is none if only one is graded.
     result.part_of = assignment.name if assignment and assignment.has_total and not settings.exercise else ""
@@ -253,8 +259,10 @@ def _run_for(learner: str, task: Task, settings: Settings, template: Template) -
     ) as session:
         left_out, executed = _execute(session, task, settings)
         assessment = assessment_of(exercise)
-        found = session.answers([*rubric.answers, *([help_log.VARIABLE] if assessment else [])])
+        more = [help_log.VARIABLE] * bool(assessment) + [FILES_REPORT] * bool(one.graded_files)
+        found = session.answers([*rubric.answers, *more])
         run_cache.keep(template, code, session, found)
+        report = _files_report(found, session) if one.graded_files else None
         lend = session.lender()
         whose, note = owner(one, learner, found.learner) if (exercise / "own.py").is_file() else ("", "")
         own = own_values(exercise, whose)
@@ -264,6 +272,7 @@ def _run_for(learner: str, task: Task, settings: Settings, template: Template) -
         tests = template.bench.judge(rubric, evidence, settings.check_seconds, lend=lend, trust=settings.trust)
     isolation = jail.weakest([session.tier, *(test.pop("isolation") for test in tests)])
     tests = excuse(tests, evidence, rubric, exercise, template)
+    tests = list(map(report.located, tests)) if report else tests
     problems = [f"`{answer}`: {problem}" for answer, problem in found.problems.items() if answer in rubric.answers]
     cells = ", ".join(f"cell {number} ({status})" for number, status in session.guilty)
     result = Result(
@@ -294,6 +303,18 @@ def _run_for(learner: str, task: Task, settings: Settings, template: Template) -
     if any(test["status"] != "passed" for test in tests):
         result.refused = activity.refused_commands(session.told, found)
     return result, identity(found.learner) != identity(learner)
+
+
+def _files_report(found: Found, session: Session | Player) -> Report:
+    """Return what the worker found in a submission's files. Raises K8sLabError if it could not read them."""
+    if FILES_REPORT not in found.answers:
+        if session.verdict != "graded":
+            raise Unreadable("reading the files needs more time or memory than the grader allows")
+        raise K8sLabError(f"the grader failed on the files: {' '.join(session.errors)}")
+    report = msgspec.convert(found.answers[FILES_REPORT], Report)
+    if report.refusal:
+        raise Unreadable(report.refusal)
+    return report
 
 
 def _execute(session: Session | Player, task: Task, settings: Settings) -> tuple[list[str], str]:

@@ -20,6 +20,7 @@ from k8slab.grader.checks.rubric import load_rubrics
 from k8slab.grader.grade import Settings, grade_one
 from k8slab.grader.gradebook.formats.gradescope import record
 from k8slab.grader.reports import activity
+from k8slab.grader.repository.conversion import convert
 from k8slab.grader.sandbox import jail
 from k8slab.grader.sandbox.session import Template
 from k8slab.grader.submission import Submission, claimed
@@ -46,7 +47,7 @@ def run(root: Path) -> None:
         out = Path(temporary)
         for part in ("feedback", "executed"):
             (out / part).mkdir()
-        one = _submission(root / "submission", name, out)._replace(logins=logins)
+        one = convert(_submission(root / "submission", name, out), rubrics[name], out)._replace(logins=logins)
         settings = Settings(source / "exercises", out, rubrics, name, trust=options["trust"])
         result = grade_one(one, settings, template)
     if result.verdict == "error":
@@ -63,8 +64,9 @@ def _users(path: Path) -> list[dict[str, Any]]:
 
 
 def _submission(uploaded: Path, exercise: str, temporary: Path) -> Submission:
-    """Return the uploaded notebook that is for the exercise, with the files next to it."""
+    """Return the uploaded notebook that is for the exercise, with the files next to it, or else the files."""
     shutil.copytree(uploaded, temporary / "in" / "learner", symlinks=True)
+    (temporary / "unpacked").mkdir()
     try:
         found = intake.submissions(intake.collect([temporary / "in"], temporary / "unpacked"))
     except K8sLabError:

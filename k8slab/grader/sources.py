@@ -94,7 +94,7 @@ def open_sources(
         return
     inline = {one.name: one for one in sorted(exercises.glob("*")) if is_one_notebook(one)} if exercises else {}
     # An exercise in assessment mode needs its released settings next to its checks.
-    if inline or any(assessment.KEY in table for table in _tables(rubrics).values()):
+    if inline or any(assessment.KEY in table or table.keys() == {"path"} for table in _tables(rubrics).values()):
         listed = {name: (exercises or content() / "exercises") / name for name in _tables(rubrics)}
         with gathered(listed | inline, rubrics) as sources:
             yield sources
@@ -139,8 +139,9 @@ def gathered(
         sources.rubrics.mkdir()
         for name, folder in folders.items():
             hidden, table = rubrics, own.get(name)
-            if table and assessment.KEY in table:
-                table = {key: value for key, value in table.items() if key != assessment.KEY} or None
+            path = {"path": table["path"]} if table and "path" in table else {}
+            if table and (path or assessment.KEY in table):
+                table = {key: value for key, value in table.items() if key not in (assessment.KEY, "path")} or None
             if folder.resolve().parent == content() / "exercises":
                 bundled = bundled_solutions()
                 if bundled:
@@ -150,7 +151,7 @@ def gathered(
                 elif table is None:
                     unavailable.append(name)
                     continue
-            tables[name] = _write(folder, hidden and hidden / name, table, sources, (lessons or {}).get(name))
+            tables[name] = _write(folder, hidden and hidden / name, table, sources, (lessons or {}).get(name)) | path
             if rubrics:
                 assessment.write_settings(folder, rubrics, sources.exercises / name)
         if tables:

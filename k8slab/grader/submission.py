@@ -50,6 +50,9 @@ class Submission(NamedTuple):
     ``left_out`` lists the files that are withheld from the notebook, with the reason. ``missing`` explains why there is
     no notebook. ``origin`` is the learning system's metadata, and ``logins`` are all of its IDs for the learner.
     With ``any_login``, the notebook is graded with the values of whichever login it names.
+
+    If the learner submitted only files, the notebook is generated (``repository/``). ``graded_files`` then has their
+    names, and ``notes`` has remarks on them for the feedback.
     """
 
     learner: str
@@ -62,6 +65,8 @@ class Submission(NamedTuple):
     origin: Origin = Origin()
     logins: tuple[str, ...] = ()
     any_login: bool = False
+    graded_files: tuple[str, ...] = ()
+    notes: tuple[str, ...] = ()
 
     @property
     def folder(self) -> str:
@@ -92,14 +97,14 @@ def handed_in(one: Submission) -> Iterator[tuple[str, bytes | str]]:
     yield from one.left_out
     for name, path in one.files:
         try:
-            yield name, _bytes(path)
+            yield name, read_bytes(path)
         except Unreadable as error:
             yield name, str(error)
 
 
 def read(path: Path) -> tuple[dict[str, Any], str]:
     """Return a notebook as nbformat 4 JSON data, and the SHA-256 of its file. Raises Unreadable."""
-    data = _bytes(path)
+    data = read_bytes(path)
     digest = hashlib.sha256(data).hexdigest()
     if not data.strip():
         raise Unreadable("the file is empty: save the notebook and hand it in again")
@@ -140,7 +145,8 @@ def _parse(data: bytes) -> Any:
         ) from None
 
 
-def _bytes(path: Path) -> bytes:
+def read_bytes(path: Path, most: int = MAX_BYTES + 1) -> bytes:
+    """Return up to ``most`` bytes of an ordinary file, without following a link. Raises Unreadable."""
     try:
         if sys.platform != "win32":
             fd = os.open(path, os.O_RDONLY | os.O_NOFOLLOW | os.O_NONBLOCK)
@@ -156,7 +162,7 @@ def _bytes(path: Path) -> bytes:
             raise Unreadable("it is not an ordinary file: hand in the notebook itself")
         if info.st_size > MAX_BYTES:
             raise Unreadable(f"the file has {info.st_size >> 20} MiB; clear all outputs and hand it in again")
-        return file.read(MAX_BYTES + 1)
+        return file.read(most)
 
 
 def _clean(notebook: Any) -> dict[str, Any]:
@@ -199,7 +205,7 @@ def claimed(path: Path) -> str:
     except Unreadable:
         pass
     with contextlib.suppress(Unreadable):
-        match = re.search(rb'"exercise"\s*:\s*"([\w.-]{1,100})"|' + _OPENING_LINE.encode(), _bytes(path))
+        match = re.search(rb'"exercise"\s*:\s*"([\w.-]{1,100})"|' + _OPENING_LINE.encode(), read_bytes(path))
         return (match.group(1) or match.group(2)).decode() if match else ""
     return ""
 
@@ -209,7 +215,7 @@ def language_of(path: Path) -> str:
     with contextlib.suppress(Unreadable, OSError):
         # A search is much cheaper than parsing the notebook again. It finds the metadata, or the opening line.
         if found := re.search(
-            rb'"k8slab"\s*:\s*\{[^{}]{0,999}"language"\s*:\s*"(\w+)|, language=\\"(\w+)', _bytes(path)
+            rb'"k8slab"\s*:\s*\{[^{}]{0,999}"language"\s*:\s*"(\w+)|, language=\\"(\w+)', read_bytes(path)
         ):
             return language_code((found[1] or found[2]).decode())
     return ENGLISH
@@ -220,7 +226,7 @@ def shown_login(path: Path) -> str:
     with using(language_of(path)):
         before, _, after = values_note("{name}").partition("{name}")
     with contextlib.suppress(Unreadable):
-        data = _bytes(path)
+        data = read_bytes(path)
         for is_ascii in (False, True):
             start, end = (re.escape(json.dumps(text, ensure_ascii=is_ascii)[1:-1].encode()) for text in (before, after))
             if found := re.search(start + rb"([\w.@+-]{1,80}?)" + end, data):

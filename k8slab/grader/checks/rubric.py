@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+import re
 import tomllib
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -22,7 +23,8 @@ class Rubric(NamedTuple):
 
     ``private`` are the paths of submissions and grades, which checks must not read even inside these folders.
     Without ``pictures``, a failed check gets no picture and no saved lab, which is faster. With ``stops_early``,
-    it gets no diagnosis either, and the remaining checks get no verdict.
+    it gets no diagnosis either, and the remaining checks get no verdict. ``path`` is the file or folder to grade in a
+    submission without a notebook.
     """
 
     exercise: str
@@ -35,6 +37,7 @@ class Rubric(NamedTuple):
     private: tuple[Path, ...] = ()
     pictures: bool = True
     stops_early: bool = False
+    path: str = ""
 
     def access(self) -> tuple[tuple[str, ...], tuple[str, ...]]:
         """Return the paths that sandboxed checks may read, and the folders that they may list.
@@ -88,7 +91,10 @@ def _rubric(path: Path, exercises: Path, name: str, table: dict[str, Any]) -> Ru
     folder = (exercises if checks == "public" else path.parent) / name
     if not (folder / "checks.py").is_file():
         raise RubricError(f"{path}: [exercises.{name}] has no checks: {folder / 'checks.py'} is missing")
-    rubric = Rubric(name, str(table.get("title", name)), answers, journal, seed, folder, exercises / name)
+    graded = table.get("path", "")
+    if not isinstance(graded, str) or graded.startswith("/") or re.search(r"[\\:]|(^|/)\.\.(/|$)", graded):
+        raise RubricError(f'{path}: [exercises.{name}] path must be a path within a repository, such as "k8s"')
+    rubric = Rubric(name, str(table.get("title", name)), answers, journal, seed, folder, exercises / name, path=graded)
     if "answers" in table or "journal" in table:
         return rubric
     names = dict.fromkeys(answer for check in rubric.checks() for answer in check.answers)

@@ -15,6 +15,7 @@ from k8slab.grader.gradebook.class_list import ClassList, Learner, merged
 from k8slab.grader.gradebook.dates import DateError, read_time
 from k8slab.grader.gradebook.roster import Roster
 from k8slab.grader.gradebook.terms import Row, misspelled_columns
+from k8slab.grader.intake.file_names import is_yaml
 from k8slab.grader.intake.handin import HandIn, HandIns, LeftOut
 from k8slab.grader.origin import Terms
 from k8slab.grader.reports.result import named
@@ -190,10 +191,12 @@ def _newest(matches: list[_Match], left_out: list[LeftOut], warnings: list[str])
 
     def order(match: _Match) -> tuple[bool, float, bool]:
         one = match.hand_in
-        return one.notebook is not None, one.when.timestamp() if one.when else 0, bool(one.late)
+        return one.notebook is not None or one.has_yaml, one.when.timestamp() if one.when else 0, bool(one.late)
 
     def content(match: _Match) -> bytes:
-        return match.hand_in.notebook.path.read_bytes() if match.hand_in.notebook else b""
+        one = match.hand_in
+        files = [one.notebook] if one.notebook else [file for file in one.files if is_yaml(file.name)]
+        return b"".join(file.path.read_bytes() for file in files if file.path.is_file())
 
     newest = max(matches, key=order)
     group, who = _group(newest.learner, newest), named(newest.learner.name, newest.learner.id)

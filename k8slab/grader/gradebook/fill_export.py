@@ -176,5 +176,5 @@ def comment(result: Result) -> str:
         elif test["status"] != "passed" and result.verdict != NOT_SUBMITTED:
             lines.append(f"Not passed: {test['title']}. {test.get('hint') or ''}".strip())
     if result.verdict not in ("graded", NOT_SUBMITTED) and (not result.tests or result.verdict == WRONG_EXERCISE):
-        lines.append(f"The notebook could not be graded: {result.message or result.verdict}.")
+        lines.append(f"The submission could not be graded: {result.message or result.verdict}.")
     return " ".join(lines).translate(_BRACKETS)

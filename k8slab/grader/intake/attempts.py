@@ -2,22 +2,30 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 
 from k8slab.grader.intake.entries import Entry, Unpacking
-from k8slab.grader.intake.handin import HandIn, LeftOut
+from k8slab.grader.intake.handin import File, HandIn, LeftOut
 from k8slab.grader.intake.learner import Work, sort_out
 from k8slab.grader.intake.systems import Claim, Person
 
 #: One attempt: the data parsed from its paths, its files under the learner's file names, and the people named in its
 #: metadata.
 Attempt = tuple[Claim, list[tuple[str, Entry]], list[Person]]
+_NO_NOTEBOOK = "an attempt without a notebook; an older one counts"
 
 
-def hand_ins(attempts: Sequence[Attempt], unpacking: Unpacking, every_attempt: bool, several: bool) -> Iterator[HandIn]:
+def hand_ins(
+    attempts: Sequence[Attempt],
+    unpacking: Unpacking,
+    every_attempt: bool,
+    several: bool,
+    files_replace: Callable[[File], bool] = lambda _: False,
+) -> Iterator[HandIn]:
     """Yield a learner's hand-ins for one assignment: the newest attempt with a notebook, or all attempts.
 
-    ``attempts`` is ordered oldest first.
+    ``attempts`` is ordered oldest first. An attempt with only YAML files counts too, unless an older one has a notebook
+    whose exercise cannot be graded from files. ``files_replace`` tells that for a notebook.
     """
     older: list[LeftOut] = []
     made: list[list[HandIn]] = []
@@ -32,19 +40,20 @@ def hand_ins(attempts: Sequence[Attempt], unpacking: Unpacking, every_attempt: b
     if not every_attempt:
         # If the newest attempt has no notebook, use an older one that has.
         best = next((one for one in made if one[0].notebook), made[-1])
-        older += [
-            LeftOut(name, "an attempt without a notebook; an older one counts")
-            for one in made
-            if one is not best
-            for name in _names(one[0])
-        ]
+        if best[0].notebook is None or files_replace(best[0].notebook):
+            best = next((one for one in reversed(made) if one[0].notebook or one[0].has_yaml), best)
+        for one in made:
+            if one[0].attempt < best[0].attempt:
+                older += [LeftOut(name, f"attempt {one[0].attempt}; a newer one counts") for name in _names(one[0])]
+            elif one is not best:
+                older += [LeftOut(name, _NO_NOTEBOOK) for name in _names(one[0])]
         made = [best]
     for one in made:
         yield from (each._replace(left_out=(*each.left_out, *older)) for each in one)
 
 
 def _names(one: HandIn) -> list[str]:
-    return [file.name for file in one.files] + [left.name for left in one.left_out]
+    return [file.name for file in (one.notebook, *one.files, *one.left_out) if file]
 
 
 def _for_each_member(claim: Claim, number: int, work: Work, people: list[Person]) -> Iterator[HandIn]:

@@ -3,16 +3,17 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
 from k8slab import textfile
 from k8slab.errors import K8sLabError
+from k8slab.grader.intake import repositories
 from k8slab.grader.intake.attempts import hand_ins
 from k8slab.grader.intake.entries import Broken, Entry, Unpacking, is_zip, listed
 from k8slab.grader.intake.file_names import is_notebook, why_no_work
-from k8slab.grader.intake.handin import HandIn, HandIns, LeftOut
+from k8slab.grader.intake.handin import File, HandIn, HandIns, LeftOut
 from k8slab.grader.intake.systems import BY_HAND, SYSTEMS, About, Claim, System, named, recognised
 from k8slab.grader.reports.plaintext import clean
 
@@ -35,12 +36,20 @@ def require(paths: Sequence[Path]) -> None:
             raise K8sLabError(f"{path} is not a folder of submissions or a download: there is no such file")
 
 
-def collect(paths: Sequence[Path], into: Path, *, names: str = "", every_attempt: bool = False) -> HandIns:
+def collect(
+    paths: Sequence[Path],
+    into: Path,
+    *,
+    names: str = "",
+    every_attempt: bool = False,
+    files_replace: Callable[[File], bool] = lambda _: False,
+) -> HandIns:
     """Return all hand-ins in the given folders and zips, from any learning system or named manually.
 
     Only the needed files of a zip are extracted, to ``into``. ``names`` is a regular expression for custom file names
-    (see ``systems.named``). Only the newest attempt is used, unless ``every_attempt`` is true. Raises K8sLabError if a
-    path does not exist or nothing is found.
+    (see ``systems.named``). Only the newest attempt is used, unless ``every_attempt`` is true. ``files_replace`` tells
+    whether a later attempt with only YAML files replaces a notebook. Raises K8sLabError if a path does not exist or
+    nothing is found.
     """
     require(paths)
     custom = named(names) if names else None
@@ -49,9 +58,13 @@ def collect(paths: Sequence[Path], into: Path, *, names: str = "", every_attempt
     with Unpacking(into) as unpacking:
         downloads = (download for path in paths for download in _downloads(path, custom, unpacking))
         for number, download in enumerate(downloads):
-            made = _hand_ins(download, unpacking, every_attempt, left_out)
+            made = _hand_ins(download, unpacking, every_attempt, left_out, files_replace)
             # Two downloads can have the same name: Canvas calls each one submissions.zip.
             found += [one._replace(assignment=f"{number}/{one.assignment}") for one in made]
+    if not custom:
+        found = [one for one in found if one.system] + repositories.with_logins(
+            [one for one in found if not one.system]
+        )
     if not found:
         where = ", ".join(map(str, paths))
         raise K8sLabError(f"no notebook in {where}: it should hold NAME.ipynb, a folder per learner, or a download")
@@ -69,6 +82,12 @@ def _downloads(path: Path, custom: System | None, unpacking: Unpacking) -> Itera
         # Only the folder name `submitted` distinguishes nbgrader's layout from other folders.
         entries = [entry._replace(path=f"submitted/{entry.path}") for entry in entries]
     system = custom or _system(entries)
+    name = path.stem if path.is_file() else path.absolute().name
+    if not system and repositories.is_one_repository(entries, name):
+        entries = [entry._replace(path=f"{name.lstrip('.') or 'learner'}/{entry.path}") for entry in entries]
+        yield _Download(path.name, entries, None)
+        return
+    entries = entries if system else repositories.in_folders(entries)
     inner = [] if system else [entry for entry in entries if is_zip(entry.path) and not why_no_work(entry.path)]
     for entry in inner:
         try:
@@ -95,7 +114,11 @@ def _without_top(entries: list[Entry], stem: str) -> list[Entry]:
 
 
 def _hand_ins(
-    download: _Download, unpacking: Unpacking, every_attempt: bool, left_out: list[LeftOut]
+    download: _Download,
+    unpacking: Unpacking,
+    every_attempt: bool,
+    left_out: list[LeftOut],
+    files_replace: Callable[[File], bool],
 ) -> Iterator[HandIn]:
     system = download.system or BY_HAND
     notes = [entry for entry in download.entries if system.is_note(entry.path)]
@@ -119,7 +142,7 @@ def _hand_ins(
     people = system.people(_texts(notes, unpacking))
     for attempts in _by_task(claims):
         one_task = [(claim, sets.get(claim.about, []), people.get(claim.about, [])) for claim in attempts]
-        for one in hand_ins(one_task, unpacking, every_attempt, system is BY_HAND):
+        for one in hand_ins(one_task, unpacking, every_attempt, system is BY_HAND, files_replace):
             known = system in SYSTEMS
             parts = download.name, *(_above(one.place, system) if known else ()), attempts[0].task
             one = one._replace(source=download.name, assignment="/".join(filter(None, parts)))

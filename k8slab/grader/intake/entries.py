@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from k8slab.errors import K8sLabError
-from k8slab.grader.intake.file_names import is_notebook
+from k8slab.grader.intake.file_names import TOOL_FOLDERS, is_notebook, is_yaml
 from k8slab.grader.reports.plaintext import clean
 from k8slab.grader.submission import MAX_BYTES
 
@@ -54,8 +54,8 @@ def is_zip(name: str) -> bool:
 
 
 def listed(source: Path) -> list[Entry]:
-    """Return the files in a folder or zip, sorted by path, or a single notebook. Raises Broken otherwise."""
-    if source.is_file() and is_notebook(source.name):
+    """Return the files in a folder or zip, sorted by path, or a single notebook or YAML file. Raises Broken."""
+    if source.is_file() and (is_notebook(source.name) or is_yaml(source.name)):
         return [Entry(_tidy(source.name), source.stat().st_size, source.stat().st_mtime, source)]
     found = list(_in_folder(source) if source.is_dir() else _in_zip(source))
     return sorted(found, key=lambda entry: entry.path)
@@ -64,9 +64,10 @@ def listed(source: Path) -> list[Entry]:
 def _in_folder(folder: Path) -> Iterator[Entry]:
     number = 0
     for parent, folders, names in os.walk(folder):
-        folders.sort()
         # Symbolic links to folders are listed but not followed.
-        for name in names + [name for name in folders if os.path.islink(os.path.join(parent, name))]:
+        closed = [name for name in folders if name in TOOL_FOLDERS or os.path.islink(os.path.join(parent, name))]
+        folders[:] = sorted(set(folders) - set(closed))
+        for name in names + closed:
             path = Path(parent, name)
             info = path.lstat()
             number += 1
@@ -77,13 +78,17 @@ def _in_folder(folder: Path) -> Iterator[Entry]:
 
 def _in_zip(path: Path) -> Iterator[Entry]:
     with opened(path) as archive:
-        members = archive.infolist()
-        if len(members) > MAX_ENTRIES:
-            raise Broken(f"it has more than {MAX_ENTRIES:,} files")
-        for number, info in enumerate(members):
-            if not info.is_dir():
+        closed, count = set[str](), 0
+        for number, info in enumerate(archive.infolist()):
+            parts = _tidy(info.filename).split("/")
+            depth = next((depth for depth, part in enumerate(parts, 1) if part in TOOL_FOLDERS), 0)
+            name = "/".join(parts[: depth or None])
+            if not info.is_dir() and name not in closed:
+                closed |= {name} if depth else set()
+                if (count := count + 1) > MAX_ENTRIES:
+                    raise Broken(f"it has more than {MAX_ENTRIES:,} files")
                 changed = time.mktime((*info.date_time, 0, 0, -1)) if info.date_time[0] > 1980 else 0.0
-                yield Entry(_tidy(info.filename), info.file_size, changed, path, number)
+                yield Entry(name, info.file_size, changed, path, number)
 
 
 def opened(path: Path) -> zipfile.ZipFile:

@@ -1,4 +1,4 @@
-"""Classification of file names: junk files, notebooks, and numbered copies."""
+"""Classification of file names: junk files, notebooks, YAML files, and numbered copies."""
 
 from __future__ import annotations
 
@@ -7,6 +7,17 @@ import re
 _NOTEBOOK = re.compile(r".+\.ipynb(?:\s*\(\d+\))?(?:\.(?:txt|json|download))?", re.IGNORECASE)
 _COPY = re.compile(r"(.+?)(?: ?\((\d+)\)|[-+](\d{1,2})| - Cop(?:y|ie)| copy| Kopie)((?:\.\w+)+)", re.IGNORECASE)
 _LEFT_BEHIND = frozenset({"thumbs.db", "desktop.ini", "icon\r"})
+_YAML = re.compile(r".+\.ya?ml(?:\.txt)?", re.IGNORECASE | re.DOTALL)
+
+HIDDEN = "hidden"
+#: The file that names a repository's exercise, and the folder with the public checks of an instructor's own exercise.
+SETTINGS_FILE, CHECKS_FOLDER = "k8slab.toml", ".k8slab"
+#: The usual names of a folder with manifests.
+MANIFEST_FOLDERS = frozenset(
+    "k8s .k8s kube kubernetes manifest manifests deploy k8s-manifests kubernetes-manifests yaml yamls".split()
+)
+#: The folders that tools fill with thousands of files. Each is listed as one entry, and is never read.
+TOOL_FOLDERS = frozenset({".git", ".venv", ".terraform", "node_modules", "site-packages"})
 
 
 def is_checkpoint(path: str) -> bool:
@@ -27,7 +38,9 @@ def why_no_work(path: str) -> str:
         return "Jupyter's own copy"
     if parts[-1].lower() in _LEFT_BEHIND or parts[-1].startswith("~$"):
         return "left behind by a program"
-    return "hidden" if any(part.startswith(".") for part in parts) else ""
+    if not TOOL_FOLDERS.isdisjoint(parts):
+        return "a tool's own folder"
+    return HIDDEN if any(part.startswith(".") for part in parts) else ""
 
 
 def is_notebook(name: str) -> bool:
@@ -37,6 +50,29 @@ def is_notebook(name: str) -> bool:
     [True, True, False]
     """
     return bool(_NOTEBOOK.fullmatch(name))
+
+
+def is_kustomization(path: str) -> bool:
+    """Return whether a path is that of a kustomization file, in any letter case."""
+    return path.rpartition("/")[2].lower() in ("kustomization.yaml", "kustomization.yml", "kustomization")
+
+
+def is_yaml(path: str) -> bool:
+    """Return whether a path is that of a YAML file, even with a suffix added by an editor.
+
+    >>> [is_yaml(name) for name in ("k8s/JOB.YAML", "job.yml.txt", "Kustomization", "job.py")]
+    [True, True, True, False]
+    """
+    return bool(_YAML.fullmatch(path)) or is_kustomization(path)
+
+
+def without_branch(name: str) -> str:
+    """Return a repository's name without the branch that GitHub and GitLab add to its download.
+
+    >>> without_branch("hw1-ada-main")
+    'hw1-ada'
+    """
+    return re.sub(r"(?<=.)-(main|master)$", "", name)
 
 
 def original(name: str) -> tuple[str, int]:

@@ -6,6 +6,7 @@ from datetime import datetime
 from pathlib import Path
 from typing import NamedTuple
 
+from k8slab.grader.intake.file_names import is_yaml
 from k8slab.grader.origin import Terms
 
 
@@ -24,7 +25,7 @@ class LeftOut(NamedTuple):
 
 
 class HandIn(NamedTuple):
-    """One learner's notebook, with the files submitted alongside it.
+    """One learner's notebook with the files submitted alongside it, or only files.
 
     ``id`` identifies the learner in every exercise, ``key`` is the learner's ID in the learning system's exports (empty
     if the system is unknown), and ``logins`` are the other IDs in the roster. ``notebook`` is None if none was
@@ -50,6 +51,11 @@ class HandIn(NamedTuple):
     assignment: str = ""
     receipt: tuple[tuple[str, str], ...] = ()
     terms: Terms = Terms()
+
+    @property
+    def has_yaml(self) -> bool:
+        """Whether YAML files were submitted instead of a notebook."""
+        return self.notebook is None and any(is_yaml(file.name) for file in self.files)
 
 
 class HandIns(list[HandIn]):

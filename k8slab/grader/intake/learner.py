@@ -2,15 +2,19 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
+from contextlib import suppress
 from pathlib import PurePath
 from typing import NamedTuple
 
 from k8slab.course.structure.release import LESSON
 from k8slab.grader.intake.entries import Broken, Entry, Unpacking, is_zip, listed
-from k8slab.grader.intake.file_names import is_checkpoint, is_notebook, original, why_no_work
+from k8slab.grader.intake.file_names import HIDDEN, is_checkpoint, is_notebook, is_yaml, original, why_no_work
 from k8slab.grader.intake.handin import File, LeftOut
-from k8slab.grader.submission import MAX_BYTES, MAX_FILES, claimed
+from k8slab.grader.submission import MAX_BYTES, MAX_FILES, Unreadable, claimed, read_bytes
+
+_ABOUT_KUBERNETES = re.compile(rb"k8slab|kubectl|apiVersion|Exercise\(")
 
 
 class Work(NamedTuple):
@@ -44,9 +48,29 @@ def sort_out(entries: list[tuple[str, Entry]], unpacking: Unpacking, *, several:
         # Fall back to a checkpoint, because some learners submit it by mistake for the notebook.
         useful += checkpoints
     kept = {name for name, _ in useful}
-    left_out += [LeftOut(name, why_no_work(name)) for name, _ in whole if name not in kept]
-    found = list(_within_limits(useful, unpacking, left_out))
-    return _by_exercise(found, left_out, several)
+    skipped = [LeftOut(name, why_no_work(name)) for name, _ in whole if name not in kept]
+    found = list(_within_limits(useful, unpacking, skipped))
+    works = _by_exercise(found, left_out + skipped, several)
+    has_yaml = any(is_yaml(name) and why_no_work(name) in ("", HIDDEN) for name, _ in whole)
+    if has_yaml and not any(work.notebook and _may_be_answer(work.notebook) for work in works):
+        return [only_files(whole, unpacking, left_out)]
+    return works
+
+
+def only_files(entries: list[tuple[str, Entry]], unpacking: Unpacking, left_out: list[LeftOut]) -> Work:
+    """Return the Work of a repository. It has the hidden files too, because a kustomization may read `.env`."""
+    useful = [(name, entry) for name, entry in entries if why_no_work(name) in ("", HIDDEN)]
+    left_out = left_out + [LeftOut(name, why) for name, _ in entries if (why := why_no_work(name)) not in ("", HIDDEN)]
+    files = tuple(one.file for one in _within_limits(useful, unpacking, left_out))
+    return Work(None, files, tuple(left_out))
+
+
+def _may_be_answer(notebook: File) -> bool:
+    """Return False for a notebook that only happens to be in a repository, such as one that trains a model."""
+    with suppress(Unreadable):
+        data = read_bytes(notebook.path)
+        return b'"cells"' not in data or bool(_ABOUT_KUBERNETES.search(data))
+    return True
 
 
 def _plain(name: str) -> str:
@@ -71,9 +95,11 @@ def _without_zips(
 
 
 def _within_limits(entries: list[tuple[str, Entry]], unpacking: Unpacking, left_out: list[LeftOut]) -> Iterator[_Found]:
-    """Yield the files that fit the limits, preferring notebooks and then shallow paths."""
+    """Yield the files that fit the limits, preferring notebooks, then YAML files, then shallow paths."""
     room, used = MAX_BYTES, set[str]()
-    ordered = sorted(entries, key=lambda pair: (not is_notebook(pair[0]), pair[0].count("/"), pair[0]))
+    ordered = sorted(
+        entries, key=lambda pair: (not is_notebook(pair[0]), not is_yaml(pair[0]), pair[0].count("/"), pair[0])
+    )
     for name, entry in ordered[:MAX_FILES]:
         if entry.size > room:
             left_out.append(LeftOut(name, f"more than {MAX_BYTES >> 20} MiB were handed in"))

@@ -5,7 +5,7 @@ from __future__ import annotations
 import csv
 import io
 from collections import Counter
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path, PurePath
 
 from k8slab import storage
@@ -57,25 +57,32 @@ def _submission(one: HandIn, several: bool, used: set[str]) -> Submission:
     return Submission(name, files[0][1] if files else Path(one.source), "", files, left_out, student, missing, origin)
 
 
-def write_list(hand_ins: HandIns, path: Path, missing: Mapping[str, str] | None = None) -> None:
-    """Write a CSV file with the owner and use of every submitted file, and the missing learners (ID to name)."""
+def write_list(
+    hand_ins: HandIns, path: Path, missing: Mapping[str, str] | None = None, found: Sequence[Submission] = ()
+) -> None:
+    """Write a CSV file with the owner and use of every submitted file, and the missing learners (ID to name).
+
+    ``found`` has the submission of each hand-in, which tells the graded files of one without a notebook.
+    """
     with io.StringIO() as file:
         table = csv.writer(file)
         table.writerow(["student_id", "name", "attempt", "handed_in", "late", "file", "use", "source"])
         nobodys = [(*one, "", "", "", "", "not handed in", "") for one in (missing or {}).items()]
-        for row in (*_rows(hand_ins), *nobodys):
+        for row in (*_rows(hand_ins, found), *nobodys):
             table.writerow([as_text(clean(str(cell))) for cell in row])
         storage.write(path, file.getvalue(), sync=False)
 
 
-def _rows(hand_ins: HandIns) -> Iterator[tuple[object, ...]]:
-    for one in hand_ins:
+def _rows(hand_ins: HandIns, found: Sequence[Submission]) -> Iterator[tuple[object, ...]]:
+    for number, one in enumerate(hand_ins):
+        graded = found[number].graded_files if found else ()
         late = "" if one.late is None else "late" if one.late else "on time"
         who = safe_name(one.id), one.name, one.attempt, one.when or "", late
         if one.notebook:
             yield (*who, one.notebook.name, "graded", one.source)
         for file in one.files:
-            yield (*who, file.name, "beside the notebook", one.source)
+            use = "beside the notebook" if one.notebook else "graded" if file.name in graded else "not graded"
+            yield (*who, file.name, use, one.source)
         for left in one.left_out:
             yield (*who, left.name, f"left out: {left.why}", one.source)
     for left in hand_ins.left_out:

@@ -33,7 +33,7 @@ article header span + span { white-space: nowrap; }
 article p { margin: .5rem 0 0; } figure { margin: .9rem 0 0; overflow-x: auto; background: var(--paper); }
 .note { border: 1px solid var(--bad); border-radius: 6px; padding: .7rem 1rem; margin: 1.2rem 0;
         white-space: pre-wrap; }
-.refused { white-space: normal; } .refused ul { margin: .4rem 0 0; overflow-wrap: anywhere; }
+.refused { white-space: normal; } .refused ul, ul.places { margin: .4rem 0 0; overflow-wrap: anywhere; }
 footer { margin-top: 2.5rem; font-size: .82rem; color: var(--soft); overflow-wrap: anywhere; }
 @media (max-width: 34rem) { body { margin: 1.2rem auto; padding: 0 .8rem; } article { padding: .6rem .7rem; }
         figure > * { min-width: 34rem; } }
@@ -65,6 +65,8 @@ _PAGE = """<!doctype html>
 <span>{% if test.by_hand %}{{ labels.by_hand }} {% endif %}
 {{ "%g" % test.score | round(2) }} / {{ "%g" % test.max_score | round(2) }}</span></header>
 {% if test.status != "passed" %}<p>{{ shown(test.output) | marked }}</p>
+{% if test.places %}<p><b>{{ labels.places }}</b></p>
+<ul class="places">{% for place in test.places %}<li>{{ place | marked }}</li>{% endfor %}</ul>{% endif %}
 {% if test.hint %}<p><b>{{ labels.hint }}</b> {{ shown(test.hint) | marked }}</p>{% endif %}
 {% if test.picture %}
 <details open><summary>{{ labels.picture }}</summary>
@@ -77,6 +79,8 @@ _PAGE = """<!doctype html>
 {% endfor %}
 {% if result.lesson and result.tests | rejectattr("status", "eq", "passed") | list %}<p><b>{{ labels.lesson }}</b>
 <code>{{ shown(result.lesson) }}</code></p>{% endif %}
+{% if result.files %}<p class="soft places">{{ labels.files }}
+{% for name in result.files %}<code>{{ name }}</code>{{ ", " if not loop.last }}{% endfor %}</p>{% endif %}
 <footer>{{ labels.disagree }}{% if result.submission_sha256 %}
 
 {{ details }}{% endif %}</footer>
@@ -88,6 +92,8 @@ _LABELS = {
     "refused": N_("The lab refused a command."),
     "limit": N_("This may be a limit of k8slab and not your mistake. If it cost you points, tell your instructor."),
     "by_hand": N_("set by hand:"),
+    "places": N_("In your files:"),
+    "files": N_("Graded files:"),
     "hint": N_("Hint:"),
     "picture": N_("The cluster when the check failed, and how it got there"),
     "lab": N_('To explore this cluster, save <a href="{file}">its file</a> next to a notebook and run'),
@@ -98,11 +104,11 @@ _LABELS = {
 #: The heading for each verdict. The heading for "graded" appears only with zero points.
 HEADINGS = {
     "graded": N_("No points."),
-    "unreadable": N_("This notebook could not be read."),
+    "unreadable": N_("This submission could not be read."),
     "timeout": N_("A cell took too long and was stopped."),
     "memory": N_("A cell needed too much memory and was stopped."),
     "crashed": N_("A cell crashed the process that ran the notebook."),
-    "error": N_("This notebook could not be graded."),
+    "error": N_("This submission could not be graded."),
     WRONG_EXERCISE: N_("Wrong exercise."),
     NOT_SUBMITTED: N_("No notebook was submitted; these points were given by hand."),
 }
@@ -151,7 +157,7 @@ def page(result: Result, title: str, *folders: Path) -> str:
         return translate(text, *folders)
 
     heading = HEADINGS.get(result.verdict, "")
-    details = _("Notebook: {file} ({digest}). Checks: {checks}. Seed: {seed}. Isolation: {isolation}.").format(
+    details = _("Submission: {file} ({digest}). Checks: {checks}. Seed: {seed}. Isolation: {isolation}.").format(
         file=result.submission,
         digest=result.submission_sha256[:16],
         checks=result.rubric_sha256[:16],

@@ -63,7 +63,7 @@ on average{% if part.late %}; {{ part.late }} late{% endif %}</div>
 {% endfor %}{% if learners | length > named %}and {{ learners | length - named }} more{% endif %}</span></td></tr>
 {% endfor %}</table>{% endif %}
 {% if part.alike %}<h3>Similar submissions</h3>
-<p class="soft">These notebooks share lines that few others have. That is not proof of copying:
+<p class="soft">These submissions share lines that few others have. That is not proof of copying:
 learners who study together or use the same source also look like this.</p>
 {% for pair in part.alike %}<details><summary>{{ part.names[pair.first] }} and {{ part.names[pair.second] }}:
 {{ pair.lines | length }} lines</summary><pre>{{ pair.lines[:20] | join("\n") }}</pre></details>{% endfor %}{% endif %}

@@ -45,6 +45,8 @@ class Result(msgspec.Struct, kw_only=True):
     ``login`` is the one that the notebook was solved with: empty if it is unknown, and None if the exercise has no
     variants. ``doubt`` says why the score may be too low (``identities.py``). ``part_of`` names the assignment whose
     total includes this result, and a total lists the ``learner`` of its results in ``parts``.
+
+    If files were graded instead of a notebook, ``files`` has their names, and each failed test has ``places`` in them.
     """
 
     schema: str = SCHEMA
@@ -57,6 +59,7 @@ class Result(msgspec.Struct, kw_only=True):
     part_of: str = ""
     parts: list[str] = []
     submission: str = ""
+    files: list[str] = []
     submission_sha256: str = ""
     rubric_sha256: str = ""
     seed: int = 0

@@ -53,13 +53,15 @@ def alike(notebooks: Mapping[str, Path], handout: dict[str, Any] | None = None) 
 def _lines(path: Path) -> Iterable[str]:
     """Return the lines of a notebook's code cells, without comments and with normalized whitespace."""
     try:
-        cells = json.loads(path.read_text(encoding="utf-8"))["cells"]
+        notebook = json.loads(path.read_text(encoding="utf-8"))
+        cells = notebook["cells"]
     except (OSError, ValueError, KeyError):
         return ()
-    return _code_lines(cells)
+    # The notebook that is generated for submitted files has them in its Markdown cells.
+    return _code_lines(cells, "markdown" if "files" in notebook.get("metadata", {}).get("k8slab", {}) else "code")
 
 
-def _code_lines(cells: list[dict[str, Any]]) -> Iterable[str]:
-    text = "\n".join("".join(cell["source"]) for cell in cells if cell["cell_type"] == "code")
+def _code_lines(cells: list[dict[str, Any]], kind: str = "code") -> Iterable[str]:
+    text = "\n".join("".join(cell["source"]) for cell in cells if cell["cell_type"] == kind)
     lines = (" ".join(_COMMENT.sub("", line).split()) for line in text.splitlines())
     return dict.fromkeys(line for line in lines if len(line) > 5 and not line.startswith("#"))

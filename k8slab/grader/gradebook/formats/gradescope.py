@@ -34,7 +34,8 @@ def record(result: Result, visibility: str = "visible") -> dict[str, Any]:
     tests = [_test(number, test) for number, test in enumerate(result.tests, 1)]
     if visibility != "visible":
         # The learner must hear of a wrong file or login before the deadline.
-        received = {"name": "Your notebook", "output": notes or "The notebook was run.", "visibility": "visible"}
+        done = f"Graded files: {', '.join(result.files)}" if result.files else "The notebook was run."
+        received = {"name": "Your submission", "output": notes or done, "visibility": "visible"}
         tests = [
             {**received, "number": "0", "score": 0, "max_score": 0},
             *({**one, "visibility": visibility} for one in tests),
@@ -44,7 +45,7 @@ def record(result: Result, visibility: str = "visible") -> dict[str, Any]:
 
 
 def _test(number: int, test: dict[str, Any]) -> dict[str, Any]:
-    told = [test.get("output"), test.get("hint")] if test["status"] != "passed" else []
+    told = [test.get("output"), *test.get("places", ()), test.get("hint")] if test["status"] != "passed" else []
     return {
         "number": str(number),
         "name": test["title"],

@@ -6,18 +6,23 @@ from collections.abc import Sequence
 from pathlib import Path
 from xml.etree import ElementTree
 
+from k8slab import storage
 from k8slab.grader.reports.result import Result
 
 
 def write(results: Sequence[Result], out: Path) -> Path:
     """Write `junit.xml`."""
+    storage.write(path := out / "junit.xml", text(results), sync=False)
+    return path
+
+
+def text(results: Sequence[Result]) -> bytes:
+    """Return results as XML."""
     suites = ElementTree.Element("testsuites", name="k8slab")
     for one in results:
         _suite(suites, one)
     ElementTree.indent(suites)
-    path = out / "junit.xml"
-    ElementTree.ElementTree(suites).write(path, encoding="utf-8", xml_declaration=True)
-    return path
+    return bytes(ElementTree.tostring(suites, encoding="utf-8", xml_declaration=True))
 
 
 def _suite(suites: ElementTree.Element, result: Result) -> None:
@@ -31,7 +36,7 @@ def _suite(suites: ElementTree.Element, result: Result) -> None:
         case = ElementTree.SubElement(suite, "testcase", classname=place, name=test["title"])
         if test["status"] != "passed":
             failure = ElementTree.SubElement(case, "failure", message=str(test.get("output") or "not passed"))
-            failure.text = test.get("hint") or ""
+            failure.text = "\n".join(filter(None, [*test.get("places", ()), test.get("hint")]))
     if broken:
-        case = ElementTree.SubElement(suite, "testcase", classname=place, name="the notebook can be graded")
+        case = ElementTree.SubElement(suite, "testcase", classname=place, name="the submission can be graded")
         ElementTree.SubElement(case, "error", message=result.message or result.verdict)
