@@ -27,7 +27,8 @@ def _add_grade(commands: Commands) -> None:
     grade.add_argument(
         "submissions",
         nargs="+",
-        help="downloads from a learning system (zip or folder), folders with NAME.ipynb, NAME.zip or NAME/, repositories, or s3://, gs://, abs://",
+        help="downloads from a learning system (zip or folder), folders with NAME.ipynb, NAME.zip or NAME/, "
+        "repositories, or s3://, gs://, abs://",
     )
     grade.add_argument("--out", required=True, metavar="DIR", help="folder for grades.csv, class.html and feedback")
     _add_inputs(grade)

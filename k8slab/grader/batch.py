@@ -272,7 +272,7 @@ def _enrol(
 
 
 def _claim(one: intake.HandIn, claim_of: Callable[[Path], str], settings: Settings) -> str:
-    """Return the exercise that a hand-in names. One repository serves several milestones, so --exercise overrides it."""
+    """Return the exercise that a hand-in names. For files, --exercise decides: they may serve several milestones."""
     if one.notebook:
         return claim_of(one.notebook.path)
     return "" if settings.exercise else named_exercise(one.files)
@@ -353,7 +353,8 @@ def _without_points(one: Submission, exercise: str, verdict: str, message: str, 
 
 
 def _wrong_exercise(one: Submission, claim: str, expected: str, settings: Settings) -> Result:
-    message = f"the {'notebook' if one.name else 'repository'} is for the exercise {claim!r}, but the assignment is {expected!r}"
+    what = "notebook" if one.name else "repository"
+    message = f"the {what} is for the exercise {claim!r}, but the assignment is {expected!r}"
     return _without_points(one, expected, WRONG_EXERCISE, message, settings)
 
 

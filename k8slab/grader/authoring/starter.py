@@ -31,7 +31,8 @@ _HOW_TO = """## Check and hand in your work
 
 Your files are in `{place}`.{forms}
 
-To run the public checks, you need Python 3.11 or later. Install the k8slab wheel from this folder once, and then check as often as you like:
+To run the public checks, you need Python 3.11 or later. Install the wheel once, and then check as often as
+you like:
 
 ```sh
 python -m pip install "$(ls ./k8slab-*.whl)[grading]"

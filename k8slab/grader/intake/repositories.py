@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 import re
 from collections.abc import Sequence
 
@@ -58,7 +57,8 @@ def with_logins(hand_ins: list[HandIn]) -> list[HandIn]:
     if not any(one.has_yaml for one in hand_ins):
         return hand_ins
     ids = [without_branch(one.id) for one in hand_ins]
-    prefix = os.path.commonprefix(ids).rpartition("-")[0] + "-" if len(set(ids)) > 1 else ""
+    starts = (ids[0][: dash.end()] for dash in re.finditer("-", ids[0]) if len(set(ids)) > 1)
+    prefix = max((start for start in starts if all(one.startswith(start) for one in ids)), default="")
     are_clones = all(map(_is_repository, hand_ins)) and not any(one.removeprefix(prefix).isdigit() for one in ids)
     logins = [(one.removeprefix(prefix) if are_clones else one) or one for one in ids]
     if len(set(logins)) < len({one.id for one in hand_ins}):

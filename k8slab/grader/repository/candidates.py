@@ -63,7 +63,8 @@ def choose(texts: Mapping[str, str], path: str = "", root: str = "") -> tuple[Ca
     # Editors keep old versions in hidden folders, but some projects keep their only manifests in `.k8s/`.
     found = [one for one in found if not _is_hidden(one.place)] or found
     if len(found) > 1:
-        advice = "keep only one" if path else f'keep only one, or name it in `{SETTINGS_FILE}` with `path = "FOLDER"`'
+        advice = "keep only one" if path else f'keep only one, or write `path = "FOLDER"` into `{SETTINGS_FILE}`'
+        advice += ". If the manifests belong together, move their folders into one called `k8s`" * (not tools)
         shown = "; ".join(map(str, found[:8])) + (f"; and {len(found) - 8} more" if found[8:] else "")
         raise Unreadable(f"there are {len(found)} candidates to grade ({shown}): {advice}")
     if not found:

@@ -15,7 +15,8 @@ from k8slab import storage, textfile
 from k8slab.course.checks.answers import is_manifest_name
 from k8slab.course.project.files import ANSWER
 from k8slab.grader.checks.rubric import Rubric
-from k8slab.grader.intake.file_names import CHECKS_FOLDER, is_kustomization, is_notebook, is_yaml, is_zip, original
+from k8slab.grader.intake.entries import is_zip
+from k8slab.grader.intake.file_names import CHECKS_FOLDER, is_kustomization, is_notebook, is_yaml, original
 from k8slab.grader.repository.candidates import choose
 from k8slab.grader.repository.report import BUNDLE, VARIABLE, Bundle, listed, quoted
 from k8slab.grader.repository.settings_file import read_settings

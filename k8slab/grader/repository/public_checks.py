@@ -17,13 +17,12 @@ from k8slab.grader.rehearsal import grade_public, public_rubric
 from k8slab.grader.reports.result import Result
 from k8slab.grader.repository.conversion import convert, takes_files, why_no_files
 from k8slab.grader.repository.settings_file import read_settings
-from k8slab.grader.sandbox.forks import Template
 
 
-def check_folder(folder: Path, exercise: str = "", login: str = "", template: Template | None = None) -> Result:
+def check_folder(folder: Path, exercise: str = "", login: str = "") -> Result:
     """Return the result of the public checks for the files in a folder or zip.
 
-    ``exercise`` is the name of a bundled exercise, or a folder with checks. ``template`` is one that is already running.
+    ``exercise`` is the name of a bundled exercise, or a folder with checks.
     Raises K8sLabError if the folder cannot be read, or if the exercise is unknown or takes no files.
     """
     if not folder.exists():
@@ -39,7 +38,7 @@ def check_folder(folder: Path, exercise: str = "", login: str = "", template: Te
             raise K8sLabError(f"{why_no_files(rubric)}: run `exercise.check()` in its notebook")
         hand_in = intake.HandIn(folder.resolve().name, files=work.files, left_out=work.left_out)
         one = convert(intake.submissions([hand_in])[0], rubric, Path(temporary))
-        result = grade_public(one, checks, login, template=template)
+        result = grade_public(one, checks, login)
     if assessment_of(checks):
         # The instructor limits or counts the hints, and a command cannot count them.
         result.tests = [{**test, "hint": ""} for test in result.tests]

@@ -14,6 +14,7 @@ MANIFESTS, KUSTOMIZATION, CHART = "manifests", "kustomization", "chart"
 BUNDLE, VARIABLE = "submitted-files.json", "_k8slab_files"
 #: The maximum number of places that a failed check names.
 MAX_PLACES = 5
+_WORKLOADS = ("Pod", "ReplicaSet", "Deployment", "StatefulSet", "DaemonSet", "Job", "CronJob")
 
 
 class Bundle(msgspec.Struct):
@@ -59,16 +60,25 @@ class Report(msgspec.Struct):
     def _concerned(self, test: dict[str, Any]) -> list[Place]:
         """Return the objects that a check's texts mention, or else all if they are few."""
         for text in (test["output"], f"{test['title']} {test.get('hint', '')}"):
-            by_name = [one for one in self.places if _mentions(text, one.name)]
-            by_kind = [one for one in self.places if _mentions(text, one.kind)]
+            by_name = [one for one in self.places if _names(text, one)]
+            by_kind = [one for one in self.places if _names_kind(text, one)]
             if found := [one for one in by_name if one in by_kind] or by_name or by_kind:
                 return found
         return self.places if len(self.places) <= MAX_PLACES else []
 
 
-def _mentions(text: str, word: str) -> bool:
-    # A hyphen may follow, because the name of a Pod begins with that of its workload.
-    return bool(word and re.search(rf"(?<![\w-]){re.escape(word)}(?!\w)", text))
+def _names(text: str, one: Place) -> bool:
+    """Return whether a text names an object. The name of a Pod begins with that of its workload."""
+    name = re.escape(one.name)
+    pattern = (
+        rf"(?<![\w-]){name}(?!\w)" if one.kind in _WORKLOADS else rf"([`\"/]|{re.escape(one.kind)} ){name}(?![\w-])"
+    )
+    return bool(name and re.search(pattern, text))
+
+
+def _names_kind(text: str, one: Place) -> bool:
+    words = re.escape(one.kind) + ("|Pod|replica|container" if one.kind in _WORKLOADS else "")
+    return bool(one.kind and re.search(rf"\b({words})s?\b", text))
 
 
 def quoted(name: str) -> str:

@@ -110,12 +110,12 @@ def test_far_too_much_is_refused_before_it_is_unpacked(tmp_path):
                 file.write(bytes(2**20))
         archive.writestr("ada/web.ipynb", NOTEBOOK)
         for number in range(10_000):
-            archive.writestr(f"ada/node_modules/{number:05}.js", "")
+            archive.writestr(f"ada/data/{number:05}.js", "")
     (one,) = collect(tmp_path, path)
     assert one.notebook.name == "web.ipynb"
     assert len(one.files) == 998
     assert "would grow from" in reasons(one)["bomb.yaml"]
-    assert "9,002 files from here" in reasons(one)["node_modules/00998.js"]
+    assert "9,002 files from here" in reasons(one)["data/00998.js"]
 
 
 def test_a_single_notebook_and_links_to_folders(tmp_path):
