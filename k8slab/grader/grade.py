@@ -127,7 +127,7 @@ def attempt(step: Callable[[], Step], one: Submission, settings: Settings) -> St
 def finish(result: Result, one: Submission, settings: Settings) -> Result:
     """Complete a result with the learner, origin, late penalty and manual points, and write its feedback page."""
     result.student, result.origin = one.student, one.origin
-    if one.graded_files:
+    if one.graded_files and result.tests:
         result.files, result.submission = list(one.graded_files), posixpath.commonpath(one.graded_files) or "."
         result.flags += one.notes
     assignment = settings.assignments.get(result.exercise)

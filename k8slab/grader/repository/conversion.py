@@ -55,7 +55,7 @@ def convert(one: Submission, rubric: Rubric | None, into: Path) -> Submission:
     if not one.missing or (not has_yaml and (is_spoilt or not takes_files(rubric))):
         return one
     folder = Path(tempfile.mkdtemp(dir=into))
-    one = one._replace(path=folder / "submission.ipynb")
+    one = one._replace(path=folder / "files")
     _write_notebook(one.path, rubric.exercise if rubric else "")
     try:
         if rubric is None:
@@ -64,7 +64,8 @@ def convert(one: Submission, rubric: Rubric | None, into: Path) -> Submission:
             raise Unreadable(f"{why_no_files(rubric)}: hand in the .ipynb file")
         return _converted(one, rubric, folder)
     except Unreadable as error:
-        return one._replace(missing=". ".join([str(error), *_left_out(one)]))
+        advice = [] if has_yaml else ["Hand in YAML files, or the .ipynb file"]
+        return one._replace(missing=". ".join([str(error), *_left_out(one), *advice]))
 
 
 def _converted(one: Submission, rubric: Rubric, folder: Path) -> Submission:
