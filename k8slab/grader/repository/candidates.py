@@ -10,7 +10,7 @@ from typing import NamedTuple
 from k8slab.api import documents
 from k8slab.grader.checks.submitted_files import texts_in
 from k8slab.grader.intake.file_names import MANIFEST_FOLDERS, SETTINGS_FILE, is_kustomization, is_yaml
-from k8slab.grader.repository.disk import MemoryDisk, folder_of, is_below
+from k8slab.grader.repository.file_tree import FileTree, folder_of, is_below
 from k8slab.grader.repository.report import CHART, KUSTOMIZATION, MANIFESTS, listed, quoted
 from k8slab.grader.submission import Unreadable
 
@@ -42,9 +42,9 @@ def choose(texts: Mapping[str, str], path: str = "", root: str = "") -> tuple[Ca
     ``path`` limits the search to a file or folder. It is relative to ``root``, or else to any folder.
     Raises Unreadable if there is no candidate, or more than one.
     """
-    disk = MemoryDisk(texts)
-    place = _locate(texts, disk, path, root) if path else ""
-    if file := disk.find(place):
+    tree = FileTree(texts)
+    place = _locate(texts, tree, path, root) if path else ""
+    if file := tree.find(place):
         if not _is_chart(file) and not is_kustomization(file):
             return Candidate(MANIFESTS, folder_of(file), (file,)), []
         place = folder_of(file)
@@ -52,7 +52,7 @@ def choose(texts: Mapping[str, str], path: str = "", root: str = "") -> tuple[Ca
     in_charts = {name for one in charts for name in one.files}
     names = [name for name in texts if is_below(name, place) and name not in in_charts]
     tools = [one for one in charts if is_below(one.place + "/", place)]
-    tools += [_kustomization(name, disk) for name in names if is_kustomization(name)]
+    tools += [_kustomization(name, tree) for name in names if is_kustomization(name)]
     named = [one for one in tools if path and one.place.casefold() == place.casefold()]
     used = {name for one in tools for name in one.files}
     loose = [name for name in names if name not in used and is_manifest(name, texts[name])]
@@ -99,13 +99,15 @@ def _has_object_keys(keys: set[str]) -> bool:
     return bool(keys & {"apiversion", "kind"}) and len(keys & {"apiversion", "kind", "metadata", "spec"}) > 1
 
 
-def _locate(texts: Mapping[str, str], disk: MemoryDisk, path: str, root: str) -> str:
+def _locate(texts: Mapping[str, str], tree: FileTree, path: str, root: str) -> str:
     """Return where a named path is. A zip or a learning system may have put folders above the repository."""
-    wanted = disk.resolve(path)[1:]
-    if not wanted or disk.exists(f"{root}/{wanted}"):
+    wanted = tree.resolve(path)[1:]
+    if not wanted or tree.exists(f"{root}/{wanted}"):
         return posixpath.join(root, wanted).strip("/")
+    if tree.exists(wanted):
+        return wanted
     parents = {"/".join(name.split("/")[:depth]) for name in texts for depth in range(1, name.count("/") + 1)}
-    found = sorted(f"{one}/{wanted}" for one in parents if disk.exists(f"{one}/{wanted}"))
+    found = sorted(f"{one}/{wanted}" for one in parents if tree.exists(f"{one}/{wanted}"))
     found = [one for one in found if not _is_hidden(one.removesuffix(wanted))]
     if len(found) > 1:
         raise Unreadable(f"there are several candidates for {quoted(path)} ({listed(found)}): keep only one")
@@ -127,28 +129,28 @@ def _charts(texts: Mapping[str, str]) -> list[Candidate]:
     return [Candidate(CHART, top, tuple(name for name in texts if is_below(name, top))) for top in tops]
 
 
-def _kustomization(first: str, disk: MemoryDisk) -> Candidate:
+def _kustomization(first: str, tree: FileTree) -> Candidate:
     """Return a kustomization with every file that it names, directly or through its bases and components."""
     files = [first]
     for name in files:
         if is_kustomization(name):
-            files += [one for one in dict.fromkeys(_references(name, disk)) if one not in files]
+            files += [one for one in dict.fromkeys(_references(name, tree)) if one not in files]
     return Candidate(KUSTOMIZATION, folder_of(first), tuple(files))
 
 
-def _references(name: str, disk: MemoryDisk) -> Iterator[str]:
+def _references(name: str, tree: FileTree) -> Iterator[str]:
     try:
-        table = documents.load(disk.read(name))
+        table = documents.load(tree.read(name))
     except documents.DocumentError as error:
-        raise Unreadable(f"{quoted(name)}, {documents.explain(error, disk.read(name))}") from None
+        raise Unreadable(f"{quoted(name)}, {documents.explain(error, tree.read(name))}") from None
     if not isinstance(table, dict):
         return
     # A generator names a file as `KEY=PATH`. Only three fields take folders, and a namespace may be named like one.
     paths = (text.rpartition("=")[2] for text in texts_in(table))
-    yield from filter(None, (disk.find(f"{folder_of(name)}/{path}") for path in paths))
+    yield from filter(None, (tree.find(f"{folder_of(name)}/{path}") for path in paths))
     for path in texts_in([table.get(key) for key in ("resources", "bases", "components")]):
         folder = f"{folder_of(name)}/{path}"
-        yield from filter(None, (disk.find(f"{folder}/{one}") for one in disk.names(folder) if is_kustomization(one)))
+        yield from filter(None, (tree.find(f"{folder}/{one}") for one in tree.names(folder) if is_kustomization(one)))
 
 
 def _outermost(tools: list[Candidate]) -> list[Candidate]:

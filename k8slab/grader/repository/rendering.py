@@ -15,10 +15,11 @@ import msgspec
 from k8slab.api import documents
 from k8slab.course.project import files as project
 from k8slab.errors import K8sLabError
-from k8slab.grader.repository.disk import MemoryDisk
+from k8slab.grader.repository.file_tree import FileTree
 from k8slab.grader.repository.report import BUNDLE, CHART, KUSTOMIZATION, MANIFESTS, Bundle, Place, Report, quoted
 from k8slab.hints.manifest import field
 from k8slab.hints.yaml_errors import located
+from k8slab.kubectl.disk import Disk
 from k8slab.kubectl.failure import CommandError
 from k8slab.lab import Lab
 
@@ -27,6 +28,10 @@ _ORDER = {"Namespace": -1, "CustomResourceDefinition": -1, "Pod": 1}
 #: The errors of an empty cluster that a check's cluster may not have.
 _LACKS = re.compile(r'no matches for kind "[^"]*"|namespaces "[^"]*" not found|is forbidden: ')
 _LINE = re.compile(r"^line \d+(, column \d+)?: ")
+
+
+class MemoryDisk(FileTree, Disk):
+    """The disk for Kustomize and Helm, which has only a learner's files."""
 
 
 class _Document(NamedTuple):

@@ -1,4 +1,4 @@
-"""`MemoryDisk`: a learner's files for Kustomize and Helm, without any access to the real disk."""
+"""`FileTree`: a learner's files in memory, without any access to the real disk."""
 
 from __future__ import annotations
 
@@ -7,11 +7,9 @@ import os
 import posixpath
 from collections.abc import Mapping
 
-from k8slab.kubectl.disk import Disk
 
-
-class MemoryDisk(Disk):
-    """A read-only disk with these texts by relative path. It ignores letter case, as macOS and Windows do."""
+class FileTree:
+    """Texts by relative path, with the methods of kubectl's `Disk`. It ignores letter case, as macOS and Windows do."""
 
     def __init__(self, files: Mapping[str, str]) -> None:
         self._files = files
@@ -24,7 +22,7 @@ class MemoryDisk(Disk):
 
     def resolve(self, path: str) -> str:
         """Return the absolute path. It may be written with backslashes."""
-        return "/" + super().resolve(path.replace("\\", "/")).lstrip("/")
+        return "/" + posixpath.normpath("/" + path.replace("\\", "/")).lstrip("/")
 
     def find(self, path: str) -> str:
         """Return the name of the file at a path as the learner spelled it, or "" if there is none."""
@@ -49,7 +47,7 @@ class MemoryDisk(Disk):
             return self._files[name]
         if self.is_directory(path):
             raise IsADirectoryError(errno.EISDIR, os.strerror(errno.EISDIR), path)
-        return super().read(path)
+        raise FileNotFoundError(errno.ENOENT, os.strerror(errno.ENOENT), path)
 
 
 def is_below(name: str, folder: str) -> bool:
