@@ -67,5 +67,5 @@ def with_logins(hand_ins: list[HandIn]) -> list[HandIn]:
 
 
 def _is_repository(one: HandIn) -> bool:
-    names = (file.name.rpartition("/")[2] for file in (*one.files, *one.left_out))
+    names = (name.rpartition("/")[2] for name, _ in (*one.files, *one.left_out))
     return without_branch(one.id) != one.id or any(name in _ROOT_FILES for name in names)
