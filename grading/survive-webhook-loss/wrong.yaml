@@ -191,7 +191,7 @@ opt-out-label:
         sideEffects: None
           objectSelector: {matchExpressions: [{key: skip-policy, operator: DoesNotExist}]}
   points: 4
-  told: skip-policy=true
+  told: skip-policy
 exempts-controllers:
   thought: Controllers must always be able to replace Pods.
   cells:
@@ -221,3 +221,31 @@ other-probe:
       - "exec: {command: [\"true\"]}"
   points: 0
   told: readiness probe has changed
+
+exempts-its-image:
+  thought: The server's own image needs no check.
+  cells:
+    manifest:
+      replace:
+      - '  failurePolicy: Fail'
+      - |2-
+          failurePolicy: Fail
+          matchConditions:
+          - name: exception
+            expression: "!object.spec.containers.exists(c, c.image.contains('policy'))"
+  points: 4
+  told: 'image: registry.example.com/policy'
+
+exempts-critical-pods:
+  thought: Critical Pods must always start.
+  cells:
+    manifest:
+      replace:
+      - '  failurePolicy: Fail'
+      - |2-
+          failurePolicy: Fail
+          matchConditions:
+          - name: exception
+            expression: "!has(object.spec.priorityClassName) || object.spec.priorityClassName != 'system-cluster-critical'"
+  points: 4
+  told: system-cluster-critical
