@@ -22,7 +22,7 @@ ROOT = Path(__file__).parents[2]
 PROXY_FOLDER = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache", "k8slab/hub-proxy/node_modules/.bin")
 IS_INSTALLED = bool(importlib.util.find_spec("jupyterhub")) and (PROXY_FOLDER / "configurable-http-proxy").exists()
 MISSING = "needs JupyterHub and its proxy: run tests/hub/proxy/install"
-INSTRUCTOR = "ines"
+INSTRUCTOR = "teacher"
 COURSE = """\
 title: Test course
 lessons:

@@ -21,13 +21,13 @@ def test_a_folder_of_an_earlier_release_gets_no_service(folder):
 
 
 def test_instructors_are_added_to_the_earlier_ones_and_the_administrators_settings_stay(folder):
-    assert main(["hub", str(folder), "--instructor", "ines", "--instructor", "tom"]) == 0
+    assert main(["hub", str(folder), "--instructor", "teacher", "--instructor", "tom"]) == 0
     assert main(["hub", str(folder), "--instructor", "tom", "--instructor", "uma"]) == 0
     config = Config({"JupyterHub": {"services": [{"name": "culler"}], "load_roles": [{"name": "culler"}]}})
     hub.configure(config, folder / "course")
     assert [one["name"] for one in config.JupyterHub.services] == ["culler", "k8slab"]
     roles = {one["name"]: one for one in config.JupyterHub.load_roles}
-    assert "culler" in roles and roles["k8slab-instructors"]["users"] == ["ines", "tom", "uma"]
+    assert "culler" in roles and roles["k8slab-instructors"]["users"] == ["teacher", "tom", "uma"]
     assert (folder / "class-data").stat().st_mode & 0o077 == 0
 
 
