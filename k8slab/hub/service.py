@@ -44,7 +44,7 @@ def application(course: Path, data: Path) -> web.Application:
 def _log_failure(handler: web.RequestHandler) -> None:
     """Log a failed request without its query, which can hold a token."""
     if handler.get_status() >= 400:
-        access_log.warning("k8slab: %d %s %r", handler.get_status(), handler.request.method, handler.request.path)
+        access_log.warning("%d %s %r (k8slab)", handler.get_status(), handler.request.method, handler.request.path)
 
 
 async def _serve(course: Path, data: Path) -> None:
