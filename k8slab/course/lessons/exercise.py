@@ -370,6 +370,8 @@ class Exercise(Answerable):
 
     def _compare_with_session(self, answers: dict[str, Any], verdicts: list[Verdict]) -> tuple[list[str], set[str]]:
         """Return notes on the answers that differ in this session, and the names of the checks that only it passes."""
+        if self._files and (edited := self._files.edited()):
+            return [edited], set()
         failed = {one.name for one in verdicts if not one.passed}
         unsaved = {one.name for one in self.check().verdicts if one.passed} & failed if failed else set()
         return _differences(answers, _namespace()), unsaved

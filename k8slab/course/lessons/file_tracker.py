@@ -52,6 +52,7 @@ class FileTracker:
         self._shell: InteractiveShell | None = None
         self._sent = self._stored()
         self._read = {folder / name for name in self._sent}
+        self._modified_when_read: dict[Path, int] = {}
         # The notebook creates these files again in grading, so they are not stored. None means that a cell is writing.
         self._written: dict[Path, _Written | None] = {}
 
@@ -77,6 +78,7 @@ class FileTracker:
             path = Path(os.path.abspath(name))
             if not flags & (os.O_WRONLY | os.O_CREAT):
                 self._read.add(path)
+                self._modified_when_read[path] = _modified(path)
             elif path in self._written or self._is_created(path, bool(flags & os.O_TRUNC), module):
                 self._written[path] = None
 
@@ -153,6 +155,14 @@ class FileTracker:
         if self._can_store and (files := self._collect()[0]) != self._stored():
             self._send(files)
             rehearsal.wait_for_save(lambda: self._stored() == files)
+
+    def edited(self) -> str:
+        """Return a note that names the stored files which have changed since a cell read them, or ""."""
+        times = self._modified_when_read
+        paths = {name: self.folder / name for name in self._sent}
+        names = [name for name, path in paths.items() if path in times and times[path] != _modified(path)]
+        note = _("You have edited {names} since the lab read it. These results are for the new version.")
+        return note.format(names=_listed(names)) if names and self._can_store else ""
 
     def report(self, feedback: Feedback) -> None:
         """Add to a rehearsal's feedback which files its submission has, and warn of those that grading will lack."""

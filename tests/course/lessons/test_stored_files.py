@@ -1,6 +1,7 @@
 """An exercise's notebook stores the files that it reads, and a rehearsal names those that grading will lack."""
 
 import json
+import os
 import sys
 from pathlib import Path
 
@@ -90,6 +91,17 @@ def test_every_way_to_read_a_file_stores_it():
         "import my_helper\nPath('number.txt').read_text(), Path('checks.py').read_text()",
     )
     assert found == {name: text.encode() for name, text in used.items()}
+
+
+def test_a_file_that_was_edited_after_its_use_is_named():
+    write({"a.txt": "old", "b.txt": ""})
+    page = Page()
+    page.run("open('a.txt').close(), open('b.txt').close()")
+    os.utime("a.txt", (1, 1))
+    page.rehearse()
+    assert "`a.txt` since" in page.tracker.edited() and "b.txt" not in page.tracker.edited()
+    page.run("open('a.txt').close()")
+    assert page.tracker.edited() == ""
 
 
 def test_the_copy_follows_the_disk_and_never_replaces_a_file():
