@@ -60,6 +60,12 @@ def test_a_moodle_group_gets_one_page_unless_it_is_personal(tmp_path, comments, 
     assert told in line
 
 
+def test_without_a_learning_system_return_says_where_the_feedback_is(tmp_path):
+    write_all([Result(learner="a", exercise="a", verdict="graded", feedback="feedback/a.html")], tmp_path)
+    (line,) = return_all(tmp_path, [], tmp_path / "back", "", [])
+    assert line.startswith("wrote nothing") and str(tmp_path / "feedback") in line
+
+
 @pytest.mark.parametrize(
     ("status", "due", "extension", "days"),
     [

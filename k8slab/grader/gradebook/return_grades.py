@@ -42,7 +42,13 @@ def return_all(
         yield from (f"  {clean(note)}" for note in one.notes)
     sakai = next((out / path.name for path, one in filled if one.system == "Sakai"), None)
     settled = [one for one in everything if not one.doubt]
-    yield from _feedback(settled, grades, out, sakai)
+    yield from (lines := list(_feedback(settled, grades, out, sakai)))
+    if settled and not (lines or filled or formats):
+        yield (
+            "wrote nothing, because these submissions came from no learning system that takes feedback. Send each "
+            f"learner the files in {grades / 'feedback'} that begin with their name. The points are in "
+            f"{grades / 'grades.csv'}."
+        )
     for name in formats:
         yield f"wrote {FORMATS[name]([one for one in settled if not one.parts], out)}"
     if held := dict.fromkeys(who(one) for one in results if one.doubt):
