@@ -16,8 +16,8 @@ export async function classCard(course: Course): Promise<HTMLElement> {
   if (!home) return show(note(_("The hub's service does not answer, so your submissions cannot be listed now.")));
   const rows = home.work.map((work) => row(course, work));
   const classPage = newTab(home.classPage, "is-button is-primary", _("Open the class page"));
+  if (home.classPage) return show(element("div", { class: "is-buttons" }, classPage), element("ul", {}, ...rows));
   return show(
-    ...(home.classPage ? [element("div", { class: "is-buttons" }, classPage)] : []),
     rows.length
       ? element("ul", {}, ...rows)
       : note(_("You have not handed in anything yet. Each exercise has a Hand in button.")),

@@ -19,7 +19,7 @@ async function offerHandIn(panel: NotebookPanel): Promise<void> {
     ({ model }) => model.type === "markdown" && model.getMetadata("tags")?.includes("submission"),
   );
   await text?.ready;
-  const note = _("On this hub, you can hand in without a download.");
+  const note = _("On this hub, use this button instead of a download.");
   text?.node.append(element("p", { class: "k8slab-hand-in-note" }, ...handInButton(panel), note));
 }
 
