@@ -413,6 +413,9 @@ def _workload_hint(lab: Lab) -> str:
 class Check:
     """A check function with its title, points, answers, hint and task. The ``check`` decorator creates one."""
 
+    #: The number of checks that this one runs. In grading, it gets the time limit of each.
+    _parts = 1
+
     def __init__(
         self,
         function: Callable[[Case], object],

@@ -179,10 +179,11 @@ def judge(
     Returns whether all checks finished, so that this process can be reused.
     """
     announce = functools.cache(functools.partial(frames.send, channel))
-    together = Together(functools.partial(_continue_in_fork, question.seconds), announce)
+    seconds = question.seconds
+    together = Together(lambda: _continue_in_fork(seconds), announce)
     process = os.getpid()
     for number, check in enumerate(checks):
-        _set_time_limit(question.seconds)
+        _set_time_limit(seconds := question.seconds * check._parts)
         if jail.can_fork():
             together.later = checks[number + 1 :]
         else:

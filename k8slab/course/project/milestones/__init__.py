@@ -18,9 +18,13 @@ def milestone_checks(name: str) -> list[Check]:
 
 
 def _earlier(number: int) -> Check:
+    parts = checks_of(vars(_MODULES[number - 1]))
+
     def still_passes(case: Case) -> None:
-        for one in checks_of(vars(_MODULES[number - 1])):
+        for one in parts:
             one.function(case)
 
     still_passes.__name__ = f"milestone_{number}"
-    return Check(still_passes, f"Milestone {number} still passes", 1, (ANSWER,), "")
+    check = Check(still_passes, f"Milestone {number} still passes", 1, (ANSWER,), "")
+    check._parts = len(parts)
+    return check
