@@ -56,7 +56,7 @@ def test_files_that_are_edited_in_the_page_are_graded(chromium, address, tmp_pat
         page.evaluate(RUN_CELL, cell)
     shot(page, "site-project-checked")
     learner.save()
-    assert learner.run("print(exercise.rehearse().warning)").strip() == ""
+    assert learner.run("print(repr(exercise.rehearse().warning))").strip().endswith("''")
     notebook = page.evaluate("() => window.jupyterapp.shell.currentWidget.context.model.toString()")
     assert notebook.count("# add 商店") == notebook.count("# a, b, dd, m and x are also shortcuts") == 3
     learner.run("exercise.start_from_reference()")
