@@ -50,7 +50,7 @@ def read(tmp_path, monkeypatch):
         ({"in/team-a/job.yaml": JOB, "in/team-b/job.yaml": JOB}, "in", ["team-a", "team-b"]),
         (below("ada", GIT | OTHER), "ada", ["ada"]),
         ({"ada/job.yaml": JOB, "ada/x.yaml": POD}, "ada", ["ada"]),
-        ({"ada-main.zip": zipped({"ada-main/work/a.yaml": JOB})}, "ada-main.zip", ["ada"]),
+        ({"ada-main.zip": zipped({"ada-main/answers/a.yaml": JOB})}, "ada-main.zip", ["ada"]),
         ({"ada.yaml": JOB}, "ada.yaml", ["ada"]),
         ({"in/Ada_12_assignsubmission_file/repo-main.zip": zipped(GIT)}, "in", ["Ada_12"]),
         ({"in/ada_1_91_job.yaml": JOB, "in/ada_1_92_pod.yaml": POD, "in/bo_2_93_a.yml": JOB}, "in", ["ada_1", "bo_2"]),
