@@ -13,6 +13,7 @@ from typing import Any, Self
 from msgspec.structs import astuple
 from msgspec.structs import replace as replaced
 
+from k8slab.containers.placeholder_page import PlaceholderPage
 from k8slab.containers.webserver import unhidden
 from k8slab.lazy import lazy_imports
 from k8slab.runtime import queries
@@ -99,6 +100,7 @@ class Execution:
         guests: the servers started with exec in its container.
         beside: the resource usage of exec commands, as (PID, kind, amount, end in lab time).
         felled: the command lines of its background servers that a signal has killed.
+        page: the page that it serves if it is a placeholder.
         samples: the sampled responses of the servers that it sends requests to.
     """
 
@@ -138,6 +140,7 @@ class Execution:
         "neighbour",
         "outside",
         "packages",
+        "page",
         "pid",
         "program",
         "publish",
@@ -227,6 +230,7 @@ class Execution:
         self.followed = False
         self.guests: list[Any] = []
         self.samples: Samples | None = None
+        self.page: PlaceholderPage | None = None
         self.reread: Program | None = None
         self.reloads = 0
         self.running: Shell | None = None

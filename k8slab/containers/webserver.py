@@ -49,6 +49,10 @@ def respond(process: Process, program: Program, request: HTTPRequest, now: int, 
         return Answer(*_from_files(program.root, request.route, files))
     status = status or program.status or OTHER
     line = f'{request.client} "{request.method} {request.path}" {status}'
+    if status == 200 and (page := process.page) is not None and program.body == page.summary:
+        if "text/html" in request.header("Accept"):
+            return Answer(200, page.html(), (("Content-Type", "text/html; charset=utf-8"),), (line,))
+        return Answer(200, page.text, log=(line,))
     return Answer(status, program.body if status == 200 else "", log=(line,) if program.stand_in else ())
 
 

@@ -30,6 +30,7 @@ class Host(Protocol):
     rng: Any
     running: bool
     powered: bool
+    caches: Client
     images: ImageStore
     heartbeat: Any
     disk: Any

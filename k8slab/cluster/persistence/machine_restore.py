@@ -12,6 +12,7 @@ from k8slab.cluster.persistence.history_restore import decoded
 from k8slab.cluster.persistence.processes import ended_process, rewind, volumes_at_start
 from k8slab.cluster.persistence.statuses import record_of
 from k8slab.containers.images import Image, PullError
+from k8slab.containers.placeholder_page import Configuration
 from k8slab.containers.process import Process
 from k8slab.errors import K8sLabError
 from k8slab.kubelet import Kubelet
@@ -231,10 +232,13 @@ def _process(worker: PodWorker, container: Container, record: Record) -> Process
     try:
         env = record["env"] if "env" in record else kubelet.launcher.environment(worker, container.spec)
         with volumes_at_start(worker, container, record):
-            return kubelet.launcher.process(worker, container, image, env)
+            process = kubelet.launcher.process(worker, container, image, env)
     except (StartError, ConfigError) as error:
         container.finish(now, 128, "StartError", str(error))
         return None
+    if process.page is not None and "placeholderPage" in record:
+        process.page.show(msgspec.convert(record["placeholderPage"], Configuration))
+    return process
 
 
 def _reload(worker: PodWorker, container: Container) -> None:

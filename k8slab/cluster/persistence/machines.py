@@ -8,6 +8,8 @@ from collections.abc import Iterable, Iterator
 from importlib import import_module
 from typing import Any
 
+import msgspec
+
 from k8slab.cluster.persistence.processes import dump_process, own_files
 from k8slab.kubelet import Kubelet
 from k8slab.kubelet.host.services import INACTIVE
@@ -222,7 +224,10 @@ def _logs(worker: Any, container: Any) -> Record:
 
 def _process(worker: Any, container: Any) -> Record:
     process = container.process
-    record = {"env": process.env}
+    record: dict[str, Any] = {"env": process.env}
+    # The ConfigMaps behind a placeholder's page may have changed since its container started.
+    if (page := getattr(process, "page", None)) and (shown := msgspec.to_builtins(page.configuration)):
+        record["placeholderPage"] = shown
     if process.script is not None:
         record["files"] = own_files(process, worker.clock.now)
     if getattr(process, "reread", None) is not None:

@@ -7,10 +7,10 @@ from dataclasses import replace
 from typing import Any, Protocol
 
 from k8slab.api import core_v1 as core
-from k8slab.client import Client
 from k8slab.containers.images import Image
 from k8slab.containers.images.settings import has_settings
 from k8slab.containers.images.variables import variables
+from k8slab.containers.placeholder_page import PlaceholderPage
 from k8slab.containers.process import Process
 from k8slab.errors import ApiError
 from k8slab.kubelet.interfaces import Host, Worker
@@ -27,13 +27,13 @@ from k8slab.runtime.registry import server_spec
 with lazy_imports(globals()):
     from k8slab.kubelet.pod.slow_hooks import Hook
     from k8slab.kubelet.processes.api_clients import worked
+    from k8slab.kubelet.processes.placeholder_configuration import configuration
     from k8slab.kubelet.processes.sampling import Sampler
 
 
 class Launching(Host, Protocol):
     """The kubelet as the launcher sees it: the services needed to start containers, and those to notify."""
 
-    caches: Client
     cni: Any
     control_plane: Any
     senders: Any
@@ -92,7 +92,7 @@ class Launcher:
         self.kubelet.cni.leave(container.id)
         self.kubelet.world.ended(container)
 
-    def environment(self, worker: Worker, spec: core.Container) -> dict[str, str]:
+    def environment(self, worker: Worker, spec: core.Container, lookup: Lookup | None = None) -> dict[str, str]:
         """Return a container's environment variables. Raise ConfigError if a source is missing."""
         pod, sandbox = worker.pod, worker.sandbox
         # An image's default command rarely reads the Service variables, so they are otherwise computed on demand.
@@ -104,7 +104,7 @@ class Launcher:
         )
         services = self.service_variables(pod) if looks else {}
         own = variables(image, spec.image or "") if image is not None else {}
-        lookup = Lookup(self.kubelet.caches, pod.metadata.namespace)
+        lookup = lookup or Lookup(self.kubelet.caches, pod.metadata.namespace)
         return environment(pod, spec, lookup, sandbox.facts(), services, own, sandbox.volumes)
 
     def image_of(self, pod: core.Pod, spec: core.Container) -> Image | None:
@@ -141,6 +141,7 @@ class Launcher:
         """Start a container's process. Raise StartError on failure."""
         kubelet, program = self.kubelet, image.program
         container.spec = with_subpaths(container.spec, env)
+        has_page = program.stand_in and not program.body and program.server is None
         if program.stand_in:
             program = fitted(program, worker.pod, container, worker.ip, kubelet.memory_limit(container))
             if not program.client and not any(each.client for each in worker.containers):
@@ -173,6 +174,9 @@ class Launcher:
             taken_ports(self._sharing(worker), container),
         )
         worker.sandbox.mounts.show_disks(container, process)
+        if has_page:
+            shown = configuration(worker, spec, image, process, self.environment)
+            process.page = PlaceholderPage(process.image, program.body, image.about if image.built else "", shown)
         return process
 
 

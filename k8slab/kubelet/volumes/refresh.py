@@ -17,8 +17,12 @@ from k8slab.kubelet.pod.environment import ConfigError, Lookup
 from k8slab.kubelet.pod.stages import ACTIVE
 from k8slab.kubelet.volumes.setup import MountError, is_followed, set_up, sources
 from k8slab.kubelet.volumes.writes import deliver
+from k8slab.lazy import lazy_imports
 from k8slab.runtime.mounts import written_anew
 from k8slab.sim.clock import MILLISECOND, SECOND
+
+with lazy_imports(globals()):
+    from k8slab.kubelet.processes import placeholder_configuration
 
 if TYPE_CHECKING:
     from k8slab.kubelet.interfaces import Host, Worker
@@ -151,6 +155,9 @@ class Refresher:
             if files != sandbox.volumes.get(name):
                 self._write(worker, name, sandbox.volumes.get(name) or {}, files)
                 sandbox.volumes[name] = files
+        for container in worker.containers:
+            if container.process is not None and container.process.page is not None:
+                placeholder_configuration.refresh(worker, container.spec, container.process)
 
     def _write(self, worker: Worker, volume: str, old: dict[str, Any], new: dict[str, Any]) -> None:
         """Deliver a volume's changed files to the running containers."""
