@@ -44,6 +44,13 @@ _REMEDIES = {
     " external IP, add its node port to the URL",
     "no-node-port": "use the second number in the PORT(S) column: kubectl get services -A",
     "not-forwarded": "forward the port: kubectl port-forward service/NAME {port}:PORT",
+    "not-published": "look up the port in the PORT(S) column: kubectl get services -A",
+    "not-on-localhost": "open {url}, because only a desktop cluster publishes its Services on localhost",
+    "other-local-port": "open {url}",
+    "not-exposed": "forward the port: kubectl -n {namespace} port-forward service/{service} {port}:{own}",
+    "pending": "let some lab time pass; if it stays pending, read its Events: kubectl -n {namespace} describe service "
+    "{service}",
+    "no-ingress-controller": "install one, for example in the terminal with minikube addons enable ingress",
     "forward-lost": "run kubectl port-forward again, because it stays with one Pod even for a Service",
     "api-proxy": "use curl in the terminal, or kubectl port-forward",
 }

@@ -8,6 +8,15 @@ from k8slab.api.core_v1 import Node, Service
 EXCLUDE = "node.kubernetes.io/exclude-from-external-load-balancers"
 TO_BE_DELETED = "ToBeDeletedByClusterAutoscaler"
 SOURCE_RANGES = "service.beta.kubernetes.io/load-balancer-source-ranges"
+LOCALHOST = "localhost"
+PORT_IN_USE = "PortInUse"
+"""The reason of the Event about a load balancer that a desktop cluster cannot publish."""
+
+
+def is_on_localhost(service: Service) -> bool:
+    """Return whether the address of a Service's load balancer is `localhost`, as in a desktop cluster."""
+    balancer = service.status and service.status.loadBalancer
+    return any(each.hostname == LOCALHOST for each in (balancer and balancer.ingress) or ())
 
 
 def excluded(node: Node) -> bool:

@@ -45,6 +45,7 @@ def _add_import(actions: Commands) -> None:
     action.add_argument("--course", type=Path, default=".", metavar="DIR", help="the course to add it to (default: .)")
     action.add_argument("--name", default="", help="the lesson's name (default: from PATH)")
     action.add_argument("--nodes", default="", metavar="A,B", help="the nodes' names, the control plane node first")
+    action.add_argument("--desktop", action="store_true", help="use a cluster of one node, with Services on localhost")
     action.add_argument("--workdir", type=Path, metavar="DIR", help="the folder in which a lab's commands start")
     action.set_defaults(run=_import_lesson, extra="grading")
 
@@ -132,7 +133,8 @@ def _import_lesson(arguments: argparse.Namespace) -> int:
     from k8slab.course.importer.command import import_lesson
 
     nodes, progress = arguments.nodes.replace(",", " ").split(), partial(print, file=sys.stderr, flush=True)
-    import_lesson(arguments.path, arguments.course, say, arguments.name, nodes, arguments.workdir, progress)
+    path, course = arguments.path, arguments.course
+    import_lesson(path, course, say, arguments.name, nodes, arguments.workdir, progress, arguments.desktop)
     return 0
 
 

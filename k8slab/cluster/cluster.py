@@ -46,7 +46,7 @@ from k8slab.cluster.sessions import Sessions
 from k8slab.cluster.standins.generated_secrets import Suppliers
 from k8slab.cluster.standins.operators import Operators
 from k8slab.cluster.standins.webhooks import WebhookServers
-from k8slab.cluster.topology import NodeShape, control_plane_names, machines, pod_network
+from k8slab.cluster.topology import NodeShape, control_plane_names, desktop_machine, machines, pod_network
 from k8slab.controllers import ControllerManager, StorageDrivers
 from k8slab.controllers.cloud import Cloud
 from k8slab.errors import K8sLabError
@@ -75,6 +75,7 @@ from k8slab.sim.seed import Streams
 with lazy_imports(globals()):
     from k8slab.controllers import CloudControllerManager
     from k8slab.controllers.cloud.roles import manifests as cloud_roles
+    from k8slab.controllers.desktop import DesktopControllerManager
     from k8slab.kubelet.server.endpoints import answer as kubelet_answer
 
 #: The virtual duration of a boot. The boot ends at lab time 0, when all nodes are Ready.
@@ -117,8 +118,8 @@ class Cluster:
     whole seconds; None means 2026-01-01T00:00:00Z). With ``images`` set to ``strict``, only described images exist
     (``registry.Registry``). ``history`` is how much history is retained (``compaction``). ``network`` is the network
     plugin (``kubelet.plugins``), or ``builtin`` to build the proxy and DNS into the nodes. ``storage_class`` is the
-    default StorageClass, or "" for none. With a saved ``past`` (``persistence.load``), the cluster resumes instead of
-    booting.
+    default StorageClass, or "" for none. A ``desktop`` cluster has one node, and publishes its Services on localhost.
+    With a saved ``past`` (``persistence.load``), the cluster resumes instead of booting.
 
     For a resumed cluster, ``told`` holds the earlier inputs, for explanations, and ``origin`` holds the time and state
     at which it resumed. Raises TopologyError for invalid nodes, EpochError for an invalid epoch, and ConfigurationError
@@ -141,11 +142,16 @@ class Cluster:
         history: str | float | None = None,
         network: str = BUILTIN,
         storage_class: str = "",
+        desktop: bool = False,
         past: Kept | None = None,
     ) -> None:
         cloud = cloud or CLOUD_MANAGER in (components or ())
         parts = chosen_parts(components, cloud)
-        specs = machines(workers, control_planes, worker)
+        specs = (
+            [desktop_machine(workers, control_planes, worker, cloud)]
+            if desktop
+            else machines(workers, control_planes, worker)
+        )
         names = control_plane_names(control_planes)
         self.replicas = checked_replicas(replicas, parts, len(names))
         hosts = dict(zip(names, master_addresses(len(names)).values(), strict=False)) or master_addresses(0)
@@ -155,6 +161,7 @@ class Cluster:
         self.setup |= {"history": history} if history is not None else {}
         self.setup |= {"network": checked_network(network)} if network != BUILTIN else {}
         self.setup |= {"storage_class": storage_class} if storage_class else {}
+        self.setup |= {"desktop": True} if desktop else {}
         self.compactor = Compactor(self, WINDOW if history is None else parse_duration(history))
         self.seed = seed
         self.clock: Clock = Clock(start=-BOOT, epoch=EPOCH_US if epoch is None else unix_seconds(epoch) * SECOND)
@@ -188,6 +195,7 @@ class Cluster:
         self.history = History(self.clock, self.store, self.trace, self.server.scheme, self.gate)
         self.images = Registry(self.gate, images)
         self.cni = Network(self.streams, self.store, self.clock, network)
+        self.images.desktop = self.cni.desktop = bool(desktop)
         self.storage = Storage()
         self.components: dict[str, Component] = {}
         self.operators: Operators | None = None
@@ -257,7 +265,7 @@ class Cluster:
             self.schedulers.append(scheduler)
             return scheduler
         if name == MANAGER:
-            manager = ControllerManager(
+            manager = (DesktopControllerManager if "desktop" in self.setup else ControllerManager)(
                 *tools,
                 metrics=self.metrics,
                 host=host,

@@ -73,6 +73,21 @@ def machines(
     return specs
 
 
+def desktop_machine(
+    workers: int | Sequence[NodeShape], control_planes: int | Sequence[str], worker: NodeShape | None, cloud: bool
+) -> NodeSpec:
+    """Return the only node of a desktop cluster. Raises TopologyError for arguments that ask for another cluster."""
+    names = control_plane_names(control_planes)
+    conflicts = {"workers": workers, "worker": worker, "control_planes": len(names) != 1, "cloud": cloud}
+    if name := next((name for name, is_given in conflicts.items() if is_given), ""):
+        # i18n: engine
+        raise TopologyError(
+            f"desktop=True is a cluster of one node on your computer, which conflicts with the argument {name}: "
+            "remove one of the two"
+        )
+    return NodeSpec(name=names[0], role="control-plane", dedicated=False)
+
+
 def control_plane_names(control_planes: int | Sequence[str]) -> list[str]:
     """Return the names of the control plane nodes, given their number or their names. Raises TopologyError."""
     names = list(control_planes) if isinstance(control_planes, list | tuple) else None

@@ -91,6 +91,7 @@ ACCOUNTS = {
     "garbage-collector-controller": "generic-garbage-collector",
     "legacy-serviceaccount-token-cleaner-controller": "legacy-service-account-token-cleaner",
     "horizontal-pod-autoscaler-controller": "horizontal-pod-autoscaler",
+    "localhost-lb-controller": "service-controller",
     "node-ipam-controller": "node-controller",
     "node-lifecycle-controller": "node-controller",
     "node-route-controller": "cloud-controller-manager",

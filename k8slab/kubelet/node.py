@@ -37,6 +37,7 @@ class NodeSpec:
         labels: labels in addition to the well-known ones.
         taints: the taints with which the node registers.
         role: `control-plane` adds the usual role labels and the NoSchedule taint; `worker` adds nothing.
+        dedicated: whether a control plane node has that taint.
         address: the InternalIP; the lab assigns one if it is empty.
         zone, region, instance_type: topology labels, left out when empty.
         resources: extended resources from device plugins: `{"nvidia.com/gpu": "2"}`.
@@ -83,6 +84,7 @@ class NodeSpec:
     shutdown_grace_period_critical_pods: str = "10s"
     cloud_provider: str = ""
     version: str = KUBELET_VERSION
+    dedicated: bool = True
 
 
 Machine = NodeSpec
@@ -122,7 +124,8 @@ def administrators_labels(spec: NodeSpec) -> dict[str, str]:
 def node_object(spec: NodeSpec, status: core.NodeStatus) -> core.Node:
     """Build the Node object that the kubelet registers."""
     taints = tuple(core.Taint(**taint) if isinstance(taint, dict) else taint for taint in spec.taints)
-    if spec.role == "control-plane" and not any(t.key == "node-role.kubernetes.io/control-plane" for t in taints):
+    is_dedicated = spec.role == "control-plane" and spec.dedicated
+    if is_dedicated and not any(t.key == "node-role.kubernetes.io/control-plane" for t in taints):
         taints = (*taints, core.Taint(key="node-role.kubernetes.io/control-plane", effect="NoSchedule"))
     if spec.cloud_provider == "external":
         waiting = core.Taint(key="node.cloudprovider.kubernetes.io/uninitialized", value="true", effect="NoSchedule")

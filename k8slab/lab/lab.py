@@ -48,7 +48,7 @@ class Lab(Stage):
 
     Args:
         workers: The number of worker nodes, or a list with the settings of each, such as ``[{"cpu": "4", "memory":
-            "8Gi", "zone": "a"}]``.
+            "8Gi", "zone": "a"}]``. The default is 3, and a desktop cluster has none.
         control_planes: The number of control plane nodes (1, 3, 5 or 7, or 0 for none), or a list of their names.
         seed: The seed of all randomness. The same seed and the same actions give the same history.
         worker: Settings for all workers. By default each has 8 CPUs, 16Gi of memory and room for 110 Pods.
@@ -69,6 +69,8 @@ class Lab(Stage):
             new kubeadm cluster.
         downloads: Whether a URL that you type for ``kubectl -f``, ``helm``, ``curl``, ``wget`` or ``apply`` is really
             downloaded. Containers, scripts and manifests never reach the real network.
+        desktop: Whether the cluster is like Docker Desktop's: one node that runs Pods and sees the images built on it.
+            ``localhost`` reaches its node ports, load balancers and Ingresses.
 
     Attributes:
         namespace (str): The namespace that commands and methods use by default.
@@ -86,7 +88,7 @@ class Lab(Stage):
 
     def __init__(
         self,
-        workers: int | Sequence[NodeShape] = 3,
+        workers: int | Sequence[NodeShape] | None = None,
         control_planes: int | Sequence[str] = 1,
         seed: int = 7,
         *,
@@ -101,9 +103,13 @@ class Lab(Stage):
         network: str | None = None,
         storage_class: str | None = None,
         downloads: bool = False,
+        desktop: bool = False,
     ) -> None:
+        if workers is None:
+            workers = 0 if desktop else 3
         options: dict[str, Any] = {"worker": worker, "components": components, "scheduler_config": scheduler_config}
         options |= {"replicas": replicas, "cloud": cloud, "epoch": epoch, "images": images, "history": history}
+        options["desktop"] = desktop
         options["network"] = network or default_network(components)
         options["storage_class"] = default_storage_class(components) if storage_class is None else storage_class
         self._begin(new_cluster(workers=workers, control_planes=control_planes, seed=seed, **options))

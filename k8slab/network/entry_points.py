@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
+from k8slab.api.balancing import LOCALHOST, is_on_localhost
+
 if TYPE_CHECKING:
     from k8slab.api.core_v1 import Service
     from k8slab.network.network import Network
@@ -39,11 +41,16 @@ def node_address(network: Network) -> str:
     return next((each.address for each in sorted(network.stacks.values(), key=lambda each: not each.powered)), "")
 
 
+def _node_host(network: Network) -> str:
+    return LOCALHOST if network.desktop else node_address(network)
+
+
 def of_service(network: Network, service: Service, only_port: str = "") -> Iterator[EntryPoint]:
     """Yield one URL for each TCP port of a Service: its load balancer, or else its node port or cluster IP."""
     spec, names = service.spec, (service.metadata.namespace, service.metadata.name)
     balancer = service.status.loadBalancer if service.status else None
     external = next((each.ip for each in (balancer.ingress if balancer else None) or () if each.ip), "")
+    external = LOCALHOST if network.desktop and is_on_localhost(service) else external
     for port in spec.ports or ():
         if (port.protocol or "TCP") != "TCP" or only_port not in ("", str(port.port), port.name):
             continue
@@ -52,7 +59,7 @@ def of_service(network: Network, service: Service, only_port: str = "") -> Itera
             kind = "LoadBalancer" if external else "externalIPs"
             yield EntryPoint(kind, *names, url_of(external or spec.externalIPs[0], port.port, is_secure))
         elif port.nodePort:
-            yield EntryPoint("NodePort", *names, url_of(node_address(network), port.nodePort, is_secure))
+            yield EntryPoint("NodePort", *names, url_of(_node_host(network), port.nodePort, is_secure))
         elif spec.clusterIP and spec.clusterIP != "None":
             yield EntryPoint(INTERNAL, *names, url_of(spec.clusterIP, port.port, is_secure))
 
@@ -71,9 +78,7 @@ def _of_ingresses(network: Network) -> Iterator[EntryPoint]:
         places = [(rule.host, each.path) for rule in rules if rule.http for each in rule.http.paths]
         for host, path in places + [(rule.host, "") for rule in rules if not rule.http] or [("", "")]:
             prefix = (path or "").partition("(")[0]  # ingress-nginx accepts regular expressions
-            url = url_of(
-                host or address or node_address(network), 443 if host in secure else 80, host in secure, prefix
-            )
+            url = url_of(host or address or _node_host(network), 443 if host in secure else 80, host in secure, prefix)
             yield EntryPoint("Ingress", ingress.metadata.namespace, ingress.metadata.name, url, address)
 
 
@@ -90,6 +95,6 @@ def _of_gateways(network: Network) -> Iterator[EntryPoint]:
             for listener in (gateway.spec or {}).get("listeners") or ():
                 if parent.get("sectionName") not in (None, listener.get("name")):
                     continue
-                for host in spec.get("hostnames") or [listener.get("hostname") or address or node_address(network)]:
+                for host in spec.get("hostnames") or [listener.get("hostname") or address or _node_host(network)]:
                     url = url_of(host, listener.get("port", 80), listener.get("protocol") == "HTTPS")
                     yield EntryPoint("HTTPRoute", namespace, route.metadata.name, url, address)

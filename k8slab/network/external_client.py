@@ -7,13 +7,13 @@ from contextlib import contextmanager
 from fnmatch import fnmatchcase
 from typing import TYPE_CHECKING
 
-from k8slab.network import entry_points, failure_reasons
+from k8slab.network import entry_points, failure_reasons, localhost
 from k8slab.network.hops import Hop, Source, ended
 from k8slab.network.names import CLUSTER_DOMAIN
 from k8slab.network.request_trace import EXTERNAL_ADDRESS, response_hop
 from k8slab.runtime import resolver
 from k8slab.runtime.dns import OUTSIDE
-from k8slab.runtime.exchange import NO_ANSWER, Answer, HTTPRequest
+from k8slab.runtime.exchange import NO_ANSWER, Answer, HTTPRequest, is_loopback
 from k8slab.runtime.internet import address_of
 
 if TYPE_CHECKING:
@@ -21,6 +21,7 @@ if TYPE_CHECKING:
     from k8slab.network.network import Network
 
 CLIENT = Source("", EXTERNAL_ADDRESS)
+LOOPBACK = "127.0.0.1"
 
 
 class Tracer:
@@ -76,12 +77,16 @@ def resolve(network: Network, host: str, port: int, hops: list[Hop]) -> str:
         return address
     if host in network.stacks:
         return network.stacks[host].address
+    if network.names.is_desktop_name(host):
+        return LOOPBACK
     public = address_of(host, OUTSIDE)
     if public not in ("", OUTSIDE):
         return public
     routes = [each for each in entry_points.of_routes(network) if fnmatchcase(host, _host_of(each.url))]
     if routes:
         return _route_address(network, max(routes, key=lambda each: bool(each.address)), host, port, hops)
+    if is_loopback(host):
+        return LOOPBACK
     reason = failure_reasons.CLUSTER_NAME if _is_service_name(network, host) else failure_reasons.NO_HOST
     hops.append(ended(CLIENT.place, reason, host=host))
     return ""
@@ -99,6 +104,8 @@ def _route_address(network: Network, route: entry_points.EntryPoint, host: str, 
         address = entry_points.node_address(network)
     elif resolver.is_address(route.address):
         address = route.address
+    elif network.desktop:
+        address = LOOPBACK
     else:
         address = next((each.address for each in network.stacks.values() if each.published(port)), "")
     if address:
@@ -117,6 +124,11 @@ def _is_service_name(network: Network, host: str) -> bool:
 
 def send(network: Network, address: str, request: HTTPRequest) -> Answer:
     """Send a request to a node or a load balancer. Other addresses are not routed from outside."""
+    if network.desktop and address == LOOPBACK:
+        node = next(iter(network.stacks.values()))
+        if localhost.balanced_address(network, request.port):
+            return network.send(node.source(), {}, address, request.port, request)
+        address = node.address
     is_external = any(address in each.externals for each in network.rulebook.rules.by_address.values())
     if is_external and not network.is_served(address, request.port):
         reason = failure_reasons.OTHER_EXTERNAL_PORT

@@ -106,6 +106,26 @@ NO_NODE_PORT = Reason("refuse", "{here} has no node port {port}, and nothing els
 NOT_FORWARDED = Reason(
     "refuse", "{host} is your own computer, where kubectl port-forward is not listening on port {port}", "not-forwarded"
 )
+NOT_PUBLISHED = Reason(
+    "refuse", "nothing is listening on port {port} of {host}: it is no node port or load balancer", "not-published"
+)
+NOT_ON_LOCALHOST = Reason(
+    "refuse", "nothing is listening on port {port} of {host}, but the {name} is at {url}", "not-on-localhost"
+)
+OTHER_LOCAL_PORT = NOT_ON_LOCALHOST._replace(cause="other-local-port")
+NOT_EXPOSED = Reason(
+    "refuse",
+    "nothing is listening on port {port} of {host}, and the {name} is reachable only inside the cluster",
+    "not-exposed",
+)
+PENDING = Reason(
+    "refuse", "nothing is listening on port {port} of {host}: the load balancer of the {name} is pending", "pending"
+)
+NO_CONTROLLER = Reason(
+    "refuse",
+    "nothing is listening on port {port} of {host}: the {name} needs an Ingress controller, and none is installed",
+    "no-ingress-controller",
+)
 FORWARD_LOST = Reason("refuse", "port {port} was forwarded to Pod {name}, which is no longer running", "forward-lost")
 API_PROXY = Reason(
     "refuse", "port {port} belongs to kubectl proxy, which is not simulated in this browser", "api-proxy"

@@ -87,10 +87,16 @@ class Names:
         """
         if resolver.is_address(host):
             return Lookup(host, host, (host,))
+        if source.pod is None and self.is_desktop_name(host):
+            return Lookup(host, host, ("127.0.0.1",))
         found = resolver.look_up(host, files, partial(self._send, source, turn))
         if hops is not None:
             self._add_hops(source, found, hops)
         return found
+
+    def is_desktop_name(self, host: str) -> bool:
+        """Return whether this is a desktop cluster, whose computer resolves the host to localhost."""
+        return self._network.desktop and (host.endswith(".localhost") or host == "kubernetes.docker.internal")
 
     def _send(self, source: Source, turn: int, server: str, request: HTTPRequest) -> Answer:
         return self.query(source, server, request._replace(unheard=turn))

@@ -61,9 +61,11 @@ class Network(CNI):
         tap: records traffic while a packet capture is running.
         forwarded: while a load samples a server, the requests that proxies forward, each after its Pod's worker.
         tracer: while the browser loads a page, records the path of its request.
+        desktop: true if the node stands for the user's computer, whose localhost has the load balancers' ports.
     """
 
     tracer: Tracer | None = None
+    desktop = False
 
     def __init__(self, streams: Any, store: Store, clock: Clock, kind: str = BUILTIN) -> None:
         super().__init__(streams)

@@ -9,7 +9,7 @@ from zlib import crc32
 
 from k8slab.api.balancing import source_ranges
 from k8slab.machine.proxy_mode import IPTABLES, IPVS, NFTABLES
-from k8slab.network import failure_reasons
+from k8slab.network import failure_reasons, localhost
 from k8slab.network.failure_reasons import Reason
 from k8slab.network.hops import REACHED, End, Hop, Source, ended
 from k8slab.network.plugins import PLUGINS, VXLAN
@@ -76,6 +76,9 @@ class Packet:
         self.crossed = self.here is None
         if self.here is not None and source.pod is None and address.startswith("127."):
             self.address, self.client = self.here.address, LOOPBACK
+            if network.desktop and (service := localhost.balanced_address(network, port, protocol)):
+                self._note(self.here.place, "balance", f"the load balancer on localhost forwards it to {service}")
+                self.address, self.client = service, source.address
 
     def travel(self) -> End:
         """Route the packet, and return where and how its route ends."""

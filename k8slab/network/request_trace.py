@@ -6,7 +6,7 @@ from typing import Any, NamedTuple, Protocol
 from urllib.parse import SplitResult, urlsplit
 
 from k8slab.errors import K8sLabError
-from k8slab.network import failure_reasons, stack
+from k8slab.network import failure_reasons, localhost, stack
 from k8slab.network.hops import REACHED, Hop, Source, ended
 from k8slab.network.names import MACHINE
 from k8slab.network.network import Network
@@ -97,7 +97,8 @@ def follow(network: Network, node: str, sender: Sender | None, target: str) -> J
     files = sender.edited_etc() if sender is not None else network.stacks[node].etc() if node else MACHINE
     told: list[Hop] = []
     host, port = place.hostname or "", place.port or PORTS[place.scheme]
-    if host in LOOPBACK or (sender is not None and host == sender.ip):
+    is_published = network.desktop and node and sender is None and localhost.is_published(network, node, port)
+    if (host in LOOPBACK and not is_published) or (sender is not None and host == sender.ip):
         hops, arrived = _asked(network, source.place, source.address, port, place, 1)
         if not arrived:
             whom, instead = "the Pod" if source.pod else "the node", _listening_ports_hint(network, source.address)

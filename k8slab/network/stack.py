@@ -21,7 +21,7 @@ from k8slab.runtime.queries import Query
 from k8slab.runtime.resolver import Lookup, is_address
 
 with lazy_imports(globals()):
-    from k8slab.network import flows, inspection
+    from k8slab.network import flows, inspection, localhost
     from k8slab.network.proxy import health
 
 if TYPE_CHECKING:
@@ -338,6 +338,8 @@ class Stack:
         found: list[tuple[str, int]] = []
         rules = self.proxy.rules
         for address in addresses:
+            if self._network.desktop and address.startswith("127."):
+                address = localhost.balanced_address(self._network, port) or self.address
             known = rules.by_address.get((address, port, "TCP"))
             if known is None and address == self.address:
                 known = rules.by_node_port.get((port, "TCP"))

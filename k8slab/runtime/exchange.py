@@ -29,6 +29,11 @@ responses = {status.value: status.phrase for status in HTTPStatus}
 LOOPBACK = ("localhost", "127.0.0.1", "::1")
 
 
+def is_loopback(host: str) -> bool:
+    """Return whether a host is the client's own machine. All names under `.localhost` are (RFC 6761)."""
+    return host in LOOPBACK or host.endswith(".localhost")
+
+
 class HTTPRequest(NamedTuple):
     """A request from one program to another.
 

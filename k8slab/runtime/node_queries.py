@@ -19,6 +19,13 @@ class Download(NodeQuery[tuple[Answer | None, str]], frozen=True):
     follows: bool
 
 
+class RefusedLocalhost(NodeQuery[tuple[bool, str]], frozen=True):
+    """Query for whether a desktop cluster publishes a port that refused a connection, and for a notice or ""."""
+
+    host: str
+    port: int
+
+
 class ServiceStatus(NodeQuery[dict[str, Any] | None], frozen=True):
     """Query for the state and journal of a systemd service; None if there is none."""
 

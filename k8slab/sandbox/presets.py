@@ -11,6 +11,7 @@ from k8slab.lab.lab import Lab
 #: The title and the arguments of `Lab`, by name.
 CLUSTERS: dict[str, tuple[str, dict[str, Any]]] = {
     "standard": (N_("Three workers"), {}),
+    "desktop": (N_("A desktop cluster: one node, with Services on localhost"), {"desktop": True}),
     "small": (N_("One small worker with 2 CPUs"), {"workers": [{"cpu": "2", "memory": "4Gi"}]}),
     "high-availability": (N_("Three control plane nodes and three workers"), {"control_planes": 3}),
     "cloud": (

@@ -25,6 +25,7 @@ from k8slab.kubelet.host.node_answers import CONTAINERD, Host, numbered
 from k8slab.kubelet.host.runtime_files import live_files
 from k8slab.kubelet.processes.listeners import Listener
 from k8slab.kubelet.volumes.mounts import SECRET
+from k8slab.network import localhost
 from k8slab.runtime import node_queries, queries
 from k8slab.runtime.exchange import LOOPBACK, REFUSED, Answer
 from k8slab.runtime.filesystem import MARK, Attributes
@@ -160,6 +161,8 @@ class NodeAccess:
                 return self.machine.reboot()
             case node_queries.Download(url, follows):
                 return self._download(url, follows)
+            case node_queries.RefusedLocalhost(host, port):
+                return self._refused_localhost(host, port)
             case node_queries.OpenView(url):
                 return self.lab._open_view(url, is_cell=False)
             case node_queries.InitObjects():
@@ -193,6 +196,14 @@ class NodeAccess:
             return None if network.refusal(url) else Answer(REFUSED), str(error)
         headers = (("Content-Type", found.content_type), ("Location", found.location))
         return Answer(found.status, found.data.decode("utf-8", "surrogateescape"), tuple(filter(all, headers))), ""
+
+    def _refused_localhost(self, host: str, port: int) -> tuple[bool, str]:
+        """Return the answer to `RefusedLocalhost`. A port that leads to a Pod gets no notice, because it is right."""
+        network, node = self.lab.cluster.cni, self.machine.name
+        is_published = localhost.is_published(network, node, port)
+        hop = None if is_published or port in self._open() else localhost.refusal(network, f"node/{node}", host, port)
+        notice = f"k8slab: {hop.detail}. What to do: {hop.remedy}" if hop else ""
+        return is_published and network.desktop, self.lab._help.advice(notice, "")
 
     def _connect(self, query: queries.PortQuery[Any]) -> Any:
         """Route a connection from the node to a forwarded port, etcd or the network, and return the reply.

@@ -197,7 +197,8 @@ class Transfer:
         meter = Meter(shell, options)
         for self.redirects in range((most if 0 <= most < MAX_REDIRECTS else MAX_REDIRECTS) + 1):
             answer = http_client.send(shell, self._connect_url(), request, self.wait, self.most, name=self.url.host)
-            if answer.status > 0 or self._connect_url() == self.url:
+            is_local = answer.status == REFUSED and self.url.host.endswith(".localhost")
+            if answer.status > 0 or self._connect_url() == self.url or is_local:
                 answer = final_answer(shell, self.url, request, answer, self.follows, meter.report)
             if options.has("v", "verbose"):
                 self._print_verbose(request, answer)

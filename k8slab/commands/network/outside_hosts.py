@@ -9,7 +9,7 @@ from typing import Any
 from k8slab.commands.network import downloads
 from k8slab.commands.network.http_client import Url, file_of
 from k8slab.runtime import node_queries
-from k8slab.runtime.exchange import LOOPBACK, NO_NAME, REFUSED, Answer, HTTPRequest
+from k8slab.runtime.exchange import LOOPBACK, NO_NAME, REFUSED, Answer, HTTPRequest, is_loopback
 from k8slab.runtime.internet import placeholder_page
 
 Report = Callable[[str], None]
@@ -27,6 +27,13 @@ def final_answer(
     report = report or shell.report
     request = request._replace(host=url.host)
     is_file = _FILE.fullmatch(file_of(url, "")) is not None
+    if simulated.status == REFUSED and shell.attended and is_loopback(url.host):
+        is_published, notice = shell.ask(node_queries.RefusedLocalhost(url.host, url.port))
+        if is_file and not is_published:
+            simulated = _unreached(shell, url, request, simulated, follows, report)
+        if notice and simulated.status == REFUSED:
+            report(notice)
+        return simulated
     if simulated.status != 200:
         return _unreached(shell, url, request, simulated, follows, report) if shell.attended and is_file else simulated
     is_release = simulated.header("Content-Type") == "application/octet-stream"

@@ -16,7 +16,13 @@ import yaml
 from k8slab import storage, textfile
 from k8slab.api import yaml_reader
 from k8slab.course.importer.killercoda import INDEX, read_scenario
-from k8slab.course.importer.limitations import NOTHING_TO_RUN, has_nothing_to_run, limitations
+from k8slab.course.importer.limitations import (
+    DESKTOP_ADVICE,
+    NOTHING_TO_RUN,
+    assumes_desktop,
+    has_nothing_to_run,
+    limitations,
+)
 from k8slab.course.importer.markdown_lab import read_lab
 from k8slab.course.importer.material import Material, MaterialError
 from k8slab.course.importer.notebook import lesson_files
@@ -40,20 +46,24 @@ def import_lesson(
     nodes: Sequence[str] = (),
     workdir: Path | None = None,
     progress: Callable[[str], object] = str,
+    desktop: bool = False,
 ) -> None:
     """Write a lesson into a course, which is created if needed. Raises K8sLabError or OSError, and then writes nothing.
 
     `workdir` is the folder in which a Markdown lab's commands start. `progress` gets a line before each slow step.
+    With `desktop`, the lesson runs on a desktop cluster.
     """
     source = _source(path, workdir)
     name = name or _default_name(source)
     for option, value in (("--name", name), *(("--nodes", node) for node in nodes)):
         if not _NAME.fullmatch(value):
             raise MaterialError(f"{value!r} is not a valid name: give {option} with lower-case letters, digits and '-'")
+    if desktop and len(nodes) > 1:
+        raise MaterialError("a desktop cluster has one node: give --nodes one name, or leave out --desktop")
     _refuse_existing(course, name)
     progress(f"Reading {source}")
     material = _in_time(partial(_read, source, name, workdir), path)
-    material.nodes = list(nodes) or material.nodes
+    material.nodes, material.desktop = (list(nodes) or material.nodes)[: 1 if desktop else None], desktop
     trial = Trial(material, progress)
     trial.run()
     files = _in_time(partial(lesson_files, material), path)
@@ -65,6 +75,7 @@ def import_lesson(
     warnings = [*material.warnings, *trial.warnings]
     warnings += [_WORKDIR_ADVICE] if trial.misses_files and source.name != INDEX else []
     warnings += [NOTHING_TO_RUN] if has_nothing_to_run(material) else []
+    warnings += [DESKTOP_ADVICE] if not desktop and assumes_desktop(material) else []
     for warning in dict.fromkeys(warnings):
         say(f"warning: {warning}")
     if trial.total:

@@ -22,6 +22,15 @@ NOTHING_TO_RUN = (
     "the lesson has nothing to run. Only blocks of shell code and code with {{exec}} become cells, "
     "and code inside <details> stays text"
 )
+DESKTOP_ADVICE = "the material opens Services at localhost. If it needs only one node, import it with --desktop"
+
+
+def assumes_desktop(material: Material) -> bool:
+    """Return whether the material has a URL on localhost and exposes a Service, but forwards no port."""
+    text = "\n".join(block.text for step in material.steps for block in step.blocks)
+    text += "\n".join(material.steps[0].scripts.files.values())
+    opens = re.search(r"(http://|^\W{0,4}curl (-\S{1,20} ){0,5})(localhost|127\.0\.0\.1)\b", text, re.MULTILINE)
+    return bool(opens and re.search("LoadBalancer|NodePort|Ingress", text)) and "port-forward" not in text
 
 
 def limitations(material: Material) -> list[str]:

@@ -114,6 +114,7 @@ class Material:
     steps: list[Step]
     nodes: list[str]
     minutes: int = 0
+    desktop: bool = False
     warnings: list[str] = field(default_factory=list)
     pictures: dict[str, bytes] = field(default_factory=dict)
     """The pictures by their path in `lessons/`."""

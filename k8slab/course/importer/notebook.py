@@ -64,12 +64,13 @@ def lesson_files(material: Material) -> dict[str, bytes]:
 def _setup_cell(material: Material) -> str:
     first, *others = material.nodes
     has_checks = any(step.scripts.verify for step in material.steps)
+    nodes = "desktop=True" if material.desktop else f"workers={json.dumps([{'name': name} for name in others])}"
     lines = [
         "%load_ext k8slab\nfrom k8slab import Lab",
         *["from k8slab.course import Lesson"] * has_checks,
         "from k8slab.course.importer import Scripts\n",
         *[f'lesson = Lesson("{material.name}")'] * has_checks,
-        f'lab = Lab(control_planes=["{first}"], workers={json.dumps([{"name": name} for name in others])})',
+        f'lab = Lab(control_planes=["{first}"], {nodes})',
         f'scripts = Scripts("{SUPPORT}/{material.name}")\nscripts.set_up(lab)\nlab.dock()',
     ]
     return "\n".join(lines)

@@ -48,7 +48,8 @@ class Trial:
         self._time = Stopwatch(TRIAL_SECONDS)
         self._node, *workers = material.nodes
         progress("Starting a cluster to try the lesson")
-        self._lab = Lab(workers=[{"name": name} for name in workers], control_planes=[self._node])
+        shapes = [{"name": name} for name in workers]
+        self._lab = Lab(workers=shapes, control_planes=[self._node], desktop=material.desktop)
         self._untouched = self._lab.fork()
         self._finished: list[Callable[[Lab], object]] = []
         self._must_restore = False

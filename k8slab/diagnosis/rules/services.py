@@ -9,6 +9,7 @@ from contextlib import suppress
 from itertools import product
 from typing import Any
 
+from k8slab.api.balancing import PORT_IN_USE
 from k8slab.diagnosis.behaviour import requests
 from k8slab.diagnosis.commands import choice, describe, fix, guess, kubectl, listing, logs, merge, patch, shown
 from k8slab.diagnosis.fields import field, matches
@@ -367,6 +368,11 @@ def _exposure(view: Observer, obj: Any) -> list[Finding]:
     """Explain why a Service that works inside the cluster may not be reachable from outside."""
     name, evidence = obj.metadata.name, listing("Service", obj.metadata.namespace, obj.metadata.name)
     if obj.spec.type == "LoadBalancer" and not field(obj, "status.loadBalancer.ingress"):
+        if conflicts := view.warnings(obj, PORT_IN_USE):
+            cause = _("the Service `{name}` gets no external IP address, because its port on localhost is in use")
+            return [
+                problem(obj, "spec.ports", cause.format(name=name), _LESSON, conflicts[0], describe(obj, "Warning"))
+            ]
         cause = _(
             "the Service `{name}` gets no external IP address, because no controller creates its load balancer"
         ).format(name=name)

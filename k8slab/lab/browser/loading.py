@@ -10,7 +10,7 @@ from urllib.parse import SplitResult, quote, urljoin, urlsplit
 
 from k8slab.i18n import _, translate_engine
 from k8slab.lab.browser.cookies import CookieJar
-from k8slab.network import entry_points, external_client, failure_reasons
+from k8slab.network import entry_points, external_client, failure_reasons, localhost
 from k8slab.network.external_client import CLIENT, Tracer
 from k8slab.network.hops import Hop, ended
 from k8slab.network.request_trace import PORTS, AddressError, Journey
@@ -166,17 +166,34 @@ class Loader(NamedTuple):
         if not address:
             return Answer(NO_NAME)
         if address.startswith("127.") or address in ("::1", "0.0.0.0"):
-            return self._forward(request, tracer)
+            is_forwarded = request.port in forwarded_ports(self.lab)
+            return self._forward(request, tracer) if is_forwarded else self._send_to_localhost(request, tracer)
+        return self._send_to(address, request)
+
+    def _send_to(self, address: str, request: HTTPRequest) -> Answer:
         if self.turn:
-            return external_client.send(network, address, request)
+            return external_client.send(self.cluster.cni, address, request)
         return self.cluster.sessions.browse(address, request)
+
+    def _send_to_localhost(self, request: HTTPRequest, tracer: Tracer) -> Answer:
+        """Send a request to a desktop cluster's node. If the port is closed, record what to open instead."""
+        network, reason = self.cluster.cni, failure_reasons.NOT_FORWARDED
+        if network.desktop and network.stacks:
+            start, answer = len(tracer.hops), self._send_to(external_client.LOOPBACK, request)
+            cause = tracer.hops[-1].cause
+            if answer.status != REFUSED or cause is None or cause.name != failure_reasons.NO_NODE_PORT.cause:
+                return answer
+            del tracer.hops[start:]
+            reason = failure_reasons.NOT_PUBLISHED
+        hop = localhost.refusal(network, CLIENT.place, request.host, request.port)
+        tracer.hops.append(hop or ended(CLIENT.place, reason, host=request.host, port=request.port))
+        return Answer(REFUSED)
 
     # i18n: engine
     def _forward(self, request: HTTPRequest, tracer: Tracer) -> Answer:
-        forward, port = forwarded_ports(self.lab).get(request.port, (None, 0))
+        forward, port = forwarded_ports(self.lab)[request.port]
         if not hasattr(forward, "alive"):
-            reason = failure_reasons.API_PROXY if forward else failure_reasons.NOT_FORWARDED
-            tracer.hops.append(ended(CLIENT.place, reason, host=request.host, port=request.port))
+            tracer.hops.append(ended(CLIENT.place, failure_reasons.API_PROXY, port=request.port))
             return Answer(REFUSED)
         name = forward.worker.pod.metadata.name
         if not forward.alive or not forward.worker.kubelet.powered:

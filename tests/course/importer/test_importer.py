@@ -124,6 +124,16 @@ def test_a_markdown_lab_has_its_files_its_directory_and_time_to_start(imported, 
     assert "Running" in lab.node("main").files["/tmp/o"]
 
 
+def test_a_lab_for_docker_desktop_gets_a_desktop_cluster(imported, shell, monkeypatch, capsys):
+    start = "kubectl run web --image=nginx; kubectl expose pod web --type=LoadBalancer --port=81 --target-port=80"
+    files = {"README.md": f"```sh\n{start}\n```\n\n```sh\ncurl -s localhost:81 >/tmp/page\n```\n"}
+    assert imported(files, "--name", "other") == 0
+    assert "import it with --desktop" in capsys.readouterr().out
+    assert imported({}, "--desktop") == 0
+    assert "warning" not in capsys.readouterr().out
+    assert "Welcome to nginx" in run_lesson(shell, monkeypatch).node("controlplane").files["/tmp/page"]
+
+
 def test_nothing_imported_reaches_the_real_computer(imported, shell, monkeypatch, tmp_path):
     mark, secret = tmp_path / "ran", tmp_path / "secret.txt"
     secret.write_text("private words")
@@ -159,6 +169,7 @@ def test_a_refused_command_does_not_pass_a_check():
         ('{"title": "a", "details": {"intro": {"text": "../pin.md"}}}', (), "has no file '../pin.md'"),
         ('{"title": "a"}', ("--name", 'a")'), "give --name"),
         ('{"title": "a"}', ("--nodes", "{1+1}"), "give --nodes"),
+        ('{"title": "a"}', ("--nodes", "a,b", "--desktop"), "has one node"),
         ('{"title": "a"}', ("--nodes", "a,a"), "the same name"),
     ],
 )
