@@ -3,8 +3,17 @@
 from __future__ import annotations
 
 import hashlib
+import json
+from collections.abc import Mapping
+from typing import NamedTuple
 
 import msgspec
+
+from k8slab.runtime.filesystem import MARK, Attributes
+from k8slab.runtime.users import PEOPLE
+
+ASSUMED_ID = "1000"
+"""The UID or GID of a name that a step which was not simulated may have added."""
 
 
 class Config(msgspec.Struct, frozen=True, omit_defaults=True):
@@ -18,6 +27,10 @@ class Config(msgspec.Struct, frozen=True, omit_defaults=True):
     ports: tuple[str, ...] = ()
     volumes: tuple[str, ...] = ()
     labels: dict[str, str] = {}
+    shell: tuple[str, ...] = ()
+    stop_signal: str = ""
+    healthcheck: tuple[str, ...] = ()
+    onbuild: tuple[str, ...] = ()
 
 
 class Layer(msgspec.Struct, frozen=True, omit_defaults=True):
@@ -33,18 +46,72 @@ class Layer(msgspec.Struct, frozen=True, omit_defaults=True):
     files: dict[str, str | None] = {}
     not_simulated: str = ""
 
+    @property
+    def size(self) -> int:
+        """The bytes of its files, including large files that are stored only as a size."""
+        texts = ((path, text) for path, text in self.files.items() if text)
+        return sum(Attributes.parse(text).size if path[-1] == MARK else len(text) for path, text in texts)
+
 
 class BuiltImage(msgspec.Struct, frozen=True, omit_defaults=True):
     """An image on the builder. `base` names an image of the registry, or is empty for `scratch`.
 
-    An image that was only pulled has no layers.
+    An image that was only pulled has no layers. `placeholder` says why a placeholder runs instead of its program.
     """
 
     base: str
     config: Config = Config()
     layers: tuple[Layer, ...] = ()
+    placeholder: str = ""
+
+    @property
+    def changes(self) -> dict[str, str | None]:
+        """The files that all layers together wrote or deleted (None)."""
+        return {path: text for layer in self.layers for path, text in layer.files.items()}
+
+    @property
+    def not_simulated(self) -> str:
+        """The last command that the build skipped, or an empty string."""
+        return next((layer.not_simulated for layer in reversed(self.layers) if layer.not_simulated), "")
 
     @property
     def id(self) -> str:
         """The image ID, which depends only on the contents."""
-        return "sha256:" + hashlib.sha256(msgspec.json.encode(self, order="deterministic")).hexdigest()
+        return "sha256:" + digest(self)
+
+
+class Account(NamedTuple):
+    """A user of an image, with the primary group first in `groups`."""
+
+    uid: int
+    gid: int
+    groups: tuple[int, ...]
+    home: str
+
+
+def digest(value: object) -> str:
+    """Return the SHA-256 digest of plain data, whose strings may hold the bytes of binary files."""
+    return hashlib.sha256(json.dumps(msgspec.to_builtins(value), sort_keys=True).encode()).hexdigest()
+
+
+def account(user: str, files: Mapping[str, str], may_assume: bool = False) -> Account | None:
+    """Look up `USER[:GROUP]`, by name or number, in /etc/passwd and /etc/group. Return None for an unknown name.
+
+    >>> account("app:7", {"/etc/passwd": "app:x:100:101::/home/app:/bin/sh"})
+    Account(uid=100, gid=7, groups=(7,), home='/home/app')
+    """
+    name, _, group = user.partition(":")
+    users, groups = (
+        [row for line in files.get(path, "").splitlines() if len(row := line.split(":")) == width]
+        for path, width in (("/etc/passwd", 7), ("/etc/group", 4))
+    )
+    users.append(["nonroot", "x", *map(str, PEOPLE["nonroot"][1:])])  # The catalogue does not list distroless users.
+    unknown = ASSUMED_ID if may_assume else ""
+    unlisted = [name, "x", name if name.isdecimal() else unknown, "0", "", "/"]
+    row = next((row for row in users if (name or "0") in (row[0], row[2])), unlisted)
+    named = next((each[2] for each in groups if each[0] == group), "65532" if group == "nonroot" else unknown)
+    gid = group if group.isdecimal() else named if group else row[3]
+    ids = [row[2], gid, *(each[2] for each in groups if not group and row[0] in each[3].split(","))]
+    if not all(each.isdecimal() and len(each) <= 10 for each in ids):
+        return None
+    return Account(int(row[2]), int(gid), tuple(dict.fromkeys(map(int, ids[1:]))), row[5])

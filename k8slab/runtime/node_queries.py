@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from k8slab.runtime.built_image import BuiltImage
 from k8slab.runtime.exchange import Answer
 from k8slab.runtime.queries import Query, T
 
@@ -125,6 +126,12 @@ class PullImage(NodeQuery[str], frozen=True):
 
 class PullError(NodeQuery[str], frozen=True):
     """Query for the error that pulling an image would give; empty if the pull would succeed."""
+
+    name: str
+
+
+class BaseImage(NodeQuery[BuiltImage | str], frozen=True):
+    """Query for an image of the registry with its configuration, or the error that pulling it would give."""
 
     name: str
 

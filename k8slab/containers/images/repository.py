@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass, field, replace
 
+from k8slab.runtime.built_image import BuiltImage
 from k8slab.runtime.origin import versions
 from k8slab.runtime.program import Program, unusual, written
 
@@ -56,6 +57,7 @@ class Image:
         script: a script that runs by default instead of `program`.
         kin: for an unknown image, the catalogue image that its name suggests.
         any_command: run `program` for any command (for programs that learners register).
+        built: the layers and configuration, if `docker build` made the image.
     """
 
     program: Program = field(default_factory=Program)
@@ -73,6 +75,7 @@ class Image:
     env: dict[str, str] = field(default_factory=dict)
     workdir: str = ""
     kin: str = ""
+    built: BuiltImage | None = None
 
     def __repr__(self) -> str:
         """Return a constructor call with the non-default fields, and any stand-in note first."""

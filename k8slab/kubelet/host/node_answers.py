@@ -12,6 +12,7 @@ from msgspec.structs import astuple
 
 from k8slab.api import quantity
 from k8slab.containers.images import image_id
+from k8slab.containers.images.built import base_image
 from k8slab.kubelet.config import startup
 from k8slab.kubelet.host import cri_actions
 from k8slab.kubelet.host.cgroups import path_of
@@ -417,6 +418,7 @@ class Host:
         node_queries.RuntimeAction: _order,
         node_queries.PullImage: _pull,
         node_queries.PullError: _refusal,
+        node_queries.BaseImage: lambda host, name: base_image(name, host.kubelet.images.registry),
         node_queries.ExecInContainer: _execute,
         node_queries.RunInNetworkOf: _enter,
         node_queries.TypedLine: _typed,
