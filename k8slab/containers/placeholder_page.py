@@ -16,10 +16,11 @@ _VERSION = re.compile(r"v?(\d+)(?:\.(\d+))?(?:\.(\d+))?")
 _CSS = """:root{color-scheme:light dark}
 main{max-width:560px;margin:0 auto;border:1px solid #8885;border-radius:12px;overflow:hidden;
  font:14px/1.5 system-ui,sans-serif;overflow-wrap:anywhere}
-header{padding:14px 18px;color:#14161a}h1{margin:0;font-size:28px;line-height:1.2}p{margin:0}
-section{padding:10px 18px}section+section{border-top:1px solid #8883}h2{margin:0 0 2px;font-size:12px}
+header,.facts{display:flex;flex-wrap:wrap;align-items:center;gap:0 16px}header{padding:12px 16px;color:#14161a}
+header p{flex:1 220px}h1{margin:0;font-size:28px}p{margin:0;font-size:13px}
+section{padding:7px 16px}section+section{border-top:1px solid #8883}h2{margin:0;font-size:12px}
 h2,span{color:var(--k8s-muted,GrayText)}b{font-weight:600}
-pre{margin:0;font:13px/1.6 ui-monospace,Menlo,Consolas,monospace;white-space:pre-wrap}
+pre{margin:0;font:13px/1.5 ui-monospace,Menlo,Consolas,monospace;white-space:pre-wrap}
 pre.file{margin:2px 0 6px;padding:4px 10px;border-radius:6px;background:#8882}"""
 
 
@@ -62,10 +63,11 @@ class PlaceholderPage:
         """Return the page as a card."""
         first, *lines = escape(self.summary).splitlines()
         facts = (line.partition(" ") for line in lines)
-        sections = ["".join(f"<p><span>{name}</span> <b>{value}</b></p>" for name, _, value in facts)]
+        row = "".join(f"<p><span>{name}</span> <b>{value}</b></p>" for name, _, value in facts)
+        sections = [f'<div class="facts">{row}</div>']
         sections += [f"<h2>Why a placeholder runs</h2><p>{escape(self.reason)}</p>"] if self.reason else []
         for title, rows in self._lists():
-            sections += [f"<h2>{title}</h2>" + "".join(f"<pre>{escape(row)}</pre>" for row in rows)] if rows else []
+            sections += [f"<h2>{title}</h2>" + "".join(f"<pre>{escape(one)}</pre>" for one in rows)] if rows else []
         files = "".join(
             f"<pre><b>{escape(path)}</b></pre>" + (text and f'<pre class="file">{escape(text)}</pre>')
             for path, text in self.configuration.files.items()
@@ -74,8 +76,8 @@ class PlaceholderPage:
         tag = Origin(self.image).tag
         return (
             f'<!DOCTYPE html><meta charset="utf-8"><title>{escape(self.image)}</title><style>{_CSS}</style>'
-            f'<main class="k8slab-page"><header style="background:hsl({hue(tag + self.image.partition("@")[2])},75%,'
-            f'68%)"><h1>{escape(tag)}</h1><p>{first}</p></header>'
+            f'<main class="k8slab-page"><header style="background:hsl({hue(tag + self.image.partition("@")[2])},65%,'
+            f'72%)"><h1>{escape(tag)}</h1><p>{first}</p></header>'
             f"{''.join(f'<section>{each}</section>' for each in sections)}</main>\n"
         )
 

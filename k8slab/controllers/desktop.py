@@ -32,21 +32,26 @@ class LocalhostController(Controller):
     def reconcile(self, request: Request) -> Result | None:
         """Assign the ports: first to the Services that are published, and then to the oldest."""
         owners = {(port, "TCP"): "the node" for port in NODE_PORTS}
-        for service in sorted(filter(_is_mine, self.services.items()), key=_rank):
+        for service in sorted(self.services.items(), key=_rank):
             name, namespace = service.metadata.name or "", service.metadata.namespace or ""
-            ports = [(each.port or 0, each.protocol or "TCP") for each in (service.spec and service.spec.ports) or ()]
-            taken = next((port for port in ports if port in owners), None)
-            if taken is None:
-                owners |= dict.fromkeys(ports, f"the Service {namespace}/{name}")
-            else:
-                # i18n: engine
-                message = f"port {taken[0]} of localhost is in use by {owners[taken]}"
-                self.recorder.event(service, "Warning", PORT_IN_USE, message)
-            if is_on_localhost(service) != (taken is None):
-                self.say(f"the ports of {name} are in use" if taken else f"the ports of {name} are free on localhost")
-                status = {"loadBalancer": {"ingress": None if taken else [{"hostname": LOCALHOST}]}}
+            is_published = _is_mine(service) and self._take_ports(service, owners)
+            if is_on_localhost(service) != is_published:
+                self.say(
+                    f"{name} gets its ports on localhost" if is_published else f"{name} loses its ports on localhost"
+                )
+                status = {"loadBalancer": {"ingress": [{"hostname": LOCALHOST}] if is_published else None}}
                 self.client.patch("services", name, {"status": status}, namespace, subresource="status")
         return None
+
+    def _take_ports(self, service: Service, owners: dict[tuple[int, str], str]) -> bool:
+        """Add all ports of a Service to `owners`. If one is in use, record an Event and return False."""
+        ports = [(each.port or 0, each.protocol or "TCP") for each in (service.spec and service.spec.ports) or ()]
+        for number, protocol in ports:
+            if owner := owners.get((number, protocol)):
+                self.recorder.event(service, "Warning", PORT_IN_USE, f"port {number} of localhost is in use by {owner}")
+                return False
+        owners |= dict.fromkeys(ports, f"the Service {service.metadata.namespace}/{service.metadata.name}")
+        return True
 
 
 def _is_mine(service: Service) -> bool:

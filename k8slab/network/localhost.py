@@ -74,11 +74,11 @@ def _service_refusal(
     names = {"namespace": service.metadata.namespace, "service": service.metadata.name, "own": port.port}
     if entry is None or entry.kind == entry_points.INTERNAL:
         reason = failure_reasons.NOT_EXPOSED
-    elif network.desktop:
-        reason = (
-            failure_reasons.PENDING if is_pending and entry.kind == "NodePort" else failure_reasons.OTHER_LOCAL_PORT
-        )
-    else:
+    elif not network.desktop:
         reason = failure_reasons.NOT_ON_LOCALHOST
+    elif entry.kind == "NodePort" and service.spec is not None and service.spec.type == "LoadBalancer":
+        reason = failure_reasons.PENDING
+    else:
+        reason = failure_reasons.OTHER_LOCAL_PORT
     name = f"Service {service.metadata.namespace}/{service.metadata.name}"
     return ended(place, reason, "", name=name, url=entry and entry.url, **names, **facts)

@@ -64,8 +64,8 @@ Arguments:
 
 Variables:
   colour=teal
-  page=<img id=mine>
   shared=<hidden: Secret login>
+  page=<img id=mine>
   password=<hidden: Secret login>
   PASSWORD=<hidden: Secret login>
   URL=db://me:<hidden: Secret login>@db
@@ -128,7 +128,7 @@ def test_the_browser_gets_a_card_in_which_the_users_text_stays_text(app):
 
 def test_the_size_is_limited():
     lab = Lab(workers=1)
-    data = {f"key{number:03}": "x" * 2000 for number in range(200)}
+    data = {f"key{number:03}": "x" * 1200 for number in range(200)}
     big = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "big"}, "data": data}
     container = {"name": "app", "image": "example/app", "envFrom": [{"configMapRef": {"name": "big"}}]}
     container["volumeMounts"] = [{"name": "big", "mountPath": "/big"}]

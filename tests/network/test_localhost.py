@@ -59,8 +59,8 @@ def test_localhost_reaches_node_ports_and_load_balancers(desktop, host):
 def test_traces_and_loads_take_the_same_path_but_a_pod_has_its_own_localhost(desktop):
     lab = desktop.fork()
     assert "responds with status 200" in lab.packet("node/control-plane-1", "localhost:8090").text
-    assert len(lab.traffic("http://localhost:8090", duration="2s").by_pod) == 2
-    assert "refused" in lab.kubectl("exec deploy/shop -- wget -qO- localhost:8090", echo=False).stderr
+    assert len(lab.traffic("http://localhost:8090", duration="2s").answered) == 2
+    assert "refused" in lab.kubectl("exec deploy/shop -- wget -O- localhost:8090", echo=False).stderr
 
 
 def test_a_load_balancer_is_pending_while_its_port_is_in_use(desktop):
@@ -85,6 +85,17 @@ def test_an_ingress_needs_a_controller(desktop, controller):
     lab.run("1m")
     assert [lab.browser(host).status for host in ("shop.localhost", "shop.example", "localhost")] == [200, 200, 404]
     assert sh(lab, "curl -s shop.localhost; curl -s -H 'Host: shop.example' localhost").stdout.count("Pod: shop-") == 2
+
+
+def test_a_built_image_runs_without_a_load_and_its_page_says_why_it_is_a_placeholder(desktop):
+    lab = desktop.fork()
+    recipe = 'FROM golang:1.24\nENV MODE=quiet\nRUN go build -o /app .\nEXPOSE 9000\nCMD ["/app", "--fast"]\n'
+    lab.node("control-plane-1").files["/root/app/Dockerfile"] = recipe
+    assert sh(lab, "docker build -t app:1 /root/app").exit_code == 0
+    run(lab, "run app --image=app:1 --image-pull-policy=Never", "expose pod app --type=LoadBalancer --port=9000")
+    text = sh(lab, "curl -s localhost:9000").stdout
+    assert "go build" in text and text.endswith("Arguments:\n  /app\n  --fast\n\nVariables:\n  MODE=quiet\n")
+    assert "go build" in lab.browser("localhost:9000").text
 
 
 def test_a_desktop_cluster_is_saved_replayed_and_shared(desktop, tmp_path):

@@ -370,9 +370,7 @@ def _exposure(view: Observer, obj: Any) -> list[Finding]:
     if obj.spec.type == "LoadBalancer" and not field(obj, "status.loadBalancer.ingress"):
         if conflicts := view.warnings(obj, PORT_IN_USE):
             cause = _("the Service `{name}` gets no external IP address, because its port on localhost is in use")
-            return [
-                problem(obj, "spec.ports", cause.format(name=name), _LESSON, conflicts[0], describe(obj, "Warning"))
-            ]
+            return [problem(obj, "spec.ports", cause.format(name=name), _LESSON, conflicts[0], evidence)]
         cause = _(
             "the Service `{name}` gets no external IP address, because no controller creates its load balancer"
         ).format(name=name)

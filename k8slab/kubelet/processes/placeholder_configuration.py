@@ -99,9 +99,8 @@ def _files(worker: Worker, spec: core.Container, process: Process, before: Files
         if not all(each.configMap for each in sources):
             public = _config_map_files(worker, sources)
             files = {path: text for path, text in files.items() if path in public and public[path] == text}
-        files = (
-            before if before and mount.subPath else mounted(spec.replace(volumeMounts=(mount,)), {mount.name: files})
-        )
+        alone = spec.replace(volumeMounts=(mount,))
+        files = before if before is not None and mount.subPath else mounted(alone, {mount.name: files})
         found |= {path: text for path, text in files.items() if mount_of(process.mounts, path) is point}
     paths = [path for path in found if MARK not in path]
     shown = {_clipped(path, MAX_ROW_LENGTH): _clipped(found[path], MAX_FILE_LENGTH) for path in paths[:MAX_FILES]}

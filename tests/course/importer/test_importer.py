@@ -131,7 +131,7 @@ def test_a_lab_for_docker_desktop_gets_a_desktop_cluster(imported, shell, monkey
     assert "import it with --desktop" in capsys.readouterr().out
     assert imported({}, "--desktop") == 0
     assert "warning" not in capsys.readouterr().out
-    assert "Welcome to nginx" in run_lesson(shell, monkeypatch).node("controlplane").files["/tmp/page"]
+    assert "Welcome to nginx" in run_lesson(shell, monkeypatch).node("control-plane-1").files["/tmp/page"]
 
 
 def test_nothing_imported_reaches_the_real_computer(imported, shell, monkeypatch, tmp_path):
