@@ -5,7 +5,7 @@ from __future__ import annotations
 import inspect
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
-from typing import Any, Protocol
+from typing import TYPE_CHECKING, Any, Protocol
 
 from k8slab.api.request import ADMIN, UserInfo
 from k8slab.apiserver import APIServer
@@ -72,7 +72,11 @@ from k8slab.sim.gc_tuning import undisturbed
 from k8slab.sim.journal import Entry, Journal, JournalError
 from k8slab.sim.seed import Streams
 
+if TYPE_CHECKING:
+    from k8slab.runtime.built_image import BuiltImage
+
 with lazy_imports(globals()):
+    from k8slab.cluster import built_images
     from k8slab.controllers import CloudControllerManager
     from k8slab.controllers.cloud.roles import manifests as cloud_roles
     from k8slab.kubelet.server.endpoints import answer as kubelet_answer
@@ -434,6 +438,11 @@ class Cluster:
             raise K8sLabError(f"error trying to reach service: {why}")
         return kubelet_answer(kubelet, path, self.metrics.loads.at(self.clock.now))
 
+    def built_images(self) -> dict[str, BuiltImage]:
+        """Return the images that were built on the nodes, by names such as ``site:1``."""
+        with self.gate.lock:
+            return built_images.by_name(self)
+
     # -- again --------------------------------------------------------------------------------------------------
 
     def dump_journal(self) -> str:
@@ -544,6 +553,8 @@ def enter(cluster: Cluster, entry: Entry, until: int | None = None) -> None:
         cluster.metrics.adapter.apply(entry.data)
     elif entry.kind == "traffic":
         cluster.senders.apply(entry.data)
+    elif entry.kind == "image" and "node" in entry.data:
+        built_images.apply(cluster, entry.data, entry.time)
     elif entry.kind == "image":
         cluster.images.apply(entry.data)
     elif entry.kind == "trust":

@@ -12,7 +12,8 @@ from k8slab.api import quantity
 from k8slab.api.nodeselector import node_matches
 from k8slab.api.podphase import is_terminal
 from k8slab.client import Client, Informer, Recorder
-from k8slab.containers.images import Image, ImageRegistry, ImageStore, image_id
+from k8slab.containers.images import Image, ImageRegistry, ImageStore
+from k8slab.containers.images.store import digest_reference
 from k8slab.errors import ApiError
 from k8slab.kubelet.config.configuration import ConfigurationError, configured, names
 from k8slab.kubelet.config.startup import KUBECONFIG, NotThereError, begin, boot, misdirected
@@ -555,11 +556,16 @@ class Kubelet:
         if self.images.arrived(name, image):
             self.heartbeat.dirty = True
 
+    def image_removed(self, canonical: str) -> None:
+        """Remove an image's name, and mark the node's status for update."""
+        if self.images.images.pop(canonical, None) is not None:
+            self.heartbeat.dirty = True
+
     def image_entry(self, canonical: str, image: Image) -> core.ContainerImage:
         """Return an image's entry for the node's status."""
-        found = self._entries.get(canonical)
-        if found is None or found.sizeBytes != image.size:
-            found = core.ContainerImage(names=(image_id(canonical), canonical), sizeBytes=image.size)
+        found, names = self._entries.get(canonical), (digest_reference(canonical, image), canonical)
+        if found is None or (found.names, found.sizeBytes) != (names, image.size):
+            found = core.ContainerImage(names=names, sizeBytes=image.size)
             self._entries[canonical] = found
         return found
 

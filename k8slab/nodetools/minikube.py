@@ -9,7 +9,10 @@ from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
 from k8slab.nodetools import minikube_manifests as manifests
-from k8slab.nodetools.local_clusters import chosen, loaded, stays
+from k8slab.nodetools.docker.command import with_tags
+from k8slab.nodetools.docker.node_loading import is_archive, load
+from k8slab.nodetools.docker.store import MINIKUBE, DockerError, reporting
+from k8slab.nodetools.local_clusters import reused, stays
 from k8slab.runtime import node_queries, pflag, queries
 from k8slab.runtime.outcome import Interrupted
 from k8slab.sim.clock import SECOND
@@ -38,6 +41,7 @@ STATUS = (
 )
 
 
+@reporting
 def minikube(shell: Context, argv: Argv) -> int:
     """Run `minikube ip|service|status|start|addons|ssh|cp|kubectl|tunnel|image|version`. `--profile` is ignored."""
     words = pflag.split(argv[1:], VALUED)[1]
@@ -58,10 +62,7 @@ def minikube(shell: Context, argv: Argv) -> int:
         return shell.command(["cp", *rest[:-1], target])
     if verb in ACTIONS:
         return ACTIONS[verb](shell, argv, rest)
-    said = {
-        "ip": f"{_address(shell)}\n", "status": STATUS, "version": f"minikube version: {VERSION}\n",
-        "docker-env": "export MINIKUBE_ACTIVE_DOCKERD=\"minikube\"\n", "config": "", "update-context": "",
-    }.get(verb)  # fmt: skip
+    said = {"ip": f"{_address(shell)}\n", "status": STATUS, "version": f"minikube version: {VERSION}\n"}.get(verb)
     if said is None:
         shell.complain(f"k8slab: `minikube {verb}` is not simulated: use kubectl or the board to change the cluster")
         return 1
@@ -71,7 +72,7 @@ def minikube(shell: Context, argv: Argv) -> int:
 
 def _start(shell: Context, argv: Argv, rest: Argv) -> int:
     shell.write(f'😄  minikube {VERSION}\n🏃  Updating the running "minikube" node ...\n')
-    chosen(shell, "minikube")
+    reused(shell, "minikube")
     for name in ",".join(re.findall(r"--addons[ =](\S+)", " ".join(argv))).split(","):
         if name:
             _addons(shell, argv, ["enable", name])
@@ -250,10 +251,33 @@ def _image(shell: Context, argv: Argv, rest: Argv) -> int:
     if rest[:1] in (["ls"], ["list"]):
         shell.write("".join(f"{each['name']}\n" for each in shell.ask(node_queries.Images())))
         return 0
-    return loaded(shell, f"minikube {argv[1]} {' '.join(rest[:1])}".strip())
+    if rest[:1] == ["build"]:
+        args, tags = argv[argv.index("build") + 1 :], list[str]()
+        with_tags(args, lambda tag: tags.append(tag) or tag)
+        if not tags:
+            raise DockerError("k8slab: nothing was built, because a Pod needs the image's name. Add `-t NAME:TAG`")
+        if code := shell.command(["docker", "build", *args]):
+            return code
+        rest = ["load", *tags]
+    if rest[:1] not in (["load"], ["add"]):
+        raise DockerError(f"k8slab: `minikube image {''.join(rest[:1])}` is not simulated: use build, load or ls")
+    files = [word for word in rest[1:] if is_archive(shell, word)]
+    load(shell, [word for word in rest[1:] if word not in files], files, "❌  The image '{}' was not found")
+    return 0
+
+
+def _docker_env(shell: Context, argv: Argv, rest: Argv) -> int:
+    if "-u" in argv or "--unset" in argv:
+        shell.write(f"unset {MINIKUBE};\n")
+        return 0
+    shell.write(f'export {MINIKUBE}="minikube"\n')
+    shell.complain("k8slab: after `eval $(minikube docker-env)`, docker also puts each new image on every node")
+    return 0
 
 
 def _profile(shell: Context, argv: Argv, rest: Argv) -> int:
+    if rest and rest[0] != "list":
+        return _stop(shell, argv, rest)
     nodes = _nodes(shell)
     row = ["minikube", "docker", "containerd", nodes[0][1], "8443", VERSION, "OK", str(len(nodes)), "*", "*"]
     heads = ["PROFILE", "DRIVER", "RUNTIME", "IP", "PORT", "VERSION", "STATUS", "NODES", "ACTIVE PROFILE"]
@@ -272,6 +296,6 @@ def _node(shell: Context, argv: Argv, rest: Argv) -> int:
 ACTIONS = {
     "start": _start, "stop": _stop, "delete": _stop, "pause": _stop, "unpause": _start, "service": _service,
     "addons": _addons, "tunnel": _tunnel, "image": _image, "cache": _image, "profile": _profile, "node": _node,
-    "dashboard": _dashboard,
+    "dashboard": _dashboard, "docker-env": _docker_env, "config": _stop, "update-context": _stop,
 }  # fmt: skip
 """Handlers for the subcommands that do more than print a fixed text."""

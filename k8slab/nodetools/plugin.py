@@ -17,16 +17,14 @@ PLUGIN = Plugin(
             {
                 "cri.containerd": "containerd ctr nerdctl runc",
                 "cri.crictl": "crictl",
+                "docker.command": "docker podman=docker buildah=docker docker-compose=docker",
                 "etcd.etcdctl": "etcdctl=command etcdutl=command",
                 "helm": "helm",
                 "kubeadm.command": "kubeadm",
                 "kubectl": "kubectl",
                 "kubectx": "kubectx kubens",
                 "kustomize": "kustomize",
-                "local_clusters": """
-                    docker podman=docker kind k3d microk8s k3s=microk8s k=kubectl
-                    microk8s.kubectl=kubectl buildah=docker docker-compose=docker
-                """,
+                "local_clusters": "kind k3d microk8s k3s=microk8s k=kubectl microk8s.kubectl=kubectl",
                 "minikube": "minikube",
                 "netfilter.conntrack": """
                     conntrack bridge ipvsadm arp route netstat ss=netstat fuser dmesg=messages

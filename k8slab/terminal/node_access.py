@@ -25,7 +25,8 @@ from k8slab.kubelet.host.node_answers import CONTAINERD, Host, numbered
 from k8slab.kubelet.host.runtime_files import live_files
 from k8slab.kubelet.processes.listeners import Listener
 from k8slab.kubelet.volumes.mounts import SECRET
-from k8slab.runtime import node_queries, queries
+from k8slab.lazy import lazy_imports
+from k8slab.runtime import image_queries, node_queries, queries
 from k8slab.runtime.exchange import LOOPBACK, REFUSED, Answer
 from k8slab.runtime.filesystem import MARK, Attributes
 from k8slab.runtime.queries import Query
@@ -38,6 +39,9 @@ if TYPE_CHECKING:
 
     from k8slab.terminal.host_network import HostNetwork
     from k8slab.terminal.parts import Lab
+
+with lazy_imports(globals()):
+    from k8slab.cluster.built_images import Answers
 
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 UNREACHABLE = 255
@@ -169,6 +173,8 @@ class NodeAccess:
                 return change(self.machine.name, port)
             case queries.Processes() | node_queries.NodeProcesses():
                 return sorted([*self.host.answer(node_queries.NodeProcesses()), *self.background.processes()])
+            case image_queries.ImageQuery():
+                return Answers(cluster, self.machine.name).answer(query)
             case node_queries.NodeQuery():
                 return self.host.answer(query)
             case queries.Ports():

@@ -11,7 +11,7 @@ from k8slab.api import core_v1 as core
 from k8slab.cluster.persistence.history_restore import decoded
 from k8slab.cluster.persistence.processes import ended_process, rewind, volumes_at_start
 from k8slab.cluster.persistence.statuses import record_of
-from k8slab.containers.images import Image, PullError
+from k8slab.containers.images import Image
 from k8slab.containers.process import Process
 from k8slab.errors import K8sLabError
 from k8slab.kubelet import Kubelet
@@ -37,7 +37,13 @@ def rebuild(kubelet: Kubelet, record: Record) -> Rebuilt:
     starts when time passes (`go_on`).
     """
     kubelet.boots = record["boots"]
-    kubelet.images.images = {name: _image(kubelet, name, size) for name, size in record["images"].items()}
+    built, contents = record.get("built", {}), kubelet.registry.builds.images
+    # A fork at an earlier time does not have the images that were built later.
+    kubelet.images.images = {
+        name: contents[built[name]] if name in built else _image(kubelet, name, size)
+        for name, size in record["images"].items()
+        if name not in built or built[name] in contents
+    }
     kubelet.manifests.clear()
     kubelet.manifests.update(record["manifests"])
     kubelet.host.kinds = record["paths"]
@@ -92,8 +98,7 @@ def go_on(kubelet: Kubelet) -> None:
 
 def _image(kubelet: Runner, name: str, size: int) -> Image:
     """Return the model of an image on the node's disk, or an empty model if this release does not know it."""
-    found = kubelet.registry.find(name)
-    return Image(size=size) if isinstance(found, PullError) else found
+    return kubelet.registry.original(name) or Image(size=size)
 
 
 def _worker(kubelet: Kubelet, record: Record, pods: dict[str, core.Pod]) -> PodWorker | None:
@@ -222,7 +227,7 @@ def _process(worker: PodWorker, container: Container, record: Record) -> Process
     """Create the process of a running container, as of the container's start."""
     kubelet, now = worker.kubelet, worker.clock.now
     name = container.spec.image
-    image = kubelet.images.present(name)
+    image = kubelet.images.started_from(name, container.image_id)
     if image is None:  # pulled after the node's images were recorded
         image = _image(kubelet, name, 0)
         kubelet.images.arrived(name, image)

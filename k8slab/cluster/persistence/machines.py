@@ -50,6 +50,7 @@ def _is_current(kubelet: Any) -> bool:
 
 def _services(kubelet: Kubelet) -> Record:
     """Return the state of a node's kubelet and container runtime."""
+    built = {name: image.built.id for name, image in kubelet.images.images.items() if image.built}
     return {
         "kubelet": {"running": kubelet.running, "version": kubelet.node.version, "config": kubelet.configuration},
         "booted": kubelet.booted,
@@ -59,6 +60,7 @@ def _services(kubelet: Kubelet) -> Record:
         "runtimeMissed": kubelet.runtime.noticed,
         "removed": sorted(kubelet.runtime.removed),
         "lostServer": kubelet.lost_server,
+        **({"built": built} if built else {}),
     }
 
 

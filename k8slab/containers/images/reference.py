@@ -39,6 +39,11 @@ class Reference(NamedTuple):
         tail = f"@{self.digest}" if self.digest else ""
         return self.repository + (f":{self.tag}" if self.tag else "") + tail
 
+    @property
+    def short(self) -> str:
+        """The name as Docker shows it, without `docker.io/` and `library/`."""
+        return re.sub(r"^docker\.io/(library/(?=[^/]*$))?", "", self.canonical)
+
 
 @lru_cache(maxsize=4096)
 def parse_reference(name: str) -> Reference:
@@ -69,8 +74,8 @@ def parse_reference(name: str) -> Reference:
 
 
 @lru_cache(maxsize=4096)
-def image_id(canonical: str) -> str:
-    """Return the digest reference that the runtime reports for an image name."""
+def image_id(canonical: str, built: str = "") -> str:
+    """Return the digest reference that the runtime reports for an image name. `built` is a built image's ID."""
     reference = parse_reference(canonical)
-    digest = reference.digest or "sha256:" + hashlib.sha256(canonical.encode()).hexdigest()
+    digest = built or reference.digest or "sha256:" + hashlib.sha256(canonical.encode()).hexdigest()
     return f"{reference.repository}@{digest}"

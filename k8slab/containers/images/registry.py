@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import fields, replace
 from typing import Any, NamedTuple
 
+from k8slab.containers.images.builds import Builds
 from k8slab.containers.images.reference import DEFAULT_DOMAIN, InvalidReference, Reference, parse_reference
 from k8slab.containers.images.repository import Image, Repository
 from k8slab.lazy import lazy_imports
@@ -16,7 +17,7 @@ from k8slab.runtime.registry import plugins
 from k8slab.sim.clock import MILLISECOND, SECOND
 
 with lazy_imports(globals()):
-    from k8slab.containers.images.existence import exists, is_own
+    from k8slab.containers.images.existence import LIBRARY, NOWHERE, exists, is_own
     from k8slab.containers.images.name_matching import meant
     from k8slab.containers.pull_secrets import Credential, refusal
 
@@ -59,6 +60,8 @@ class ImageRegistry:
 
     imported: Mapping[str, Image] = {}
     """The placeholders for containers imported from a real cluster, regardless of image (`standin.imported`)."""
+    desktop: bool = False
+    """Whether a node's container runtime sees the images that are built on the node, without a load."""
 
     def __init__(
         self,
@@ -74,12 +77,14 @@ class ImageRegistry:
         self.own: dict[str, Image] = {}
         self.removed: set[str] = set()
         self.private: dict[str, tuple[str, str]] = {}
+        self.builds = Builds()
         self._plausible: dict[Reference, bool] = {}
 
     def __setitem__(self, name: str, program: Program | Image) -> None:
         key = parse_reference(name).canonical
         self.own[key] = self.made(name, program)
         self.removed.discard(key)
+        self.builds.pushed.pop(key, None)
 
     @staticmethod
     def made(name: str, program: Program | Image) -> Image:
@@ -154,6 +159,30 @@ class ImageRegistry:
             stem = f"failed to pull and unpack image {full}: failed to resolve reference {full}: "
             text = f"{stem}pull access denied, repository does not exist or may require authorization: {denied}"
             return PullError(text, DENIED_TIME)
+        if reference.canonical not in self.removed and (pushed := self.builds.in_registry(reference)):
+            return pushed
+        return self._find(reference, reference.canonical not in self.builds.names)
+
+    def original(self, name: str, assumes: bool = True) -> Image | None:
+        """Return the image that a name has apart from builds, pushes and credentials, or None.
+
+        `assumes` allows the placeholder for a name that a user could have built.
+        """
+        found = self._find(parse_reference(name), assumes)
+        return found if isinstance(found, Image) else None
+
+    def push_error(self, reference: Reference, credentials: Iterable[Credential]) -> str:
+        """Return Docker's error for a push, or an empty string if the registry accepts it."""
+        host = reference.domain.partition(":")[0]
+        if reference.domain == "localhost" or host.endswith(NOWHERE):
+            return f'Get "https://{reference.domain}/v2/": {_dial_error(host)}'
+        if denied := self._denied(reference, credentials):
+            return f"push access denied, repository does not exist or may require authorization: {denied}"
+        if _is_library(reference) or reference.repository in self.repositories:
+            return "denied: requested access to the resource is denied"
+        return ""
+
+    def _find(self, reference: Reference, assumes: bool) -> Image | PullError:
         if reference.canonical in self.own and reference.canonical not in self.removed:
             return self.own[reference.canonical]
         repository = self.repositories.get(reference.repository)
@@ -163,6 +192,9 @@ class ImageRegistry:
                 look = repository.find if self.strict else repository.expect
                 # a digest takes precedence over a tag
                 image = look(reference.tag) or (look("") if reference.digest else None)
+            elif not assumes and (is_own(reference) or not _is_library(reference)):
+                # The registry of a built image exists, because it would accept a push.
+                image, known = None, known or reference.domain not in (DEFAULT_DOMAIN, "localhost")
             else:
                 image = None if self.strict or known else self._stand_in(reference)
             if image:
@@ -259,4 +291,15 @@ def pull_error(reference: Reference, known: bool) -> str:
     if reference.domain == "ghcr.io" or reference.domain.endswith(".pkg.dev"):
         return f"{stem}unexpected status from HEAD request to {head}: 403 Forbidden"
     host = reference.domain.partition(":")[0]
-    return f"{stem}failed to do request: Head {quoted(head)}: dial tcp: lookup {host} on 192.168.0.1:53: no such host"
+    return f"{stem}failed to do request: Head {quoted(head)}: {_dial_error(host)}"
+
+
+def _dial_error(host: str) -> str:
+    if host == "localhost":
+        return "dial tcp 127.0.0.1:443: connect: connection refused"
+    return f"dial tcp: lookup {host} on 192.168.0.1:53: no such host"
+
+
+def _is_library(reference: Reference) -> bool:
+    """Return whether a name belongs to Docker Hub's official images, as every name without a slash does."""
+    return reference.domain == DEFAULT_DOMAIN and reference.path.startswith(LIBRARY)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from k8slab.containers.images.reference import parse_reference
+from k8slab.containers.images.reference import image_id, parse_reference
 from k8slab.containers.images.registry import RESOLVE_TIME, ImageRegistry, PullError
 from k8slab.containers.images.repository import Image
 from k8slab.lazy import lazy_imports
@@ -21,6 +21,11 @@ class Pull(NamedTuple):
     begins: int
     ends: int
     result: Image | PullError
+
+
+def digest_reference(canonical: str, image: Image) -> str:
+    """Return the `imageID` of an image that a node has under a name."""
+    return image_id(canonical, image.built.id if image.built else "")
 
 
 class ImageStore:
@@ -39,6 +44,14 @@ class ImageStore:
     def present(self, name: str) -> Image | None:
         """Return the image if it is on the disk. Raise InvalidReference for a malformed name."""
         return self.images.get(parse_reference(name).canonical)
+
+    def started_from(self, name: str, identity: str) -> Image | None:
+        """Return the image of a container with an `imageID`, even if a build has given its name to another image."""
+        builds = self.registry.builds
+        if built := builds.images.get(identity.rpartition("@")[2]):
+            return built
+        is_moved = identity and parse_reference(name).canonical in builds.names
+        return self.registry.original(name) if is_moved else self.present(name)
 
     def loaded(self, name: str) -> Image | None:
         """Return the image if it was loaded onto the node without a registry.

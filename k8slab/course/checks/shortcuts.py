@@ -107,7 +107,7 @@ def replay_without_own_loads(case: Case) -> Lab:
 
 def _shortcut(entry: Entry, previous: Entry, prepared: list[Entry]) -> str:
     """Return the name of the lab-only fix, such as `heal()`, that a journal entry uses, or ""."""
-    if entry.kind == "image":
+    if entry.kind == "image" and "node" not in entry.data:  # `docker` and `kind load` also work on a real cluster.
         given = any(one.kind == "image" and one.data.get("name") == entry.data.get("name") for one in prepared)
         return "`lab.images`" if given else ""
     if entry.kind != "fault":

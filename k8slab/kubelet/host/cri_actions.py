@@ -20,11 +20,11 @@ def carry_out(kubelet: Any, verb: str, target: str) -> None:
     path and content.
     """
     if verb == "rmi":
-        kubelet.images.images.pop(target, None)
+        kubelet.image_removed(target)
     elif verb == "pull":
         found = kubelet.images.registry.find(target)
         if not isinstance(found, PullError):
-            kubelet.images.arrived(target, found)
+            kubelet.image_arrived(target, found)
     elif verb in ("kill", "term", "write"):
         _reach(kubelet, verb, *(json.loads(target) if verb == "write" else (target,)))
     else:

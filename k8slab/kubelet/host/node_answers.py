@@ -11,7 +11,7 @@ from typing import Any, ClassVar
 from msgspec.structs import astuple
 
 from k8slab.api import quantity
-from k8slab.containers.images import image_id
+from k8slab.containers.images.store import digest_reference
 from k8slab.kubelet.config import startup
 from k8slab.kubelet.host import cri_actions
 from k8slab.kubelet.host.cgroups import path_of
@@ -154,7 +154,7 @@ class Host:
 
     def _described(self, worker: Any, container: Any) -> dict[str, Any]:
         metadata, runs = worker.pod.metadata, container.state == RUNNING
-        digest = image_id(container.image_name)
+        digest = container.image_id
         return {
             "id": container.id.rpartition("/")[2], "image": digest.rpartition("sha256:")[2], "digest": digest,
             "reference": container.image_name, "name": container.name, "running": runs,
@@ -261,10 +261,10 @@ class Host:
         """Return the images on the node's disk."""
         images, used = self.kubelet.images.images, self.kubelet.disk.in_use()
         return [
-            {"name": name, "id": image_id(name).rpartition("sha256:")[2], "size": image.size, "digest": image_id(name),
+            {"name": name, "id": digest.rpartition("sha256:")[2], "size": image.size, "digest": digest,
              "used": name in used, "pinned": name in self.kubelet.pinned, "user": image.user,
              "entrypoint": list(image.entrypoint), "cmd": list(image.cmd)}
-            for name, image in sorted(images.items())
+            for name, image in sorted(images.items()) if (digest := digest_reference(name, image))
         ]  # fmt: skip
 
     def _output(self, identity: str) -> list[tuple[int, str, str]]:
@@ -330,7 +330,8 @@ class Host:
         """Run a command in a container, and return its exit code (-1 if it cannot start) and output."""
         for worker, container in cri_actions.containers(self.kubelet):
             if container.id.rpartition("/")[2] == identity and container.state == RUNNING:
-                image, name = self.kubelet.launcher.image_of(worker.pod, container.spec), argv[0].rpartition("/")[2]
+                image = self.kubelet.launcher.image_of(worker.pod, container.spec, container.image_id)
+                name = argv[0].rpartition("/")[2]
                 if image is not None and not image.shell and not {name, argv[0]} & {*image.binaries}:
                     return -1, f"{EXEC_FAILED}{not_found(argv[0])}"
                 process, written = container.process, list[tuple[str, Any]]()

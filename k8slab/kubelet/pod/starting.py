@@ -6,7 +6,8 @@ from functools import partial
 from typing import Any, Protocol
 
 from k8slab.containers.execution import EXEC_LIMIT
-from k8slab.containers.images import Image, InvalidReference, Pull, PullError, image_id, parse_reference
+from k8slab.containers.images import Image, InvalidReference, Pull, PullError, parse_reference
+from k8slab.containers.images.store import digest_reference
 from k8slab.errors import ApiError
 from k8slab.kubelet.interfaces import Worker
 from k8slab.kubelet.pod.container import EXITED, RUNNING, Container
@@ -319,7 +320,7 @@ class Starter:
         try:
             process = worker.kubelet.launcher.process(worker, container, image, env)
         except StartError as error:
-            container.begin(None, identity, canonical, image_id(canonical), now)
+            container.begin(None, identity, canonical, digest_reference(canonical, image), now)
             container.finish(now, 128, "StartError", str(error))
             worker.event("Warning", "Failed", f"Error: {error}", container)
             # A container that will not be restarted stays terminated with this error.
@@ -327,7 +328,7 @@ class Starter:
                 self._trouble(container, "RunContainerError", str(error))
             self.proceed()
             return
-        container.begin(process, identity, canonical, image_id(canonical), now)
+        container.begin(process, identity, canonical, digest_reference(canonical, image), now)
         worker.event("Normal", "Started", "Container started", container)
         worker.watch_end(container)
         worker.sharing.joined(container)

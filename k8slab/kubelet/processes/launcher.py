@@ -107,9 +107,9 @@ class Launcher:
         lookup = Lookup(self.kubelet.caches, pod.metadata.namespace)
         return environment(pod, spec, lookup, sandbox.facts(), services, own, sandbox.volumes)
 
-    def image_of(self, pod: core.Pod, spec: core.Container) -> Image | None:
+    def image_of(self, pod: core.Pod, spec: core.Container, image_id: str = "") -> Image | None:
         """Return the image model that runs in a container, or None if the image is not on the node."""
-        image = self.kubelet.images.present(spec.image or "")
+        image = self.kubelet.images.started_from(spec.image or "", image_id)
         return image and chosen(image, pod, spec, self.kubelet.images.registry)
 
     def service_variables(self, pod: core.Pod, revision: str = "") -> dict[str, str]:

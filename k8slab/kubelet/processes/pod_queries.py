@@ -22,7 +22,7 @@ with lazy_imports(globals()):
     from k8slab.kubelet.processes.load_generators import press
     from k8slab.kubelet.processes.process_list import environment_of, owned, root_of, seen, tasks
     from k8slab.kubelet.processes.signals import put, send
-    from k8slab.runtime import node_queries
+    from k8slab.runtime import image_queries, node_queries
 
 RULES = "iptables", "nftables"
 
@@ -85,7 +85,7 @@ def _ask_itself(worker: Any, query: Any) -> Any:
 def _ask_node(worker: Any, query: node_queries.NodeQuery[Any]) -> Any:
     if isinstance(query, node_queries.NetworkInfo) and not worker.pod.spec.hostNetwork:
         return "" if query.what in RULES else []  # a Pod's network namespace has no rules
-    return Host(worker.kubelet).answer(query)
+    return None if isinstance(query, image_queries.ImageQuery) else Host(worker.kubelet).answer(query)
 
 
 _OF_PROCESS: dict[type, Callable[..., Any]] = {

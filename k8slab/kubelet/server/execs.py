@@ -90,7 +90,7 @@ class Exec(Session):
         if not self.command:
             return "no command specified"
         found, name = self.command[0], self.command[0].rsplit("/", 1)[-1]
-        image = self.kubelet.launcher.image_of(self.worker.pod, self.container.spec)
+        image = self.kubelet.launcher.image_of(self.worker.pod, self.container.spec, self.container.image_id)
         if image is None or image.any_command:
             return ""
         process = self.container.process
@@ -121,7 +121,7 @@ class Exec(Session):
 
     def _binaries(self) -> tuple[str, ...]:
         """Return the image's binaries that the simulated shell has no command for."""
-        image = self.kubelet.launcher.image_of(self.worker.pod, self.container.spec)
+        image = self.kubelet.launcher.image_of(self.worker.pod, self.container.spec, self.container.image_id)
         names = [word.rsplit("/", 1)[-1] for word in (image.binaries if image is not None else ())]
         return tuple(name for name in names if name not in (self.container.process.commands or plugins().commands))
 

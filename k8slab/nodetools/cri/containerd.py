@@ -11,6 +11,9 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.machine.containerd_config import CONFIGURATION, USUAL
 from k8slab.nodetools.cri import crictl, list_commands
+from k8slab.nodetools.docker import archive
+from k8slab.nodetools.docker.node_loading import load
+from k8slab.nodetools.docker.store import reference, reporting
 from k8slab.runtime import node_queries, pflag
 from k8slab.runtime.tabwriter import table
 from k8slab.sim.clock import SECOND
@@ -102,7 +105,24 @@ def _keep(shell: Context, space: str, images: list[dict[str, Any]]) -> None:
     shell.store(f"{SPACES}/{space}", "".join(f"{line}\n" for line in lines) or None)
 
 
+@reporting
+def _import(shell: Context, file: str, space: str) -> int:
+    """Run `ctr images import`, which loads an archive on this node only."""
+    if space == KUBERNETES:
+        loaded = load(shell, [], [file], "", json.loads(shell.ask(node_queries.NodeFacts()))["name"])
+        images = {reference(each.name).canonical: each.image for each in loaded}
+    else:
+        images = {name: image for image, names in archive.read(shell, file) for name in names}
+        sizes = {name: sum(map(len, archive.blobs_of(shell, image))) for name, image in images.items()}
+        added = [{"name": name, "id": image.id[7:], "size": sizes[name]} for name, image in images.items()]
+        _keep(shell, space, [*(each for each in _stored_in(shell, space) if each["name"] not in images), *added])
+    shell.write("".join(f"unpacking {name} ({image.id})...done\n" for name, image in images.items()))
+    return 0
+
+
 def _images(shell: Context, action: str, names: Argv, space: str, quiet: bool) -> int:
+    if action == "import" and names:
+        return _import(shell, names[-1], space)
     if action == "pull" and names:
         before = list_commands.known_image(shell, names[0])
         refused = shell.ask(node_queries.PullImage(names[0]))
@@ -155,8 +175,8 @@ def nerdctl(shell: TerminalContext, argv: Argv) -> int:
         shell.write("nerdctl version 2.2.0\n")
         return 0
     action = words[0]
-    if action in ("build", "push", "login"):
-        shell.complain("k8slab: image builds and OCI registries are not simulated")
+    if action in ("build", "push", "login", "tag", "save", "load"):
+        shell.complain(f"k8slab: `nerdctl {action}` is not simulated: use `docker {action}`")
         return 1
     if action in ("run", "compose"):
         shell.complain(ALONE.format("IMAGE"))

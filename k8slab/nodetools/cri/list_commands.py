@@ -38,7 +38,8 @@ def since(span: int) -> str:
         return f"{seconds // 60} minutes ago"
     if seconds < 7200:
         return "About an hour ago"
-    return f"{seconds // 3600} hours ago" if seconds < 172_800 else f"{seconds // 86400} days ago"
+    units = (("years", 8760), ("months", 720), ("weeks", 168), ("days", 24), ("hours", 1))
+    return next(f"{seconds // 3600 // hours} {unit} ago" for unit, hours in units if seconds >= 7200 * hours)
 
 
 def fatal(shell: Context, text: str) -> int:
@@ -208,7 +209,7 @@ def image_list(shell: Context, words: Argv, options: Options) -> int:
     for each in every:
         name, _, tag = each["name"].partition("@")[0].rpartition(":")
         identity = f"sha256:{each['id']}" if "--no-trunc" in options else each["id"][:SHORT]
-        rows.append([name, tag, *[identity] * digests, identity, _size(each["size"], 3)])
+        rows.append([name, tag, *[identity] * digests, identity, human_size(each["size"], 3)])
     shell.write(table(["IMAGE", "TAG", *["DIGEST"] * digests, "IMAGE ID", "SIZE"], rows))
     return 0
 
@@ -229,7 +230,7 @@ def stats(shell: Context, words: Argv, options: Options) -> int:
     for each in found:
         load = loads.get(each["id"], {"cpu": 0, "memory": 0})
         rows.append(
-            [each["id"][:SHORT], each["name"], f"{load['cpu'] / 10:.2f}", _size(load["memory"]), "12.29kB", "8", "0B"]
+            [each["id"][:SHORT], each["name"], f"{load['cpu'] / 10:.2f}", human_size(load["memory"]), "12.29kB", "8", "0B"]
         )
     shell.write(table(["CONTAINER", "NAME", "CPU %", "MEM", "DISK", "INODES", "SWAP"], rows))
     return 0
@@ -251,7 +252,7 @@ def pod_stats(shell: Context, words: Argv, options: Options) -> int:
         total = totals.setdefault(each["pod_id"], [0, 0])
         total[0], total[1] = total[0] + each["cpu"], total[1] + each["memory"]
     rows = [
-        [each["name"], each["id"][:SHORT], f"{totals[each['id']][0] / 10:.2f}", _size(totals[each["id"]][1])]
+        [each["name"], each["id"][:SHORT], f"{totals[each['id']][0] / 10:.2f}", human_size(totals[each["id"]][1])]
         for each in shell.ask(node_queries.Sandboxes())
         if each["id"] in totals
     ]
@@ -259,7 +260,7 @@ def pod_stats(shell: Context, words: Argv, options: Options) -> int:
     return 0
 
 
-def _size(amount: float, digits: int = 4) -> str:
+def human_size(amount: float, digits: int = 4) -> str:
     for unit in ("B", "kB", "MB"):
         if amount < 1000:
             return f"{amount:.{digits}g}{unit}"

@@ -1,0 +1,1 @@
+"""`docker` and `podman` on a node: building images, and getting them to the cluster."""

@@ -1,0 +1,91 @@
+"""Queries of `docker` and the cluster tools about built images. In a container, the answer to each is None.
+
+Names are canonical, such as `docker.io/library/site:1`. The answer to a change is its error, or "".
+"""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from k8slab.runtime.built_image import BuiltImage, Layer
+from k8slab.runtime.node_queries import NodeQuery
+from k8slab.runtime.queries import T
+
+
+class StoredImage(NamedTuple):
+    """An image in Docker's store, with its size in bytes and its creation time in Unix microseconds."""
+
+    image: BuiltImage
+    names: tuple[str, ...]
+    size: int
+    created: int
+
+
+class ImageQuery(NodeQuery[T | None], frozen=True):
+    """A query that only a login on a node can ask."""
+
+
+class StoredImages(ImageQuery[list[StoredImage]], frozen=True):
+    """Query for the images in Docker's store on this node, newest first."""
+
+
+class CachedLayer(ImageQuery[Layer], frozen=True):
+    """Query for a layer in the build cache."""
+
+    key: str
+
+
+class CacheLayer(ImageQuery[str], frozen=True):
+    """Request to put a layer into the build cache."""
+
+    key: str
+    layer: Layer
+
+
+class AddImage(ImageQuery[str], frozen=True):
+    """Request to put an image into Docker's store, and to move some names to it."""
+
+    image: BuiltImage
+    names: tuple[str, ...]
+
+
+class RemoveImage(ImageQuery[str], frozen=True):
+    """Request to remove a name, or the ID of an image without names, from Docker's store."""
+
+    name: str
+
+
+class PushImage(ImageQuery[str], frozen=True):
+    """Request to push an image to the simulated registry. `logins` is the text of Docker's `config.json`."""
+
+    image: BuiltImage
+    name: str
+    logins: str
+
+
+class CheckLogin(ImageQuery[tuple[bool, bool]], frozen=True):
+    """Query for whether a registry has private repositories, and whether it accepts a user name and password."""
+
+    server: str
+    username: str
+    password: str
+
+
+class ImageNote(ImageQuery[str], frozen=True):
+    """Query for what the lab says about an image of the registry, such as that it is a placeholder."""
+
+    name: str
+
+
+class NodeImages(ImageQuery[dict[str, str]], frozen=True):
+    """Query for the ID of the built image that each node's container runtime has under a name, or ""."""
+
+    name: str
+
+
+class LoadImage(ImageQuery[str], frozen=True):
+    """Request to put an image into the container runtime of some nodes."""
+
+    image: BuiltImage
+    names: tuple[str, ...]
+    nodes: tuple[str, ...]
