@@ -19,7 +19,7 @@ from k8slab.containers.images.built import runnable
 from k8slab.containers.pull_secrets import Credential, from_config
 from k8slab.errors import K8sLabError
 from k8slab.runtime import image_queries as queries
-from k8slab.runtime.built_image import BuiltImage, Layer, digest_of
+from k8slab.runtime.built_image import BuiltImage, Layer, digest
 from k8slab.runtime.filesystem import IMAGES_BUILT, MARK, Attributes
 from k8slab.sim.journal import JournalError
 
@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from k8slab.cluster.cluster import Cluster
 
 MAX_SIZE, MAX_IMAGES, MAX_CACHED, MAX_LAYERS = 64_000_000, 500, 5000, 500
-"""The limits of a lab's built contents in characters, of its images, of a node's cache keys, and of an image's layers."""
+"""The limits of a lab's contents in characters and its images, of a node's cache keys, and of an image's layers."""
 _PORT = re.compile(r"[0-9]{1,5}/(tcp|udp|sctp)")
 
 
@@ -74,7 +74,7 @@ def _apply(cluster: Cluster, change: Change, time: int) -> None:
     if change.verb == "layer" and change.layer:
         _check_files(change.layer)
         builds.size += _checked_size(builds, change.layer)
-        builds.layers[digest_of(change.layer)] = change.layer
+        builds.layers[digest(change.layer)] = change.layer
     elif change.verb == "image" and change.image:
         _add_image(cluster, change.image, [builds.layers[each] for each in change.layers], time)
     elif change.verb == "cache":
@@ -224,8 +224,8 @@ class Answers:
     def _change(self, query: queries.ImageQuery[Any]) -> str:
         match query:
             case queries.CacheLayer(key, layer):
-                if self.store.cache.get(key) != (digest := self._layer(layer)):
-                    self._enter(Change("cache", self.node, digest, (key,)))
+                if self.store.cache.get(key) != (target := self._layer(layer)):
+                    self._enter(Change("cache", self.node, target, (key,)))
             case queries.AddImage(image, names):
                 self._enter(Change("tag", self.node, self._image(image), names))
             case queries.RemoveImage(name):
@@ -243,10 +243,10 @@ class Answers:
 
     def _layer(self, layer: Layer) -> str:
         """Journal a layer if it is new, and return its digest."""
-        digest = digest_of(layer)
-        if digest not in self.builds.layers:
+        target = digest(layer)
+        if target not in self.builds.layers:
             self._enter(Change("layer", self.node, layer=layer))
-        return digest
+        return target
 
     def _image(self, image: BuiltImage) -> str:
         """Journal an image if it is new, and return its ID."""

@@ -40,9 +40,9 @@ def rebuild(kubelet: Kubelet, record: Record) -> Rebuilt:
     built, contents = record.get("built", {}), kubelet.registry.builds.images
     # A fork at an earlier time does not have the images that were built later.
     kubelet.images.images = {
-        name: contents[built[name]] if name in built else _image(kubelet, name, size)
+        name: contents.get(built.get(name)) or _image(kubelet, name, size)
         for name, size in record["images"].items()
-        if name not in built or built[name] in contents
+        if name not in built or built[name] in contents or name in kubelet.registry.own
     }
     kubelet.manifests.clear()
     kubelet.manifests.update(record["manifests"])

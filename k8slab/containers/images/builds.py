@@ -1,4 +1,4 @@
-"""The images that were built in a lab: their contents, each node's Docker store and build cache, and what was pushed."""
+"""The built images of a lab: their contents, each node's Docker store and build cache, and what was pushed."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from k8slab.runtime.built_image import Layer
 
 @dataclass
 class DockerStore:
-    """Docker's data on one node: the IDs of its images, the ID for each name, and the layer digest for each cache key."""
+    """Docker's data on one node: its images' IDs, the ID for each name, and the layer digest for each cache key."""
 
     images: dict[str, None] = field(default_factory=dict)
     names: dict[str, str] = field(default_factory=dict)

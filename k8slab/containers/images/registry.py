@@ -17,7 +17,8 @@ from k8slab.runtime.registry import plugins
 from k8slab.sim.clock import MILLISECOND, SECOND
 
 with lazy_imports(globals()):
-    from k8slab.containers.images.existence import LIBRARY, NOWHERE, exists, is_own
+    from k8slab.containers.images import existence
+    from k8slab.containers.images.existence import exists, is_own
     from k8slab.containers.images.name_matching import meant
     from k8slab.containers.pull_secrets import Credential, refusal
 
@@ -161,7 +162,8 @@ class ImageRegistry:
             return PullError(text, DENIED_TIME)
         if reference.canonical not in self.removed and (pushed := self.builds.in_registry(reference)):
             return pushed
-        return self._find(reference, reference.canonical not in self.builds.names)
+        is_built = reference.canonical in self.builds.names or reference.digest in self.builds.images
+        return self._find(reference, not is_built)
 
     def original(self, name: str, assumes: bool = True) -> Image | None:
         """Return the image that a name has apart from builds, pushes and credentials, or None.
@@ -174,7 +176,7 @@ class ImageRegistry:
     def push_error(self, reference: Reference, credentials: Iterable[Credential]) -> str:
         """Return Docker's error for a push, or an empty string if the registry accepts it."""
         host = reference.domain.partition(":")[0]
-        if reference.domain == "localhost" or host.endswith(NOWHERE):
+        if reference.domain == "localhost" or host.endswith(existence.NOWHERE):
             return f'Get "https://{reference.domain}/v2/": {_dial_error(host)}'
         if denied := self._denied(reference, credentials):
             return f"push access denied, repository does not exist or may require authorization: {denied}"
@@ -302,4 +304,4 @@ def _dial_error(host: str) -> str:
 
 def _is_library(reference: Reference) -> bool:
     """Return whether a name belongs to Docker Hub's official images, as every name without a slash does."""
-    return reference.domain == DEFAULT_DOMAIN and reference.path.startswith(LIBRARY)
+    return reference.domain == DEFAULT_DOMAIN and reference.path.startswith(existence.LIBRARY)

@@ -11,6 +11,7 @@ from typing import Any, ClassVar
 from msgspec.structs import astuple
 
 from k8slab.api import quantity
+from k8slab.containers.images.built import base_image
 from k8slab.containers.images.store import digest_reference
 from k8slab.kubelet.config import startup
 from k8slab.kubelet.host import cri_actions
@@ -418,6 +419,7 @@ class Host:
         node_queries.RuntimeAction: _order,
         node_queries.PullImage: _pull,
         node_queries.PullError: _refusal,
+        node_queries.BaseImage: lambda host, name, logins: base_image(name, host.kubelet.images.registry, logins),
         node_queries.ExecInContainer: _execute,
         node_queries.RunInNetworkOf: _enter,
         node_queries.TypedLine: _typed,

@@ -230,7 +230,15 @@ def stats(shell: Context, words: Argv, options: Options) -> int:
     for each in found:
         load = loads.get(each["id"], {"cpu": 0, "memory": 0})
         rows.append(
-            [each["id"][:SHORT], each["name"], f"{load['cpu'] / 10:.2f}", human_size(load["memory"]), "12.29kB", "8", "0B"]
+            [
+                each["id"][:SHORT],
+                each["name"],
+                f"{load['cpu'] / 10:.2f}",
+                human_size(load["memory"]),
+                "12.29kB",
+                "8",
+                "0B",
+            ]
         )
     shell.write(table(["CONTAINER", "NAME", "CPU %", "MEM", "DISK", "INODES", "SWAP"], rows))
     return 0
@@ -261,6 +269,7 @@ def pod_stats(shell: Context, words: Argv, options: Options) -> int:
 
 
 def human_size(amount: float, digits: int = 4) -> str:
+    """Format a number of bytes in decimal units, as Docker and crictl do."""
     for unit in ("B", "kB", "MB"):
         if amount < 1000:
             return f"{amount:.{digits}g}{unit}"

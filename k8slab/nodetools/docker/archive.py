@@ -94,7 +94,10 @@ def blobs_of(shell: Context, image: BuiltImage) -> list[bytes]:
         "history": [{"created_by": each.created_by, "empty_layer": not each.files} for each in image.layers],
         "rootfs": {"type": "layers", "diff_ids": [*map(_digest, layers)]}, "k8slab": image,
     })  # fmt: skip
-    parts = {"config": _descriptor("config.v1+json", config), "layers": [_descriptor("layer.v1.tar", x) for x in layers]}
+    parts = {
+        "config": _descriptor("config.v1+json", config),
+        "layers": [_descriptor("layer.v1.tar", x) for x in layers],
+    }
     return [*layers, config, _json({"schemaVersion": 2, "mediaType": f"{OCI}manifest.v1+json", **parts})]
 
 
@@ -113,7 +116,10 @@ def save(store: Store, command: str, args: list[str]) -> int:
         entry = entries.setdefault(stored.image.id, _Entry(_path(config), None, [*map(_path, layers)]))
         entry.repo_tags = [*(entry.repo_tags or ()), reference(name).short] if name else entry.repo_tags
         index.append(_descriptor("manifest.v1+json", manifest) | {"annotations": {"io.containerd.image.name": name}})
-    files |= {"manifest.json": _json([*entries.values()]), "index.json": _json({"schemaVersion": 2, "manifests": index})}
+    files |= {
+        "manifest.json": _json([*entries.values()]),
+        "index.json": _json({"schemaVersion": 2, "manifests": index}),
+    }
     text = _tar(files, {}).decode("utf-8", "surrogateescape")
     if "output" in flags:
         store.write(flags["output"], text)

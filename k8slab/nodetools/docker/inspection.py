@@ -11,8 +11,8 @@ from k8slab.kubectl.gotemplate import FUNCTIONS, MAX_STEPS, MAX_TEXT, TemplateEr
 from k8slab.nodetools.cri.list_commands import human_size, since
 from k8slab.nodetools.docker.arguments import parse
 from k8slab.nodetools.docker.store import DockerError, Store, reference
-from k8slab.runtime.built_image import BuiltImage, digest_of
-from k8slab.runtime.filesystem import IMAGES_BUILT, MARK
+from k8slab.runtime.built_image import BuiltImage, digest
+from k8slab.runtime.filesystem import IMAGES_BUILT
 from k8slab.runtime.image_queries import StoredImage
 from k8slab.runtime.tabwriter import table
 from k8slab.sim.timestamps import rfc3339
@@ -42,7 +42,8 @@ def _plain(value: object) -> object:
 
 _FUNCTIONS = FUNCTIONS | {
     "json": lambda value: json.dumps(_plain(value), separators=(",", ":"), ensure_ascii=False),
-    "join": lambda values, separator: separator.join(values),
+    "join": lambda values, separator: str.join(separator, values),
+    "index": lambda *values: "" if (found := FUNCTIONS["index"](*values)) is None else found,
     "split": str.split,
     "lower": str.lower,
     "upper": str.upper,
@@ -63,7 +64,9 @@ def _write_rows(store: Store, flags: Row, heads: Row, rows: list[Row]) -> int:
     """Print a list as a table, as IDs, or in the user's format."""
     template = flags.get("format", "").replace(r"\t", "\t").replace(r"\n", "\n")
     if "quiet" in flags or not (template or "table").startswith("table"):
-        store.shell.write("".join(f"{line}\n" for line in _formatted("{{.ID}}" if "quiet" in flags else template, rows)))
+        store.shell.write(
+            "".join(f"{line}\n" for line in _formatted("{{.ID}}" if "quiet" in flags else template, rows))
+        )
         return 0
     template = template.removeprefix("table").strip() or "\t".join(f"{{{{.{name}}}}}" for name in heads)
     first, *cells = (line.split("\t") for line in _formatted(template, [heads, *rows]))
@@ -73,7 +76,11 @@ def _write_rows(store: Store, flags: Row, heads: Row, rows: list[Row]) -> int:
 
 def _row(store: Store, flags: Row, identity: str, created: int, size: int) -> Row:
     shown = identity if "no-trunc" in flags else identity.removeprefix("sha256:")[:12]
-    return {"ID": shown, "CreatedSince": since(store.shell.wall + store.shell.now - created), "Size": human_size(size, 3)}
+    return {
+        "ID": shown,
+        "CreatedSince": since(store.shell.wall + store.shell.now - created),
+        "Size": human_size(size, 3),
+    }
 
 
 def images(store: Store, command: str, args: list[str]) -> int:
@@ -84,7 +91,9 @@ def images(store: Store, command: str, args: list[str]) -> int:
         for name in [reference(each) for each in stored.names] or [None]:
             repository = name._replace(tag="", digest="").short if name else "<none>"
             tag = (name and name.tag) or "<none>"
-            if not words or any(fnmatchcase(one, each) for one in (repository, f"{repository}:{tag}") for each in patterns):
+            if not words or any(
+                fnmatchcase(one, each) for one in (repository, f"{repository}:{tag}") for each in patterns
+            ):
                 row = _row(store, flags, stored.image.id, stored.created, stored.size)
                 rows.append(row | {"Repository": repository, "Tag": tag})
     return _write_rows(store, flags, IMAGE_HEADS, rows)
@@ -96,11 +105,10 @@ def history(store: Store, command: str, args: list[str]) -> int:
     stored, rows = store.require(name)[0], list[Row]()
     image, rest = stored.image, stored.size
     for layer in reversed(image.layers):
-        size = sum(len(text or "") for path, text in layer.files.items() if not path.endswith(MARK))
-        step, rest = re.sub(r"[\t\n]", " ", layer.created_by), rest - size
+        step, rest = re.sub(r"[\t\n]", " ", layer.created_by), rest - layer.size
         step = step if "no-trunc" in flags or len(step) <= 45 else step[:44] + "…"
         comment = "k8slab: not simulated" if layer.not_simulated else "buildkit.dockerfile.v0"
-        row = _row(store, flags, "<missing>" if rows else image.id, stored.created, size)
+        row = _row(store, flags, "<missing>" if rows else image.id, stored.created, layer.size)
         rows.append(row | {"CreatedBy": step, "Comment": comment})
     if image.base:
         row = _row(store, flags, "<missing>" if rows else image.id, IMAGES_BUILT, max(rest, 0))
@@ -115,11 +123,15 @@ def configuration(image: BuiltImage) -> dict[str, object]:
 
 def _configuration(image: BuiltImage) -> dict[str, object]:
     config = image.config
+    rare = {
+        "Shell": [*config.shell], "StopSignal": config.stop_signal, "OnBuild": [*config.onbuild],
+        "Healthcheck": config.healthcheck and {"Test": [*config.healthcheck]},
+    }  # fmt: skip
     return {
         "User": config.user, "ExposedPorts": dict.fromkeys(sorted(config.ports), _Empty()),
         "Env": [f"{name}={value}" for name, value in config.env.items()], "Entrypoint": [*config.entrypoint],
         "Cmd": [*config.cmd], "Volumes": dict.fromkeys(sorted(config.volumes), _Empty()), "WorkingDir": config.workdir,
-        "Labels": dict(sorted(config.labels.items())),
+        "Labels": dict(sorted(config.labels.items())), **{key: value for key, value in rare.items() if value},
     }  # fmt: skip
 
 
@@ -130,7 +142,7 @@ def _described(stored: StoredImage) -> dict[str, object]:
         "RepoDigests": tuple(dict.fromkeys(name._replace(tag="", digest=image.id).short for name in names)),
         "Created": rfc3339(stored.created), "Architecture": "amd64", "Os": "linux", "Size": stored.size,
         "Config": _configuration(image),
-        "RootFS": {"Type": "layers", "Layers": [digest_of(layer) for layer in image.layers if layer.files]},
+        "RootFS": {"Type": "layers", "Layers": [f"sha256:{digest(layer)}" for layer in image.layers if layer.files]},
     }  # fmt: skip
 
 

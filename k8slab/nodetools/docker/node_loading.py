@@ -43,7 +43,9 @@ def load(shell: Context, names: Sequence[str], files: Sequence[str], missing: st
     images = [each for name in names for each in _from_store(store, name, missing)]
     images += [each for file in files for each in archive.read(shell, file)]
     if not all(tags for _, tags in images):
-        raise DockerError("k8slab: nothing was loaded, because a Pod cannot use an image by its ID. Use its name and tag")
+        raise DockerError(
+            "k8slab: nothing was loaded, because a Pod cannot use an image by its ID. Use its name and tag"
+        )
     for image, tags in images:
         before = {tag: store.on_nodes(tag) for tag in tags}
         store.change(image_queries.LoadImage(image, tags, chosen))

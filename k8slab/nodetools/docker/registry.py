@@ -10,7 +10,7 @@ from k8slab.nodetools.docker.archive import blobs_of
 from k8slab.nodetools.docker.arguments import parse
 from k8slab.nodetools.docker.store import DockerError, Store, reference
 from k8slab.runtime import image_queries, node_queries
-from k8slab.runtime.built_image import digest_of
+from k8slab.runtime.built_image import digest
 
 HUB = "https://index.docker.io/v1/"
 
@@ -34,7 +34,7 @@ def push(store: Store, command: str, args: list[str]) -> int:
         raise DockerError(f"An image does not exist locally with the tag: {target._replace(tag='').short}")
     image = stored.image
     store.change(image_queries.PushImage(image, target.canonical, store.logins))
-    lines = [f"{digest_of(layer)[7:19]}: Pushed" for layer in reversed(image.layers) if layer.files]
+    lines = [f"{digest(layer)[:12]}: Pushed" for layer in reversed(image.layers) if layer.files]
     lines.append(f"{target.tag}: digest: {image.id} size: {len(blobs_of(store.shell, image)[-1])}")
     store.shell.write("\n".join([target.canonical] if "quiet" in flags else lines) + "\n")
     return 0
@@ -93,10 +93,8 @@ def login(store: Store, command: str, args: list[str]) -> int:
     if not user or not password:
         raise DockerError(f"k8slab: the prompts are not simulated. Run `{command} -u USER -p PASSWORD {server}`")
     if not is_accepted:
-        raise DockerError(
-            f"Error response from daemon: login attempt to https://{'registry-1.docker.io' if server == HUB else server}"
-            "/v2/ failed with status: 401 Unauthorized"
-        )
+        url = f"https://{'registry-1.docker.io' if server == HUB else server}/v2/"
+        raise DockerError(f"Error response from daemon: login attempt to {url} failed with status: 401 Unauthorized")
     _set_login(store, server, f"{user}:{password}")
     store.shell.write("Login Succeeded\n")
     return 0

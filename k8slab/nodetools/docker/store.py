@@ -131,7 +131,7 @@ class Store:
         try:
             self.shell.save(self.shell.path(name), text, False)
         except Refused as error:
-            raise DockerError(f"open {name}: {str(error).lower()}") from None
+            raise DockerError(f"open {name}: {error.args[1].lower()}") from None
 
     def change(self, request: queries.ImageQuery[str]) -> None:
         """Send a request, and raise its error."""
