@@ -10,7 +10,7 @@ LINES = (
     ("minikube start --driver=docker && kubectl config current-context", r"(?s).*Done! .*\nminikube\n"),
     ("kind create cluster --name demo; kubectl cluster-info --context kind-demo | head -1",
      r"(?s)Creating cluster \"demo\" .*Kubernetes control plane is running at .*\n"),
-    ("docker build -t shop:1.0 . && kind load docker-image shop:1.0 && kubectl run shop --image=shop:1.0",
+    ("kind load docker-image shop:1.0 && kubectl run shop --image=shop:1.0",
      "pod/shop created\n"),
     ("microk8s kubectl get pods -o name; k3s kubectl get pods -o name; k get pods -o name", "pod/shop\n" * 3),
     ("kubectl expose pod shop --port=80 --type=NodePort --name=web; minikube service web",
@@ -42,3 +42,17 @@ def outputs(lab):
 def test_lines(outputs, line, said):
     found = outputs[line, said]
     assert re.fullmatch(said, found.stdout), found.stdout + found.stderr
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "k3d cluster create old --image rancher/k3s:v1.22.2-k3s2", "kind create cluster --image kindest/node:v1.29.4",
+        "minikube start --kubernetes-version=v1.29.4", "minikube config set cpus 4", "minikube profile other",
+        "minikube update-context", "minikube image rm a:1", "minikube image load a:1", "k3d image import a:1",
+        "k3d image list", "kind load", "docker login -u a -p b", "docker compose up", "docker-compose build",
+        "docker system prune", "docker image prune", "docker buildx bake", "nerdctl build .",
+    ],
+)  # fmt: skip
+def test_a_command_that_did_nothing_says_so(lab, line):
+    assert "k8slab: " in lab.fork().node("control-plane-1").sh(line, echo=False).stderr

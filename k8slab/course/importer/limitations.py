@@ -9,9 +9,10 @@ from k8slab.course.importer.material import Material, Step
 
 _START = r"(?:^|[;&|(]|\b(?:sudo|if|then|do) )[ !]{0,20}"
 _PUBLIC_URL = r"https?://[\w.-]+\.(com|io|org|net|sh|dev)\b"
+_IMAGE_COMMANDS = r"(build|buildx|bud|tag|images?|history|inspect|rmi|push|pull|save|load|login|logout)\b"
 _REASONS = {
-    rf"{_START}(docker|podman|buildah|nerdctl|skopeo) |image build|oci://": (
-        "image builds, Docker and OCI registries are not simulated"
+    rf"{_START}((docker|podman|buildah) (?!{_IMAGE_COMMANDS})|(docker-compose|nerdctl|skopeo) )|oci://": (
+        "Docker's containers and OCI registries are not simulated"
     ),
     rf"{_START}(curl|wget|git|helm|kubectl|k) (?!.*\b(exec|run) ).{{0,200}}{_PUBLIC_URL}": (
         "imported commands download nothing: type this in the terminal of a Lab(downloads=True), or add the file"

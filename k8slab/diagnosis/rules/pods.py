@@ -15,6 +15,7 @@ from k8slab.diagnosis.findings import Finding, because, problem, problems, waiti
 from k8slab.diagnosis.graph import key_of
 from k8slab.diagnosis.observer import PATIENCE, Observer
 from k8slab.diagnosis.rules import (
+    built_images,
     configuration,
     connections,
     crashes,
@@ -57,9 +58,9 @@ def pod(view: Observer, obj: Any) -> list[Finding]:
         return because(_("the Pod `{name}` is on a failed node").format(name=name), causes)
     found = _containers(template, obj)
     if found or phase == "Failed":
-        return found
+        return [*built_images.rebuilt(template, obj), *found] if problems(found) else found
     if is_ready(obj):
-        return [] if is_mirror(obj) else _running(template, obj)
+        return [] if is_mirror(obj) else [*_running(template, obj), *built_images.rebuilt(template, obj)]
     return _readiness_gates(template, obj) or [_unexplained(template, obj)]
 
 
@@ -104,7 +105,10 @@ def _container(template: Template, obj: Any, container: Any, status: Any, is_ini
     shown = f" ({reason})" if reason else ""
     stuck = _("the container `{name}` cannot start").format(**names) + shown
     if "Image" in reason:
-        return because(stuck, [images.unpulled(template, obj, container, status)])
+        built = built_images.unavailable(template, obj, container)
+        return because(stuck, [built or images.unpulled(template, obj, container, status)])
+    if root := built_images.root_user(template, obj, container, field(status, "state.waiting.message", "")):
+        return because(stuck, [root])
     if reason != "CreateContainerConfigError" and (ended := _failure(template.view, obj, status)):
         symptom = _("the container `{name}` fails")
         if status.restartCount:

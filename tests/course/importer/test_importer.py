@@ -141,10 +141,10 @@ def test_nothing_imported_reaches_the_real_computer(imported, shell, monkeypatch
 
 
 def test_what_will_not_work_is_listed(imported, capsys):
-    text = "```\ndocker build .\nkubectl apply -f https://example.org/a.yaml\nterraform plan\n```{{exec}}"
+    text = "```\ndocker run x\nkubectl apply -f https://example.org/a.yaml\nterraform plan\n```{{exec}}"
     imported(SCENARIO | {"one/text.md": text, "two.sh": "exit 3"})
     said = capsys.readouterr().out
-    for part in ("`docker build .`: image builds", "download nothing", "exited with 3", "passes although"):
+    for part in ("`docker run x`: Docker's containers", "download nothing", "exited with 3", "passes although"):
         assert part in said
 
 

@@ -1,0 +1,78 @@
+"""The diagnosis explains the mistakes with built images, and its commands lead to the page that was meant."""
+
+import pytest
+
+from tests.nodetools.images import SITE, build, sh, with_site
+
+SERVER = 'FROM busybox:1.37\nCOPY index.html /www/\nCMD ["httpd", "-f", "-p", "8080", "-h", "/www"]\n'
+NON_ROOT = """--overrides='{"spec":{"securityContext":{"runAsNonRoot":true}}}'"""
+REBUILD = "sleep 20; echo -n two > site/index.html; docker build -t $IMAGE site"
+DEPLOY = "kubectl create deployment web --image=$IMAGE"
+LOAD, PUSH = "kind load docker-image $IMAGE", "docker push $IMAGE"
+ALWAYS = "kubectl run web --image=$IMAGE --image-pull-policy=Always"
+CASES = {
+    "never loaded": ("site:2", SITE, DEPLOY, "neither loaded onto the node `worker-1` nor pushed", "one"),
+    "never loaded, and latest": ("site", SITE, DEPLOY, "neither loaded", "one"),
+    "never pushed": ("me/site:2", SITE, DEPLOY, "neither loaded", "one"),
+    "Always": ("site", SITE, f"{LOAD}; {DEPLOY}", "`imagePullPolicy: Always` makes the kubelet ask", "one"),
+    "podman's name": (
+        "site:2", SITE, f"podman tag $IMAGE app:1; podman save -o a.tar app:1; kind load image-archive a.tar; "
+        f"IMAGE=app:1; {DEPLOY}", "the node has the image as `localhost/app:1`", "one",
+    ),
+    "rebuilt": ("site:2", SITE, f"{LOAD}; {DEPLOY}; {REBUILD}", "does not have the new image", "two"),
+    "reloaded": ("site:2", SITE, f"{LOAD}; {DEPLOY}; {REBUILD}; {LOAD}", "a new image restarts nothing", "two"),
+    "pushed again": ("me/site:2", SITE, f"{PUSH}; {DEPLOY}; {REBUILD}; {PUSH}", "so it does not pull", "two"),
+    "not pushed again": ("me/site:2", SITE, f"{PUSH}; {ALWAYS}; {REBUILD}", "still has the old image", "two"),
+    "root": ("site:2", SERVER, f"{LOAD}; kubectl run web --image=$IMAGE {NON_ROOT}", "runs as root", "one"),
+    "named user": (
+        "site:2", SERVER + "USER nobody\n", f"{LOAD}; kubectl run web --image=$IMAGE {NON_ROOT}",
+        "gives its user `nobody` by name", "one",
+    ),
+}  # fmt: skip
+
+
+@pytest.fixture(scope="module")
+def built():
+    return with_site()
+
+
+def broken(built, case):
+    image, dockerfile, line, *_ = CASES[case]
+    lab = built.fork()
+    build(lab, image, dockerfile=dockerfile)
+    sh(lab, f"IMAGE={image}; {line}; sleep 20")
+    return lab, "deployment/web" if DEPLOY in line else "pod/web"
+
+
+@pytest.mark.parametrize("case", CASES)
+def test_the_cause_is_named_and_the_fix_works(built, case):
+    (lab, target), (_, dockerfile, _, cause, page) = broken(built, case), CASES[case]
+    (finding,) = lab.diagnose(target, verify=False).findings
+    assert cause in finding.sentence
+    assert bool(finding.fix.question) == (page == "two")
+    sh(lab, " && ".join((*finding.fix.commands, "sleep 45")))
+    address = sh(lab, "kubectl get pods -o jsonpath={..status.podIP}")
+    assert sh(lab, f"curl -s {address}:{80 if dockerfile == SITE else 8080}") == page
+    assert not lab.diagnose(target, verify=False).findings
+
+
+@pytest.mark.parametrize(("case", "command"), [("never pushed", "docker push me/site:2"), ("named user", "65534")])
+def test_a_trial_verifies_the_fix(built, case, command):
+    lab, target = broken(built, case)
+    fix = lab.diagnose(target).findings[0].fix
+    assert fix.verified
+    assert command in fix.commands[0]
+
+
+def test_a_rebuild_is_only_a_note_while_the_pods_work(built):
+    diagnosis = broken(built, "rebuilt")[0].diagnose(verify=False)
+    assert not diagnosis.findings
+    assert "was rebuilt" in diagnosis.notes[0].sentence
+
+
+def test_a_rebuild_that_would_end_a_crash_comes_first(built):
+    lab = built.fork()
+    build(lab, "site:2", dockerfile=SITE + 'CMD ["false"]\n')
+    sh(lab, "kind load docker-image site:2; kubectl create deployment web --image=site:2; sleep 40")
+    build(lab, "site:2")
+    assert "does not have the new image" in lab.diagnose(verify=False).findings[0].sentence
