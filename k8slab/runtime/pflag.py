@@ -7,10 +7,12 @@ from collections.abc import Container, Iterable
 from k8slab.api.booleans import FALSE
 
 
-def split(words: Iterable[str], valued: Container[str]) -> tuple[dict[str, str], list[str]]:
+def split(
+    words: Iterable[str], valued: Container[str], every: list[tuple[str, str]] | None = None
+) -> tuple[dict[str, str], list[str]]:
     """Return the last value of each flag by its spelling, and the arguments. `valued` has the flags that take a value.
 
-    Any other flag is a switch, which is left out if it is set to false.
+    Any other flag is a switch, which is left out if it is set to false. `every` receives repeated flags too.
 
     >>> split("scan -qojson --config - --force=false -- -x".split(), {"-o", "--config"})
     ({'-q': '', '-o': 'json', '--config': '-'}, ['scan', '-x'])
@@ -30,6 +32,8 @@ def split(words: Iterable[str], valued: Container[str]) -> tuple[dict[str, str],
                 flags |= {f"-{letter}": "" for letter in name[1:last]}
                 name, equals, value = f"-{name[last]}", word[last + 1 :], word[last + 1 :].removeprefix("=")
             flags[name] = value if equals or name not in valued else next(rest, "")
+            if every is not None:
+                every.append((name, flags[name]))
             if name not in valued and value in FALSE:
                 del flags[name]
     return flags, arguments

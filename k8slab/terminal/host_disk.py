@@ -7,19 +7,25 @@ contents can therefore name any path, but reach only those.
 from __future__ import annotations
 
 import errno
+import hashlib
 import os
+import sys
 from collections.abc import Callable, Iterable
 from copy import copy
 from pathlib import Path
 
 from k8slab import storage, textfile
 from k8slab.kubectl.disk import Disk
+from k8slab.runtime.build_queries import OMITTED, Entry
+from k8slab.runtime.filesystem import Attributes
 
 NOT_TYPED = "k8slab uses only the paths that you type in the command, and follows no link out of them"
 #: An overlay is usually two levels below its project, as in `overlays/production` with the base `../../base`.
 _PROJECT_LEVELS = 2
 _KUSTOMIZATIONS = ("kustomization.yaml", "kustomization.yml", "Kustomization")
 _INVALID = Path()
+#: The sizes up to which a build context keeps the contents of a text file and of a binary file.
+_MAX_TEXT, _MAX_BINARY = 2 << 20, 64 << 10
 
 
 class HostDisk(Disk):
@@ -120,6 +126,25 @@ class HostDisk(Disk):
     def read_bytes(self, path: str) -> bytes:
         """Return the content of a file. Raises OSError."""
         return super().read_bytes(path) if HostDisk.reader else Path(self.checked(path)).read_bytes()
+
+    def entry(self, path: str) -> Entry | None:
+        """Return a file or directory of a build context, or None if it cannot be read. The grader reads none."""
+        try:
+            if HostDisk.reader is None and self.is_directory(path):
+                return Entry(Attributes(0o755), "", tuple(self.names(path)))
+            if HostDisk.reader is not None or not os.path.isfile(self.checked(path)):
+                return None
+            with open(path, "rb") as file:
+                data, size = file.read(_MAX_TEXT), os.path.getsize(path)
+        except OSError:
+            return None
+        # Windows and browsers do not record that a file is executable.
+        is_script = data.startswith(b"#!") and sys.platform in ("win32", "emscripten")
+        attributes = Attributes(0o755 if is_script else self.mode(path))
+        if size > (_MAX_BINARY if b"\0" in data else _MAX_TEXT):
+            data = data[:16] + f"{OMITTED}{hashlib.sha256(data).hexdigest()}".encode()
+            attributes = attributes._replace(size=size)
+        return Entry(attributes, data.decode("utf-8", "surrogateescape"))
 
     def write(self, path: str, data: bytes) -> None:
         """Write a file. Raises OSError."""

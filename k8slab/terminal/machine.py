@@ -131,7 +131,7 @@ class _ScriptRun(NodeAccess):
 
     def __init__(self, machine: Machine, lab: Lab, caller: Caller) -> None:
         super().__init__(machine, lab)
-        self.caller, self.network = caller, caller.network
+        self.caller, self.network, self.typed_files = caller, caller.network, caller.host
         self.started = lab.cluster.clock.now
         self.written = 0
         self.shell: Any = None

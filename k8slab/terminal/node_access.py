@@ -26,7 +26,7 @@ from k8slab.kubelet.host.runtime_files import live_files
 from k8slab.kubelet.processes.listeners import Listener
 from k8slab.kubelet.volumes.mounts import SECRET
 from k8slab.lazy import lazy_imports
-from k8slab.runtime import image_queries, node_queries, queries
+from k8slab.runtime import build_queries, image_queries, node_queries, queries
 from k8slab.runtime.exchange import LOOPBACK, REFUSED, Answer
 from k8slab.runtime.filesystem import MARK, Attributes
 from k8slab.runtime.queries import Query
@@ -37,6 +37,7 @@ from k8slab.terminal.caller import host_network
 if TYPE_CHECKING:
     from contextlib import AbstractContextManager
 
+    from k8slab.terminal.host_disk import HostDisk
     from k8slab.terminal.host_network import HostNetwork
     from k8slab.terminal.parts import Lab
 
@@ -83,6 +84,8 @@ class NodeAccess:
         self.background = lab.background.setdefault(machine.name, Background())
         self.network: HostNetwork | None = None
         """The real URLs that the user typed in the current command."""
+        self.typed_files: HostDisk | None = None
+        """The real files that the user typed in the current command."""
 
     @property
     def lock(self) -> AbstractContextManager[object]:
@@ -164,6 +167,8 @@ class NodeAccess:
                 return self.machine.reboot()
             case node_queries.Download(url, follows):
                 return self._download(url, follows)
+            case build_queries.HostEntry(path) if self.typed_files is not None:
+                return self.typed_files.entry(path)
             case node_queries.OpenView(url):
                 return self.lab._open_view(url, is_cell=False)
             case node_queries.InitObjects():

@@ -1,4 +1,4 @@
-"""Finds the paths that a user typed as arguments of kubectl, helm and kustomize."""
+"""Finds the paths that a user typed as arguments of kubectl, helm, kustomize and `docker build`."""
 
 from __future__ import annotations
 
@@ -12,8 +12,10 @@ from k8slab.kubectl.command import Parsed, find, parse
 from k8slab.kubectl.failure import CommandError
 from k8slab.kubectl.flags import FILES, Flag
 from k8slab.kubectl.verbs import ROOT
+from k8slab.runtime import build_queries, pflag
 
 _PROGRAMS = ("kubectl", "k", "helm", "kustomize")
+_BUILDERS = ("docker", "podman", "buildah")
 #: Programs that take a script as one argument.
 _RUNNERS = ("bash", "sh", "eval", "watch")
 _CREDENTIALS = ("client-certificate", "client-key", "certificate-authority")
@@ -99,6 +101,19 @@ def in_command(words: Sequence[str], program: str = "kubectl") -> TypedPaths:
     return found
 
 
+def in_build(words: Sequence[str]) -> list[str]:
+    """Return the context and the Dockerfile if the words follow `docker` in a build command.
+
+    >>> in_build("image build -t web -f a/Dockerfile app".split()), in_build("push web".split())
+    (['app', 'a/Dockerfile'], [])
+    """
+    flags, arguments = pflag.split(words, build_queries.VALUED)
+    arguments = arguments[arguments[:1] in (["image"], ["buildx"], ["builder"]) :]
+    if arguments[:1] not in (["build"], ["bud"]) or len(arguments) > 2:
+        return []
+    return [*arguments[1:], *(flags[name] for name in ("-f", "--file") if name in flags)]
+
+
 def parse_command(words: list[str], program: str) -> Parsed:
     """Parse a command as kubectl does, but accept any value, because a shell variable's may be unknown."""
     if program == "kustomize":
@@ -111,7 +126,7 @@ def parse_command(words: list[str], program: str) -> Parsed:
 
 
 def in_script(text: str, aliases: Mapping[str, str] = {}) -> TypedPaths:
-    """Return the file paths that a script passes to kubectl, helm and kustomize.
+    """Return the file paths that a script passes to kubectl, helm, kustomize and `docker build`.
 
     A variable counts only with values that the script spells out.
 
@@ -125,8 +140,11 @@ def in_script(text: str, aliases: Mapping[str, str] = {}) -> TypedPaths:
     for words in commands(text, {}, {}):
         # The program may follow `sudo`, `watch` or `xargs`.
         names = [posixpath.basename(aliases.get(word, word).strip()) for word in words]
+        builder = next((index for index, name in enumerate(names) if name in _BUILDERS), len(names))
         start = next((index for index, name in enumerate(names) if name in _PROGRAMS), None)
-        if start is not None:
+        if built := in_build(words[builder + 1 :]):
+            found.readable.extend(filter(None, built))
+        elif start is not None:
             for paths, more in zip(found, in_command(words[start + 1 :], names[start]), strict=True):
                 paths.extend(path for path in dict.fromkeys(more) if path and path not in paths)
     return found

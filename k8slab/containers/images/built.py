@@ -95,4 +95,4 @@ def user_files(image: Image) -> dict[str, str]:
 
 def account_in(image: Image, user: str) -> Account | None:
     """Look up `USER[:GROUP]` in an unpacked image. A placeholder may have users that the lab has not seen."""
-    return account(user, user_files(image), image.program.stand_in)
+    return account(user, user_files(image), image.program.stand_in or bool(image.built and image.built.not_simulated))

@@ -9,12 +9,17 @@ from k8slab.api import core_v1 as core
 from k8slab.api import quantity
 from k8slab.api.resources import BEST_EFFORT, GUARANTEED, qos_class
 from k8slab.containers.images import Image
+from k8slab.containers.images.built import account_in
 from k8slab.kubelet.pod.environment import ConfigError
 from k8slab.runtime.distribution import files_of
 from k8slab.runtime.identity import CAPABILITIES, EVERYTHING, USUAL, Identity, Machine
 from k8slab.runtime.packages import commands_of, packages_of
 from k8slab.runtime.plugin import User
 from k8slab.runtime.users import PEOPLE, listed
+
+
+class UnknownUser(ConfigError):
+    """Raised if a built image lacks the user that its USER names."""
 
 
 def identity(pod: core.Pod, container: Any, user: str, image: Image | None = None) -> Identity:
@@ -33,6 +38,10 @@ def identity(pod: core.Pod, container: Any, user: str, image: Image | None = Non
     # A UID that is not in the image's /etc/passwd gets group 0.
     known, circles = _known(own_uid, image, container.image)
     theirs = named.gid if named is not None and uid in (None, named.uid) else known.gid if known else 0
+    if image is not None and image.built:
+        if (found := account_in(image, user if uid is None else str(uid))) is None:
+            raise UnknownUser(f"failed to create containerd container: no users found for USER {user}")
+        own_uid, theirs, circles, group = found.uid, found.gid, found.groups[1:], ""
     if whole is not None and whole.supplementalGroupsPolicy == "Strict":
         circles = ()
     own_gid = gid if gid is not None else int(group) if group.isdigit() else theirs
@@ -111,6 +120,8 @@ def _mask(name: str) -> int:
 
 def home_of(who: Identity, image: Image, name: str) -> str:
     """Return the user's home directory from the image's /etc/passwd."""
+    if image.built and who.uid and (found := account_in(image, str(who.uid))):
+        return found.home
     user = image.user.partition(":")[0]
     named = PEOPLE.get("grafana" if user == "472" else user)  # the Grafana image gives its user as a number
     if named is None or named.uid != who.uid:

@@ -12,7 +12,7 @@ from k8slab.errors import ApiError
 from k8slab.kubelet.interfaces import Worker
 from k8slab.kubelet.pod.container import EXITED, RUNNING, Container
 from k8slab.kubelet.pod.environment import ConfigError
-from k8slab.kubelet.pod.security_context import home_of, identity, machine_of, oom_score
+from k8slab.kubelet.pod.security_context import UnknownUser, home_of, identity, machine_of, oom_score
 from k8slab.kubelet.pod.status import restarts
 from k8slab.kubelet.processes.confinement import ConfinementError, confinement
 from k8slab.kubelet.processes.standin import chosen, user
@@ -294,6 +294,8 @@ class Starter:
             env = worker.kubelet.launcher.environment(worker, container.spec)
             with_subpaths(container.spec, env)
             container.identity = runs_as(worker, container.spec, image)
+        except UnknownUser as error:
+            return self._failed(container, "CreateContainerError", str(error))
         except ConfigError as error:
             worker.kubelet.supply(worker.pod)
             return self._failed(container, "CreateContainerConfigError", str(error))

@@ -16,7 +16,7 @@ from k8slab.kubelet.volumes.setup import Files, mount_points, mounted
 from k8slab.kubelet.volumes.sharing import shares
 from k8slab.lazy import lazy_imports
 from k8slab.runtime.dialects import SHELLS
-from k8slab.runtime.filesystem import MARK, PROGRAMS, STANDARD, Attributes
+from k8slab.runtime.filesystem import MARK, PROGRAMS, STANDARD, Attributes, FileSystem
 from k8slab.runtime.identity import CHOWN, ROOT, Identity
 from k8slab.runtime.mounts import Mount, room
 from k8slab.runtime.origin import Origin
@@ -84,6 +84,7 @@ def make_process(
     """Start a container's process. Raises StartError where its command cannot be executed."""
     named = image.packages or (STAND_IN if image.program.stand_in else ())
     packages = () if image.any_command else packages_of(spec.image or "", named)
+    packages = image.packages if image.built and packages else packages  # Its name says nothing about its contents.
     argv = passed_on(spec, image, command_line(spec, image, env), commands_of(packages), env)
     files = mounted(spec, volumes)
     ports = tuple(port.containerPort for port in spec.ports or ())
@@ -105,6 +106,8 @@ def make_process(
     asked = version_told(name, argv, env) is not None
     if not asked and _is_program(argv, name, spec, image, files):
         around = {**etc(), **files} if etc is not None else files
+        if image.built:  # A server reads the configuration files of layers like those of volumes.
+            around = {**{path: text or "" for path, text in image.built.changes.items()}, **around}
         program = prepared(image.program, Origin(spec.image or "", tuple(argv)), env, around)
         if program is None and image.program.stand_in:
             program = image.program
@@ -118,7 +121,11 @@ def make_process(
     if argv and "/" not in argv[0] and name not in commands_of(packages):
         folders = (env.get("PATH") or "/usr/local/bin:/usr/bin:/bin").split(":")
         argv = [next((place for each in folders if (place := f"{each}/{name}") in there), name), *argv[1:]]
-    if not asked and not (image.shell and (name in commands_of(packages) or argv[0] in there)):
+    if image.built and "/" in argv[0]:
+        path = FileSystem(there).real(posixpath.normpath(posixpath.join(common["cwd"], argv[0])))
+        argv = [path if path in there else argv[0], *argv[1:]]
+    is_found = (image.shell and name in commands_of(packages)) or ((image.shell or image.built) and argv[0] in there)
+    if not asked and not is_found:
         raise StartError(RUNC + not_found(argv[0]))
     if said := refusal(argv, there, commands_of(packages), spec.image or ""):
         return Process(NOTHING.but(logs=((0, said),)), clock.now, clock.unix_us, None, **common)
@@ -188,6 +195,8 @@ def joined(identity: Identity, packages: tuple[str, ...]) -> Identity:
 def _is_program(argv: list[str], name: str, spec: core.Container, image: Image, files: Files) -> bool:
     if image.program.stand_in:
         volumes = tuple(mount.mountPath for mount in spec.volumeMounts or ())
+        if image.built:
+            return not ((spec.command or spec.args) and runs_here(argv, True, image.program.files | files, volumes))
         commands = commands_of(image.packages).keys() - {*image.binaries}
         is_client = name in commands and name not in plugins().commands
         return not runs_here(argv, bool(spec.command) or is_client, files, volumes, commands)

@@ -76,6 +76,8 @@ def chosen(image: Image, pod: core.Pod, spec: Any, registry: ImageRegistry) -> I
     """
     if placeholder := imported(pod, spec, registry):
         return placeholder
+    if image.built:
+        return image
     declared = frozenset(port.containerPort for port in spec.ports or ())
     if not image.kin and image.program.stand_in and image.program.ports is None and (kin := by_ports(declared)):
         known = registry.taken(replace(image, kin=kin), whole=False)

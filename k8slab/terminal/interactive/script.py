@@ -166,6 +166,7 @@ class Script(Process):
         paths = in_script(command, self._typed_names.aliases)
         readable = list(filter(is_beside_notebook, paths.readable))
         self.host = HostDisk(readable, unrestricted=paths.unrestricted) if readable else None
+        self.access.typed_files = self.host
 
     @unconfined
     def wake(self, wait: Wait) -> Wake | None:
@@ -308,7 +309,7 @@ class Script(Process):
         own = {"jobs": [], "inherited": [], "traps": {}, "prompts": False, "limit": FOREVER, "job": pid}
         job._start = Snapshot(state.attributes | own, state.files, job._start.inputs)
         job.started, job.has_screen, job.depth = self.started, False, self.depth
-        job.host, job.access.network = self.host, self.access.network
+        job.host, job.access.network, job.access.typed_files = self.host, self.access.network, self.host
         job.connect(dict.fromkeys((OUT, ERR), self.write))
         known = {each.pid for each in (*self.shell.jobs, *self.shell.inherited)}
         self._jobs = {number: each for number, each in self._jobs.items() if each.code is None or number in known}

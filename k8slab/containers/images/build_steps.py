@@ -1,0 +1,235 @@
+"""Commands inside an image that is being built: a `RUN` step, and a trial run of the finished image's program."""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+
+from k8slab.containers.images.built import account_in, unpacked, user_files
+from k8slab.containers.images.registry import ImageRegistry
+from k8slab.containers.images.repository import Image
+from k8slab.runtime import queries
+from k8slab.runtime.budget import OverBudget
+from k8slab.runtime.build_queries import StepResult
+from k8slab.runtime.built_image import Account, BuiltImage, Layer
+from k8slab.runtime.exchange import NO_NAME, Answer, HTTPRequest, Site
+from k8slab.runtime.filesystem import IMAGES_BUILT, MARK, Attributes, FileSystem
+from k8slab.runtime.host_barrier import as_server
+from k8slab.runtime.identity import ROOT, Identity
+from k8slab.runtime.origin import Origin
+from k8slab.runtime.packages import INSTALLED, anywhere, commands_of, exists
+from k8slab.runtime.resolver import Lookup
+from k8slab.runtime.servers import server_of
+from k8slab.runtime.system_files import OWN_FILES
+from k8slab.shell.commandline import command_node
+from k8slab.shell.run import Shell
+from k8slab.sim.clock import SECOND
+
+STEP_TIME, TRIAL_TIME = 3600 * SECOND, 20 * SECOND
+_NOTICE = re.compile(r"k8slab: (.*(?:not simulate|is simulated|bug in k8slab).*)")
+_ABSENT = re.compile(r"(?i)no such|not found|not exist|can't (cd|open|stat)|cannot|could not|unable|no module|invalid")
+"""Matches errors that can result from the missing output of a skipped command."""
+_NO_MODULE = re.compile(r"(?:No module named|Cannot find module) '(?!\.|/|(?:flask|fastapi|express|redis)')([^']+)")
+"""Matches a missing library that an installed package may depend on, or provide under another name."""
+_HARMLESS = re.compile(r"(npm|yarn|pip3?) (cache|prune|audit)|yarn config|update-ca-certificates|ldconfig|locale-gen")
+_SKIPPED = re.compile(r"mvnw|gradlew|npx |git (?!--version)|pip3? (?!install|list|freeze|show|-)|pip3? .* \.(\[| |$)")
+"""Matches commands whose simulation would fail, or invent a result."""
+_UNLISTED = re.compile(r"a2(en|dis)\w+|docker-php-.+|pecl|pear|corepack|dpkg-.+|debconf-.+|update-.+|apt-key|keytool")
+"""Matches commands that real base images have, although the catalogue does not list them."""
+_BUILD_TOOLS = ("gcc", "g++", "make", "unzip", "gpg", "ssh")
+"""Commands of the language images that are not slim."""
+
+
+class _ImageShell(Shell):
+    """A shell without a network, which keeps its error messages even if they are redirected."""
+
+    def __init__(self, image: Image, who: Account, arguments: dict[str, str], limit: int, wall: int) -> None:
+        env = {"HOME": who.home, "HOSTNAME": "buildkitsandbox", **arguments, **image.env}
+        files = {"/etc/hostname": "buildkitsandbox\n", **image.program.files}
+        super().__init__(
+            env, files, limit, wall, ask=self.offline, programs=dict.fromkeys(image.binaries, image.program), raw=True,
+            cwd=image.workdir or "/", identity=Identity(*who[:3]), commands=commands_of(image.packages),
+        )  # fmt: skip
+        self.programs = {name: each for name, each in self.programs.items() if not self.installed(name.lstrip("/"))}
+        self.errors: list[str] = []
+        self.requests = 0
+
+    def offline(self, query: queries.Query[Any]) -> Any:
+        """Answer a query as a container without a network would."""
+        self.requests += isinstance(query, queries.HostQuery | queries.DnsQuery)
+        if isinstance(query, queries.Resolve):
+            return Lookup(query.host, "", ())
+        answers = {queries.Exchange: Answer(NO_NAME), queries.DnsQuery: Answer(NO_NAME), queries.Connect: (NO_NAME, "")}
+        return {**answers, queries.MemoryUsage: 1 << 20, queries.Processes: [(1, "sh")]}.get(type(query), "")
+
+    def write(self, text: str, fd: int = 1) -> None:
+        """Write text to a file descriptor."""
+        self.errors += [text] * (fd == 2)
+        super().write(text, fd)
+
+    def missing(self, name: str) -> None:
+        """Report a missing command, as not simulated if the real image may have it."""
+        short = name.rpartition("/")[2]
+        is_listed = _UNLISTED.fullmatch(short) or (short in _BUILD_TOOLS and self.installed("git"))
+        is_own = "/" in name and "bin/" not in name
+        if is_listed or (self.has_installed and not is_own and anywhere(short) is None):
+            self.complain(f"k8slab: the command {short} is not simulated")
+        super().missing(name)
+
+    @property
+    def has_installed(self) -> bool:
+        """Whether a package manager has added anything, whose files the lab does not know."""
+        return any(
+            path.startswith(INSTALLED) or "/node_modules/" in path or "-packages/" in path for path in self.files
+        )
+
+
+class _StepShell(_ImageShell):
+    """The shell of a `RUN` step. It skips a command that is not simulated, or that needs such a command's output."""
+
+    is_incomplete = False
+    skipped: list[str]
+    outermost = ""
+
+    def command(self, argv: list[str]) -> int:
+        """Run one command, and return 0 if it is skipped."""
+        if argv[0] in self.builtins or argv[0] in self.functions:
+            return super().command(argv)
+        effects, errors, requests, outer = len(self.effects), len(self.errors), self.requests, self.outermost
+        line = " ".join([argv[0].rpartition("/")[2], *argv[1:]])
+        self.outermost = outer or line
+        try:
+            self.status = self._run_command(argv, line)
+            if self.requests > requests or (self.status and self.is_excused("".join(self.errors[errors:]), line)):
+                self.effects[effects:] = [each for each in self.effects[effects:] if each[1] not in ("out", "err")]
+                del self.errors[errors:]
+                self.status, self.requests = self._skip(self.outermost), requests
+        finally:
+            self.outermost = outer
+        return self.status
+
+    def is_excused(self, errors: str, line: str = "") -> bool:
+        """Return whether a failure with these messages may be due to the lab, and not to the user."""
+        is_go = line.startswith("go ") and any(path.endswith(".go") for path in self.files)
+        follows_skip = (errors and self.skipped) or (self.is_incomplete and _ABSENT.search(errors))
+        return bool(
+            is_go or follows_skip or _NOTICE.search(errors) or (_NO_MODULE.search(errors) and self.has_installed)
+        )
+
+    def _skip(self, line: str) -> int:
+        self.skipped.append(line[:80])
+        return 0
+
+    def _run_command(self, argv: list[str], line: str) -> int:
+        name, words = line.partition(" ")[0], [word for word in argv[1:] if not word.startswith("-")]
+        if name in ("mvnw", "gradlew") and self.files.stat(self.path(argv[0])).mode & 0o111:
+            return self._skip(line)
+        if _HARMLESS.match(line) and (not words or self.installed(name) or name not in ("npm", "yarn", "pip", "pip3")):
+            return 0
+        if self.installed(name) is None:
+            return super().command(argv)
+        if _SKIPPED.match(line):
+            return self._skip(line)
+        if name in ("apt", "apt-get", "apk", "yum", "dnf", "microdnf") and {"install", "add"} & {*words[:2]}:
+            names = (
+                word for before, word in zip(argv[1:], argv[2:], strict=False) if before not in ("-t", "--virtual")
+            )
+            unknown = [word for word in names if word in words[1:] and not exists(re.split("[=<>~/:@]", word)[0])]
+            if unknown := [word for word in unknown if word not in ("install", "add") and "::" not in word]:
+                self._skip(f"{name} {words[0]} {' '.join(unknown)}")
+            argv = [word for word in argv if word not in unknown]
+        if name in ("npm", "yarn") and "".join(words[:1]) in ("", "install", "i", "ci", "add", "global"):
+            return self._install_modules(argv, words)
+        # pip falls back to the user's own directory, but the lab has one directory for all packages.
+        held, self.identity = self.identity, ROOT if name in ("pip", "pip3") else self.identity
+        try:
+            return super().command(argv)
+        finally:
+            self.identity = held
+
+    def _install_modules(self, argv: list[str], words: list[str]) -> int:
+        """Run `npm install` or one of its relatives, with the checks that matter in a build."""
+        if {"-v", "--version"} & {*argv}:
+            return super().command(argv)
+        if {"-g", "--global", "global"} & {*argv}:
+            self.change("/usr/local/lib/node_modules/", "")
+            return 0
+        needed = "package-lock.json" if words[:1] == ["ci"] else "package.json"
+        if argv[0] == "npm" and not words[1:] and self.path(needed) not in self.files:
+            self.write(f"npm error `npm {''.join(words)}` needs the file {self.path(needed)}\n", 2)
+            return 1 if words == ["ci"] else 254
+        return super().command([argv[0], *(words or ["install"])]) or super().command(["mkdir", "-p", "node_modules"])
+
+
+def contents(built: BuiltImage, registry: ImageRegistry) -> tuple[dict[str, str], tuple[str, ...], bool]:
+    """Return an image's files and packages, and whether its base is only a placeholder."""
+    image = unpacked(built, registry)
+    return {**(user_files(image) if built.base else {}), **image.program.files}, image.packages, image.program.stand_in
+
+
+def run_step(
+    registry: ImageRegistry, built: BuiltImage, argv: tuple[str, ...], arguments: dict[str, str], wall: int
+) -> StepResult:
+    """Run the command of a `RUN` step inside an image, and return the files that it changed."""
+    image = unpacked(built, registry)
+    who = account_in(image, image.user)
+    if who is None:
+        return StepResult(Layer(""), f"unable to find user {image.user}: no matching entries in passwd file\n", "1")
+    if not image.shell and argv[0] not in image.program.files:
+        return StepResult(Layer(""), f'exec: "{argv[0]}": stat {argv[0]}: no such file or directory\n', "1")
+    shell = _StepShell(image, who, arguments, STEP_TIME, wall)
+    shell.skipped, shell.is_incomplete = [], bool(built.not_simulated or image.program.stand_in)
+    before = shell.files.copy()
+    outcome = shell.run(command_node(list(argv), shell.commands))
+    output = "".join(text for _, kind, text, _ in outcome.effects if kind in ("out", "err"))
+    error = "never" if outcome.exit_at is None else str(outcome.code or "")
+    # A builtin such as `cd` is never skipped, because the commands after it would run in the wrong directory.
+    if outcome.code and shell.is_excused("".join(shell.errors[-1:])):
+        error, shell.skipped = "", shell.skipped or [argv[-1][:80]]
+    layer = Layer("", _changes(before, shell.files), "".join(shell.skipped[:1]))
+    return StepResult(layer, output, error, outcome.exit_at or 0, shell.budget.steps)
+
+
+def _changes(before: FileSystem, after: FileSystem) -> dict[str, str | None]:
+    """Return the changed files, without their times, so that equal contents give an equal image ID."""
+    old, new = before.plain(), after.plain()
+    changes: dict[str, str | None] = {path: new.get(path) for path in old | new if old.get(path) != new.get(path)}
+    for path in [path for path, text in changes.items() if text and path.endswith(MARK)]:
+        attributes = Attributes.parse(new[path])._replace(at=0)
+        changes[path] = str(attributes)
+        if before.exists(path[:-1]) and before.stat(path[:-1]) == attributes and path[:-1] not in changes:
+            del changes[path]
+    return {path: text for path, text in changes.items() if not path.startswith((*OWN_FILES, "/proc/", "/dev/"))}
+
+
+def placeholder_reason(built: BuiltImage, registry: ImageRegistry) -> str:
+    """Return why an image's program cannot be simulated, or "". This starts it, and requests its first page."""
+    image = unpacked(built, registry)
+    argv, who = [*image.entrypoint, *image.cmd], account_in(image, image.user)
+    if built.not_simulated:
+        return f"the build did not simulate `{built.not_simulated}`"
+    if image.program.stand_in:
+        return f"its base image {built.base} is not simulated"
+    if archive := next((path for path in built.changes if path.endswith(".war")), ""):
+        return f"the application in {archive} is not simulated"
+    if not argv or who is None or image.any_command:
+        return ""
+    shell = _ImageShell(image, who, {}, TRIAL_TIME, IMAGES_BUILT)
+    outcome = shell.run(command_node(argv, shell.commands))
+    errors = "".join(shell.errors)
+    said = errors if outcome.code or "placeholder" in errors else ""
+    for _, kind, program, words in outcome.effects:
+        if kind == "serve" and not said and (server := server_of(program, Origin("", tuple(words or ())), shell.vars)):
+            site = Site(shell.env, outcome.files, IMAGES_BUILT + shell.now, IMAGES_BUILT, ask=shell.offline, memory={})
+            try:
+                answer = as_server(server, server.answer, HTTPRequest("/", port=(*(program.ports or ()), 80)[0]), site)
+            except OverBudget:
+                continue
+            said = "\n".join(answer.log)
+    if notice := _NOTICE.search(said):
+        reason = re.sub(r"(, so|:) (the script|it|a placeholder|this copy) .*", "", notice[1])
+        return re.sub(r"^not simulated in (\w+): (.*)", r"\2 is not simulated in \1", reason)
+    if (module := _NO_MODULE.search(said)) and shell.has_installed:
+        return f"the lab cannot tell whether an installed package provides the module {module[1]}"
+    is_old = "SyntaxError" in said and image.env.get("PYTHON_VERSION", "").startswith("2.")
+    return "Python 2 is not simulated" if is_old else ""
