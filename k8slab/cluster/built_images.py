@@ -34,9 +34,10 @@ _PORT = re.compile(r"[0-9]{1,5}/(tcp|udp|sctp)")
 class ImageLimitError(K8sLabError):
     """The built images of a lab would exceed a limit."""
 
-    def __init__(self, limit: str) -> None:
+    def __init__(self) -> None:
         super().__init__(
-            f"k8slab: a lab stores at most {limit}, including removed ones. Copy fewer files into the image, for "
+            f"k8slab: a lab stores at most {MAX_SIZE // 1_000_000} MB of layers, {MAX_IMAGES} images of {MAX_LAYERS} "
+            f"layers each, and {MAX_CACHED} cached steps, including removed ones. Copy fewer files into the image, for "
             "example with a .dockerignore file, or start a new lab"
         )
 
@@ -79,7 +80,7 @@ def _apply(cluster: Cluster, change: Change, time: int) -> None:
         _add_image(cluster, change.image, [builds.layers[each] for each in change.layers], time)
     elif change.verb == "cache":
         if len(store.cache) >= MAX_CACHED:
-            raise ImageLimitError(f"{MAX_CACHED} cached build steps on a node")
+            raise ImageLimitError
         if change.target not in builds.layers:
             raise KeyError(change.target)
         store.cache |= dict.fromkeys(change.names, change.target)
@@ -105,7 +106,7 @@ def _checked_size(builds: Builds, part: Layer | BuiltImage) -> int:
     """Return the size of new content. Raises ImageLimitError if it does not fit."""
     size = _size(part)
     if builds.size + size > MAX_SIZE:
-        raise ImageLimitError(f"{MAX_SIZE // 1_000_000} MB of built layers")
+        raise ImageLimitError
     return size
 
 
@@ -118,10 +119,8 @@ def _size(part: Layer | BuiltImage) -> int:
 
 def _add_image(cluster: Cluster, header: BuiltImage, layers: list[Layer], time: int) -> None:
     builds = cluster.images.builds
-    if len(builds.images) >= MAX_IMAGES:
-        raise ImageLimitError(f"{MAX_IMAGES} images")
-    if len(layers) > MAX_LAYERS or sum(map(_size, layers)) > MAX_SIZE:
-        raise ImageLimitError(f"{MAX_LAYERS} layers and {MAX_SIZE // 1_000_000} MB in one image")
+    if len(builds.images) >= MAX_IMAGES or len(layers) > MAX_LAYERS or sum(map(_size, layers)) > MAX_SIZE:
+        raise ImageLimitError
     if not all(map(_PORT.fullmatch, header.config.ports)):
         raise ValueError("a port is not written like 8080/tcp")
     size, image = _checked_size(builds, header), replace(header, layers=tuple(layers))

@@ -142,8 +142,8 @@ def read(shell: Context, name: str) -> list[tuple[BuiltImage, tuple[str, ...]]]:
         return _images(_members(shell, data))
     except (tarfile.TarError, zlib.error, ValueError, TypeError, KeyError, OverflowError, RecursionError):
         raise DockerError(
-            f"k8slab: {'the input' if name == '-' else name} is damaged, or is not an archive that `docker save` wrote "
-            "in a lab. Images from a real Docker are not simulated: build the image here with `docker build`"
+            "k8slab: this archive is damaged, or was not written by `docker save` in a lab. Images from a real Docker "
+            "are not simulated: build the image here with `docker build`"
         ) from None
 
 

@@ -17,8 +17,7 @@ def parse(command: str, args: list[str], flags: str, least: int, most: int = 100
     known = {name: flag for flag in flags.split() for name in flag.rstrip("=").split(",")}
     given, words = pflag.split(args, [name for name, flag in known.items() if flag.endswith("=")])
     if unknown := [name for name in given if name not in known]:
-        others = f"Its simulated flags are {', '.join(known)}" if known else "Leave it out"
-        raise DockerError(f"k8slab: `{command} {unknown[0]}` is not simulated. {others}")
+        raise DockerError(f"k8slab: `{command} {unknown[0]}` is not simulated. Leave out that flag")
     if not least <= len(words) <= most:
         bound, count = ("at least ", least) if len(words) < least else ("at most ", most)
         wanted = f"{bound * (least != most)}{count} argument{'s' * (count != 1)}"

@@ -47,10 +47,10 @@ def docker(shell: Context, argv: Argv) -> int:
         store.images()  # A container gets its error before the build prints anything.
         return build(shell, program, with_tags(args, store.local_name))
     if verb not in COMMANDS:
+        simulated = ", ".join(["build", *(name for name in COMMANDS if name != "run")])
         raise DockerError(
             f"k8slab: `{command}` is not available, because the nodes run containerd.\nUse `kubectl run` to start a "
-            f"container, and `crictl ps` to list containers. For images, {program} has build, "
-            + ", ".join(name for name in COMMANDS if name != "run")
+            f"container, and `crictl ps` to list containers. For images, {program} has {simulated}"
         )
     return COMMANDS[verb](store, command, args)
 

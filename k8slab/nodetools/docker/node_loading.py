@@ -67,7 +67,8 @@ def _from_store(store: Store, word: str, missing: str) -> list[tuple[BuiltImage,
     tags = (reference(tag) for each in store.images() for tag in each.names)
     others = [tag.short for tag in tags if tag.repository == wanted.repository]
     if others or shell.ask(node_queries.PullError(wanted.canonical)):
-        raise DockerError(missing.format(word) + (f"\nk8slab: Docker has {', '.join(others)}" if others else ""))
+        hint = [f"k8slab: Docker has only {', '.join(others)}"] if others else []
+        raise DockerError("\n".join([missing.format(word), *hint]))
     shell.complain(
         f"k8slab: {word} was not loaded, because it was not built or pulled on this node. Pods can still use the name: "
         "they run the image from k8slab's catalogue, or a placeholder server"
