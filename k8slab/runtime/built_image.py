@@ -5,6 +5,7 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Mapping
+from functools import cached_property
 from typing import NamedTuple
 
 import msgspec
@@ -53,7 +54,7 @@ class Layer(msgspec.Struct, frozen=True, omit_defaults=True):
         return sum(Attributes.parse(text).size if path[-1] == MARK else len(text) for path, text in texts)
 
 
-class BuiltImage(msgspec.Struct, frozen=True, omit_defaults=True):
+class BuiltImage(msgspec.Struct, frozen=True, omit_defaults=True, dict=True):
     """An image on the builder. `base` names an image of the registry, or is empty for `scratch`.
 
     An image that was only pulled has no layers. `placeholder` says why a placeholder runs instead of its program.
@@ -74,7 +75,7 @@ class BuiltImage(msgspec.Struct, frozen=True, omit_defaults=True):
         """The last command that the build skipped, or an empty string."""
         return next((layer.not_simulated for layer in reversed(self.layers) if layer.not_simulated), "")
 
-    @property
+    @cached_property
     def id(self) -> str:
         """The image ID, which depends only on the contents."""
         return "sha256:" + digest(self)

@@ -8,6 +8,7 @@ from k8slab.containers.images.reference import InvalidReference, parse_reference
 from k8slab.containers.images.registry import OWN, UNKNOWN, ImageRegistry, PullError, pull_error
 from k8slab.containers.images.repository import Image
 from k8slab.containers.images.variables import variables
+from k8slab.containers.pull_secrets import from_config
 from k8slab.runtime.built_image import Account, BuiltImage, Config, account
 from k8slab.runtime.distribution import files_of
 from k8slab.runtime.filesystem import MARK
@@ -20,10 +21,10 @@ HANDING_OVER = ("docker-entrypoint.sh", "docker-php-entrypoint")
 """Entrypoints of official images that only execute any command other than their server."""
 
 
-def base_image(name: str, registry: ImageRegistry) -> BuiltImage | str:
+def base_image(name: str, registry: ImageRegistry, logins: str = "") -> BuiltImage | str:
     """Return an image of the registry with its configuration, or the error of the pull."""
     try:
-        found = registry.find(name)
+        found = registry.find(name, from_config(logins))
     except InvalidReference as error:
         return str(error)
     if isinstance(found, PullError):
@@ -39,7 +40,7 @@ def base_image(name: str, registry: ImageRegistry) -> BuiltImage | str:
 
 def unpacked(built: BuiltImage, registry: ImageRegistry) -> Image:
     """Return the base image with a built image's files, packages and configuration."""
-    found = registry.find(built.base) if built.base else SCRATCH
+    found = registry.original(built.base) if built.base else SCRATCH
     base, config = found if isinstance(found, Image) else UNKNOWN, built.config
     packages = packages_of(built.base, base.packages or (STAND_IN if base.program.stand_in else ()))
     release = files_of(built.base, "busybox" in packages, "apk" in packages) if built.base else {}
@@ -94,4 +95,4 @@ def user_files(image: Image) -> dict[str, str]:
 
 def account_in(image: Image, user: str) -> Account | None:
     """Look up `USER[:GROUP]` in an unpacked image. A placeholder may have users that the lab has not seen."""
-    return account(user, user_files(image), image.program.stand_in)
+    return account(user, user_files(image), image.program.stand_in or bool(image.built and image.built.not_simulated))

@@ -11,8 +11,8 @@ from typing import Any, ClassVar
 from msgspec.structs import astuple
 
 from k8slab.api import quantity
-from k8slab.containers.images import image_id
 from k8slab.containers.images.built import base_image
+from k8slab.containers.images.store import digest_reference
 from k8slab.kubelet.config import startup
 from k8slab.kubelet.host import cri_actions
 from k8slab.kubelet.host.cgroups import path_of
@@ -24,11 +24,15 @@ from k8slab.kubelet.processes import oci
 from k8slab.kubelet.processes.cri import not_found
 from k8slab.kubelet.processes.listeners import Listener, connections, of_machine, process_number
 from k8slab.kubelet.server.log_streams import streamed
+from k8slab.lazy import lazy_imports
 from k8slab.machine import unit_command, units
 from k8slab.machine.units import RECORDS
-from k8slab.runtime import node_queries
+from k8slab.runtime import build_queries, node_queries
 from k8slab.runtime.packages import commands_of, packages_of
 from k8slab.runtime.queries import T
+
+with lazy_imports(globals()):
+    from k8slab.containers.images.build_steps import contents, placeholder_reason, run_step
 
 EXEC_FAILED = "OCI runtime exec failed: exec failed: unable to start container process: "
 CONTAINERD = 655
@@ -155,7 +159,7 @@ class Host:
 
     def _described(self, worker: Any, container: Any) -> dict[str, Any]:
         metadata, runs = worker.pod.metadata, container.state == RUNNING
-        digest = image_id(container.image_name)
+        digest = container.image_id
         return {
             "id": container.id.rpartition("/")[2], "image": digest.rpartition("sha256:")[2], "digest": digest,
             "reference": container.image_name, "name": container.name, "running": runs,
@@ -262,10 +266,10 @@ class Host:
         """Return the images on the node's disk."""
         images, used = self.kubelet.images.images, self.kubelet.disk.in_use()
         return [
-            {"name": name, "id": image_id(name).rpartition("sha256:")[2], "size": image.size, "digest": image_id(name),
+            {"name": name, "id": digest.rpartition("sha256:")[2], "size": image.size, "digest": digest,
              "used": name in used, "pinned": name in self.kubelet.pinned, "user": image.user,
              "entrypoint": list(image.entrypoint), "cmd": list(image.cmd)}
-            for name, image in sorted(images.items())
+            for name, image in sorted(images.items()) if (digest := digest_reference(name, image))
         ]  # fmt: skip
 
     def _output(self, identity: str) -> list[tuple[int, str, str]]:
@@ -331,7 +335,8 @@ class Host:
         """Run a command in a container, and return its exit code (-1 if it cannot start) and output."""
         for worker, container in cri_actions.containers(self.kubelet):
             if container.id.rpartition("/")[2] == identity and container.state == RUNNING:
-                image, name = self.kubelet.launcher.image_of(worker.pod, container.spec), argv[0].rpartition("/")[2]
+                image = self.kubelet.launcher.image_of(worker.pod, container.spec, container.image_id)
+                name = argv[0].rpartition("/")[2]
                 if image is not None and not image.shell and not {name, argv[0]} & {*image.binaries}:
                     return -1, f"{EXEC_FAILED}{not_found(argv[0])}"
                 process, written = container.process, list[tuple[str, Any]]()
@@ -418,7 +423,11 @@ class Host:
         node_queries.RuntimeAction: _order,
         node_queries.PullImage: _pull,
         node_queries.PullError: _refusal,
-        node_queries.BaseImage: lambda host, name: base_image(name, host.kubelet.images.registry),
+        node_queries.BaseImage: lambda host, name, logins: base_image(name, host.kubelet.images.registry, logins),
+        build_queries.HostEntry: lambda _host, _path: None,
+        build_queries.ImageContents: lambda host, image: contents(image, host.kubelet.images.registry),
+        build_queries.RunStep: lambda host, *step: run_step(host.kubelet.images.registry, *step),
+        build_queries.PlaceholderReason: lambda host, image: placeholder_reason(image, host.kubelet.images.registry),
         node_queries.ExecInContainer: _execute,
         node_queries.RunInNetworkOf: _enter,
         node_queries.TypedLine: _typed,

@@ -6,12 +6,13 @@ from functools import partial
 from typing import Any, Protocol
 
 from k8slab.containers.execution import EXEC_LIMIT
-from k8slab.containers.images import Image, InvalidReference, Pull, PullError, image_id, parse_reference
+from k8slab.containers.images import Image, InvalidReference, Pull, PullError, parse_reference
+from k8slab.containers.images.store import digest_reference
 from k8slab.errors import ApiError
 from k8slab.kubelet.interfaces import Worker
 from k8slab.kubelet.pod.container import EXITED, RUNNING, Container
 from k8slab.kubelet.pod.environment import ConfigError
-from k8slab.kubelet.pod.security_context import home_of, identity, machine_of, oom_score
+from k8slab.kubelet.pod.security_context import UnknownUser, home_of, identity, machine_of, oom_score
 from k8slab.kubelet.pod.status import restarts
 from k8slab.kubelet.processes.confinement import ConfinementError, confinement
 from k8slab.kubelet.processes.standin import chosen, user
@@ -293,6 +294,8 @@ class Starter:
             env = worker.kubelet.launcher.environment(worker, container.spec)
             with_subpaths(container.spec, env)
             container.identity = runs_as(worker, container.spec, image)
+        except UnknownUser as error:
+            return self._failed(container, "CreateContainerError", str(error))
         except ConfigError as error:
             worker.kubelet.supply(worker.pod)
             return self._failed(container, "CreateContainerConfigError", str(error))
@@ -319,7 +322,7 @@ class Starter:
         try:
             process = worker.kubelet.launcher.process(worker, container, image, env)
         except StartError as error:
-            container.begin(None, identity, canonical, image_id(canonical), now)
+            container.begin(None, identity, canonical, digest_reference(canonical, image), now)
             container.finish(now, 128, "StartError", str(error))
             worker.event("Warning", "Failed", f"Error: {error}", container)
             # A container that will not be restarted stays terminated with this error.
@@ -327,7 +330,7 @@ class Starter:
                 self._trouble(container, "RunContainerError", str(error))
             self.proceed()
             return
-        container.begin(process, identity, canonical, image_id(canonical), now)
+        container.begin(process, identity, canonical, digest_reference(canonical, image), now)
         worker.event("Normal", "Started", "Container started", container)
         worker.watch_end(container)
         worker.sharing.joined(container)
