@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from k8slab import storage
+from k8slab.cli import images
 from k8slab.cli.common import Commands
 from k8slab.cli.diagnose import ERROR, FOUND, hint_at_pasted, locate_errors
 from k8slab.errors import CommandError, K8sLabError
@@ -52,11 +53,13 @@ def add(commands: Commands) -> None:
     command.add_argument("--no-fixes", action="store_true", help="do not look for changes that pass the experiments")
     command.add_argument("-o", "--output", choices=("text", "json", "html"), default="text", help="default: text")
     command.add_argument("--html", metavar="FILE", help="also write the scorecard to this file")
+    images.add_option(command)
     command.set_defaults(run=_chaos, error_code=ERROR)
 
 
 def _chaos(arguments: argparse.Namespace) -> int:
     from k8slab.demo.report import page
+    from k8slab.diagnosis.assumptions import on_command_line
     from k8slab.lab.chaos.options import parse_options
     from k8slab.lab.chaos.suite import run_chaos
 
@@ -66,7 +69,7 @@ def _chaos(arguments: argparse.Namespace) -> int:
     )
     if arguments.html and not Path(arguments.html).parent.is_dir():
         raise K8sLabError(f"cannot write {arguments.html}: its folder does not exist")
-    with redirect_stdout(sys.stderr):
+    with redirect_stdout(sys.stderr), on_command_line():
         report = run_chaos(_deployed(arguments), options, not arguments.no_fixes, None if sys.stderr.isatty() else _log)
     # Character references keep the page intact in a pipe whose encoding is not UTF-8.
     html = page("Chaos experiments", report.html).encode("ascii", "xmlcharrefreplace").decode()
@@ -104,7 +107,9 @@ def _deployed(arguments: argparse.Namespace) -> Lab:
     hint_at_pasted(files)
     application = Application(joined(files))
     shapes = fitting(application.objects, arguments.workers, application.asks_a_cloud)
-    lab = Lab(**lab_setup(shapes, arguments.workers, application.asks_a_cloud))
+    rule, described = images.parse(arguments.images)
+    lab = Lab(**lab_setup(shapes, arguments.workers, application.asks_a_cloud), images=rule or "plausible")
+    images.bring(lab.cluster, described)
     if not application.objects:
         raise K8sLabError(locate_errors(lab, files) or f"there are no objects in {', '.join(arguments.filename)}")
     if arguments.namespace:

@@ -7,11 +7,10 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from k8slab import storage
+from k8slab.cli import images
 from k8slab.cli.common import Commands, say
-from k8slab.errors import K8sLabError
 
 if TYPE_CHECKING:
-    from k8slab.cluster.cluster import Cluster
     from k8slab.demo import Story
     from k8slab.demo.pace import Pace
 
@@ -46,7 +45,7 @@ def _add_demo(commands: Commands) -> None:
         default="10m",
         help="simulated time that the application has to become ready (default: %(default)s)",
     )
-    _add_images(demo)
+    images.add_option(demo)
     demo.set_defaults(run=_demo, extra="widgets")
 
 
@@ -83,18 +82,8 @@ def _add_serve(commands: Commands) -> None:
         "--max-mutating-requests-inflight", type=int, default=200, metavar="N", help="limit for concurrent writes"
     )
     serve.add_argument("--speed", type=float, default=1.0, help="simulated seconds per second (default: %(default)s)")
-    _add_images(serve)
+    images.add_option(serve)
     serve.set_defaults(run=_serve, extra="serve")
-
-
-def _add_images(command: argparse.ArgumentParser) -> None:
-    command.add_argument(
-        "--images",
-        action="append",
-        default=[],
-        metavar="FILE",
-        help="a file that describes your own images, or the word strict to refuse unknown images",
-    )
 
 
 def _add_replay(commands: Commands) -> None:
@@ -138,12 +127,12 @@ def _application(arguments: argparse.Namespace, pace: Pace) -> tuple[Story, str]
 
     manifest = gather(arguments.filename, arguments.recursive) if arguments.filename else None
     timeout = parse_duration(arguments.timeout) / SECOND
-    rule, described = _images(arguments.images)
+    rule, described = images.parse(arguments.images)
     application = Application(manifest or "")
     shapes = fitting(application.objects, arguments.workers, application.asks_a_cloud) if manifest else []
     setup = lab_setup(shapes, arguments.workers, application.asks_a_cloud)
     lab = Lab(**setup, seed=arguments.seed, images=rule or "plausible")
-    _bring(lab.cluster, described)
+    images.bring(lab.cluster, described)
     title = f"{Path(arguments.filename[0]).stem if arguments.filename else 'Guestbook'}: a worker fails"
     return tell(lab, manifest, pace.say, timeout, told(shapes)), title
 
@@ -158,22 +147,6 @@ def _scenario(arguments: argparse.Namespace, pace: Pace) -> tuple[Story, str]:
     return perform(lab, scenario, pace.say, pace.ask), scenario.title
 
 
-def _images(given: list[str]) -> tuple[str | None, dict[str, str]]:
-    """Parse `--images`. Return `strict` or None, and the contents of the given files by name."""
-    from k8slab.textfile import read
-
-    return ("strict" if "strict" in given else None), {name: read(name) for name in given if name != "strict"}
-
-
-def _bring(cluster: Cluster, files: dict[str, str]) -> None:
-    """Add the images that some files describe. An error names its file."""
-    for name, text in files.items():
-        try:
-            cluster.images.bring(text)
-        except K8sLabError as error:
-            raise K8sLabError(f"{name}: {error}") from None
-
-
 def _serve(arguments: argparse.Namespace) -> int:
     from k8slab.serve.cluster_loading import find
     from k8slab.serve.command import serve
@@ -183,9 +156,9 @@ def _serve(arguments: argparse.Namespace) -> int:
         name: getattr(arguments, name)
         for name in "data_dir epoch workers control_planes seed cloud history network storage_class".split()
     }
-    asked["images"], described = _images(arguments.images)
+    asked["images"], described = images.parse(arguments.images)
     found = find(components=arguments.components.split(",") if arguments.components else None, **asked)
-    _bring(found.cluster, described)
+    images.bring(found.cluster, described)
     options = {name: getattr(arguments, name) for name in ("bind", "expose", "port", "kubeconfig", "speed")}
     options |= {name: getattr(arguments, name) for name in ("audit_log_path", "audit_policy_file")}
     options["limits"] = Limits(arguments.max_requests_inflight, arguments.max_mutating_requests_inflight)

@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from contextlib import redirect_stdout
 from typing import TYPE_CHECKING, NamedTuple
 
+from k8slab.cli import images
 from k8slab.cli.common import Commands
 from k8slab.errors import K8sLabError
 
@@ -53,16 +54,22 @@ def add(commands: Commands) -> None:
     command.add_argument("-o", "--output", choices=("text", "json"), default="text", help="default: %(default)s")
     command.add_argument("--workers", type=int, default=3, help="number of workers for -f (default: %(default)s)")
     command.add_argument("--no-verify", action="store_true", help="do not try the fixes on a simulated copy")
+    images.add_option(command)
     command.set_defaults(run=_diagnose, error_code=ERROR)
 
 
 def _diagnose(arguments: argparse.Namespace) -> int:
+    from k8slab.diagnosis.assumptions import on_command_line
+
+    if arguments.images and not arguments.filename:
+        raise K8sLabError("--images applies only to manifests, which you name with -f FILE")
     if bool(arguments.filename) == bool(arguments.context or arguments.kubeconfig):
         raise K8sLabError("name either manifests with -f FILE, or a real cluster with --context NAME")
     # Notes about the import go to standard error, so that standard output holds only the result.
     with redirect_stdout(sys.stderr):
         lab = _from_files(arguments) if arguments.filename else _from_cluster(arguments)
-    found = lab.diagnose(arguments.target, arguments.namespace, verify=not arguments.no_verify)
+    with on_command_line():
+        found = lab.diagnose(arguments.target, arguments.namespace, verify=not arguments.no_verify)
     print(json.dumps(found.to_dict(), indent=2) if arguments.output == "json" else found)
     return FOUND if found.findings else 0
 
@@ -95,7 +102,9 @@ def _from_files(arguments: argparse.Namespace) -> Lab:
         broken = [one for one in _documents(files) if not Application(one.text).objects]
         errors = "".join(_rejection(Lab(workers=0), "apply", one, one.text) for one in broken)
         raise K8sLabError(_message(errors) or f"there are no objects in {', '.join(arguments.filename)}")
-    lab = Lab(workers=arguments.workers, cloud=application.asks_a_cloud)
+    rule, described = images.parse(arguments.images)
+    lab = Lab(workers=arguments.workers, cloud=application.asks_a_cloud, images=rule or "plausible")
+    images.bring(lab.cluster, described)
     lab.namespace = arguments.namespace or "default"
     known = {one.metadata.name for one in lab.list("namespaces")}
     for name in dict.fromkeys((lab.namespace, *application.namespaces())):

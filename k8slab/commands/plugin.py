@@ -99,6 +99,7 @@ PLUGIN = Plugin(
         "aws": load.commands({"network.aws": "aws"}),
         "amicontained": load.commands({"unix.amicontained": "amicontained"}),
         "iperf3": load.commands({"network.iperf": "iperf3"}),
+        "numactl": load.commands({"unix.processes": "numactl=with_words"}),
         "tcpdump": load.commands({"network.tcpdump": "tcpdump"}),
         "openssh": load.commands({"network.ssh": "ssh scp=ssh sftp=ssh"}),
         "busybox": load.commands(

@@ -2,15 +2,23 @@
 
 from __future__ import annotations
 
+import posixpath
 import re
 from collections.abc import Collection, Iterator
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from k8slab.runtime.dialects import SHELLS
+from k8slab.runtime.filesystem import removed
+from k8slab.runtime.packages import added
 from k8slab.runtime.registry import plugins
+from k8slab.runtime.versions import version_told
 from k8slab.shell import ShellSyntaxError, parse
 from k8slab.shell.builtin.table import BUILTINS
 from k8slab.shell.commandline import command_node
+
+if TYPE_CHECKING:
+    from k8slab.containers.images import Image
+    from k8slab.containers.process import Process
 
 PLAIN = frozenset(
     (
@@ -60,6 +68,43 @@ def runs_here(
         return _known(command_node(argv), files, (*PLACES, *places), {*commands} - plugins().commands.keys(), DEPTH)
     except ShellSyntaxError:
         return True
+
+
+def has_command(image: Image, process: Process, argv: list[str], files: Files) -> bool:
+    """Return whether the runtime finds the program of an exec, a probe or a hook in a container with these files."""
+    path, name = argv[0], argv[0].rpartition("/")[2]
+    if image.any_command or path in image.binaries or name in image.binaries or name in process.program.checks:
+        return True
+    folders = [process.cwd] if "/" in path else process.env.get("PATH", "").split(":")
+    if any(posixpath.normpath(posixpath.join(folder, path)) in files for folder in folders):
+        return True
+    return image.shell and (
+        (name in (process.commands or plugins().commands) and name not in removed(files))
+        or name in added(files)
+        or version_told(name, argv, process.env, process.image) is not None
+    )
+
+
+def lacks_command(image: Image | None, process: Process, argv: list[str], files: Files) -> bool:
+    """Return whether a command cannot start. A placeholder may have any program, but no tools without a shell."""
+    if image is None or not argv or has_command(image, process, argv, files):
+        return False
+    return not image.program.stand_in or (not image.shell and argv[0].rpartition("/")[2] in plugins().commands)
+
+
+def programs_in(argv: list[str]) -> list[str]:
+    """Return the program of a command line, and those that its script calls by a literal name.
+
+    >>> programs_in(["sh", "-c", "cd /app && exec ./check"])
+    ['sh', './check']
+    """
+    try:
+        node = command_node(argv)
+    except ShellSyntaxError:
+        return argv[:1]
+    own = {*BUILTINS, *(each[1] for each in _nodes(node, "function"))}
+    lines = (_inner([_literal(word) for word in each[2]]) for each in _nodes(node, "cmd"))
+    return [*dict.fromkeys((argv[0], *(line[0] for line in lines if line and line[0] and line[0] not in own)))]
 
 
 def names_missing(argv: list[str], files: Files | dict[str, str]) -> bool:

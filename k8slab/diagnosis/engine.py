@@ -40,7 +40,19 @@ def diagnose(lab: Subject, target: str | None, namespace: str | None, verify: bo
             if verify and index < MAX_TRIED:
                 found[index], fork = trials.judge(found[index])
                 further += _behind(fork, view.target, namespace, one, [*found, *further]) if fork else ()
-        return replace(result, findings=[*found, *further])
+        return replace(result, findings=_assumptions_once([*found, *further]))
+
+
+def _assumptions_once(found: list[Finding]) -> list[Finding]:
+    """Replace the text of an assumption with a reference, if an earlier finding states it."""
+    first = {one.assumption: one for one in reversed(found)}
+    text = _("This rests on the same assumption as the finding for {object}.")
+    return [
+        replace(one, details=(text.format(object=first[one.assumption].object), *one.details[1:]))
+        if one.assumption and one is not first[one.assumption]
+        else one
+        for one in found
+    ]
 
 
 def _behind(

@@ -51,7 +51,7 @@ class Fix:
         works: Whether the symptom went away on the fork.
         is_needed: Whether the symptom stayed or came back on a fork without the fix.
         effects: What else became worse or more open there, and what the commands remove.
-        question: What the user must confirm, because nothing shows that the chosen object or port is the intended one.
+        question: What the user must confirm: that the chosen object or port is meant, or an assumption about an image.
     """
 
     description: str
@@ -109,6 +109,7 @@ class Finding:
         is_failure: Whether something does not work. That is false only for a note about a harmless state.
         client: The workload whose requests were seen to fail, if any.
         needs: What a fix has to open: pairs of a workload and the workload or API request that it is refused.
+        assumption: What the lab assumes about an image to reach this finding, and the line that corrects it, or "".
     """
 
     key: Key
@@ -124,6 +125,7 @@ class Finding:
     is_failure: bool = True
     client: Key | None = None
     needs: tuple[tuple[Key, Any], ...] = ()
+    assumption: str = ""
 
     @property
     def identity(self) -> tuple[Key, str, str]:
@@ -171,7 +173,7 @@ class Finding:
 
     def to_dict(self) -> dict[str, Any]:
         """Return the finding as JSON data."""
-        names = ("object", "namespace", "field", "sentence", "explanation", "lesson", "level")
+        names = ("object", "namespace", "field", "sentence", "explanation", "lesson", "level", "assumption")
         evidence = [
             {"command": one.command, "lines": [*one.lines], "marked": [*one.marked], "omitted": one.omitted}
             for one in self.evidence

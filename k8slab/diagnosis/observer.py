@@ -18,6 +18,8 @@ from k8slab.api import timestamps
 from k8slab.api.conditions import is_true
 from k8slab.cluster.controlplane.expiry import server_expiry_error
 from k8slab.cluster.machine import MachineHandle
+from k8slab.containers.assumptions import Knowledge, has_fixed_answers, knowledge
+from k8slab.containers.command_support import programs_in
 from k8slab.diagnosis.behaviour import requests
 from k8slab.diagnosis.fields import field
 from k8slab.diagnosis.findings import Finding, waiting
@@ -26,6 +28,7 @@ from k8slab.diagnosis.secret_masking import SecretMask
 from k8slab.errors import K8sLabError
 from k8slab.i18n import _
 from k8slab.kubelet.host.node_answers import Host
+from k8slab.kubelet.pod.lifecycle import cannot_start
 from k8slab.network import request_trace
 from k8slab.network.hops import REACHED, Hop
 from k8slab.runtime import crash, node_queries, queries
@@ -203,16 +206,28 @@ class Observer:
         """Return whether a container runs a placeholder or gives fixed answers, instead of a simulated program."""
         program = field(self._process(pod, container), "program")
         is_proxy = any(one in self.proxies for one in self.services_of(pod))
-        return (
-            program is not None
-            and not is_proxy
-            and bool(program.stand_in or (program.ports and program.server is None))
-        )
+        return program is not None and not is_proxy and (program.stand_in or has_fixed_answers(program))
+
+    def knowledge(self, pod: Any, container: str) -> Knowledge | None:
+        """Return which facts about a container are assumed. None for the control plane, or if it never started."""
+        found = self._container(pod, container)
+        if found is None or self._worker(pod).static:
+            return None
+        # A lab that was loaded from a file has no image for a container that was not running.
+        image = found.image or self._worker(pod).kubelet.launcher.image_of(pod, found.spec)
+        return image and knowledge(found.spec, image, found.process, self.cluster.images)
+
+    def missing_program(self, pod: Any, container: str, command: Sequence[str]) -> str:
+        """Return the first program of a command or its script that ``kubectl exec`` would not find, or ""."""
+        found = self._container(pod, container)
+        names = programs_in([*command]) if found is not None and command else ()
+        return next((name for name in names if cannot_start([name], found)), "")
+
+    def _container(self, pod: Any, name: str) -> Any:
+        return next((one for one in getattr(self._worker(pod), "containers", ()) if one.name == name), None)
 
     def _process(self, pod: Any, container: str) -> Any:
-        return next(
-            (one.process for one in getattr(self._worker(pod), "containers", ()) if one.name == container), None
-        )
+        return getattr(self._container(pod, container), "process", None)
 
     def _worker(self, pod: Any) -> Any:
         return requests.worker_of(self.cluster, pod) if self.is_live else None

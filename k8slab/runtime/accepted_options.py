@@ -50,6 +50,7 @@ _ROWS = {
     "setsid": "+ -cfw ctty fork wait",
     "stdbuf": "+ -i:o:e: input output error",
     "taskset": "+ -ac all-tasks cpu-list",
+    "numactl": "+ -l interleave cpunodebind membind localalloc",
     "chrt": "+ -bfior batch fifo idle other rr",
     "setpriv": "+ reuid: regid: clear-groups init-groups keep-groups no-new-privs nnp inh-caps reset-env",
     "busybox": "+ list help",

@@ -155,7 +155,7 @@ OTHERS = frozenset(
     monitoring-plugins moreutils mosh mosquitto mosquitto-clients msmtp multipath-tools musl musl-dev musl-locales mutt
     mycli mysql-server ncat ncdu ncftp ndisc6 neofetch neovim netdiscover netfilter-persistent nethogs nfs-common
     nfs-kernel-server nfs-utils nftables nginx-extras nginx-full nginx-light ngrep ninja-build nload nmon ntfs-3g ntp
-    ntpdate numactl nvme-cli nyancat octave open-iscsi openldap-clients openssh openssh-client openssh-client-default
+    ntpdate nvme-cli nyancat octave open-iscsi openldap-clients openssh openssh-client openssh-client-default
     openssh-keygen openssh-server openssh-sftp-server openvpn oping optipng p7zip p7zip-full packer pandoc parallel
     parted pass passwd patchelf pbzip2 pciutils pdftk percona-toolkit perf perl-dbi perl-utils pgcli pigz pinentry-tty
     pipx pkg-config pkgconf podman policycoreutils poppler-utils postfix postgresql postgresql-contrib privoxy

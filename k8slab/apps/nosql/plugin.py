@@ -61,7 +61,7 @@ PLUGIN = Plugin(
             "debian",
             "minio",
         ),
-        "mongo": ("mongosh", "procps", "openssl", "jq", "gosu"),
+        "mongo": ("mongosh", "procps", "openssl", "jq", "gosu", "numactl"),
         "cassandra": ("cassandra", "procps"),
         "elasticsearch": ("elasticsearch", "curl", "procps"),
     },

@@ -211,7 +211,7 @@ class ImageRegistry:
         name = image.kin.rpartition("/")[2]
         tools = (*packages_of(image.kin, known.packages), *STAND_IN, *plugins().related_packages.get(name, ()))
         about = image.about.replace(STANDS_IN, f"judging by its name, it is simulated as {name}")
-        known = replace(known, size=image.size, packages=tools, about=about)
+        known = replace(known, size=image.size, packages=tools, about=about, kin=image.kin)
         if whole:
             return known
         program = known.program.but(
@@ -235,7 +235,8 @@ class ImageRegistry:
         tools = tuple(dict.fromkeys((*packages_of(name, known.packages), *STAND_IN)))
         program = known.program.but(files={**known.program.files, EVERY_LIBRARY: ""})
         about = image.about.replace(STANDS_IN, f"its script runs as in {language}")
-        return replace(known, program=program, packages=tools, size=image.size, about=about, entrypoint=(), cmd=())
+        known = replace(known, program=program, packages=tools, size=image.size, about=about, kin=name)
+        return replace(known, entrypoint=(), cmd=())
 
     def pull_time(self, image: Image) -> int:
         """Return the microseconds that it takes to fetch and unpack an image."""

@@ -6,6 +6,8 @@ from shlex import join
 from typing import Any
 
 from k8slab.api.selector import selector_text
+from k8slab.containers.assumptions import Fact
+from k8slab.diagnosis.assumptions import assuming
 from k8slab.diagnosis.commands import choice, describe, fix, guess, listing, merge, patch
 from k8slab.diagnosis.fields import condition, field, matches
 from k8slab.diagnosis.findings import Finding, because, problem, problems, waiting
@@ -83,11 +85,12 @@ def autoscaler(view: Observer, obj: Any) -> list[Finding]:
         cause = _("the autoscaler `{name}` wants more than its `maxReplicas` of {count}").format(
             name=name, count=obj.spec.maxReplicas
         )
-        return [
-            problem(
-                obj, "spec.maxReplicas", cause, _LESSON, describe(obj, "TooManyReplicas"), fix(_("Raise the limit."))
-            ).note(view.is_asked(obj))
-        ]
+        evidence, advice = describe(obj, "TooManyReplicas"), fix(_("Raise the limit."))
+        found = problem(obj, "spec.maxReplicas", cause, _LESSON, evidence, advice)
+        fact = Fact.CPU if "cpu" in str(obj.spec.metrics) else Fact.MEMORY
+        for pod in view.graph.pods(target)[:1] if target is not None else ():
+            found = assuming(view, pod, "", found, fact)
+        return [found.note(view.is_asked(obj))]
     return []
 
 

@@ -7,6 +7,8 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any
 
+from k8slab.containers.assumptions import Fact
+from k8slab.diagnosis.assumptions import assuming
 from k8slab.diagnosis.commands import choice, create, fix, guess, listing, logs
 from k8slab.diagnosis.fields import field
 from k8slab.diagnosis.findings import Evidence, Finding, because, problem, problems
@@ -234,8 +236,10 @@ def _localhost(template: Template, pod: Any, address: Address, errors: list[str]
     )
     if not services:
         detail = own and _("The application's ports are {ports}.").format(ports=listed(own))
-        return [problem(address.port_value.source, address.port_value.path, cause, "pods", detail, evidence)]
-    return _correction(template, address, cause, services[0].metadata.name, len(services) == 1, evidence)
+        found = [problem(address.port_value.source, address.port_value.path, cause, "pods", detail, evidence)]
+    else:
+        found = _correction(template, address, cause, services[0].metadata.name, len(services) == 1, evidence)
+    return [assuming(template.view, pod, "", one, Fact.PORTS, str(address.port)) for one in found]
 
 
 def _unknown_name(template: Template, address: Address, evidence: Evidence) -> list[Finding]:

@@ -12,6 +12,8 @@ from typing import Any, NamedTuple
 from msgspec import structs
 
 from k8slab.api import quantity
+from k8slab.containers.assumptions import Fact
+from k8slab.diagnosis.assumptions import assuming
 from k8slab.diagnosis.commands import choice, describe, fix, guess, logs
 from k8slab.diagnosis.fields import field
 from k8slab.diagnosis.findings import Evidence, Finding, Fix, problem
@@ -62,6 +64,10 @@ class Crash(NamedTuple):
         """Return a list with one finding that blames a field of the crashed container."""
         return [self.template.problem(f"{self.path}.{path}".rstrip("."), cause, lesson, *parts)]
 
+    def assuming(self, fact: Fact, found: list[Finding], subject: str = "") -> list[Finding]:
+        """Return findings that rest on a fact about the container, which may be assumed."""
+        return [assuming(self.template.view, self.pod, self.container.name, one, fact, subject) for one in found]
+
     def change(self, **changes: Any) -> list[str]:
         """Return the commands that change fields of the container."""
         return self.template.change({f"{self.path}.{path}": value for path, value in changes.items()})
@@ -75,7 +81,8 @@ def explain(template: Template, pod: Any, container: Any, ended: Any) -> list[Fi
     ended = structs.replace(ended, message=view.mask.log(ended.message or ""))
     log = view.log(pod, name, previous=is_running) or ended.message.splitlines()
     crash = Crash(template, pod, container, ended, template.at(name), log)
-    return next(found for rule in _RULES if (found := rule(crash)))
+    rule, found = next((rule, found) for rule in _RULES if (found := rule(crash)))
+    return crash.assuming(_FACTS[rule], found) if rule in _FACTS else found
 
 
 def _out_of_memory(crash: Crash) -> list[Finding]:
@@ -117,7 +124,9 @@ def _killed_by_kubelet(crash: Crash) -> list[Finding]:
             _("Correct the hook's command, or remove the hook."), crash.change(**{"lifecycle.postStart": None})
         )
         cause = _("its `postStart` hook fails")
-        return crash.problem("lifecycle.postStart", cause, "kubelet", describe(crash.pod, hook[0][:30]), remove)
+        found = crash.problem("lifecycle.postStart", cause, "kubelet", describe(crash.pod, hook[0][:30]), remove)
+        missing = view.missing_program(crash.pod, name, field(crash.container, "lifecycle.postStart.exec.command", ()))
+        return crash.assuming(Fact.PROGRAMS if missing else Fact.KIND, found, missing)
     killings = " ".join(view.warnings(crash.pod, "Killing"))
     kinds = tuple(f"{kind}Probe" for kind in ("liveness", "startup") if f"{name} failed {kind} probe" in killings)
     is_stopped = crash.ended.exitCode in (0, 2, 137, 143)
@@ -140,6 +149,11 @@ def _command(crash: Crash) -> list[Finding]:
     name = program[1] if program else line.split(": ")[-2] if ": " in line else line
     cause = _("the image has no program `{name}`").format(name=name)
     changes: list[Any] = []
+    known = crash.template.view.knowledge(crash.pod, container.name)
+    is_assumed = known is not None and known.assumes(Fact.PROGRAMS, name) and not _is_mistyped(name)
+    is_assumed = is_assumed and " " not in name and "ermission denied" not in message + line
+    if is_assumed:
+        cause = _("the program `{name}` is not found in the lab's version of the image").format(name=name)
     if "ermission denied" in message + line:
         cause = _("the file `{name}` is not executable").format(name=name)
         changes.append(["sh", *words])
@@ -157,9 +171,19 @@ def _command(crash: Crash) -> list[Finding]:
     is_server = words and crash.pod.spec.restartPolicy == "Always" and not crash.path.startswith("init")
     own = guess(_("Use the image's own command."), crash.change(command=None, args=None)) if is_server else None
     evidence = describe(crash.pod, name) if program else crash.evidence(line)
-    return crash.problem(
-        path, cause, "pods", evidence, *fixes, own, fix(_("Correct the command, or use an image that has it."))
-    )
+    advice = fix(_("Correct the command, or use an image that has it."))
+    found = crash.problem(path, cause, "pods", evidence, *fixes, own, advice)
+    return crash.assuming(Fact.PROGRAMS, found, name) if is_assumed else found
+
+
+def _is_mistyped(program: str) -> bool:
+    """Check whether a name is an option, or a common command with swapped, missing or additional letters.
+
+    A different letter does not count, because it can make another program, as in `mongos` and `mongod`.
+    """
+    name = program.rpartition("/")[2]
+    others = (one for one in _COMMANDS if one != name and (len(one) != len(name) or sorted(one) == sorted(name)))
+    return program.startswith("-") or (len(name) > 3 and any(is_misspelling(name, one) for one in others))
 
 
 def _variable(crash: Crash) -> list[Finding]:
@@ -286,7 +310,8 @@ def _missing_file(crash: Crash) -> list[Finding]:
     ]
     cause = _("the file `{path}` does not exist in the container").format(path=path)
     advice = fix(_("Mount the file at this path, or correct the path. `subPath` mounts one file and hides no others."))
-    return crash.problem("volumeMounts", cause, configuration.LESSON, *details, crash.evidence(line), *moves, advice)
+    found = crash.problem("volumeMounts", cause, configuration.LESSON, *details, crash.evidence(line), *moves, advice)
+    return found if similar or hiding else crash.assuming(Fact.FILES, found, path)
 
 
 def _finished(crash: Crash) -> list[Finding]:
@@ -378,3 +403,9 @@ _RULES: tuple[Callable[[Crash], list[Finding]], ...] = (
     _finished,
     _any_error,
 )
+#: The fact on which all findings of a rule rest. The other rules name theirs, or need none.
+_FACTS: dict[Callable[[Crash], list[Finding]], Fact] = {
+    _out_of_memory: Fact.MEMORY,
+    _port_in_use: Fact.PORTS,
+    **dict.fromkeys((_service_link, _variable, _permissions, _configuration_file, _finished, _any_error), Fact.KIND),
+}

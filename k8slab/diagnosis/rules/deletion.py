@@ -5,6 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
+from k8slab.containers.assumptions import Fact
+from k8slab.diagnosis.assumptions import assuming
 from k8slab.diagnosis.commands import describe, fix, kubectl, merge, shown
 from k8slab.diagnosis.fields import condition, field
 from k8slab.diagnosis.findings import Finding, because, problem, problems, waiting
@@ -29,9 +31,8 @@ def terminating(view: Observer, obj: Any) -> list[Finding]:
         cause = _("its containers have not stopped, and its grace period is {seconds} seconds").format(seconds=seconds)
         text = _("Make the application stop on SIGTERM, or shorten the grace period. This command ends the Pod now.")
         parts = (describe(obj, "Grace Period"), fix(text, kubectl("delete", obj, "--grace-period=1")))
-        causes = [
-            template.problem("terminationGracePeriodSeconds", cause, "kubelet", *parts).note(view.target is not None)
-        ]
+        found = template.problem("terminationGracePeriodSeconds", cause, "kubelet", *parts)
+        causes = [assuming(view, obj, "", found, Fact.KIND).note(view.target is not None)]
     return because(symptom, causes) or [waiting(obj, symptom)]
 
 

@@ -6,6 +6,8 @@ import re
 from dataclasses import replace
 from typing import Any
 
+from k8slab.containers.assumptions import Fact
+from k8slab.diagnosis.assumptions import assuming
 from k8slab.diagnosis.behaviour import requests
 from k8slab.diagnosis.commands import choice, describe, guess, logs
 from k8slab.diagnosis.fields import matches
@@ -113,7 +115,7 @@ def missing_path(
         path=MASK if value.source.kind == "Secret" else url[1],
         setting=client_settings.origin(value),
     )
-    return [problem(value.source, value.path, cause, "debugging", evidence)]
+    return [assuming(view, backend, "", problem(value.source, value.path, cause, "debugging", evidence), Fact.KIND)]
 
 
 def host_ports(template: Template, pod: Any) -> list[Finding]:
@@ -137,5 +139,8 @@ def host_ports(template: Template, pod: Any) -> list[Finding]:
             if port.containerPort not in ports
         )
         found = template.problem(place, cause, "services", detail, describe(pod, "Port"), *uses)
+        found = assuming(
+            view, pod, "", found, Fact.KIND if port.containerPort in ports else Fact.PORTS, str(port.containerPort)
+        )
         return [found.note(unless=not pod.spec.hostNetwork)]
     return []

@@ -7,6 +7,8 @@ from dataclasses import replace
 from typing import Any
 
 from k8slab.api import quantity
+from k8slab.containers.assumptions import Fact
+from k8slab.diagnosis.assumptions import assuming
 from k8slab.diagnosis.commands import describe, fix, guess, kubectl, merge, shown
 from k8slab.diagnosis.fields import condition, field
 from k8slab.diagnosis.findings import Finding, Fix, because, problem
@@ -31,7 +33,10 @@ def overloaded(view: Observer, workload: Any) -> list[Finding]:
     symptom = _("requests to the {kind} `{name}` fail under load").format(
         kind=workload.kind, name=workload.metadata.name
     )
-    return because(symptom, [replace(found, under_load=True)]) if found else []
+    if found is None:
+        return []
+    pod, load = next((one for one in busy if one[1].loses_requests), busy[0])
+    return because(symptom, [assuming(view, pod, load.container, replace(found, under_load=True), Fact.CPU)])
 
 
 def _is_killed_by_probe(view: Observer, pod: Any, load: Overload) -> bool:

@@ -7,6 +7,8 @@ from collections.abc import Iterator
 from shlex import join
 from typing import Any
 
+from k8slab.containers.assumptions import Fact
+from k8slab.diagnosis.assumptions import assuming
 from k8slab.diagnosis.commands import choice, describe, fix, guess, logs
 from k8slab.diagnosis.fields import field
 from k8slab.diagnosis.findings import Finding, Fix, because, problems
@@ -37,11 +39,9 @@ def failing(template: Template, pod: Any, container: Any, kinds: tuple[str, ...]
                 _("Set `{field}` to `{value}`.").format(field="initialDelaySeconds", value=5),
                 template.change({path: 5}),
             )
-            return [
-                template.problem(
-                    path, cause.format(probe=kind, seconds=delay), "kubelet", describe(pod, "delay="), sooner
-                )
-            ]
+            cause = cause.format(probe=kind, seconds=delay)
+            late = template.problem(path, cause, "kubelet", describe(pod, "delay="), sooner)
+            return [assuming(view, pod, container.name, late, Fact.START_UP)]
         if not message or not field(container, kind) or (kind == "startupProbe" and field(status, "started")):
             continue
         is_young = not field(status, "restartCount") and view.age(field(status, "state.running.startedAt")) < 45
@@ -65,7 +65,7 @@ def _explained(template: Template, pod: Any, container: Any, kind: str, message:
         re.search(r"statuscode: (\d+)", message),
     )
 
-    def found(place: str, cause: str, *parts: Any) -> list[Finding]:
+    def found(place: str, cause: str, *parts: Any, fact: Fact = Fact.KIND, subject: str = "") -> list[Finding]:
         cause = cause.format(
             probe=kind,
             port=port,
@@ -75,7 +75,8 @@ def _explained(template: Template, pod: Any, container: Any, kind: str, message:
             message=message[:200],
             command=join(field(probe, "exec.command", ())),
         )
-        return [template.problem(f"{path}.{place}".rstrip("."), cause, "kubelet", evidence, *parts)]
+        finding = template.problem(f"{path}.{place}".rstrip("."), cause, "kubelet", evidence, *parts)
+        return [assuming(template.view, pod, container.name, finding, fact, subject)]
 
     def setting(place: str, *values: Any) -> Iterator[Fix]:
         for value in dict.fromkeys(value for value in values if value not in (None, field(probe, place))):
@@ -100,7 +101,8 @@ def _explained(template: Template, pod: Any, container: Any, kind: str, message:
         # A sidecar's port would make the probe pass without testing this container.
         meant = [one.containerPort for one in container.ports or () if one.containerPort in ports] or ports
         uses = (choice(str(one), len(meant) == 1, use) for one in meant for use in setting(f"{handler}.port", one))
-        return found(f"{handler}.port", cause, detail, *uses, advice)
+        fact = Fact.PORTS if isinstance(number, int) else Fact.KIND  # the manifest shows that a name is not declared
+        return found(f"{handler}.port", cause, detail, *uses, advice, fact=fact, subject=str(number))
     if causes := problems(connections.outgoing(template, pod, container)):
         return because(_("its `{probe}` fails").format(probe=kind), causes)
     if open_ports and open_ports.get(number, "").startswith("127."):
@@ -108,7 +110,8 @@ def _explained(template: Template, pod: Any, container: Any, kind: str, message:
         return found("", cause, fix(_("Make the application listen on 0.0.0.0.")))
     if re.search("deadline exceeded|timed out|[Tt]imeout", message):
         cause = _("its `{probe}` gets no response within its timeout")
-        return found("timeoutSeconds", cause, *setting("timeoutSeconds", 10, 30), fix(_("Allow more time.")))
+        longer = (*setting("timeoutSeconds", 10, 30), fix(_("Allow more time.")))
+        return found("timeoutSeconds", cause, *longer, fact=Fact.CPU if template.view.overloads(pod) else Fact.KIND)
     patient = {handler: field(probe, handler), "periodSeconds": 5, "failureThreshold": 120}
     text = _("Give the application time to start, with a `startupProbe` that allows ten minutes.")
     startup = (
@@ -119,13 +122,16 @@ def _explained(template: Template, pod: Any, container: Any, kind: str, message:
     log = logs(pod, container.name)
     if "refused" in message and startup:
         cause = _("its `{probe}` gives up before the application listens on the port {port}")
-        return found("", cause, log, startup, advice)
+        return found("", cause, log, startup, advice, fact=Fact.START_UP)
     if handler == "exec":
         cause = _("the command `{command}` of its `{probe}` fails")
+        missing = template.view.missing_program(pod, container.name, field(probe, "exec.command", ()))
         return found(
             "exec.command",
             cause,
             startup,
             fix(_("Make the probe run a command that succeeds when the application is healthy.")),
+            fact=Fact.PROGRAMS if missing else Fact.KIND,
+            subject=missing,
         )
     return found("", _("its `{probe}` fails: {message}"), log, startup, advice)

@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
+from k8slab.containers.assumptions import Fact
+from k8slab.diagnosis.assumptions import assuming
 from k8slab.diagnosis.behaviour import requests
 from k8slab.diagnosis.behaviour.requests import Reply, Route
 from k8slab.diagnosis.commands import choice, create, describe, fix, guess, listing, logs, patch
@@ -162,7 +164,8 @@ def _wrong_answers(view: Observer, obj: Any) -> list[Finding]:
         else:
             continue
         evidence = (describe(obj, route.path), logs(reply.pod, reply.pod.spec.containers[0].name, obj.metadata.name))
-        return [problem(obj, route.field, cause.format(**names), _LESSON, *evidence, fix(advice))]
+        found = problem(obj, route.field, cause.format(**names), _LESSON, *evidence, fix(advice))
+        return [assuming(view, pod, "", found, Fact.KIND) if 404 in own else found]
     return []
 
 

@@ -9,6 +9,8 @@ from contextlib import suppress
 from itertools import product
 from typing import Any
 
+from k8slab.containers.assumptions import Fact
+from k8slab.diagnosis.assumptions import assuming
 from k8slab.diagnosis.behaviour import requests
 from k8slab.diagnosis.commands import choice, describe, fix, guess, kubectl, listing, logs, merge, patch, shown
 from k8slab.diagnosis.fields import field, matches
@@ -240,11 +242,8 @@ def _ports(view: Observer, obj: Any, servers: list[Any]) -> list[Finding]:
     for index, port in enumerate(obj.spec.ports or ()):
         wrong = [(pod, found) for pod in servers if (found := _port(view, obj, f"spec.ports[{index}]", pod))]
         if wrong and len(wrong) < len(servers) and isinstance(port.targetPort, int):
-            return [
-                _stray(
-                    view, obj, wrong[0][0], next(pod for pod in servers if pod not in [one for one, _found in wrong])
-                )
-            ]
+            stray, server = wrong[0][0], next(pod for pod in servers if pod not in [one for one, _found in wrong])
+            return [assuming(view, stray, "", _stray(view, obj, stray, server), Fact.PORTS, str(port.targetPort))]
         if len(wrong) == len(servers):
             return [wrong[0][1]]
     return []
@@ -284,7 +283,10 @@ def _port(view: Observer, obj: Any, path: str, pod: Any) -> Finding | None:
     protocols = protocols or (["TCP"] if number in (listeners or ()) and number != 53 else [])
     if protocols and (port.protocol or "TCP") not in protocols:
         cause = _("it forwards {protocol}, but the Pods use {actual} on the port {port}")
-        return wrong("protocol", cause.format(protocol=port.protocol, actual=protocols[0], port=number), protocols)
+        found = wrong("protocol", cause.format(protocol=port.protocol, actual=protocols[0], port=number), protocols)
+        known = (view.knowledge(pod, one.name) for one in pod.spec.containers)
+        # Without a declaration, a port that is only assumed says nothing about its protocol.
+        return None if number not in numbers and any(one and one.assumes(Fact.PORTS) for one in known) else found
     if listeners is None and numbers and number not in numbers and view.is_asked(obj):
         cause = _("its `targetPort` is {port}, but the Pods declare only {ports}")
         return wrong("targetPort", cause.format(port=number, ports=listed(numbers)), numbers)
@@ -292,7 +294,8 @@ def _port(view: Observer, obj: Any, path: str, pod: Any) -> Finding | None:
         return None
     if listeners and number not in listeners and not view.status(pod, number):
         cause = _("its `targetPort` is {port}, but the Pods listen on {ports}")
-        return wrong("targetPort", cause.format(port=port.targetPort, ports=listed(listeners)), [*listeners])
+        found = wrong("targetPort", cause.format(port=port.targetPort, ports=listed(listeners)), [*listeners])
+        return assuming(view, pod, "", found, Fact.PORTS, str(number))
     return _no_server(Template(view, pod), obj, number, listeners)
 
 
@@ -317,7 +320,8 @@ def _no_server(template: Template, obj: Any, number: int, listeners: dict[int, s
         cause = _("nothing in the Pod `{name}` listens on the `targetPort` {port}, or on any other port")
         cause, evidence = cause.format(name=name, port=number), describe(obj, "Port:", "Endpoints")
         advice = _("Run a server in the Pods, or select other Pods.")
-    return template.problem("containers[0]", cause, _LESSON, evidence, fix(advice))
+    found = template.problem("containers[0]", cause, _LESSON, evidence, fix(advice))
+    return found if listeners else assuming(view, pod, "", found, Fact.PORTS, str(number))
 
 
 def _stray(view: Observer, obj: Any, stray: Any, server: Any) -> Finding:
@@ -407,6 +411,7 @@ def _responses(view: Observer, obj: Any, servers: list[Any], replicas: list[Any]
     for pod, port in product(asked.values() if is_tested else (), obj.spec.ports):
         number = target_port(port, pod) if port.protocol == "TCP" else None
         if number and (found := _status(Template(view, pod), view.status(pod, number))):
+            found = assuming(view, pod, "", found, Fact.KIND)
             return because(_("requests to the Service `{name}` fail").format(name=obj.metadata.name), [found])
     images = [one.spec.containers[0].image.rpartition("/")[2].partition(":")[0] for one in servers]
     if all(similarity(images[0], one) > 0.7 for one in images[1:]):

@@ -6,6 +6,7 @@ from functools import lru_cache
 from typing import Any
 
 from k8slab.api import core_v1 as core
+from k8slab.containers.images import Image
 from k8slab.containers.process import Ending, Process
 from k8slab.kubelet.processes.request_counts import Demand
 from k8slab.runtime.identity import ROOT, Identity
@@ -25,6 +26,7 @@ class Container:
         allocated: the resources that the node has allocated to the container.
         actual: the resources that the container is running with.
         resized: true if it is being restarted because its image or resources changed.
+        image: the image model of the last attempt to start it.
         state: WAITING (never ran), RUNNING or EXITED.
         trouble: the `(reason, message)` of why it cannot start, shown in the waiting state.
         starts: the number of starts; restartCount is one less.
@@ -55,6 +57,7 @@ class Container:
         "history",
         "id",
         "identity",
+        "image",
         "image_id",
         "image_name",
         "kind",
@@ -90,6 +93,7 @@ class Container:
         self.trouble: tuple[str, str] | None = None
         self.starts = 0
         self.id = ""
+        self.image: Image | None = None
         self.image_name = ""
         self.image_id = ""
         self.started_at = 0

@@ -6,6 +6,7 @@ import re
 from typing import Any, NamedTuple
 
 from k8slab.api import core_v1 as core
+from k8slab.containers.command_support import lacks_command
 from k8slab.kubelet.pod.container import Container
 from k8slab.kubelet.prober.run import asked, fetch, port_number, url
 from k8slab.runtime.dialects import SHELLS
@@ -31,11 +32,19 @@ def result_of(command: list[str], code: int, output: str, took: int) -> HookResu
     return HookResult(took + 50 * MILLISECOND, f"command '{' '.join(command)}' exited with {code}{said}" * bool(code))
 
 
+def cannot_start(command: list[str], container: Container) -> bool:
+    """Return whether a running container lacks the program of a hook or a probe."""
+    process = container.process
+    return process is not None and lacks_command(container.image, process, command, process.files_at(process.clock.now))
+
+
 def lasting(hook: core.LifecycleHandler, container: Container) -> list[str]:
     """Return a hook's command if it waits or acts on processes, or an empty list if its result is known immediately."""
     command = list(hook.exec.command or ()) if hook.exec is not None else []
     process, name = container.process, "".join(command[:1]).rpartition("/")[2]
     if name not in SHELLS or name not in (process.commands or ()) or process.program.stand_in:
+        return []
+    if cannot_start(command, container):
         return []
     script = command[-1].strip()
     return command if LASTS.search(script) and not re.fullmatch(r"sleep \w+;?", script) else []
@@ -49,6 +58,8 @@ def run_hook(hook: core.LifecycleHandler | None, container: Container, worker: A
         return HookResult((hook.sleep.seconds or 0) * SECOND, "")
     if hook.exec is not None:
         command = list(hook.exec.command or ())
+        if cannot_start(command, container):
+            return HookResult(0, f"exec: {quoted(command[0])}: executable file not found")
         return result_of(command, *container.process.execute(command, now, hook=True))
     if hook.httpGet is not None:
         get = hook.httpGet

@@ -18,7 +18,7 @@ from k8slab.runtime.numbers_text import quoted
 from k8slab.sim.clock import SECOND
 
 with lazy_imports(globals()):
-    from k8slab.containers.command_support import names_missing
+    from k8slab.containers.command_support import lacks_command, names_missing
 
 TLS_PORTS = frozenset((443, 4443, 5443, 6443, 8443, 9443, 10250, 10257, 10258, 10259))
 NO_COMMAND = 127
@@ -174,10 +174,12 @@ def _grpc(spec: core.Probe, container: Container, ip: str, now: int) -> Outcome:
 
 def _exec(spec: core.Probe, container: Container, now: int) -> Outcome:
     argv = list(spec.exec.command or ())
-    code, output, took = container.process.execute(argv, now)
-    if code and _awaits(container.process, argv, now):
+    is_missing = lacks_command(container.image, container.process, argv, container.process.files_at(now))
+    code, output, took = (NO_COMMAND, "", 0) if is_missing else container.process.execute(argv, now)
+    if code and not is_missing and _awaits(container.process, argv, now):
         return Outcome(container.process.ready(now), "")
-    if code == NO_COMMAND and argv and argv[0].rsplit("/", 1)[-1] not in SHELLS and "not found" in output:
+    is_direct = argv and argv[0].rsplit("/", 1)[-1] not in SHELLS
+    if is_missing or (code == NO_COMMAND and is_direct and "not found" in output):
         identity = hashlib.sha256(f"{container.id}/{now}".encode()).hexdigest()
         return Outcome(False, EXEC_FAILED.format(identity, argv[0]), True)
     limit = spec.timeoutSeconds or 1

@@ -7,7 +7,8 @@ import re
 from typing import Any
 
 from k8slab.api import core_v1 as core
-from k8slab.containers.images import Image
+from k8slab.containers.assumptions import lists_programs
+from k8slab.containers.images import Image, parse_reference
 from k8slab.containers.process import Process
 from k8slab.kubelet.pod.environment import expand
 from k8slab.kubelet.pod.starting import StartError
@@ -29,6 +30,7 @@ from k8slab.runtime.versions import version_told
 
 with lazy_imports(globals()):
     from k8slab.containers.command_support import runs_here
+    from k8slab.containers.images.start_command import own_command
     from k8slab.shell.builtin.control import options_of
     from k8slab.shell.commandline import command_node
 
@@ -54,6 +56,27 @@ def command_line(spec: core.Container, image: Image, env: dict[str, str]) -> lis
     else:
         return [*image.entrypoint, *image.cmd]
     return [expand(word, env) for word in words]
+
+
+def likely_start(spec: core.Container, image: Image, program: Program, files: Files) -> tuple[core.Container, Program]:
+    """Replace a command that probably starts the image's real program with the one that starts the simulated program.
+
+    The program logs the replacement, unless only a wrapper that the image is known to have was removed.
+    """
+    name, words = spec.image or "", [*(spec.command or ()), *(spec.args or ())]
+    if image.built is not None or not (image.binaries or image.entrypoint or image.cmd) or lists_programs(name, image):
+        return spec, program
+    commands, cwd = commands_of(packages_of(name, image.packages)), spec.workingDir or image.workdir or "/"
+    is_official = parse_reference(name).path.startswith("library/")
+    own = own_command(words, image, is_official, commands, {**image.program.files, **files}, cwd)
+    if own == words:
+        return spec, program
+    if words[0].rpartition("/")[2] not in commands:
+        # i18n: engine
+        said = f"k8slab: assuming that `{words[0]}` starts this image's own program"
+        program = program.but(logs=((0, said), *program.logs))
+    is_default = own == [*image.entrypoint, *image.cmd]
+    return spec.replace(command=None if is_default else tuple(own), args=None), program
 
 
 def passed_on(spec: core.Container, image: Image, argv: list[str], commands: Any, env: dict[str, str]) -> list[str]:

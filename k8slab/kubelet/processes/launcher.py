@@ -8,6 +8,7 @@ from typing import Any, Protocol
 
 from k8slab.api import core_v1 as core
 from k8slab.client import Client
+from k8slab.containers.assumptions import is_described
 from k8slab.containers.images import Image
 from k8slab.containers.images.settings import has_settings
 from k8slab.containers.images.variables import variables
@@ -17,10 +18,10 @@ from k8slab.kubelet.interfaces import Host, Worker
 from k8slab.kubelet.pod.container import Container
 from k8slab.kubelet.pod.environment import Lookup, environment
 from k8slab.kubelet.pod.service_variables import from_services
-from k8slab.kubelet.processes.cri import command_line, make_process
+from k8slab.kubelet.processes.cri import command_line, likely_start, make_process
 from k8slab.kubelet.processes.ports import taken_ports
-from k8slab.kubelet.processes.standin import chosen, fitted, imported, set_up
-from k8slab.kubelet.volumes.setup import with_subpaths
+from k8slab.kubelet.processes.standin import chosen, fitted, imported, listening, set_up
+from k8slab.kubelet.volumes.setup import mounted, with_subpaths
 from k8slab.lazy import lazy_imports
 from k8slab.runtime.registry import server_spec
 
@@ -140,7 +141,11 @@ class Launcher:
     def process(self, worker: Launched, container: Container, image: Image, env: dict[str, str]) -> Process:
         """Start a container's process. Raise StartError on failure."""
         kubelet, program = self.kubelet, image.program
-        container.spec = with_subpaths(container.spec, env)
+        container.spec, container.image = with_subpaths(container.spec, env), image
+        taken = taken_ports(self._sharing(worker), container)
+        is_exact = worker.static or is_described(container.spec.image or "", image, kubelet.images.registry)
+        if not is_exact and not image.any_command:
+            program = listening(image, worker.pod, container.spec, env, taken)
         if program.stand_in:
             program = fitted(program, worker.pod, container, worker.ip, kubelet.memory_limit(container))
             if not program.client and not any(each.client for each in worker.containers):
@@ -150,6 +155,8 @@ class Launcher:
         spec = container.spec
         if imported(worker.pod, spec, kubelet.images.registry):
             spec = spec.replace(command=None, args=None)  # a placeholder runs none of the real cluster's commands
+        elif (spec.command or spec.args) and not is_exact:
+            spec, program = likely_start(spec, image, program, mounted(spec, worker.sandbox.volumes))
         is_component = worker.static or _is_scheduler(spec, image)
         words = command_line(spec, image, env) if program.client or is_component else []
         if program.client:
@@ -170,7 +177,7 @@ class Launcher:
             worker.shared_writes,
             worker.pod,
             worker.wrote,
-            taken_ports(self._sharing(worker), container),
+            taken,
         )
         worker.sandbox.mounts.show_disks(container, process)
         return process

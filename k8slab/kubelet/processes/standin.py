@@ -1,7 +1,8 @@
 """Stand-ins: placeholder applications for images that are not in the catalogue.
 
-A stand-in does what its Pod expects: it listens on the container's declared ports and probe ports, responds to every
-request, and runs the commands that the simulated shell knows. In init containers and Jobs it exits after a short time.
+A stand-in does what its Pod expects: it listens on the ports of the container's settings, declarations and probes,
+responds to every request, and runs the commands that the simulated shell knows. In init containers and Jobs it exits
+after a short time.
 """
 
 from __future__ import annotations
@@ -13,10 +14,12 @@ from functools import lru_cache
 from typing import Any
 
 from k8slab.api import core_v1 as core
-from k8slab.containers.images import Image
+from k8slab.containers.assumptions import built_ports, corrected, has_fixed_answers
+from k8slab.containers.images import Image, parse_reference
 from k8slab.containers.images.registry import ImageRegistry
 from k8slab.containers.images.settings import adjusted
 from k8slab.kubelet.pod.container import INIT, Container
+from k8slab.kubelet.pod.environment import expand
 from k8slab.kubelet.prober.run import port_number
 from k8slab.lazy import lazy_imports
 from k8slab.runtime.packages import STAND_IN, tools_in
@@ -24,6 +27,7 @@ from k8slab.runtime.program import Program
 from k8slab.sim.clock import MILLISECOND, SECOND
 
 with lazy_imports(globals()):
+    from k8slab.containers.images.listen_ports import listen_ports
     from k8slab.containers.images.name_matching import by_ports, is_database
 
 WORK = 2 * SECOND
@@ -76,6 +80,7 @@ def chosen(image: Image, pod: core.Pod, spec: Any, registry: ImageRegistry) -> I
     """
     if placeholder := imported(pod, spec, registry):
         return placeholder
+    image = corrected(spec.image or "", image, registry)
     declared = frozenset(port.containerPort for port in spec.ports or ())
     if not image.kin and image.program.stand_in and image.program.ports is None and (kin := by_ports(declared)):
         known = registry.taken(replace(image, kin=kin), whole=False)
@@ -130,6 +135,28 @@ def _probes(spec: Any) -> list[Any]:
     return [each for each in (spec.startupProbe, spec.readinessProbe, spec.livenessProbe) if each]
 
 
+def listening(image: Image, pod: core.Pod, spec: Any, env: dict[str, str], taken: frozenset[int]) -> Program:
+    """Return the program of an image that is not simulated, with the ports that its settings name.
+
+    The ports that other containers declare or have `taken` are left out, because containers often share variables.
+    """
+    program, line = image.program, " ".join((*(spec.command or ()), *(spec.args or ())))
+    if not has_fixed_answers(program) or not (line or spec.env or spec.envFrom or image.built):
+        return program
+    name = parse_reference(spec.image).path.rpartition("/")[2]
+    found = listen_ports(name, expand(line[:LONGEST], env)[:LONGEST], env)
+    others = [each for each in pod.spec.containers if each.name != spec.name]
+    taken = taken.union(port.containerPort for each in others for port in each.ports or ())
+    main, every = (tuple(port for port in ports if port not in taken) for ports in found)
+    usual = program.ports or ()
+    if not every or not (main or usual or spec.ports or probed(spec) or taken):
+        return program  # without a main port, a placeholder keeps listening on every port
+    if main and len(usual) == 1 and usual[0] not in every and program.stand_in:
+        logs = tuple((at, re.sub(rf"\b{usual[0]}\b", str(main[0]), text)) for at, text in program.logs)
+        return program.but(ports=every, logs=logs)
+    return program.but(ports=tuple(dict.fromkeys((*usual, *every))))
+
+
 def fitted(program: Program, pod: core.Pod, container: Container, address: str, limit: int | None) -> Program:
     """Adapt a stand-in program to the ports and behavior that its Pod expects.
 
@@ -146,6 +173,8 @@ def fitted(program: Program, pod: core.Pod, container: Container, address: str, 
     asked_here = [port for port in probed(spec) if port not in theirs]
     ports = tuple(dict.fromkeys([port.containerPort for port in spec.ports or ()] + asked_here))
     elsewhere = any(each.ports for each in others)
+    if program.ports and container.image is not None and built_ports(container.image):
+        ports = ()  # the image's ports are known, so a declaration does not add one
     if program.ports:
         program = program.but(ports=_remaining_ports(program.ports, spec, others))
     page = PAGE.format(image=spec.image, pod=pod.metadata.name, node=pod.spec.nodeName, address=address)
@@ -211,5 +240,5 @@ def _made(program: Program, ports: tuple[int, ...] | None, page: str, finishes: 
         changes["runs_for"] = WORK
     if program.server is not None:
         return program.but(**changes)
-    said = (min(program.ready_after, WORK) - MILLISECOND, "k8slab: " + _described(ports, finishes))
+    said = (min(program.ready_after, WORK) - MILLISECOND, "k8slab: " + _described(changes["ports"], finishes))
     return program.but(logs=(*program.logs, said), **changes)

@@ -10,6 +10,7 @@ from collections.abc import Sequence
 from itertools import count
 from typing import Any
 
+from k8slab.containers.command_support import has_command, lacks_command
 from k8slab.containers.process import Process
 from k8slab.containers.webserver import current_files
 from k8slab.kubelet.interfaces import Worker
@@ -23,15 +24,13 @@ from k8slab.kubelet.volumes.writes import write_file, write_files
 from k8slab.runtime import queries
 from k8slab.runtime.appended_files import whole
 from k8slab.runtime.console import MAIN
-from k8slab.runtime.filesystem import FileSystem, removed
+from k8slab.runtime.filesystem import FileSystem
 from k8slab.runtime.outcome import FOREVER, LOST
-from k8slab.runtime.packages import added
 from k8slab.runtime.program import Program
 from k8slab.runtime.queries import Query
 from k8slab.runtime.registry import plugins
 from k8slab.runtime.system_files import VIRTUAL
 from k8slab.runtime.titles import Task
-from k8slab.runtime.versions import version_told
 from k8slab.shell.commandline import command_node
 from k8slab.shell.endless import endless
 from k8slab.sim import request_log
@@ -90,23 +89,17 @@ class Exec(Session):
         if not self.command:
             return "no command specified"
         found, name = self.command[0], self.command[0].rsplit("/", 1)[-1]
-        image = self.kubelet.launcher.image_of(self.worker.pod, self.container.spec)
+        image, process = self.container.image, self.container.process
         if image is None or image.any_command:
             return ""
-        process = self.container.process
-        known = found in image.binaries or name in image.binaries or name in process.program.checks
-        if image.shell:
-            files = current_files(process, self.clock.now)
-            installed = name in (process.commands or plugins().commands) and name not in removed(files)
-            known = known or installed or found in files or name in added(files)
-            known = known or version_told(name, self.command, process.env, process.image) is not None
         if image.shell and "/" in found and (unfit := self._unfit(found)):
             return unfit
-        if known:
+        files = current_files(process, self.clock.now)
+        if has_command(image, process, self.command, files):
             return ""
-        if image.program.stand_in:
-            return f"{NOT_SIMULATED} {name}: a placeholder runs instead of {self.container.spec.image}"
-        return not_found(found)
+        if lacks_command(image, process, self.command, files):
+            return not_found(found)
+        return f"{NOT_SIMULATED} {name}: a placeholder runs instead of {self.container.spec.image}"
 
     def _unfit(self, path: str) -> str:
         """Return the runtime's error if a path is not executable, otherwise an empty string."""

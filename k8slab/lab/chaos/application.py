@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Iterable
 from typing import Any
 
+from k8slab.containers.assumptions import Fact
 from k8slab.diagnosis.behaviour import requests, stored_data
 from k8slab.diagnosis.behaviour.table import Table
 from k8slab.diagnosis.graph import Key, key_of
@@ -27,6 +28,8 @@ from k8slab.sim.clock import SECOND
 
 #: In seconds: the time that the application gets to start, and the length of the run without a disruption.
 START, BASELINE = 600, 20
+#: The request rate is not lowered further once it is below this.
+MIN_RPS = 0.25
 
 
 def started(lab: Any) -> Any:
@@ -60,11 +63,12 @@ class Application:
         files: The files that clients have written in each other workload, by path.
         changing_files: The written files that change by themselves, and so cannot be compared.
         unrouted: The Ingresses and HTTPRoutes with a route that gets no test traffic.
+        requested_rps: The user's request rate. That in ``options`` is lower if an assumed CPU cost does not allow it.
         obstacle: Why no experiment can run, or "".
     """
 
     def __init__(self, lab: Any, options: Options, files: dict[Key, dict[str, str]] | None = None) -> None:
-        self.options, self.original = options, started(lab)
+        self.options, self.requested_rps, self.original = options, options.rps, started(lab)
         self.table: Table = observe(self.original)
         self.graph, self.lab = self.table.view.graph, self.original.fork()
         self.policies = [one for one in self.graph.all("NetworkPolicy") if "Ingress" in (one.spec.policyTypes or ())]
@@ -204,10 +208,15 @@ class Application:
         if not self.options.targets:
             kinds = ("Service", "Ingress", "HTTPRoute")
             own |= {key_of(one) for kind in kinds for one in self.graph.all(kind, self.options.namespace)}
-        found = None if keys else HelpPolicy().find(self.original)
-        keys += [key for one in (found.findings if found else ()) for key in one.affected if key in own]
+        findings = getattr(HelpPolicy().find(self.original), "findings", ())
+        keys = keys or [key for one in findings for key in one.affected if key in own]
+        if not keys:
+            return ""
         text = _("`{name}` does not work even without a disruption, so no experiment was run.")
-        return text.format(name=self.name(keys[0])) if keys else ""
+        causes = [one for one in findings if keys[0] in one.affected]
+        if causes and all(one.assumption for one in causes):
+            text = _("`{name}` does not work with the lab's assumptions about an image, so no experiment was run.")
+        return text.format(name=self.name(keys[0]))
 
     def _unreachable(self) -> str:
         entries = [one for one in self.destinations if one.is_entry]
@@ -243,6 +252,9 @@ class Application:
         advance(fork, BASELINE)
         for one, load in zip(self.destinations, loads, strict=True):
             if losses := load.result().losses:
+                if (rps := self.options.rps) > MIN_RPS and self._is_overload_assumed(fork):
+                    self.options = self.options._replace(rps=rps // 4 or rps / 4)
+                    return self._baseline()
                 text = _(
                     "`{name}` loses requests at {rps} per second even without a disruption ({reason}), "
                     "so no experiment was run."
@@ -250,6 +262,12 @@ class Application:
                 return text.format(name=one.name, rps=f"{self.options.rps:g}", reason=translate_engine(losses[0].why))
         self._note_files(fork)
         return ""
+
+    def _is_overload_assumed(self, fork: Any) -> bool:
+        """Return whether a load has overloaded containers, and only such whose CPU cost is assumed."""
+        view = observe(fork).view
+        busy = [view.knowledge(pod, one.container) for pod in view.graph.all("Pod") for one in view.overloads(pod)]
+        return bool(busy) and all(one and one.assumes(Fact.CPU) for one in busy)
 
     def _note_files(self, fork: Any) -> None:
         for key, pods in self.pods.items():

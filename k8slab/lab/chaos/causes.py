@@ -9,6 +9,8 @@ from itertools import islice
 from typing import Any, NamedTuple
 
 from k8slab.api.codec import to_dict
+from k8slab.containers.assumptions import Fact
+from k8slab.diagnosis import assumptions
 from k8slab.diagnosis.fields import field
 from k8slab.diagnosis.graph import POD_SPECS, Key, key_of
 from k8slab.i18n import _, translate_engine
@@ -68,6 +70,7 @@ class _Rules:
         self.data = to_dict(self.obj)
         self.spec = field(self.data, self.prefix)
         self.index, self.port = app.server(key)
+        self.container = self.pods[0].spec.containers[self.index].name
         self.survivors = [pod for pod in self.pods if pod not in run.pods]
         claims = (app.graph.get("PersistentVolumeClaim", key.namespace, name) for name in app.claims(key))
         has_disk = any({"ReadWriteOnce", "ReadWriteOncePod"} & {*field(one, "spec.accessModes", ())} for one in claims)
@@ -80,10 +83,11 @@ class _Rules:
         if self.key.kind == "Pod" and self.run.pods:
             yield self._bare_pod()
         elif kind == measurement.DATA:
-            yield self._volume()
+            yield self._assuming(Fact.KIND, self._volume()) if self.key in self.app.databases else self._volume()
         elif kind == measurement.UNREPLICATED:
             text = _("`{name}` does not replicate its data, so each replica is a separate database.")
-            yield Cause(text, "storage", _("Run one replica of `{name}`, or set up the database's own replication."))
+            advice = _("Run one replica of `{name}`, or set up the database's own replication.")
+            yield self._assuming(Fact.KIND, Cause(text, "storage", advice))
         elif kind == measurement.BLOCKED:
             yield self._budget() or self._unfinished()
         elif kind == measurement.UNFINISHED:
@@ -99,6 +103,19 @@ class _Rules:
     def _template(self, changes: Mapping[str, Any]) -> Edits:
         return {self.key: {f"{self.prefix}.{path}": value for path, value in changes.items()}}
 
+    def _assuming(self, fact: Fact, cause: Cause) -> Cause:
+        """Return a cause that rests on a fact about the server. If that is assumed, its fix is a question."""
+        known = self.app.table.view.knowledge(self.pods[0], self.container)
+        if known is None or not known.assumes(fact):
+            return cause
+        remark = {
+            Fact.START_UP: _("This rests on the assumed start-up time."),
+            Fact.SHUTDOWN: _("This rests on the assumed shutdown."),
+            Fact.CPU: _("This rests on the assumed CPU time per request."),
+            Fact.KIND: _("This rests on the assumed behaviour of its image."),
+        }[fact]
+        return cause._replace(text=f"{cause.text} {remark}", question=assumptions.question(fact))
+
     def _new_key(self, kind: str, name: str) -> Key:
         key = Key(kind, self.key.namespace, name)
         return self._new_key(kind, f"{name}-2") if key in self.app.graph.objects else key
@@ -112,9 +129,8 @@ class _Rules:
         for one in scalers:
             if (one.spec.scaleTargetRef.kind, one.spec.scaleTargetRef.name) == (self.key.kind, self.key.name):
                 edits = {key_of(one): {"spec.minReplicas": count, "spec.maxReplicas": max(count, one.spec.maxReplicas)}}
-        if self.app.is_placeholder(self.key):
-            return Cause(text, lesson, _("Run more replicas of `{name}`, provided that the Pods keep no state."), edits)
-        return Cause(text, lesson, _("Run more replicas of `{name}`."), edits)
+        question = _("Can `{name}` run as several replicas?") if self.app.is_placeholder(self.key) else ""
+        return Cause(text, lesson, _("Run more replicas of `{name}`."), edits, question=question)
 
     def _bare_pod(self) -> Cause:
         text = _("`{name}` has no controller, so nothing replaces it.")
@@ -276,16 +292,17 @@ class _Rules:
                 continue
             if loss.place in staying:
                 if loss.why == TIMED_OUT and self.run.pods:
-                    yield self._scaled(
-                        _("The remaining replicas of `{name}` cannot handle the load."), "scaling-and-updates"
-                    )
+                    text = _("The remaining replicas of `{name}` cannot handle the load.")
+                    yield self._assuming(Fact.CPU, self._scaled(text, "scaling-and-updates"))
             elif any(one.why == loss.why and one.place in staying for one in self.failure.losses):
                 continue  # the Pods that stayed failed in the same way, so starting or stopping is not the cause
             # A StatefulSet's new Pod has the name of the old one.
             elif loss.place not in old or (self.key.kind == "StatefulSet" and not has_probe):
-                yield self._readiness()
+                # The lab defines the bad version, so its start is known.
+                is_bad = self.run.experiment == options.BAD_ROLLOUT
+                yield self._readiness() if is_bad else self._assuming(Fact.START_UP, self._readiness())
             elif self.run.experiment not in options.OUTAGES:
-                yield self._termination()
+                yield self._assuming(Fact.SHUTDOWN, self._termination())
 
     def _readiness(self) -> Cause:
         path = f"containers[{self.index}].readinessProbe"
@@ -326,17 +343,32 @@ class _Rules:
                 self._template({"terminationGracePeriodSeconds": 30}),
             )
         text = _("A terminating Pod of `{name}` stops answering before its clients have stopped sending it requests.")
+        view, command = self.app.table.view, field(hook, "exec.command", ())
+        delayed = ["sh", "-c", f"sleep {delay}; {shlex.join(command)}"]
+        if missing := view.missing_program(self.pods[0], self.container, command):
+            return self._failed_hook(path, missing, delay)
         # The user's own hook may do necessary work, so it is not replaced.
         if not hook or "sleep" in hook:
             changes[path] = {"sleep": {"seconds": field(hook, "sleep.seconds", 0) + delay}}
-        elif command := field(hook, "exec.command"):
-            changes[f"{path}.exec.command"] = ["sh", "-c", f"sleep {delay}; {shlex.join(command)}"]
+        elif command and not view.missing_program(self.pods[0], self.container, delayed):
+            changes[f"{path}.exec.command"] = delayed
         return Cause(
             text,
             "rollouts",
             _("Delay the shutdown of `{name}` with a `preStop` hook."),
             self._template(changes) if changes else {},
         )
+
+    def _failed_hook(self, path: str, program: str, delay: int) -> Cause:
+        text = _("The `preStop` hook of `{name}` fails, because `{program}` is not found, so it delays nothing.")
+        advice = _("Give `{name}` a `preStop` hook with the `sleep` action, which needs no program.")
+        edits = self._template({path: {"sleep": {"seconds": delay}}})
+        cause = Cause(text.replace("{program}", program), "rollouts", advice, edits)
+        known = self.app.table.view.knowledge(self.pods[0], self.container)
+        if known is None or not known.assumes(Fact.PROGRAMS, program):
+            return cause
+        assumed = assumptions.statement([known], [Fact.PROGRAMS], self.pods[0], program)
+        return cause._replace(text=f"{cause.text} {assumed}", question=assumptions.question(Fact.PROGRAMS))
 
     def _volume(self) -> Cause:
         database = self.app.databases.get(self.key)

@@ -4,15 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from k8slab.diagnosis.behaviour.stored_data import processes
+from k8slab.api import core_v1 as core
+from k8slab.api import quantity
+from k8slab.containers.assumptions import Fact, Knowledge
+from k8slab.diagnosis.assumptions import clauses, statement
 from k8slab.diagnosis.behaviour.table import CALL
 from k8slab.diagnosis.fields import field
 from k8slab.diagnosis.graph import Key
 from k8slab.i18n import _
 from k8slab.lab.chaos import options
 from k8slab.lab.chaos.application import Application
-from k8slab.sim.clock import SECOND
-from k8slab.views.chaos import duration
+from k8slab.sim.clock import MILLISECOND
 
 
 def assumptions(app: Application, experiments: list[str]) -> Iterator[str]:
@@ -25,8 +27,10 @@ def assumptions(app: Application, experiments: list[str]) -> Iterator[str]:
     yield from _about(text.replace("{rps}", f"{app.options.rps:g}"), (one.name for one in app.destinations))
     if app.policies:
         yield _("Additional NetworkPolicies admit this client.")
-    if times := ", ".join(f"`{app.name(key)}` {duration(time)}" for key, time in _placeholders(app).items()):
-        yield _("Placeholders have these start-up times: {times}.").format(times=times)
+    if app.options.rps < app.requested_rps:
+        text = _("The rate was lowered from {rps} per second, which the assumed CPU time per request does not allow.")
+        yield text.format(rps=f"{app.requested_rps:g}")
+    yield from _images(app)
     if options.BAD_ROLLOUT in experiments:
         yield _("The bad version never listens and exits after 5 seconds. It is rolled back after one minute.")
     if options.DRAIN in experiments:
@@ -80,14 +84,35 @@ def _about(text: str, names: Iterable[str]) -> Iterator[str]:
         yield text.format(names=joined)
 
 
-def _placeholders(app: Application) -> dict[Key, float]:
-    """Return the start-up time in seconds of each workload that has a placeholder."""
-    view, found = app.table.view, dict[Key, float]()
-    for key, (pod, *_others) in app.pods.items():
-        for spec, process in processes(view.cluster, pod):
-            if process.program.stand_in or view.is_placeholder(pod, spec.name):
-                found[key] = max(found.get(key, 0), process.program.ready_after / SECOND)
-    return found
+def _images(app: Application) -> Iterator[str]:
+    """Yield the assumptions about the images. Images with the same assumptions share a sentence."""
+    groups: dict[str, tuple[list[Knowledge], list[Fact], core.Pod]] = {}
+    hooks = []
+    for pod, *_others in app.pods.values():
+        for spec in pod.spec.containers:
+            if (known := app.table.view.knowledge(pod, spec.name)) is None:
+                continue
+            # The CPU cost matters only if it takes a good part of the limit, or of one core.
+            millicores = app.requested_rps * known.program.cpu_per_request / MILLISECOND
+            is_tight = 4 * millicores > quantity.milli(field(spec, "resources.limits.cpu", 1))
+            wanted = (Fact.KIND, Fact.START_UP, Fact.SHUTDOWN, *([Fact.CPU] if is_tight else []))
+            if facts := [one for one in wanted if known.assumes(one)]:
+                groups.setdefault(clauses(known, facts), ([], facts, pod))[0].append(known)
+            if known.program.stand_in and known.assumes(Fact.PROGRAMS) and field(spec, "lifecycle.preStop.exec"):
+                hooks.append(spec.image)
+    yield from (statement(*one) for one in groups.values())
+    text = _("k8slab assumes that {names} can run the command of the `preStop` hook. The `sleep` action needs none.")
+    yield from _about(text, hooks)
+
+
+def _placeholders(app: Application) -> list[Key]:
+    """Return the workloads that have a placeholder."""
+    view = app.table.view
+    return [
+        key
+        for key, (pod, *_others) in app.pods.items()
+        if any(view.is_placeholder(pod, one.name) for one in pod.spec.containers)
+    ]
 
 
 def _has_untested_data(app: Application, key: Key) -> bool:

@@ -38,7 +38,9 @@ def suggest(
     if used and not obstacle and not _has_helped(change, used, remaining, outcomes):
         return None
     description = _description([*used, *(one for one in remaining if not one.edits)])
-    question = " ".join(one.question.replace("{name}", one.name) for one in used if one.question)
+    question = _description(
+        [one._replace(advice=one.question) for one in (*used, *remaining) if one in used or not one.edits]
+    )
     fix = Fix(description, tuple(change.commands()), tried=bool(used), question=question)
     if not used or obstacle:
         return _as_data(fix, change, None, obstacle) if description else None

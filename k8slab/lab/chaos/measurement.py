@@ -109,7 +109,8 @@ def _destinations(app: Application, run: Disruption) -> list[Destination]:
 
 def _diagnosed(fork: Any, key: Key) -> str:
     found = fork._help.find(fork, key)
-    return next((str(one.explanation) for one in (found.findings if found else ()) if key in one.affected), "")
+    own = (one for one in (found.findings if found else ()) if key in one.affected)
+    return next((f"{one.explanation} {one.assumption}".strip() for one in own), "")
 
 
 def _judge_requests(fork: Any, app: Application, outcome: Outcome, loads: dict[Destination, Any]) -> None:

@@ -1,0 +1,143 @@
+"""Assumptions: which facts about a container are known, and which the lab only assumes.
+
+A fact is known if it comes from the manifest, a built image, the user's `Program`, a simulated program or an entry of
+the catalogue. The diagnosis and the chaos experiments ask only this module.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from enum import Enum, auto
+from typing import NamedTuple
+
+from k8slab.api import core_v1 as core
+from k8slab.containers.images.reference import parse_reference
+from k8slab.containers.images.registry import UNKNOWN, ImageRegistry
+from k8slab.containers.images.repository import Image
+from k8slab.containers.process import Process
+from k8slab.runtime.dialects import SHELLS
+from k8slab.runtime.program import Program
+
+LISTED = frozenset(f"docker.io/library/{name}" for name in ("alpine", "busybox", "debian", "ubuntu"))
+"""The images whose programs `runtime.packages` lists. For others it has only the base system and a few tools."""
+_DEFAULT = Program()
+
+
+class Fact(Enum):
+    """A fact about a container. KIND is the official image that an unknown one is simulated as."""
+
+    KIND = auto()
+    PORTS = auto()
+    START_UP = auto()
+    SHUTDOWN = auto()
+    CPU = auto()
+    MEMORY = auto()
+    PROGRAMS = auto()
+    FILES = auto()
+
+
+class Knowledge(NamedTuple):
+    """What the lab knows about a container.
+
+    Attributes:
+        image: the model of its image.
+        program: the program as it runs in this container.
+        is_catalogued: whether the catalogue has its image.
+        assumed: the facts that are not known.
+    """
+
+    spec: core.Container
+    image: Image
+    program: Program
+    is_catalogued: bool
+    assumed: frozenset[Fact]
+
+    def assumes(self, fact: Fact, program: str = "") -> bool:
+        """Return whether a fact is assumed. For PROGRAMS, name the missing one: each image's shells are known."""
+        return fact in self.assumed and not (fact is Fact.PROGRAMS and program.rpartition("/")[2] in SHELLS)
+
+
+def knowledge(spec: core.Container, image: Image, process: Process | None, registry: ImageRegistry) -> Knowledge:
+    """Return what is known about a container, given its image and its last process."""
+    name = spec.image or ""
+    program = process.program if process is not None else image.program
+    is_script = process is not None and process.script is not None and not process.bound(process.clock.now)
+    facts = () if is_described(name, image, registry) else _assumed(spec, image, program, is_script)
+    return Knowledge(spec, image, program, parse_reference(name).repository in registry.repositories, frozenset(facts))
+
+
+def has_fixed_answers(program: Program) -> bool:
+    """Return whether a program only listens and answers, and ignores its arguments and configuration."""
+    return program.server is None and bool(program.stand_in or program.ports)
+
+
+def lists_programs(name: str, image: Image) -> bool:
+    """Return whether the lab knows all programs of an image, so that any other is missing."""
+    if not image.shell or "distroless" in image.packages:
+        return True
+    return parse_reference(name).repository in LISTED if image.built is None else not image.program.stand_in
+
+
+def built_ports(image: Image) -> tuple[int, ...]:
+    """Return the TCP ports that a built image names with `EXPOSE` or `PORT`."""
+    if image.built is None:
+        return ()
+    named = (image.built.config.env.get("PORT", ""), *(one.removesuffix("/tcp") for one in image.built.config.ports))
+    return tuple(dict.fromkeys(int(one) for one in named if one.isdecimal() and len(one) <= 5))
+
+
+def is_described(name: str, image: Image, registry: ImageRegistry) -> bool:
+    """Return whether an image comes from the user's description, such as a `Program`."""
+    return _description(name, registry) is not None and image.built is None and not _is_default(name, image, registry)
+
+
+def corrected(name: str, image: Image, registry: ImageRegistry) -> Image:
+    """Return the user's description of an image if a node has pulled the lab's default for it, or else the image.
+
+    A description corrects the lab's assumptions about the same image, so it needs no new pull.
+    """
+    own = _description(name, registry)
+    return own if own is not None and image.built is None and _is_default(name, image, registry) else image
+
+
+def _description(name: str, registry: ImageRegistry) -> Image | None:
+    own = registry.own.get(parse_reference(name).canonical) if registry.own else None
+    return own if own is not None and own.built is None and own.program != UNKNOWN.program else None
+
+
+def _is_default(name: str, image: Image, registry: ImageRegistry) -> bool:
+    """Return whether an image is what the lab supplies for a name that the user has not described."""
+    reference = parse_reference(name)
+    repository = registry.repositories.get(reference.repository)
+    if repository is not None:
+        return image == repository.expect(reference.tag)
+    return bool(image.kin) or image.program == UNKNOWN.program
+
+
+def _assumed(spec: core.Container, image: Image, program: Program, is_script: bool) -> Iterator[Fact]:
+    is_guess = bool(image.kin) and not (program.stand_in and program.server is None)
+    if is_guess:
+        yield Fact.KIND
+    if not lists_programs(spec.image or "", image):
+        yield from (Fact.PROGRAMS, Fact.FILES)
+    is_invented, is_fixed = is_guess or (program.stand_in and program.server is None), has_fixed_answers(program)
+    # The catalogue records a value by overriding the default.
+    if is_invented or (program.cpu_per_request == _DEFAULT.cpu_per_request and not program.capacity):
+        yield Fact.CPU
+    if is_script:
+        return
+    if is_invented or program.memory == _DEFAULT.memory:
+        yield Fact.MEMORY
+    if is_invented or (is_fixed and program.ready_after == _DEFAULT.ready_after):
+        yield Fact.START_UP
+    if is_invented or (is_fixed and program.stop_after == _DEFAULT.stop_after and program.stop_code is not None):
+        yield Fact.SHUTDOWN
+    is_exposed = bool(program.ports) and {*(program.ports or ())} <= {*built_ports(image)}
+    if (is_invented or (is_fixed and _is_configured(spec))) and not is_exposed:
+        yield Fact.PORTS
+
+
+def _is_configured(spec: core.Container) -> bool:
+    """Return whether a container has settings that could move a server to another port."""
+    mounts = [one for one in spec.volumeMounts or () if not (one.name or "").startswith("kube-api-access-")]
+    return bool(spec.command or spec.args or spec.env or spec.envFrom or mounts)
