@@ -77,9 +77,13 @@ class FeedbackStore:
                     "that `k8slab return` wrote",
                 )
             for key in matching:
-                with storage.writing_folder(self._folder_of(known[key]), replace=True) as staged:
+                folder = self._folder_of(known[key])
+                # The files are replaced one by one, because a kill during a swap of folders would leave no page.
+                with storage.writing_folder(folder) as staged:
                     for name, member in pages[key].items():
                         storage.write(staged / name, archive.read(member), sync=False)
+                for name in {path.name for path in folder.iterdir() if path.is_file()} - pages[key].keys():
+                    (folder / name).unlink()
         return Upload(len(matching), sorted("/".join(key) for key in pages.keys() - matching))
 
     def _folder_of(self, version: Version) -> Path:

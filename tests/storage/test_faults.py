@@ -33,6 +33,7 @@ KINDS = [
     notebooks.StoredExam,
     grades.Grades,
     hub.HandedIn,
+    hub.ReturnedFeedback,
 ]
 FAULTS = ["kill", "full_disk", "second_writer", "largest_size"]
 
