@@ -59,10 +59,15 @@ def _show(result: Result) -> None:
     for note in result.flags:
         say(f"Note: {note}")
     say("")
+    previous: tuple[str, ...] = ()
     for test in result.tests:
         say(f"{'PASS' if test['status'] == 'passed' else 'FAIL'}  {test['title']}")
         if test["status"] != "passed":
-            lines = test["output"], *test["places"], test["hint"] and f"Hint: {test['hint']}"
+            # A manifest that the API server rejects fails every check with the same text.
+            cause = (test["output"], *test["places"])
+            lines = ("The same cause as above.",) if cause == previous else cause
+            lines += (test["hint"] and f"Hint: {test['hint']}",)
+            previous = cause
             say(textwrap.indent("\n".join(filter(None, lines)), " " * 6))
     passed = sum(test["status"] == "passed" for test in result.tests)
     say(f"\n{passed} of {len(result.tests)} checks passed. Grading may use further checks and other clusters.")

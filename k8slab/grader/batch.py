@@ -170,7 +170,6 @@ def grade_all(
         settings = settings._replace(many=bool(dask) or len(found) >= MANY * workers, usual=_usual(claims, settings))
         assigned = (rubrics.get(settings.exercise or claim or settings.usual) for claim in claims)
         found = [convert(one, rubric, Path(unpacked)) for one, rubric in zip(found, assigned, strict=True)]
-        intake.write_list(hand_ins, staged / "handed-in.csv", enrolment.missing, found)
         results = {
             found[number].learner: _wrong_exercise(found[number], claims[number], expected, settings)
             for number, expected in wrong.expected.items()
@@ -186,6 +185,8 @@ def grade_all(
                 identities.note_refusal(results[learner], result)
                 results[learner] = result
         ordered = [results[one.learner] for one in found]
+        graded = [one._replace(graded_files=tuple(results[one.learner].files)) for one in found]
+        intake.write_list(hand_ins, staged / "handed-in.csv", enrolment.missing, graded)
         ordered = best(ordered) if order.best_attempt else ordered
         identities.note_nameless(ordered)
         ordered += _only_by_hand(ordered, enrolment.missing, settings, warnings)
