@@ -16,7 +16,7 @@ def servers(lab):
 @check(
     "The cluster accepts the manifest",
     answers=("manifest",),
-    hint="Run the YAML cell. Its error message names the line.\n"
+    hint="The error message names the line.\n"
     'A Deployment needs `apiVersion: apps/v1`, and the variable needs `value: "100"`, with quotes.',
 )
 def accepted(case):
