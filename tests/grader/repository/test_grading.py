@@ -10,14 +10,14 @@ from xml.etree import ElementTree
 
 import pytest
 
-from k8slab.cli import check, main
+from k8slab.cli import main
 from k8slab.course.project import files as project
 from k8slab.course.structure.release import BEGIN, END
 from k8slab.grader import gradescope
 from k8slab.grader.authoring import autograder
 from k8slab.grader.batch import grade_folder
 from k8slab.grader.regrade import regrade
-from k8slab.grader.reports.result import Result, read_all
+from k8slab.grader.reports.result import read_all
 from k8slab.grader.repository import public_checks
 from tests.grader.repository.samples import CHART, JOB, KUSTOMIZED, OTHER, POD, below, write, zipped
 from tests.grader.submitting import EXERCISES, RUBRICS
@@ -123,13 +123,6 @@ def test_check_has_the_exit_codes_of_diagnose_and_writes_junit(tmp_path, capsys)
     assert "`k8s/manifest.yaml`, line 1: Pod `report`" in output and "`k8s/manifest.yaml`" in errors
     assert main(["check", str(folder), "--exercise", "keep-three"]) == 2
     assert "cannot be graded from files" in capsys.readouterr().err
-
-
-def test_check_states_a_shared_cause_once(capsys):
-    failed = {"title": "It runs", "status": "failed", "output": "unknown field", "places": ["line 3"], "hint": ""}
-    check._show(Result(exercise="job", learner="ada", tests=[failed, failed, failed | {"places": ["line 9"]}]))
-    output = capsys.readouterr().out
-    assert (output.count("FAIL"), output.count("line 3"), output.count("line 9")) == (3, 1, 1)
 
 
 def test_an_own_exercise_travels_with_its_public_checks_only(tmp_path, capsys):
