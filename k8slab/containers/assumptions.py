@@ -11,12 +11,14 @@ from enum import Enum, auto
 from typing import NamedTuple
 
 from k8slab.api import core_v1 as core
+from k8slab.api import quantity
 from k8slab.containers.images.reference import parse_reference
 from k8slab.containers.images.registry import UNKNOWN, ImageRegistry
 from k8slab.containers.images.repository import Image
 from k8slab.containers.process import Process
 from k8slab.runtime.dialects import SHELLS
 from k8slab.runtime.program import Program
+from k8slab.sim.clock import MILLISECOND
 
 LISTED = frozenset(f"docker.io/library/{name}" for name in ("alpine", "busybox", "debian", "ubuntu"))
 """The images whose programs `runtime.packages` lists. For others it has only the base system and a few tools."""
@@ -56,13 +58,18 @@ class Knowledge(NamedTuple):
         """Return whether a fact is assumed. For PROGRAMS, name the missing one: each image's shells are known."""
         return fact in self.assumed and not (fact is Fact.PROGRAMS and program.rpartition("/")[2] in SHELLS)
 
+    @property
+    def capacity(self) -> float:
+        """The requests per second that its CPU limit allows, or one core if it has none."""
+        limits = (self.spec.resources.limits if self.spec.resources else None) or {}
+        return quantity.milli(limits.get("cpu") or 1) * MILLISECOND / max(self.program.cpu_per_request, 1)
+
 
 def knowledge(spec: core.Container, image: Image, process: Process | None, registry: ImageRegistry) -> Knowledge:
     """Return what is known about a container, given its image and its last process."""
     name = spec.image or ""
     program = process.program if process is not None else image.program
-    is_script = process is not None and process.script is not None and not process.bound(process.clock.now)
-    facts = () if is_described(name, image, registry) else _assumed(spec, image, program, is_script)
+    facts = () if is_described(name, image, registry) else _assumed(spec, image, program, process)
     return Knowledge(spec, image, program, parse_reference(name).repository in registry.repositories, frozenset(facts))
 
 
@@ -114,7 +121,7 @@ def _is_default(name: str, image: Image, registry: ImageRegistry) -> bool:
     return bool(image.kin) or image.program == UNKNOWN.program
 
 
-def _assumed(spec: core.Container, image: Image, program: Program, is_script: bool) -> Iterator[Fact]:
+def _assumed(spec: core.Container, image: Image, program: Program, process: Process | None) -> Iterator[Fact]:
     is_guess = bool(image.kin) and not (program.stand_in and program.server is None)
     if is_guess:
         yield Fact.KIND
@@ -124,7 +131,8 @@ def _assumed(spec: core.Container, image: Image, program: Program, is_script: bo
     # The catalogue records a value by overriding the default.
     if is_invented or (program.cpu_per_request == _DEFAULT.cpu_per_request and not program.capacity):
         yield Fact.CPU
-    if is_script:
+    # A simulated script decides the rest itself, unless it starts a placeholder.
+    if process is not None and process.script is not None and not (is_invented and process.bound(process.clock.now)):
         return
     if is_invented or program.memory == _DEFAULT.memory:
         yield Fact.MEMORY

@@ -51,7 +51,7 @@ def assuming(view: Observer, pod: core.Pod, container: str, finding: Finding, fa
         return finding
     fact = fact if known.assumes(fact, subject) else Fact.KIND
     facts = [*dict.fromkeys(one for one in (Fact.KIND, fact) if one in known.assumed)]
-    text = _("Assumption: {text}").format(text=statement([known], facts, pod, subject))
+    text = statement([known], facts, pod, subject)
     fixes = tuple(replace(one, question=question(fact)) for one in finding.fixes)
     return replace(finding, assumption=text, details=(text, *finding.details), fixes=fixes)
 
@@ -59,7 +59,7 @@ def assuming(view: Observer, pod: core.Pod, container: str, finding: Finding, fa
 def question(fact: Fact) -> str:
     """Return what the user must confirm before applying a fix that rests on an assumed fact."""
     return {
-        Fact.PORTS: _("Does the real image listen on these ports?"),
+        Fact.PORTS: _("Does the real image listen only where assumed?"),
         Fact.START_UP: _("Does the real image start as assumed?"),
         Fact.SHUTDOWN: _("Does the real image stop as assumed?"),
         Fact.CPU: _("Does the real image need this much CPU?"),

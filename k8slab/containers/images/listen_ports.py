@@ -50,12 +50,13 @@ def listen_ports(name: str, line: str, env: Mapping[str, str]) -> Ports:
 def _ports(key: str, value: str, settings: Mapping[str, str], own: frozenset[str]) -> Iterator[tuple[int, bool]]:
     """Yield the ports in one setting, each with whether it is a main port."""
     prefix, is_port, rest = key.rpartition("PORT")
+    is_word = prefix[-1:] in ("", "_") or prefix in own
     words = {*f"{prefix}_{rest}".split("_")} - own - {""}
     if words & CLIENT:
         return
     yield from ((int(port), not words & SIDE) for port in _ADDRESS.findall(value[:1000]))
-    hosts = (settings.get(prefix + word, "") for word in ("HOST", "HOSTNAME", "SERVER") if prefix or word == "HOST")
-    is_client = any(host not in _EVERYWHERE and not host.startswith(("127.", "localhost", "10.")) for host in hosts)
-    is_named = (is_port and rest in ("", "S", "_NUMBER")) or key in ("P", "LISTEN")
-    if is_named and re.fullmatch(r"[0-9]{2,5}", value) and not (is_client and (prefix or words)):
-        yield int(value), not words and not is_client
+    # A port with a host of the same name belongs to another server, unless the name is the program's own.
+    is_client = words and any(settings.get(prefix + word, "") not in _EVERYWHERE for word in ("HOST", "HOSTNAME"))
+    is_named = (is_port and is_word and rest in ("", "S", "_NUMBER")) or key in ("P", "LISTEN")
+    if is_named and not is_client and re.fullmatch(r"[0-9]{2,5}", value):
+        yield int(value), not words

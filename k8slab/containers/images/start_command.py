@@ -11,16 +11,20 @@ import shlex
 from collections.abc import Collection
 
 from k8slab.containers.images.repository import Image
+from k8slab.containers.images.settings import has_settings
 from k8slab.runtime.dialects import SHELLS
 
-_START = r"(?<![^\s;&|(])(?:/[\w/.-]{0,80}/)?"
+_GENERAL = ("apache", "nginx", "redis")
+"""Servers whose images, like those of databases, contain no application."""
+_START = r"(?<![^\s;&|(])(?:\.?/(?:[\w/.-]{1,80}/)?)?"
 _WRAPPER = (
     r"(numactl|tini|tini-static|dumb-init|catatonit|docker-entrypoint\.sh|entrypoint\.sh|(?:gosu|su-exec) [\w:]+)"
     r"(?: +-[\w=,-]*(?: +(?:all|\d[\d,-]*))?){0,6} +"
 )
 _LAUNCH = re.compile(
     _START + r"(?:(?:dotnet|node|python3?|ruby|java)(?: +-[\w.:=+-]+){0,12} +([\w./-]+\.(?:dll|m?js|py|rb|jar))"
-    r"|(?:npm|yarn)(?: +run)? +start|(?:gunicorn|uvicorn|flask +run|php +-S) *[^;&|\n]*)(?![^\s;&|)])"
+    r"|(?<=/)(?:start|startup|run)\.sh|(?:npm|yarn)(?: +run)? +start"
+    r"|(?:gunicorn|uvicorn|flask +run|php +-S) *[^;&|\n]*)(?![^\s;&|)])"
 )
 """Matches a command that starts an application with its language's tool. The group is the application's file."""
 
@@ -37,12 +41,14 @@ def own_command(
     texts = argv[1:] if is_script else [shlex.join(argv)]
     default = image.entrypoint or image.cmd
     has_code = any(word in image.program.files for word in default[1:])
-    is_application = image.program.stand_in or (not is_official and bool(image.program.ports or has_code))
+    is_general = is_official or image.program.server in _GENERAL or has_settings(image)
+    is_application = (image.program.stand_in or has_code or image.program.ports) and not is_general
+    is_application = is_application or (image.program.stand_in and image.program.server is None)
     own = {word.rpartition("/")[2] for word in (*image.binaries, *default[:1])}
     mounted = [path for path in files if path not in image.program.files]
 
     def launched(found: re.Match[str]) -> str:
-        is_there = posixpath.normpath(posixpath.join(cwd, found[1] or "")) in files
+        is_there = posixpath.normpath(posixpath.join(cwd, found[1] or found[0])) in files
         # A tool that takes a module or a directory may be given the user's own code.
         is_users = not found[1] and any(path.endswith((".py", ".php", ".js")) for path in mounted)
         if is_there or is_users or (found[0].split()[0] in image.binaries and not has_code):
@@ -55,6 +61,9 @@ def own_command(
 
     if is_application and default:
         texts = [_LAUNCH.sub(launched, text) for text in texts]
+    if is_application and default and "/" in argv[0] and argv[0] not in files:
+        same = (word for word in image.binaries if word.startswith("./") and argv[0].endswith(word[1:]))
+        texts = next(([shlex.join((word, *argv[1:]))] for word in same), texts)
     if own:
         program = rf"(?:[\w/.-]{{0,80}}/)?(?:{'|'.join(map(re.escape, sorted(own)))})(?![\w.-])"
         chain = rf"{_START}{_WRAPPER}(?=(?:{_START}{_WRAPPER}){{0,3}}{program})"

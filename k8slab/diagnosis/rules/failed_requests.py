@@ -139,8 +139,7 @@ def host_ports(template: Template, pod: Any) -> list[Finding]:
             if port.containerPort not in ports
         )
         found = template.problem(place, cause, "services", detail, describe(pod, "Port"), *uses)
-        found = assuming(
-            view, pod, "", found, Fact.KIND if port.containerPort in ports else Fact.PORTS, str(port.containerPort)
-        )
+        if port.containerPort not in ports:
+            found = assuming(view, pod, "", found, Fact.PORTS, str(port.containerPort))
         return [found.note(unless=not pod.spec.hostNetwork)]
     return []

@@ -101,7 +101,7 @@ def _explained(template: Template, pod: Any, container: Any, kind: str, message:
         # A sidecar's port would make the probe pass without testing this container.
         meant = [one.containerPort for one in container.ports or () if one.containerPort in ports] or ports
         uses = (choice(str(one), len(meant) == 1, use) for one in meant for use in setting(f"{handler}.port", one))
-        fact = Fact.PORTS if isinstance(number, int) else Fact.KIND  # the manifest shows that a name is not declared
+        fact = Fact.PORTS if open_ports or later else Fact.KIND
         return found(f"{handler}.port", cause, detail, *uses, advice, fact=fact, subject=str(number))
     if causes := problems(connections.outgoing(template, pod, container)):
         return because(_("its `{probe}` fails").format(probe=kind), causes)

@@ -277,7 +277,8 @@ def _port(view: Observer, obj: Any, path: str, pod: Any) -> Finding | None:
         named = [one.name for one in declared if one.name]
         cause = _("its `targetPort` is the name `{port}`, which no port of the Pods has").format(port=port.targetPort)
         detail = _("The application's ports are {ports}.").format(ports=listed(named)) if named else ""
-        return wrong("targetPort", cause, named or [*(listeners or numbers)], detail)
+        found = wrong("targetPort", cause, named or [*(listeners or numbers)], detail)
+        return assuming(view, pod, "", found, Fact.PORTS) if listeners and not named else found
     # Only TCP listeners are visible, and a DNS server also listens on UDP.
     protocols = [one.protocol or "TCP" for one in declared if one.containerPort == number]
     protocols = protocols or (["TCP"] if number in (listeners or ()) and number != 53 else [])

@@ -252,8 +252,9 @@ class Application:
         advance(fork, BASELINE)
         for one, load in zip(self.destinations, loads, strict=True):
             if losses := load.result().losses:
-                if (rps := self.options.rps) > MIN_RPS and self._is_overload_assumed(fork):
-                    self.options = self.options._replace(rps=rps // 4 or rps / 4)
+                if self.options.rps > MIN_RPS and (capacity := self._assumed_capacity(fork)):
+                    # One replica must be able to take the whole load, because the experiments stop the others.
+                    self.options = self.options._replace(rps=min(self.options.rps, capacity) / 2)
                     return self._baseline()
                 text = _(
                     "`{name}` loses requests at {rps} per second even without a disruption ({reason}), "
@@ -263,11 +264,11 @@ class Application:
         self._note_files(fork)
         return ""
 
-    def _is_overload_assumed(self, fork: Any) -> bool:
-        """Return whether a load has overloaded containers, and only such whose CPU cost is assumed."""
+    def _assumed_capacity(self, fork: Any) -> float:
+        """Return the lowest capacity of the overloaded containers, or 0 unless the CPU cost of each is assumed."""
         view = observe(fork).view
         busy = [view.knowledge(pod, one.container) for pod in view.graph.all("Pod") for one in view.overloads(pod)]
-        return bool(busy) and all(one and one.assumes(Fact.CPU) for one in busy)
+        return min((one.capacity if one and one.assumes(Fact.CPU) else 0 for one in busy), default=0)
 
     def _note_files(self, fork: Any) -> None:
         for key, pods in self.pods.items():

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from k8slab.api import core_v1 as core
-from k8slab.api import quantity
 from k8slab.containers.assumptions import Fact, Knowledge
 from k8slab.diagnosis.assumptions import clauses, statement
 from k8slab.diagnosis.behaviour.table import CALL
@@ -14,7 +13,6 @@ from k8slab.diagnosis.graph import Key
 from k8slab.i18n import _
 from k8slab.lab.chaos import options
 from k8slab.lab.chaos.application import Application
-from k8slab.sim.clock import MILLISECOND
 
 
 def assumptions(app: Application, experiments: list[str]) -> Iterator[str]:
@@ -92,9 +90,8 @@ def _images(app: Application) -> Iterator[str]:
         for spec in pod.spec.containers:
             if (known := app.table.view.knowledge(pod, spec.name)) is None:
                 continue
-            # The CPU cost matters only if it takes a good part of the limit, or of one core.
-            millicores = app.requested_rps * known.program.cpu_per_request / MILLISECOND
-            is_tight = 4 * millicores > quantity.milli(field(spec, "resources.limits.cpu", 1))
+            # The CPU cost matters only if the load takes a good part of a replica's capacity.
+            is_tight = 4 * app.requested_rps > known.capacity
             wanted = (Fact.KIND, Fact.START_UP, Fact.SHUTDOWN, *([Fact.CPU] if is_tight else []))
             if facts := [one for one in wanted if known.assumes(one)]:
                 groups.setdefault(clauses(known, facts), ([], facts, pod))[0].append(known)

@@ -37,10 +37,8 @@ def suggest(
     remaining = [] if obstacle else _causes(fixed, outcomes)
     if used and not obstacle and not _has_helped(change, used, remaining, outcomes):
         return None
-    description = _description([*used, *(one for one in remaining if not one.edits)])
-    question = _description(
-        [one._replace(advice=one.question) for one in (*used, *remaining) if one in used or not one.edits]
-    )
+    shown = [*used, *(one for one in remaining if not one.edits)]
+    description, question = _description(shown), _description([one._replace(advice=one.question) for one in shown])
     fix = Fix(description, tuple(change.commands()), tried=bool(used), question=question)
     if not used or obstacle:
         return _as_data(fix, change, None, obstacle) if description else None
