@@ -105,6 +105,7 @@ def test_a_class_of_repositories(tmp_path):
     assert re.findall(r"<summary>(\w+ and \w+):", (tmp_path / "out/class.html").read_text("utf-8")) == ["di and ed"]
     listed = (tmp_path / "out/handed-in.csv").read_text("utf-8")
     assert "deploy/prod/.env,graded" in listed and "repo-main/compose.yaml,not graded" in listed
+    assert re.search(r"(?m)^gu,.*job.yaml,not graded", listed)
     (tmp_path / "in/gu/job.yaml").write_text(copied)
     assert "1 of 7 grades changed" in list(regrade(tmp_path / "out"))
 
