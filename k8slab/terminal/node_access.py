@@ -25,7 +25,8 @@ from k8slab.kubelet.host.node_answers import CONTAINERD, Host, numbered
 from k8slab.kubelet.host.runtime_files import live_files
 from k8slab.kubelet.processes.listeners import Listener
 from k8slab.kubelet.volumes.mounts import SECRET
-from k8slab.runtime import node_queries, queries
+from k8slab.lazy import lazy_imports
+from k8slab.runtime import build_queries, image_queries, node_queries, queries
 from k8slab.runtime.exchange import LOOPBACK, REFUSED, Answer
 from k8slab.runtime.filesystem import MARK, Attributes
 from k8slab.runtime.queries import Query
@@ -36,8 +37,12 @@ from k8slab.terminal.caller import host_network
 if TYPE_CHECKING:
     from contextlib import AbstractContextManager
 
+    from k8slab.terminal.host_disk import HostDisk
     from k8slab.terminal.host_network import HostNetwork
     from k8slab.terminal.parts import Lab
+
+with lazy_imports(globals()):
+    from k8slab.cluster.built_images import Answers
 
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 UNREACHABLE = 255
@@ -79,6 +84,8 @@ class NodeAccess:
         self.background = lab.background.setdefault(machine.name, Background())
         self.network: HostNetwork | None = None
         """The real URLs that the user typed in the current command."""
+        self.typed_files: HostDisk | None = None
+        """The real files that the user typed in the current command."""
 
     @property
     def lock(self) -> AbstractContextManager[object]:
@@ -160,6 +167,8 @@ class NodeAccess:
                 return self.machine.reboot()
             case node_queries.Download(url, follows):
                 return self._download(url, follows)
+            case build_queries.HostEntry(path) if self.typed_files is not None:
+                return self.typed_files.entry(path)
             case node_queries.OpenView(url):
                 return self.lab._open_view(url, is_cell=False)
             case node_queries.InitObjects():
@@ -169,6 +178,8 @@ class NodeAccess:
                 return change(self.machine.name, port)
             case queries.Processes() | node_queries.NodeProcesses():
                 return sorted([*self.host.answer(node_queries.NodeProcesses()), *self.background.processes()])
+            case image_queries.ImageQuery():
+                return Answers(cluster, self.machine.name).answer(query)
             case node_queries.NodeQuery():
                 return self.host.answer(query)
             case queries.Ports():
