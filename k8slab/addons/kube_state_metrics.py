@@ -181,6 +181,8 @@ FAMILIES: dict[str, tuple[Family, ...]] = {
 class StateMetrics:
     """The kube-state-metrics server. Port 8080 serves the object metrics, and 8081 is its telemetry port."""
 
+    origin: Origin
+
     def answer(self, request: HTTPRequest, site: Site) -> Answer:
         """Answer a request."""
         if request.protocol != "http":
@@ -189,15 +191,24 @@ class StateMetrics:
             return Answer(200, "OK", TEXT)
         if request.route != "/metrics":
             return Answer(200, INDEX, HTML) if request.route == "/" else Answer(404, "404 page not found\n", TEXT)
-        known = site.ask(queries.ClusterView()) if site.ask is not None else None
-        return Answer(200, "".join(figures(known)) if known is not None else "", TEXT)
+        if site.ask is None:
+            return Answer(200, "", TEXT)
+        wanted, namespace = self.origin.option("resources"), self.origin.option("namespaces").partition(",")[0]
+        refusals = {
+            kind: site.ask(queries.ListRefusal(f"{kind.lower()}s", namespace))
+            for kind in FAMILIES
+            if not wanted or f"{kind.lower()}s" in wanted.split(",")
+        }
+        log = tuple(f"failed to list *v1.{kind}: {error}" for kind, error in refusals.items() if error)
+        kinds = [kind for kind, error in refusals.items() if not error]
+        return Answer(200, "".join(figures(site.ask(queries.ClusterView()), kinds)), TEXT, log)
 
 
-def figures(known: Any) -> Iterator[str]:
-    """Yield the lines of `/metrics`, one metric family after another."""
-    for kind, families in FAMILIES.items():
+def figures(known: Any, kinds: Iterable[str] = FAMILIES) -> Iterator[str]:
+    """Yield the lines of `/metrics` for these kinds, one metric family after another."""
+    for kind in kinds:
         objects = sorted(known.objects(kind), key=lambda obj: (obj.metadata.namespace or "", obj.metadata.name))
-        for name, about, read in families:
+        for name, about, read in FAMILIES[kind]:
             form = "counter" if name.endswith("_total") else "gauge"
             full = f"kube_{kind.lower()}_{name}"
             yield f"# HELP {full} {about}\n# TYPE {full} {form}\n"
@@ -212,4 +223,4 @@ def figures(known: Any) -> Iterator[str]:
 
 def create(origin: Origin, env: Env, program: Program) -> Server:
     """Return the server."""
-    return StateMetrics()
+    return StateMetrics(origin)

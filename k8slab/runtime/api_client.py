@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from typing import NamedTuple, Protocol
 
 from k8slab.client import Client
+from k8slab.errors import ApiError
 
 
 class Stays(Protocol):
@@ -51,6 +52,7 @@ class Task(NamedTuple):
         argv, env: its command line and environment variables.
         seed: the seed for values that the real program chooses randomly.
         log: the container's log, for lines that a background client writes later.
+        files: the files of the container's volumes at its start.
     """
 
     client: Client
@@ -59,6 +61,7 @@ class Task(NamedTuple):
     env: Mapping[str, str]
     seed: int
     log: Log | None = None
+    files: Mapping[str, str] = {}
 
 
 class Work(NamedTuple):
@@ -73,3 +76,12 @@ class Work(NamedTuple):
     code: int | None = None
     lines: tuple[str, ...] = ()
     stays: Stays | None = None
+
+
+def list_refusal(client: Client, resource: str, namespace: str) -> str:
+    """Return the API server's error if a client may not list a resource, or "". An empty namespace means all."""
+    try:
+        client.list(resource, namespace or None, limit=1)
+    except ApiError as error:
+        return error.message if error.code == 403 else ""
+    return ""

@@ -107,6 +107,13 @@ class ClusterView(Query[Any], frozen=True):
     """Query for the cluster objects, as known to a program that watches the API server."""
 
 
+class ListRefusal(Query[str], frozen=True):
+    """Query for the API server's error if the Pod's ServiceAccount may not list a resource; empty if it may."""
+
+    resource: str
+    namespace: str = ""
+
+
 class Kubectl(Query[tuple[Any, ...]], frozen=True):
     """Query that runs kubectl.
 

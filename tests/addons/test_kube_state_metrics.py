@@ -21,6 +21,11 @@ def test_figures_are_those_of_the_cluster():
     assert lab.run_until_ready("2m")
     lab.run("10s")
     address = lab.get("pod/ksm").status.podIP
+    assert lab.kubectl(f"exec client -- curl -s {address}:8080/metrics", echo=False).stdout == ""
+    assert "failed to list *v1.Pod: pods is forbidden" in lab.kubectl("logs ksm", echo=False).stdout
+    lab.kubectl(
+        "create clusterrolebinding ksm --clusterrole=cluster-admin --serviceaccount=default:default", echo=False
+    )
     said = lab.kubectl(f"exec client -- curl -s {address}:8080/metrics", echo=False).stdout
     assert [figure for figure in FIGURES if figure not in said] == []
     assert lab.kubectl(f"exec client -- curl -s {address}:8080/healthz", echo=False).stdout == "OK"

@@ -63,6 +63,7 @@ apiVersion: monitoring.coreos.com/v1
 kind: Prometheus
 metadata: {name: main}
 spec:
+  serviceAccountName: operator
   serviceMonitorSelector: {matchLabels: {release: main}}
   storage: {volumeClaimTemplate: {spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}}
 ---

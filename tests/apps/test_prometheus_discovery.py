@@ -81,3 +81,27 @@ def test_targets_are_found_and_asked():
         ({"instance": f"{app}:9898", "job": "pods", "pod": "app"}, "up"),
         ({"instance": "192.168.0.10:6443", "job": "services"}, "down"),
     ]
+
+
+def test_only_what_the_service_account_may_list_is_discovered():
+    lab = Lab(workers=1)
+    config = CONFIG.replace("names: [default]", "own_namespace: true").replace("action: keep, regex: true", "regex: x")
+    lab.kubectl(["create", "configmap", "prometheus", f"--from-literal=prometheus.yml={config}"], echo=False)
+    lab.kubectl("apply -f -", MANIFEST.partition("---")[2], echo=False)
+    assert lab.run_until_ready("2m")
+    lab.run("5s")
+
+    def jobs():
+        said = lab.kubectl("exec prometheus -- wget -qO- localhost:9090/api/v1/targets", echo=False).stdout
+        return [each["labels"]["job"] for each in json.loads(said)["data"]["activeTargets"]]
+
+    def refusals():
+        return lab.kubectl("logs prometheus", echo=False).stdout.count(
+            r"pods is forbidden: User \"system:serviceaccount:default:default\" cannot list resource \"pods\" in "
+            r"API group \"\" in the namespace \"default\""
+        )
+
+    assert (refusals(), jobs(), refusals()) == (1, [], 2)
+    lab.kubectl("create role pods --verb=list,watch --resource=pods", echo=False)
+    lab.kubectl("create rolebinding pods --role=pods --serviceaccount=default:default", echo=False)
+    assert (jobs(), refusals()) == (["pods"], 2)

@@ -11,6 +11,7 @@ docker.io/prom/prometheus:
   user: nobody
   program:
     server: prometheus
+    client: prometheus
     logs:
     - [200ms, 'time={javascript} level=INFO source=main.go:1589 msg="updated GOGC" old=100 new=75']
     - [300ms, 'time={javascript} level=INFO source=main.go:768 msg="Starting Prometheus Server" mode=server']
@@ -58,7 +59,6 @@ docker.io/grafana/grafana:
     server: grafana
     logs:
     - [1s, 'logger=settings t={javascript} level=info msg="Starting Grafana" commit=03f502a94d17 branch=HEAD']
-    - [3s, 'logger=migrator t={javascript} level=info msg="migrations completed" performed=626 skipped=0']
     - [4s, 'logger=http.server t={javascript} level=info msg="HTTP Server Listen" address=[::]:3000 protocol=http subUrl= socket=']
     ready_after: 4s
     ports: [3000]

@@ -13,4 +13,5 @@ PLUGIN = Plugin(
         "prometheus": ServerSpec(load("prometheus:create")),
         "grafana": ServerSpec(load("grafana:create"), prepare=load("grafana:prepare")),
     },
+    clients={"prometheus": load("prometheus:check_permissions")},
 )

@@ -5,14 +5,17 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Iterator
+from contextlib import suppress
+from functools import partial
 from typing import TYPE_CHECKING, Any
 from urllib.parse import parse_qs
 
 from k8slab.api import yaml_reader
-from k8slab.apps.monitoring.service_discovery import discovered, relabelled
+from k8slab.apps.monitoring.service_discovery import discovered, permitted, relabelled
 from k8slab.runtime import queries
+from k8slab.runtime.api_client import Task, Work, list_refusal
 from k8slab.runtime.exchange import Answer, HTTPRequest, Server, Site
-from k8slab.runtime.origin import Origin
+from k8slab.runtime.origin import Origin, javascript_date
 from k8slab.runtime.plugin import Env
 from k8slab.runtime.program import Program
 from k8slab.sim.clock import SECOND
@@ -25,6 +28,7 @@ Argv = list[str]
 Sample = tuple[dict[str, str], str]
 CONFIG = "/etc/prometheus/prometheus.yml"
 TOKEN = "/var/run/secrets/kubernetes.io/serviceaccount/token"
+NAMESPACE = "/var/run/secrets/kubernetes.io/serviceaccount/namespace"
 READY = """\
 # HELP prometheus_ready Whether Prometheus startup was fully completed and the server is ready for normal operation.
 # TYPE prometheus_ready gauge
@@ -69,6 +73,7 @@ class Scrape:
         self.site, self.request = site, request
         self.targets: list[dict[str, Any]] = []
         self.samples: list[tuple[str, Sample]] = []
+        self.refusals: list[str] = []
         for job in config.get("scrape_configs") or ():
             for target in self._found(job):
                 self._ask(target, bool(job.get("honor_labels")))
@@ -81,10 +86,15 @@ class Scrape:
             given = {name: str(value) for name, value in (group.get("labels") or {}).items()}
             for target in group.get("targets") or ():
                 yield from self._kept(job, {**plain, "__address__": str(target), **given})
+        ask, own = self.site.ask, str(self.site.files.get(NAMESPACE, ""))
+        if ask is None:
+            return
         for group in job.get("kubernetes_sd_configs") or ():
-            known = self.site.ask(queries.ClusterView()) if self.site.ask is not None else None
-            for target in discovered(group, known) if known is not None else ():
-                yield from self._kept(job, {**plain, **target})
+            parts, refusals = permitted(group, own, lambda *asked: ask(queries.ListRefusal(*asked)))
+            self.refusals += refusals
+            for part in parts:
+                for target in discovered(part, ask(queries.ClusterView())):
+                    yield from self._kept(job, {**plain, **target})
 
     @staticmethod
     def _kept(job: dict[str, Any], target: dict[str, str]) -> Iterator[dict[str, str]]:
@@ -156,15 +166,16 @@ class Prometheus:
         path = self.origin.option("config.file") or CONFIG
         text = str(site.files.get(path, ""))
         try:
-            return _json_response(200, {"status": "success", "data": self._data(request, site, text)})
+            if request.route == "/api/v1/status/config":
+                return _json_response(200, {"status": "success", "data": {"yaml": text}})
+            scrape = Scrape(config_of(text), site, request)
+            log = tuple(f"time={javascript_date(site.wall)} {each}" for each in dict.fromkeys(scrape.refusals))
+            return _json_response(200, {"status": "success", "data": self._data(request, scrape)})._replace(log=log)
         except ValueError as error:
             return _json_response(400, {"status": "error", "errorType": "bad_data", "error": str(error)})
 
-    def _data(self, request: HTTPRequest, site: Site, text: str) -> Any:
+    def _data(self, request: HTTPRequest, scrape: Scrape) -> Any:
         what = request.route.removeprefix("/api/v1/")
-        if what == "status/config":
-            return {"yaml": text}
-        scrape = Scrape(config_of(text), site, request)
         if what == "targets":
             return {"activeTargets": scrape.targets, "droppedTargets": []}
         if what == "label/__name__/values":
@@ -195,6 +206,17 @@ def command(shell: Context, argv: Argv) -> int:
             shell.complain(f"  FAILED: parsing YAML file {name}: {error}\n")
             code = 1
     return code
+
+
+def check_permissions(task: Task) -> Work:
+    """Log at start-up what service discovery needs to list, and the ServiceAccount may not."""
+    text = task.files.get(Origin("", tuple(task.argv)).option("config.file") or CONFIG, "")
+    refusals: list[str] = []
+    with suppress(ValueError, AttributeError, TypeError):  # A query reports an invalid configuration.
+        for job in config_of(str(text)).get("scrape_configs") or ():
+            for group in job.get("kubernetes_sd_configs") or ():
+                refusals += permitted(group, task.namespace, partial(list_refusal, task.client))[1]
+    return Work(lines=tuple(f"time={{javascript}} {each}" for each in dict.fromkeys(refusals)))
 
 
 def create(origin: Origin, env: Env, program: Program) -> Server:

@@ -5,8 +5,9 @@ https://prometheus.io/docs/prometheus/latest/configuration/configuration/: `kube
 
 from __future__ import annotations
 
+import json
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from typing import Any
 
 from k8slab.patterns import compiled
@@ -14,6 +15,35 @@ from k8slab.patterns import compiled
 Labels = dict[str, str]
 META = "__meta_kubernetes_"
 KUBELET = 10250
+LISTED = {
+    "node": ("Node",), "pod": ("Pod",), "service": ("Service",), "endpoints": ("Endpoints", "Service", "Pod"),
+    "endpointslice": ("EndpointSlice", "Service", "Pod"),
+}  # fmt: skip
+"""The kinds that each role lists."""
+
+
+def permitted(
+    config: dict[str, Any], own: str, refusal: Callable[[str, str], str]
+) -> tuple[list[dict[str, Any]], list[str]]:
+    """Split a `kubernetes_sd_configs` entry by namespace. Return the permitted parts, and log messages for the rest.
+
+    Args:
+        config: the entry.
+        own: the namespace of Prometheus.
+        refusal: returns the API server's error for listing a resource in a namespace, or "".
+    """
+    role, spaces = str(config.get("role", "")), config.get("namespaces") or {}
+    names = [*map(str, spaces.get("names") or ()), *[own] * bool(spaces.get("own_namespace"))]
+    parts, messages = [], []
+    for name in dict.fromkeys(names) if names and role != "node" else ("",):
+        errors = [
+            json.dumps(f"failed to list *v1.{kind}: {error}")
+            for kind in LISTED.get(role, ())
+            if (error := refusal(kind.lower().removesuffix("s") + "s", name))
+        ]
+        messages += [f'level=ERROR msg="Failed to watch" component=k8s_client_runtime err={each}' for each in errors]
+        parts += [] if errors else [{"role": role, "namespaces": {"names": [name] if name else []}}]
+    return parts, messages
 
 
 def discovered(config: dict[str, Any], known: Any) -> Iterator[Labels]:

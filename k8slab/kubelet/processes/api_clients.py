@@ -31,7 +31,13 @@ class _Log:
 
 
 def worked(
-    program: Program, client: Client, pod: core.Pod, container: Container, argv: list[str], env: dict[str, str]
+    program: Program,
+    client: Client,
+    pod: core.Pod,
+    container: Container,
+    argv: list[str],
+    env: dict[str, str],
+    files: dict[str, str] | None = None,
 ) -> Program:
     """Run a program's API client, and return the program with the resulting log lines and exit code.
 
@@ -39,14 +45,14 @@ def worked(
         program: the program, whose `client` names the client plugin to run.
         client: a client connected to the API server.
         pod, container: where it runs. A long-running client is stored as the container's `client` until it exits.
-        argv, env: its command line and environment variables.
+        argv, env, files: its command line, its environment variables and the files of its volumes.
     """
     from k8slab.runtime.api_client import Task
 
     own = client_of(client, pod, program.client)
     seed = int.from_bytes(hashlib.sha256(pod.metadata.uid.encode()).digest()[:8], "big")
     log = _Log(container)
-    work = plugins().clients[program.client](Task(own, pod.metadata.namespace, argv, env, seed, log))
+    work = plugins().clients[program.client](Task(own, pod.metadata.namespace, argv, env, seed, log, files or {}))
     if work.stays is not None:
         container.client = work.stays
         work.stays.start()
