@@ -110,6 +110,8 @@ class ServerSpec(NamedTuple):
         admit: the server's admission webhook; it returns why it denies an object, or "".
         shutdown_log: the lines logged at the stop signal.
         shows_environment: responses may contain the environment, so all Service variables are needed.
+        variables: a pattern for the environment variables that a sample application reads. It logs that it ignores
+            the others. With None, it logs nothing about them.
     """
 
     create: Callable[[Origin, Env, Program], Server] | None = None
@@ -121,6 +123,7 @@ class ServerSpec(NamedTuple):
     admit: Callable[..., str] | None = None
     shutdown_log: tuple[str, ...] = ()
     shows_environment: bool = False
+    variables: str | None = None
 
 
 class ProcessSpec(NamedTuple):

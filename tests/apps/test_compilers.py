@@ -5,7 +5,7 @@ import subprocess
 
 import pytest
 
-from k8slab.apps.otherlang.compiled.command import gcc, go, javac, rustc
+from k8slab.apps.otherlang.compiled.command import gcc, go, java, javac, rustc
 from k8slab.runtime.packages import commands_of, packages_of
 from k8slab.shell import Shell, parse
 from k8slab.sim.clock import SECOND
@@ -117,3 +117,17 @@ def test_new_projects_run():
     assert ran("", "/x", "cargo new hi && cd hi && cargo run", "rust") == hello
     code, output = ran("", "/x", "dotnet new console -o hi && cd hi && dotnet run", "dotnet")
     assert (code, output.splitlines()[-1]) == (0, "Hello, World!")
+
+
+@pytest.mark.parametrize("line", ["java -Xmx64m -jar nothing.jar", "java -Da=b -cp lib.jar:. com.example.Main"])
+def test_java_fails_without_its_code_as_in_reality(line, tmp_path):
+    if shutil.which("java") is None:
+        pytest.skip("java is not installed")
+    real = subprocess.run(line.split(), capture_output=True, text=True, cwd=tmp_path, check=False)
+    assert ran("", "/other", line, "jdk") == (real.returncode, real.stderr)
+
+
+@pytest.mark.parametrize("line", ["java -jar app.jar", "java -cp app.jar Main"])
+def test_a_placeholder_runs_instead_of_a_jar(line):
+    code, output = Sandbox({"/app.jar": "PK"}).run(java, *line.split())
+    assert code is None and output.startswith("k8slab: Java bytecode is not simulated")

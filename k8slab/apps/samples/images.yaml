@@ -112,7 +112,7 @@ docker.io/istio/examples-bookinfo-productpage-v1:
   cmd: [python, productpage.py, "9080"]
   binaries: [python]
   packages: [full]
-  program: {server: bookshop, ready_after: 1s, ports: [9080], memory: 45Mi, logs: [[1s, " * Running on all addresses (::)"]]}
+  program: {server: bookshop, ready_after: 1s, ports: [9080], memory: 45Mi}
 
 docker.io/istio/examples-bookinfo-details-v1:
   like: docker.io/istio/examples-bookinfo-productpage-v1

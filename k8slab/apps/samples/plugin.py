@@ -5,9 +5,18 @@ from k8slab.runtime.plugin import Loader, Plugin, ServerSpec
 load = Loader(__package__)
 SAMPLE = ServerSpec(load("startup:create"))
 PLAIN = """
-    hello-go bootcamp node-hello i-am echoserver httpbin server-address color hello-kubernetes guestbook guestbook-go
-    request-back http-https-echo circle myboot bookshop counting k8sbook sock-shop sock-catalogue yelb shop
+    hello-go bootcamp node-hello i-am httpbin server-address request-back http-https-echo circle bookshop counting
+    k8sbook sock-shop sock-catalogue yelb
 """
+VARIABLES = {
+    **dict.fromkeys(PLAIN.split(), ""),
+    "color": "APP_COLOR",
+    "echoserver": "NODE_NAME|POD_(NAME|NAMESPACE|IP)",
+    "guestbook": r"GET_HOSTS_FROM|REDIS_\w+_SERVICE_HOST",
+    "hello-kubernetes": "MESSAGE|KUBERNETES_(POD_NAME|NODE_NAME|NAMESPACE)",
+    "myboot": "DBCONN|MSGBROKER",
+}
+"""The environment variables that each of these servers reads, as a pattern."""
 
 PLUGIN = Plugin(
     packages={
@@ -19,12 +28,14 @@ PLUGIN = Plugin(
         "agnhost": ("alpine", "agnhost", "curl", "dnsutils", "iproute2", "openssl"),
     },
     servers={
-        **dict.fromkeys(PLAIN.split(), SAMPLE),
-        **dict.fromkeys(("whoami", "podinfo", "hello-app"), SAMPLE._replace(prepare=load("startup:with_port"))),
+        **{name: SAMPLE._replace(variables=read) for name, read in VARIABLES.items()},
+        **dict.fromkeys(("guestbook-go", "shop"), SAMPLE),
+        **dict.fromkeys(("whoami", "podinfo"), SAMPLE._replace(prepare=load("startup:with_port"))),
+        "hello-app": SAMPLE._replace(prepare=load("startup:with_port"), variables="PORT"),
         **dict.fromkeys(("environment", "echo-server"), SAMPLE._replace(shows_environment=True)),
         "kuard": SAMPLE._replace(prepare=load("startup:kuard"), shows_environment=True),
         "http-echo": SAMPLE._replace(prepare=load("startup:http_echo")),
-        "kubia": SAMPLE._replace(is_restless=load("startup:is_unhealthy_kubia")),
+        "kubia": SAMPLE._replace(is_restless=load("startup:is_unhealthy_kubia"), variables=""),
         "monolith": SAMPLE._replace(prepare=load("startup:monolith"), is_restless=load("startup:always")),
         "agnhost": ServerSpec(
             load("startup:create_agnhost"),

@@ -70,9 +70,6 @@ docker.io/library/joomla:
     ports: [80]
     memory: 300Mi
     stop_code: 143
-    server: apache
-    root: /var/www/html
-    files: {/var/www/html/index.php: "<?php echo 'Joomla'; ?>"}
 
 docker.io/kiamol/ch02-hello-kiamol:
   like: docker.io/library/nginx
@@ -739,6 +736,7 @@ docker.io/stacksimplify/kubenginx:
   packages: [nginx, curl]
   program:
     server: null
+    logs: []
     files:
       /usr/share/nginx/html/index.html: |
         <!DOCTYPE html>

@@ -35,9 +35,7 @@ docker.io/library/ghost:
     pages:
       /: "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n\n    <title>Ghost</title>\n    <meta charset=\"utf-8\">\n</head>\n</html>\n"
     logs:
-    - [2s, "[{iso}] \e[36mINFO\e[39m Ghost is running in development..."]
-    - [7s, "[{iso}] \e[36mINFO\e[39m Your site is now available on http://localhost:2368/"]
-    - [8s, "[{iso}] \e[36mINFO\e[39m Ghost booted in 7.212s"]
+    - [8s, "[{iso}] \e[36mINFO\e[39m Your site is now available on http://localhost:2368/"]
     stand_in: true
     ready_after: 8s
     ports: [2368]
@@ -55,7 +53,6 @@ docker.io/library/kibana:
       /api/status: '{"name":"{hostname}","uuid":"5b2de169","version":{"number":"{version}"},"status":{"overall":{"level":"available","summary":"All services are available"}}}'
     logs:
     - [30s, "[{javascript}][INFO ][http.server.Kibana] http server running at http://0.0.0.0:5601"]
-    - [35s, "[{javascript}][INFO ][status] Kibana is now available"]
     stand_in: true
     ready_after: 35s
     ports: [5601]
@@ -95,10 +92,6 @@ docker.io/jenkins/jenkins:
       "/usr/share/jenkins/ref/plugins\0": 755 1000 1000
     pages:
       /login: "<!DOCTYPE html><html><head><title>Sign in [Jenkins]</title></head></html>\n"
-    logs:
-    - [2s, "Running from: /usr/share/jenkins/jenkins.war"]
-    - [24s, "{iso}+0000 [id=30]\tINFO\tjenkins.InitReactorRunner$1#onAttained: Completed initialization"]
-    - [25s, "{iso}+0000 [id=23]\tINFO\thudson.lifecycle.Lifecycle#onReady: Jenkins is fully up and running"]
 
 docker.io/library/mongo-express:
   size: 70M
@@ -109,11 +102,6 @@ docker.io/library/mongo-express:
     pages:
       /: "<!DOCTYPE html>\n<html>\n<head>\n  <title>Home - Mongo Express</title>\n</head>\n</html>\n"
     logs:
-    - [500ms, "No custom config.js found, loading config.default.js"]
-    - [1s, "Welcome to mongo-express {version}"]
-    - [1s, "------------------------"]
-    - [1s, ""]
-    - [1s, ""]
     - [2s, "Mongo Express server listening at http://0.0.0.0:8081"]
     stand_in: true
     ready_after: 2s
@@ -215,9 +203,6 @@ docker.io/library/sonarqube:
   program:
     pages:
       /api/system/status: '{"id":"243B8A4D-AZ","version":"{version}","status":"UP"}'
-    logs:
-    - [10s, "{iso} INFO  app[][o.s.a.SchedulerImpl] Waiting for Elasticsearch to be up and running"]
-    - [60s, "{iso} INFO  app[][o.s.a.SchedulerImpl] SonarQube is operational"]
     stand_in: true
     ready_after: 60s
     ports: [9000]
@@ -239,9 +224,7 @@ quay.io/keycloak/keycloak:
       /health/live: '{"status":"UP","checks":[]}'
       /health: '{"status":"UP","checks":[]}'
     logs:
-    - [1s, "Updating the configuration and installing your custom providers, if any. Please wait."]
-    - [10s, "{iso} INFO  [io.quarkus] (main) Keycloak {version} on JVM (powered by Quarkus) started in 9.812s. Listening on: http://0.0.0.0:8080"]
-    - [10s, "{iso} WARN  [org.keycloak.quarkus.runtime.KeycloakMain] (main) Running the server in development mode. DO NOT use this configuration in production."]
+    - [18s, "{iso} INFO  [io.quarkus] (main) Listening on: http://0.0.0.0:8080"]
     stand_in: true
     ready_after: 18s
     ports: [8080, 8443, 9000]
@@ -264,8 +247,6 @@ docker.io/sonatype/nexus3:
     stop_code: 143
     files:
       /nexus-data/admin.password: 3c1d5b0e-6f0a-4c36-9d8b-2f6b1d2ce8a7
-    logs:
-    - [60s, "Started Sonatype Nexus OSS"]
 
 docker.io/gitlab/gitlab-ce:
   size: 1500M
@@ -277,9 +258,6 @@ docker.io/gitlab/gitlab-ce:
     ports: [80, 443, 22]
     memory: 300Mi
     stop_code: 143
-    logs:
-    - [1s, "Thank you for using GitLab Docker Image!"]
-    - [1s, "Current version: gitlab-ce={version}-ce.0"]
 
 docker.io/ollama/ollama:
   size: 1500M
@@ -328,7 +306,6 @@ docker.io/mailhog/mailhog:
     pages:
       /api/v2/messages: '{"total":0,"count":0,"start":0,"items":[]}'
     logs:
-    - [200ms, "{date} {time} Using in-memory storage"]
     - [200ms, "{date} {time} [SMTP] Binding to address: 0.0.0.0:1025"]
     - [300ms, "[HTTP] Binding to address: 0.0.0.0:8025"]
 
@@ -342,9 +319,6 @@ docker.io/hazelcast/hazelcast:
     ports: [5701]
     memory: 300Mi
     stop_code: 143
-    logs:
-    - [5s, "{iso} [ INFO] [main] [c.h.c.i.p.ClusterJoinManager]: [{address}]:5701 [dev] [{version}] \n\nMembers {size:1, ver:1} [\n\tMember [{address}]:5701 - 5a4d5f0c this\n]\n"]
-    - [5s, "{iso} [ INFO] [main] [c.h.c.LifecycleService]: [{address}]:5701 [dev] [{version}] [{address}]:5701 is STARTED"]
 
 mcr.microsoft.com/dotnet/samples:
   size: 90M
@@ -360,10 +334,7 @@ mcr.microsoft.com/dotnet/samples:
       /: "<!DOCTYPE html>\n<html lang=\"en\">\n<head><title>Home page - aspnetapp</title></head>\n</html>\n"
       /healthz: "Healthy"
     logs:
-    - [400ms, "info: Microsoft.Hosting.Lifetime[14]"]
-    - [400ms, "      Now listening on: http://[::]:8080"]
-    - [500ms, "info: Microsoft.Hosting.Lifetime[0]"]
-    - [500ms, "      Application started. Press Ctrl+C to shut down."]
+    - [400ms, "Now listening on: http://[::]:8080"]
 
 docker.io/gitea/gitea:
   size: 70M

@@ -89,7 +89,6 @@ us-central1-docker.pkg.dev/online-boutique-ci/microservices-demo/loadgenerator:
     memory: 70Mi
     cpu: 40
     sends: ["http://frontend", 2]
-    log_every: [10s, "GET      /                                    1     0(0.00%) |     21      21      21"]
 
 us-central1-docker.pkg.dev/online-boutique-ci/microservices-demo/paymentservice:
   size: 45M

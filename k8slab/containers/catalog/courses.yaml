@@ -43,8 +43,6 @@ docker.io/dockercoins/worker:
     ports: []
     memory: 20Mi
     cpu: 30
-    logs: [[500ms, "INFO:__main__:0 units of work done, updating hash counter"]]
-    log_every: [1s, "INFO:__main__:4 units of work done, updating hash counter"]
 
 docker.io/bmuschko/nodejs-hello-world:
   size: 45M
@@ -103,9 +101,7 @@ docker.io/springio/gs-spring-boot-docker:
     startup_cpu: 900
     pages: {/: "Hello Docker World"}
     logs:
-    - [1s, "{iso}  INFO 1 --- [           main] hello.Application                        : Starting Application using Java 17 with PID 1 (/app started by spring in /)"]
     - [2800ms, "{iso}  INFO 1 --- [           main] o.s.b.w.embedded.tomcat.TomcatWebServer  : Tomcat started on port(s): 8080 (http) with context path ''"]
-    - [3s, "{iso}  INFO 1 --- [           main] hello.Application                        : Started Application in 2.719 seconds (process running for 3.004)"]
 
 docker.io/dockercloud/hello-world:
   like: docker.io/tutum/hello-world

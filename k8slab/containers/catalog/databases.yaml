@@ -82,8 +82,6 @@ docker.io/library/solr:
     pages:
       /solr/admin/info/system: '{"responseHeader":{"status":0},"mode":"std","lucene":{"solr-spec-version":"{version}"}}'
       /solr/admin/cores: '{"responseHeader":{"status":0},"initFailures":{},"status":{}}'
-    logs:
-    - [12s, "{iso} INFO  (main) [] o.a.s.s.CoreContainerProvider Started solr"]
 
 mcr.microsoft.com/mssql-tools:
   size: 110M
@@ -117,6 +115,7 @@ docker.io/temporalio/admin-tools:
         done
         case $verb in
           create*) cqlsh "${CASSANDRA_HOST:-127.0.0.1}" "${CASSANDRA_PORT:-9042}" -e "CREATE KEYSPACE IF NOT EXISTS $keyspace WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}" ;;
+          *) echo "k8slab: temporal-cassandra-tool $verb is not simulated and has no effect" >&2 ;;
         esac
       "/usr/local/bin/temporal-cassandra-tool\0": 755 0 0
       /etc/temporal/schema/elasticsearch/visibility/index_template_v7.json: '{"index_patterns": ["temporal_visibility_v1*"]}'

@@ -12,7 +12,6 @@ docker.io/library/python:
   releases: [3.13.11, 3.12.12, 3.11.14, 3.10.19, 3.9.25, 3.8.20, 3.7.17, 3.6.15, 2.7.18]
   variants: {slim: 46M, alpine: 19M, bookworm: same, bullseye: same, trixie: same}
   cmd: [python3]
-  binaries: [python, python3]
   program:
     ready_after: 300ms
     stop_code: null
@@ -32,7 +31,6 @@ docker.io/library/node:
   releases: [24.12.0, 22.21.1, 20.19.6, 18.20.8, 16.20.2, 14.21.3, 12.22.12, 10.24.1, 8.17.0]
   variants: {slim: 78M, alpine: 55M, bookworm: same, bullseye: same, trixie: same}
   cmd: [node]
-  binaries: [node]
   program:
     stop_code: null
 
@@ -85,7 +83,6 @@ docker.io/library/ruby:
   versions: {2: 0-7, 3: 0-4}
   releases: [3.3.10, 3.2.9, 3.1.7, 2.7.8]
   variants: {slim: 72M, alpine: 42M, bookworm: same, bullseye: same, trixie: same}
-  binaries: [ruby]
   cmd: [irb]
   program:
     ready_after: 0s
@@ -104,15 +101,9 @@ docker.io/library/openjdk:
   versions: {6-23: 0}
   releases: [21.0.1, 17.0.2, 11.0.16]
   variants: {slim: same, alpine: same, jdk: same, jre: same, oracle: same, bookworm: same, bullseye: same, buster: same}
-  binaries: [java]
+  packages: [debian, jdk]
   cmd: [sh]
-  program:
-    ready_after: 8s
-    stop_code: 143
-    memory: 180Mi
-    cpu: 10
-    startup_cpu: 1200
-    grpc: true
+  program: {ready_after: 0s, ports: [], memory: 1Mi, cpu: 0}
 
 docker.io/library/eclipse-temurin:
   version: "25.0.1"
@@ -126,15 +117,9 @@ docker.io/library/eclipse-temurin:
   size: 220M
   versions: {8: 0, 11: 0, 16-25: 0}
   variants: {jdk: same, jre: same, alpine: same, noble: same, jammy: same, focal: same, ubi: same, minimal: same}
-  binaries: [java]
+  packages: [debian, jdk]
   cmd: [sh]
-  program:
-    ready_after: 8s
-    stop_code: 143
-    memory: 180Mi
-    cpu: 10
-    startup_cpu: 1200
-    grpc: true
+  program: {ready_after: 0s, ports: [], memory: 1Mi, cpu: 0}
 
 docker.io/library/maven:
   version: "3.9.11"

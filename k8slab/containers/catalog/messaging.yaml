@@ -42,10 +42,8 @@ docker.io/library/nats:
       /healthz: '{"status":"ok"}'
       /varz: '{"server_name":"{hostname}","version":"{version}","port":4222,"http_port":8222,"connections":0}'
     logs:
-    - [100ms, "[1] {date} {time}.000000 [INF] Starting nats-server"]
     - [200ms, "[1] {date} {time}.000000 [INF] Starting http monitor on 0.0.0.0:8222"]
     - [200ms, "[1] {date} {time}.000000 [INF] Listening for client connections on 0.0.0.0:4222"]
-    - [300ms, "[1] {date} {time}.000000 [INF] Server is ready"]
     ready_after: 300ms
     ports: [4222, 6222, 8222]
     stop_code: 143
@@ -60,10 +58,7 @@ docker.io/library/eclipse-mosquitto:
   binaries: [/docker-entrypoint.sh]
   program:
     logs:
-    - [0s, "{unix}: mosquitto version 2.0.22 starting"]
-    - [0s, "{unix}: Config loaded from /mosquitto/config/mosquitto.conf."]
     - [0s, "{unix}: Opening ipv4 listen socket on port 1883."]
-    - [200ms, "{unix}: mosquitto version 2.0.22 running"]
     ready_after: 200ms
     ports: [1883]
     stop_code: 143

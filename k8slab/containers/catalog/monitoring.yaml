@@ -43,10 +43,6 @@ docker.io/confluentinc/cp-schema-registry:
       PORT is deprecated. Please use SCHEMA_REGISTRY_LISTENERS instead.
     status: 404
     pages: {/: "{}", /subjects: "[]", /config: '{"compatibilityLevel":"BACKWARD"}', /schemas/types: '["JSON","PROTOBUF","AVRO"]'}
-    logs:
-    - [1s, "===> Configuring ..."]
-    - [2s, "===> Launching schema-registry ... "]
-    - [8s, "[{iso}] INFO Server started, listening for requests... (io.confluent.kafka.schemaregistry.rest.SchemaRegistryMain)"]
 
 docker.io/confluentinc/cp-zookeeper:
   size: 430M
@@ -94,6 +90,7 @@ docker.io/prom/node-exporter:
     pages:
       /: "<!DOCTYPE html>\n<html lang=\"en\"><head><title>Node Exporter</title></head></html>\n"
       /metrics: |
+        # k8slab: these values are fixed examples, not measurements of this node
         # HELP node_cpu_seconds_total Seconds the CPUs spent in each mode.
         # TYPE node_cpu_seconds_total counter
         node_cpu_seconds_total{cpu="0",mode="idle"} 12042.31
@@ -106,7 +103,6 @@ docker.io/prom/node-exporter:
         # TYPE node_memory_MemTotal_bytes gauge
         node_memory_MemTotal_bytes 1.6777216e+10
     logs:
-    - [100ms, 'time={javascript} level=INFO source=node_exporter.go:216 msg="Starting node_exporter"']
     - [100ms, 'time={javascript} level=INFO source=tls_config.go:346 msg="Listening on" address=[::]:9100']
     stand_in: true
     ready_after: 200ms
@@ -132,7 +128,6 @@ docker.io/prom/alertmanager:
       /api/v2/silences: "[]\n"
       /api/v2/status: '{"cluster":{"name":"{hostname}","peers":[],"status":"ready"},"versionInfo":{"version":"{version}"}}'
     logs:
-    - [300ms, 'time={javascript} level=INFO source=main.go:191 msg="Starting Alertmanager"']
     - [400ms, 'time={javascript} level=INFO source=tls_config.go:346 msg="Listening on" address=[::]:9093']
     stand_in: true
     ports: [9093, 9094]
@@ -151,9 +146,6 @@ docker.io/grafana/loki:
     pages:
       /ready: "ready\n"
       /loki/api/v1/labels: '{"status":"success"}'
-    logs:
-    - [1s, 'level=info ts={javascript} caller=main.go:126 msg="Starting Loki" version="(version={version}, branch=HEAD)"']
-    - [2s, 'level=info ts={javascript} caller=loki.go:505 msg="Loki started"']
     stand_in: true
     ready_after: 3s
     ports: [3100]
@@ -193,10 +185,6 @@ docker.io/fluent/fluentd:
     ports: [24224, 5140]
     memory: 300Mi
     stop_code: 143
-    logs:
-    - [200ms, "{iso} +0000 [info]: parsing config file is succeeded path=\"/fluentd/etc/fluent.conf\""]
-    - [1s, "{iso} +0000 [info]: #0 starting fluentd worker pid=17 ppid=7 worker=0"]
-    - [1s, "{iso} +0000 [info]: #0 fluentd worker is now running worker=0"]
 
 docker.io/prom/pushgateway:
   size: 11M

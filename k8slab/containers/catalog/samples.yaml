@@ -41,9 +41,6 @@ docker.io/dockersamples/examplevotingapp_worker:
     ready_after: 1s
     ports: []
     memory: 35Mi
-    logs:
-    - [1s, "Connected to db"]
-    - [1s, "Connecting to redis"]
 
 registry.k8s.io/hpa-example:
   size: 160M

@@ -300,7 +300,7 @@ gcr.io/knative-samples/helloworld-go:
     ready_after: 100ms
     ports: [8080]
     memory: 5Mi
-    logs: [[100ms, "{day} helloworld: starting server..."], [100ms, "{day} helloworld: listening on port 8080"]]
+    logs: [[100ms, "{day} helloworld: listening on port 8080"]]
     pages: {/: "Hello {$TARGET}!\n"}
 
 ghcr.io/podtato-head/podtato-server:

@@ -80,7 +80,6 @@ docker.io/stacksimplify/kube-helloworld:
     paths: {/: 404}
     pages: {/hello: "Hello World V{major} {suffix}"}
     logs:
-    - [1s, "{iso}  INFO 1 --- [           main] o.s.b.w.embedded.tomcat.TomcatWebServer  : Tomcat initialized with port(s): 8080 (http)"]
     - [4s, "{iso}  INFO 1 --- [           main] o.s.b.w.embedded.tomcat.TomcatWebServer  : Tomcat started on port(s): 8080 (http) with context path ''"]
 
 docker.io/in28min/hello-world-rest-api:
@@ -181,7 +180,7 @@ gcr.io/google-samples/env-show:
   size: 20M
   tags: ["1.1"]
   packages: [busybox]
-  cmd: [sh, -c, "while true; do sleep 3600; done"]
+  program: {stand_in: true}
 
 registry.k8s.io/goproxy:
   size: 2M

@@ -74,6 +74,16 @@ class Image:
     workdir: str = ""
     kin: str = ""
 
+    @property
+    def only_answers(self) -> bool:
+        """Whether the image only starts and returns fixed responses, because nothing simulates its program."""
+        program = self.program
+        if program.server is not None or program.client or program.runs_for is not None:
+            return False
+        started = {word.rpartition("/")[2] for word in (*self.entrypoint, *self.cmd)}
+        started.discard("pause")  # The real pause program does nothing either.
+        return program.stand_in or any(name.rpartition("/")[2] in started for name in self.binaries)
+
     def __repr__(self) -> str:
         """Return a constructor call with the non-default fields, and any stand-in note first."""
         return written(self, ({"about": self.about} if self.about else {}) | unusual(self, Image()))

@@ -5,6 +5,7 @@ from __future__ import annotations
 import base64
 import binascii
 import re
+from contextlib import suppress
 from typing import Any
 
 from k8slab.api import core_v1 as core
@@ -87,6 +88,15 @@ def environment(
     terminal = {"TERM": "xterm"} if container.tty else {}
     first = {**({"PATH": ""} if image else {}), **terminal, "HOSTNAME": host_name(pod)}
     return {**first, **(image or {}), **found, **{name: value for name, value in services.items() if name not in found}}
+
+
+def from_manifest(container: core.Container, env: dict[str, str], lookup: Lookup) -> dict[str, str]:
+    """Return the variables of a container's environment that its `env` and `envFrom` set."""
+    names: list[str] = []
+    for source in container.envFrom or ():
+        with suppress(ConfigError):  # The source can be deleted after the environment is built.
+            names.extend(_from_env_from(source, lookup))
+    return {name: env[name] for name in (*names, *(each.name for each in container.env or ())) if name in env}
 
 
 def expand(text: str, env: dict[str, str]) -> str:

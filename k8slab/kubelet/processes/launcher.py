@@ -9,22 +9,24 @@ from typing import Any, Protocol
 from k8slab.api import core_v1 as core
 from k8slab.client import Client
 from k8slab.containers.images import Image
+from k8slab.containers.images.reference import parse_reference
 from k8slab.containers.images.settings import has_settings
 from k8slab.containers.images.variables import variables
 from k8slab.containers.process import Process
 from k8slab.errors import ApiError
 from k8slab.kubelet.interfaces import Host, Worker
 from k8slab.kubelet.pod.container import Container
-from k8slab.kubelet.pod.environment import Lookup, environment
+from k8slab.kubelet.pod.environment import Lookup, environment, from_manifest
 from k8slab.kubelet.pod.service_variables import from_services
 from k8slab.kubelet.processes.cri import command_line, make_process
 from k8slab.kubelet.processes.ports import taken_ports
 from k8slab.kubelet.processes.standin import chosen, fitted, imported, set_up
-from k8slab.kubelet.volumes.setup import with_subpaths
+from k8slab.kubelet.volumes.setup import mounted, with_subpaths
 from k8slab.lazy import lazy_imports
 from k8slab.runtime.registry import server_spec
 
 with lazy_imports(globals()):
+    from k8slab.containers.images.notices import with_notices
     from k8slab.kubelet.pod.slow_hooks import Hook
     from k8slab.kubelet.processes.api_clients import worked
     from k8slab.kubelet.processes.sampling import Sampler
@@ -137,6 +139,14 @@ class Launcher:
         others = [each for each in self.kubelet.workers.values() if each.pod.spec.hostNetwork and each is not worker]
         return [*worker.containers, *(container for each in others for container in each.containers)]
 
+    def _has_notices(self, pod: core.Pod, spec: core.Container, image: Image) -> bool:
+        """Return whether a container runs an image of the catalogue that logs what it does not simulate."""
+        if not image.only_answers and server_spec(image.program.server).variables is None:
+            return False
+        registry, reference = self.kubelet.images.registry, parse_reference(spec.image or "")
+        is_replaced = reference.canonical in registry.own or imported(pod, spec, registry)
+        return reference.repository in registry.repositories and not is_replaced
+
     def process(self, worker: Launched, container: Container, image: Image, env: dict[str, str]) -> Process:
         """Start a container's process. Raise StartError on failure."""
         kubelet, program = self.kubelet, image.program
@@ -153,9 +163,13 @@ class Launcher:
         is_component = worker.static or _is_scheduler(spec, image)
         words = command_line(spec, image, env) if program.client or is_component else []
         if program.client:
-            program = worked(program, kubelet.client, worker.pod, container, words, env)
+            files = mounted(spec, worker.sandbox.volumes)
+            program = worked(program, kubelet.client, worker.pod, container, words, env, files)
         if is_component and kubelet.control_plane is not None:
             program = kubelet.control_plane.began(kubelet, worker, container, words, program)
+        if not is_component and self._has_notices(worker.pod, spec, image):
+            own = from_manifest(spec, env, Lookup(kubelet.caches, worker.pod.metadata.namespace))
+            program = with_notices(program, image, own, (*(spec.command or ()), *(spec.args or ())))
         if program is not image.program:
             image = replace(image, program=program)
         process = make_process(

@@ -11,6 +11,7 @@ from k8slab.apps.python.interpreter import run
 from k8slab.apps.python.limits import Unfollowed
 from k8slab.apps.python.session import Session
 from k8slab.runtime.filesystem import BINARY, COMPILED
+from k8slab.runtime.program import Program
 from k8slab.runtime.versions import TOLD, version_told
 from k8slab.sim.clock import MILLISECOND
 
@@ -19,6 +20,9 @@ if TYPE_CHECKING:
 
 Argv = list[str]
 COMPILING = 400 * MILLISECOND
+CLASS_PATH = ("-cp", "-classpath", "--class-path")
+JVM_OPTION = re.compile(r"-(?:[XD]|server$|ea$|javaagent:|agentlib:|-add-\w+=|-enable-)")
+JVM = Program(ready_after="8s", stop_code=143, memory="180Mi", cpu=10, startup_cpu=1200, grpc=True)
 MAIN_RS = 'fn main() {\n    println!("Hello, world!");\n}\n'
 PROGRAM_CS = '// See https://aka.ms/new-console-template for more information\nConsole.WriteLine("Hello, World!");\n'
 VERSIONS = {"GOLANG_VERSION": "1.24.4", "GCC_VERSION": "14.2.0", "JAVA_VERSION": "21.0.9+10", "RUST_VERSION": "1.85.0"}
@@ -124,10 +128,15 @@ def go(shell: JobContext, argv: Argv) -> int:
 
 
 def java(shell: JobContext, argv: Argv) -> int:
-    """Run `java FILE.java`, or `java CLASS` for a class that `javac` compiled."""
-    words, folder = argv[1:], "."
-    if len(words) > 1 and words[0] in ("-cp", "-classpath", "--class-path"):
-        folder, words = words[1], words[2:]
+    """Run `java FILE.java`, or `java CLASS` for a class that `javac` compiled. A placeholder runs for other code."""
+    words, classes = argv[1:], shell.vars.get("CLASSPATH", ".")
+    while len(words) > 1 and (words[0] in CLASS_PATH or JVM_OPTION.match(words[0])):
+        classes, words = (words[1], words[2:]) if words[0] in CLASS_PATH else (classes, words[1:])
+    if words[:1] == ["-jar"] and len(words) > 1:
+        if shell.path(words[1]) in shell.files:
+            return _placeholder(shell, words[1], argv)
+        shell.complain(f"Error: Unable to access jarfile {words[1]}")
+        return 1
     if not words or words[0].startswith("-"):
         return unfollowed(shell, argv)
     if words[0].endswith(".java"):
@@ -136,14 +145,25 @@ def java(shell: JobContext, argv: Argv) -> int:
             return 1
         python = _compile(shell, words[0], JAVA)
         return 1 if python is None else _start(shell, python, JAVA, words)
-    path = shell.path(f"{folder}/{words[0]}.class")
-    if path not in shell.files:
-        shell.complain(
-            f"Error: Could not find or load main class {words[0]}\nCaused by: java.lang.ClassNotFoundException: "
-            f"{words[0]}"
-        )
-        return 1
-    return compiled(shell, [path, *words[1:]])
+    for entry in map(shell.path, classes.split(":")):
+        path = f"{entry.rstrip('/')}/{words[0].replace('.', '/')}.class"
+        if str(shell.files.get(path, "")).startswith(f"{BINARY}{COMPILED}"):
+            return compiled(shell, [path, *words[1:]])
+        has_jars = entry.endswith("/*") and shell.files.names(entry[:-2])
+        if path in shell.files or has_jars or (entry.endswith(".jar") and entry in shell.files):
+            return _placeholder(shell, words[0], argv)
+    shell.complain(
+        f"Error: Could not find or load main class {words[0]}\nCaused by: java.lang.ClassNotFoundException: {words[0]}"
+    )
+    return 1
+
+
+def _placeholder(shell: JobContext, name: str, argv: Argv) -> int:
+    """Run a placeholder server instead of Java bytecode."""
+    shell.complain(f"k8slab: Java bytecode is not simulated: a placeholder server runs instead of {name}")
+    shell.emit("serve", JVM, argv)
+    shell.block()
+    return 0
 
 
 def javac(shell: Context, argv: Argv) -> int:
