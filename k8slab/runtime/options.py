@@ -189,3 +189,10 @@ def _unknown(shell: Context, tool: str, said: str, option: str = "") -> WrongOpt
     if option:
         shell.complain(unknown_notice(name, option))
     return WrongOption(2 if name in ("ls", "grep", "sort") and shell.gnu else 1)
+
+
+def no_effect(shell: Context, argv: list[str]) -> int:
+    """Report that a command has no effect. Return 0, so that a set-up script or a build continues."""
+    command = " ".join([argv[0].rpartition("/")[2], *argv[1:]])[:80]
+    shell.complain(f"k8slab: `{command}` has no effect in this simulation")
+    return 0

@@ -35,7 +35,14 @@ def npm(shell: Context, argv: Argv) -> int:
         shell.write(f"Wrote to {shell.path('package.json')}:\n\n{json.dumps(fresh, indent=2)}\n\n")
         return 0
     if words[:1] in (["install"], ["i"], ["ci"], ["add"]) or (name == "yarn" and not words):
-        return _install(shell, [word for word in words[1:] if not word.startswith("-")])
+        names = [word for word in words[1:] if not word.startswith("-")]
+        if {"-g", "--global"} & {*words}:
+            for each in names:  # Running such a program reports that it is not simulated.
+                shell.install((each.rpartition("@")[0] or each).rpartition("/")[2])
+            shell.complain("k8slab: global packages get no files in this simulation, so their programs cannot run")
+            return 0
+        if names or name == "yarn" or shell.path("package.json") in shell.files:
+            return _install(shell, names)
     if words[:1] in (["config"], ["c"], ["get"], ["set"]):
         return _configure(shell, words if words[0] in ("get", "set") else words[1:])
     package = _package(shell)
@@ -103,10 +110,5 @@ def _install(shell: Context, names: Argv) -> int:
         shell.store(shell.path("package.json"), json.dumps({**package, "dependencies": known}, indent=2) + "\n")
     shell.sleep(2 * SECOND)
     count = len(wanted)
-    what = (
-        f"added {count} package{'s' * (count != 1)}, and audited {count + 1} packages in 2s"
-        if count
-        else "up to date in 1s"
-    )
-    shell.write(f"\n{what}\n\nfound 0 vulnerabilities\n")
+    shell.write(f"\nadded {count} package{'s' * (count != 1)} in 2s\n" if count else "\nup to date in 1s\n")
     return 0

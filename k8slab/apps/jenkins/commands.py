@@ -39,7 +39,7 @@ def plugins(shell: Context, argv: list[str]) -> int:
     shell.sleep(5 * SECOND if named else SECOND)
     for plugin in named:
         shell.store(f"{target}/{plugin.partition(':')[0]}.jpi", "")
-    shell.write("Done\n")
+    shell.complain("k8slab: Jenkins plugins are not simulated, so their files are empty")
     return 0
 
 

@@ -18,6 +18,7 @@ from k8slab.apps.python.pypi import (
     small_packages,
 )
 from k8slab.apps.python.values import Module
+from k8slab.runtime.options import no_effect
 from k8slab.runtime.program import EVERY_LIBRARY
 from k8slab.sim.clock import SECOND
 
@@ -100,6 +101,9 @@ def pip(shell: Context, argv: Argv) -> int:
     quiet = {"-q", "--quiet", "-qq"} & {*words}
     done = []
     for each in filter(None, names):
+        if each.startswith((".", "/", "-")) or "://" in each:  # A local project, a URL or a file's option.
+            no_effect(shell, ["pip", "install", each])
+            continue
         found = re.match(r"([\w.-]+)(?:\[.*?\])?\s*(?:==\s*([\w.]+))?", each)
         if found is None:
             continue

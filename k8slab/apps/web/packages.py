@@ -9,6 +9,7 @@ from k8slab.apps.web.apache import Apache
 from k8slab.commands.network.httpd import STARTS
 from k8slab.commands.unix.processes import kill, table
 from k8slab.runtime.network_interfaces import address_of
+from k8slab.runtime.options import no_effect
 from k8slab.runtime.procfs import name_of
 from k8slab.runtime.program import Program
 
@@ -153,6 +154,7 @@ def control(shell: JobContext, argv: Argv) -> int:
     )
     if {"configtest", "t"} & set(words):
         shell.complain("Syntax OK")
+        shell.complain("k8slab: Apache's configuration was not checked: this test always passes in this simulation")
         return 0
     running = [pid for pid, title in table(shell) if name_of(title) in ("apache2", "httpd", "apache2ctl", "apachectl")]
     running = [pid for pid in running if pid != shell.pid]
@@ -174,10 +176,5 @@ def control(shell: JobContext, argv: Argv) -> int:
 
 
 def module(shell: Context, argv: Argv) -> int:
-    """Run `a2enmod`, `a2ensite`, `a2dismod` or `a2dissite`, which enable or disable modules and sites."""
-    kind = "site" if argv[0].endswith("site") else "module"
-    done = "Enabling" if "en" in argv[0] else "Disabling"
-    for name in argv[1:]:
-        shell.write(f"{done} {kind} {name}.\n")
-    shell.write("To activate the new configuration, you need to run:\n  service apache2 restart\n")
-    return 0
+    """Run `a2enmod`, `a2ensite`, `a2dismod` or `a2dissite`, which have no effect."""
+    return no_effect(shell, argv)

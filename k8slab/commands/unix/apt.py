@@ -122,7 +122,7 @@ def _without_settings(argv: Argv) -> Argv:
 def _unpacked(shell: JobContext, tool: str, path: str) -> str:
     """Install a .deb file and return the package's name. If the file is invalid, print an error and return ""."""
     from k8slab.commands.network.downloads import PACKAGE, program
-    from k8slab.runtime.packages import exists
+    from k8slab.runtime.packages import anywhere
 
     text = shell.files.get(shell.path(path))
     found = re.search(r"^Package: (.+)\nVersion: (.+)", text or "", re.M)
@@ -134,8 +134,7 @@ def _unpacked(shell: JobContext, tool: str, path: str) -> str:
             shell.complain(f"dpkg: error: cannot access archive '{path}': {why}")
         return ""
     name, version = found.groups()
-    if exists(name):
-        shell.install(name)
+    shell.install(name)
     if shell.installed(name) is None:
         shell.store(f"/usr/bin/{name}", program(name))
         shell.describe(f"/usr/bin/{name}", Attributes(0o755))
@@ -143,6 +142,8 @@ def _unpacked(shell: JobContext, tool: str, path: str) -> str:
         f"Selecting previously unselected package {name}.\nPreparing to unpack {path.rpartition('/')[2]} ...\n"
         f"Unpacking {name} ({version}) ...\nSetting up {name} ({version}) ...\n"
     )
+    if anywhere(name) is None:
+        shell.complain(f"k8slab: the contents of {path} are not simulated: its services and other files are missing")
     return name
 
 
@@ -348,6 +349,8 @@ def dpkg(shell: JobContext, argv: Argv) -> int:
 
     if "-S" in argv or "--search" in argv:
         return _searched(shell, [word for word in argv[1:] if not word.startswith("-")])
+    if "--configure" in argv:  # No package is ever left unconfigured.
+        return _refused(shell, "dpkg")
     if "-i" in argv or "--install" in argv:
         files = [word for word in argv[1:] if not word.startswith("-")]
         return _refused(shell, "dpkg") or 2 * ("" in [_unpacked(shell, "dpkg", file) for file in files])
@@ -425,8 +428,7 @@ def apk(shell: JobContext, argv: Argv) -> int:
         return 0
     if verb == "del":
         for number, name in enumerate(names, 1):
-            remove(shell, name)
-            shell.write(f"({number}/{len(names)}) Purging {name}\n")
+            shell.write(f"({number}/{len(names)}) Purging {name}\n" * remove(shell, name))
         shell.write("OK: 9 MiB in 15 packages\n")
         return 0
     if verb == "info":
@@ -439,10 +441,13 @@ def apk(shell: JobContext, argv: Argv) -> int:
     return 1
 
 
-def remove(shell: Context, name: str) -> None:
-    """Remove a package silently."""
+def remove(shell: Context, name: str) -> bool:
+    """Remove a package that was installed in this container, and return whether there was one."""
     from k8slab.runtime.packages import INSTALLED, parts
 
-    for part in (name, *parts(name)):
-        if f"{INSTALLED}/{part}" in shell.files:
-            shell.store(f"{INSTALLED}/{part}", None)
+    there = [part for part in dict.fromkeys((name, *parts(name))) if f"{INSTALLED}/{part}" in shell.files]
+    for part in there:
+        shell.store(f"{INSTALLED}/{part}", None)
+    if not there:
+        shell.complain(f"k8slab: {name} was not removed: this simulation removes only packages installed by name")
+    return bool(there)

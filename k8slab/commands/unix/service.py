@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from k8slab.commands.unix.processes import kill, table
 from k8slab.runtime.console import NULL
+from k8slab.runtime.options import no_effect
 from k8slab.runtime.procfs import name_of
 
 if TYPE_CHECKING:
@@ -44,13 +45,15 @@ def service(shell: JobContext, argv: Argv) -> int:
     if action not in _VERBS:
         shell.write(f"Usage: /etc/init.d/{name} {{start|stop|status|restart|reload}}\n")
         return NOT_RUNNING
-    if running and action in _SIGNALS:
-        kill(shell, ["kill", f"-{_SIGNALS[action]}", str(running[0])])
+    if running and (action in _SIGNALS or (name, action) == ("nginx", "restart")):
+        kill(shell, ["kill", f"-{_SIGNALS.get(action, 'HUP')}", str(running[0])])
     elif not running and action in ("start", "restart") and name in _SERVERS:
         with shell.apart():
             shell.outputs[1] = shell.outputs[2] = NULL
             if shell.command([_SERVERS[name]]):
                 return 1
+    elif action == "restart" or (action == "start" and not running):
+        return no_effect(shell, argv)
     about = _TITLES.get(name, name)
     if ubuntu:
         shell.write(f" * {_VERBS[action]} {about} {name}\n   ...done.\n")

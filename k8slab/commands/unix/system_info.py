@@ -9,7 +9,7 @@ from k8slab.commands.unix.stat_command import human
 from k8slab.runtime.date_format import strftime
 from k8slab.runtime.mounts import SHARED
 from k8slab.runtime.network_interfaces import address_of
-from k8slab.runtime.options import Options, accept_only, parse, usage
+from k8slab.runtime.options import Options, accept_only, no_effect, parse, usage
 from k8slab.runtime.outcome import Refused
 from k8slab.runtime.path_lookup import found_in_path
 from k8slab.runtime.plugin import Argv
@@ -344,7 +344,7 @@ def load_modules(shell: Context, argv: Argv) -> int:
         for name in argv[1:]:
             shell.complain(f"modprobe: can't load module {name}: Operation not permitted")
         return 1
-    return 0
+    return no_effect(shell, argv)
 
 
 def kernel_settings(shell: Context, argv: Argv) -> int:

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 from zlib import crc32
 
 from k8slab.commands.unix.system_info import uptime
-from k8slab.runtime.options import parse, usage
+from k8slab.runtime.options import no_effect, parse, usage
 from k8slab.runtime.system_files import CORES
 
 if TYPE_CHECKING:
@@ -81,6 +81,8 @@ def last_logins(shell: Context, argv: Argv) -> int:
 def log(shell: Context, argv: Argv) -> int:
     """Run `logger`. A container has no syslog daemon."""
     options = parse(shell, argv, "st:p:i", {"stderr": "s", "tag": "t", "priority": "p"})
+    if shell.is_machine:
+        return no_effect(shell, argv)
     if "s" in options and shell.gnu:
         shell.complain("logger: socket /dev/log: No such file or directory")
     elif "s" in options:

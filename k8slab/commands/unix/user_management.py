@@ -14,6 +14,7 @@ if TYPE_CHECKING:
     from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
+NO_PASSWORDS = "k8slab: Linux users have no passwords in this simulation, so none was changed"
 
 
 def identify(shell: Context, argv: Argv) -> int:
@@ -302,6 +303,7 @@ def change_passwords(shell: Context, argv: Argv) -> int:
         if user(shell, line.partition(":")[0]) is None:
             shell.complain(f"chpasswd: user '{line.partition(':')[0]}' does not exist")
             return 1
+    shell.complain(NO_PASSWORDS)
     return 0
 
 
@@ -316,7 +318,7 @@ def change_password(shell: Context, argv: Argv) -> int:
         shell.write(f"{name} L 2025-12-09 0 99999 7 -1\n")
         return 0
     if len(argv) > len(words) + 1:
-        shell.write("passwd: password changed.\n" if shell.gnu else f"passwd: password for {name} changed\n")
+        shell.complain(NO_PASSWORDS)
         return 0
     given = []
     for question in ("New password: ", "Retype new password: "):
@@ -325,5 +327,5 @@ def change_password(shell: Context, argv: Argv) -> int:
     if not given[0] or given[0] != given[1]:
         shell.complain("Sorry, passwords do not match.\npasswd: Authentication token manipulation error")
         return 10
-    shell.complain("passwd: password updated successfully")
+    shell.complain(NO_PASSWORDS)
     return 0

@@ -25,9 +25,7 @@ def yum(shell: JobContext, argv: Argv) -> int:
     if verb in ("install", "reinstall"):
         return _install(shell, names, any(re.fullmatch(r"-\w*y\w*|--assumeyes", word) for word in argv))
     if verb in ("remove", "erase"):
-        for name in names:
-            remove(shell, name)
-        shell.write("".join(f"Removed:\n  {name}\n" for name in names) + "\nComplete!\n")
+        shell.write("".join(f"Removed:\n  {name}\n" for name in names if remove(shell, name)) + "\nComplete!\n")
     elif verb in ("update", "upgrade", "check-update"):
         shell.write("Dependencies resolved.\nNothing to do.\nComplete!\n")
     elif verb in ("makecache", "clean"):

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from k8slab.nodetools.system.kubernetes_packages import installed
 from k8slab.runtime import node_queries
-from k8slab.runtime.options import accept_only, parse
+from k8slab.runtime.options import accept_only, no_effect, parse
 from k8slab.runtime.origin import klog
 from k8slab.runtime.outcome import Leave
 from k8slab.runtime.path_lookup import found_in_path
@@ -56,15 +56,8 @@ def hostname(shell: Context, argv: Argv) -> int:
 
 
 def keys(shell: Context, argv: Argv) -> int:
-    """Run `apt-key` or `add-apt-repository`. The keys and sources are not verified."""
-    if argv[0].endswith("apt-key"):
-        shell.complain(
-            "Warning: apt-key is deprecated. Manage keyring files in trusted.gpg.d instead (see apt-key(8))."
-        )
-        shell.write("OK\n" if "add" in argv else "")
-        return 0
-    shell.write(f"Repository: '{argv[-1]}'\nAdding repository.\n" if len(argv) > 1 else "")
-    return 0
+    """Run `apt-key` or `add-apt-repository`, which have no effect."""
+    return no_effect(shell, argv)
 
 
 def ssh(shell: TerminalContext, argv: Argv) -> int:
@@ -102,6 +95,8 @@ def release(shell: Context, argv: Argv) -> int:
     if argv[0].endswith("hostnamectl") and argv[1:2] in (["set-hostname"], ["hostname"]) and len(argv) > 2:
         shell.store("/etc/hostname", f"{argv[2]}\n")
         return 0
+    if argv[0].endswith("hostnamectl") and any(word.startswith("set-") for word in argv[1:]):
+        return no_effect(shell, argv)
     if argv[0].endswith("hostnamectl"):
         host = shell.files.get("/etc/hostname", "").strip()
         shell.write(f" Static hostname: {host}\n       Icon name: computer-vm\n         Chassis: vm\n")
@@ -137,6 +132,8 @@ def gpg(shell: Context, argv: Argv) -> int:
         shell.store(shell.path(options.get("o")), text)
     elif "d" in options:
         shell.write(text)
+    else:
+        return no_effect(shell, argv)
     return 0
 
 

@@ -10,7 +10,7 @@ from k8slab.machine.journal_format import MONTHS
 from k8slab.machine.memory import memory
 from k8slab.nodetools.systemd.status import moment
 from k8slab.runtime import node_queries, queries
-from k8slab.runtime.options import parse
+from k8slab.runtime.options import no_effect, parse
 from k8slab.runtime.procfs import HOSTS, SHARED, namespace
 from k8slab.runtime.system_files import mount_table
 from k8slab.sim.clock import SECOND
@@ -134,7 +134,7 @@ def timedatectl(shell: Context, argv: Argv) -> int:
         shell.write("UTC\n")
         return 0
     if words and words[0] not in ("status", "show"):
-        return 0
+        return no_effect(shell, argv)
     wall = shell.wall + shell.now
     now = moment(wall)
     rows = {"Local time": now, "Universal time": now, "RTC time": now.removesuffix(" UTC"),
@@ -196,6 +196,8 @@ def resolvectl(shell: Context, argv: Argv) -> int:
         return code
     if words[:1] in (["flush-caches"], ["reset-statistics"]):
         return 0
+    if len(words) > 2:  # A link and a value make the command a change of settings.
+        return no_effect(shell, argv)
     servers = [line.split()[1] for line in str(shell.files.get("/etc/resolv.conf", "")).splitlines() if "names" in line]
     shell.write(
         "Global\n       Protocols: -LLMNR -mDNS -DNSOverTLS DNSSEC=no/unsupported\nresolv.conf mode: uplink\n\n"
@@ -207,6 +209,8 @@ def resolvectl(shell: Context, argv: Argv) -> int:
 
 def loginctl(shell: Context, argv: Argv) -> int:
     """Run `loginctl`. A node has no login sessions."""
+    if any(not word.startswith(("-", "list-")) for word in argv[1:]):
+        return no_effect(shell, argv)
     shell.write("No sessions.\n")
     return 0
 
@@ -215,7 +219,9 @@ def analyze(shell: Context, argv: Argv) -> int:
     """Run `systemd-analyze`, with `blame`."""
     if "blame" in argv:
         shell.write("1.204s containerd.service\n 412ms systemd-networkd.service\n 208ms apparmor.service\n")
-    elif "verify" not in argv:
+    elif any(not word.startswith(("-", "time")) for word in argv[1:]):
+        return no_effect(shell, argv)
+    else:
         shell.write("Startup finished in 1.812s (kernel) + 3.305s (userspace) = 5.117s\n")
     return 0
 

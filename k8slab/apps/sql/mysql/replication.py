@@ -16,6 +16,7 @@ from k8slab.apps.sql.mysql.accounts import ACCOUNTS, RIGHTS, rights
 from k8slab.apps.sql.mysql.privileges import holds
 from k8slab.runtime import queries
 from k8slab.runtime.exchange import REFUSED
+from k8slab.runtime.options import no_effect
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
@@ -301,5 +302,7 @@ def xtrabackup(shell: Context, argv: Argv) -> int:
     """Run `xtrabackup --prepare --target-dir=DIRECTORY` or `xtrabackup --backup`."""
     shell.sleep(SECOND)
     shell.complain("xtrabackup version 2.4.4 based on MySQL server 5.7.13 Linux (x86_64) (revision id: df58cf2)")
+    if "--backup" in argv and not any(word.startswith("--stream") for word in argv):
+        return no_effect(shell, argv)
     shell.complain("completed OK!")
     return 0
