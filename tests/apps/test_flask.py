@@ -229,3 +229,56 @@ def test_redis_has_its_other_commands(box):
     assert box.run(python, "python", "-c", script) == (0, "('q', '1') [('a', 1.5)] 1 1\n[1, 1]\n")
     words = ["brpop q 0", "zrangebyscore z 0 9 withscores limit 0 5", "incrby n 3", "hincrby h f 1", "set a 1 ex 5"]
     assert sent == [*words, "zadd z 2 m"]
+
+
+SITE = {
+    "/usr/local/lib/python3/site-packages/flask/__init__.py": "",
+    "/srv/static/s.css": "body{}",
+    "/srv/templates/i.html": "{{ url_for('static', filename='s.css') }} {{ url_for('shop.item', name='a b', q=1) }}",
+    "/srv/app.py": """
+from flask import Blueprint, Flask, render_template, request, url_for
+app, shop = Flask(__name__), Blueprint('shop', __name__, url_prefix='/shop')
+@shop.before_request
+def guard():
+    return ('closed', 403) if 'closed' in request.args else None
+@shop.route('/')
+def index():
+    return url_for('.item', name='hat')
+@shop.route('/<name>')
+def item(name):
+    return name
+@shop.route('/cart')
+def cart():
+    return 'empty'
+@app.route('/')
+def home():
+    return render_template('i.html')
+@app.route('/broken')
+def broken():
+    return url_for('item', name='hat')
+app.register_blueprint(shop)
+app.run(port=80)
+""",
+}
+
+
+@pytest.mark.parametrize(
+    ("path", "status", "body"),
+    [
+        ("/?closed=1", 200, "/static/s.css /shop/a%20b?q=1"),
+        ("/static/s.css", 200, "body{}"),
+        ("/static/../app.py", 404, "Not Found"),
+        ("/shop/", 200, "/shop/hat"),
+        ("/shop?a=1", 308, "/shop/?a=1"),
+        ("/shop/cart", 200, "empty"),
+        ("/shop/hat?closed=1", 403, "closed"),
+        ("/broken", 500, "Internal Server Error"),
+    ],
+)
+def test_urls_and_static_files_follow_the_quickstart(path, status, body):
+    box = Sandbox(SITE)
+    assert box.run(python, "python", "/srv/app.py")[0] is None
+    answer = box.request(HTTPRequest(path))
+    assert answer.status == status and body in answer.body
+    assert answer.header("Content-Type").startswith("text/css") == (body == "body{}")
+    assert ("BuildError: Could not build url for endpoint 'item'" in "".join(answer.log)) == (status == 500)

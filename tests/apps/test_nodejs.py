@@ -69,6 +69,8 @@ SCRIPTS = (
     "setImmediate(() => console.log('immediate')); process.nextTick(() => console.log('tick')); console.log('now')",
     "const end = Date.now() + 50; while (Date.now() < end); console.log(JSON.stringify({d: new Date(0)}), "
     "Date.UTC(2020, 0))",
+    "console.log('a-b'.replace(/(?<x>a)/, '$<x>$<x>$<y>'), 'ab'.replace(/(a)/, '$10$2$$$&$<x>$01'))",
+    "let n = 0; console.log('a.a.'.replaceAll('.', () => ++n), 'xab'.replace(/(?<l>a)/, (m, l, at, all, g) => at + all + g.l))",  # noqa: E501
 )
 MISTAKES = ("const x = 1; x = 2", "foo()", "throw new Error('boom')", "null.x", "let a = [..b]", "require('nowhere')")
 
@@ -182,3 +184,91 @@ def test_a_process_knows_its_groups():
     script = "console.log(process.getuid(), process.getgroups())"
     identity = Identity(uid=1000, gid=1000, groups=(1001,))
     assert Sandbox().run(node, "node", "-e", script, identity=identity) == (0, "1000 [ 1000, 1001 ]\n")
+
+
+MODULES = {
+    "index.js": "const r = require('./routes/r'); console.log(r, require('./lib').n, require('./c'))",
+    "c.js": "module.exports = 'top'",
+    "routes/c.js": "module.exports = 'sibling ' + __dirname.endsWith('/routes') + (require.main === module)",
+    "routes/r.js": "require('../lib/index.js').n++; module.exports = () => 0; module.exports = require('./c')",
+    "lib/index.js": "exports.n = 1; console.log(require('./cycle'), require('../data').a)",
+    "lib/cycle.js": "module.exports = require('.').n",
+    "data.json": '{"a": 7}',
+}
+
+
+def test_a_file_is_required_once_and_relative_to_the_file_that_requires_it(tmp_path):
+    if shutil.which("node") is None:
+        pytest.skip("node is not installed")
+    for name, source in MODULES.items():
+        (tmp_path / name).parent.mkdir(exist_ok=True)
+        (tmp_path / name).write_text(source)
+    real = subprocess.run(["node", "index.js"], capture_output=True, text=True, cwd=tmp_path, check=True)
+    box = Sandbox({f"/app/{name}": source for name, source in MODULES.items()})
+    assert box.run(node, "node", "/app/index.js") == (0, real.stdout)
+
+
+EXPRESS = {
+    "/app/node_modules/express/package.json": "{}",
+    "/app/index.js": """
+        const express = require('express'); const app = express()
+        app.use('/users/:user', require('./routes/users'))
+        app.use('/assets', express.static(__dirname + '/public'))
+        app.get('/page', (req, res) => res.sendFile('s.css', {root: 'public'}))
+        app.get('/throws', () => { throw new Error('boom') })
+        app.get('/passes', (req, res, next) => next(new Error('passed')), (req, res) => res.send('skipped'))
+        app.use('/passes', (error, req, res, next) => res.status(418).send(error.message))
+        app.get('/users/:user/other', (req, res) => res.send(req.path))
+        app.listen(80)
+    """,
+    "/app/routes/users.js": """
+        const express = require('express'); const users = express.Router({mergeParams: true}); let hits = 0
+        const posts = express.Router()
+        posts.get('/:id', (req, res) => res.json([req.baseUrl, req.url, req.params]))
+        users.use('/posts', posts)
+        users.get('/', [(req, res, next) => { hits++; next() }], (req, res) => res.send(req.params.user + hits))
+        module.exports = users
+    """,
+    "/app/public/s.css": "body{}",
+    "/app/public/index.html": "home",
+}
+
+
+@pytest.fixture
+def express():
+    box = Sandbox(EXPRESS)
+    assert box.run(node, "node", "index.js", cwd="/app") == (None, "")
+    return box
+
+
+@pytest.mark.parametrize(
+    ("path", "status", "body"),
+    [
+        ("/users/ann/posts/7?a=1", 200, '["/users/ann/posts","/7?a=1",{"id":"7"}]'),
+        ("/users/ann/other", 200, "/users/ann/other"),
+        ("/posts/7", 404, "Cannot GET /posts/7"),
+        ("/assets/s.css", 200, "body{}"),
+        ("/assets/", 200, "home"),
+        ("/assets", 301, "/assets/"),
+        ("/assets/../index.js", 404, "Cannot GET"),
+        ("/s.css", 404, "Cannot GET /s.css"),
+        ("/page", 200, "body{}"),
+        ("/throws", 500, "Error: boom"),
+        ("/passes", 418, "passed"),
+    ],
+)
+def test_express_routes_as_its_guide_describes(express, path, status, body):
+    answer = express.request(HTTPRequest(path))
+    assert answer.status == status and body in answer.body
+    assert answer.header("Content-Type").startswith("text/css") == (body == "body{}")
+
+
+def test_a_required_file_keeps_its_variables_between_requests(express):
+    assert [express.request(HTTPRequest("/users/ann")).body for _ in range(2)] == ["ann1", "ann2"]
+
+
+@pytest.mark.parametrize("line", ["app.get(/a/, f)", "app.get('/:id?', f)", "'ab'.replace('a', '$`')"])
+def test_unsupported_routes_and_replacements_are_refused(line):
+    box = Sandbox({**EXPRESS, "/app/index.js": f"const app = require('express')(), f = () => 1; {line}"})
+    code, said = box.run(node, "node", "/app/index.js")
+    assert code == 1 and said.startswith("k8slab: ")

@@ -2,63 +2,86 @@
 
 from __future__ import annotations
 
+import html
 import re
 from typing import TYPE_CHECKING, Any
 from urllib.parse import parse_qsl, unquote
 
+from k8slab.apps.common.static_files import below, content_type
 from k8slab.apps.javascript import json_object
-from k8slab.apps.javascript.values import UNDEFINED, Thing, module, native, silent, text, type_of
+from k8slab.apps.javascript.values import UNDEFINED, Function, Thing, Thrown, module, native, silent, text, truthy
+from k8slab.apps.python.limits import Unfollowed
 from k8slab.runtime.exchange import responses
 
 if TYPE_CHECKING:
     from k8slab.apps.javascript.node import Script
 
 METHODS = ("get", "post", "put", "delete", "patch", "all", "use")
+PAGE = (
+    '<!DOCTYPE html>\n<html lang="en">\n<head>\n<meta charset="utf-8">\n<title>Error</title>\n</head>\n<body>\n'
+    "<pre>{}</pre>\n</body>\n</html>\n"
+)
 
 
 def express(script: Script) -> Any:
     """Return the `express` module, which is a function that creates applications."""
-    made = native(lambda *_: application(script), "express")
+    made = native(lambda options=UNDEFINED: application(script, options), "express")
     nothing = lambda *_: native(lambda request, answer, go_on: script.walker.call(go_on, UNDEFINED, []))  # noqa: E731
     made.items.update(
         json=native(nothing), urlencoded=native(nothing), text=native(nothing), Router=made,
-        static=native(lambda folder, *_: native(lambda *given: _static(script, text(folder), *given))),
+        static=native(lambda folder: native(lambda *given: _static(script, text(folder), *given))),
     )  # fmt: skip
     return made
 
 
 def _pattern(path: str, whole: bool) -> re.Pattern[str]:
+    if set(path) & set("?+(){}"):
+        raise Unfollowed(f"the route {path}")
     named = re.sub(r":(\w+)", r"(?P<\1>[^/]+)", re.escape(path.rstrip("/")).replace(r"\*", ".*"))
-    return re.compile(named + ("/?" if whole else "(?=/|$)"))
+    return re.compile(named + ("/?$" if whole else "(?=/|$)"), re.IGNORECASE)
 
 
-def application(script: Script) -> Any:
-    """Create an Express application, whose routes are tried in order."""
-    routes: list[tuple[str, Any, Any]] = []
+def application(script: Script, options: Any = UNDEFINED) -> Any:
+    """Create an Express application or router, whose routes are tried in order."""
+    routes: list[tuple[str, re.Pattern[str], Any]] = []
+    merges = isinstance(options, Thing) and truthy(options.items.get("mergeParams"))
 
     def handle(request: Thing, answer: Thing, go_on: Any = UNDEFINED) -> Any:
         _extend_request_and_response(script, request, answer)
-        place = [0]
+        left, asked = iter(routes), request.items
+        outer = {name: asked[name] for name in ("path", "url", "baseUrl", "params")}
+        path, verb = text(asked["path"]), text(asked["method"]).lower()
 
         def following(error: Any = UNDEFINED) -> Any:
-            while place[0] < len(routes):
-                method, pattern, action = routes[place[0]]
-                place[0] += 1
-                path = text(request.items["path"])
-                found = pattern.match(path) if method == "use" else pattern.fullmatch(path)
-                if found and method in ("use", "all", text(request.items["method"]).lower()):
-                    request.items["params"] = Thing({name: unquote(part) for name, part in found.groupdict().items()})
-                    return script.walker.call(action, UNDEFINED, [request, answer, native(following, "next")])
-            if type_of(go_on) == "function":
-                return script.walker.call(go_on, UNDEFINED, [])
-            said = f"Cannot {text(request.items['method'])} {text(request.items['path'])}"
-            page = (
-                f'<!DOCTYPE html>\n<html lang="en">\n<head>\n<meta '
-                f'charset="utf-8">\n<title>Error</title>\n</head>\n<body>\n<pre>{said}</pre>\n</body>\n</html>\n'
-            )
-            script.walker.call(answer.items["status"], answer, [404])
-            return script.walker.call(answer.items["send"], answer, [page])
+            if error in ("route", "router"):
+                raise Unfollowed(f"next('{error}')")
+            asked.update(outer)
+            failed = truthy(error)
+            for method, pattern, action in left:
+                found = pattern.match(path)
+                takes_errors = isinstance(action, Function) and len(action.node[2]) == 4
+                if not found or takes_errors != failed or method not in ("use", "all", verb, "get" * (verb == "head")):
+                    continue
+                own = {name: unquote(part) for name, part in found.groupdict().items()}
+                asked["params"] = Thing({**outer["params"].items, **own} if merges else own)
+                if method == "use":  # Mounted routers and middleware see only the rest of the path.
+                    rest = path[found.end() :] or "/"
+                    query = "".join(text(outer["url"]).partition("?")[1:])
+                    asked.update(path=rest, url=rest + query, baseUrl=outer["baseUrl"] + found[0])
+                try:
+                    return script.walker.call(action, UNDEFINED, [*[error] * failed, request, answer, next_])
+                except Thrown as thrown:
+                    return following(thrown.value)
+            if go_on is not UNDEFINED:
+                return script.walker.call(go_on, UNDEFINED, [error])
+            if failed:
+                script.complain(error)
+            status = error.items.get("status", 500) if isinstance(error, Thing) else 500 if failed else 404
+            said = text(error) if failed else f"Cannot {verb.upper()} {path}"
+            script.walker.call(answer.items["status"], answer, [status])
+            return script.walker.call(answer.items["send"], answer, [PAGE.format(html.escape(said))])
 
+        next_ = native(following, "next")
         return following()
 
     app = native(handle, "app")
@@ -68,8 +91,13 @@ def application(script: Script) -> Any:
             if method == "get" and len(given) == 1:
                 return app.items.get(f"setting {given[0]}", UNDEFINED)
             path = text(given[0]) if isinstance(given[0], str) else ""
-            for action in given[bool(path) :]:
-                routes.append((method, _pattern(path, method != "use"), action))
+            for each in given[isinstance(given[0], str) :]:
+                for action in each if isinstance(each, list) else [each]:
+                    if isinstance(action, str) or getattr(action, "kind", "") == "RegExp":
+                        raise Unfollowed("a route with several paths or a regular expression")
+                    if getattr(action, "kind", "") != "Function":
+                        raise script.walker.error("TypeError", "argument handler must be a function")
+                    routes.append((method, _pattern(path, method != "use"), action))
             return app
 
         return add
@@ -97,7 +125,7 @@ def _extend_request_and_response(script: Script, request: Thing, answer: Thing) 
     elif body:
         parsed = json_object.thing(dict(parse_qsl(body)))
     request.items.update(
-        path=path, query=json_object.thing(dict(parse_qsl(query))), body=parsed,
+        path=path, baseUrl="", params=Thing({}), query=json_object.thing(dict(parse_qsl(query))), body=parsed,
         ip=request.items["socket"].items["remoteAddress"],
         hostname=text(headers.get("host", "")).partition(":")[0], originalUrl=request.items["url"],
         get=native(lambda name: headers.get(text(name).lower(), UNDEFINED)),
@@ -126,10 +154,21 @@ def _extend_request_and_response(script: Script, request: Thing, answer: Thing) 
     def redirect(place: Any, *more: Any) -> Any:
         status(place if more else 302)
         head.act(answer, "Location", text(more[0] if more else place))
-        return end.act(answer, f"Found. Redirecting to {text(more[0] if more else place)}")
+        said = responses.get(int(place) if more else 302)
+        return end.act(answer, f"{said}. Redirecting to {text(more[0] if more else place)}")
 
-    def send_file(path: Any, *_: Any) -> Any:
-        return send(script.module("fs").items["readFileSync"].act(None, path, "utf8"))
+    def send_file(path: Any, options: Any = UNDEFINED) -> Any:
+        root = options.items.get("root") if isinstance(options, Thing) else None
+        if not root and not text(path).startswith("/"):
+            raise script.walker.error("TypeError", "path must be absolute or specify root to res.sendFile")
+        file = below(script.shell.path(text(root or "/")), text(path))
+        try:
+            content = script.module("fs").items["readFileSync"].act(None, file, "utf8")
+        except Thrown as thrown:
+            thrown.value.items["status"] = 404
+            raise
+        head.act(answer, "Content-Type", content_type(file))
+        return send(content)
 
     head.act(answer, "X-Powered-By", "Express")
     answer.items.update(module(status=status, send=send, json=send_json, sendStatus=send_status, redirect=redirect,
@@ -138,9 +177,13 @@ def _extend_request_and_response(script: Script, request: Thing, answer: Thing) 
 
 
 def _static(script: Script, folder: str, request: Thing, answer: Thing, go_on: Any) -> Any:
-    shell = script.shell
-    path = shell.path(folder).rstrip("/") + text(request.items["path"])
-    path += "index.html" if path.endswith("/") else ""
-    if path not in shell.files:
-        return script.walker.call(go_on, UNDEFINED, [])
-    return script.walker.call(answer.items["send"], answer, [str(shell.files[path])])
+    """Serve a file as the middleware `express.static` does, or pass the request on."""
+    files, asked = script.shell.files, text(request.items["originalUrl"]).partition("?")[0]
+    path = below(script.shell.path(folder), unquote(text(request.items["path"]))).rstrip("/")
+    if request.items["method"] in ("GET", "HEAD") and "/." not in text(request.items["path"]):
+        file = f"{path}/index.html" if asked.endswith("/") else path
+        if file in files:
+            return script.walker.call(answer.items["sendFile"], answer, [file])
+        if files.is_directory(file):
+            return script.walker.call(answer.items["redirect"], answer, [301, f"{asked}/"])
+    return script.walker.call(go_on, UNDEFINED, [])

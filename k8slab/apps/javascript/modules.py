@@ -71,7 +71,7 @@ def furnish(script: Script) -> None:
             lambda: script.walker.call(action, UNDEFINED, list(given))
         ),
     )  # fmt: skip
-    exports = Thing({"exports": Thing({})})
+    exports = script.loaded[script.name] = Thing({"exports": Thing({})})
     script.scope.names.update(
         process=process, require=native(lambda name: load(script, text(name))), module=exports,
         exports=exports.items["exports"], __filename=script.name, __dirname=posixpath.dirname(script.name) or ".",
@@ -87,8 +87,11 @@ def furnish(script: Script) -> None:
     script.module = script.walker.loader = lambda name: load(script, name)
 
 
-def load(script: Script, name: str) -> Any:
-    """Implement `require(name)`. Raises Thrown if the module does not exist, and Unfollowed if it is not simulated."""
+def load(script: Script, name: str, parent: str = "") -> Any:
+    """Implement `require(name)` in the file `parent`, which by default is the main script.
+
+    Raises Thrown if the module does not exist, and Unfollowed if it is not simulated.
+    """
     plain = name.removeprefix("node:")
     if plain in script.modules:
         return script.modules[plain]
@@ -106,7 +109,7 @@ def load(script: Script, name: str) -> Any:
         return script.modules[plain]
     if plain.partition("/")[0] in UNKNOWN or name != plain or _is_installed(script, plain):
         raise Unfollowed(f"the module {plain}")
-    return _load_file(script, name)
+    return _load_file(script, name, parent or script.name)
 
 
 def _is_installed(script: Script, name: str) -> bool:
@@ -125,24 +128,29 @@ def _is_installed(script: Script, name: str) -> bool:
         place = posixpath.dirname(place)
 
 
-def _load_file(script: Script, name: str) -> Any:
-    """Load a module from a file in the container."""
-    shell, folder = script.shell, posixpath.dirname(script.name) if "/" in script.name else script.shell.cwd
-    root = name if name.startswith("/") else posixpath.normpath(posixpath.join(folder, name))
-    if not name.startswith(("/", ".")):
-        root = f"{folder}/node_modules/{name}"
-    found = next((root + end for end in ("", ".js", ".json", "/index.js") if root + end in shell.files), None)
+def _load_file(script: Script, name: str, parent: str) -> Any:
+    """Load a module from a file in the container. Each file runs once."""
+    shell, base = script.shell, parent if name.startswith(".") else script.name
+    folder = posixpath.dirname(base) if "/" in base else shell.cwd
+    root = posixpath.normpath(posixpath.join(folder, name if name.startswith(("/", ".")) else f"node_modules/{name}"))
+    endings = ("", ".js", ".json", "/index.js", "/index.json")
+    found = next((path for end in endings if (path := posixpath.normpath(root + end)) in shell.files), None)
     if found is None:
-        thrown = script.walker.error("Error", f"Cannot find module '{name}'\nRequire stack:\n- {script.name}")
+        thrown = script.walker.error("Error", f"Cannot find module '{name}'\nRequire stack:\n- {parent}")
         thrown.value.items["code"] = "MODULE_NOT_FOUND"
         raise thrown
-    if found.endswith(".json"):
-        return script.walker.names["JSON"].items["parse"].act(None, str(shell.files[found]))
-    exports = Thing({"exports": Thing({})})
-    scope = Scope({"module": exports, "exports": exports.items["exports"], "this": Thing({})}, script.scope, True)
-    script.walker.finished(script.walker.run(parse(str(shell.files[found])), scope))
-    script.modules[name] = exports.items["exports"]
-    return exports.items["exports"]
+    if found not in script.loaded:
+        own = script.loaded[found] = Thing({"exports": Thing({})})
+        if found.endswith(".json"):
+            own.items["exports"] = script.walker.names["JSON"].items["parse"].act(None, str(shell.files[found]))
+        else:
+            require = native(lambda name: load(script, text(name), found), "require")
+            require.closed, require.items["main"] = "require", script.loaded[script.name]
+            names = {"module": own, "exports": own.items["exports"], "require": require, "__filename": found}
+            around = Scope({**names, "__dirname": posixpath.dirname(found)}, script.scope)
+            scope = script.scopes[found] = Scope({"this": own.items["exports"]}, around, True)
+            script.walker.finished(script.walker.run(parse(str(shell.files[found])), scope))
+    return script.loaded[found].items["exports"]
 
 
 def _os(script: Script) -> Thing:

@@ -69,6 +69,10 @@ class Script:
         )
         self.scope = Scope(dict(self.walker.names))
         self.modules: dict[str, Any] = {}
+        self.loaded: dict[str, Thing] = {}
+        """The `module` object of each of the script's files, by path."""
+        self.scopes: dict[str, Scope] = {}
+        """The top-level scope of each file that the script has required, by path."""
         self.source = ""
         self.module: Callable[[str], Any]
         """The function that loads a module by name."""

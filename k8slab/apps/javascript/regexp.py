@@ -50,19 +50,36 @@ def split(by: Thing, value: str) -> list[Any]:
     return [UNDEFINED if part is None else part for part in by.data[2].split(value)]
 
 
-def replace(what: Thing, value: str, made: Callable[[list[Any]], str]) -> str:
-    """Replace the matches of a pattern with the strings that `made` returns for their groups."""
+def replace(what: Thing, value: str, made: Callable[[list[Any], int, dict[str, Any]], str]) -> str:
+    """Replace each match of a pattern with what `made` returns for its groups, offset and named groups."""
     _, flags, inner = what.data
     result, last = list[str](), 0
     for found in inner.finditer(value):
-        result += [value[last : found.start()], made(_groups(found))]
+        named = {name: UNDEFINED if each is None else each for name, each in found.groupdict().items()}
+        result += [value[last : found.start()], made(_groups(found), found.start(), named)]
         last = found.end()
         if "g" not in flags:
             break
     return "".join(result) + value[last:]
 
 
-def filled(form: str, found: list[Any]) -> str:
-    """Expand `$1` and `$&` in a replacement string."""
-    signs = {"$": "$", "&": found[0], **{str(at): each or "" for at, each in enumerate(found) if at}}
-    return re.sub(r"\$([$&\d])", lambda sign: signs.get(sign[1], sign[0]), form)
+def filled(form: str, found: list[Any], named: dict[str, Any]) -> str:
+    """Expand `$1`, `$<name>` and `$&` in a replacement string."""
+
+    def expanded(sign: re.Match[str]) -> str:
+        word = sign[1]
+        if word in ("`", "'"):
+            raise Unfollowed(f"{sign[0]} in a replacement")
+        if word[0] == "<":
+            return (named.get(word[1:-1]) or "") if named else sign[0]
+        for digits in (word, word[0]) if word.isdigit() else ():
+            if 0 < int(digits) < len(found):
+                return (found[int(digits)] or "") + word[len(digits) :]
+        return {"$": "$", "&": found[0]}.get(word, sign[0])
+
+    return re.sub(r"\$([$&`']|[0-9]{1,2}|<\w*>)", expanded, form)
+
+
+def literal(wanted: str, flags: str) -> Thing:
+    """Create a RegExp object that matches a string."""
+    return pattern(re.sub(r"[][\\.*+?^$(){}|]", r"\\\g<0>", wanted), flags)

@@ -52,7 +52,7 @@ def again(note: Any, held: Any, script: Script) -> Any:
         return there
     _, kind, members, data = note
     if not isinstance(held, Thing) or held.kind != kind:
-        known = script.top.names.get(kind) or script.walker.names.get(kind)
+        known = next((names[kind] for names in _tops(script).values() if kind in names), script.walker.names.get(kind))
         held = Thing({}, known.items.get("prototype") if isinstance(known, Thing) and kind != "Object" else None, kind)
     held.items = {name: again(each, held.items.get(name), script) for name, each in members}
     if kind == "Date":
@@ -64,10 +64,15 @@ def again(note: Any, held: Any, script: Script) -> Any:
     return held
 
 
+def _tops(script: Script) -> dict[str, dict[str, Any]]:
+    """Return the top-level variables of the script and of its required files, by the prefix of their saved names."""
+    return {"": script.top.names, **{f"{path}:": scope.names for path, scope in script.scopes.items()}}
+
+
 def _held(script: Script) -> dict[str, str]:
     """Return the script's top-level variables and static class members, serialized as JSON."""
     found = {}
-    for name, value in script.top.names.items():
+    for name, value in ((file + name, value) for file, top in _tops(script).items() for name, value in top.items()):
         if isinstance(value, Function) and value.is_class:
             parts = {f"{name}.{each}": item for each, item in value.items.items() if each != "prototype"}
         else:
@@ -75,7 +80,7 @@ def _held(script: Script) -> dict[str, str]:
         for place, each in parts.items():
             note = noted(each, set())
             script.walker.heap.visit([note])
-            if note != AS_IT_IS and name != "this" and each is not UNDEFINED:
+            if note != AS_IT_IS and name.rpartition(":")[2] != "this" and each is not UNDEFINED:
                 found[place] = json.dumps(note)
     return found
 
@@ -86,8 +91,12 @@ def remembered(script: Script) -> Iterator[None]:
     shell, before = script.shell, _held(script)
     kept: dict[str, Any] = json.loads(shell.files.get(HEAP, "{}"))
     for place, note in kept.items():
-        name, _, member = place.partition(".")
-        names = script.top.names[name].items if member else script.top.names
+        file, colon, variable = place.rpartition(":")
+        name, _, member = variable.partition(".")
+        if file:
+            script.module(file)  # A file that only a request handler requires is not loaded yet.
+        top = _tops(script)[file + colon]
+        names = top[name].items if member else top
         names[member or name] = again(note, names.get(member or name), script)
     yield
     changed = {name: json.loads(text) for name, text in _held(script).items() if before.get(name) != text}

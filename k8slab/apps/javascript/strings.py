@@ -8,7 +8,7 @@ from typing import Any
 
 from k8slab.apps.javascript import regexp
 from k8slab.apps.javascript.heap import Heap
-from k8slab.apps.javascript.values import UNDEFINED, Thing, Thrown, number, text
+from k8slab.apps.javascript.values import UNDEFINED, Function, Thing, Thrown, number, text
 from k8slab.apps.python.limits import MAX_TEXT
 
 
@@ -63,19 +63,24 @@ class Words:
 
         size = len(value)
 
-        def made(found: list[Any], times: int = 1) -> str:
+        def made(found: list[Any], offset: int, named: dict[str, Any], times: int = 1) -> str:
             nonlocal size
             self.heap.reserve(text(by).count("$") * len(text(found[0])))
-            new = text(self.call(by, UNDEFINED, found)) if isinstance(by, Thing) else regexp.filled(text(by), found)
+            if isinstance(by, Function):
+                found = [*found, offset, value, *[Thing(named)] * bool(named)]
+            is_called = isinstance(by, Thing)
+            new = text(self.call(by, UNDEFINED, found)) if is_called else regexp.filled(text(by), found, named)
             if (size := size + len(new) * times) > MAX_TEXT:
                 self.heap.reserve(size)
             return new
 
+        if isinstance(by, Thing) and not isinstance(what, Thing):
+            what = regexp.literal(text(what), "g" * every)
         self._search(value, what)
         if isinstance(what, Thing):
             return regexp.replace(what, value, made)
         parts = value.split(text(what)) if every else value.split(text(what), 1)
-        return made([text(what)], len(parts) - 1).join(parts)
+        return made([text(what)], 0, {}, len(parts) - 1).join(parts)
 
     def _search(self, value: str, pattern: Any) -> None:
         """Charge for a regular expression, which may match at every character."""

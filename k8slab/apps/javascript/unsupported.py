@@ -16,7 +16,7 @@ _TEXT = "codePointAt isWellFormed matchAll normalize search toLocaleLowerCase to
 _LIST = "copyWithin findLast findLastIndex groups index input lastIndexOf next reduceRight toReversed toSorted with"
 MEMBERS: dict[type, list[str]] = {str: (_ALL + _TEXT).split(), list: (_ALL + _LIST + " toSpliced toArray").split()}
 MEMBERS[int] = MEMBERS[float] = (_ALL + "toExponential toPrecision").split()
-HARMLESS = {"encoding", "recursive", "force", "en-US", "utf8", "utf-8", "hex", "true"}
+HARMLESS = {"encoding", "recursive", "force", "en-US", "utf8", "utf-8", "hex", "true", "maxAge"}
 """Options and arguments that built-in functions may ignore, because they match the default behaviour."""
 
 

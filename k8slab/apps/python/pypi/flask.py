@@ -3,13 +3,16 @@
 from __future__ import annotations
 
 import json
+import posixpath
 import re
 from collections.abc import Callable
 from contextlib import suppress
+from functools import partial
 from typing import TYPE_CHECKING, Any
-from urllib.parse import parse_qsl, unquote
+from urllib.parse import parse_qsl, quote, unquote, urlencode
 
-from k8slab.apps.python.limits import ordinary
+from k8slab.apps.common.static_files import below, content_type
+from k8slab.apps.python.limits import Unfollowed, ordinary
 from k8slab.apps.python.pypi.jinja import Template
 from k8slab.apps.python.stdlib.class_helpers import Managed
 from k8slab.apps.python.stdlib.http_server import access_line
@@ -34,6 +37,7 @@ WORDS = {
     "overloaded or there is an error in the application.",
 }
 LINE = "[%(asctime)s] %(levelname)s in %(module)s: %(message)s"
+VARIABLE = re.compile(r"<(?:(\w+):)?(\w+)>")
 METHODS = ("get", "post", "put", "delete", "patch")
 
 
@@ -45,6 +49,10 @@ class Abort(Exception):
 
     def __str__(self) -> str:
         return f"{self.code} {responses.get(self.code, '')}: {self.description}"
+
+
+class BuildError(LookupError):
+    """The exception that `url_for` raises for an unknown endpoint or a missing value."""
 
 
 class Space(Walked):
@@ -161,17 +169,20 @@ class Flask:
 
     HELD = ("config",)
 
-    def __init__(self, session: Session, name: str) -> None:
+    def __init__(self, session: Session, name: str, templates: str = "templates") -> None:
         self.session, self.name, self.config = session, name, {}  # type: Session, str, dict[str, Any]
-        self.routes: list[tuple[re.Pattern[str], tuple[str, ...], Any]] = []
+        self.routes: list[tuple[str, tuple[str, ...], Any, str]] = []
+        """The path, methods, view and endpoint of each route."""
+        file = session.spaces.get(name, {}).get("__file__", session.name * (name == "__main__"))
+        self.root = posixpath.dirname(session.shell.path(file)) if file.endswith(".py") else session.shell.cwd
+        self.templates, self.endpoint = posixpath.join(self.root, templates), ""
         self.debug, self.secret_key, self.json = False, "", Module("json", sort_keys=True)
-        self.before: list[Any] = []
-        self.after: list[Any] = []
+        self.before: list[tuple[str, Any]] = []
+        self.after: list[tuple[str, Any]] = []
+        """The request hooks, each with the prefix of the endpoints that it applies to."""
         self.last: list[Any] = []
         self.handlers: dict[Any, Any] = {}
         self.server, self.logs = f"Werkzeug/3.1.4 Python/{session.version}", True
-        self.ways: dict[str, str] = {}
-        """The route paths by view name."""
 
     @property
     def logger(self) -> Any:
@@ -192,14 +203,12 @@ class Flask:
 
     def route(self, path: str, methods: Any = ("GET",), **options: Any) -> Callable[[Any], Any]:
         """Return the decorator for `@app.route("/path/<name>")`."""
-        pattern = re.sub(r"<(?:(\w+):)?(\w+)>", _part, re.escape(path).replace(r"\<", "<").replace(r"\>", ">"))
 
         def add(action: Any) -> Any:
             name = options.get("endpoint") or action.__name__
-            if name in self.ways and all(action is not each for _, _, each in self.routes):
+            if any(name == endpoint and action is not view for _, _, view, endpoint in self.routes):
                 raise AssertionError(f"View function mapping is overwriting an existing endpoint function: {name}")
-            self.ways[name] = path
-            self.routes.append((re.compile(pattern), tuple(method.upper() for method in methods), action))
+            self.routes.append((path, tuple(method.upper() for method in methods), action, name))
             return action
 
         return add
@@ -210,12 +219,12 @@ class Flask:
 
     def before_request(self, action: Any) -> Any:
         """Register a function to run before each request. A value that it returns becomes the response."""
-        self.before.append(action)
+        self.before.append(("", action))
         return action
 
     def after_request(self, action: Any) -> Any:
         """Register a function that can modify each response."""
-        self.after.append(action)
+        self.after.append(("", action))
         return action
 
     def teardown_appcontext(self, action: Any) -> Any:
@@ -236,10 +245,34 @@ class Flask:
 
     def register_blueprint(self, other: Flask, url_prefix: str = "", **_: Any) -> None:
         """Add the routes and request hooks of a blueprint."""
-        prefix = re.escape((url_prefix or other.config.get("url_prefix") or "").rstrip("/"))
-        self.routes += [(re.compile(prefix + way.pattern), methods, action) for way, methods, action in other.routes]
-        self.before += other.before
-        self.after += other.after
+        if other.handlers:
+            raise Unfollowed("the error handler of a blueprint")
+        prefix, own = (url_prefix or other.config.get("url_prefix") or "").rstrip("/"), f"{other.name}."
+        for path, methods, view, name in other.routes:
+            self.routes.append((f"{prefix}/{path.lstrip('/')}" if path else prefix, methods, view, own + name))
+        self.before += [(own + scope, action) for scope, action in other.before]
+        self.after += [(own + scope, action) for scope, action in other.after]
+
+    def send(self, folder: str, path: str) -> Response:
+        """Return a file of a directory, as `send_from_directory` does."""
+        file = below(posixpath.normpath(posixpath.join(self.root, str(folder))), path)
+        if file not in self.session.shell.files or ".." in path.split("/"):
+            raise Abort(404)
+        return Response(self.session.read(file), content_type=content_type(file))
+
+    def url_for(self, endpoint: str, values: dict[str, Any]) -> str:
+        """Return the URL of an endpoint. Values that its path does not use become the query."""
+        if options := [name for name in values if name.startswith("_")]:
+            raise Unfollowed(f"url_for() with {options[0]}")
+        if endpoint.startswith("."):
+            endpoint = (self.endpoint.rpartition(".")[0] + endpoint).lstrip(".")
+        values = {name: value for name, value in values.items() if value is not None}
+        paths = (path for path, _, _, name in self.routes if name == endpoint)
+        for path in sorted(paths, key=lambda path: -path.count("<")):
+            if all(name in values for _, name in VARIABLE.findall(path)):
+                url = VARIABLE.sub(lambda found: quote(str(values.pop(found[2])), "!$&'()*+,/:;=@"), path)
+                return url + "?" * bool(values) + urlencode(values, True, "!$'()*,/:;?@")
+        raise BuildError(f"Could not build url for endpoint '{endpoint}'.")
 
     def app_context(self) -> Any:
         """Return the context manager for `with app.app_context():`."""
@@ -282,9 +315,11 @@ class Flask:
         asked = self.session.load("flask").names["request"]
         asked.__dict__.update(Asked(request).__dict__)
         self.session.load("flask").names["g"].__dict__.clear()
+        self.endpoint, view = self._found(request)
         try:
-            early = next((found for each in self.before if (found := each()) is not None), None)
-            response = _response(self._found(request) if early is None else early)
+            hooks = (each for scope, each in sorted(self.before, key=_depth) if self.endpoint.startswith(scope))
+            early = next((found for each in hooks if (found := each()) is not None), None)
+            response = _response(view() if early is None else early)
         except Abort as abort:
             code = abort.code
             response = Response(PAGE.format(code, responses.get(code, ""), abort.description), code)
@@ -294,8 +329,8 @@ class Flask:
             if not ordinary(error):
                 raise
             response = self._failed(request, error)
-        for each in reversed(self.after):
-            response = _response(each(response))
+        for scope, each in sorted(self.after, key=_depth)[::-1]:
+            response = _response(each(response)) if self.endpoint.startswith(scope) else response
         for each in self.last:
             each(None)
         log = self.session.load("logging").names["getLogger"]("werkzeug")
@@ -316,15 +351,32 @@ class Flask:
             return _response(self.handlers[500](error))
         return Response(PAGE.format(500, responses[500], WORDS[500]), 500)
 
-    def _found(self, request: HTTPRequest) -> Any:
-        status = 404
-        for pattern, methods, action in self.routes:
-            found = pattern.fullmatch(unquote(request.route))
+    def _found(self, request: HTTPRequest) -> tuple[str, Callable[[], Any]]:
+        """Return the endpoint for a request, and a function that returns its response."""
+        other: Callable[[], Any] = partial(abort, 404)
+        asked = unquote(request.route)
+        # A fixed part of a path takes precedence over a variable, regardless of the order of the routes.
+        for path, methods, action, endpoint in sorted(self.routes, key=lambda route: _weights(route[0])):
+            pattern = re.compile(VARIABLE.sub(_part, re.escape(path)))
+            found = pattern.fullmatch(asked)
             if found and (request.method in methods or (request.method == "HEAD" and "GET" in methods)):
                 parts = ((*name.split("_", 1), part) for name, part in found.groupdict().items())
-                return action(**{name: {"int": int, "float": float}.get(kind, str)(part) for kind, name, part in parts})
-            status = 405 if found else status
-        raise Abort(status)
+                values = {name: {"int": int, "float": float}.get(kind, str)(part) for kind, name, part in parts}
+                return endpoint, partial(action, **values)
+            if found:
+                other = partial(abort, 405)
+            elif path.endswith("/") and pattern.fullmatch(asked + "/"):
+                url = f"http://{request.header('Host', request.host)}{request.route}/"
+                other = partial(redirect, url + request.path[len(request.route) :], 308)
+        return "", other
+
+
+def _depth(hook: tuple[str, Any]) -> int:
+    return hook[0].count(".")
+
+
+def _weights(path: str) -> list[float]:
+    return [("<" in part) + ("<path:" in part) - ("<int:" in part) / 2 for part in path.split("/")]
 
 
 def _part(found: re.Match[str]) -> str:
@@ -368,32 +420,50 @@ def jsonify(*values: Any, **named: Any) -> Response:
     return Response(text + "\n", mimetype="application/json")
 
 
+def abort(code: int, *text: Any, description: Any = None) -> None:
+    """End a request with an error status."""
+    raise Abort(code, *text, *([description] if description is not None else []))
+
+
+def redirect(place: str, code: int = 302) -> Response:
+    """Return a redirect."""
+    return Response(PAGE.format(code, "Redirecting...", place), code, {"Location": place})
+
+
 def module(session: Session) -> Module:
     """Return the `flask` module."""
+    made: list[Flask] = []
 
-    def abort(code: int, *text: Any, description: Any = None) -> None:
-        raise Abort(code, *text, *([description] if description is not None else []))
+    def application(name: str, static_url_path: Any = None, static_folder: Any = "static",
+                    template_folder: Any = "templates", **_: Any) -> Flask:  # fmt: skip
+        made.append(app := Flask(session, name, str(template_folder)))
+        if static_folder is not None:
+            place = "/" + posixpath.basename(str(static_folder)) if static_url_path is None else static_url_path
+            app.add_url_rule(f"{place}/<path:filename>", "static", lambda filename: app.send(static_folder, filename))
+        return app
 
-    def redirect(place: str, code: int = 302) -> Response:
-        return Response(PAGE.format(code, "Redirecting...", place), code, {"Location": place})
+    def current() -> Flask:
+        return next((app for app in made if app in session.servers.values()), made[-1])
 
-    def render(text: str, **values: Any) -> str:
-        asked = session.load("flask").names
-        return Template(session, text).filled({"request": asked["request"], "g": asked["g"], **values})
+    def url_for(endpoint: str, /, **values: Any) -> str:
+        return current().url_for(endpoint, values)
 
-    def url_for(name: str, filename: str = "", **values: Any) -> str:
-        ways = {view: path for each in session.servers.values() for view, path in getattr(each, "ways", {}).items()}
-        path = f"/static/{filename}" if name == "static" else ways.get(name, f"/{name}")
-        return re.sub(r"<(?:\w+:)?(\w+)>", lambda found: str(values[found[1]]), path)
+    def render(text: str, /, **values: Any) -> str:
+        names = session.load("flask").names
+        known = {name: names[name] for name in ("request", "g", "url_for")}
+        return Template(session, text).filled({**known, "config": current().config, **values})
 
-    def blueprint(name: str, *_: Any, url_prefix: str = "", **__: Any) -> Flask:
+    def blueprint(name: str, *_: Any, url_prefix: str = "", **options: Any) -> Flask:
+        if options:
+            raise Unfollowed(f"Blueprint() with {next(iter(options))}")
         found = Flask(session, name)
         found.config["url_prefix"] = url_prefix
         return found
 
     return Module(
-        "flask", Flask=lambda name, **options: Flask(session, name), request=Asked(None), jsonify=jsonify,
+        "flask", Flask=application, request=Asked(None), jsonify=jsonify,
         Response=Response, make_response=lambda *value: _response(value if len(value) > 1 else value[0]), abort=abort,
         redirect=redirect, render_template_string=render, g=Space(), url_for=url_for, Blueprint=blueprint,
-        render_template=lambda name, **values: render(session.read(f"templates/{name}"), **values),
+        render_template=lambda name, /, **values: render(session.read(f"{current().templates}/{name}"), **values),
+        send_from_directory=lambda folder, path: current().send(folder, path),
     )  # fmt: skip

@@ -84,6 +84,8 @@ class Template:
         """Evaluate an expression. Undefined names are empty strings."""
         tree = ast.fix_missing_locations(_Members().visit(ast.parse(text.strip(), mode="eval"))).body
         names = {each.id: "" for each in ast.walk(tree) if isinstance(each, ast.Name) and each.id not in FILTERS}
+        if missing := sorted(names.keys() & {"session", "get_flashed_messages", "dict", "namespace"} - values.keys()):
+            raise Unfollowed(f"{missing[0]} in templates")
         filters = {f"__filter_{name}": action for name, action in FILTERS.items()}
         known = {name: value for name, value in names.items() if name not in ("range", "len", "loop")}
         return self.session.walker.value(tree, Scope({**known, **filters, "__member": _member, **values}))
