@@ -10,6 +10,7 @@ from msgspec.structs import replace
 
 from k8slab.api import core_v1 as core
 from k8slab.containers.images import Image
+from k8slab.containers.images.variables import variables
 from k8slab.containers.placeholder_page import Configuration
 from k8slab.containers.process import Process
 from k8slab.kubelet.interfaces import Worker
@@ -68,9 +69,9 @@ def _built_variables(worker: Worker, image: Image) -> list[str]:
     """Return the names of the variables that a built image's Dockerfile sets."""
     if image.built is None:
         return []
-    base = worker.kubelet.images.registry.find(image.built.base) if image.built.base else None
-    inherited = {"PATH", *(base.env if isinstance(base, Image) else ())}
-    return [name for name in image.built.config.env if name not in inherited]
+    base = worker.kubelet.images.registry.original(image.built.base) if image.built.base else None
+    inherited = variables(base, image.built.base) if isinstance(base, Image) else {}
+    return [name for name, value in image.built.config.env.items() if name != "PATH" and inherited.get(name) != value]
 
 
 def _without_file(variable: core.EnvVar) -> core.EnvVar:
