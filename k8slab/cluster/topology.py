@@ -82,8 +82,7 @@ def desktop_machine(
     if name := next((name for name, is_given in conflicts.items() if is_given), ""):
         # i18n: engine
         raise TopologyError(
-            f"desktop=True is a cluster of one node on your computer, which conflicts with the argument {name}: "
-            "remove one of the two"
+            f"desktop=True gives one local node, which conflicts with the argument {name}: remove one of the two"
         )
     return NodeSpec(name=names[0], role="control-plane", dedicated=False)
 

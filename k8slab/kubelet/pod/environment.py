@@ -77,7 +77,7 @@ def environment(
     """
     found: dict[str, str] = {}
     for source in container.envFrom or ():
-        found.update(from_env_from(source, lookup))
+        found.update(_from_env_from(source, lookup))
     for variable in container.env or ():
         if variable.valueFrom is not None and variable.valueFrom.fileKeyRef is not None:
             value = _from_file(variable.valueFrom.fileKeyRef, volumes or {})
@@ -114,8 +114,7 @@ def expand(text: str, env: dict[str, str]) -> str:
     return _REFERENCE.sub(one, text)
 
 
-def from_env_from(source: core.EnvFromSource, lookup: Lookup) -> dict[str, str]:
-    """Return the variables of one `envFrom` entry. Raise ConfigError if a required source is missing."""
+def _from_env_from(source: core.EnvFromSource, lookup: Lookup) -> dict[str, str]:
     resource, kind = "configmaps", "configmap"
     reference: Any = source.configMapRef
     if reference is None:

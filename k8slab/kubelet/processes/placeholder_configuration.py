@@ -14,7 +14,7 @@ from k8slab.containers.images.variables import variables
 from k8slab.containers.placeholder_page import Configuration
 from k8slab.containers.process import Process
 from k8slab.kubelet.interfaces import Worker
-from k8slab.kubelet.pod.environment import ConfigError, Lookup, from_env_from
+from k8slab.kubelet.pod.environment import ConfigError, Lookup, from_manifest
 from k8slab.kubelet.processes.cri import command_line
 from k8slab.kubelet.volumes.setup import Files, mounted
 from k8slab.runtime.filesystem import MARK
@@ -43,8 +43,7 @@ def configuration(
     with suppress(ConfigError):  # A source can be gone when a saved lab is opened.
         if names or spec.env or spec.envFrom or spec.command or spec.args:
             env = environment(worker, spec.replace(env=tuple(map(_without_file, spec.env or ()))), lookup)
-        names += [name for source in spec.envFrom or () for name in from_env_from(source, lookup)]
-    names += [each.name or "" for each in spec.env or ()]
+    names += from_manifest(spec, env, lookup)
     secrets = [
         f"{name} at {mount.mountPath}"
         for mount in spec.volumeMounts or ()
