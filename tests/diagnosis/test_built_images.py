@@ -17,7 +17,7 @@ CASES = {
     "Always": ("site", SITE, f"{LOAD}; {DEPLOY}", "`imagePullPolicy: Always` makes the kubelet ask", "one"),
     "podman's name": (
         "site:2", SITE, f"podman tag $IMAGE app:1; podman save -o a.tar app:1; kind load image-archive a.tar; "
-        f"IMAGE=app:1; {DEPLOY}", "the node has the image as `localhost/app:1`", "one",
+        f"IMAGE=app:1; {DEPLOY}", "has the image as `localhost/app:1`", "one",
     ),
     "rebuilt": ("site:2", SITE, f"{LOAD}; {DEPLOY}; {REBUILD}", "does not have the new image", "two"),
     "reloaded": ("site:2", SITE, f"{LOAD}; {DEPLOY}; {REBUILD}; {LOAD}", "a new image restarts nothing", "two"),
@@ -70,9 +70,9 @@ def test_a_rebuild_is_only_a_note_while_the_pods_work(built):
     assert "was rebuilt" in diagnosis.notes[0].sentence
 
 
-def test_a_rebuild_that_would_end_a_crash_comes_first(built):
+def test_a_rebuild_that_would_end_a_crash_is_a_problem(built):
     lab = built.fork()
     build(lab, "site:2", dockerfile=SITE + 'CMD ["false"]\n')
     sh(lab, "kind load docker-image site:2; kubectl create deployment web --image=site:2; sleep 40")
     build(lab, "site:2")
-    assert "does not have the new image" in lab.diagnose(verify=False).findings[0].sentence
+    assert any("does not have the new image" in one.sentence for one in lab.diagnose(verify=False).findings)

@@ -131,6 +131,12 @@ def test_another_node_or_containerd_namespace_does_not_count(lab, line):
     assert run(lab, "a", "site:1", "Never") == "ErrImageNeverPull"
 
 
+def test_nothing_is_loaded_while_a_node_is_down(lab):
+    lab.fail_node("worker-1")
+    assert "worker-1 or its containerd is down" in sh(lab, "kind load docker-image site:1", 1)
+    assert sh(lab, "crictl images -q site") == ""
+
+
 def test_the_tag_latest_is_pulled_even_after_a_load(lab):
     sh(lab, "docker tag site:1 site; kind load docker-image site")
     assert (run(lab, "a", "site"), run(lab, "b", "site", "IfNotPresent")) == ("ErrImagePull", "one")
@@ -170,7 +176,8 @@ def test_a_private_registry_needs_a_login_and_a_pull_secret(lab):
     assert "no basic auth credentials" in sh(lab, f"docker tag site:1 {name}; docker push {name}", 1)
     assert "401 Unauthorized" in sh(lab, "docker login -u me -p wrong registry.example.com", 1)
     assert sh(lab, "echo right | docker login -u me --password-stdin registry.example.com") == "Login Succeeded\n"
-    sh(lab, f"docker push {name} && docker rmi {name} && docker pull {name}")
+    sh(lab, f"docker push {name} && docker rmi {name} && docker pull {name} && docker rmi {name}")
+    build(lab, "child", dockerfile=f"FROM {name}\n")
     assert run(lab, "a", name) == "ErrImagePull"
     sh(lab, "kubectl create secret generic r --type=kubernetes.io/dockerconfigjson "
             "--from-file=.dockerconfigjson=.docker/config.json")  # fmt: skip

@@ -104,7 +104,9 @@ class Builder:
             raise BuildError("base name should not be blank")
         is_id = re.fullmatch(r"[0-9a-f]{1,11}", name)
         found = (
-            SCRATCH if name == "scratch" else (not is_id and self.store.get(name)) or self.shell.ask(BaseImage(name))
+            SCRATCH
+            if name == "scratch"
+            else (not is_id and self.store.get(name)) or self.shell.ask(BaseImage(name, self.store.logins))
         )
         if isinstance(found, str):
             raise BuildError(f"{name}: failed to resolve source metadata: " + found.rpartition('": ')[2])

@@ -61,7 +61,7 @@ def test_a_copy_has_the_images_and_the_cache(lab, way, tmp_path):
 
 
 def test_the_journal_has_a_layer_once(lab):
-    assert sum(entry.data.get("verb") == "layer" for entry in lab.cluster.journal) == 3
+    assert sum(entry.kind == "image" and "'two'" in str(entry.data) for entry in lab.cluster.journal) == 1
 
 
 @pytest.mark.parametrize(
