@@ -15,7 +15,7 @@ from msgspec.structs import replace
 
 from k8slab.containers.images import Image, parse_reference
 from k8slab.containers.images.builds import Builds, DockerStore
-from k8slab.containers.images.built import runnable
+from k8slab.containers.images.built import base_image, runnable
 from k8slab.containers.pull_secrets import Credential, from_config
 from k8slab.errors import K8sLabError
 from k8slab.runtime import image_queries as queries
@@ -184,7 +184,8 @@ class Answers:
     """The answers to the `image_queries` of a login on a node."""
 
     def __init__(self, cluster: Cluster, node: str) -> None:
-        self.cluster, self.node, self.builds = cluster, node, cluster.images.builds
+        self.cluster, self.node = cluster, node
+        self.builds: Builds = cluster.images.builds
         self.store = self.builds.stores.get(node) or DockerStore()
 
     def answer(self, query: queries.ImageQuery[Any]) -> object:
@@ -198,7 +199,8 @@ class Answers:
                 return self.cluster.images.about(name)
             case queries.NodeImages(name):
                 found = {node: each.images.present(name) for node, each in self.cluster.kubelets.items()}
-                return {node: image.built.id if image and image.built else "" for node, image in found.items()}
+                pulled = getattr(base_image(name, self.cluster.images), "id", "")
+                return {node: (one.built.id if one.built else pulled) if one else "" for node, one in found.items()}
             case queries.CheckLogin(server, username, password):
                 login = Credential(server, username, password)
                 accounts = [account for path, account in self.cluster.images.private.items() if login.covers(path)]

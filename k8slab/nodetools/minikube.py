@@ -9,7 +9,6 @@ from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
 from k8slab.nodetools import minikube_manifests as manifests
-from k8slab.nodetools.docker.command import with_tags
 from k8slab.nodetools.docker.node_loading import is_archive, load
 from k8slab.nodetools.docker.store import MINIKUBE, DockerError, reporting
 from k8slab.nodetools.local_clusters import reused, stays
@@ -252,13 +251,12 @@ def _image(shell: Context, argv: Argv, rest: Argv) -> int:
         shell.write("".join(f"{each['name']}\n" for each in shell.ask(node_queries.Images())))
         return 0
     if rest[:1] == ["build"]:
-        args, tags = argv[argv.index("build") + 1 :], list[str]()
-        with_tags(args, lambda tag: tags.append(tag) or tag)
-        if not tags:
+        flags = pflag.split(args := argv[argv.index("build") + 1 :], ("-t", "--tag"))[0]
+        if not (tag := flags.get("-t") or flags.get("--tag")):
             raise DockerError("k8slab: nothing was built, because a Pod needs the image's name. Add `-t NAME:TAG`")
         if code := shell.command(["docker", "build", *args]):
             return code
-        rest = ["load", *tags]
+        rest = ["load", tag]
     if rest[:1] not in (["load"], ["add"]):
         raise DockerError(f"k8slab: `minikube image {''.join(rest[:1])}` is not simulated: use build, load or ls")
     files = [word for word in rest[1:] if is_archive(shell, word)]

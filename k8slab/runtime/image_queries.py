@@ -78,7 +78,7 @@ class ImageNote(ImageQuery[str], frozen=True):
 
 
 class NodeImages(ImageQuery[dict[str, str]], frozen=True):
-    """Query for the ID of the built image that each node's container runtime has under a name, or ""."""
+    """Query for the ID of the image that each node's container runtime has under a name, or ""."""
 
     name: str
 

@@ -131,6 +131,12 @@ def test_another_node_or_containerd_namespace_does_not_count(lab, line):
     assert run(lab, "a", "site:1", "Never") == "ErrImageNeverPull"
 
 
+def test_a_pulled_image_can_be_loaded_and_stays_in_the_registry(lab):
+    assert 'not yet present on node "worker-1"' in sh(lab, "docker pull nginx:1.29; kind load docker-image nginx:1.29")
+    assert "already present on all nodes" in sh(lab, "kind load docker-image nginx:1.29")
+    assert all("Welcome to nginx" in run(lab, name.lower(), "nginx:1.29", name) for name in ("Never", "Always"))
+
+
 def test_nothing_is_loaded_while_a_node_is_down(lab):
     lab.fail_node("worker-1")
     assert "worker-1 or its containerd is down" in sh(lab, "kind load docker-image site:1", 1)

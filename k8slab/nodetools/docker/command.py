@@ -45,7 +45,7 @@ def docker(shell: Context, argv: Argv) -> int:
         )
     if verb == "build":
         store.images()  # A container gets its error before the build prints anything.
-        return build(shell, program, with_tags(args, store.local_name))
+        return build(shell, program, _with_tags(args, store.local_name))
     if verb not in COMMANDS:
         simulated = ", ".join(["build", *(name for name in COMMANDS if name != "run")])
         raise DockerError(
@@ -55,10 +55,10 @@ def docker(shell: Context, argv: Argv) -> int:
     return COMMANDS[verb](store, command, args)
 
 
-def with_tags(args: Argv, convert: Callable[[str], str]) -> Argv:
+def _with_tags(args: Argv, convert: Callable[[str], str]) -> Argv:
     """Return the arguments of a build with each tag converted.
 
-    >>> with_tags(["-t", "a", "--tag=b", "-qt", "c", "-f", "d", "."], "localhost/{}".format)
+    >>> _with_tags(["-t", "a", "--tag=b", "-qt", "c", "-f", "d", "."], "localhost/{}".format)
     ['-t', 'localhost/a', '--tag=localhost/b', '-qt', 'localhost/c', '-f', 'd', '.']
     """
     found = []

@@ -23,6 +23,7 @@ IMAGE_HEADS = {"Repository": "REPOSITORY", "Tag": "TAG", "ID": "IMAGE ID", "Crea
 LAYER_HEADS = {
     "ID": "IMAGE", "CreatedSince": "CREATED", "CreatedBy": "CREATED BY", "Size": "SIZE", "Comment": "COMMENT",
 }  # fmt: skip
+NONE = "<none>"
 BASE = "k8slab: the base's layers are shown as one"
 
 
@@ -88,9 +89,8 @@ def images(store: Store, command: str, args: list[str]) -> int:
     flags, words = parse(command, args, f"-a,--all {LISTING}", 0, 1)
     patterns, rows = [*words, *map(store.local_name, words)], []
     for stored in store.images():
-        for name in [reference(each) for each in stored.names] or [None]:
-            repository = name._replace(tag="", digest="").short if name else "<none>"
-            tag = (name and name.tag) or "<none>"
+        names = [(each._replace(tag="", digest="").short, each.tag or NONE) for each in map(reference, stored.names)]
+        for repository, tag in names or [(NONE, NONE)]:
             if not words or any(
                 fnmatchcase(one, each) for one in (repository, f"{repository}:{tag}") for each in patterns
             ):

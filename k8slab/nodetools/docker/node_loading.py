@@ -66,7 +66,8 @@ def _from_store(store: Store, word: str, missing: str) -> list[tuple[BuiltImage,
         return [(stored.image, tuple(dict.fromkeys((wanted.canonical, name))) if name else ())]
     tags = (reference(tag) for each in store.images() for tag in each.names)
     others = [tag.short for tag in tags if tag.repository == wanted.repository]
-    if others or shell.ask(node_queries.PullError(wanted.canonical)):
+    refusal = shell.ask(node_queries.PullError(wanted.canonical))
+    if others or refusal:
         hint = [f"k8slab: Docker has only {', '.join(others)}"] if others else []
         raise DockerError("\n".join([missing.format(word), *hint]))
     shell.complain(

@@ -123,7 +123,7 @@ class Store:
         self.change(queries.CacheLayer(key, layer))
 
     def on_nodes(self, name: str) -> dict[str, str]:
-        """Return the ID of the built image that each node has under a name, or ""."""
+        """Return the ID of the image that each node has under a name, or ""."""
         return self.shell.ask(queries.NodeImages(name)) or {}
 
     def write(self, name: str, text: str) -> None:
