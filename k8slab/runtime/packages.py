@@ -60,7 +60,7 @@ PACKAGES: dict[str, str] = {
         which run-parts hostname getent getconf ldd iconv locale su mount umount mountpoint more dmesg flock getopt
         lscpu nsenter unshare setsid chroot pidof perl clear tput reset fallocate swapon swapoff taskset chrt ionice
         setpriv last mesg service chage usermod gpasswd chpasswd chsh chfn newgrp apt apt-get apt-cache apt-mark dpkg
-        useradd groupadd groupdel userdel passwd login logger rev runuser shasum
+        adduser addgroup useradd groupadd groupdel userdel passwd login logger rev runuser shasum
     """,
     "redhat": """
         sh which hostname getent getconf ldd su mount umount mountpoint more dmesg flock getopt lscpu nsenter unshare

@@ -101,7 +101,8 @@ def load(script: Script, name: str) -> Any:
 
         script.modules[plain] = express(script)
         return script.modules[plain]
-    if plain in PACKAGES and _is_installed(script, plain.partition("/")[0]):
+    provider = "express" if plain == "body-parser" and _is_installed(script, "express") else plain.partition("/")[0]
+    if plain in PACKAGES and _is_installed(script, provider):
         script.modules[plain] = PACKAGES[plain](script)
         return script.modules[plain]
     if plain.partition("/")[0] in UNKNOWN or name != plain or _is_installed(script, plain):

@@ -219,7 +219,8 @@ def run(script: Script, source: str, argv: Argv, shows: bool = False) -> int:
         ending = "a placeholder server runs instead of the script" if port else "the script exits with code 1"
         shell.complain(f"k8slab: {error} is not simulated in Node.js: {ending}")
         if port:
-            shell.emit("serve", Program(ready_after=0, stop_code=None), argv)
+            body = f"A k8slab placeholder responds, because {error} is not simulated in Node.js\n"
+            shell.emit("serve", Program(ready_after=0, stop_code=None, body=body), argv)
             shell.block()
     return 1
 

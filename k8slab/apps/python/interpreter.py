@@ -202,7 +202,8 @@ def _refused(session: Session, what: str, node: Any = None) -> int:
     session.stdout.flush()
     session.stderr.write(f"k8slab: not simulated in Python: {what}{where}, so {ending}\n")
     if serves:
-        program = Program(ready_after=0, stop_code=None)
+        body = f"A k8slab placeholder responds, because {what} is not simulated in Python\n"
+        program = Program(ready_after=0, stop_code=None, body=body)
         session.shell.emit("serve", program, session.line)
         session.shell.block()
     return 1

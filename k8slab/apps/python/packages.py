@@ -92,7 +92,8 @@ def pip(shell: Context, argv: Argv) -> int:
                     f"ERROR: Could not open requirements file: [Errno 2] No such file or directory: '{path}'"
                 )
                 return 1
-            names.extend(line.split("#")[0].strip() for line in str(shell.files[path]).splitlines())
+            text = re.sub("[\0\ufeff\udcff\udcfe]", "", str(shell.files[path]))  # PowerShell writes UTF-16.
+            names.extend(line.split("#")[0].strip() for line in text.splitlines())
         elif word in ("-t", "--target", "-i", "--index-url", "--root-user-action", "--timeout"):
             del rest[:1]
         elif not word.startswith("-"):

@@ -149,7 +149,9 @@ def as_user(shell: JobContext, tool: str, who: str, words: Argv, login: bool) ->
 def add_user(shell: Context, argv: Argv) -> int:
     """Run `useradd` or `adduser`."""
     name = argv[0].rpartition("/")[2]
-    words = [word for word in argv[1:] if word != "--gecos" and word != "--disabled-password"]
+    ignored = "--gecos --disabled-password --disabled-login --no-log-init -l --user-group --group --quiet".split()
+    is_busybox = name == "adduser" and not shell.gnu  # BusyBox's -g is the comment, not the group.
+    words = ["-c" if is_busybox and word == "-g" else word for word in argv[1:] if word not in ignored]
     options = parse(
         shell, [name, *words], "mMrUNSDHu:g:G:s:d:h:c:k:p:",
         {"uid": "u", "gid": "g", "groups": "G", "shell": "s", "home": "d", "home-dir": "d", "create-home": "m",

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from itertools import pairwise
 from typing import Any
 
 from k8slab.containers.images.built import account_in, unpacked, user_files
@@ -29,15 +30,19 @@ STEP_TIME, TRIAL_TIME = 3600 * SECOND, 20 * SECOND
 _NOTICE = re.compile(r"k8slab: (.*(?:not simulate|is simulated|bug in k8slab).*)")
 _ABSENT = re.compile(r"(?i)no such|not found|not exist|can't (cd|open|stat)|cannot|could not|unable|no module|invalid")
 """Matches errors that can result from the missing output of a skipped command."""
-_NO_MODULE = re.compile(r"(?:No module named|Cannot find module) '(?!\.|/|(?:flask|fastapi|express|redis)')([^']+)")
+_NO_MODULE = re.compile(
+    r"(?:No module named|Cannot find module) '(?!\.|/|(?:flask|fastapi|express|redis)').*|ImportError.*"
+)
 """Matches a missing library that an installed package may depend on, or provide under another name."""
 _HARMLESS = re.compile(r"(npm|yarn|pip3?) (cache|prune|audit)|yarn config|update-ca-certificates|ldconfig|locale-gen")
-_SKIPPED = re.compile(r"mvnw|gradlew|npx |git (?!--version)|pip3? (?!install|list|freeze|show|-)|pip3? .* \.(\[| |$)")
+_SKIPPED = re.compile(r"npx |git (?!--version)|pip3? (?!install|list|freeze|show|-)|pip3? .*( \.(\[| |$)|git\+)")
 """Matches commands whose simulation would fail, or invent a result."""
 _UNLISTED = re.compile(r"a2(en|dis)\w+|docker-php-.+|pecl|pear|corepack|dpkg-.+|debconf-.+|update-.+|apt-key|keytool")
 """Matches commands that real base images have, although the catalogue does not list them."""
-_BUILD_TOOLS = ("gcc", "g++", "make", "unzip", "gpg", "ssh")
-"""Commands of the language images that are not slim."""
+_COMPANIONS = {"git": "gcc g++ make unzip gpg ssh", "java": "yum dnf microdnf curl wget unzip"}
+"""Commands that a real base image may have if it has another one."""
+_SYSTEM_FILE = re.compile(r"[ '](/etc/[^/ ]+|/usr/local/etc|/usr/share/zoneinfo|/var/log)/.*(No such file|nonexistent)")
+"""Matches a missing file in a directory of which the catalogue lists only a part."""
 
 
 class _ImageShell(Shell):
@@ -70,7 +75,9 @@ class _ImageShell(Shell):
     def missing(self, name: str) -> None:
         """Report a missing command, as not simulated if the real image may have it."""
         short = name.rpartition("/")[2]
-        is_listed = _UNLISTED.fullmatch(short) or (short in _BUILD_TOOLS and self.installed("git"))
+        is_listed = _UNLISTED.fullmatch(short) or any(
+            short in names.split() and self.installed(other) for other, names in _COMPANIONS.items()
+        )
         is_own = "/" in name and "bin/" not in name
         if is_listed or (self.has_installed and not is_own and anywhere(short) is None):
             self.complain(f"k8slab: the command {short} is not simulated")
@@ -87,7 +94,8 @@ class _ImageShell(Shell):
 class _StepShell(_ImageShell):
     """The shell of a `RUN` step. It skips a command that is not simulated, or that needs such a command's output."""
 
-    is_incomplete = False
+    cause = ""
+    """The command that an earlier step skipped, or the base if it is a placeholder."""
     skipped: list[str]
     outermost = ""
 
@@ -100,21 +108,27 @@ class _StepShell(_ImageShell):
         self.outermost = outer or line
         try:
             self.status = self._run_command(argv, line)
-            if self.requests > requests or (self.status and self.is_excused("".join(self.errors[errors:]), line)):
+            cause = self.outermost if self.requests > requests else self.status and self.excuse(errors, self.outermost)
+            if cause:
                 self.effects[effects:] = [each for each in self.effects[effects:] if each[1] not in ("out", "err")]
                 del self.errors[errors:]
-                self.status, self.requests = self._skip(self.outermost), requests
+                self.status, self.requests = self._skip(cause), requests
         finally:
             self.outermost = outer
         return self.status
 
-    def is_excused(self, errors: str, line: str = "") -> bool:
-        """Return whether a failure with these messages may be due to the lab, and not to the user."""
+    def excuse(self, since: int, line: str) -> str:
+        """Return the unsimulated command that explains a failure and its messages, or "" if the user is at fault."""
+        errors = "".join(self.errors[since:])
         is_go = line.startswith("go ") and any(path.endswith(".go") for path in self.files)
-        follows_skip = (errors and self.skipped) or (self.is_incomplete and _ABSENT.search(errors))
-        return bool(
-            is_go or follows_skip or _NOTICE.search(errors) or (_NO_MODULE.search(errors) and self.has_installed)
-        )
+        if (
+            is_go
+            or _NOTICE.search(errors)
+            or _SYSTEM_FILE.search(errors)
+            or (_NO_MODULE.search(errors) and self.has_installed)
+        ):
+            return line
+        return self.skipped[0] if errors and self.skipped else self.cause if _ABSENT.search(errors) else ""
 
     def _skip(self, line: str) -> int:
         self.skipped.append(line[:80])
@@ -124,21 +138,20 @@ class _StepShell(_ImageShell):
         name, words = line.partition(" ")[0], [word for word in argv[1:] if not word.startswith("-")]
         if name in ("mvnw", "gradlew") and self.files.stat(self.path(argv[0])).mode & 0o111:
             return self._skip(line)
-        if _HARMLESS.match(line) and (not words or self.installed(name) or name not in ("npm", "yarn", "pip", "pip3")):
+        if _HARMLESS.match(line) and (self.installed(name) or name not in ("npm", "yarn", "pip", "pip3")):
             return 0
         if self.installed(name) is None:
             return super().command(argv)
         if _SKIPPED.match(line):
             return self._skip(line)
         if name in ("apt", "apt-get", "apk", "yum", "dnf", "microdnf") and {"install", "add"} & {*words[:2]}:
-            names = (
-                word for before, word in zip(argv[1:], argv[2:], strict=False) if before not in ("-t", "--virtual")
-            )
-            unknown = [word for word in names if word in words[1:] and not exists(re.split("[=<>~/:@]", word)[0])]
-            if unknown := [word for word in unknown if word not in ("install", "add") and "::" not in word]:
-                self._skip(f"{name} {words[0]} {' '.join(unknown)}")
+            names = [
+                word for before, word in pairwise(argv) if before not in ("-t", "--virtual", "-o") and word in words
+            ]
+            if unknown := [word for word in names[1:] if not exists(re.split("[=<>~/:@]", word)[0])]:
+                self._skip(f"{name} {names[0]} {' '.join(unknown)}")
             argv = [word for word in argv if word not in unknown]
-        if name in ("npm", "yarn") and "".join(words[:1]) in ("", "install", "i", "ci", "add", "global"):
+        if re.match(r"(npm|yarn)( -\S+)* (install|i|ci|add|global)( |$)|yarn( --(?!version)\S+)*$", line):
             return self._install_modules(argv, words)
         # pip falls back to the user's own directory, but the lab has one directory for all packages.
         held, self.identity = self.identity, ROOT if name in ("pip", "pip3") else self.identity
@@ -149,15 +162,12 @@ class _StepShell(_ImageShell):
 
     def _install_modules(self, argv: list[str], words: list[str]) -> int:
         """Run `npm install` or one of its relatives, with the checks that matter in a build."""
-        if {"-v", "--version"} & {*argv}:
-            return super().command(argv)
         if {"-g", "--global", "global"} & {*argv}:
             self.change("/usr/local/lib/node_modules/", "")
             return 0
-        needed = "package-lock.json" if words[:1] == ["ci"] else "package.json"
-        if argv[0] == "npm" and not words[1:] and self.path(needed) not in self.files:
-            self.write(f"npm error `npm {''.join(words)}` needs the file {self.path(needed)}\n", 2)
-            return 1 if words == ["ci"] else 254
+        if words == ["ci"] and self.path("package-lock.json") not in self.files:
+            self.complain("npm error The `npm ci` command can only install with an existing package-lock.json")
+            return 1
         return super().command([argv[0], *(words or ["install"])]) or super().command(["mkdir", "-p", "node_modules"])
 
 
@@ -178,14 +188,14 @@ def run_step(
     if not image.shell and argv[0] not in image.program.files:
         return StepResult(Layer(""), f'exec: "{argv[0]}": stat {argv[0]}: no such file or directory\n', "1")
     shell = _StepShell(image, who, arguments, STEP_TIME, wall)
-    shell.skipped, shell.is_incomplete = [], bool(built.not_simulated or image.program.stand_in)
+    shell.skipped, shell.cause = [], built.not_simulated or f"FROM {built.base}" * image.program.stand_in
     before = shell.files.copy()
     outcome = shell.run(command_node(list(argv), shell.commands))
     output = "".join(text for _, kind, text, _ in outcome.effects if kind in ("out", "err"))
     error = "never" if outcome.exit_at is None else str(outcome.code or "")
     # A builtin such as `cd` is never skipped, because the commands after it would run in the wrong directory.
-    if outcome.code and shell.is_excused("".join(shell.errors[-1:])):
-        error, shell.skipped = "", shell.skipped or [argv[-1][:80]]
+    if outcome.code and (cause := shell.excuse(-1, argv[-1][:80])):
+        error, shell.skipped = "", [*shell.skipped, cause]
     layer = Layer("", _changes(before, shell.files), "".join(shell.skipped[:1]))
     return StepResult(layer, output, error, outcome.exit_at or 0, shell.budget.steps)
 
@@ -202,6 +212,7 @@ def _changes(before: FileSystem, after: FileSystem) -> dict[str, str | None]:
     return {path: text for path, text in changes.items() if not path.startswith((*OWN_FILES, "/proc/", "/dev/"))}
 
 
+# i18n: engine
 def placeholder_reason(built: BuiltImage, registry: ImageRegistry) -> str:
     """Return why an image's program cannot be simulated, or "". This starts it, and requests its first page."""
     image = unpacked(built, registry)
@@ -230,6 +241,6 @@ def placeholder_reason(built: BuiltImage, registry: ImageRegistry) -> str:
         reason = re.sub(r"(, so|:) (the script|it|a placeholder|this copy) .*", "", notice[1])
         return re.sub(r"^not simulated in (\w+): (.*)", r"\2 is not simulated in \1", reason)
     if (module := _NO_MODULE.search(said)) and shell.has_installed:
-        return f"the lab cannot tell whether an installed package provides the module {module[1]}"
+        return f"the installed packages are not fully simulated ({module[0][:80]})"
     is_old = "SyntaxError" in said and image.env.get("PYTHON_VERSION", "").startswith("2.")
     return "Python 2 is not simulated" if is_old else ""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
 
 from k8slab.containers.images.reference import InvalidReference, parse_reference
@@ -75,10 +76,13 @@ def runnable(built: BuiltImage, registry: ImageRegistry) -> Image:
     if not built.placeholder:
         return image
     exposed = [port.removesuffix("/tcp") for port in built.config.ports]
+    sites = (text or "" for path, text in built.changes.items() if path.startswith("/etc/nginx/"))
+    exposed += re.findall(r"\blisten\s+(\d+)", "\n".join(sites))
     ports = [int(port) for port in (*exposed, image.env.get("PORT", "")) if port.isdecimal() and len(port) <= 5]
+    # i18n: engine
     about = f"A placeholder runs instead of this image's program, because {built.placeholder}."
     program = UNKNOWN.program.but(
-        ports=tuple(dict.fromkeys(ports)) or None, files=image.program.files, logs=((0, f"k8slab: {about}"),)
+        ports=tuple(dict.fromkeys(ports)) or None, files=image.program.files, logs=((0, "k8slab: " + about),)
     )
     # Only the user of an unknown base is assumed; any other image without USER runs as root.
     user = image.user or ("" if image.program.stand_in else "0")

@@ -36,7 +36,7 @@ PLATFORM = {
     for name, value in (("PLATFORM", "linux/amd64"), ("OS", "linux"), ("ARCH", "amd64"))
 }
 SCRATCH = BuiltImage("", Config(env={"PATH": "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"}))
-LONGEST_STEP, SHOWN_LINES, MAX_STAGES = 3 * SECOND, 12, 30
+LONGEST_STEP, SHOWN_LINES, MAX_STAGES = 3 * SECOND, 8, 30
 
 
 @dataclass
@@ -164,16 +164,15 @@ class Builder:
         if not cached:
             self.store.cache(key, layer if instruction.name == "RUN" else Layer(layer.created_by))
         if layer.not_simulated:
-            self.say(f"k8slab: `{layer.not_simulated}` is not simulated. The build goes on without its result.")
+            self.say(
+                f"k8slab: `{layer.not_simulated}` is not simulated. The build goes on, but this step is incomplete."
+            )
         self.say("CACHED" if cached else f"DONE {took / SECOND:.1f}s")
         stage.add(layer)
         stage.key = digest((key, layer))
 
     def _run(self, stage: Stage, instruction: Instruction) -> tuple[Layer, int]:
-        script = instruction.text
-        for marker, body in instruction.documents:
-            script = body if script == marker else f"{script}\n{body}" + marker.lstrip("0123456789<-").strip("'\"")
-        argv = stage.command(instruction._replace(text=script)) or ("true",)
+        argv = stage.command(instruction) or ("true",)
         given = [f"|{len(stage.arguments)}", *map("=".join, stage.arguments.items())] if stage.arguments else []
         created_by = " ".join(("RUN", *given, *argv))
         if mounts := [each for each in instruction.options if re.match("--mount(?!.*type=(cache|tmpfs))", each)]:
@@ -199,9 +198,8 @@ class Builder:
         tree = self.context
         if origin is not None:
             tree = context.Context(lambda path: context.entry_in(origin.files, "/" + path), self.shell.budget)
-        groups = [self._inline(stage, *document) for document in instruction.documents]
-        skipped = ""
-        for source in (each for each in sources if not each.startswith("<<")):
+        groups, skipped = [], ""
+        for source in sources:
             paths = tree.find(source)
             reason = _unknown(origin, source, paths) if origin else ""
             if instruction.name == "ADD" and re.match(r"https?://|git@", source):
@@ -234,10 +232,6 @@ class Builder:
         owner = stage.owner(options["chown"]) if "chown" in options else None
         mode = int(options["chmod"], 8) if "chmod" in options else None
         return Layer(" ".join((instruction.name, *sources, destination)), stage.copied(entries, owner, mode), skipped)
-
-    def _inline(self, stage: Stage, marker: str, body: str) -> list[tuple[context.Path, Entry]]:
-        text = body if marker[-1] in "'\"" else expand(body, stage.variables, quotes="")
-        return [((marker.strip("<-'\""),), Entry(Attributes(), text))]
 
     def _check_absent(self, tree: context.Context, source: str) -> None:
         """Fail for a source that matches nothing, unless it has wildcards and its directory exists."""

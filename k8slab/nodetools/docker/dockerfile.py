@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from difflib import get_close_matches
 from typing import NamedTuple
 
@@ -15,7 +15,7 @@ NAMES = (
     "WORKDIR"
 ).split()
 MAX_INSTRUCTIONS, MAX_TEXT = 300, 100_000
-_HERE_DOCUMENT = re.compile(r"""(?:^|\s)\d?<<(-?)(["']?)([A-Za-z_]\w*)\2(?=\s|$)""")
+_HERE_DOCUMENT = re.compile(r"""(^|\s)\d?<<-?["']?[A-Za-z_]\w*["']?(\s|$)""")
 _VARIABLE = re.compile(r"\$(?:(\w+)|\{(\w+)(\}|:?[-+?]|##?|%%?))")
 
 
@@ -35,8 +35,6 @@ class Instruction(NamedTuple):
     options: tuple[str, ...]
     text: str
     escape: str = "\\"
-    documents: tuple[tuple[str, str], ...] = ()
-    """The here-documents, as marker (`<<EOF`) and contents."""
 
     def __str__(self) -> str:
         return " ".join((self.name, *self.options, self.text))
@@ -70,7 +68,7 @@ def parse(text: str) -> list[Instruction]:
             continue
         while line.rstrip().endswith(escape):
             line = line.rstrip()[:-1] + next((each for _, each in lines if not _is_blank(each)), "")
-        found.append(_instruction(number, line.strip(), escape, lines))
+        found.append(_instruction(number, line.strip(), escape))
         if len(found) > MAX_INSTRUCTIONS:
             raise BuildError(f"k8slab: a Dockerfile can have at most {MAX_INSTRUCTIONS} instructions", found[-1])
     return found
@@ -80,9 +78,9 @@ def _is_blank(line: str) -> bool:
     return line.strip()[:1] in ("", "#")
 
 
-def _instruction(number: int, line: str, escape: str, lines: Iterator[tuple[int, str]]) -> Instruction:
+def _instruction(number: int, line: str, escape: str) -> Instruction:
     name, text = [*line.split(None, 1), "", ""][:2]
-    options = re.match(r"(--\S+\s+)*", text)[0] if name.upper() != "ONBUILD" else ""  # type: ignore[index]
+    options = "".join(re.findall(r"^(?:--\S+\s+)*", text))
     found = Instruction(number, name.upper(), tuple(options.split()), text[len(options) :], escape)
     problem = f"dockerfile parse error on line {number}: "
     if found.name not in NAMES:
@@ -90,19 +88,12 @@ def _instruction(number: int, line: str, escape: str, lines: Iterator[tuple[int,
         raise BuildError(f"{problem}unknown instruction: {name}{hint}", found)
     if not found.text:
         raise BuildError(f"{problem}{found.name} requires at least one argument", found)
-    for marker in _HERE_DOCUMENT.finditer(text) if found.name in ("RUN", "COPY", "ADD") and not found.array else ():
-        body = ""
-        for _, each in lines:
-            if (each := each.lstrip("\t") if marker[1] else each) == marker[3]:
-                break
-            body += each + "\n"
-        else:
-            raise BuildError(f"{problem}unterminated heredoc", found)
-        found = found._replace(documents=(*found.documents, (marker[0].strip(), body)))
+    if found.name in ("RUN", "COPY", "ADD") and not found.array and _HERE_DOCUMENT.search(text):
+        raise BuildError("k8slab: here-documents are not simulated. Put the text into a file, and COPY it", found)
     return found
 
 
-def expand(word: str, variables: Mapping[str, str], escape: str = "\\", quotes: str = "'\"") -> str:
+def expand(word: str, variables: Mapping[str, str], escape: str = "\\") -> str:
     """Remove a word's quotes, and replace `$NAME` and `${NAME:-default}`. Raises BuildError.
 
     >>> expand("${A:-${B}x}'$B'${B:+y}", {"B": "b"})
@@ -112,11 +103,11 @@ def expand(word: str, variables: Mapping[str, str], escape: str = "\\", quotes: 
     while at < len(word):
         letter, following = word[at], word[at + 1 : at + 2]
         at += 1
-        if letter in quotes and quote in ("", letter):
+        if letter in "'\"" and quote in ("", letter):
             quote = "" if quote else letter
         elif quote == "'":
             result += letter
-        elif letter == escape and ((quotes and not quote) or following in (quote, "$", escape)):
+        elif letter == escape and (not quote or following in (quote, "$", escape)):
             result, at = result + following, at + 1
         elif letter == "$" and (found := _VARIABLE.match(word, at - 1)):
             value, at = _variable(found, variables, escape)
