@@ -31,10 +31,8 @@ def balanced_address(network: Network, port: int, protocol: str = "TCP") -> str:
 
 def is_published(network: Network, node: str, port: int) -> bool:
     """Return whether a port of a node's localhost leads to a Pod: as a load balancer, a node port or a `hostPort`."""
-    stack = network.stacks[node]
-    return bool(balanced_address(network, port) or stack.published(port)) or (
-        (port, "TCP") in stack.proxy.rules.by_node_port
-    )
+    is_node_port = any(each.nodePort == port for _service, each in _ports(network))
+    return is_node_port or bool(balanced_address(network, port) or network.stacks[node].published(port))
 
 
 def refusal(network: Network, place: str, host: str, port: int) -> Hop | None:
@@ -47,11 +45,11 @@ def refusal(network: Network, place: str, host: str, port: int) -> Hop | None:
         name = f"{route.kind} {route.namespace}/{route.name}"
         is_balancer = found is not None and found[0].spec is not None and found[0].spec.type == "LoadBalancer"
         if route.kind == "Ingress" and not is_balancer and not network.view.objects("ingressclasses"):
-            return ended(place, failure_reasons.NO_CONTROLLER, name=name, **facts)
+            return ended(place, failure_reasons.NO_CONTROLLER, "", name=name, **facts)
         if route.address and not network.desktop:
             is_usable = "*" not in route.url and not is_loopback(urlsplit(route.url).hostname or "")
             url = route.url if is_usable else entry_points.url_of(route.address, port, port == 443)
-            return ended(place, failure_reasons.NOT_ON_LOCALHOST, name=name, url=url, **facts)
+            return ended(place, failure_reasons.NOT_ON_LOCALHOST, "", name=name, url=url, **facts)
     return None if found is None else _service_refusal(network, place, *found, facts)
 
 

@@ -81,7 +81,7 @@ def _without_file(variable: core.EnvVar) -> core.EnvVar:
 
 def _sources(pod: core.Pod, mount: core.VolumeMount) -> Sequence[core.VolumeProjection]:
     """Return the sources of a mount's volume, in the form that a projected volume has."""
-    volume = next((each for each in pod.spec.volumes or () if each.name == mount.name), core.Volume())
+    volume = next((each for each in (pod.spec and pod.spec.volumes) or () if each.name == mount.name), core.Volume())
     if volume.secret:
         return [core.VolumeProjection(secret=core.SecretProjection(name=volume.secret.secretName))]
     if volume.configMap:
@@ -100,21 +100,21 @@ def _files(worker: Worker, spec: core.Container, process: Process, before: Files
             public = _config_map_files(worker, sources)
             files = {path: text for path, text in files.items() if path in public and public[path] == text}
         alone = spec.replace(volumeMounts=(mount,))
-        files = before if before is not None and mount.subPath else mounted(alone, {mount.name: files})
+        files = before if before is not None and mount.subPath else mounted(alone, {mount.name or "": files})
         found |= {path: text for path, text in files.items() if mount_of(process.mounts, path) is point}
     paths = [path for path in found if MARK not in path]
     shown = {_clipped(path, MAX_ROW_LENGTH): _clipped(found[path], MAX_FILE_LENGTH) for path in paths[:MAX_FILES]}
     return shown | ({f"… and {len(paths) - MAX_FILES} more": ""} if paths[MAX_FILES:] else {})
 
 
-def _config_map_files(worker: Worker, sources: Sequence[core.VolumeProjection]) -> dict[str | None, str | None]:
+def _config_map_files(worker: Worker, sources: Sequence[core.VolumeProjection]) -> dict[str, str | None]:
     """Return the files that ConfigMaps put into a projected volume, where a Secret can replace any of them."""
     lookup = Lookup(worker.kubelet.caches, worker.pod.metadata.namespace or "")
-    found: dict[str | None, str | None] = {}
+    found: dict[str, str | None] = {}
     for part in (each.configMap for each in sources if each.configMap):
         with suppress(ConfigError):
             data = lookup.data("configmaps", part.name or "", as_files=True) or {}
-            found |= {item.path: data.get(item.key or "") for item in part.items} if part.items else {**data}
+            found.update({item.path or "": data.get(item.key or "") for item in part.items} if part.items else data)
     return found
 
 
