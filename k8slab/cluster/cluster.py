@@ -78,8 +78,8 @@ if TYPE_CHECKING:
 with lazy_imports(globals()):
     from k8slab.cluster import built_images
     from k8slab.controllers import CloudControllerManager
+    from k8slab.controllers import desktop as desktop_controllers
     from k8slab.controllers.cloud.roles import manifests as cloud_roles
-    from k8slab.controllers.desktop import DesktopControllerManager
     from k8slab.kubelet.server.endpoints import answer as kubelet_answer
 
 #: The virtual duration of a boot. The boot ends at lab time 0, when all nodes are Ready.
@@ -269,7 +269,8 @@ class Cluster:
             self.schedulers.append(scheduler)
             return scheduler
         if name == MANAGER:
-            manager = (DesktopControllerManager if "desktop" in self.setup else ControllerManager)(
+            kind = desktop_controllers.DesktopControllerManager if "desktop" in self.setup else ControllerManager
+            manager = kind(
                 *tools,
                 metrics=self.metrics,
                 host=host,

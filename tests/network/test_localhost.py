@@ -90,7 +90,8 @@ def test_an_ingress_needs_a_controller(desktop, controller):
 def test_a_built_image_runs_without_a_load_and_its_page_says_why_it_is_a_placeholder(desktop):
     lab = desktop.fork()
     recipe = 'FROM golang:1.24\nENV MODE=quiet\nCOPY . .\nRUN go build -o /app .\nCMD ["/app", "--fast"]\n'
-    files = {"Dockerfile": recipe, "go.mod": "module app\n", "main.go": "package main\n\nfunc main() {}\n"}
+    source = 'package main\n\nimport "github.com/gin-gonic/gin"\n\nfunc main() { gin.Default().Run(":9000") }\n'
+    files = {"Dockerfile": recipe, "go.mod": "module app\n", "main.go": source}
     lab.node("control-plane-1").files.update({f"/root/app/{name}": text for name, text in files.items()})
     assert sh(lab, "docker build -t app:1 /root/app").exit_code == 0
     run(lab, "run app --image=app:1 --image-pull-policy=Never", "expose pod app --type=LoadBalancer --port=9000")
