@@ -228,7 +228,7 @@ def _process(worker: Any, container: Any) -> Record:
     process = container.process
     record: dict[str, Any] = {"env": process.env}
     # The ConfigMaps behind a placeholder's page may have changed since its container started.
-    if (page := getattr(process, "page", None)) and (shown := msgspec.to_builtins(page.configuration)):
+    if _is_current(worker.kubelet) and process.page and (shown := msgspec.to_builtins(process.page.configuration)):
         record["placeholderPage"] = shown
     if process.script is not None:
         record["files"] = own_files(process, worker.clock.now)
