@@ -99,12 +99,14 @@ def is_described(name: str, image: Image, registry: ImageRegistry) -> bool:
 
 
 def corrected(name: str, image: Image, registry: ImageRegistry) -> Image:
-    """Return the user's description of an image if a node has pulled the lab's default for it, or else the image.
+    """Return the user's description of an image if a node has the lab's default or a placeholder, or else the image.
 
     A description corrects the lab's assumptions about the same image, so it needs no new pull.
     """
     own = _description(name, registry)
-    return own if own is not None and image.built is None and _is_default(name, image, registry) else image
+    if own is None:
+        return image
+    return own if (image.program.stand_in if image.built else _is_default(name, image, registry)) else image
 
 
 def _description(name: str, registry: ImageRegistry) -> Image | None:

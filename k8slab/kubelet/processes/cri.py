@@ -61,7 +61,7 @@ def command_line(spec: core.Container, image: Image, env: dict[str, str]) -> lis
 def likely_start(spec: core.Container, image: Image, program: Program, files: Files) -> tuple[core.Container, Program]:
     """Replace a command that probably starts the image's real program with the one that starts the simulated program.
 
-    The program logs the replacement, unless only a wrapper that the image is known to have was removed.
+    The program logs the replacement, unless the image is known to have the command.
     """
     name, words = spec.image or "", [*(spec.command or ()), *(spec.args or ())]
     if image.built is not None or not (image.binaries or image.entrypoint or image.cmd) or lists_programs(name, image):
@@ -71,9 +71,8 @@ def likely_start(spec: core.Container, image: Image, program: Program, files: Fi
     own = own_command(words, image, is_official, commands, {**image.program.files, **files}, cwd)
     if own == words:
         return spec, program
-    if words[0].rpartition("/")[2] not in commands:
-        # i18n: engine
-        said = f"k8slab: assuming that `{words[0]}` starts this image's own program"
+    if (command := words[0]).rpartition("/")[2] not in commands:
+        said = f"k8slab: assuming that `{command}` starts this image's own program"
         program = program.but(logs=((0, said), *program.logs))
     is_default = own == [*image.entrypoint, *image.cmd]
     return spec.replace(command=None if is_default else tuple(own), args=None), program

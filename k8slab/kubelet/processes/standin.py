@@ -80,9 +80,9 @@ def chosen(image: Image, pod: core.Pod, spec: Any, registry: ImageRegistry) -> I
     """
     if placeholder := imported(pod, spec, registry):
         return placeholder
+    image = corrected(spec.image or "", image, registry)
     if image.built:
         return image
-    image = corrected(spec.image or "", image, registry)
     declared = frozenset(port.containerPort for port in spec.ports or ())
     if not image.kin and image.program.stand_in and image.program.ports is None and (kin := by_ports(declared)):
         known = registry.taken(replace(image, kin=kin), whole=False)
