@@ -213,9 +213,9 @@ class Observer:
         found = self._container(pod, container)
         if found is None or self._worker(pod).static:
             return None
-        # A lab that was loaded from a file has no image for a container that was not running.
-        image = found.image or self._worker(pod).kubelet.launcher.image_of(pod, found.spec)
-        return image and knowledge(found.spec, image, found.process, self.cluster.images)
+        # A lab that was loaded from a file has only the log of a container that was not running.
+        image = found.image or self._worker(pod).kubelet.launcher.image_of(pod, found.spec, found.image_id)
+        return image and knowledge(found.spec, image, found.process if found.image else None, self.cluster.images)
 
     def missing_program(self, pod: Any, container: str, command: Sequence[str]) -> str:
         """Return the first program of a command or its script that ``kubectl exec`` would not find, or ""."""

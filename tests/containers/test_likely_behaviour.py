@@ -112,6 +112,11 @@ def test_a_hook_finds_only_the_programs_of_the_image(empty, image, command, fail
     assert not fails or "app" not in lab.kubectl("get pods", echo=False).stdout
 
 
+def test_a_system_pod_that_was_never_inspected_has_no_shell(empty):
+    output = empty.fork().kubectl("exec -n kube-system deployment/coredns -- sh -c true", echo=False)
+    assert "executable file not found" in output.stderr
+
+
 def test_a_probe_and_a_post_start_hook_need_their_program(empty):
     action = {"exec": {"command": ["sh", "-c", "true"]}}
     lab = run(empty, "traefik/whoami:v1.10", readinessProbe=action)

@@ -46,7 +46,7 @@ def plant(kubelet: Kubelet, pod: core.Pod) -> core.Pod:
         with suppress(ConfinementError):
             container.identity = container.identity._replace(confinement=confinement(pod, spec, kubelet.files))
         container.begin(None, kubelet.container_id(), canonical, image_id(canonical), kubelet.clock.now)
-        container.started = container.ready = True
+        container.image, container.started, container.ready = image, True, True
     return pod.replace(status=worker.reporter.status(pod))
 
 
