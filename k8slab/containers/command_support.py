@@ -70,7 +70,7 @@ def runs_here(
         return True
 
 
-def has_command(image: Image, process: Process, argv: list[str], files: Files) -> bool:
+def has_command(image: Image, process: Process, argv: list[str], files: dict[str, str]) -> bool:
     """Return whether the runtime finds the program of an exec, a probe or a hook in a container with these files."""
     path, name = argv[0], argv[0].rpartition("/")[2]
     if image.any_command or path in image.binaries or name in image.binaries or name in process.program.checks:
@@ -85,7 +85,7 @@ def has_command(image: Image, process: Process, argv: list[str], files: Files) -
     )
 
 
-def lacks_command(image: Image | None, process: Process, argv: list[str], files: Files) -> bool:
+def lacks_command(image: Image | None, process: Process, argv: list[str], files: dict[str, str]) -> bool:
     """Return whether a command cannot start. A placeholder may have any program, but no tools without a shell."""
     if image is None or not argv or has_command(image, process, argv, files):
         return False

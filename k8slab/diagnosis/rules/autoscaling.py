@@ -86,11 +86,11 @@ def autoscaler(view: Observer, obj: Any) -> list[Finding]:
             name=name, count=obj.spec.maxReplicas
         )
         evidence, advice = describe(obj, "TooManyReplicas"), fix(_("Raise the limit."))
-        found = problem(obj, "spec.maxReplicas", cause, _LESSON, evidence, advice)
+        capped = problem(obj, "spec.maxReplicas", cause, _LESSON, evidence, advice)
         fact = Fact.CPU if "cpu" in str(obj.spec.metrics) else Fact.MEMORY
         for pod in view.graph.pods(target)[:1] if target is not None else ():
-            found = assuming(view, pod, "", found, fact)
-        return [found.note(view.is_asked(obj))]
+            capped = assuming(view, pod, "", capped, fact)
+        return [capped.note(view.is_asked(obj))]
     return []
 
 
