@@ -69,6 +69,10 @@ class Script:
         )
         self.scope = Scope(dict(self.walker.names))
         self.modules: dict[str, Any] = {}
+        self.loaded: dict[str, Thing] = {}
+        """The `module` object of each of the script's files, by path."""
+        self.scopes: dict[str, Scope] = {}
+        """The top-level scope of each file that the script has required, by path."""
         self.source = ""
         self.module: Callable[[str], Any]
         """The function that loads a module by name."""
@@ -219,7 +223,8 @@ def run(script: Script, source: str, argv: Argv, shows: bool = False) -> int:
         ending = "a placeholder server runs instead of the script" if port else "the script exits with code 1"
         shell.complain(f"k8slab: {error} is not simulated in Node.js: {ending}")
         if port:
-            shell.emit("serve", Program(ready_after=0, stop_code=None), argv)
+            body = f"A k8slab placeholder responds, because {error} is not simulated in Node.js\n"
+            shell.emit("serve", Program(ready_after=0, stop_code=None, body=body), argv)
             shell.block()
     return 1
 

@@ -18,6 +18,7 @@ from k8slab.apps.python.pypi import (
     small_packages,
 )
 from k8slab.apps.python.values import Module
+from k8slab.runtime.options import no_effect
 from k8slab.runtime.program import EVERY_LIBRARY
 from k8slab.sim.clock import SECOND
 
@@ -92,7 +93,8 @@ def pip(shell: Context, argv: Argv) -> int:
                     f"ERROR: Could not open requirements file: [Errno 2] No such file or directory: '{path}'"
                 )
                 return 1
-            names.extend(line.split("#")[0].strip() for line in str(shell.files[path]).splitlines())
+            text = re.sub("[\0\ufeff\udcff\udcfe]", "", str(shell.files[path]))  # PowerShell writes UTF-16.
+            names.extend(line.split("#")[0].strip() for line in text.splitlines())
         elif word in ("-t", "--target", "-i", "--index-url", "--root-user-action", "--timeout"):
             del rest[:1]
         elif not word.startswith("-"):
@@ -100,6 +102,9 @@ def pip(shell: Context, argv: Argv) -> int:
     quiet = {"-q", "--quiet", "-qq"} & {*words}
     done = []
     for each in filter(None, names):
+        if each.startswith((".", "/", "-")) or "://" in each:  # A local project, a URL or a file's option.
+            no_effect(shell, ["pip", "install", each])
+            continue
         found = re.match(r"([\w.-]+)(?:\[.*?\])?\s*(?:==\s*([\w.]+))?", each)
         if found is None:
             continue
