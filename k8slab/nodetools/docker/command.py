@@ -40,7 +40,7 @@ def docker(shell: Context, argv: Argv) -> int:
     store = Store(shell, is_podman=program != "docker")
     if program == "docker-compose" or verb == "compose":
         raise DockerError(
-            "k8slab: Docker Compose is not simulated, so nothing was built or started. Build each image with "
+            f"k8slab: `{command}` is not simulated, so nothing was built or started. Build each image with "
             "`docker build -t NAME DIRECTORY`, and run it with `kubectl run` or a Deployment"
         )
     if verb == "build":
