@@ -9,7 +9,7 @@ from k8slab.apps.javascript.node import version
 from k8slab.sim.clock import SECOND
 
 if TYPE_CHECKING:
-    from k8slab.runtime.context import Context
+    from k8slab.runtime.context import Context, JobContext
 
 Argv = list[str]
 VERSIONS = {14: "6.14.18", 16: "8.19.4", 18: "10.8.2", 20: "10.8.2", 22: "10.9.4", 24: "11.6.2"}
@@ -19,7 +19,7 @@ USUAL = {"prefix": "/usr/local", "loglevel": "notice"}
 SHORT = ("start", "test", "stop", "restart")
 
 
-def npm(shell: Context, argv: Argv) -> int:
+def npm(shell: JobContext, argv: Argv) -> int:
     """Run `npm -v`, `npm install`, `npm run SCRIPT` or `npm start`."""
     name, words = argv[0].rpartition("/")[2], argv[1:]
     if words[:1] in (["-v"], ["--version"]):
