@@ -130,4 +130,4 @@ def test_java_fails_without_its_code_as_in_reality(line, tmp_path):
 @pytest.mark.parametrize("line", ["java -jar app.jar", "java -cp app.jar Main"])
 def test_a_placeholder_runs_instead_of_a_jar(line):
     code, output = Sandbox({"/app.jar": "PK"}).run(java, *line.split())
-    assert code is None and output.startswith("k8slab: Java bytecode is not simulated")
+    assert code is None and output.startswith("k8slab: running bytecode with java is not simulated")

@@ -160,7 +160,7 @@ def java(shell: JobContext, argv: Argv) -> int:
 
 def _placeholder(shell: JobContext, name: str, argv: Argv) -> int:
     """Run a placeholder server instead of Java bytecode."""
-    shell.complain(f"k8slab: Java bytecode is not simulated: a placeholder server runs instead of {name}")
+    shell.complain(f"k8slab: running bytecode with java is not simulated: a placeholder server runs instead of {name}")
     shell.emit("serve", JVM, argv)
     shell.block()
     return 0
