@@ -17,10 +17,11 @@ configuration:
       ENV A=2 F=$A G=${A:+set}${NONE:+no} H=\$A
       env OLD old   form
       LABEL "a.b"="c d" version=$A
-      EXPOSE $PORT 53/udp 7000-7001
+      EXPOSE $PORT 53/udp
       VOLUME ["/data", "/logs"]
       WORKDIR /out
       WORKDIR a/../b
+      RUN true
       STOPSIGNAL SIGINT
       HEALTHCHECK --interval=5s CMD ["true"]
       USER 1000:2000
@@ -30,7 +31,7 @@ configuration:
 entrypoint-resets-inherited-cmd:
 - files: {Dockerfile: "FROM busybox:1.37\nENTRYPOINT [\"echo\", \"a b\"]\n"}
 - files: {Dockerfile: "FROM busybox:1.37\nCMD [\"x\"]\nENTRYPOINT echo y\n"}
-- files: {Dockerfile: "FROM busybox:1.37\nSHELL [\"/bin/sh\", \"-ec\"]\nCMD ['single', 'quotes']\n"}
+- files: {Dockerfile: "FROM busybox:1.37\nCMD ['single', 'quotes']\n"}
 
 destinations:
 - files:

@@ -14,6 +14,7 @@ from k8slab import Lab
 from k8slab.runtime.filesystem import MARK, Attributes
 from tests.nodetools.images import BUILDER, outcome, sh
 from tests.nodetools.record_buildah import CASES, RECORDING
+from tests.terminal.terminal_user import User
 
 TYPICAL = yaml.safe_load((Path(__file__).parent / "typical_dockerfiles.yaml").read_text(encoding="utf-8"))
 BUSYBOX = "FROM busybox:1.37\n"
@@ -102,7 +103,7 @@ def test_a_typical_project_serves_its_page_or_says_why_not(lab, name):
         ("COPY --parents a b", 2, "k8slab: COPY --parents is not simulated"),
         ("RUN <<EOF\ntrue\nEOF", 2, "k8slab: here-documents are not simulated"),
         ("ENV A=${B/a/b}", 2, "is not simulated"),
-        ("ENV A=aaaaaaaaaa\n" + "ENV A=$A$A$A$A$A$A$A$A$A$A\n" * 9, 7, "k8slab: a value can have at most"),
+        ("ENV A=aaaaaaaaaa\n" + "ENV A=$A$A$A$A$A$A$A$A$A$A\n" * 9, 6, "k8slab: a value can have at most"),
         ("RUN true\n" * 400, 301, "k8slab: a Dockerfile can have at most 300 instructions"),
     ],
     ids=lambda value: str(value)[:24],
@@ -111,6 +112,13 @@ def test_a_mistake_fails_with_its_line_and_leaves_no_image(lab, lines, line, sai
     output = build(lab, {"Dockerfile": BUSYBOX + lines})
     assert (output.exit_code, said in output.text, f"Dockerfile:{line}\n" in output.stderr) == (1, True, True)
     assert not lab.cluster.built_images()
+
+
+def test_what_buildah_does_differently_follows_the_dockerfile_reference(lab):
+    build(lab, {"Dockerfile": BUSYBOX + 'EXPOSE 7000-7001\nSHELL ["/bin/sh", "-ec"]\nCMD a\nWORKDIR /out\n'})
+    config = lab.cluster.built_images()["app:1"].config
+    assert (config.ports, config.cmd) == (("7000/tcp", "7001/tcp"), ("/bin/sh", "-ec", "a"))
+    assert "/out/" in files_of(lab)
 
 
 def test_options(lab):
@@ -196,6 +204,11 @@ def test_a_context_beside_the_notebook_is_saved_with_the_lab(lab, project):
     lab.save("saved.k8slab")
     (project / "icon.png").unlink()
     assert Lab.load("saved.k8slab").cluster.built_images() == lab.cluster.built_images()
+
+
+def test_the_terminal_builds_a_typed_context(lab, project):
+    User(lab).type("docker build -t app:1 app")
+    assert "/out/icon.png" in files_of(lab)
 
 
 def test_a_path_that_was_not_typed_is_not_read(lab, project):

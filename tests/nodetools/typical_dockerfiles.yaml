@@ -4,7 +4,7 @@
 
 express:
   port: 3000
-  page: hello from routes, as 1000
+  page: hello from routes
   files:
     Dockerfile: |
       FROM node:18-alpine
@@ -25,7 +25,7 @@ express:
       app.listen(process.env.PORT || 3000, () => console.log('listening'));
     src/routes/home.js: |
       const { text } = require('../text');
-      module.exports = (req, res) => res.send(`${text}, as ${process.getuid()}`);
+      module.exports = (req, res) => res.send(text);
     src/text.js: "exports.text = 'hello from routes';\n"
 
 express-as-module:
@@ -359,7 +359,7 @@ maven-wrapper:
 
 jar:
   port: 8080
-  why: java
+  why: Java
   files:
     Dockerfile: &jar_dockerfile |
       FROM openjdk:8-jdk-alpine

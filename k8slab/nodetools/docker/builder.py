@@ -16,7 +16,7 @@ from k8slab.nodetools.docker.stage import Stage, archive_entries
 from k8slab.nodetools.docker.store import Store
 from k8slab.runtime.build_queries import OMITTED, Entry, RunStep
 from k8slab.runtime.built_image import BuiltImage, Config, Layer, digest
-from k8slab.runtime.filesystem import FURNISHED, Attributes
+from k8slab.runtime.filesystem import FURNISHED
 from k8slab.runtime.globs import is_pattern
 from k8slab.runtime.node_queries import BaseImage
 from k8slab.sim.clock import SECOND
@@ -45,7 +45,7 @@ class Builder:
 
     shell: Context
     store: Store
-    context: context.Context
+    files: context.Context
     arguments: dict[str, str]
     uses_cache: bool
     write: Callable[[str], object]
@@ -102,12 +102,8 @@ class Builder:
             return stage
         if not name:
             raise BuildError("base name should not be blank")
-        is_id = re.fullmatch(r"[0-9a-f]{1,11}", name)
-        found = (
-            SCRATCH
-            if name == "scratch"
-            else (not is_id and self.store.get(name)) or self.shell.ask(BaseImage(name, self.store.logins))
-        )
+        local = SCRATCH if name == "scratch" else None if re.fullmatch("[0-9a-f]{1,11}", name) else self.store.get(name)
+        found: BuiltImage | str = local or self.shell.ask(BaseImage(name))
         if isinstance(found, str):
             raise BuildError(f"{name}: failed to resolve source metadata: " + found.rpartition('": ')[2])
         return Stage(self.shell, found)
@@ -197,10 +193,11 @@ class Builder:
             raise BuildError(f"{instruction.name} requires at least two arguments, but only one was provided")
         if not re.fullmatch("[0-7]{3,4}", options.get("chmod", "644")):
             raise BuildError("k8slab: only an octal mode, such as --chmod=755, is simulated")
-        tree = self.context
+        tree = self.files
         if origin is not None:
             tree = context.Context(lambda path: context.entry_in(origin.files, "/" + path), self.shell.budget)
-        groups, skipped = [], ""
+        groups: list[list[tuple[context.Path, Entry]]] = []
+        skipped = ""
         for source in sources:
             paths = tree.find(source)
             reason = _unknown(origin, source, paths) if origin else ""
@@ -214,15 +211,17 @@ class Builder:
         is_directory = posixpath.basename(destination) in ("", ".") or stage.files.is_directory(target)
         if len(groups) > 1 and not is_directory and any(group[0][1].names is None for group in groups):
             raise BuildError("with more than one source file, the destination must be a directory and end with a /")
+        owner = stage.owner(options["chown"]) if "chown" in options else None
         entries: list[tuple[str, Entry]] = []
+        changes: dict[str, str | None] = {}
         for (top, first), *below in groups:
             members = archive_entries(first.text) if instruction.name == "ADD" and first.names is None else None
             if OMITTED in first.text and instruction.name == "ADD" and re.search(r"\.(tar(\.\w+)?|tgz)$", top[-1]):
                 skipped = f"ADD {top[-1]}"
             if first.names is None and not members:
                 below, top = [(top[-1:] if is_directory else (), first)], ()
-            elif not stage.files.is_directory(target):
-                entries.append((target, Entry(Attributes(0o755), "", ())))
+            else:
+                changes = stage.directories(target, owner or (0, 0))
             for path, entry in members or [(path[len(top) :], entry) for path, entry in below]:
                 is_owned = origin or members  # The files of a context always belong to root.
                 entry = entry if is_owned else entry._replace(attributes=entry.attributes._replace(uid=0, gid=0))
@@ -231,9 +230,9 @@ class Builder:
         if left_out:
             self.say(f"k8slab: copied without their contents, to save memory: {', '.join(sorted({*left_out})[:5])}")
         tree.left_out.clear()
-        owner = stage.owner(options["chown"]) if "chown" in options else None
         mode = int(options["chmod"], 8) if "chmod" in options else None
-        return Layer(" ".join((instruction.name, *sources, destination)), stage.copied(entries, owner, mode), skipped)
+        changes |= stage.copied(entries, owner, mode)
+        return Layer(" ".join((instruction.name, *sources, destination)), changes, skipped)
 
     def _check_absent(self, tree: context.Context, source: str) -> None:
         """Fail for a source that matches nothing, unless it has wildcards and its directory exists."""

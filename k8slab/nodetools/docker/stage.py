@@ -137,7 +137,8 @@ class Stage:
         changes: Changes = {}
         for path, (attributes, text, names) in entries:
             path = self.files.real(path) if self.files.links else path
-            changes = self.directories(posixpath.dirname(path), owner or (0, 0)) | changes
+            for parent, created in self.directories(posixpath.dirname(path), owner or (0, 0)).items():
+                changes.setdefault(parent, created)
             if self.files.is_directory(path) if names is None else path in self.files:
                 raise BuildError(f"cannot replace {path}: one is a directory, and the other is not")
             uid, gid = owner or attributes[1:3]
