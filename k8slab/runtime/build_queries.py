@@ -10,7 +10,7 @@ from k8slab.runtime.node_queries import NodeQuery
 
 VALUED = frozenset("-t --tag -f --file --build-arg --target --label --platform --progress --format --network".split())
 """The options of `docker build` that take a value. The terminal needs them to find the typed paths."""
-OMITTED = "\0k8slab: the contents of this large file are not simulated "
+OMITTED = "\0[k8slab omitted the contents of this large file] "
 """The text that follows the first bytes of a large file, and precedes its checksum."""
 
 

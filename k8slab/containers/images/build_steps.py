@@ -27,7 +27,7 @@ from k8slab.shell.run import Shell
 from k8slab.sim.clock import SECOND
 
 STEP_TIME, TRIAL_TIME = 3600 * SECOND, 20 * SECOND
-_NOTICE = re.compile(r"k8slab: (.*(?:not simulate|is simulated|bug in k8slab).*)")
+_NOTICE = re.compile(r"k8slab:\s(.*(?:not simulate|is simulated|bug in k8slab).*)")
 _ABSENT = re.compile(r"(?i)no such|not found|not exist|can't (cd|open|stat)|cannot|could not|unable|no module|invalid")
 """Matches errors that can result from the missing output of a skipped command."""
 _NO_MODULE = re.compile(
