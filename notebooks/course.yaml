@@ -122,6 +122,9 @@ parts:
     exercises: [join-a-worker, patch-upgrade]
 - title: Packaging and extending
   lessons:
+  - name: images
+    needs: [scaling-and-updates, pod-security]
+    exercises: [package-an-application]
   - name: kustomize-and-helm
     needs: [configuration-and-storage, scaling-and-updates]
     exercises: [production-overlay, helm-rollback, removed-api-versions]
@@ -252,8 +255,8 @@ tracks:
     busiest-pod, crash-without-a-shell, outage-webhook, survive-webhook-loss, {exam: ckad},
   ]
   afterwards: >-
-    Repeat the tasks that you missed on a real cluster, such as kind or minikube. Also build an image with Docker or Podman,
-    and run it there. The exam covers building images, which the lab does not simulate.
+    Repeat the tasks that you missed on a real cluster, such as kind or minikube. The exam also covers building images:
+    take the lesson "Containers and images", and then build an image with Docker or Podman and run it there.
 - name: cka
   title: CKA
   summary: Prepare for the Certified Kubernetes Administrator exam.
@@ -425,7 +428,9 @@ curricula:
   domains:
     Application design and build:
     - competency: Defining, building and changing images
-      note: The lab cannot build images.
+      lessons: [images]
+      exercises: [package-an-application]
+      note: Multi-stage builds are explained briefly.
     - competency: Choosing a workload resource
       lessons: [pods, workload-resources]
       exercises: [one-time-task, log-agent, scheduled-report]
@@ -514,9 +519,9 @@ curricula:
       lessons: [nodes, scheduler, placement-and-limits]
       exercises: [fit-six-pods, spread-over-zones]
     - competency: Containerization
-      lessons: [orchestration, pods, kubeadm]
-      exercises: [join-a-worker]
-      note: Images and runtimes are explained briefly, and the exercise only configures a runtime. The lab cannot build images.
+      lessons: [orchestration, pods, kubeadm, images]
+      exercises: [join-a-worker, package-an-application]
+      note: Runtimes are explained briefly.
     Container orchestration:
     - competency: Networking
       lessons: [services, dns, pod-network, network-policies]

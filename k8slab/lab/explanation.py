@@ -341,6 +341,45 @@ class Explanation(Networked, Travel):
         html = desired_actual_html(points, now, name=target, marks=marks_of(self.cluster))
         return Display(desired_actual_text(points, now), html, points)
 
+    def layers(self, *images: str) -> Display:
+        """Show the layers and the configuration of images from ``docker build``, and which layers they share.
+
+        Args:
+            *images: The images' names, such as ``"site:1"``. The default is all built images.
+
+        Returns:
+            The picture. Its ``graph`` maps each name to an image with ``layers``, and each layer has ``files``: their
+            contents by path, or None for a deleted file.
+
+        Raises:
+            CommandError: There is no such image.
+
+        Examples:
+            >>> lab = Lab()
+            >>> script = "mkdir app; printf 'FROM busybox:1.37\\nRUN echo hi > /hi' > app/Dockerfile"
+            >>> _ = lab.node("control-plane-1").run(script + "; docker build -t app:1 app")
+            >>> lab.layers("app:1").graph["app:1"].layers[0].files
+            {'/hi': 'hi\\n'}
+        """
+        return composable("PictureView", self, self._layers(images))
+
+    @locked
+    def _layers(self, names: Sequence[str]) -> Display:
+        from k8slab.containers.images.reference import InvalidReference, parse_reference
+        from k8slab.views.layers import layers_html, layers_text
+
+        built = self.cluster.built_images()
+        if not built:
+            raise CommandError("this lab has no built image: run `docker build -t NAME DIRECTORY` in the terminal")
+        by_full_name = {parse_reference(name).canonical: image for name, image in built.items()}
+        images = {} if names else built
+        for name in names:
+            try:
+                images[name] = by_full_name[parse_reference(str(name)).canonical]
+            except (InvalidReference, KeyError):
+                raise CommandError(f"there is no built image {name!r}: choose one of {', '.join(built)}") from None
+        return Display(layers_text(images), layers_html(images), images)
+
 
 def _labels(a: Any, b: Any) -> tuple[str, str]:
     a, b = (getattr(one, "__name__", "") if callable(one) else title(one) for one in (a, b))

@@ -27,6 +27,7 @@ def still_pictures(lab):
     load = lab.traffic("svc/api", rps=2)
     lab.run("3s")
     pod = lab.list("pods", "default")[0]
+    lab.node("control-plane-1").run("mkdir a; cat > a/Dockerfile; docker build -t a:1 a", "FROM busybox\nRUN date > /a")
     views = {
         "load": load,
         "why": lab.why("deployment/api"),
@@ -39,6 +40,7 @@ def still_pictures(lab):
         "profiles": lab.compare_profiles(_POD, None, "MostAllocated", 1),
         "chaos": lab.chaos("svc/api", experiments=["delete-pod"], fixes=False),
         "ring": lab.etcd.ring(3),
+        "layers": lab.layers(),
     }
     return {name: getattr(one, "html", "") or one._repr_mimebundle_()["text/html"] for name, one in views.items()}
 

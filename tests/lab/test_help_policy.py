@@ -177,6 +177,7 @@ VIEWS = {
     "diff": (lambda lab: lab.diff(lab.now - 22), ""),
     "explain": (explain, "scheduler"),
     "kubectl": (cells, "typo yaml repeat deletion"),
+    "layers": (lambda lab: attempt(lab.layers), ""),
     "map": (lambda lab: lab.map(), "diagnosis"),
     "packet": (lambda lab: lab.packet("pod/web", "http://web:80"), "packet"),
     "picture": (lambda lab: lab.picture(), ""),

@@ -3,7 +3,7 @@
 Each module whose name does not start with an underscore is one template, in the format of ``checks/task.py``. It
 also has a ``TITLE``, its ``DOMAINS`` by exam, the ``LESSON`` that teaches it, and an ``EXPLANATION`` of the solution.
 Every check is a sub-task, and fails on the untouched lab. Its title may contain `{name}`, like the task's text.
-`documentation.yaml` lists the pages that a task links to.
+A new template sets ``ADAPTIVE_ONLY``, so that each seed keeps its tasks. `documentation.yaml` lists the pages that a task links to.
 """
 
 from __future__ import annotations
@@ -33,6 +33,7 @@ class Template:
         title (str): A few words that do not give the answer away.
         domains (dict): The curriculum's domain, by exam (``"cka"``, ``"ckad"`` or both).
         lesson (str): The name of the lesson that teaches the subject.
+        is_adaptive_only (bool): Whether only adaptive exams and drills draw it.
     """
 
     def __init__(self, name: str) -> None:
@@ -41,6 +42,7 @@ class Template:
         self.title: str = self._module.TITLE
         self.domains: dict[str, str] = self._module.DOMAINS
         self.lesson: str = self._module.LESSON
+        self.is_adaptive_only: bool = getattr(self._module, "ADAPTIVE_ONLY", False)
 
     def draw(self, seed: int) -> Task:
         """Return this exam task with the random values of a seed. No lab is created until you call its ``lab()``."""

@@ -108,8 +108,8 @@ def draw(
 ) -> list[ExamTask]:
     """Select and return the tasks of an exam or drill for a seed. No template appears twice.
 
-    Templates with a lower number in `priorities` are selected first. The default number is 0. A class exam has an
-    `assessment`, which gives its number of tasks.
+    An adaptive exam has `priorities`: templates with a lower number are selected first, and the default number is 0.
+    A class exam has an `assessment`, which gives its number of tasks.
 
     Raises:
         ExamError: There is no such exam or domain, or the seed is not a whole number in range.
@@ -120,9 +120,9 @@ def draw(
         raise ExamError(problem.format(most=MAX_SEED, seed=repr(seed)))
     seed = task_seed(seed, assessment)
     streams = Streams(seed)
-    # Each template has its own rank, so a template that a later release adds displaces at most one task of a paper.
     rank = {name: (priorities or {}).get(name, 0) + streams.stream(f"{kind}/{name}").random() for name in templates()}
-    ranked = {name: iter(sorted(_candidates(kind, name), key=lambda one: rank[one.name])) for name in DOMAINS[kind]}
+    pools = {name: _candidates(kind, name, is_adaptive=priorities is not None) for name in DOMAINS[kind]}
+    ranked = {name: iter(sorted(pool, key=lambda one: rank[one.name])) for name, pool in pools.items()}
     chosen = [next(ranked[slot.domain]) for slot in positions]
     pairs = enumerate(zip(positions, chosen, strict=True), 1)
     return [ExamTask(number, *slot, template, template.draw(seed)) for number, (slot, template) in pairs]
@@ -133,5 +133,7 @@ def task_seed(seed: int, assessment: Assessment | None) -> int:
     return seed + MAX_SEED + 1 if assessment else seed
 
 
-def _candidates(kind: str, domain: str) -> list[Template]:
-    return [one for one in templates().values() if one.domains.get(kind) == domain]
+def _candidates(kind: str, domain: str, is_adaptive: bool = False) -> list[Template]:
+    # The grader draws a class exam again from its seed, so a new template must not change the tasks of any seed.
+    found = [one for one in templates().values() if one.domains.get(kind) == domain]
+    return [one for one in found if is_adaptive or not one.is_adaptive_only]

@@ -219,3 +219,21 @@ blue_green:
     fails: [switched]
 join_node:
   a later file turns forwarding off: {after: "ssh {node} 'echo net.ipv4.ip_forward = 0 > /etc/sysctl.d/zz.conf'", fails: [forwarding]}
+image_build:
+  with Podman and a redirection: {replace: ["docker save -o /root/{app}.tar {app}:{version}", "podman save {app}:{version} > /root/{app}.tar"]}
+  without the argument: {replace: ["--build-arg RELEASE={token} ", ""], fails: [built, saved, runs]}
+  the Dockerfile is edited: {replace: ["docker build --build-arg RELEASE={token}", "sed -i s/=dev/={token}/ /root/{app}/Dockerfile; docker build"], fails: [built]}
+  saved by its ID: {replace: [".tar {app}:{version}", ".tar $(docker images -q {app}:{version})"], fails: [saved]}
+  the archive holds the directory: {after: "tar cf /root/{app}.tar {app}", fails: [saved]}
+  not loaded: {replace: [kind load docker-image, echo], fails: [runs]}
+image_update:
+  the user has a group: {replace: ["USER {user}", "USER {user}:{user}"]}
+  a build argument in place of the variable: {replace: [ENV, ARG], fails: [pushed, rolled_out]}
+  loaded, but not pushed: {replace: [docker push, kind load docker-image], fails: [pushed, both_versions]}
+  the old tag is overwritten too:
+    after: docker tag registry.example.com/{app}:2 registry.example.com/{app}:1; docker push registry.example.com/{app}:1
+    fails: [both_versions]
+  the Deployment sets the variable:
+    replace: ["echo 'ENV TEAM={app2}' >> /root/{app}/Dockerfile", "kubectl -n {ns} set env deployment {app} TEAM={app2}"]
+    fails: [pushed]
+  not rolled out: {replace: [set image, set image --dry-run=client], fails: [rolled_out]}

@@ -53,6 +53,19 @@ def test_a_paper_has_17_different_tasks_with_the_weights_of_the_curriculum(kind)
 
 
 @pytest.mark.parametrize(
+    ("seed", "released"),
+    [
+        (1, "node_agent static_volume ephemeral_volume stateful_set"),
+        (2, "node_agent pod_to_deployment cron_job stateful_set"),
+        (4, "ephemeral_volume init_container node_agent stateful_set"),
+    ],
+)
+def test_a_seed_keeps_its_released_tasks_and_only_adaptive_exams_get_new_ones(seed, released):
+    assert [one.template.name for one in draw("ckad", seed) if one.domain == "design"] == released.split()
+    assert any(one.template.is_adaptive_only for one in draw("ckad", seed, priorities={}))
+
+
+@pytest.mark.parametrize(
     ("arguments", "told"),
     [
         (("cks",), 'choose "cka" or "ckad"'),

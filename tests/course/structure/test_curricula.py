@@ -28,7 +28,7 @@ def own_course(folder, text):
     return read_course(folder)
 
 
-@pytest.mark.parametrize(("exam", "total", "at_least"), [("CKA", 27, 27), ("CKAD", 24, 23), ("KCNA", 13, 11)])
+@pytest.mark.parametrize(("exam", "total", "at_least"), [("CKA", 27, 27), ("CKAD", 24, 24), ("KCNA", 13, 11)])
 def test_competencies_have_a_lesson_and_an_exercise(exam, total, at_least):
     (listed,) = (one.competencies for one in read_course().curricula if one.exam == exam)
     assert len(listed) == total

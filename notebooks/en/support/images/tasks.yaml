@@ -1,0 +1,117 @@
+dockerfile:
+  hint: After `FROM`, write the base image with its tag. The missing line is like the one above it, with the other page's name.
+  answer: |
+    %%terminal
+    mkdir -p site
+    echo "We sell tea" > site/about.html
+    echo "Open until 5" > site/index.html
+    cat > site/Dockerfile <<'EOF'
+    FROM busybox:1.37
+    WORKDIR /site
+    COPY about.html .
+    COPY index.html .
+    RUN echo ok > health.html
+    CMD ["httpd", "-f", "-p", "8080"]
+    EOF
+  checks:
+  - run: cat site/Dockerfile
+    has: (?i)^FROM +\S*busybox:1\.37 *$
+    hint: The first line must name the base image, `busybox:1.37`.
+    wrong:
+      busybox:1.37: httpd
+  - run: docker build -q -t trial:1 site
+    has: sha256
+    hint: Docker cannot build this Dockerfile. `COPY` takes a file and a destination.
+    causes:
+    - cell: source
+      has: COPY +\S*site/index
+      hint: The file's path starts inside the directory `site`, so leave out `site/`.
+    wrong:
+      COPY index.html .: COPY site/index.html .
+  - run: kind load docker-image trial:1; kubectl run trial --image=trial:1; sleep 10; kubectl exec trial -- wget -qO- localhost:8080
+    has: Open until 5
+    hint: A container of this image does not serve `index.html`. Copy that file to the same place as `about.html`.
+    wrong:
+      COPY index.html .: COPY index.html /
+
+load:
+  hint: Use the command from the second item above, with the image's name and tag in place of `IMAGE`.
+  answer: |
+    %%terminal
+    kind load docker-image site:2
+  wait: 1m
+  checks:
+  - run: ssh worker-1 crictl images | grep library/site; ssh worker-2 crictl images | grep library/site
+    has: (?s)site +2 .*site +2
+    hint: The workers do not have `site:2`. Load the image with the tag that the Deployment uses.
+    wrong:
+      site:2: site:1
+  review:
+    ask: You have built the image `site:2` with Docker. Copy it to the nodes of your kind cluster.
+    setup: |
+      %%terminal
+      mkdir app
+      echo "FROM busybox:1.37" > app/Dockerfile
+      docker build -q -t site:1 -t site:2 app
+    vary:
+      site: name
+
+release:
+  hint: You need three lines. They are the `docker`, `kind` and `kubectl set image` lines of the previous cell, with the new tag.
+  answer: |
+    %%terminal
+    docker build -t site:3 site
+    kind load docker-image site:3
+    kubectl set image deployment site site=site:3
+    sleep 40
+    kubectl exec deployment/site -- wget -qO- localhost:8080
+  checks:
+  - run: docker images -q site:3
+    hint: There is no image `site:3`. Build it with `docker build -t NAME:TAG DIRECTORY`.
+    wrong:
+      docker build -t site:3 site: docker build -t site:3
+  - get: deployment/site .spec.template.spec.containers[0].image
+    image: site:3
+    hint: The Deployment has the image `{found}`. Update it with `kubectl set image`.
+    wrong:
+      site=site:3: site=site:2
+  - get: pods -l app=site .items[*].status.containerStatuses[*].ready
+    lacks: "false"
+    hint: The new Pod cannot start. Load `site:3` onto the nodes.
+    wrong:
+      docker-image site:3: docker-image site:2
+  - run: kubectl exec deployment/site -- wget -qO- localhost:8080
+    has: Open until 7
+    hint: '`site:3` does not serve the new page. Build it from the directory `site`.'
+    wrong:
+      docker build -t site:3 site: docker tag site:1 site:3
+
+arguments:
+  hint: '`Ada` must take the place of `world`, which is in `CMD`. The table shows which field replaces that.'
+  answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: greeter
+    spec:
+      restartPolicy: Never
+      containers:
+      - name: greeter
+        image: greeter:1
+        args: ["Ada"]
+  done: The container ran `echo Hello, Ada`.
+  wait: 15s
+  checks:
+  - get: pod/greeter
+    hint: The Pod was not created. Use one of the two fields in the table.
+    wrong:
+      args: cmd
+  - run: kubectl logs greeter
+    is: Hello, Ada
+    hint: The Pod does not print `Hello, Ada`.
+    causes:
+    - cell: source
+      has: 'command: *\[.Ada'
+      hint: '`command` replaces the whole `ENTRYPOINT`, so the container looked for a program named `Ada`.'
+    wrong:
+      args: command
