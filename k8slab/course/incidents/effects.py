@@ -262,6 +262,8 @@ def _path(entry: Entry) -> str:
 
 def _is_outside_api(entry: Entry) -> bool:
     """Return whether an entry changes a node or an image. Scratch files do not count."""
+    if entry.kind == "image" and "node" in entry.data:  # A build changes nothing until its image leaves Docker.
+        return entry.data["verb"] in ("publish", "load")
     return entry.kind in ("fault", "image") and not _path(entry).startswith(("/root", "/tmp", "/run"))
 
 
@@ -276,7 +278,7 @@ def is_change(entry: Entry) -> bool:
 def described(entry: Entry) -> str:
     """Describe a journal entry that changes a node or an image."""
     if entry.kind == "image":
-        return f"changed the image {entry.data.get('name')}"
+        return f"changed the image {entry.data.get('name') or ', '.join(entry.data['names'])}"
     verb, targets = entry.data["verb"], entry.data["targets"]
     if verb in ("write_file", "write_manifest"):
         return f"wrote {targets[1]} on {targets[0]}"
