@@ -108,7 +108,10 @@ def deployed(case):
     observe.eventually(lab, lambda: observe.rolled_out(lab, "menu"))
     pods = observe.deployed(lab, "menu")
     case.expect(len(pods) == 2, f"expected 2 ready replicas, found {len(pods)}")
+    identity = sh(lab, f"docker images -q {IMAGE}").stdout.strip()
     for pod in pods:
         image = pod.spec.containers[0].image
-        case.expect(image.rpartition("/")[2] == IMAGE, "the replicas do not run menu:1.0")
+        case.expect(identity and image.rpartition("/")[2] == IMAGE, "the replicas do not run menu:1.0")
+        is_current = identity in pod.status.containerStatuses[0].imageID
+        case.expect(is_current, "a replica runs an earlier build of menu:1.0")
         expect_pages(case, lab, pod, 8080, PAGES)

@@ -371,7 +371,9 @@ class Explanation(Networked, Travel):
         built = self.cluster.built_images()
         if not built:
             raise CommandError("this lab has no built image: run `docker build -t NAME DIRECTORY` in the terminal")
-        by_full_name = {parse_reference(name).canonical: image for name, image in built.items()}
+        # podman puts `localhost/` before a name without a registry, and also finds the image without that prefix.
+        spellings = {name.removeprefix("localhost/"): image for name, image in built.items()} | built
+        by_full_name = {parse_reference(name).canonical: image for name, image in spellings.items()}
         images = {} if names else built
         for name in names:
             try:

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator, Mapping
-from itertools import groupby
+from itertools import groupby, pairwise
 from textwrap import shorten
 from typing import NamedTuple
 
 from k8slab.i18n import _, ngettext
 from k8slab.runtime.built_image import BuiltImage, Config, Layer
+from k8slab.runtime.filesystem import INSTALLED, MARK
 from k8slab.views.panel import bold, div, legend, line, panel, span, swatch
 
 #: The most files that a layer lists, and the most characters of an instruction or a setting.
@@ -39,7 +40,7 @@ class Stack(NamedTuple):
 
 
 class Band(NamedTuple):
-    """A layer in the picture. `layer` is None for the base, whose `height` is 0. `stacks` are the images that have it."""
+    """A layer in the picture. The base has no `layer`, and the `height` 0. `stacks` are the images that have it."""
 
     layer: Layer | None
     height: int
@@ -150,13 +151,19 @@ def _contents(layer: Layer | None) -> str:
         return _("base image")
     if not layer.files:
         return "" if layer.not_simulated else _("no files")
-    listed = [
-        _("deletes {path}").format(path=path) if layer.files[path] is None else path
-        for path in sorted(layer.files)[:MOST_FILES]
-    ]
-    if more := len(layer.files) - len(listed):
+    # A file's owner and mode are stored under a second key, and a directory is implied by the files in it.
+    paths = sorted({path.removesuffix(MARK) for path in layer.files})
+    paths = [path for path, after in pairwise([*paths, ""]) if not (path.endswith("/") and after.startswith(path))]
+    listed = [_change(layer, path) for path in paths[:MOST_FILES]]
+    if more := len(paths) - len(listed):
         listed.append(ngettext("{n} more file", "{n} more files", more).format(n=more))
     return ", ".join(listed)
+
+
+def _change(layer: Layer, path: str) -> str:
+    directory, _slash, name = path.rpartition("/")
+    shown = _("package {name}").format(name=name) if directory == INSTALLED else path
+    return _("deletes {path}").format(path=shown) if layer.files.get(path, "") is None else shown
 
 
 def _skipped(layer: Layer | None) -> str:
