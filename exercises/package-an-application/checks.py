@@ -108,7 +108,7 @@ def deployed(case):
     observe.eventually(lab, lambda: observe.rolled_out(lab, "menu"))
     pods = observe.deployed(lab, "menu")
     case.expect(len(pods) == 2, f"expected 2 ready replicas, found {len(pods)}")
-    identity = sh(lab, f"docker images -q {IMAGE}").stdout.strip()
+    identity = sh(lab, "docker inspect -f '{{.Id}}' " + IMAGE).stdout.strip()
     for pod in pods:
         image = pod.spec.containers[0].image
         case.expect(identity and image.rpartition("/")[2] == IMAGE, "the replicas do not run menu:1.0")

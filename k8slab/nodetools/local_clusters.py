@@ -54,7 +54,8 @@ def _kind_load(shell: Context, what: str, words: Argv, nodes: str) -> int:
     for name, image, lacking in loaded if names else ():
         states = [f'not yet present on node "{node}", loading...' for node in lacking]
         for state in states or ["found to be already present on all nodes."]:
-            shell.complain(f'Image: "{name}" with ID "{image.id}" {state}')
+            # kind writes this progress to standard error, which a notebook would show as a failure.
+            shell.write(f'Image: "{name}" with ID "{image.id}" {state}\n')
     return 0
 
 

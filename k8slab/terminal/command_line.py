@@ -98,7 +98,7 @@ def run_script(lab: Lab, line: str, stdin: str = "", hints: list[str] | None = N
     """Run a cell's commands in the first node's shell. The first word may be a kubectl verb without `kubectl`."""
     first = _FIRST.match(line)
     is_complete = is_own(line) or _was_defined(line, lab) or (first is not None and first[1] == "kubectl")
-    script = line if is_complete else f"kubectl {line}"
+    script = line if is_complete or line.lstrip().startswith("#") else f"kubectl {line}"
     aliases = lab.terminal(first_machine(lab)).tables.get("aliases", {})
     typed = line.typed if isinstance(line, Composed) else script
     paths, network = in_script(typed, aliases), host_network(lab, lab._typed_names.urls_in(typed))

@@ -143,7 +143,7 @@ def _band_html(band: Band, image: BuiltImage, place: str) -> str:
 
 
 def _instruction(layer: Layer | None, image: BuiltImage) -> str:
-    return _shortened(layer.created_by) if layer else f"FROM {image.base or 'scratch'}"
+    return _shortened(layer.created_by.replace("RUN /bin/sh -c ", "RUN ", 1)) if layer else f"FROM {image.base or 'scratch'}"
 
 
 def _contents(layer: Layer | None) -> str:
@@ -151,8 +151,9 @@ def _contents(layer: Layer | None) -> str:
         return _("base image")
     if not layer.files:
         return "" if layer.not_simulated else _("no files")
-    # A file's owner and mode are stored under a second key, and a directory is implied by the files in it.
-    paths = sorted({path.removesuffix(MARK) for path in layer.files})
+    # A path's owner and mode are stored under a second key, and a directory is implied by the files in it.
+    names = {path.removesuffix(MARK) for path in layer.files}
+    paths = sorted(name for name in names if f"{name}/" not in names)
     paths = [path for path, after in pairwise([*paths, ""]) if not (path.endswith("/") and after.startswith(path))]
     listed = [_change(layer, path) for path in paths[:MOST_FILES]]
     if more := len(paths) - len(listed):

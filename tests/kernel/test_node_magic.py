@@ -52,3 +52,8 @@ def test_a_script_of_a_lesson(capsys):
     MachineMagics(Notebook()).terminal("", "cat <<EOF | kubectl apply -f -\nkind: Namespace\napiVersion: v1\n"
                                            "metadata: {name: shop}\nEOF\nkubectl get ns shop -o name\n")  # fmt: skip
     assert capsys.readouterr().out == "namespace/shop created\nnamespace/shop\n"
+
+
+def test_a_script_can_start_with_a_comment(capsys):
+    MachineMagics(Notebook()).terminal("", "# task: greet\necho hi\n")
+    assert capsys.readouterr().out == "hi\n"

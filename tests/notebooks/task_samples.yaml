@@ -290,6 +290,21 @@ high-availability:
     - [{":30080": ""}, node port is, name of the Service]
   leases:
     right: [kubectl get lease -A]
+images:
+  dockerfile:
+    right: [{COPY index.html .: COPY index.html /site/}, {FROM busybox: FROM docker.io/library/busybox}]
+    wrong:
+    - [{COPY index.html .: COPY index.html}, takes a file and a destination, leave out]
+    - [{COPY index.html .: COPY site/index.html .}, leave out]
+    - [{COPY index.html .: COPY about.html .}, does not serve]
+  load:
+    right: [{kind load docker-image: minikube image load}]
+    wrong: [[{site:2: site:2 --nodes worker-1}, do not have], [{kind load docker-image: docker push}, do not have]]
+  release:
+    right: [{docker build -t site:3 site: docker tag site:2 site:3}]
+  arguments:
+    right: [{'args: ["Ada"]': 'command: ["echo", "Hello, Ada"]'}]
+    wrong: [[{args: command}, looked for a program]]
 kustomize-and-helm:
   install:
     wrong: [[{Count=2: Count=3}, needs 2, replicaCount]]

@@ -43,7 +43,7 @@ def test_two_tags_of_one_image_have_one_column():
 
 
 def test_the_text_has_the_settings_and_what_each_layer_did():
-    many = Layer("COPY . /", {f"/{name}": "" for name in ("a", "a\0", "b", "c/", "c/c", "d", "e", "f")})
+    many = Layer("COPY . /", {f"/{name}": "" for name in ("a", "a\0", "b", "c\0", "c/", "c/c", "d", "e", "f")})
     layers = (many, Layer("RUN rm /a", {"/a": None}), Layer("RUN go build", not_simulated="go build"), Layer("USER 7"))
     assert layers_text({"app": BuiltImage("", Config(user="7"), layers)}).splitlines()[1:] == [
         "  user: 7",

@@ -16,7 +16,10 @@ def build_with(lab, line, image):
 def a_deleted_file_stays_in_its_layer(lab):
     build_with(lab, "RUN rm about.html", "site:9")
     layers = lab.layers("site:9").graph["site:9"].layers
-    assert [one.files["/site/about.html"] for one in layers if "/site/about.html" in one.files] == ["We sell tea\n", None]
+    assert [one.files["/site/about.html"] for one in layers if "/site/about.html" in one.files] == [
+        "We sell tea\n",
+        None,
+    ]
 
 
 def a_pushed_image_runs(lab):
@@ -55,4 +58,7 @@ def an_early_user_fails_the_build(lab):
 def latest_is_pulled(lab):
     sh(lab, "docker tag site:3 site; kind load docker-image site; kubectl run latest --image=site")
     lab.run("20s")
-    assert lab.get("pod/latest").status.containerStatuses[0].state.waiting.reason in ("ErrImagePull", "ImagePullBackOff")
+    assert lab.get("pod/latest").status.containerStatuses[0].state.waiting.reason in (
+        "ErrImagePull",
+        "ImagePullBackOff",
+    )

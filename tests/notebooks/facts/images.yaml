@@ -25,7 +25,7 @@ deploy:
 page:
 - says: The Pod serves your page
   output: Open until 6
-same-tag:
+same-page:
 - says: The old page
   output: Open until 6
 - says: any Pod that starts later gets the new page, so replicas can differ

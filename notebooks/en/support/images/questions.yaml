@@ -21,7 +21,7 @@ not-loaded:
     why: The API server stores the image's name, and does not check whether the image exists.
 
 same-tag:
-  question: Which page does the Deployment serve 30 seconds later?
+  question: You build, load and set `site:2` again, with a new page. Which page does the Deployment serve 30 seconds later?
   choices:
   - text: The new page, after a rolling update
     why: Only a change to the Pod template starts a rollout, and the image's name is the same.

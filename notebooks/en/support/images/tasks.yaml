@@ -57,7 +57,7 @@ load:
       site: name
 
 release:
-  hint: You need three lines. They are the `docker`, `kind` and `kubectl set image` lines of the previous cell, with the new tag.
+  hint: You need three lines. They are the `docker`, `kind` and `kubectl set image` lines that you ran for `site:2`, with the new tag.
   answer: |
     %%terminal
     docker build -t site:3 site
