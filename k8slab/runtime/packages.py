@@ -60,7 +60,7 @@ PACKAGES: dict[str, str] = {
         which run-parts hostname getent getconf ldd iconv locale su mount umount mountpoint more dmesg flock getopt
         lscpu nsenter unshare setsid chroot pidof perl clear tput reset fallocate swapon swapoff taskset chrt ionice
         setpriv last mesg service chage usermod gpasswd chpasswd chsh chfn newgrp apt apt-get apt-cache apt-mark dpkg
-        useradd groupadd groupdel userdel passwd login logger rev runuser shasum
+        adduser addgroup useradd groupadd groupdel userdel passwd login logger rev runuser shasum
     """,
     "redhat": """
         sh which hostname getent getconf ldd su mount umount mountpoint more dmesg flock getopt lscpu nsenter unshare
@@ -155,7 +155,7 @@ OTHERS = frozenset(
     monitoring-plugins moreutils mosh mosquitto mosquitto-clients msmtp multipath-tools musl musl-dev musl-locales mutt
     mycli mysql-server ncat ncdu ncftp ndisc6 neofetch neovim netdiscover netfilter-persistent nethogs nfs-common
     nfs-kernel-server nfs-utils nftables nginx-extras nginx-full nginx-light ngrep ninja-build nload nmon ntfs-3g ntp
-    ntpdate numactl nvme-cli nyancat octave open-iscsi openldap-clients openssh openssh-client openssh-client-default
+    ntpdate nvme-cli nyancat octave open-iscsi openldap-clients openssh openssh-client openssh-client-default
     openssh-keygen openssh-server openssh-sftp-server openvpn oping optipng p7zip p7zip-full packer pandoc parallel
     parted pass passwd patchelf pbzip2 pciutils pdftk percona-toolkit perf perl-dbi perl-utils pgcli pigz pinentry-tty
     pipx pkg-config pkgconf podman policycoreutils poppler-utils postfix postgresql postgresql-contrib privoxy
