@@ -19,7 +19,7 @@ MOST_FILES, MOST_CHARACTERS = 4, 160
 _CSS = """
 .k8s-stacks{display:grid;gap:4px 10px}
 .k8s-stacks .k8s-card{margin:0;padding:4px 10px}
-.k8s-image .k8s-muted{margin-left:8px}
+.k8s-image-id{margin-left:8px}
 .k8s-settings{display:grid;grid-template-columns:auto 1fr;gap:0 10px;align-items:baseline}
 .k8s-settings .k8s-muted{white-space:nowrap}
 .k8s-layer{--tint:var(--k8s-orange);display:flex;flex-wrap:wrap;gap:0 16px;justify-content:space-between;
@@ -76,7 +76,7 @@ def layers_html(images: Mapping[str, BuiltImage]) -> str:
     """Draw images side by side: the base at the bottom, a band for each instruction, and the configuration on top."""
     stacks = stacks_of(images)
     bands = list(bands_of(stacks))
-    cells = [div("card image", _title(one), _settings_html(one.image.config), style="grid-row:1") for one in stacks]
+    cells = [div("card", _title(one), _settings_html(one.image.config), style="grid-row:1") for one in stacks]
     for band in bands:
         row = 2 + bands[0].height - band.height
         place = f"grid-row:{row};grid-column:{band.stacks.start + 1}/{band.stacks.stop + 1}"
@@ -111,7 +111,7 @@ def _short_id(image: BuiltImage) -> str:
 
 
 def _title(stack: Stack) -> str:
-    return div("", bold(", ".join(stack.names)), span("muted code", _short_id(stack.image)))
+    return div("", bold(", ".join(stack.names)), span("muted code image-id", _short_id(stack.image)))
 
 
 def _settings(config: Config) -> list[tuple[str, str]]:
@@ -143,7 +143,11 @@ def _band_html(band: Band, image: BuiltImage, place: str) -> str:
 
 
 def _instruction(layer: Layer | None, image: BuiltImage) -> str:
-    return _shortened(layer.created_by.replace("RUN /bin/sh -c ", "RUN ", 1)) if layer else f"FROM {image.base or 'scratch'}"
+    return (
+        _shortened(layer.created_by.replace("RUN /bin/sh -c ", "RUN ", 1))
+        if layer
+        else f"FROM {image.base or 'scratch'}"
+    )
 
 
 def _contents(layer: Layer | None) -> str:

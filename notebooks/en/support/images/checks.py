@@ -30,7 +30,8 @@ def rolled_out(case):
     deployment = observe.find(lab, "deployments", "site")
     case.expect(deployment, "there is no Deployment site", "Run the lesson's cells first.")
     template = deployment.spec.template
-    case.expect(observe.uses(template, IMAGE), "the Deployment does not use site:4", "Run `kubectl set image`.")
+    name = template.spec.containers[0].image.rpartition("/")[2]  # The image may come from a registry.
+    case.expect(name == IMAGE, "the Deployment does not use site:4", "Run `kubectl set image`.")
     contexts = [one.securityContext for one in (template.spec.containers[0], template.spec) if one.securityContext]
     settings = [one.runAsNonRoot for one in contexts if one.runAsNonRoot is not None]
     case.expect(settings[:1] == [True], "the Deployment does not set runAsNonRoot", "Run the `kubectl patch` cell.")
