@@ -3,7 +3,8 @@
 Each module whose name does not start with an underscore is one template, in the format of ``checks/task.py``. It
 also has a ``TITLE``, its ``DOMAINS`` by exam, the ``LESSON`` that teaches it, and an ``EXPLANATION`` of the solution.
 Every check is a sub-task, and fails on the untouched lab. Its title may contain `{name}`, like the task's text.
-A new template sets ``ADAPTIVE_ONLY``, so that each seed keeps its tasks. `documentation.yaml` lists the pages that a task links to.
+A new template sets ``ADAPTIVE_ONLY``, so that each seed keeps its tasks.
+`documentation.yaml` lists the pages that a task links to.
 """
 
 from __future__ import annotations

@@ -25,8 +25,9 @@ kind load docker-image {app}:{version}
 kubectl -n {ns} run {app} --image={app}:{version}
 """
 EXPLANATION = """
-`--build-arg` sets an `ARG` of the Dockerfile, and `-t` names the image. `docker save` keeps that name only if you give it
-the name instead of the image's ID. Nodes cannot see Docker's images, so the Pod starts only after you load the image.
+`--build-arg` sets an `ARG` of the Dockerfile, and `-t` names the image. `docker save` keeps that name only if you
+give it the name instead of the image's ID. Nodes cannot see Docker's images, so the Pod starts only after you load the
+image.
 """
 DOCKERFILE = """
 FROM busybox:1.37

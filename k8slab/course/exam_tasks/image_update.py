@@ -29,7 +29,8 @@ kubectl -n {ns} set image deployment {app} main=registry.example.com/{app}:2
 """
 EXPLANATION = """
 `ENV` and `USER` go into the image's configuration, whereas an `ARG` exists only during the build. Put `USER` after the
-`RUN` step, which needs root. The registry is a part of the image's name, and nodes can pull the image only after the push.
+`RUN` step, which needs root. The registry is a part of the image's name, and nodes can pull the image only after the
+push.
 """
 DOCKERFILE = """
 FROM busybox:1.37

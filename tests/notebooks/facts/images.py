@@ -48,7 +48,7 @@ def a_named_user_is_refused(lab):
     build_with(lab, "USER nobody", "site:9")
     kubectl(lab, "set image deployment site site=site:9")
     lab.run("30s")
-    assert "non-numeric user (nobody)" in kubectl(lab, "describe pods -l app=site")
+    assert "non-numeric user (nobody)" in kubectl(lab, "get events")
 
 
 def an_early_user_fails_the_build(lab):
