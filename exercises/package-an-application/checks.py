@@ -45,7 +45,7 @@ def expect_rebuild(case, pages):
         sh(lab, f"echo '{text}' > menu/pages/{name}")
     result = sh(lab, "docker build -t rebuilt:1 menu && kind load docker-image rebuilt:1")
     case.expect(result.exit_code == 0, "~/menu/Dockerfile does not build", "Run `docker build menu` to see the error.")
-    base = lab.layers("rebuilt:1").graph["rebuilt:1"].base
+    base = lab.layers("rebuilt:1").graph["rebuilt:1"]["base"]
     case.expect(observe.is_image(base, "busybox:1.37"), "the base image is not busybox:1.37")
     expect_pages(case, lab, started(case, lab, "rebuilt", "rebuilt:1"), 8080, pages)
 
@@ -90,7 +90,7 @@ def non_root(case):
 def no_key(case):
     lab = case.begin(built)
     case.expect(KEY in sh(lab, "cat menu/deploy.key").stdout, "~/menu/deploy.key was moved or changed")
-    files = [one for layer in lab.layers(IMAGE).graph[IMAGE].layers for one in layer.files.items()]
+    files = [one for layer in lab.layers(IMAGE).graph[IMAGE]["layers"] for one in layer.items()]
     for path, text in files:
         case.expect(KEY not in (text or ""), f"a layer has the key in {path}")
     has_pages = any(PAGES["index.html"] in (text or "") for _, text in files)

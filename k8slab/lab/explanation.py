@@ -348,8 +348,8 @@ class Explanation(Networked, Travel):
             *images: The images' names, such as ``"site:1"``. The default is all built images.
 
         Returns:
-            The picture. Its ``graph`` maps each name to an image with ``layers``, and each layer has ``files``: their
-            contents by path, or None for a deleted file.
+            The picture. Its ``graph`` has a dict for each name, with the image's ``"base"`` and its ``"layers"``. A
+            layer maps paths to their contents, or to None for a deleted file.
 
         Raises:
             CommandError: There is no such image.
@@ -358,7 +358,7 @@ class Explanation(Networked, Travel):
             >>> lab = Lab()
             >>> script = "mkdir app; printf 'FROM busybox:1.37\\nRUN echo hi > /hi' > app/Dockerfile"
             >>> _ = lab.node("control-plane-1").run(script + "; docker build -t app:1 app")
-            >>> lab.layers("app:1").graph["app:1"].layers[0].files
+            >>> lab.layers("app:1").graph["app:1"]["layers"][0]
             {'/hi': 'hi\\n'}
         """
         return composable("PictureView", self, self._layers(images))
@@ -366,7 +366,7 @@ class Explanation(Networked, Travel):
     @locked
     def _layers(self, names: Sequence[str]) -> Display:
         from k8slab.containers.images.reference import InvalidReference, parse_reference
-        from k8slab.views.layers import layers_html, layers_text
+        from k8slab.views.layers import layers_data, layers_html, layers_text
 
         built = self.cluster.built_images()
         if not built:
@@ -380,7 +380,7 @@ class Explanation(Networked, Travel):
                 images[name] = by_full_name[parse_reference(str(name)).canonical]
             except (InvalidReference, KeyError):
                 raise CommandError(f"there is no built image {name!r}: choose one of {', '.join(built)}") from None
-        return Display(layers_text(images), layers_html(images), images)
+        return Display(layers_text(images), layers_html(images), layers_data(images))
 
 
 def _labels(a: Any, b: Any) -> tuple[str, str]:

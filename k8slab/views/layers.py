@@ -102,6 +102,18 @@ def layers_text(images: Mapping[str, BuiltImage]) -> str:
     return "\n".join(lines)
 
 
+def layers_data(images: Mapping[str, BuiltImage]) -> dict[str, dict[str, object]]:
+    """Return each image's base and the files of its layers as plain data, without their owners and modes."""
+    return {
+        name: {"base": image.base, "layers": [_files(layer) for layer in image.layers]}
+        for name, image in images.items()
+    }
+
+
+def _files(layer: Layer) -> dict[str, str | None]:
+    return {path: text for path, text in layer.files.items() if not path.endswith(MARK)}
+
+
 def _below(stack: Stack, height: int) -> tuple[str, tuple[Layer, ...]]:
     return stack.image.base, stack.image.layers[:height]
 

@@ -15,11 +15,8 @@ def build_with(lab, line, image):
 
 def a_deleted_file_stays_in_its_layer(lab):
     build_with(lab, "RUN rm about.html", "site:9")
-    layers = lab.layers("site:9").graph["site:9"].layers
-    assert [one.files["/site/about.html"] for one in layers if "/site/about.html" in one.files] == [
-        "We sell tea\n",
-        None,
-    ]
+    layers = lab.layers("site:9").graph["site:9"]["layers"]
+    assert [one["/site/about.html"] for one in layers if "/site/about.html" in one] == ["We sell tea\n", None]
 
 
 def a_pushed_image_runs(lab):
