@@ -39,7 +39,7 @@ _HERE = re.compile(r"<<-?\s*['\"]?(\w+)['\"]?")
 _COMMAND = re.compile(r"[\w.-]+[ \t]+[^\s=]")
 #: The start of a shell script: a command with arguments, an assignment without spaces, or a loop.
 _SCRIPT = re.compile(
-    r"(?:export[ \t]+)?\w+=\S|(?:for|while)\b.*\bdo\b"
+    r"(?:export[ \t]+)?\w+=\S|(?:for|while)\b.*\bdo\b|(?:docker|podman)[ \t]+[a-z]+[ \t].*="
     r"|[\w.-]+(?:[ \t]+[^\s=(,:][^=(]*|[ \t]+-.*|[ \t].*(?:\||<<|\$\(|\$\{).*)?$"
 )
 

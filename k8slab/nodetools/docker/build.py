@@ -70,7 +70,7 @@ def _build(
     image = replace(stage.image, placeholder=shell.ask(PlaceholderReason(stage.image)))
     store.add(image, tags)
     builder.number += 1
-    builder.say("\n".join((f"writing image {image.id} done", *(f"naming to {name} done" for name in names))))
+    builder.show("\n".join((f"writing image {image.id} done", *(f"naming to {name} done" for name in names))))
     shell.write(f"{image.id}\n" * is_quiet)
     if image.placeholder:
         shell.complain(

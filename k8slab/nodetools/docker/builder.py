@@ -78,7 +78,7 @@ class Builder:
             raise BuildError(f'target stage "{target}" could not be found')
         return self._stage(index)
 
-    def say(self, text: str) -> None:
+    def show(self, text: str) -> None:
         """Print lines of the current step."""
         self.write("".join(f"#{self.number} {line}\n" for line in text.splitlines()))
 
@@ -130,7 +130,7 @@ class Builder:
 
     def _begin(self, title: str) -> None:
         self.number += 1
-        self.say(" ".join(title.split()))
+        self.show(" ".join(title.split()))
 
     def _apply(self, stage: Stage, instruction: Instruction, index: int, places: Iterator[str]) -> None:
         if instruction.name == "ARG":
@@ -162,10 +162,10 @@ class Builder:
         if not cached:
             self.store.cache(key, layer if instruction.name == "RUN" else Layer(layer.created_by))
         if layer.not_simulated:
-            self.say(
+            self.show(
                 f"k8slab: `{layer.not_simulated}` is not simulated. The build goes on, but this step is incomplete."
             )
-        self.say("CACHED" if cached else f"DONE {took / SECOND:.1f}s")
+        self.show("CACHED" if cached else f"DONE {took / SECOND:.1f}s")
         stage.add(layer)
         stage.key = digest((key, layer))
 
@@ -177,7 +177,7 @@ class Builder:
             return Layer(created_by, not_simulated=f"RUN {mounts[0]}"), 0
         result = self.shell.ask(RunStep(stage.image, argv, dict(stage.arguments), self.shell.wall + self.shell.now))
         lines = [line for line in result.output.splitlines() if line]
-        self.say("\n".join(["..."] * (len(lines) > SHOWN_LINES) + lines[-SHOWN_LINES:]))
+        self.show("\n".join(["..."] * (len(lines) > SHOWN_LINES) + lines[-SHOWN_LINES:]))
         process = f'process "{" ".join(argv)}"'
         if result.error == "never":
             raise BuildError(f"{process} does not end, so k8slab stopped it. To start a server, use CMD instead of RUN")
@@ -228,7 +228,7 @@ class Builder:
                 entries.append((posixpath.join(target, *path), entry))
         left_out = [*tree.left_out, *(posixpath.basename(path) for path, entry in entries if OMITTED in entry.text)]
         if left_out:
-            self.say(f"k8slab: copied without their contents, to save memory: {', '.join(sorted({*left_out})[:5])}")
+            self.show(f"k8slab: copied without their contents, to save memory: {', '.join(sorted({*left_out})[:5])}")
         tree.left_out.clear()
         mode = int(options["chmod"], 8) if "chmod" in options else None
         changes |= stage.copied(entries, owner, mode)
