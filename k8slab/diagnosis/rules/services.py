@@ -9,6 +9,7 @@ from contextlib import suppress
 from itertools import product
 from typing import Any
 
+from k8slab.api.balancing import PORT_IN_USE
 from k8slab.containers.assumptions import Fact
 from k8slab.diagnosis.assumptions import assuming
 from k8slab.diagnosis.behaviour import requests
@@ -277,7 +278,8 @@ def _port(view: Observer, obj: Any, path: str, pod: Any) -> Finding | None:
         named = [one.name for one in declared if one.name]
         cause = _("its `targetPort` is the name `{port}`, which no port of the Pods has").format(port=port.targetPort)
         detail = _("The application's ports are {ports}.").format(ports=listed(named)) if named else ""
-        return wrong("targetPort", cause, named or [*(listeners or numbers)], detail)
+        found = wrong("targetPort", cause, named or [*(listeners or numbers)], detail)
+        return assuming(view, pod, "", found, Fact.PORTS) if listeners and not named else found
     # Only TCP listeners are visible, and a DNS server also listens on UDP.
     protocols = [one.protocol or "TCP" for one in declared if one.containerPort == number]
     protocols = protocols or (["TCP"] if number in (listeners or ()) and number != 53 else [])
@@ -371,6 +373,9 @@ def _exposure(view: Observer, obj: Any) -> list[Finding]:
     """Explain why a Service that works inside the cluster may not be reachable from outside."""
     name, evidence = obj.metadata.name, listing("Service", obj.metadata.namespace, obj.metadata.name)
     if obj.spec.type == "LoadBalancer" and not field(obj, "status.loadBalancer.ingress"):
+        if conflicts := view.warnings(obj, PORT_IN_USE):
+            cause = _("the Service `{name}` gets no external IP address, because its port on localhost is in use")
+            return [problem(obj, "spec.ports", cause.format(name=name), _LESSON, conflicts[0], evidence)]
         cause = _(
             "the Service `{name}` gets no external IP address, because no controller creates its load balancer"
         ).format(name=name)

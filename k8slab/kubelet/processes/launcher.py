@@ -7,12 +7,12 @@ from dataclasses import replace
 from typing import Any, Protocol
 
 from k8slab.api import core_v1 as core
-from k8slab.client import Client
 from k8slab.containers.assumptions import is_described
 from k8slab.containers.images import Image
 from k8slab.containers.images.reference import parse_reference
 from k8slab.containers.images.settings import has_settings
 from k8slab.containers.images.variables import variables
+from k8slab.containers.placeholder_page import PlaceholderPage
 from k8slab.containers.process import Process
 from k8slab.errors import ApiError
 from k8slab.kubelet.interfaces import Host, Worker
@@ -30,13 +30,13 @@ with lazy_imports(globals()):
     from k8slab.containers.images.notices import with_notices
     from k8slab.kubelet.pod.slow_hooks import Hook
     from k8slab.kubelet.processes.api_clients import worked
+    from k8slab.kubelet.processes.placeholder_configuration import configuration
     from k8slab.kubelet.processes.sampling import Sampler
 
 
 class Launching(Host, Protocol):
     """The kubelet as the launcher sees it: the services needed to start containers, and those to notify."""
 
-    caches: Client
     cni: Any
     control_plane: Any
     senders: Any
@@ -95,7 +95,7 @@ class Launcher:
         self.kubelet.cni.leave(container.id)
         self.kubelet.world.ended(container)
 
-    def environment(self, worker: Worker, spec: core.Container) -> dict[str, str]:
+    def environment(self, worker: Worker, spec: core.Container, lookup: Lookup | None = None) -> dict[str, str]:
         """Return a container's environment variables. Raise ConfigError if a source is missing."""
         pod, sandbox = worker.pod, worker.sandbox
         # An image's default command rarely reads the Service variables, so they are otherwise computed on demand.
@@ -107,7 +107,7 @@ class Launcher:
         )
         services = self.service_variables(pod) if looks else {}
         own = variables(image, spec.image or "") if image is not None else {}
-        lookup = Lookup(self.kubelet.caches, pod.metadata.namespace)
+        lookup = lookup or Lookup(self.kubelet.caches, pod.metadata.namespace)
         return environment(pod, spec, lookup, sandbox.facts(), services, own, sandbox.volumes)
 
     def image_of(self, pod: core.Pod, spec: core.Container, image_id: str = "") -> Image | None:
@@ -151,6 +151,7 @@ class Launcher:
     def process(self, worker: Launched, container: Container, image: Image, env: dict[str, str]) -> Process:
         """Start a container's process. Raise StartError on failure."""
         kubelet, program = self.kubelet, image.program
+        has_page = program.stand_in and not program.body and program.server is None
         container.spec, container.image = with_subpaths(container.spec, env), image
         taken = taken_ports(self._sharing(worker), container)
         is_exact = worker.static or is_described(container.spec.image or "", image, kubelet.images.registry)
@@ -194,6 +195,9 @@ class Launcher:
             taken,
         )
         worker.sandbox.mounts.show_disks(container, process)
+        if has_page:
+            shown = configuration(worker, container.spec, image, process, self.environment)
+            process.page = PlaceholderPage(process.image, program.body, image.about if image.built else "", shown)
         return process
 
 
