@@ -359,7 +359,7 @@ maven-wrapper:
 
 jar:
   port: 8080
-  why: Java
+  why: bytecode
   files:
     Dockerfile: &jar_dockerfile |
       FROM openjdk:8-jdk-alpine
