@@ -94,6 +94,17 @@ def overload() -> Lab:
     return lab
 
 
+def desktop() -> Lab:
+    """Publish a placeholder on localhost, and stop a container whose image lacks the program of its hook."""
+    lab = Lab(desktop=True, seed=4)
+    _kubectl(lab, "run shop --image=example/shop:1 --env=PORT=8181", "expose pod shop --port=8181 --type=LoadBalancer")
+    hook = {"preStop": {"exec": {"command": ["sleep", "5"]}}}
+    containers = [{"name": "who", "image": "traefik/whoami:v1.10", "lifecycle": hook}]
+    lab.apply(_object("v1", "Pod", "who", spec={"containers": containers}), echo=False)
+    _kubectl(lab, "get pod who", "delete pod who")
+    return lab
+
+
 def _object(version: str, kind: str, name: str, **fields: object) -> dict:
     return {"apiVersion": version, "kind": kind, "metadata": {"name": name}, **fields}
 
@@ -107,7 +118,7 @@ def _kubectl(lab: Lab, *commands: str) -> None:
 
 def labs() -> list[Lab]:
     """Run the labs whose histories are compared."""
-    return [workloads(), credentials(), cloud(), overload()]
+    return [workloads(), credentials(), cloud(), overload(), desktop()]
 
 
 def digest(finished: list[Lab]) -> str:
