@@ -146,10 +146,12 @@ def _axios(script: Script) -> Any:
             "headers": fields,
             "data": data,
         }
+        response = Thing(about)
+        response.closed = "response"  # The real one also has `request` and `config`.
         if answer.status < 400:
-            return databases.ready(script, Thing(about))
+            return databases.ready(script, response)
         failure = script.walker.error("Error", f"Request failed with status code {answer.status}").value
-        failure.items.update(name="AxiosError", response=Thing(about), code="ERR_BAD_REQUEST")
+        failure.items.update(name="AxiosError", response=response, code="ERR_BAD_REQUEST")
         return databases.ready(script, failure, True)
 
     def plainly(method: str) -> Callable[..., Promise]:
