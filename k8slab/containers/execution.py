@@ -33,7 +33,7 @@ from k8slab.runtime.queries import Ask, Query
 from k8slab.runtime.registry import process_spec
 from k8slab.runtime.resolver import CONFIGURATION, HOSTS
 from k8slab.runtime.sockets import ACCEPTED
-from k8slab.runtime.titles import CHILD, RENEWAL, WORKER, becomes, children, pausing, started_by, titles
+from k8slab.runtime.titles import CHILD, RENEWAL, WORKER, becomes, children, pausing, program_of, started_by, titles
 from k8slab.shell.endless import endless, is_felt, only_asks
 from k8slab.sim.clock import SECOND
 
@@ -638,12 +638,12 @@ class Execution:
         """Return the command lines of the servers that the script has started in the background, by PID."""
         if self.script is None or self.clock is None or only_asks(self.script):
             return {}
-        known = {_program(title) for _, title in self._titles()}
+        known = {program_of(title) for _, title in self._titles()}
         effects = self.running.effects if self.running is not None else self._upto(self.clock.now).effects
         found: dict[int, tuple[str, ...]] = {}
         for at, kind, _, argv in effects:
             if kind == "serve" and argv and self.started + at <= self.clock.now and tuple(argv) not in self.felled:
-                name = _program(titles(tuple(argv))[0][1])
+                name = program_of(titles(tuple(argv))[0][1])
                 if process_spec(name).is_daemon and name not in known:
                     known.add(name)
                     found[DAEMON + 10 * len(found)] = tuple(argv)
@@ -678,11 +678,6 @@ def _renewed(
     alike = (number for number, (each, _) in enumerate(servers) if type(each.server) is type(program.server))
     place = next(alike, 0)
     return [*servers[:place], (program, argv or servers[place][1]), *servers[place + 1 :]]
-
-
-def _program(title: object) -> str:
-    """Return a process's program name from its title."""
-    return str(title).split(" ")[0].rpartition("/")[2].rstrip(":")
 
 
 def thinned(writes: list[tuple[int, str, str | None]]) -> list[tuple[int, str, str | None]]:

@@ -204,3 +204,8 @@ def _words(command: Any) -> tuple[str, ...]:
     """Return a parsed command's words, or an empty tuple if any word needs shell expansion."""
     plain = all(part[0] == "text" for word in command[2] for part in word)
     return tuple("".join(part[1] for part in word) for word in command[2]) if plain else ()
+
+
+def program_of(title: object) -> str:
+    """Return a process's program name from its title."""
+    return str(title).split(" ")[0].rpartition("/")[2].rstrip(":")

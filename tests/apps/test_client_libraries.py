@@ -184,6 +184,13 @@ def test_scripts_in_javascript_reach_them_too(lab, script, said):
     assert str(lab.kubectl(f"exec db -c node -- node -e {shlex.quote(script)}", echo=False).stdout) == said
 
 
+def test_a_field_that_only_the_real_axios_has_is_refused(lab):
+    script = "require('axios').get('http://localhost:8080').then(r => console.log(r.status, r.request.res))"
+    server = "require('http').createServer((q, s) => s.end('a')).listen(8080)"
+    line = shlex.quote(f"node -e {shlex.quote(server)} & sleep 1; node -e {shlex.quote(script)}; kill %1")
+    assert "response.request" in lab.kubectl(f"exec db -c node -- sh -c {line}", echo=False).stderr
+
+
 def test_values_are_put_into_statements_as_each_driver_has_them():
     assert literal("it's") == "'it''s'" and literal([1, "a"]) == "1, 'a'" and literal(True) == "true"
     assert filled("select $2, $1", [1, "a"]) == "select 'a', 1"
