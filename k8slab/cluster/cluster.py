@@ -197,7 +197,7 @@ class Cluster:
         self.reader = Client(self.gate.read, self.clock, self.trace, user=ADMIN, user_agent="kubectl", scheme=scheme)
         """A client that reads from the store, even while no API server is running."""
         self.history = History(self.clock, self.store, self.trace, self.server.scheme, self.gate)
-        self.images: ImageRegistry = Registry(self.gate, images)
+        self.images: Registry = Registry(self.gate, images)
         self.cni = Network(self.streams, self.store, self.clock, network)
         self.images.desktop = self.cni.desktop = bool(desktop)
         self.storage = Storage()
