@@ -11,6 +11,7 @@ from msgspec.structs import replace
 from k8slab.nodetools.docker import context
 from k8slab.nodetools.docker.builder import Builder
 from k8slab.nodetools.docker.dockerfile import BuildError, parse
+from k8slab.nodetools.docker.registry import push
 from k8slab.nodetools.docker.store import DockerError, Store, reference
 from k8slab.runtime import pflag
 from k8slab.runtime.build_queries import VALUED, Entry, HostEntry, PlaceholderReason
@@ -26,8 +27,9 @@ Options: -t NAME:TAG, -f DOCKERFILE, --build-arg NAME=VALUE, --target STAGE, --l
 """
 
 
-def build(shell: Context, program: str, args: list[str]) -> int:
+def build(store: Store, program: str, args: list[str]) -> int:
     """Build an image from a Dockerfile, and store it under the names of `-t`. Raises DockerError."""
+    shell = store.shell
     every: list[tuple[str, str]] = []
     flags, words = pflag.split(args, VALUED, every)
     if "--help" in flags or "-h" in flags:
@@ -43,7 +45,7 @@ def build(shell: Context, program: str, args: list[str]) -> int:
             raise DockerError(
                 f"ERROR: {program} build requires 1 argument, such as `.`\n\n{USAGE.format(program).strip()}"
             )
-        return _build(shell, program, words[0] if words else ".", dockerfile, flags, every)
+        return _build(store, words[0] if words else ".", dockerfile, flags, every)
     except BuildError as error:
         if place := error.instruction:
             rule = "-" * 20
@@ -52,17 +54,14 @@ def build(shell: Context, program: str, args: list[str]) -> int:
     return 1
 
 
-def _build(
-    shell: Context, program: str, folder: str, dockerfile: str, flags: dict[str, str], every: list[tuple[str, str]]
-) -> int:
-    is_podman, is_quiet = program != "docker", "-q" in flags or "--quiet" in flags
-    tags = [value for flag, value in every if flag in ("-t", "--tag")]
+def _build(store: Store, folder: str, dockerfile: str, flags: dict[str, str], every: list[tuple[str, str]]) -> int:
+    shell, is_quiet = store.shell, "-q" in flags or "--quiet" in flags
+    tags = [store.local_name(value) for flag, value in every if flag in ("-t", "--tag")]
     names = [reference(tag).canonical for tag in tags]
     given = [value for flag, value in every if flag == "--build-arg"]
     arguments = {name: shell.vars[name] for name in given if name in shell.exported and name in shell.vars}
     arguments |= dict(each.split("=", 1) for each in given if "=" in each)
-    store = Store(shell, is_podman)
-    text, tree = _sources(shell, folder, dockerfile, is_podman)
+    text, tree = _sources(shell, folder, dockerfile, store.is_podman)
     builder = Builder(shell, store, tree, arguments, "--no-cache" not in flags, len if is_quiet else shell.write)
     stage = builder.build(parse(text), flags.get("--target", ""))
     labels = dict(value.partition("=")[::2] for flag, value in every if flag == "--label")
@@ -76,7 +75,7 @@ def _build(
         shell.complain(
             f"k8slab: this image will run a placeholder instead of its program, because {image.placeholder}."
         )
-    return max((shell.command([program, "push", tag]) for tag in tags if "--push" in flags), default=0)
+    return max((push(store, "docker push", [tag]) for tag in tags if "--push" in flags), default=0)
 
 
 def _sources(shell: Context, folder: str, dockerfile: str, is_podman: bool) -> tuple[str, context.Context]:

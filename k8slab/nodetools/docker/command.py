@@ -45,7 +45,7 @@ def docker(shell: Context, argv: Argv) -> int:
         )
     if verb == "build":
         store.images()  # A container gets its error before the build prints anything.
-        return build(shell, program, _with_tags(args, store.local_name))
+        return build(store, program, args)
     if verb not in COMMANDS:
         simulated = ", ".join(["build", *(name for name in COMMANDS if name != "run")])
         raise DockerError(
@@ -53,21 +53,6 @@ def docker(shell: Context, argv: Argv) -> int:
             f"container, and `crictl ps` to list containers. For images, {program} has {simulated}"
         )
     return COMMANDS[verb](store, command, args)
-
-
-def _with_tags(args: Argv, convert: Callable[[str], str]) -> Argv:
-    """Return the arguments of a build with each tag converted.
-
-    >>> _with_tags(["-t", "a", "--tag=b", "-qt", "c", "-f", "d", "."], "localhost/{}".format)
-    ['-t', 'localhost/a', '--tag=localhost/b', '-qt', 'localhost/c', '-f', 'd', '.']
-    """
-    found = []
-    for before, word in zip(["", *args], args, strict=False):
-        if re.fullmatch("-q?t|--tag", before):
-            found.append(convert(word))
-        else:
-            found.append(re.sub("^(--tag=|-q?t=?)([^=].*)", lambda glued: glued[1] + convert(glued[2]), word))
-    return found
 
 
 def _tag(store: Store, command: str, args: Argv) -> int:
