@@ -18,6 +18,7 @@ from k8slab.runtime.build_queries import OMITTED, Entry, RunStep
 from k8slab.runtime.built_image import BuiltImage, Config, Layer, digest
 from k8slab.runtime.filesystem import FURNISHED
 from k8slab.runtime.globs import is_pattern
+from k8slab.runtime.image_queries import CachedLayer, CacheLayer
 from k8slab.runtime.node_queries import BaseImage
 from k8slab.sim.clock import SECOND
 
@@ -102,8 +103,10 @@ class Builder:
             return stage
         if not name:
             raise BuildError("base name should not be blank")
-        local = SCRATCH if name == "scratch" else None if re.fullmatch("[0-9a-f]{1,11}", name) else self.store.get(name)
-        found: BuiltImage | str = local or self.shell.ask(BaseImage(name))
+        if name == "scratch":
+            return Stage(self.shell, SCRATCH)
+        local = None if re.fullmatch("[0-9a-f]{1,11}", name) else self.store.find(name)
+        found: BuiltImage | str = local[0].image if local else self.shell.ask(BaseImage(name))
         if isinstance(found, str):
             raise BuildError(f"{name}: failed to resolve source metadata: " + found.rpartition('": ')[2])
         return Stage(self.shell, found)
@@ -153,14 +156,14 @@ class Builder:
         # The key of RUN has the command, but not its result: Docker cannot know that without running it.
         inputs = layer or (instruction[1:], stage.variables, config.user, config.workdir, config.shell)
         key = digest((stage.key, inputs))
-        cached = self.store.cached(key) if self.uses_cache else None
+        cached = self.shell.ask(CachedLayer(key)) if self.uses_cache else None
         if layer is None:
             layer, took = (cached, 0) if cached else self._run(stage, instruction)
         self._bytes += sum(len(path) + len(text or "") for path, text in layer.files.items())
         if self._bytes > context.MAX_BYTES:
             raise BuildError(context.TOO_LARGE)
         if not cached:
-            self.store.cache(key, layer if instruction.name == "RUN" else Layer(layer.created_by))
+            self.store.change(CacheLayer(key, layer if instruction.name == "RUN" else Layer(layer.created_by)))
         if layer.not_simulated:
             self.show(
                 f"k8slab: `{layer.not_simulated}` is not simulated. The build goes on, but this step is incomplete."

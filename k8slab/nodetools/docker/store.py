@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Concatenate, ParamSpec
 
 from k8slab.containers.images.reference import InvalidReference, Reference, parse_reference
 from k8slab.runtime import image_queries as queries
-from k8slab.runtime.built_image import BuiltImage, Layer
+from k8slab.runtime.built_image import BuiltImage
 from k8slab.runtime.outcome import Refused
 
 if TYPE_CHECKING:
@@ -102,25 +102,12 @@ class Store:
         """Return Docker's error for a missing image."""
         return f"Error response from daemon: No such image: {reference(name).short}"
 
-    def get(self, name_or_id: str) -> BuiltImage | None:
-        """Return the image with a name or an ID, or None."""
-        found = self.find(name_or_id)
-        return found[0].image if found else None
-
     def add(self, image: BuiltImage, names: Sequence[str]) -> None:
         """Store an image, and move the names to it."""
         canonical = tuple(reference(name).canonical for name in names)
         self.change(queries.AddImage(image, canonical))
         if canonical and MINIKUBE in self.shell.exported and self.shell.vars.get(MINIKUBE):
             self.change(queries.LoadImage(image, canonical, tuple(self.on_nodes(canonical[0]))))
-
-    def cached(self, key: str) -> Layer | None:
-        """Return the layer that the build cache has for a key, or None."""
-        return self.shell.ask(queries.CachedLayer(key))
-
-    def cache(self, key: str, layer: Layer) -> None:
-        """Put a layer into the build cache."""
-        self.change(queries.CacheLayer(key, layer))
 
     def on_nodes(self, name: str) -> dict[str, str]:
         """Return the ID of the image that each node has under a name, or ""."""
