@@ -1,4 +1,4 @@
-"""Queries of `docker` and the cluster tools about built images. In a container, the answer to each is None.
+"""Queries of `docker` and the cluster tools: a build's context and steps, and the images that were built.
 
 Names are canonical, such as `docker.io/library/site:1`. The answer to a change is its error, or "".
 """
@@ -8,8 +8,32 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from k8slab.runtime.built_image import BuiltImage, Layer
+from k8slab.runtime.filesystem import Attributes
 from k8slab.runtime.node_queries import NodeQuery
 from k8slab.runtime.queries import T
+
+VALUED = frozenset("-t --tag -f --file --build-arg --target --label --platform --progress --format --network".split())
+"""The options of `docker build` that take a value. The terminal needs them to find the typed paths."""
+OMITTED = "\0[k8slab omitted the contents of this large file] "
+"""The text that follows the first bytes of a large file, and precedes its checksum."""
+
+
+class Entry(NamedTuple):
+    """A file with its text, or a directory with its names."""
+
+    attributes: Attributes
+    text: str = ""
+    names: tuple[str, ...] | None = None
+
+
+class StepResult(NamedTuple):
+    """The result of `RUN`. `error` is empty on success, `took` is in microseconds, and `cost` in budget steps."""
+
+    layer: Layer
+    output: str = ""
+    error: str = ""
+    took: int = 0
+    cost: int = 0
 
 
 class StoredImage(NamedTuple):
@@ -21,8 +45,35 @@ class StoredImage(NamedTuple):
     created: int
 
 
+class HostEntry(NodeQuery[Entry | None], frozen=True):
+    """Query for a file or directory of the user's computer. The answer is None unless it is under a typed path."""
+
+    path: str
+
+
+class ImageContents(NodeQuery[tuple[dict[str, str], tuple[str, ...], bool]], frozen=True):
+    """Query for an image's files and packages, and for whether its base is only a placeholder."""
+
+    image: BuiltImage
+
+
+class RunStep(NodeQuery[StepResult], frozen=True):
+    """Run a command inside an image, with the build's arguments as further variables."""
+
+    image: BuiltImage
+    argv: tuple[str, ...]
+    arguments: dict[str, str]
+    wall: int
+
+
+class PlaceholderReason(NodeQuery[str], frozen=True):
+    """Query for why an image's program cannot be simulated. The answer is empty if it can."""
+
+    image: BuiltImage
+
+
 class ImageQuery(NodeQuery[T | None], frozen=True):
-    """A query that only a login on a node can ask."""
+    """A query that only a login on a node can ask. In a container, the answer is None."""
 
 
 class StoredImages(ImageQuery[list[StoredImage]], frozen=True):

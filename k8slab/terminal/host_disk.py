@@ -16,8 +16,8 @@ from pathlib import Path
 
 from k8slab import storage, textfile
 from k8slab.kubectl.disk import Disk
-from k8slab.runtime.build_queries import OMITTED, Entry
 from k8slab.runtime.filesystem import Attributes
+from k8slab.runtime.image_queries import OMITTED, Entry
 
 NOT_TYPED = "k8slab uses only the paths that you type in the command, and follows no link out of them"
 #: An overlay is usually two levels below its project, as in `overlays/production` with the base `../../base`.

@@ -27,7 +27,7 @@ from k8slab.kubelet.processes.listeners import Listener
 from k8slab.kubelet.volumes.mounts import SECRET
 from k8slab.lazy import lazy_imports
 from k8slab.network import localhost
-from k8slab.runtime import build_queries, image_queries, node_queries, queries
+from k8slab.runtime import image_queries, node_queries, queries
 from k8slab.runtime.exchange import LOOPBACK, REFUSED, Answer
 from k8slab.runtime.filesystem import MARK, Attributes
 from k8slab.runtime.queries import Query
@@ -170,7 +170,7 @@ class NodeAccess:
                 return self._download(url, follows)
             case node_queries.RefusedLocalhost(host, port):
                 return self._refused_localhost(host, port)
-            case build_queries.HostEntry(path) if self.typed_files is not None:
+            case image_queries.HostEntry(path) if self.typed_files is not None:
                 return self.typed_files.entry(path)
             case node_queries.OpenView(url):
                 return self.lab._open_view(url, is_cell=False)

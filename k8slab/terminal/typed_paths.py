@@ -12,7 +12,7 @@ from k8slab.kubectl.command import Parsed, find, parse
 from k8slab.kubectl.failure import CommandError
 from k8slab.kubectl.flags import FILES, Flag
 from k8slab.kubectl.verbs import ROOT
-from k8slab.runtime import build_queries, pflag
+from k8slab.runtime import image_queries, pflag
 
 _PROGRAMS = ("kubectl", "k", "helm", "kustomize")
 _BUILDERS = ("docker", "podman", "buildah")
@@ -107,7 +107,7 @@ def in_build(words: Sequence[str]) -> list[str]:
     >>> in_build("image build -t web -f a/Dockerfile app".split()), in_build("push web".split())
     (['app', 'a/Dockerfile'], [])
     """
-    flags, arguments = pflag.split(words, build_queries.VALUED)
+    flags, arguments = pflag.split(words, image_queries.VALUED)
     arguments = arguments[arguments[:1] in (["image"], ["buildx"], ["builder"]) :]
     if arguments[:1] not in (["build"], ["bud"]) or len(arguments) > 2:
         return []

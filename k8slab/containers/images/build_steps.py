@@ -11,12 +11,12 @@ from k8slab.containers.images.registry import ImageRegistry
 from k8slab.containers.images.repository import Image
 from k8slab.runtime import queries
 from k8slab.runtime.budget import OverBudget
-from k8slab.runtime.build_queries import StepResult
 from k8slab.runtime.built_image import Account, BuiltImage, Layer
 from k8slab.runtime.exchange import NO_NAME, Answer, HTTPRequest, Site
 from k8slab.runtime.filesystem import IMAGES_BUILT, MARK, Attributes, FileSystem
 from k8slab.runtime.host_barrier import as_server
 from k8slab.runtime.identity import ROOT, Identity
+from k8slab.runtime.image_queries import StepResult
 from k8slab.runtime.origin import Origin
 from k8slab.runtime.packages import INSTALLED, anywhere, commands_of, exists
 from k8slab.runtime.resolver import Lookup

@@ -27,7 +27,7 @@ from k8slab.kubelet.server.log_streams import streamed
 from k8slab.lazy import lazy_imports
 from k8slab.machine import unit_command, units
 from k8slab.machine.units import RECORDS
-from k8slab.runtime import build_queries, node_queries
+from k8slab.runtime import image_queries, node_queries
 from k8slab.runtime.packages import commands_of, packages_of
 from k8slab.runtime.queries import T
 
@@ -424,10 +424,10 @@ class Host:
         node_queries.PullImage: _pull,
         node_queries.PullError: _refusal,
         node_queries.BaseImage: lambda host, name, logins: base_image(name, host.kubelet.images.registry, logins),
-        build_queries.HostEntry: lambda _host, _path: None,
-        build_queries.ImageContents: lambda host, image: contents(image, host.kubelet.images.registry),
-        build_queries.RunStep: lambda host, *step: run_step(host.kubelet.images.registry, *step),
-        build_queries.PlaceholderReason: lambda host, image: placeholder_reason(image, host.kubelet.images.registry),
+        image_queries.HostEntry: lambda _host, _path: None,
+        image_queries.ImageContents: lambda host, image: contents(image, host.kubelet.images.registry),
+        image_queries.RunStep: lambda host, *step: run_step(host.kubelet.images.registry, *step),
+        image_queries.PlaceholderReason: lambda host, image: placeholder_reason(image, host.kubelet.images.registry),
         node_queries.ExecInContainer: _execute,
         node_queries.RunInNetworkOf: _enter,
         node_queries.TypedLine: _typed,

@@ -14,7 +14,7 @@ from k8slab.nodetools.docker.dockerfile import BuildError, parse
 from k8slab.nodetools.docker.registry import push
 from k8slab.nodetools.docker.store import DockerError, Store, reference
 from k8slab.runtime import pflag
-from k8slab.runtime.build_queries import VALUED, Entry, HostEntry, PlaceholderReason
+from k8slab.runtime.image_queries import VALUED, Entry, HostEntry, PlaceholderReason
 
 if TYPE_CHECKING:
     from k8slab.runtime.context import Context

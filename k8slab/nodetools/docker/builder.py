@@ -14,11 +14,10 @@ from k8slab.nodetools.docker import context
 from k8slab.nodetools.docker.dockerfile import BuildError, Instruction, expand, parse
 from k8slab.nodetools.docker.stage import Stage, archive_entries
 from k8slab.nodetools.docker.store import Store
-from k8slab.runtime.build_queries import OMITTED, Entry, RunStep
 from k8slab.runtime.built_image import BuiltImage, Config, Layer, digest
 from k8slab.runtime.filesystem import FURNISHED
 from k8slab.runtime.globs import is_pattern
-from k8slab.runtime.image_queries import CachedLayer, CacheLayer
+from k8slab.runtime.image_queries import OMITTED, CachedLayer, CacheLayer, Entry, RunStep
 from k8slab.runtime.node_queries import BaseImage
 from k8slab.sim.clock import SECOND
 

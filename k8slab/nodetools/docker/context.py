@@ -7,9 +7,9 @@ from collections.abc import Callable, Iterator
 
 from k8slab.nodetools.docker.dockerfile import BuildError
 from k8slab.runtime.budget import Budget
-from k8slab.runtime.build_queries import Entry
 from k8slab.runtime.filesystem import Attributes, FileSystem
 from k8slab.runtime.globs import glob, is_pattern
+from k8slab.runtime.image_queries import Entry
 
 Path = tuple[str, ...]
 MAX_FILES, MAX_BYTES, MAX_DEPTH = 3000, 16 << 20, 60

@@ -14,9 +14,9 @@ from msgspec.structs import replace
 
 from k8slab.nodetools.docker.context import MAX_BYTES, MAX_FILES, TOO_LARGE, Path, split
 from k8slab.nodetools.docker.dockerfile import BuildError, Instruction, expand
-from k8slab.runtime.build_queries import Entry, ImageContents
 from k8slab.runtime.built_image import BuiltImage, Layer, account
 from k8slab.runtime.filesystem import LINK, MARK, Attributes, FileSystem
+from k8slab.runtime.image_queries import Entry, ImageContents
 from k8slab.runtime.packages import commands_of
 
 if TYPE_CHECKING:
