@@ -85,14 +85,6 @@ def lists_programs(name: str, image: Image) -> bool:
     return parse_reference(name).repository in LISTED if image.built is None else not image.program.stand_in
 
 
-def built_ports(image: Image) -> tuple[int, ...]:
-    """Return the TCP ports that a built image names with `EXPOSE` or `PORT`."""
-    if image.built is None:
-        return ()
-    named = (image.built.config.env.get("PORT", ""), *(one.removesuffix("/tcp") for one in image.built.config.ports))
-    return tuple(dict.fromkeys(int(one) for one in named if one.isdecimal() and len(one) <= 5))
-
-
 def is_described(name: str, image: Image, registry: ImageRegistry) -> bool:
     """Return whether an image comes from the user's description, such as a `Program`."""
     return _description(name, registry) is not None and image.built is None and not _is_default(name, image, registry)
@@ -142,7 +134,7 @@ def _assumed(spec: core.Container, image: Image, program: Program, process: Proc
         yield Fact.START_UP
     if is_invented or (is_fixed and program.stop_after == _DEFAULT.stop_after and program.stop_code is not None):
         yield Fact.SHUTDOWN
-    is_exposed = bool(program.ports) and {*(program.ports or ())} <= {*built_ports(image)}
+    is_exposed = image.built and program.ports and {*program.ports} <= {*image.built.config.tcp_ports}
     if (is_invented or (is_fixed and _is_configured(spec))) and not is_exposed:
         yield Fact.PORTS
 

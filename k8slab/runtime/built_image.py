@@ -33,6 +33,12 @@ class Config(msgspec.Struct, frozen=True, omit_defaults=True):
     healthcheck: tuple[str, ...] = ()
     onbuild: tuple[str, ...] = ()
 
+    @property
+    def tcp_ports(self) -> tuple[int, ...]:
+        """The TCP ports that `EXPOSE` and `PORT` name."""
+        named = (*(port.removesuffix("/tcp") for port in self.ports), self.env.get("PORT", ""))
+        return tuple(dict.fromkeys(int(port) for port in named if port.isdecimal() and len(port) <= 5))
+
 
 class Layer(msgspec.Struct, frozen=True, omit_defaults=True):
     """The result of one instruction of a Dockerfile.

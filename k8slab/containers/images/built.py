@@ -75,10 +75,8 @@ def runnable(built: BuiltImage, registry: ImageRegistry) -> Image:
     image = unpacked(built, registry)
     if not built.placeholder:
         return image
-    exposed = [port.removesuffix("/tcp") for port in built.config.ports]
     sites = (text or "" for path, text in built.changes.items() if path.startswith("/etc/nginx/"))
-    exposed += re.findall(r"\blisten\s+(\d+)", "\n".join(sites))
-    ports = [int(port) for port in (*exposed, image.env.get("PORT", "")) if port.isdecimal() and len(port) <= 5]
+    ports = (*built.config.tcp_ports, *map(int, re.findall(r"\blisten\s+(\d{1,5})\b", "\n".join(sites))))
     # i18n: engine
     about = f"A placeholder runs instead of this image's program, because {built.placeholder}."
     program = UNKNOWN.program.but(

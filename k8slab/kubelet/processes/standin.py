@@ -14,7 +14,7 @@ from functools import lru_cache
 from typing import Any
 
 from k8slab.api import core_v1 as core
-from k8slab.containers.assumptions import built_ports, corrected, has_fixed_answers
+from k8slab.containers.assumptions import corrected, has_fixed_answers
 from k8slab.containers.images import Image, parse_reference
 from k8slab.containers.images.registry import ImageRegistry
 from k8slab.containers.images.settings import adjusted
@@ -175,7 +175,7 @@ def fitted(program: Program, pod: core.Pod, container: Container, address: str, 
     asked_here = [port for port in probed(spec) if port not in theirs]
     ports = tuple(dict.fromkeys([port.containerPort for port in spec.ports or ()] + asked_here))
     elsewhere = any(each.ports for each in others)
-    if program.ports and container.image is not None and built_ports(container.image):
+    if program.ports and container.image and container.image.built and container.image.built.config.tcp_ports:
         ports = ()  # the image's ports are known, so a declaration does not add one
     if program.ports:
         program = program.but(ports=_remaining_ports(program.ports, spec, others))
