@@ -229,17 +229,8 @@ def stats(shell: Context, words: Argv, options: Options) -> int:
     rows = []
     for each in found:
         load = loads.get(each["id"], {"cpu": 0, "memory": 0})
-        rows.append(
-            [
-                each["id"][:SHORT],
-                each["name"],
-                f"{load['cpu'] / 10:.2f}",
-                human_size(load["memory"]),
-                "12.29kB",
-                "8",
-                "0B",
-            ]
-        )
+        cpu, memory = f"{load['cpu'] / 10:.2f}", human_size(load["memory"])
+        rows.append([each["id"][:SHORT], each["name"], cpu, memory, "12.29kB", "8", "0B"])
     shell.write(table(["CONTAINER", "NAME", "CPU %", "MEM", "DISK", "INODES", "SWAP"], rows))
     return 0
 
