@@ -109,12 +109,10 @@ def k3d(shell: Context, argv: Argv) -> int:
 
 
 def microk8s(shell: Context, argv: Argv) -> int:
-    """Run `microk8s kubectl ...`, `k3s kubectl ...`, their `ctr`, or `microk8s status|enable|start`."""
+    """Run `microk8s kubectl ...`, `k3s kubectl ...` or `microk8s status|enable|start`."""
     verb = next((word for word in argv[1:] if not word.startswith("-")), "")
     if verb == "kubectl":
         return shell.command(["kubectl", *argv[argv.index("kubectl") + 1 :]])
-    if verb == "ctr":
-        return shell.command(["ctr", "-n", "k8s.io", *argv[argv.index("ctr") + 1 :]])
     if verb == "status":
         shell.write("microk8s is running\nhigh-availability: no\n")
         return 0

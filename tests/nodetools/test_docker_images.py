@@ -83,6 +83,7 @@ def test_inspect_and_history_show_the_dockerfile(lab):
         ("kind load docker-image site:1 site:2", 'ERROR: image: "site:2" not present locally'),
         ("kind load docker-image site:1 --nodes kind-worker", 'there is no node "kind-worker"'),
         ("ssh worker-1 kind load docker-image site:1", "not present locally"),
+        ("docker save -o a.tar site:1; ctr images import a.tar", "k8slab: `ctr images import` is not simulated"),
     ],
 )
 def test_a_mistake_is_an_error_and_loads_nothing(lab, line, error):
@@ -108,7 +109,6 @@ def test_only_a_name_that_nobody_built_has_a_placeholder(lab):
         "k3d image import site:1 -c demo",
         "docker save -o a.tar site:1; docker rmi site:1; kind load image-archive a.tar",
         "docker save site:1 | gzip > a.tgz; minikube image load a.tgz",
-        "docker save -o a.tar site:1; scp a.tar worker-1:; ssh worker-1 ctr -n k8s.io images import a.tar",
         "minikube image build -t site:1 site",
         "eval $(minikube docker-env); docker build -t site:1 site",
     ],
@@ -118,16 +118,8 @@ def test_a_loaded_image_runs(lab, line):
     assert run(lab, "a", "site:1", "Never") == "one"
 
 
-@pytest.mark.parametrize(
-    "line",
-    [
-        f"kind load docker-image site:1 --nodes {BUILDER}",
-        "docker save -o a.tar site:1; ctr -n k8s.io images import a.tar",
-        "docker save -o a.tar site:1; scp a.tar worker-1:; ssh worker-1 ctr images import a.tar",
-    ],
-)
-def test_another_node_or_containerd_namespace_does_not_count(lab, line):
-    sh(lab, line)
+def test_a_load_on_another_node_does_not_count(lab):
+    sh(lab, f"kind load docker-image site:1 --nodes {BUILDER}")
     assert run(lab, "a", "site:1", "Never") == "ErrImageNeverPull"
 
 

@@ -11,9 +11,6 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.machine.containerd_config import CONFIGURATION, USUAL
 from k8slab.nodetools.cri import crictl, list_commands
-from k8slab.nodetools.docker import archive
-from k8slab.nodetools.docker.node_loading import load
-from k8slab.nodetools.docker.store import reference, reporting
 from k8slab.runtime import node_queries, pflag
 from k8slab.runtime.tabwriter import table
 from k8slab.sim.clock import SECOND
@@ -105,24 +102,7 @@ def _keep(shell: Context, space: str, images: list[dict[str, Any]]) -> None:
     shell.store(f"{SPACES}/{space}", "".join(f"{line}\n" for line in lines) or None)
 
 
-@reporting
-def _import(shell: Context, file: str, space: str) -> int:
-    """Run `ctr images import`, which loads an archive on this node only."""
-    if space == KUBERNETES:
-        loaded = load(shell, [], [file], "", json.loads(shell.ask(node_queries.NodeFacts()))["name"])
-        images = {reference(each.name).canonical: each.image for each in loaded}
-    else:
-        images = {name: image for image, names in archive.read(shell, file) for name in names}
-        sizes = {name: sum(map(len, archive.blobs_of(shell, image))) for name, image in images.items()}
-        added = [{"name": name, "id": image.id[7:], "size": sizes[name]} for name, image in images.items()]
-        _keep(shell, space, [*(each for each in _stored_in(shell, space) if each["name"] not in images), *added])
-    shell.write("".join(f"unpacking {name} ({image.id})...done\n" for name, image in images.items()))
-    return 0
-
-
 def _images(shell: Context, action: str, names: Argv, space: str, quiet: bool) -> int:
-    if action == "import" and names:
-        return _import(shell, names[-1], space)
     if action == "pull" and names:
         before = list_commands.known_image(shell, names[0])
         refused = shell.ask(node_queries.PullImage(names[0]))
