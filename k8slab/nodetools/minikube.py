@@ -250,15 +250,10 @@ def _image(shell: Context, argv: Argv, rest: Argv) -> int:
     if rest[:1] in (["ls"], ["list"]):
         shell.write("".join(f"{each['name']}\n" for each in shell.ask(node_queries.Images())))
         return 0
-    if rest[:1] == ["build"]:
-        flags = pflag.split(args := argv[argv.index("build") + 1 :], ("-t", "--tag"))[0]
-        if not (tag := flags.get("-t") or flags.get("--tag")):
-            raise DockerError("k8slab: nothing was built, because a Pod needs the image's name. Add `-t NAME:TAG`")
-        if code := shell.command(["docker", "build", *args]):
-            return code
-        rest = ["load", tag]
     if rest[:1] not in (["load"], ["add"]):
-        raise DockerError(f"k8slab: `minikube image {''.join(rest[:1])}` is not simulated: use build, load or ls")
+        raise DockerError(
+            f"k8slab: `minikube image {''.join(rest[:1])}` is not simulated: use `docker build` and `minikube image load`"
+        )
     files = [word for word in rest[1:] if is_archive(shell, word)]
     load(shell, [word for word in rest[1:] if word not in files], files, "❌  The image '{}' was not found")
     return 0

@@ -83,6 +83,7 @@ def test_inspect_and_history_show_the_dockerfile(lab):
         ("kind load docker-image site:1 site:2", 'ERROR: image: "site:2" not present locally'),
         ("kind load docker-image site:1 --nodes kind-worker", 'there is no node "kind-worker"'),
         ("ssh worker-1 kind load docker-image site:1", "not present locally"),
+        ("minikube image build -t site:1 site", "k8slab: `minikube image build` is not simulated"),
         ("docker save -o a.tar site:1; ctr images import a.tar", "k8slab: `ctr images import` is not simulated"),
     ],
 )
@@ -109,7 +110,6 @@ def test_only_a_name_that_nobody_built_has_a_placeholder(lab):
         "k3d image import site:1 -c demo",
         "docker save -o a.tar site:1; docker rmi site:1; kind load image-archive a.tar",
         "docker save site:1 | gzip > a.tgz; minikube image load a.tgz",
-        "minikube image build -t site:1 site",
         "eval $(minikube docker-env); docker build -t site:1 site",
     ],
 )
