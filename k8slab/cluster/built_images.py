@@ -16,7 +16,6 @@ from msgspec.structs import replace
 from k8slab.containers.images import Image, parse_reference
 from k8slab.containers.images.builds import Builds, DockerStore
 from k8slab.containers.images.built import base_image, runnable
-from k8slab.containers.pull_secrets import Credential, from_config
 from k8slab.errors import K8sLabError
 from k8slab.runtime import image_queries as queries
 from k8slab.runtime.built_image import BuiltImage, Layer, digest
@@ -201,10 +200,6 @@ class Answers:
                 found = {node: each.images.present(name) for node, each in self.cluster.kubelets.items()}
                 pulled = getattr(base_image(name, self.cluster.images), "id", "")
                 return {node: (one.built.id if one.built else pulled) if one else "" for node, one in found.items()}
-            case queries.CheckLogin(server, username, password):
-                login = Credential(server, username, password)
-                accounts = [account for path, account in self.cluster.images.private.items() if login.covers(path)]
-                return bool(accounts), (username, password) in accounts
         try:
             return self._change(query)
         except ImageLimitError as error:
@@ -231,8 +226,8 @@ class Answers:
                 self._enter(Change("tag", self.node, self._image(image), names))
             case queries.RemoveImage(name):
                 self._enter(Change("remove", self.node, name))
-            case queries.PushImage(image, name, logins):
-                if refusal := self.cluster.images.push_error(parse_reference(name), from_config(logins)):
+            case queries.PushImage(image, name):
+                if refusal := self.cluster.images.push_error(parse_reference(name)):
                     return refusal
                 self._enter(Change("publish", self.node, self._image(image), (name,)))
             case queries.LoadImage(image, names, nodes):

@@ -41,14 +41,6 @@ def read(secret: Any) -> list[Credential]:
         return []
 
 
-def from_config(text: str) -> list[Credential]:
-    """Return the credentials in the text of Docker's `config.json`, or none if it is malformed."""
-    try:
-        return [_credential(server, entry) for server, entry in json.loads(text)["auths"].items()]
-    except (ValueError, AttributeError, TypeError, KeyError, RecursionError):
-        return []
-
-
 def _credential(server: str, entry: dict[str, str]) -> Credential:
     username, password = entry.get("username", ""), entry.get("password", "")
     if "auth" in entry and not username:

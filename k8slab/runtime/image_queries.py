@@ -107,19 +107,10 @@ class RemoveImage(ImageQuery[str], frozen=True):
 
 
 class PushImage(ImageQuery[str], frozen=True):
-    """Request to push an image to the simulated registry. `logins` is the text of Docker's `config.json`."""
+    """Request to push an image to the simulated registry."""
 
     image: BuiltImage
     name: str
-    logins: str
-
-
-class CheckLogin(ImageQuery[tuple[bool, bool]], frozen=True):
-    """Query for whether a registry has private repositories, and whether it accepts a user name and password."""
-
-    server: str
-    username: str
-    password: str
 
 
 class ImageNote(ImageQuery[str], frozen=True):

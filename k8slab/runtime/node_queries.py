@@ -138,13 +138,9 @@ class PullError(NodeQuery[str], frozen=True):
 
 
 class BaseImage(NodeQuery[BuiltImage | str], frozen=True):
-    """Query for an image of the registry with its configuration, or the error that pulling it would give.
-
-    `logins` is the text of Docker's `config.json`.
-    """
+    """Query for an image of the registry with its configuration, or the error that pulling it would give."""
 
     name: str
-    logins: str = ""
 
 
 class ExecInContainer(NodeQuery[tuple[int, str]], frozen=True):

@@ -168,20 +168,18 @@ def test_a_second_push_reaches_only_pods_that_pull(lab):
     assert run(lab, "d", f"registry.example.com/site@{first}") == "one"
 
 
-def test_a_private_registry_needs_a_login_and_a_pull_secret(lab):
+def test_a_pushed_image_in_a_private_registry_needs_a_pull_secret(lab):
     name = "registry.example.com/site:1"
+    sh(lab, f"docker tag site:1 {name}; docker push {name}")
     lab.images.protect("registry.example.com", "me", "right")
-    assert "no basic auth credentials" in sh(lab, f"docker tag site:1 {name}; docker push {name}", 1)
-    assert "401 Unauthorized" in sh(lab, "docker login -u me -p wrong registry.example.com", 1)
-    assert sh(lab, "echo right | docker login -u me --password-stdin registry.example.com") == "Login Succeeded\n"
-    sh(lab, f"docker push {name} && docker rmi {name} && docker pull {name} && docker rmi {name}")
-    build(lab, "child", dockerfile=f"FROM {name}\n")
+    assert "k8slab: `docker login` is not simulated" in sh(lab, "docker login -u me -p right registry.example.com")
+    assert "k8slab: a push to a private repository is not simulated" in sh(lab, f"docker push {name}", 1)
+    assert "access denied" in sh(lab, f"docker pull {name}", 1)
     assert run(lab, "a", name) == "ErrImagePull"
-    sh(lab, "kubectl create secret generic r --type=kubernetes.io/dockerconfigjson "
-            "--from-file=.dockerconfigjson=.docker/config.json")  # fmt: skip
+    account = "--docker-server=registry.example.com --docker-username=me --docker-password=right"
+    sh(lab, f"kubectl create secret docker-registry r {account}")
     sh(lab, """kubectl patch sa default -p '{"imagePullSecrets":[{"name":"r"}]}'""")
     assert run(lab, "b", name) == "one"
-    assert "access denied" in sh(lab, f"docker logout registry.example.com; docker pull {name}", 1)
 
 
 def test_podman_names_its_images_localhost(lab):

@@ -9,7 +9,6 @@ from k8slab.containers.images.reference import InvalidReference, parse_reference
 from k8slab.containers.images.registry import OWN, UNKNOWN, ImageRegistry, PullError, pull_error
 from k8slab.containers.images.repository import Image
 from k8slab.containers.images.variables import variables
-from k8slab.containers.pull_secrets import from_config
 from k8slab.runtime.built_image import Account, BuiltImage, Config, account
 from k8slab.runtime.distribution import files_of
 from k8slab.runtime.filesystem import MARK
@@ -22,10 +21,10 @@ HANDING_OVER = ("docker-entrypoint.sh", "docker-php-entrypoint")
 """Entrypoints of official images that only execute any command other than their server."""
 
 
-def base_image(name: str, registry: ImageRegistry, logins: str = "") -> BuiltImage | str:
+def base_image(name: str, registry: ImageRegistry) -> BuiltImage | str:
     """Return an image of the registry with its configuration, or the error of the pull."""
     try:
-        found = registry.find(name, from_config(logins))
+        found = registry.find(name)
     except InvalidReference as error:
         return str(error)
     if isinstance(found, PullError):

@@ -173,13 +173,13 @@ class ImageRegistry:
         found = self._find(parse_reference(name), assumes)
         return found if isinstance(found, Image) else None
 
-    def push_error(self, reference: Reference, credentials: Iterable[Credential]) -> str:
+    def push_error(self, reference: Reference) -> str:
         """Return Docker's error for a push, or an empty string if the registry accepts it."""
         host = reference.domain.partition(":")[0]
         if reference.domain == "localhost" or host.endswith(existence.NOWHERE):
             return f'Get "https://{reference.domain}/v2/": {_dial_error(host)}'
-        if denied := self._denied(reference, credentials):
-            return f"push access denied, repository does not exist or may require authorization: {denied}"
+        if self._denied(reference, ()):
+            return "k8slab: a push to a private repository is not simulated. Push before you call lab.images.protect"
         if _is_library(reference) or reference.repository in self.repositories:
             return "denied: requested access to the resource is denied"
         return ""

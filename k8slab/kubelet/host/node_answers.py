@@ -423,7 +423,7 @@ class Host:
         node_queries.RuntimeAction: _order,
         node_queries.PullImage: _pull,
         node_queries.PullError: _refusal,
-        node_queries.BaseImage: lambda host, name, logins: base_image(name, host.kubelet.images.registry, logins),
+        node_queries.BaseImage: lambda host, name: base_image(name, host.kubelet.images.registry),
         image_queries.HostEntry: lambda _host, _path: None,
         image_queries.ImageContents: lambda host, image: contents(image, host.kubelet.images.registry),
         image_queries.RunStep: lambda host, *step: run_step(host.kubelet.images.registry, *step),

@@ -22,6 +22,7 @@ from k8slab.nodetools.docker.inspection import configuration
 from k8slab.nodetools.docker.store import DockerError, Store, reference
 from k8slab.runtime.built_image import BuiltImage, Layer
 from k8slab.runtime.filesystem import MARK, Attributes
+from k8slab.runtime.outcome import Refused
 
 if TYPE_CHECKING:
     from k8slab.runtime.context import Context
@@ -121,10 +122,13 @@ def save(store: Store, command: str, args: list[str]) -> int:
         "index.json": _json({"schemaVersion": 2, "manifests": index}),
     }
     text = _tar(files, {}).decode("utf-8", "surrogateescape")
-    if "output" in flags:
-        store.write(flags["output"], text)
-    else:
+    if "output" not in flags:
         store.shell.write(text)
+        return 0
+    try:
+        store.shell.save(store.shell.path(flags["output"]), text, False)
+    except Refused as error:
+        raise DockerError(f"open {flags['output']}: {error.args[1].lower()}") from None
     return 0
 
 

@@ -47,7 +47,7 @@ def docker(shell: Context, argv: Argv) -> int:
         store.images()  # A container gets its error before the build prints anything.
         return build(store, program, args)
     if verb not in COMMANDS:
-        simulated = ", ".join(["build", *(name for name in COMMANDS if name != "run")])
+        simulated = ", ".join(["build", *(name for name in COMMANDS if name not in ("run", "login", "logout"))])
         raise DockerError(
             f"k8slab: `{command}` is not available, because the nodes run containerd.\nUse `kubectl run` to start a "
             f"container, and `crictl ps` to list containers. For images, {program} has {simulated}"
@@ -103,6 +103,6 @@ def _run(store: Store, command: str, args: Argv) -> int:
 
 COMMANDS: dict[str, Callable[[Store, str, Argv], int]] = {
     "tag": _tag, "images": inspection.images, "history": inspection.history, "inspect": inspection.inspect,
-    "rmi": _remove, "push": registry.push, "pull": registry.pull, "login": registry.login, "logout": registry.logout,
+    "rmi": _remove, "push": registry.push, "pull": registry.pull, "login": registry.login, "logout": registry.login,
     "save": archive.save, "load": archive.load, "run": _run,
 }  # fmt: skip

@@ -2,17 +2,11 @@
 
 from __future__ import annotations
 
-import base64
-import json
-from contextlib import suppress
-
 from k8slab.nodetools.docker.archive import blobs_of
 from k8slab.nodetools.docker.arguments import parse
 from k8slab.nodetools.docker.store import DockerError, Store, reference
 from k8slab.runtime import image_queries, node_queries
 from k8slab.runtime.built_image import digest
-
-HUB = "https://index.docker.io/v1/"
 
 
 def _note_default_tag(store: Store, flags: dict[str, str], name: str) -> None:
@@ -33,7 +27,7 @@ def push(store: Store, command: str, args: list[str]) -> int:
     if stored is None or not (name or words[1:]):
         raise DockerError(f"An image does not exist locally with the tag: {target._replace(tag='').short}")
     image = stored.image
-    store.change(image_queries.PushImage(image, target.canonical, store.logins))
+    store.change(image_queries.PushImage(image, target.canonical))
     lines = [f"{digest(layer)[:12]}: Pushed" for layer in reversed(image.layers) if layer.files]
     lines.append(f"{target.tag}: digest: {image.id} size: {len(blobs_of(store.shell, image)[-1])}")
     store.shell.write("\n".join([target.canonical] if "quiet" in flags else lines) + "\n")
@@ -45,7 +39,7 @@ def pull(store: Store, command: str, args: list[str]) -> int:
     flags, (word,) = parse(command, args, "-q,--quiet --tls-verify", 1, 1)
     name, before = reference(word), store.find(word)
     _note_default_tag(store, flags, word)
-    image = store.shell.ask(node_queries.BaseImage(name.canonical, store.logins))
+    image = store.shell.ask(node_queries.BaseImage(name.canonical))
     if isinstance(image, str):
         if "access denied" in image:
             repository = name._replace(tag="", digest="").short
@@ -64,47 +58,7 @@ def pull(store: Store, command: str, args: list[str]) -> int:
     return 0
 
 
-def _server(words: list[str]) -> str:
-    host = "".join(words).rpartition("://")[2].partition("/")[0]
-    return HUB if host in ("", "docker.io", "index.docker.io") else host
-
-
-def _set_login(store: Store, server: str, login: str) -> None:
-    """Write `USER:PASSWORD` for a registry into Docker's `config.json`, or remove the registry if `login` is empty."""
-    config: dict[str, dict[str, object]] = {"auths": {}}
-    with suppress(ValueError, TypeError, AttributeError, RecursionError):
-        given = json.loads(store.logins)
-        config = given | {"auths": {key: each for key, each in given.get("auths", {}).items() if key != server}}
-    if login:
-        config["auths"][server] = {"auth": base64.b64encode(login.encode(errors="replace")).decode()}
-    store.shell.command(["mkdir", "-p", store.config_path.rpartition("/")[0]])
-    store.write(store.config_path, json.dumps(config, indent="\t") + "\n")
-
-
 def login(store: Store, command: str, args: list[str]) -> int:
-    """Run `docker login`. Only a registry that `lab.images.protect` made private has accounts."""
-    flags, words = parse(command, args, "-u,--username= -p,--password= --password-stdin --tls-verify", 0, 1)
-    server, user = _server(words), flags.get("username", "")
-    password = store.shell.slurp().rstrip("\r\n") if "password-stdin" in flags else flags.get("password", "")
-    is_private, is_accepted = store.shell.ask(image_queries.CheckLogin(server, user, password)) or (False, False)
-    if not is_private:
-        store.shell.complain("k8slab: no login took place, because the simulated registry accepts pushes without one")
-        return 0
-    if not user or not password:
-        raise DockerError(f"k8slab: the prompts are not simulated. Run `{command} -u USER -p PASSWORD {server}`")
-    if not is_accepted:
-        url = f"https://{'registry-1.docker.io' if server == HUB else server}/v2/"
-        raise DockerError(f"Error response from daemon: login attempt to {url} failed with status: 401 Unauthorized")
-    _set_login(store, server, f"{user}:{password}")
-    store.shell.write("Login Succeeded\n")
-    return 0
-
-
-def logout(store: Store, command: str, args: list[str]) -> int:
-    """Run `docker logout`."""
-    server = _server(parse(command, args, "", 0, 1)[1])
-    is_known = json.dumps(server) in store.logins
-    if is_known:
-        _set_login(store, server, "")
-    store.shell.write(f"{'Removing login credentials for' if is_known else 'Not logged in to'} {server}\n")
+    """Run `docker login` or `logout`, which have no effect."""
+    store.shell.complain(f"k8slab: `{command}` is not simulated. Only a private repository would need it")
     return 0

@@ -11,7 +11,6 @@ from typing import TYPE_CHECKING, Concatenate, ParamSpec
 from k8slab.containers.images.reference import InvalidReference, Reference, parse_reference
 from k8slab.runtime import image_queries as queries
 from k8slab.runtime.built_image import BuiltImage
-from k8slab.runtime.outcome import Refused
 
 if TYPE_CHECKING:
     from k8slab.runtime.context import Context
@@ -62,12 +61,6 @@ class Store:
 
     def __init__(self, shell: Context, is_podman: bool = False) -> None:
         self.shell, self.is_podman = shell, is_podman
-        self.config_path = f"{shell.vars.get('HOME', '/root')}/.docker/config.json"
-
-    @property
-    def logins(self) -> str:
-        """The text of the file in which `docker login` keeps credentials."""
-        return str(self.shell.files.get(self.config_path, ""))
 
     def local_name(self, name: str) -> str:
         """Return the name under which this program stores an image that the user tags."""
@@ -112,13 +105,6 @@ class Store:
     def on_nodes(self, name: str) -> dict[str, str]:
         """Return the ID of the image that each node has under a name, or ""."""
         return self.shell.ask(queries.NodeImages(name)) or {}
-
-    def write(self, name: str, text: str) -> None:
-        """Write a file."""
-        try:
-            self.shell.save(self.shell.path(name), text, False)
-        except Refused as error:
-            raise DockerError(f"open {name}: {error.args[1].lower()}") from None
 
     def change(self, request: queries.ImageQuery[str]) -> None:
         """Send a request, and raise its error."""
