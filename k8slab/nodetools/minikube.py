@@ -252,7 +252,7 @@ def _image(shell: Context, argv: Argv, rest: Argv) -> int:
         return 0
     if rest[:1] not in (["load"], ["add"]):
         raise DockerError(
-            f"k8slab: `minikube image {''.join(rest[:1])}` is not simulated: use `docker build` and `minikube image load`"
+            f"k8slab: `minikube image {''.join(rest[:1])}` is not simulated: use load or ls, or `docker build`"
         )
     files = [word for word in rest[1:] if is_archive(shell, word)]
     load(shell, [word for word in rest[1:] if word not in files], files, "❌  The image '{}' was not found")

@@ -1,4 +1,4 @@
-"""`docker push`, `pull`, `login` and `logout`, with the lab's simulated registry."""
+"""`docker push` and `pull`, with the lab's simulated registry."""
 
 from __future__ import annotations
 
