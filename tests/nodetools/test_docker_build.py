@@ -126,6 +126,9 @@ def test_options(lab):
     assert "failed to read dockerfile: open app/Dockerfile" in build(lab, {"a": ""}).stderr
     output = build(lab, {"Dockerfile": BUSYBOX}, "-q -t other:2")
     assert output.stdout == lab.cluster.built_images()["other:2"].id + "\n"
+    assert "tag is needed when pushing" in sh(lab, "docker build --push app", 1)
+    assert "localhost/tool:1" in sh(lab, "podman build -qt tool:1 app; podman inspect -f '{{.RepoTags}}' tool:1")
+    assert "1: digest: sha256:" in sh(lab, "docker build --push -t me/app:1 app")
     assert "naming to docker.io/library/in:1" in sh(lab, "echo FROM app:1 | docker build -t in:1 -")
 
 

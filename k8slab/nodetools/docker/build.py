@@ -57,6 +57,8 @@ def build(store: Store, program: str, args: list[str]) -> int:
 def _build(store: Store, folder: str, dockerfile: str, flags: dict[str, str], every: list[tuple[str, str]]) -> int:
     shell, is_quiet = store.shell, "-q" in flags or "--quiet" in flags
     tags = [store.local_name(value) for flag, value in every if flag in ("-t", "--tag")]
+    if "--push" in flags and not tags:
+        raise BuildError("tag is needed when pushing to registry")
     names = [reference(tag).canonical for tag in tags]
     given = [value for flag, value in every if flag == "--build-arg"]
     arguments = {name: shell.vars[name] for name in given if name in shell.exported and name in shell.vars}
