@@ -83,6 +83,8 @@ def test_inspect_and_history_show_the_dockerfile(lab):
         ("kind load docker-image site:1 site:2", 'ERROR: image: "site:2" not present locally'),
         ("kind load docker-image site:1 --nodes kind-worker", 'there is no node "kind-worker"'),
         ("ssh worker-1 kind load docker-image site:1", "not present locally"),
+        ("minikube image build -t site:1 site", "k8slab: `minikube image build` is not simulated"),
+        ("docker save -o a.tar site:1; ctr images import a.tar", "k8slab: `ctr images import` is not simulated"),
     ],
 )
 def test_a_mistake_is_an_error_and_loads_nothing(lab, line, error):
@@ -108,8 +110,6 @@ def test_only_a_name_that_nobody_built_has_a_placeholder(lab):
         "k3d image import site:1 -c demo",
         "docker save -o a.tar site:1; docker rmi site:1; kind load image-archive a.tar",
         "docker save site:1 | gzip > a.tgz; minikube image load a.tgz",
-        "docker save -o a.tar site:1; scp a.tar worker-1:; ssh worker-1 ctr -n k8s.io images import a.tar",
-        "minikube image build -t site:1 site",
         "eval $(minikube docker-env); docker build -t site:1 site",
     ],
 )
@@ -118,16 +118,8 @@ def test_a_loaded_image_runs(lab, line):
     assert run(lab, "a", "site:1", "Never") == "one"
 
 
-@pytest.mark.parametrize(
-    "line",
-    [
-        f"kind load docker-image site:1 --nodes {BUILDER}",
-        "docker save -o a.tar site:1; ctr -n k8s.io images import a.tar",
-        "docker save -o a.tar site:1; scp a.tar worker-1:; ssh worker-1 ctr images import a.tar",
-    ],
-)
-def test_another_node_or_containerd_namespace_does_not_count(lab, line):
-    sh(lab, line)
+def test_a_load_on_another_node_does_not_count(lab):
+    sh(lab, f"kind load docker-image site:1 --nodes {BUILDER}")
     assert run(lab, "a", "site:1", "Never") == "ErrImageNeverPull"
 
 
@@ -176,20 +168,18 @@ def test_a_second_push_reaches_only_pods_that_pull(lab):
     assert run(lab, "d", f"registry.example.com/site@{first}") == "one"
 
 
-def test_a_private_registry_needs_a_login_and_a_pull_secret(lab):
+def test_a_pushed_image_in_a_private_registry_needs_a_pull_secret(lab):
     name = "registry.example.com/site:1"
+    sh(lab, f"docker tag site:1 {name}; docker push {name}")
     lab.images.protect("registry.example.com", "me", "right")
-    assert "no basic auth credentials" in sh(lab, f"docker tag site:1 {name}; docker push {name}", 1)
-    assert "401 Unauthorized" in sh(lab, "docker login -u me -p wrong registry.example.com", 1)
-    assert sh(lab, "echo right | docker login -u me --password-stdin registry.example.com") == "Login Succeeded\n"
-    sh(lab, f"docker push {name} && docker rmi {name} && docker pull {name} && docker rmi {name}")
-    build(lab, "child", dockerfile=f"FROM {name}\n")
+    assert "k8slab: `docker login` is not simulated" in sh(lab, "docker login -u me -p right registry.example.com")
+    assert "k8slab: a push to a private repository is not simulated" in sh(lab, f"docker push {name}", 1)
+    assert "access denied" in sh(lab, f"docker pull {name}", 1)
     assert run(lab, "a", name) == "ErrImagePull"
-    sh(lab, "kubectl create secret generic r --type=kubernetes.io/dockerconfigjson "
-            "--from-file=.dockerconfigjson=.docker/config.json")  # fmt: skip
+    account = "--docker-server=registry.example.com --docker-username=me --docker-password=right"
+    sh(lab, f"kubectl create secret docker-registry r {account}")
     sh(lab, """kubectl patch sa default -p '{"imagePullSecrets":[{"name":"r"}]}'""")
     assert run(lab, "b", name) == "one"
-    assert "access denied" in sh(lab, f"docker logout registry.example.com; docker pull {name}", 1)
 
 
 def test_podman_names_its_images_localhost(lab):

@@ -10,8 +10,7 @@ from typing import TYPE_CHECKING, Concatenate, ParamSpec
 
 from k8slab.containers.images.reference import InvalidReference, Reference, parse_reference
 from k8slab.runtime import image_queries as queries
-from k8slab.runtime.built_image import BuiltImage, Layer
-from k8slab.runtime.outcome import Refused
+from k8slab.runtime.built_image import BuiltImage
 
 if TYPE_CHECKING:
     from k8slab.runtime.context import Context
@@ -62,12 +61,6 @@ class Store:
 
     def __init__(self, shell: Context, is_podman: bool = False) -> None:
         self.shell, self.is_podman = shell, is_podman
-        self.config_path = f"{shell.vars.get('HOME', '/root')}/.docker/config.json"
-
-    @property
-    def logins(self) -> str:
-        """The text of the file in which `docker login` keeps credentials."""
-        return str(self.shell.files.get(self.config_path, ""))
 
     def local_name(self, name: str) -> str:
         """Return the name under which this program stores an image that the user tags."""
@@ -102,11 +95,6 @@ class Store:
         """Return Docker's error for a missing image."""
         return f"Error response from daemon: No such image: {reference(name).short}"
 
-    def get(self, name_or_id: str) -> BuiltImage | None:
-        """Return the image with a name or an ID, or None."""
-        found = self.find(name_or_id)
-        return found[0].image if found else None
-
     def add(self, image: BuiltImage, names: Sequence[str]) -> None:
         """Store an image, and move the names to it."""
         canonical = tuple(reference(name).canonical for name in names)
@@ -114,24 +102,9 @@ class Store:
         if canonical and MINIKUBE in self.shell.exported and self.shell.vars.get(MINIKUBE):
             self.change(queries.LoadImage(image, canonical, tuple(self.on_nodes(canonical[0]))))
 
-    def cached(self, key: str) -> Layer | None:
-        """Return the layer that the build cache has for a key, or None."""
-        return self.shell.ask(queries.CachedLayer(key))
-
-    def cache(self, key: str, layer: Layer) -> None:
-        """Put a layer into the build cache."""
-        self.change(queries.CacheLayer(key, layer))
-
     def on_nodes(self, name: str) -> dict[str, str]:
         """Return the ID of the image that each node has under a name, or ""."""
         return self.shell.ask(queries.NodeImages(name)) or {}
-
-    def write(self, name: str, text: str) -> None:
-        """Write a file."""
-        try:
-            self.shell.save(self.shell.path(name), text, False)
-        except Refused as error:
-            raise DockerError(f"open {name}: {error.args[1].lower()}") from None
 
     def change(self, request: queries.ImageQuery[str]) -> None:
         """Send a request, and raise its error."""
