@@ -202,7 +202,7 @@ class Builder:
         skipped = ""
         for source in sources:
             paths = tree.find(source)
-            reason = _unknown(origin, source, paths) if origin else ""
+            reason = _unknown(origin, options["from"], source, paths) if origin else ""
             if instruction.name == "ADD" and re.match(r"https?://|git@", source):
                 reason = f"ADD {source}"
             elif not paths and not reason:
@@ -246,7 +246,7 @@ class Builder:
             raise BuildError(f"lstat /{'/'.join(context.split(folder))}: no such file or directory")
 
 
-def _unknown(origin: Stage, source: str, paths: list[context.Path]) -> str:
+def _unknown(origin: Stage, name: str, source: str, paths: list[context.Path]) -> str:
     """Return the command because of which the lab may lack files at a source of `COPY --from`, or ""."""
     image, path = origin.image, "/" + "/".join(context.split(source))
     if paths and not is_pattern(source) and not origin.files.is_directory(path):
@@ -259,4 +259,4 @@ def _unknown(origin: Stage, source: str, paths: list[context.Path]) -> str:
         is_unknown = has_pip and (is_system or any(each.startswith(path) for each in image.changes if "pyvenv" in each))
     else:
         is_unknown = is_system or not image.layers or origin.is_assumed or (has_pip and not is_work)
-    return image.not_simulated or f"COPY --from={image.base or 'scratch'} {source}" * is_unknown
+    return image.not_simulated or f"COPY --from={name} {source}" * is_unknown
