@@ -16,7 +16,7 @@ TASK = """
 
 - Build the image `{app}:{version}`, with the build argument `RELEASE` set to `{token}`.
 - Save the image, with its name, to the archive `/root/{app}.tar`.
-- Run the image in a Pod `{app}` in the namespace `{ns}`. `kind load docker-image` copies an image to the nodes.
+- Run the image in a Pod `{app}` in the namespace `{ns}`. `kind load docker-image` loads an image onto the nodes.
 """
 SOLUTION = """
 docker build --build-arg RELEASE={token} -t {app}:{version} /root/{app}
