@@ -176,10 +176,11 @@ def test_attach_shows_what_comes_and_ends_with_the_container(client: Client) -> 
 
 
 def test_attach_to_a_server_shows_its_log(client: Client) -> None:
-    client.make("load", "gcr.io/google-samples/microservices-demo/loadgenerator:v0.10.1")
+    client.cluster.images.add("load:1", log_every=("10s", "GET /"))
+    client.make("load", "load:1")
     client.open("attach", "load")
     client.run(25)
-    assert 2 <= client.said().count("GET      /") <= 3
+    assert 2 <= client.said().count("GET /") <= 3
 
 
 def test_a_shell_that_is_the_container(client: Client) -> None:
