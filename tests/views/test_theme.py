@@ -16,8 +16,13 @@ ROOT = Path(__file__).parents[2]
 COLOUR_LITERAL = re.compile(
     r"(?<![\w&])#(?:[0-9a-f]{3,4}|[0-9a-f]{6}|[0-9a-f]{8})(?![\w-])|\b(?:rgb|hsl)a?\(\s*\d", re.IGNORECASE
 )
-#: The theme itself, the terminal's ANSI palette, and the pages of simulated applications.
-OWN_COLOURS = ("k8slab/views/theme.py", "frontend/src/terminal/theme.ts", "k8slab/apps/")
+#: The theme itself, the terminal's ANSI palette, and the pages that simulated containers serve.
+OWN_COLOURS = (
+    "k8slab/views/theme.py",
+    "frontend/src/terminal/theme.ts",
+    "k8slab/apps/",
+    "k8slab/containers/placeholder_page.py",
+)
 
 
 def luminance(code: str) -> float:
