@@ -41,6 +41,8 @@ def graded(template, settings):
     return lambda *cells: grade(template, settings, notebook(SETUP, *cells, base={}))
 
 
+# The last milestones run chaos experiments twice for each sample, which can exceed the usual limit.
+@pytest.mark.timeout(3600 if THOROUGH else 900)
 @pytest.mark.parametrize("name", NAMES)
 def test_the_rehearsal_and_the_grader_agree_on_the_public_checks(name, template, tmp_path):
     exercise, reference = EXERCISES / name, read_exercise(EXERCISES / name)
