@@ -37,8 +37,11 @@ from k8slab.terminal.editor import Editor
 from tests.comparison.client import real_kubectl
 from tests.golden.kubectl import EMPTY, as_recorded
 
-#: Virtual seconds in a second while a command runs: as few as its watches need.
-STILL, QUICK = 1e-2, 50.0
+#: Virtual seconds in a second while a command runs. Only a command that waits gets any, because a heartbeat during
+#: another command would take a resource version in the served lab alone.
+STILL, SLOW, QUICK = 0.0, 1e-2, 50.0
+#: The commands that read, but whose watch gets its first event only as time passes.
+WATCHING = ("wait ", "rollout status ")
 #: What `kubectl edit` starts.
 EDITOR = "sed -i s/red/crimson/"
 #: Real kubectls that run at a time.
@@ -72,7 +75,8 @@ class Twins:
 
     def __init__(self, lab: Lab, folder: Path) -> None:
         self.served, self.folder = lab, folder
-        self.server = Server(lab.cluster, port=0, speed=STILL)
+        self.server = Server(lab.cluster, port=0)
+        self.server.pace.speed = STILL
         # Serving writes objects of its own: the copy has them, too.
         self.other = deepcopy(lab)
         self.server.start()
@@ -105,10 +109,13 @@ class Twins:
 
     def read(self, commands: Sequence[str]) -> Iterator[tuple[str, Said, Said]]:
         """Both answers to each of some commands that change nothing; the real ones are asked a few at a time."""
-        argvs = [shlex.split(command) for command in commands]
         with ThreadPoolExecutor(AT_ONCE) as pool:
-            for command, argv, said in zip(commands, argvs, pool.map(self._real, argvs), strict=True):
-                yield command, masked(argv, said), masked(argv, self._python(argv))
+            for watches in (False, True):
+                self.server.pace.speed = SLOW if watches else STILL
+                chosen = [command for command in commands if command.startswith(WATCHING) == watches]
+                argvs = [shlex.split(command) for command in chosen]
+                for command, argv, said in zip(chosen, argvs, pool.map(self._real, argvs), strict=True):
+                    yield command, masked(argv, said), masked(argv, self._python(argv))
 
     def _real(self, argv: list[str]) -> Said:
         done = subprocess.run(
