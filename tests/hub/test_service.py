@@ -44,6 +44,14 @@ def api(hub, token, path, body=None):
         return session.request(method, f"{hub.service_url}/api/{path}", json=body, headers=headers)
 
 
+def status_for_length(hub, token, path, length):
+    """Return the status for a request's headers alone. A body that the service refuses unread resets the connection."""
+    with socket.create_connection(("127.0.0.1", int(hub.service_url.rpartition(":")[2])), timeout=15) as connection:
+        head = f"Host: a\r\nAuthorization: token {token}\r\nContent-Length: {length}\r\n\r\n"
+        connection.sendall(f"POST /api/{path} HTTP/1.1\r\n{head}".encode())
+        return int(connection.recv(12).split()[1])
+
+
 def form_url(hub, session, name):
     """Return the URL of a form of the class page, which has the XSRF token."""
     action = re.search(rf'action="([^"]*/{name}\?[^"]*)"', session.get(hub.pages).text)[1]
@@ -141,10 +149,7 @@ def test_names_sizes_and_rates_are_limited(hub):
     for name in ("pods", "../one-time-task", "..", "a\0b"):
         assert status_of(carl.hand_in, name, large) == 404
     assert status_of(carl.hand_in, "one-time-task", b"no notebook") == 400
-    with socket.create_connection(("127.0.0.1", int(hub.service_url.rpartition(":")[2]))) as connection:
-        head = f"Host: a\r\nAuthorization: token {token}\r\nContent-Length: {MAX_NOTEBOOK_BYTES + 1}\r\n\r\n"
-        connection.sendall(f"POST /api/submissions/one-time-task HTTP/1.1\r\n{head}".encode())
-        assert connection.recv(12) == b"HTTP/1.1 413"
+    assert status_for_length(hub, token, "submissions/one-time-task", MAX_NOTEBOOK_BYTES + 1) == 413
     with pytest.raises(Refused, match="more than 10 requests"):
         for _ in range(30):
             assert carl.hand_in("one-time-task", large).version == 1
@@ -175,9 +180,9 @@ def test_the_live_view_has_counts_and_no_names(hub, instructor):
         ("steps", {"lesson": "pods", "step": 1, "steps": 10**6}, 400),
         ("answers", {"lesson": "pods", "question": "other", "choice": 1}, 404),
         ("answers", {"lesson": "pods", "question": "done-or-not", "choice": 99}, 404),
-        ("answers", {"lesson": "pods", "question": "done-or-not", "choice": 1, "more": "x" * 5000}, 400),
     ):
         assert api(hub, tokens["fiona"], path, body).status_code == status
+    assert status_for_length(hub, tokens["fiona"], "answers", 5000) == 400
 
     instructor.post(turn, {"turn": "off"})
     assert api(hub, tokens["fiona"], "live").json() == {"isLive": False}
