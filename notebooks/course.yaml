@@ -249,14 +249,15 @@ tracks:
     maintenance, sale-day, workload-resources, log-agent, scheduled-report, services, old-rules, dns,
     network-policies, allow-the-front-end, restrict-egress, ingress-and-gateway, route-by-path, authentication,
     rbac-and-admission, service-account-access, admission-control, allowed-registries, pod-security,
-    restricted-web-server, consume-a-secret, node-failure, on-call, kustomize-and-helm, production-overlay,
-    helm-rollback, removed-api-versions, crds-and-operators, define-a-resource, issue-a-certificate, storage,
-    reuse-a-volume, rollouts, canary-release, blue-green, placement-and-limits, namespace-defaults, debugging,
-    busiest-pod, crash-without-a-shell, outage-webhook, survive-webhook-loss, {exam: ckad},
+    restricted-web-server, consume-a-secret, node-failure, on-call, images, package-an-application,
+    kustomize-and-helm, production-overlay, helm-rollback, removed-api-versions, crds-and-operators,
+    define-a-resource, issue-a-certificate, storage, reuse-a-volume, rollouts, canary-release, blue-green,
+    placement-and-limits, namespace-defaults, debugging, busiest-pod, crash-without-a-shell, outage-webhook,
+    survive-webhook-loss, {exam: ckad},
   ]
   afterwards: >-
-    Repeat the tasks that you missed on a real cluster, such as kind or minikube. The exam also covers building images:
-    take the lesson "Containers and images", and then build an image with Docker or Podman and run it there.
+    Repeat the tasks that you missed on a real cluster, such as kind or minikube. Also build an image with Docker or
+    Podman, and run it there.
 - name: cka
   title: CKA
   summary: Prepare for the Certified Kubernetes Administrator exam.
