@@ -5,6 +5,7 @@ import re
 import pytest
 
 from k8slab import Lab
+from tests.containers.scenes import Scene, container, mounts
 
 SCRIPTS = {
     "postgres": ("postgres:16", "exec docker-entrypoint.sh postgres -c max_connections=200"),
@@ -78,3 +79,24 @@ def test_names_are_small_unless_quoted(lab):
     assert asked("SELECT * FROM COMPANY").splitlines()[0] == " id | Mixed "
     assert '"public.company"' in asked(r"\d COMPANY")
     assert asked("SELECT NAM FROM COMPANY").startswith('ERROR:  column "nam" does not exist\nLINE 1: SELECT NAM FROM')
+
+
+NODE_SERVER = """
+require('http').createServer((_, answer) => answer.end(`${process.getuid()} ${process.env.WHO}`))
+  .listen(process.env.PORT || 3000)
+"""
+
+
+def test_a_request_handler_of_node_has_the_user_and_the_variables_of_its_start():
+    more = {"securityContext": {"runAsUser": 1000}, **mounts(files="/app")}
+    scene = Scene(container("node:22", "PORT=4000 WHO=me node /app/a.js", **more), files={"a.js": NODE_SERVER})
+    assert scene.sh("curl -s localhost:4000") == "1000 me"
+
+
+def test_npm_does_not_blame_the_package_for_what_is_not_simulated():
+    package = '{"scripts": {"dev": "nodemon a.js"}, "devDependencies": {"nodemon": "3"}, "dependencies": {"a": "1"}}'
+    scene = Scene(container("node:22", "sleep 999", **mounts(files="/app")), files={"package.json": package})
+    said = scene.sh("cp /app/package.json /tmp; cd /tmp; npm install; npm run dev; npx nodemon; npm ls; npm run nosuch")
+    assert "k8slab: a program from node_modules/.bin is not simulated" in said
+    assert "`npx nodemon` is not simulated" in said and "`npm ls` is not simulated" in said
+    assert said.count("Missing script") == 1 and 'Missing script: "nosuch"' in said

@@ -10,6 +10,7 @@ from collections.abc import Iterable
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.runtime.exchange import Site
+from k8slab.runtime.identity import ROOT, Identity
 from k8slab.runtime.mounts import Mount
 from k8slab.runtime.outcome import FOREVER
 
@@ -28,11 +29,15 @@ class Start(NamedTuple):
         cwd: the working directory.
         at: the microseconds from the start of the container's process to the start of the script.
         learned: the query results that the script received before it began serving.
+        who, pid, env: its user, its process ID, and its variables, which the starting shell may have set.
     """
 
     cwd: str
     at: int = 0
     learned: tuple[Any, ...] = ()
+    who: Identity = ROOT
+    pid: int = 1
+    env: tuple[tuple[str, str], ...] = ()
 
 
 def started(shell: JobContext, at: int, asked: int) -> Start:
@@ -41,7 +46,8 @@ def started(shell: JobContext, at: int, asked: int) -> Start:
     `at` is its start time, `asked` the index of its first query.
     """
     learned = () if shell.background else frozen(shell.answers[asked : shell.answered])
-    return Start(shell.cwd, at, learned)
+    env = tuple((name, value) for name, value in shell.vars.items() if name in shell.exported)
+    return Start(shell.cwd, at, learned, shell.identity, shell.pid, env)
 
 
 def back_to(start: Start, site: Site, limit: int | None = None) -> JobContext:
@@ -54,9 +60,10 @@ def back_to(start: Start, site: Site, limit: int | None = None) -> JobContext:
     mounts = tuple(Mount(place.rstrip("/")) for place in site.volumes)
     # No query is sent twice: the replay uses the recorded results and makes no new queries.
     asking = -1 if answers else until
-    return Shell(
-        dict(site.env), dict(files), until, wall, answers, site.ask, asking, cwd=start.cwd, raw=True, mounts=mounts
-    )
+    env = {**site.env, **dict(start.env)}
+    shell = Shell(env, dict(files), until, wall, answers, site.ask, asking, cwd=start.cwd, raw=True, mounts=mounts)
+    shell.identity, shell.pid = start.who, start.pid
+    return shell
 
 
 def to_present(shell: JobContext, site: Site) -> None:

@@ -16,6 +16,7 @@ VERSIONS = {14: "6.14.18", 16: "8.19.4", 18: "10.8.2", 20: "10.8.2", 22: "10.9.4
 """The npm version bundled with each major version of Node.js."""
 USUAL = {"prefix": "/usr/local", "loglevel": "notice"}
 """The default configuration values."""
+INSTALL = ("install", "i", "ci", "add")
 SHORT = ("start", "test", "stop", "restart")
 
 
@@ -34,7 +35,7 @@ def npm(shell: JobContext, argv: Argv) -> int:
         shell.store(shell.path("package.json"), json.dumps(fresh, indent=2) + "\n")
         shell.write(f"Wrote to {shell.path('package.json')}:\n\n{json.dumps(fresh, indent=2)}\n\n")
         return 0
-    if words[:1] in (["install"], ["i"], ["ci"], ["add"]) or (name == "yarn" and not words):
+    if "".join(words[:1]) in INSTALL or (name == "yarn" and not words):
         names = [word for word in words[1:] if not word.startswith("-")]
         if {"-g", "--global"} & {*words}:
             for each in names:  # Running such a program reports that it is not simulated.
@@ -45,6 +46,11 @@ def npm(shell: JobContext, argv: Argv) -> int:
             return _install(shell, names)
     if words[:1] in (["config"], ["c"], ["get"], ["set"]):
         return _configure(shell, words if words[0] in ("get", "set") else words[1:])
+    is_run = words[:1] in (["run"], ["run-script"]) and len(words) > 1
+    script = words[1] if is_run else "".join(words[:1])
+    if name == "npx" or not (is_run or script in SHORT or script in INSTALL or name == "yarn"):
+        shell.complain(f"k8slab: `{' '.join((name, *words[:1]))}` is not simulated")
+        return 1
     package = _package(shell)
     if package is None:
         path = shell.path("package.json")
@@ -54,7 +60,6 @@ def npm(shell: JobContext, argv: Argv) -> int:
         )
         return 254
     scripts: dict[str, str] = package.get("scripts", {})
-    script = words[1] if words[:1] == ["run"] and len(words) > 1 else "".join(words[:1])
     line = scripts.get(script) or ("node server.js" if script == "start" else "")
     if not line:
         shell.complain(
@@ -63,7 +68,10 @@ def npm(shell: JobContext, argv: Argv) -> int:
         )
         return 1
     shell.write(f"\n> {package.get('name', '')}@{package.get('version', '')} {script}\n> {line}\n\n")
-    return shell.command(["sh", "-c", line])
+    code = shell.command(["sh", "-c", line])
+    if code == 127 and shell.files.is_directory(shell.path("node_modules")):
+        shell.complain("k8slab: a program from node_modules/.bin is not simulated, so it may exist in a real container")
+    return code
 
 
 def _package(shell: Context) -> dict[str, Any] | None:

@@ -19,7 +19,6 @@ from k8slab.runtime.appended_files import whole
 from k8slab.runtime.budget import OverBudget
 from k8slab.runtime.console import NULL
 from k8slab.runtime.exchange import CHANGING, EMPTY, LOOPBACK, OTHER, OUT_OF_MEMORY, REFUSED, Answer, HTTPRequest, Site
-from k8slab.runtime.identity import ROOT, Identity
 from k8slab.runtime.mounts import Mount
 from k8slab.runtime.origin import own_address
 from k8slab.runtime.outcome import FOREVER, Blocked, Horizon, Leave
@@ -38,14 +37,11 @@ class Place(NamedTuple):
     Attributes:
         local: whether it listens only on the loopback interface.
         log: the file that receives its log, or "" for the container's log.
-        who, pid: its user and its process ID.
         mounts: its volume mounts.
     """
 
     local: bool = False
     log: str = ""
-    who: Identity = ROOT
-    pid: int = 1
     mounts: tuple[Mount, ...] = ()
 
     @classmethod
@@ -53,7 +49,7 @@ class Place(NamedTuple):
         """Return the environment of a server that a shell starts on the address `host`."""
         target = shell.outputs.get(2, NULL)
         log = target[1] if isinstance(target, tuple) else "/dev/null" * (target is NULL)
-        return cls(host in LOOPBACK, log, shell.identity, shell.pid, shell.mounts)
+        return cls(host in LOOPBACK, log, shell.mounts)
 
     def refuses(self, request: HTTPRequest, site: Site) -> bool:
         """Return whether a loopback-only server refuses a request. The kubelet's probes use the Pod's IP address."""
@@ -98,14 +94,12 @@ class Script:
         argv: the command line.
         start: its start time, working directory and recorded query results.
         place: its runtime environment.
-        env: its environment variables, which the starting shell may have set.
         memory: its base memory usage in bytes, without large values.
     """
 
     argv: tuple[str, ...]
     start: Start
     place: Place = ANYWHERE
-    env: tuple[tuple[str, str], ...] = ()
     memory: int = 0
 
     def answer(self, request: HTTPRequest, site: Site) -> Answer:
@@ -134,7 +128,7 @@ class Script:
         # A thread started by the handler ends the process. The simulation exits at once.
         if session.signals.ends[0] < FOREVER:
             answer = answer._replace(exits=session.signals.ends[1])
-        if 0 < self.place.who.memory < self.memory + session.most:
+        if 0 < self.start.who.memory < self.memory + session.most:
             answer = Answer(EMPTY, exits=OUT_OF_MEMORY)
         if request.header("User-Agent").startswith(PROBES) and (session.timely or shell.answered):
             site.memory[CHANGING] = "others" if shell.answered else "time"
@@ -150,8 +144,7 @@ class Script:
         from k8slab.apps.python.interpreter import begun
 
         for limit in (None, PATIENCE):
-            shell = back_to(self.start, site._replace(env={**site.env, **dict(self.env)}), limit)
-            shell.pid, shell.identity = self.place.pid, self.place.who
+            shell = back_to(self.start, site, limit)
             shell.mounts = shell.files.mounts = self.place.mounts or shell.mounts
             session = begun(self.argv, shell)
             if request.port in session.servers:

@@ -270,9 +270,8 @@ class Session:
             line = ["python", "-c", self.source, *self.argv[1:]] if self.name == "<stdin>" else self.line
             served: Any = Script(
                 tuple(line),
-                started(shell, self.began, self._asked)._replace(cwd=self._cwd),
+                started(shell, self.began, self._asked)._replace(cwd=self._cwd, env=self.env),
                 Place.of(shell, host),
-                self.env,
                 memory << 20,
             )
             if not hasattr(server, "accept") and is_taken(shell, port):  # A plain socket has already bound its port.
