@@ -123,3 +123,13 @@ def test_a_probe_and_a_post_start_hook_need_their_program(empty):
     assert not lab.get("pod/app").status.containerStatuses[0].ready
     lab = run(empty, "traefik/whoami:v1.10", lifecycle={"postStart": action})
     assert "FailedPostStartHook" in lab.kubectl("get events", echo=False).stdout
+
+
+@pytest.mark.parametrize(
+    ("image", "program", "is_assumed"),
+    [("mongo:7", "bsondump", True), ("nginx:1.29", "ping", False), ("traefik/whoami:v1.10", "bsondump", False)],
+)
+def test_exec_says_if_it_only_assumes_that_a_program_is_missing(empty, image, program, is_assumed):
+    said = run(empty, image).kubectl(f"exec app -- {program}", echo=False).stderr
+    assert "executable file not found" in said
+    assert (f"the real one may have {program}" in said) == is_assumed

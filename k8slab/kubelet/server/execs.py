@@ -10,6 +10,7 @@ from collections.abc import Sequence
 from itertools import count
 from typing import Any
 
+from k8slab.containers.assumptions import lists_programs
 from k8slab.containers.command_support import has_command, lacks_command
 from k8slab.containers.process import Process
 from k8slab.containers.webserver import current_files
@@ -24,8 +25,10 @@ from k8slab.kubelet.volumes.writes import write_file, write_files
 from k8slab.runtime import queries
 from k8slab.runtime.appended_files import whole
 from k8slab.runtime.console import MAIN
+from k8slab.runtime.dialects import SHELLS
 from k8slab.runtime.filesystem import FileSystem
 from k8slab.runtime.outcome import FOREVER, LOST
+from k8slab.runtime.packages import anywhere
 from k8slab.runtime.program import Program
 from k8slab.runtime.queries import Query
 from k8slab.runtime.registry import plugins
@@ -122,6 +125,11 @@ class Exec(Session):
         if reason.startswith(NOT_SIMULATED):
             self.finish(internal_error(f"error executing command in container: {reason}"))
             return
+        name, image = "".join(self.command[:1]).rpartition("/")[2], self.container.image
+        is_unknown = reason == not_found("".join(self.command[:1])) and name not in SHELLS and anywhere(name) is None
+        if is_unknown and image is not None and not lists_programs(self.container.spec.image, image):
+            note = f"k8slab: the lab does not know every program of this image, so the real one may have {name}\n"
+            self._show([("stdout" if self.tty else "stderr", note)])
         identity = self.kubelet.container_id()
         text = (
             f'failed to exec in container: failed to start exec "{identity}": OCI runtime exec failed: exec failed: '
