@@ -39,9 +39,11 @@ def configuration(
 ) -> Configuration:
     """Return the configuration of a container that starts. `environment` is `Launcher.environment`."""
     lookup = MaskingLookup(worker.kubelet.caches, worker.pod.metadata.namespace or "")
-    names, env = [*_built_variables(worker, image)], {}
-    with suppress(ConfigError):  # A source can be gone when a saved lab is opened.
-        if names or spec.env or spec.envFrom or spec.command or spec.args:
+    names = _built_variables(worker, image)
+    has_sources = bool(spec.envFrom) or any(each.valueFrom for each in spec.env or ())
+    env = {} if has_sources else process.env
+    if has_sources:
+        with suppress(ConfigError):  # A source can be gone when a saved lab is opened.
             env = environment(worker, spec.replace(env=tuple(map(_without_file, spec.env or ()))), lookup)
     names += from_manifest(spec, env, lookup)
     secrets = [
