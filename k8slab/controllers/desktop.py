@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from k8slab.api.balancing import LOCALHOST, PORT_IN_USE, is_on_localhost
-from k8slab.api.core_v1 import Service
+from k8slab.api.core_v1 import Pod, Service
 from k8slab.client import Request, Result
 from k8slab.controllers.controller import Controller
 from k8slab.controllers.manager import ControllerManager
@@ -21,9 +21,14 @@ class LocalhostController(Controller):
     about = "publishes the ports of LoadBalancer Services on localhost"
 
     def setup(self) -> None:
-        """Watch Services."""
-        self.services = self.informer("services")
+        """Watch Services, and Pods for their host ports."""
+        self.services, self.pods = self.informer("services"), self.informer("pods")
         self.services.add_handler(self._changed, self._changed, self._changed)
+        self.pods.add_handler(None, None, self._pod_deleted)
+
+    def _pod_deleted(self, pod: Pod) -> None:
+        if _host_ports(pod):
+            self.queue.add(ALL)
 
     def _changed(self, *versions: Service) -> None:
         if any(each.spec and each.spec.type == "LoadBalancer" for each in versions):
@@ -32,7 +37,9 @@ class LocalhostController(Controller):
     def reconcile(self, request: Request) -> Result | None:
         """Assign the ports: first to the Services that are published, and then to the oldest."""
         owners = {(port, "TCP"): "the node" for port in NODE_PORTS}
+        of_pods = {port: owner for pod in self.pods.items() for port, owner in _host_ports(pod).items()}
         for service in sorted(self.services.items(), key=_rank):
+            owners |= {} if is_on_localhost(service) else of_pods
             name, namespace = service.metadata.name or "", service.metadata.namespace or ""
             is_published = _is_mine(service) and self._take_ports(service, owners)
             if is_on_localhost(service) != is_published:
@@ -52,6 +59,13 @@ class LocalhostController(Controller):
                 return False
         owners |= dict.fromkeys(ports, f"the Service {service.metadata.namespace}/{service.metadata.name}")
         return True
+
+
+def _host_ports(pod: Pod) -> dict[tuple[int, str], str]:
+    """Return the ports of the node that a Pod has, each with its owner."""
+    ports = (port for container in (pod.spec and pod.spec.containers) or () for port in container.ports or ())
+    owner = f"the Pod {pod.metadata.namespace}/{pod.metadata.name}"
+    return {(port.hostPort, port.protocol or "TCP"): owner for port in ports if port.hostPort}
 
 
 def _is_mine(service: Service) -> bool:

@@ -8,6 +8,10 @@ from k8slab.sandbox import share_link
 from k8slab.terminal.node_access import NodeAccess
 from tests.cluster.persistence.test_nothing_lost import from_state
 
+HOST_PORT = (
+    '{"spec": {"containers": [{"name": "a", "image": "nginx", "ports": [{"containerPort": 80, "hostPort": 80}]}]}}'
+)
+
 
 def run(lab, *commands):
     for command in commands:
@@ -85,6 +89,15 @@ def test_an_ingress_needs_a_controller(desktop, controller):
     lab.run("1m")
     assert [lab.browser(host).status for host in ("shop.localhost", "shop.example", "localhost")] == [200, 200, 404]
     assert sh(lab, "curl -s shop.localhost; curl -s -H 'Host: shop.example' localhost").stdout.count("Pod: shop-") == 2
+
+
+def test_a_load_balancer_waits_for_a_host_port(desktop):
+    lab = desktop.fork()
+    run(lab, "run edge --image=nginx --overrides='" + HOST_PORT + "'")
+    run(lab, "expose deployment shop --name=late --type=LoadBalancer --port=80")
+    assert not lab.get("service/late").status.loadBalancer.ingress
+    run(lab, "delete pod edge")
+    assert lab.get("service/late").status.loadBalancer.ingress[0].hostname == "localhost"
 
 
 def test_a_built_image_runs_without_a_load_and_its_page_says_why_it_is_a_placeholder(desktop):
