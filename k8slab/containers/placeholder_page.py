@@ -65,7 +65,8 @@ class PlaceholderPage:
         facts = (line.partition(" ") for line in lines)
         row = "".join(f"<p><span>{name}</span> <b>{value}</b></p>" for name, _, value in facts)
         sections = [f'<div class="facts">{row}</div>']
-        sections += [f"<h2>Why a placeholder runs</h2><p>{escape(self.reason)}</p>"] if self.reason else []
+        reason = re.sub("`([^`]*)`", r"<code>\1</code>", escape(self.reason))
+        sections += [f"<h2>Why a placeholder runs</h2><p>{reason}</p>"] if reason else []
         for title, rows in self._lists():
             sections += [f"<h2>{title}</h2>" + "".join(f"<pre>{escape(one)}</pre>" for one in rows)] if rows else []
         files = "".join(

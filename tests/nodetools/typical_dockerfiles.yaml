@@ -100,6 +100,40 @@ express-never-installed:
     Dockerfile: "FROM node:20\nCOPY index.js .\nCMD [\"node\", \"index.js\"]\n"
     index.js: "require('express')().listen(3000);\n"
 
+single-quotes-in-cmd:
+  crashes: "[python,app.py]: not found"
+  files:
+    Dockerfile: "FROM python:3.12\nRUN pip install flask\nCMD ['python','app.py']\n"
+
+mistyped-tool:
+  fails: "exit code: 127"
+  files:
+    Dockerfile: "FROM node:20\nWORKDIR /app\nRUN npm install express\nRUN nmp test\n"
+
+entrypoint-with-crlf:
+  crashes: not found
+  files:
+    Dockerfile: "FROM debian:12\nCOPY --chmod=755 start.sh /\nENTRYPOINT [\"/start.sh\"]\n"
+    start.sh: "#!/bin/bash\r\nsleep 999\r\n"
+
+uid-of-the-base-image:
+  fails: UID 1000 is not unique
+  files:
+    Dockerfile: "FROM node:20\nRUN useradd -u 1000 app\n"
+
+uid-beside-a-distributions-node:
+  port: 3000
+  page: "1000"
+  files:
+    Dockerfile: "FROM alpine:3.22\nRUN apk add nodejs\nRUN adduser -D -u 1000 app\nCOPY a.js /\nUSER app\nCMD node /a.js\n"
+    a.js: "require('http').createServer((q, s) => s.end(`${process.getuid()}`)).listen(3000);\n"
+
+httpd-on-another-port:
+  port: 8080
+  page: It works!
+  files:
+    Dockerfile: "FROM httpd:2.4\nRUN sed -i 's/Listen 80/Listen 8080/' conf/httpd.conf\n"
+
 npm-ci-without-lock-file:
   fails: package-lock.json
   files:

@@ -35,6 +35,9 @@ def npm(shell: JobContext, argv: Argv) -> int:
         shell.store(shell.path("package.json"), json.dumps(fresh, indent=2) + "\n")
         shell.write(f"Wrote to {shell.path('package.json')}:\n\n{json.dumps(fresh, indent=2)}\n\n")
         return 0
+    if words[:1] == ["ci"] and shell.path("package-lock.json") not in shell.files:
+        shell.complain("npm error The `npm ci` command can only install with an existing package-lock.json")
+        return 1
     if "".join(words[:1]) in INSTALL or (name == "yarn" and not words):
         names = [word for word in words[1:] if not word.startswith("-")]
         if {"-g", "--global"} & {*words}:

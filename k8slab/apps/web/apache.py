@@ -12,7 +12,7 @@ from k8slab.apps.sql.mysql.client import reaches
 from k8slab.commands.unix.fileops import copy
 from k8slab.runtime.exchange import OTHER, Answer, HTTPRequest, Server, Site
 from k8slab.runtime.origin import Origin, common_log, web_date
-from k8slab.runtime.plugin import Env
+from k8slab.runtime.plugin import Env, Files
 from k8slab.runtime.program import Program
 from k8slab.runtime.servers import IN_USE, giving_up
 from k8slab.sim.clock import MILLISECOND
@@ -178,6 +178,13 @@ def wordpress(shell: JobContext, argv: Argv) -> int:
         )
         shell.store(here + "wp-config.php", str(shell.files[WORDPRESS + "wp-config-docker.php"]))
     return shell.command(words or ["apache2-foreground"])
+
+
+def prepare(program: Program, origin: Origin, env: Env, files: Files) -> Program:
+    """Return the server on the ports of `Listen`, if a layer or a volume replaces its configuration."""
+    texts = (str(text) for path, text in files.items() if path.endswith(("/httpd.conf", "/ports.conf")))
+    ports = re.findall(r"(?m)^Listen[ \t]+(?:\S*:)?(\d{1,5})\s*$", "\n".join(texts))
+    return program.but(ports=tuple(dict.fromkeys(map(int, ports)))) if ports else program
 
 
 def create(origin: Origin, env: Env, program: Program) -> Server:

@@ -43,7 +43,7 @@ PLUGIN = Plugin(
                 "{date} {time} [notice] 1#1: exit",
             ),
         ),
-        "apache": ServerSpec(load("apache:create")),
+        "apache": ServerSpec(load("apache:create"), prepare=load("apache:prepare")),
         "caddy": ServerSpec(load("caddy:create"), prepare=load("caddy:prepare")),
         "haproxy": ServerSpec(prepare=load("haproxy.command:prepare")),
     },

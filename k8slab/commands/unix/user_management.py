@@ -167,6 +167,9 @@ def add_user(shell: Context, argv: Argv) -> int:
     taken = {each.uid for each in users(shell)}
     first = 100 if options.values.keys() & {"r", "S"} else 1000
     uid = options.number("u", next(number for number in range(first, 60000) if number not in taken))
+    if _is_taken(shell, uid, user_names(shell)):
+        shell.complain(f"{name}: UID {uid} is not unique" if shell.gnu else f"{name}: uid '{uid}' in use")
+        return 4 if name == "useradd" else 1
     wanted = options.get("g") or (options.get("G") if name == "adduser" else "")
     known = {key: number for key, (number, _) in groups(shell).items()}
     free = next(each for each in range(uid, 1 << 16) if each not in known.values())
@@ -202,8 +205,16 @@ def add_group(shell: Context, argv: Argv) -> int:
     taken = {number for number, _ in known.values()}
     first = 100 if options.values.keys() & {"r", "S"} else 1000
     gid = options.number("g", next(number for number in range(first, 60000) if number not in taken))
+    if "f" not in options and _is_taken(shell, gid, group_names(shell)):
+        shell.complain(f"{name}: GID '{gid}' already exists" if shell.gnu else f"{name}: gid '{gid}' in use")
+        return 4 if name == "groupadd" else 1
     _append(shell, "/etc/group", f"{options.words[0]}:x:{gid}:\n")
     return 0
+
+
+def _is_taken(shell: Context, number: int, names: dict[int, str]) -> bool:
+    """Return whether an ID is certainly in use. System accounts vary, and only the official image has `node`."""
+    return number >= 1000 and number in names and (names[number] != "node" or "NODE_VERSION" in shell.vars)
 
 
 def remove_group(shell: Context, argv: Argv) -> int:

@@ -41,6 +41,7 @@ _UNLISTED = re.compile(r"a2(en|dis)\w+|docker-php-.+|pecl|pear|corepack|dpkg-.+|
 """Matches commands that real base images have, although the catalogue does not list them."""
 _COMPANIONS = {"git": "gcc g++ make unzip gpg ssh", "java": "yum dnf microdnf curl wget unzip"}
 """Commands that a real base image may have if it has another one."""
+_OFTEN_MISTYPED = ("python", "python3", "pip", "node", "npm", "yarn")
 _SYSTEM_FILE = re.compile(r"[ '](/etc/[^/ ]+|/usr/local/etc|/usr/share/zoneinfo|/var/log)/.*(No such file|nonexistent)")
 """Matches a missing file in a directory of which the catalogue lists only a part."""
 
@@ -79,7 +80,8 @@ class _ImageShell(Shell):
             short in names.split() and self.installed(other) for other, names in _COMPANIONS.items()
         )
         is_own = "/" in name and "bin/" not in name
-        if is_listed or (self.has_installed and not is_own and anywhere(short) is None):
+        is_mistake = not re.fullmatch(r"[\w.+-]+", short) or sorted(short) in map(sorted, _OFTEN_MISTYPED)
+        if is_listed or (self.has_installed and not is_own and not is_mistake and anywhere(short) is None):
             self.complain(f"k8slab: the command {short} is not simulated")
         super().missing(name)
 
@@ -161,13 +163,10 @@ class _StepShell(_ImageShell):
             self.identity = held
 
     def _install_modules(self, argv: list[str], words: list[str]) -> int:
-        """Run `npm install` or one of its relatives, with the checks that matter in a build."""
+        """Run `npm install` or one of its relatives, and create the directory that a later step may copy."""
         if {"-g", "--global", "global"} & {*argv}:
             self.change("/usr/local/lib/node_modules/", "")
             return 0
-        if words == ["ci"] and self.path("package-lock.json") not in self.files:
-            self.complain("npm error The `npm ci` command can only install with an existing package-lock.json")
-            return 1
         return super().command([argv[0], *(words or ["install"])]) or super().command(["mkdir", "-p", "node_modules"])
 
 

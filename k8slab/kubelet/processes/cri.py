@@ -7,7 +7,7 @@ import re
 from typing import Any
 
 from k8slab.api import core_v1 as core
-from k8slab.containers.assumptions import lists_programs
+from k8slab.containers.assumptions import has_fixed_answers, lists_programs
 from k8slab.containers.images import Image, parse_reference
 from k8slab.containers.process import Process
 from k8slab.kubelet.pod.environment import expand
@@ -45,6 +45,7 @@ RUNC = (
     "failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: "
     "unable to start container process: error during container init: "
 )
+SKIPPED_SCRIPT = "k8slab: this container's script does not run, because it needs a file or program of the real image"
 
 
 def command_line(spec: core.Container, image: Image, env: dict[str, str]) -> list[str]:
@@ -67,11 +68,15 @@ def likely_start(spec: core.Container, image: Image, program: Program, files: Fi
     if image.built is not None or not (image.binaries or image.entrypoint or image.cmd) or lists_programs(name, image):
         return spec, program
     commands, cwd = commands_of(packages_of(name, image.packages)), spec.workingDir or image.workdir or "/"
-    is_official = parse_reference(name).path.startswith("library/")
-    own = own_command(words, image, is_official, commands, {**image.program.files, **files}, cwd)
+    path = parse_reference(name).path
+    own = own_command(words, image, path.startswith("library/"), commands, {**image.program.files, **files}, cwd)
+    command = words[0]
+    is_missing = (short := command.rpartition("/")[2]) not in commands
+    if own == words and is_missing and has_fixed_answers(program) and short in re.split("[-/]", path):
+        own = words if short in image.binaries or command in files else [*image.entrypoint, *image.cmd]
     if own == words:
         return spec, program
-    if (command := words[0]).rpartition("/")[2] not in commands:
+    if is_missing:
         said = f"k8slab: assuming that `{command}` starts this image's own program"
         program = program.but(logs=((0, said), *program.logs))
     is_default = own == [*image.entrypoint, *image.cmd]
@@ -133,6 +138,8 @@ def make_process(
         program = prepared(image.program, Origin(spec.image or "", tuple(argv)), env, around)
         if program is None and image.program.stand_in:
             program = image.program
+        if program is not None and program.stand_in and spec.command and name in SHELLS:
+            program = program.but(logs=((0, SKIPPED_SCRIPT), *program.logs))
         if program is not None and not (
             "nginx" in packages and _simulates_nginx_startup(program, identity, common["mounts"])
         ):
@@ -240,7 +247,7 @@ def _is_program(argv: list[str], name: str, spec: core.Container, image: Image, 
 def _inlined(argv: list[str], files: Files, cwd: str) -> list[str]:
     """Rewrite `sh FILE` as `sh -c` with the file's content, so that an endless script is evaluated once."""
     words, first = argv, str(files.get(argv[0], "") if argv else "").partition("\n")[0]
-    if first.startswith("#!"):
+    if first.startswith("#!") and not first.endswith("\r"):  # With CRLF, the interpreter's name includes the CR.
         words = [*first[2:].replace("/usr/bin/env ", "").split(), *argv]
     if not words or words[0].rpartition("/")[2] not in SHELLS:
         return argv
