@@ -209,6 +209,8 @@ def _addons(shell: Context, argv: Argv, rest: Argv) -> int:
     if not manifest and not is_wanted:
         shell.complain(f"k8slab: {name} is built into the lab, so disabling it is not simulated")
         return 1
+    if name == "dashboard":
+        shell.complain("k8slab: the Kubernetes Dashboard is not simulated. `minikube dashboard` opens the lab's board")
     if manifest and (code := _change(shell, manifest, is_wanted)):
         return code
     shell.write(f"🌟  The '{name}' addon is enabled\n" if is_wanted else f"🌑  The '{name}' addon is disabled\n")

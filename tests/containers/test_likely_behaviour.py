@@ -84,6 +84,7 @@ def test_placeholders_that_share_a_variable_do_not_clash(empty):
         ("kiamol/ch05-pi", "sh -c 'echo start && dotnet /app/Pi.Web.dll'", 80, True),
         ("luksa/kubia", "dumb-init npm start", 8080, True),
         ("gcr.io/google-samples/hello-app:1.0", "/hello-app", 8080, True),
+        ("eclipse-mosquitto:2", "/usr/sbin/mosquitto -c /mosquitto/config/mosquitto.conf", 1883, True),
         ("nginxinc/nginx-unprivileged", "/app/start.sh", 8080, False),
         ("nginx:1.29", "dotnet app.dll", 80, False),
         ("python:3.13", "gunicorn -b :80 app:app", 80, False),
@@ -133,3 +134,21 @@ def test_exec_says_if_it_only_assumes_that_a_program_is_missing(empty, image, pr
     said = run(empty, image).kubectl(f"exec app -- {program}", echo=False).stderr
     assert "executable file not found" in said
     assert (f"the real one may have {program}" in said) == is_assumed
+
+
+@pytest.mark.parametrize(
+    ("image", "fields", "notice"),
+    [
+        ("example/shop:v2", {"command": "sh -c 'until nc -z db 5432; do sleep 2; done; /app/serve'"}, "does not run"),
+        ("caddy:2", {"command": "caddy respond --listen :8080 hi"}, "`caddy respond` is not simulated"),
+        ("grafana/grafana", {"env": {"GF_SECURITY_ADMIN_USER": "a", "GF_LOG_LEVEL": "b"}}, "variables: GF_LOG_LEVEL"),
+    ],
+)
+def test_the_log_names_what_the_container_ignores(empty, image, fields, notice):
+    assert notice in run(empty, image, **fields).kubectl("logs app", echo=False).stdout
+
+
+def test_the_documented_readiness_probe_of_minio_passes(empty):
+    probe = {"exec": {"command": ["mc", "ready", "local"]}}
+    lab = run(empty, "minio/minio", args=["server", "/data"], readinessProbe=probe)
+    assert lab.get("pod/app").status.containerStatuses[0].ready

@@ -100,3 +100,26 @@ def test_npm_does_not_blame_the_package_for_what_is_not_simulated():
     assert "k8slab: a program from node_modules/.bin is not simulated" in said
     assert "`npx nodemon` is not simulated" in said and "`npm ls` is not simulated" in said
     assert said.count("Missing script") == 1 and 'Missing script: "nosuch"' in said
+
+
+def test_a_node_server_on_the_loopback_address_refuses_the_pods_address():
+    script = NODE_SERVER.replace("3000)", "3000, '127.0.0.1')")
+    scene = Scene(container("node:22", "node /app/a.js", **mounts(files="/app")), files={"a.js": script})
+    assert scene.sh("curl -s localhost:3000; curl -s $(hostname -i):3000; echo $?") == "0 undefined7\n"
+
+
+def test_express_collects_repeated_parameters_and_names_middleware_without_effect():
+    script = (
+        "const a = require('express')(); a.use(require('cors')()); a.get('/', (q, s) => s.json(q.query)).listen(80)"
+    )
+    start = container("node:22", "cd /tmp; cp /app/a.js .; npm i express cors; node a.js", **mounts(files="/app"))
+    scene = Scene(start, files={"a.js": script})
+    assert scene.sh('curl -s "localhost/?a=1&a=2&b="') == '{"a":["1","2"],"b":""}'
+    assert "k8slab: the middleware cors has no effect" in scene.log()
+
+
+def test_a_name_that_a_star_import_may_define_is_not_the_scripts_error():
+    files = {"a.py": "from flask import *\nprint(session)", "b.py": "print(session)"}
+    script = "pip install -q flask; python /app/a.py; python /app/b.py; sleep 999"
+    log = Scene(container("python:3.13", script, **mounts(files="/app")), files=files).log()
+    assert "not simulated in Python: session" in log and log.count("NameError") == 1

@@ -9,9 +9,10 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from k8slab.runtime.exchange import Site
+from k8slab.runtime.exchange import LOOPBACK, HTTPRequest, Site
 from k8slab.runtime.identity import ROOT, Identity
 from k8slab.runtime.mounts import Mount
+from k8slab.runtime.origin import own_address
 from k8slab.runtime.outcome import FOREVER
 
 if TYPE_CHECKING:
@@ -71,6 +72,12 @@ def to_present(shell: JobContext, site: Site) -> None:
     shell.now, shell.limit, shell.asking_until = max(shell.now, site.wall - shell.wall), FOREVER, FOREVER
     shell.answers, shell.answered, shell.background, shell.steps = [], 0, False, 0
     shell.files = type(shell.files)(dict(site.files), shell.mounts, shell.commands, shell.files.virtual, site.started)
+
+
+def is_remote(request: HTTPRequest, site: Site) -> bool:
+    """Return whether a request arrives at the Pod's IP address, as the kubelet's probes do, and not at loopback."""
+    is_probe = request.header("User-Agent").startswith(PROBES)
+    return is_probe or request.client not in LOOPBACK or request.host == own_address(site.files)
 
 
 def frozen(answers: Iterable[Any]) -> tuple[Any, ...]:

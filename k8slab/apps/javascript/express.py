@@ -5,7 +5,7 @@ from __future__ import annotations
 import html
 import re
 from typing import TYPE_CHECKING, Any
-from urllib.parse import parse_qsl, unquote
+from urllib.parse import parse_qs, unquote
 
 from k8slab.apps.common.static_files import below, content_type
 from k8slab.apps.javascript import json_object
@@ -112,6 +112,11 @@ def application(script: Script, options: Any = UNDEFINED) -> Any:
     return app
 
 
+def _fields(query: str) -> Any:
+    """Parse a query or a form. A name that appears several times gets an array."""
+    return json_object.thing({name: each if each[1:] else each[0] for name, each in parse_qs(query, True).items()})
+
+
 def _extend_request_and_response(script: Script, request: Thing, answer: Thing) -> None:
     """Add Express's properties and methods to a request and its response."""
     if "path" in request.items:
@@ -123,9 +128,9 @@ def _extend_request_and_response(script: Script, request: Thing, answer: Thing) 
     if "json" in kind and body:
         parsed = script.walker.call(script.walker.names["JSON"].items["parse"], UNDEFINED, [body])
     elif body:
-        parsed = json_object.thing(dict(parse_qsl(body)))
+        parsed = _fields(body)
     request.items.update(
-        path=path, baseUrl="", params=Thing({}), query=json_object.thing(dict(parse_qsl(query))), body=parsed,
+        path=path, baseUrl="", params=Thing({}), query=_fields(query), body=parsed, protocol="http",
         ip=request.items["socket"].items["remoteAddress"],
         hostname=text(headers.get("host", "")).partition(":")[0], originalUrl=request.items["url"],
         get=native(lambda name: headers.get(text(name).lower(), UNDEFINED)),

@@ -17,6 +17,7 @@ from k8slab.apps.javascript.scope import Scope
 from k8slab.apps.javascript.syntax import parse
 from k8slab.apps.javascript.values import UNDEFINED, Thing, Thrown, module, native, number, silent, text
 from k8slab.apps.python.limits import Unfollowed
+from k8slab.runtime.exchange import LOOPBACK
 from k8slab.runtime.interaction import on_end
 from k8slab.runtime.outcome import Leave, Refused
 from k8slab.runtime.program import EVERY_LIBRARY
@@ -181,6 +182,8 @@ def _http(script: Script) -> Thing:
             if not place:
                 raise Unfollowed("listening on a random port")
             script.servers[place] = native(lambda request, answer: events.emit("request", request, answer))
+            hosts = [port.items.get("host")] if isinstance(port, Thing) else more[:1]
+            script.local += tuple(place for host in hosts if isinstance(host, str) and host in LOOPBACK)
             done = next((each for each in more if isinstance(each, Thing) and each.kind == "Function"), None)
             if done is not None:
                 script.loop.jobs.append(lambda: script.walker.call(done, server, []))

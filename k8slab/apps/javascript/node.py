@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
 from k8slab.apps.common.cpu_bound import COMPUTED, Watch, computed
-from k8slab.apps.common.resume import PROBES, Start, back_to, started, to_present
+from k8slab.apps.common.resume import PROBES, Start, back_to, is_remote, started, to_present
 from k8slab.apps.javascript import builtin, inspection
 from k8slab.apps.javascript.evaluator import Walker
 from k8slab.apps.javascript.heap import Heap
@@ -54,6 +54,8 @@ class Script:
         self.shell, self.name, self.argv = shell, name, argv
         self.began, self.asked = shell.now, shell.answered
         self.servers: dict[int, Any] = {}
+        self.local: tuple[int, ...] = ()
+        """The ports on which it listens only on the loopback interface."""
         self.heard: dict[str, Any] = {}
         """The handlers for `process` events, such as `exit` and `uncaughtException`."""
         self.process: Any = None
@@ -203,7 +205,7 @@ def run(script: Script, source: str, argv: Argv, shows: bool = False) -> int:
         if shows:
             script.log(value)
         if script.servers:
-            served = Server(tuple(argv), started(shell, script.began, script.asked))
+            served = Server(tuple(argv), started(shell, script.began, script.asked), script.local)
             stop = 0 if script.ends else None
             program = Program(
                 ready_after=0, ports=tuple(script.servers), memory="38Mi", cpu=1, stop_code=stop, server=served
@@ -277,13 +279,20 @@ def _repl(shell: JobContext) -> int:
 
 @dataclass(frozen=True)
 class Server:
-    """A script that runs an HTTP server: its command line, and its state at startup."""
+    """A script that runs an HTTP server: its command line, its state at startup, and its loopback-only ports."""
 
     argv: tuple[str, ...]
     start: Start
+    local: tuple[int, ...] = ()
+
+    def places(self, port: int) -> list[str]:
+        """Return the loopback address if a port is bound only to it."""
+        return ["127.0.0.1"] if port in self.local else []
 
     def answer(self, request: HTTPRequest, site: Site) -> Answer:
         """Pass a request to the script's server. Output from before the request is not part of its log."""
+        if request.port in self.local and is_remote(request, site):
+            return Answer(0)
         if request.protocol != "http":
             return Answer(400)
         script: Script | None = None

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable
+from functools import partial
 from typing import TYPE_CHECKING, Any
 from urllib.parse import urlencode
 
@@ -16,8 +17,10 @@ if TYPE_CHECKING:
     from k8slab.apps.javascript.node import Script
 
 
-def _passing(script: Script) -> Any:
-    """Return a middleware package that passes requests on unchanged: `cors()`, `helmet()`, `compression()`."""
+def _passing(name: str, script: Script) -> Any:
+    """Return a middleware package that passes requests on unchanged, and say so unless Express does its work."""
+    if name != "body-parser":
+        script.shell.complain(f"k8slab: the middleware {name} has no effect in this simulation")
     pass_on = native(lambda request, answer, go_on, *_: script.walker.call(go_on, UNDEFINED, []))
     made = native(lambda *_: pass_on)
     made.items.update({name: native(lambda *_: pass_on) for name in ("json", "urlencoded", "text", "raw")})
@@ -223,7 +226,8 @@ def _uuid(script: Script) -> Thing:
 
 
 PACKAGES: dict[str, Callable[[Script], Any]] = {
-    **dict.fromkeys(("cors", "body-parser", "helmet", "compression", "cookie-parser", "express-rate-limit"), _passing),
+    **{name: partial(_passing, name)
+       for name in ("cors", "body-parser", "helmet", "compression", "cookie-parser", "express-rate-limit")},
     "morgan": _morgan, "dotenv": _dotenv, "winston": _winston, "axios": _axios, "prom-client": _metrics, "uuid": _uuid,
     "node-fetch": lambda script: native(lambda *given: web.fetch(script, *given)),
     **databases.PACKAGES,

@@ -3,6 +3,7 @@
 from k8slab.runtime.plugin import Loader, Plugin, ServerSpec
 
 load = Loader(__package__)
+GRAFANA_VARIABLES = r"GF_(PATHS_(PROVISIONING|CONFIG)|SECURITY_ADMIN_\w+|AUTH_ANONYMOUS_ENABLED|DATABASE_\w+)"
 
 PLUGIN = Plugin(
     packages={
@@ -11,7 +12,7 @@ PLUGIN = Plugin(
     image_packages={"prometheus": ("busybox", "prometheus")},
     servers={
         "prometheus": ServerSpec(load("prometheus:create")),
-        "grafana": ServerSpec(load("grafana:create"), prepare=load("grafana:prepare")),
+        "grafana": ServerSpec(load("grafana:create"), prepare=load("grafana:prepare"), variables=GRAFANA_VARIABLES),
     },
     clients={"prometheus": load("prometheus:check_permissions")},
 )

@@ -290,6 +290,7 @@ class Walker(Expressions):
         for name in node.names:
             if name.name == "*":
                 scope.names.update(module.names)
+                self.starred = self.starred if "__file__" in module.names else module.name
                 return
             if "__file__" in module.names and name.name not in module.names:
                 raise ImportError(f"cannot import name '{name.name}' from '{module.name}' ({module.names['__file__']})")

@@ -58,12 +58,14 @@ class Expressions:
         at: the node being evaluated, for tracebacks.
         nodes: the number of nodes evaluated since virtual time last advanced.
         spared: the number of nodes skipped because a function's result was cached.
+        starred: a simulated module that was imported with `*`, and so may lack names of the real one.
     """
 
     def __init__(self, builtin: dict[str, Any], weigh: Callable[[int], None], meter: Meter) -> None:
         self.builtin, self.weigh, self.meter = builtin, weigh, meter
         self.at: Any = None
         self.nodes = self.spared = 0
+        self.starred = ""
         self.known: dict[type, Any] = {}
 
     def value(self, node: Any, scope: Scope) -> Any:
@@ -95,6 +97,8 @@ class Expressions:
 
         if hasattr(builtins, node.id):
             raise Unfollowed(f"{node.id}()")
+        if self.starred:
+            raise Unfollowed(f"{node.id}, which `from {self.starred} import *` may define")
         known = [*scope.names, *scope.module.names, *self.builtin]
         raise meant(NameError(f"name '{node.id}' is not defined"), node.id, known)
 

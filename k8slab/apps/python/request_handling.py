@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.apps.common.cpu_bound import COMPUTED
-from k8slab.apps.common.resume import PROBES, Start, back_to, to_present
+from k8slab.apps.common.resume import PROBES, Start, back_to, is_remote, to_present
 from k8slab.apps.python.limits import Busy, Unfollowed, own_precision
 from k8slab.apps.python.server_state import Heap
 from k8slab.apps.python.tracebacks import summary
@@ -20,7 +20,6 @@ from k8slab.runtime.budget import OverBudget
 from k8slab.runtime.console import NULL
 from k8slab.runtime.exchange import CHANGING, EMPTY, LOOPBACK, OTHER, OUT_OF_MEMORY, REFUSED, Answer, HTTPRequest, Site
 from k8slab.runtime.mounts import Mount
-from k8slab.runtime.origin import own_address
 from k8slab.runtime.outcome import FOREVER, Blocked, Horizon, Leave
 from k8slab.sim.clock import SECOND
 
@@ -52,9 +51,8 @@ class Place(NamedTuple):
         return cls(host in LOOPBACK, log, shell.mounts)
 
     def refuses(self, request: HTTPRequest, site: Site) -> bool:
-        """Return whether a loopback-only server refuses a request. The kubelet's probes use the Pod's IP address."""
-        afar = request.client not in LOOPBACK or request.header("User-Agent").startswith(PROBES)
-        return self.local and (afar or request.host == own_address(site.files))
+        """Return whether a loopback-only server refuses a request."""
+        return self.local and is_remote(request, site)
 
     def logged(self, answer: Answer, site: Site) -> Answer:
         """Redirect a response's log lines to the server's log file, if it has one."""
@@ -101,6 +99,10 @@ class Script:
     start: Start
     place: Place = ANYWHERE
     memory: int = 0
+
+    def places(self, port: int) -> list[str]:
+        """Return the loopback address if the server is bound only to it."""
+        return ["127.0.0.1"] if self.place.local else []
 
     def answer(self, request: HTTPRequest, site: Site) -> Answer:
         """Answer a request with the script's server. Output from the replayed start-up is discarded."""

@@ -30,7 +30,8 @@ PLUGIN = Plugin(
     servers={
         **{name: SAMPLE._replace(variables=read) for name, read in VARIABLES.items()},
         **dict.fromkeys(("guestbook-go", "shop"), SAMPLE),
-        **dict.fromkeys(("whoami", "podinfo"), SAMPLE._replace(prepare=load("startup:with_port"))),
+        "whoami": SAMPLE._replace(prepare=load("startup:with_port")),
+        "podinfo": SAMPLE._replace(prepare=load("startup:with_port"), variables="PODINFO_UI_(MESSAGE|COLOR)"),
         "hello-app": SAMPLE._replace(prepare=load("startup:with_port"), variables="PORT"),
         **dict.fromkeys(("environment", "echo-server"), SAMPLE._replace(shows_environment=True)),
         "kuard": SAMPLE._replace(prepare=load("startup:kuard"), shows_environment=True),

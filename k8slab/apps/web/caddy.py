@@ -139,4 +139,7 @@ def create(origin: Origin, env: Env, program: Program) -> Server:
 
 def prepare(program: Program, origin: Origin, env: Env, files: Files) -> Program | None:
     """Return the program, set to listen on the Caddyfile's ports and the admin port."""
+    if verb := {"file-server", "respond", "reverse-proxy"}.intersection(origin.argv[1:2]):
+        said = f"k8slab: `caddy {verb.pop()}` is not simulated: the server runs with its Caddyfile, as for `caddy run`"
+        program = program.but(logs=((0, said), *program.logs))
     return program.but(ports=(*sites(files), 2019)) if "/etc/caddy/Caddyfile" in files else program

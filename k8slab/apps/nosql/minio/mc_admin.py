@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
 from k8slab.apps.nosql.minio.mc import Refused, sized
+from k8slab.runtime import queries
 
 if TYPE_CHECKING:
     from k8slab.apps.nosql.minio.mc import Client
@@ -15,7 +16,11 @@ Argv = list[str]
 
 
 def _ready(client: Client, words: Argv) -> None:
-    client.ask(words[0], "probe")
+    if words[0] == "local" and "local" not in client.aliases:  # This default alias has no credentials.
+        if client.shell.ask(queries.Connect("127.0.0.1", 9000))[0] <= 0:
+            raise Refused("The cluster 'local' is unreachable")
+    else:
+        client.ask(words[0], "probe")
     client.say(f"The cluster '{words[0]}' is ready")
 
 
