@@ -12,6 +12,7 @@ from typing import NamedTuple
 
 from k8slab.api import core_v1 as core
 from k8slab.api import quantity
+from k8slab.containers.images.listen_ports import listen_ports
 from k8slab.containers.images.reference import parse_reference
 from k8slab.containers.images.registry import UNKNOWN, ImageRegistry
 from k8slab.containers.images.repository import Image
@@ -125,6 +126,8 @@ def _assumed(spec: core.Container, image: Image, program: Program, process: Proc
     # The catalogue records a value by overriding the default.
     if is_invented or (program.cpu_per_request == _DEFAULT.cpu_per_request and not program.capacity):
         yield Fact.CPU
+    if process is not None and program.server is not None and _ignores_port(spec, process):
+        yield Fact.PORTS
     # A simulated script decides the rest itself, unless it starts a placeholder.
     if process is not None and process.script is not None and not (is_invented and process.bound(process.clock.now)):
         return
@@ -134,9 +137,20 @@ def _assumed(spec: core.Container, image: Image, program: Program, process: Proc
         yield Fact.START_UP
     if is_invented or (is_fixed and program.stop_after == _DEFAULT.stop_after and program.stop_code is not None):
         yield Fact.SHUTDOWN
-    is_exposed = image.built and program.ports and {*program.ports} <= {*image.built.config.tcp_ports}
+    # `EXPOSE` only documents a port, so a manifest that declares another one may be the right one.
+    named = {*(program.ports or ()), *(port.containerPort for port in spec.ports or ())}
+    is_exposed = image.built and program.ports and named <= {*image.built.config.tcp_ports}
     if (is_invented or (is_fixed and _is_configured(spec))) and not is_exposed:
         yield Fact.PORTS
+
+
+def _ignores_port(spec: core.Container, process: Process) -> bool:
+    """Return whether an argument or a variable names a port on which the simulated server does not listen."""
+    line, env = " ".join((*(spec.command or ()), *(spec.args or ()))), process.env
+    own = env if spec.envFrom else {each.name: env.get(each.name, "") for each in spec.env or ()}
+    found = listen_ports(parse_reference(spec.image or "").path.rpartition("/")[2], line, own).all
+    named = {*map(str, found), own.get("PGPORT", "")} - {""}
+    return bool(named and named - {*map(str, process.bound(process.clock.now))})
 
 
 def _is_configured(spec: core.Container) -> bool:

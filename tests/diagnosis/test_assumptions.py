@@ -30,6 +30,8 @@ def correct(lab, text):
         ({"image": SHOP, "script": "./migrate && ./serve", **DECLARED}, 8181, "stand_in=True"),
         ({"image": "someone/my-nginx:1"}, 8181, "behaves like `nginx`"),
         ({"image": "adminer:4", "env": {"MODE": "edge"}}, 8181, "listens only on `8080`"),
+        ({"image": "memcached:1.6", "args": ["-p", "11212"]}, 11212, "listens only on `11211`"),
+        ({"image": "postgres:16", "env": {"POSTGRES_PASSWORD": "a", "PGPORT": "5433"}}, 5433, "only on `5432`"),
         ({"image": "someone/my-postgres:1", "resources": {"limits": {"memory": "12Mi"}},
           "env": {"POSTGRES_PASSWORD": "secret"}}, 5432, "of memory"),
         ({"image": "mongo:7", "command": ["mongos"]}, 27017, "lacks `mongos`"),
@@ -113,3 +115,15 @@ def test_chaos_replaces_a_hook_that_cannot_run():
     (row,) = lab.chaos(experiments="delete-pod", rps=5).rows
     assert "`sleep` is not found" in row["cause"]
     assert row["fix"]["works"] and "seconds: 5" in row["fix"]["diff"] and "sh" not in row["fix"]["diff"].split()
+
+
+@pytest.mark.parametrize(
+    ("image", "script"),
+    [
+        ("node:22", """node -e 'require("http").createServer((q, s) => s.end()).listen(5000, "localhost")'"""),
+        ("python:3.13", "pip install flask; python -c 'import flask; flask.Flask(__name__).run()'"),
+    ],
+)
+def test_a_simulated_program_is_known_to_listen_only_on_loopback(image, script):
+    (finding,) = started(deployment("shop", image, script=script), service("shop", 5000)).diagnose().findings
+    assert "listens only on 127.0.0.1" in finding.sentence and not finding.assumption

@@ -70,6 +70,23 @@ def test_a_rebuild_is_only_a_note_while_the_pods_work(built):
     assert "was rebuilt" in diagnosis.notes[0].sentence
 
 
+def test_a_placeholder_for_another_tag_of_a_built_image_gets_a_note(built):
+    lab = built.fork()
+    sh(lab, "kubectl run typo --image=site:v1; kubectl run other --image=example/shop:v1; sleep 20")
+    (note,) = lab.diagnose(verify=False).notes
+    assert "instead of `site:v1`, because you have built only `site:1`" in note.sentence
+
+
+@pytest.mark.parametrize(("declared", "is_assumed"), [("", False), ("--port=3000", True)])
+def test_an_exposed_port_is_only_assumed_if_the_manifest_declares_another(built, declared, is_assumed):
+    lab = built.fork()
+    build(lab, "api:1", dockerfile="FROM node:22\nRUN npx tsc\nEXPOSE 8080\n")
+    sh(lab, f"kind load docker-image api:1; kubectl run api --image=api:1 {declared}")
+    sh(lab, "kubectl expose pod api --port=3000; sleep 20")
+    (finding,) = lab.diagnose(verify=False).findings
+    assert bool(finding.assumption) == is_assumed
+
+
 def test_a_rebuild_that_would_end_a_crash_is_a_problem(built):
     lab = built.fork()
     build(lab, "site:2", dockerfile=SITE + 'CMD ["false"]\n')

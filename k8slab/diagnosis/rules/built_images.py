@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from dataclasses import replace
 from shlex import join
 from typing import NamedTuple
@@ -12,6 +13,7 @@ from k8slab.containers.images.built import user_files
 from k8slab.diagnosis.commands import describe, fix, guess, kubectl, shown, ssh
 from k8slab.diagnosis.fields import field
 from k8slab.diagnosis.findings import Evidence, Finding, Fix, problem, waiting
+from k8slab.diagnosis.near_misses import listed
 from k8slab.diagnosis.rules.template import Template, containers, is_ready
 from k8slab.i18n import _
 from k8slab.runtime.built_image import account
@@ -127,6 +129,23 @@ def rebuilt(template: Template, pod: core.Pod) -> list[Finding]:
     running = {one.name: one.imageID.rpartition("@")[2] for one in statuses if one.ready and one.imageID}
     found = (_rebuilt(template, pod, one, running.get(one.name, "")) for _path, one in containers(pod.spec))
     return [one.note(unless=template.is_asked or not is_ready(pod), is_failure=False) for one in found if one]
+
+
+def other_tags(template: Template, pod: core.Pod) -> Iterator[Finding]:
+    """Note each placeholder that runs under a tag that the user has not built, although they have built another."""
+    built = template.view.cluster.built_images() if template.view.is_live else {}
+    for _path, container in containers(pod.spec) if built else ():
+        known = template.view.knowledge(pod, container.name or "")
+        if known is None or known.image.built or known.is_catalogued or not known.program.stand_in:
+            continue
+        wanted = parse_reference(container.image or "")
+        others = [name for name in built if parse_reference(name).repository == wanted.repository]
+        if others and wanted.short not in others:
+            cause = _("a placeholder runs instead of `{image}`, because you have built only {others}")
+            cause = cause.format(image=container.image, others=listed(others))
+            path = f"{template.prefix}.{template.at(container.name or '')}.image"
+            remark = _("A real cluster cannot start this Pod unless a registry has that tag.")
+            yield problem(template.owner, path, cause, LESSON, remark).note(is_failure=False)
 
 
 def _rebuilt(template: Template, pod: core.Pod, container: core.Container, running: str) -> Finding | None:

@@ -60,7 +60,8 @@ def pod(view: Observer, obj: Any) -> list[Finding]:
     if found or phase == "Failed":
         return [*built_images.rebuilt(template, obj), *found] if problems(found) else found
     if is_ready(obj):
-        return [] if is_mirror(obj) else [*_running(template, obj), *built_images.rebuilt(template, obj)]
+        rules = () if is_mirror(obj) else (_running, built_images.rebuilt, built_images.other_tags)
+        return [one for rule in rules for one in rule(template, obj)]
     return _readiness_gates(template, obj) or [_unexplained(template, obj)]
 
 
