@@ -147,7 +147,8 @@ def _assumed(spec: core.Container, image: Image, program: Program, process: Proc
 def _ignores_port(spec: core.Container, process: Process) -> bool:
     """Return whether an argument or a variable names a port on which the simulated server does not listen."""
     line, env = " ".join((*(spec.command or ()), *(spec.args or ()))), process.env
-    own = env if spec.envFrom else {each.name: env.get(each.name, "") for each in spec.env or ()}
+    names = {each.name for each in spec.env or ()}
+    own = {name: value for name, value in env.items() if spec.envFrom or name in names}
     found = listen_ports(parse_reference(spec.image or "").path.rpartition("/")[2], line, own).all
     named = {*map(str, found), own.get("PGPORT", "")} - {""}
     return bool(named and named - {*map(str, process.bound(process.clock.now))})
