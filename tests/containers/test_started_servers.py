@@ -96,9 +96,11 @@ def test_a_request_handler_of_node_has_the_user_and_the_variables_of_its_start()
 def test_npm_does_not_blame_the_package_for_what_is_not_simulated():
     package = '{"scripts": {"dev": "nodemon a.js"}, "devDependencies": {"nodemon": "3"}, "dependencies": {"a": "1"}}'
     scene = Scene(container("node:22", "sleep 999", **mounts(files="/app")), files={"package.json": package})
-    said = scene.sh("cp /app/package.json /tmp; cd /tmp; npm install; npm run dev; npx nodemon; npm ls; npm run nosuch")
+    scene.sh("cp /app/package.json /tmp")
+    said = scene.sh("cd /tmp; npm ci; npm install; npm ci; npm run dev; npx nodemon; npm ls; npm run nosuch")
     assert "k8slab: a program from node_modules/.bin is not simulated" in said
     assert "`npx nodemon` is not simulated" in said and "`npm ls` is not simulated" in said
+    assert said.count("only install with an existing package-lock.json") == 1
     assert said.count("Missing script") == 1 and 'Missing script: "nosuch"' in said
 
 

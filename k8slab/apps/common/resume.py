@@ -30,7 +30,8 @@ class Start(NamedTuple):
         cwd: the working directory.
         at: the microseconds from the start of the container's process to the start of the script.
         learned: the query results that the script received before it began serving.
-        who, pid, env: its user, its process ID, and its variables, which the starting shell may have set.
+        who, pid, mounts: its user, its process ID and its volume mounts.
+        env: its environment variables, which the starting shell may have set.
     """
 
     cwd: str
@@ -38,6 +39,7 @@ class Start(NamedTuple):
     learned: tuple[Any, ...] = ()
     who: Identity = ROOT
     pid: int = 1
+    mounts: tuple[Mount, ...] = ()
     env: tuple[tuple[str, str], ...] = ()
 
 
@@ -48,7 +50,7 @@ def started(shell: JobContext, at: int, asked: int) -> Start:
     """
     learned = () if shell.background else frozen(shell.answers[asked : shell.answered])
     env = tuple((name, value) for name, value in shell.vars.items() if name in shell.exported)
-    return Start(shell.cwd, at, learned, shell.identity, shell.pid, env)
+    return Start(shell.cwd, at, learned, shell.identity, shell.pid, shell.mounts, env)
 
 
 def back_to(start: Start, site: Site, limit: int | None = None) -> JobContext:
@@ -58,7 +60,7 @@ def back_to(start: Start, site: Site, limit: int | None = None) -> JobContext:
     wall = site.started + start.at
     files = site.before(wall) if site.before is not None else site.files
     answers, until = thawed(start.learned), max(site.wall - wall, 0) if limit is None else limit
-    mounts = tuple(Mount(place.rstrip("/")) for place in site.volumes)
+    mounts = start.mounts or tuple(Mount(place.rstrip("/")) for place in site.volumes)
     # No query is sent twice: the replay uses the recorded results and makes no new queries.
     asking = -1 if answers else until
     env = {**site.env, **dict(start.env)}

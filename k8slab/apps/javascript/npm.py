@@ -16,7 +16,8 @@ VERSIONS = {14: "6.14.18", 16: "8.19.4", 18: "10.8.2", 20: "10.8.2", 22: "10.9.4
 """The npm version bundled with each major version of Node.js."""
 USUAL = {"prefix": "/usr/local", "loglevel": "notice"}
 """The default configuration values."""
-LOCK_FILES = ("package-lock.json", "npm-shrinkwrap.json")
+LOCK_FILES = ("package-lock.json", "npm-shrinkwrap.json", "node_modules")
+"""What `npm ci` needs. `node_modules` counts, because the real `npm install` would have written a lock file."""
 INSTALL = ("install", "i", "ci", "add")
 SHORT = ("start", "test", "stop", "restart")
 
@@ -36,7 +37,7 @@ def npm(shell: JobContext, argv: Argv) -> int:
         shell.store(shell.path("package.json"), json.dumps(fresh, indent=2) + "\n")
         shell.write(f"Wrote to {shell.path('package.json')}:\n\n{json.dumps(fresh, indent=2)}\n\n")
         return 0
-    if words[:1] == ["ci"] and not any(shell.path(each) in shell.files for each in LOCK_FILES):
+    if words[:1] == ["ci"] and not any(shell.files.exists(shell.path(each)) for each in LOCK_FILES):
         shell.complain("npm error The `npm ci` command can only install with an existing package-lock.json")
         return 1
     if "".join(words[:1]) in INSTALL or (name == "yarn" and not words):

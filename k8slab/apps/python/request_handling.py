@@ -19,7 +19,6 @@ from k8slab.runtime.appended_files import whole
 from k8slab.runtime.budget import OverBudget
 from k8slab.runtime.console import NULL
 from k8slab.runtime.exchange import CHANGING, EMPTY, LOOPBACK, OTHER, OUT_OF_MEMORY, REFUSED, Answer, HTTPRequest, Site
-from k8slab.runtime.mounts import Mount
 from k8slab.runtime.outcome import FOREVER, Blocked, Horizon, Leave
 from k8slab.sim.clock import SECOND
 
@@ -36,19 +35,17 @@ class Place(NamedTuple):
     Attributes:
         local: whether it listens only on the loopback interface.
         log: the file that receives its log, or "" for the container's log.
-        mounts: its volume mounts.
     """
 
     local: bool = False
     log: str = ""
-    mounts: tuple[Mount, ...] = ()
 
     @classmethod
     def of(cls, shell: JobContext, host: str) -> Place:
         """Return the environment of a server that a shell starts on the address `host`."""
         target = shell.outputs.get(2, NULL)
         log = target[1] if isinstance(target, tuple) else "/dev/null" * (target is NULL)
-        return cls(host in LOOPBACK, log, shell.mounts)
+        return cls(host in LOOPBACK, log)
 
     def refuses(self, request: HTTPRequest, site: Site) -> bool:
         """Return whether a loopback-only server refuses a request."""
@@ -147,7 +144,6 @@ class Script:
 
         for limit in (None, PATIENCE):
             shell = back_to(self.start, site, limit)
-            shell.mounts = shell.files.mounts = self.place.mounts or shell.mounts
             session = begun(self.argv, shell)
             if request.port in session.servers:
                 break
