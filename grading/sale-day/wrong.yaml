@@ -18,7 +18,7 @@ low-maximum:
       kubectl autoscale deployment shop --min=2 --max=3 --cpu=60%
     try: ''
   points: 2
-  told: it stops at maxReplicas
+  told: has reached its `maxReplicas`
 
 one-cpu:
   thought: A shop needs power, so each replica requests a whole CPU.
