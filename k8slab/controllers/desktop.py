@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from k8slab.api.balancing import LOCALHOST, PORT_IN_USE, is_on_localhost
 from k8slab.api.core_v1 import Pod, Service
+from k8slab.api.podphase import is_terminal
 from k8slab.client import Request, Result
 from k8slab.controllers.controller import Controller
 from k8slab.controllers.manager import ControllerManager
@@ -24,7 +25,11 @@ class LocalhostController(Controller):
         """Watch Services, and Pods for their host ports."""
         self.services, self.pods = self.informer("services"), self.informer("pods")
         self.services.add_handler(self._changed, self._changed, self._changed)
-        self.pods.add_handler(None, None, self._pod_deleted)
+        self.pods.add_handler(None, self._pod_updated, self._pod_deleted)
+
+    def _pod_updated(self, old: Pod, new: Pod) -> None:
+        if is_terminal(new):
+            self._pod_deleted(old)
 
     def _pod_deleted(self, pod: Pod) -> None:
         if _host_ports(pod):
@@ -62,7 +67,9 @@ class LocalhostController(Controller):
 
 
 def _host_ports(pod: Pod) -> dict[tuple[int, str], str]:
-    """Return the ports of the node that a Pod has, each with its owner."""
+    """Return the ports of the node that a Pod has, each with its owner. A finished Pod has none."""
+    if is_terminal(pod):
+        return {}
     ports = (port for container in (pod.spec and pod.spec.containers) or () for port in container.ports or ())
     owner = f"the Pod {pod.metadata.namespace}/{pod.metadata.name}"
     return {(port.hostPort, port.protocol or "TCP"): owner for port in ports if port.hostPort}

@@ -91,12 +91,13 @@ def test_an_ingress_needs_a_controller(desktop, controller):
     assert sh(lab, "curl -s shop.localhost; curl -s -H 'Host: shop.example' localhost").stdout.count("Pod: shop-") == 2
 
 
-def test_a_load_balancer_waits_for_a_host_port(desktop):
+@pytest.mark.parametrize("ending", ["delete pod edge", "exec edge -- nginx -s quit"])
+def test_a_load_balancer_waits_for_a_host_port(desktop, ending):
     lab = desktop.fork()
-    run(lab, "run edge --image=nginx --overrides='" + HOST_PORT + "'")
+    run(lab, "run edge --image=nginx --restart=Never --overrides='" + HOST_PORT + "'")
     run(lab, "expose deployment shop --name=late --type=LoadBalancer --port=80")
     assert not lab.get("service/late").status.loadBalancer.ingress
-    run(lab, "delete pod edge")
+    run(lab, ending)
     assert lab.get("service/late").status.loadBalancer.ingress[0].hostname == "localhost"
 
 
