@@ -21,6 +21,7 @@ from k8slab.network.hops import REACHED, Source
 from k8slab.network.load_backends import Backends
 from k8slab.network.load_schedule import Schedule, rate_at
 from k8slab.network.network import Network
+from k8slab.network.stack import Stack
 from k8slab.network.tally import Tally
 from k8slab.runtime.exchange import EMPTY, NO_ANSWER, NO_NAME, OTHER, REFUSED, HTTPRequest
 from k8slab.runtime.response_time import QUANTILES, TRIP, ResponseTime
@@ -32,6 +33,8 @@ BUSY, QUIET = 3 * SECOND, 30 * SECOND
 """Intervals at which a load with `activity` queries a server: while the cluster changes, and while it is idle."""
 RELAXED = 10 * SECOND
 """The interval between DNS lookups and route checks for servers with a backlog, unless a rule or an input changed."""
+HURRIED, CALM = 500 * MILLISECOND, 5 * SECOND
+"""The intervals at which a load with `probes_gaps` checks routes that look the same: after a write, and otherwise."""
 MOST = 100
 """Maximum number of endpoints that are tracked separately."""
 MIXED = 2_654_435_761
@@ -92,6 +95,12 @@ def _success(path: Sequence[Way], timeout: int) -> float:
     return prod(way.response.served for way in path) * fast / QUANTILES
 
 
+def _is_staying(way: Way) -> bool:
+    """Return whether the container that responded at the last check still runs, and is not being stopped."""
+    container = way.container
+    return container is None or (not container.stopping and container.finished_at <= container.started_at == way.since)
+
+
 def _place(worker: Any) -> str:
     return f"pod/{worker.pod.metadata.namespace}/{worker.pod.metadata.name}"
 
@@ -132,7 +141,7 @@ class Load:
     Attributes:
         repeats: whether the schedule starts again after its last time.
         probes_gaps: whether an endpoint gets one more request when it starts to fail or is removed, so that a
-            short gap is found at any rate.
+            short gap is found at any rate. Such a load is for counting losses, so its response times are rough.
         peers: the cluster's loads, including this one.
         offered: the attempts per second, including retries.
         others: the attempts per second of all other loads, and their longest timeout, by container ID.
@@ -140,6 +149,11 @@ class Load:
 
     activity: Callable[[], int] | None = None
     probes_gaps = False
+    _is_pinned = False
+    #: The lab times of the last change and check of the routes, and of the next check unless something changes.
+    _changed = _checked = _trusted = 0
+    #: The lab time until which no load needs a check, as long as no other timer fires.
+    _idle_until = 0
 
     def __init__(
         self,
@@ -204,11 +218,35 @@ class Load:
 
     def _wake(self) -> None:
         """Update all running loads together. Otherwise each would take the others' timers for changes."""
+        if self.clock.now < self._idle_until and (self.clock.fired - 1, self.clock.runs) == self._seen:
+            self._schedule_wake(self._idle_until)
+            return
         running = [load for load in self.peers if load.ended is None]
         for load in running:
             self.clock.cancel(load._timer)
+            load._idle_until = 0
+        if not all(load.probes_gaps and load.activity for load in running):
+            for load in running:
+                load._update()
+            return
+        activity, inputs = self.activity() if self.activity else 0, self.inputs()
         for load in running:
-            load._update()
+            if not load._looks_the_same(activity, inputs):
+                load._count()
+                load._check_routes()
+                self.clock.cancel(load._timer)
+        self._schedule_wake(change := min(load._change for load in running))
+        if not self.network.rulebook.behind and all(load._active[0] == activity for load in running):
+            self._idle_until = change
+
+    def _looks_the_same(self, activity: int, inputs: int) -> bool:
+        """Return whether nothing suggests that the routes or the responses have changed since the last check."""
+        now = self.clock.now
+        if now >= self._trusted or inputs != self._input[0] or self._current_rule() is not self._rule:
+            return False
+        if activity != self._active[0] and now >= self._checked + HURRIED:
+            return False
+        return all(map(_is_staying, self._ways))
 
     def _update(self) -> None:
         """Count the requests since the last check, and recheck the routes if they may have changed."""
@@ -224,7 +262,7 @@ class Load:
 
     def _check_routes(self) -> None:
         """Determine where requests go from now on, and when that may next change without an event."""
-        now = self.clock.now
+        now, self._idle_until = self.clock.now, 0
         if self.activity is not None and (activity := self.activity()) != self._active[0]:
             self._active = activity, now
         if (inputs := self.inputs()) != self._input[0]:
@@ -238,6 +276,7 @@ class Load:
         if self.probes_gaps:
             self._probe_gaps(before, now)
         self.refresh()
+        self._changed = self._changed if self._ways == before else now
         there = [way.container for way in self._ways if way.container is not None]
         changes = [container.process.next_change(now) for container in there]
         behind = self.network.rulebook.behind
@@ -246,7 +285,13 @@ class Load:
         # An application that is not listening yet may start at any time, and session affinity must be renewed.
         is_known = self._led == now or self._is_relaxed
         is_steady = is_known and len(there) == len(self._ways) and not (self._rule and self._rule.affinity)
-        self._steady = min(self._change, self._named + self._interval(NAMES), *due) if is_steady else now
+        named = now + CALM if self._is_pinned else self._named + self._interval(NAMES)
+        self._steady = min(self._change, named, *due) if is_steady else now
+        if self.probes_gaps:
+            is_starting = any(way.outcome == REACHED and way.problem == PROBLEMS[REFUSED] for way in self._ways)
+            pause = USUAL if is_starting or behind else HURRIED if now < self._active[1] + BUSY else CALM
+            self._checked, self._trusted = now, min(now + pause, named, *filter(None, changes), *due)
+            self._change = self._trusted
         self._schedule_wake()
 
     def _probe_gaps(self, before: Sequence[Way], now: int) -> None:
@@ -263,10 +308,10 @@ class Load:
     def _interval(self, usual: int) -> int:
         return RELAXED if self._is_relaxed else usual
 
-    def _schedule_wake(self) -> None:
+    def _schedule_wake(self, change: int | None = None) -> None:
         """Set a timer for the cluster's next event, or the next possible change of the responses."""
-        now = self.clock.now
-        following = min(self.clock.next_time() or self._change, self._change)
+        now, change = self.clock.now, self._change if change is None else change
+        following = min(self.clock.next_time() or change, change)
         self._timer = self.clock.call_at(min(max(following, now + FINEST), now + USUAL), self._wake)
         self._seen = self.clock.fired, self.clock.runs
 
@@ -288,6 +333,10 @@ class Load:
             good = sum(share * _success(path, self.timeout) for share, path in paths)
             failing = 1 - good / len(self._ways)
             self.offered *= sum(failing**attempt for attempt in range(self.retries + 1))
+
+    def is_steady_since(self, time: int) -> bool:
+        """Return whether this load probes gaps, and its rate and routes have stayed the same since a lab time."""
+        return self.probes_gaps and not self.retries and not self.schedule and self._changed < time
 
     def _scheduled_rate(self) -> float:
         """Return the schedule's rate in the middle of the next second."""
@@ -318,6 +367,10 @@ class Load:
             self.ended = self.clock.now
             while self._flying or self._retrying:
                 self._finish(inf)
+            # Loads that probe gaps share one timer, which may have been this one's.
+            for load in (one for one in self.peers if one.ended is None and one.probes_gaps):
+                self.clock.cancel(load._timer)
+                load._schedule_wake()
 
     def servers(self) -> list[tuple[Way, float]]:
         """Return each container that receives requests, directly or from a proxy, with the attempts per second."""
@@ -342,7 +395,7 @@ class Load:
 
     def _name(self, now: int) -> None:
         """Resolve the target's hostname if the last lookup is old or failed."""
-        if now - self._named >= self._interval(NAMES) or not self._addresses:
+        if not self._is_pinned and (now - self._named >= self._interval(NAMES) or not self._addresses):
             host, look_up = self.target.hostname or "", self.network.names.look_up
             # While nothing changes, the earlier search domains cannot start to resolve, so query the full name
             # directly.
@@ -351,6 +404,16 @@ class Load:
                 found = look_up(self.source, self.files, host, 1)
             self._addresses, self._unnamed, self._named = found.addresses, found.error, now
             self._full = found.queries[-1].question.name if found.addresses and found.queries else ""
+            # An IP address, or a name from /etc/hosts, needs no further lookup.
+            self._is_pinned = bool(found.addresses) and not found.queries
+
+    def _stack(self) -> Stack:
+        """Return the sender's network stack. An external client has no proxy rules, so it gets that of any node."""
+        return self.network.stacks.get(self.source.node) or next(iter(self.network.stacks.values()))
+
+    def _current_rule(self) -> Any:
+        rules = self._stack().proxy.rules.by_address
+        return rules.get((self._addresses[0], self.port, "TCP")) if self._addresses else self._rule
 
     def _find_endpoints(self, now: int) -> None:
         """Recompute the endpoints if the proxy rules have changed or enough time has passed."""
@@ -360,10 +423,10 @@ class Load:
             self._ways = (Way(NO_NAME, "", 0, problem=self._unnamed),)
             self._led = now - RELAXED  # recompute the endpoints as soon as the name resolves
             return
-        # An external client has no proxy rules, so take the number of endpoints from any node.
-        stack = network.stacks.get(source.node) or next(iter(network.stacks.values()))
-        rule = stack.proxy.rules.by_address.get((addresses[0], self.port, "TCP"))
-        if rule is self._rule and now - self._led < self._interval(USUAL):
+        stack, rule = self._stack(), self._current_rule()
+        # While all endpoints can be reached, only an input or a new rule changes the way to them at once.
+        is_sure = self.probes_gaps and self._led > self._input[1] and all(way.outcome == REACHED for way in self._ways)
+        if rule is self._rule and now - self._led < (CALM if is_sure and rule else self._interval(USUAL)):
             return
         self._rule, self._led = rule, now
         turns = min(max(len(stack.behind(addresses, self.port)), len(addresses)), MOST)
@@ -429,9 +492,8 @@ class Load:
                 return asked + NAMES
             # The end of an error must be timed closely, so its interval grows only slowly after the last change.
             is_failing = self._statuses[container.id][0] >= 400
-            return asked + min(
-                max((asked - self._active[1]) // (4 if is_failing else 1), NAMES if is_failing else BUSY), QUIET
-            )
+            calm = asked - self._active[1]
+            return asked + min(max(calm // 4, NAMES) if is_failing else max(3 * calm, BUSY), QUIET)
         is_well = self._is_relaxed and container is not None and 0 < self._statuses[container.id][0] < 400
         return asked + (QUIET if is_well or asked >= self._active[1] + NAMES else BUSY)
 
@@ -448,11 +510,43 @@ class Load:
         """Count the requests due since the last check, using that check's routes, and the responses that arrived."""
         now, (since, before) = self.clock.now, self._base
         due = ceil(before + (now - since) * self.rate / SECOND)
+        if self.probes_gaps and due - self._sent > len(self._ways) and not self.retries and self._has_sure_outcomes():
+            self._count_in_bulk(due)
         for number in range(self._sent, due):
-            sent = since + int((number - before) * SECOND / self.rate)
-            self._send(Request(sent, sent, number * MIXED & 0xFFFFFFFF, self.retries))
+            self._send(Request(sent := self._time_of(number), sent, number * MIXED & 0xFFFFFFFF, self.retries))
         self._sent = max(self._sent, due)
         self._finish(now)
+
+    def _time_of(self, number: int) -> int:
+        since, before = self._base
+        return since + int((number - before) * SECOND / self.rate)
+
+    def _has_sure_outcomes(self) -> bool:
+        """Return whether each endpoint either loses all its requests or answers all of them in time."""
+        paths = ((way, *rest) for way in self._ways if not way.problem for _share, rest in way.behind)
+        return all(
+            _is_staying(path[0])
+            and all(way.response.served == 1 for way in path)
+            and _duration(path, self.timeout, QUANTILES - 1) < self.timeout
+            for path in paths
+        )
+
+    def _count_in_bulk(self, due: int) -> None:
+        """Count the requests before the one with this number, for each second and endpoint together."""
+        ways, (since, before) = self._ways, self._base
+        while self._sent < due:
+            second = (self._time_of(self._sent) - self.began) // SECOND
+            following = ceil(before + (self.began + (second + 1) * SECOND - since) * self.rate / SECOND)
+            numbers = range(self._sent, min(max(following, self._sent + 1), due))
+            chosen = [((number * MIXED & 0xFFFFFFFF) >> 8) % len(ways) for number in numbers]
+            for index, way in ((index, way) for index, way in enumerate(ways) if index in chosen):
+                first, count = self._time_of(numbers[chosen.index(index)]), chosen.count(index)
+                if way.problem:
+                    last = self._time_of(numbers[::-1][chosen[::-1].index(index)])
+                    self.tally.lose(first, way.place, way.problem, count, last)
+                else:
+                    self.tally.answer(first, way.place, int(way.response.mean), count)
+            self._sent = numbers.stop
 
     def _finish(self, until: float) -> None:
         """Send the retries and count the responses that are due by a lab time."""

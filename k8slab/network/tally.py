@@ -65,17 +65,17 @@ class Tally:
         self._latencies = array("Q", chain.from_iterable(repeat(took, count) for took, count in record["latencies"]))
         self._seconds = {second: counts for second, *counts in record["seconds"]}
 
-    def answer(self, sent: int, place: str, took: int) -> None:
-        """Record a request that was answered after `took` microseconds."""
-        self.answered[place] = self.answered.get(place, 0) + 1
-        self._latencies.append(took)
-        self._second(sent)[0] += 1
+    def answer(self, sent: int, place: str, took: int, count: int = 1) -> None:
+        """Record a request, or several of the same second, that were answered after `took` microseconds."""
+        self.answered[place] = self.answered.get(place, 0) + count
+        self._latencies.extend((took,) * count)
+        self._second(sent)[0] += count
 
-    def lose(self, sent: int, place: str, why: str) -> None:
-        """Record a request that got no response or an error."""
+    def lose(self, sent: int, place: str, why: str, count: int = 1, until: int = 0) -> None:
+        """Record a request that got no response or an error, or several of one second up to the time `until`."""
         _, _, number, first, last = self._lost.get((why, place)) or Loss(why, place, 0, sent, sent)
-        self._lost[why, place] = Loss(why, place, number + 1, min(first, sent), max(last, sent))
-        self._second(sent)[1] += 1
+        self._lost[why, place] = Loss(why, place, number + count, min(first, sent), max(last, sent, until))
+        self._second(sent)[1] += count
 
     def _second(self, sent: int) -> list[int]:
         return self._seconds.setdefault((sent - self.began) // SECOND, [0, 0])

@@ -206,6 +206,7 @@ def _last(name: str, reply: Reply) -> str:
     return name
 
 
+@lru_cache(maxsize=4096)
 def is_address(host: str) -> bool:
     """Return whether a host is an IP address."""
     try:

@@ -119,8 +119,13 @@ class Senders:
             return load
 
     def _tick(self) -> None:
-        self._timer = None
-        for load in self.running:
+        self._timer, clock, running = None, self._cluster.clock, self.running
+        # Chaos experiments spend most of their time with loads that stay the same, on servers that keep up.
+        is_steady = bool(running) and all(load.is_steady_since(clock.now - SECOND) for load in running)
+        if is_steady and all(queue.keep_up(clock.now) for queue in self._queues.values()):
+            self._timer = clock.call_at(clock.now + SECOND, self._tick)
+            return
+        for load in running:
             load.ignore_timer()
             load.step()
         self._distribute()
@@ -173,8 +178,8 @@ class Senders:
 
     def _inputs(self) -> int:
         """Count the inputs. A final advance is left out, as a replay adds it later."""
-        journal = self._cluster.gate.journal
-        return len(journal) - any(entry.kind == "advance" for entry in journal.entries[-1:])
+        entries = self._cluster.gate.journal.entries
+        return len(entries) - (entries[-1].kind == "advance") if entries else 0
 
     def stop(self, load: Load) -> None:
         """Stop a load."""

@@ -157,6 +157,14 @@ class ServerQueue:
         if self.is_slow and not was_slow:
             self.container.probe_again()
 
+    def keep_up(self, now: int) -> bool:
+        """Return whether the load is so light that its response times stay the same, and then account for its work."""
+        is_light = 0 < self.offered < self.rate and self.node_rate == inf and not self._backlog and not self.is_slow
+        if is_light:
+            self._advance((now - self._at) / SECOND)
+            self._at = now
+        return is_light
+
     def _advance(self, seconds: float) -> None:
         rate, completed = self.rate, self.throughput(self.offered)
         self.used += completed * self._cost * seconds
