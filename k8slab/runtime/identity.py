@@ -57,5 +57,10 @@ class Identity(NamedTuple):
     machine: Machine = Machine()
     request: int = 0
 
+    @property
+    def unchanging(self) -> bool:
+        """True, so that forks share it."""
+        return True
+
 
 ROOT = Identity()

@@ -102,17 +102,28 @@ OF_MACHINE = tuple(f"/proc/{name}" for name in ("cpuinfo", "loadavg", "meminfo",
 """The /proc files that a container also sees under a hostPath mount of the node's root."""
 
 
-def virtual_files(shell: JobContext, files: Mapping[str, Any]) -> dict[str, Callable[[], str]]:
+class _Generators(dict[str, Any]):
+    """The functions that generate files, by path. Each gets its shell on first use, because most scripts read none."""
+
+    shell: JobContext
+
+    def __getitem__(self, path: str) -> Callable[[], str]:
+        read = super().__getitem__(path)
+        return partial(read, self.shell) if read else str
+
+
+def virtual_files(shell: JobContext, files: Mapping[str, Any]) -> Mapping[str, Callable[[], str]]:
     """Return a mapping from each virtual file's path to the function that generates its contents.
 
     `files` are the files on disk.
     """
-    every: dict[str, Callable[[], str]] = {path: partial(read, shell) for path, read in _READERS.items()}
+    every = _Generators(_READERS)
+    every.shell = shell
     for mount in shell.mounts:
         if mount.path and f"{mount.path}/proc/" in files:
-            every |= {mount.path + path: every[path] for path in OF_MACHINE}
+            every |= {mount.path + path: _READERS[path] for path in OF_MACHINE}
     if shell.identity.privileged:
-        every |= {f"/dev/{name}": str for name in HOST_DEVICES}
+        every |= {f"/dev/{name}": None for name in HOST_DEVICES}
     return every
 
 

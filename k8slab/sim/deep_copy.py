@@ -81,6 +81,14 @@ def twin(whole: Whole) -> Whole:
     return copied
 
 
+def copier(whole: Whole) -> Callable[[], Whole]:
+    """Return a function that makes deep copies of an object that no longer changes, faster than `twin` does."""
+    try:
+        return Mould(whole).cast
+    except OwnWayError:
+        return partial(deepcopy, whole)
+
+
 def shared(index: int) -> Any:
     """Mark a shared object in the pickle. The unpickler substitutes the object, so this is never called."""
     raise LookupError(index)

@@ -42,6 +42,11 @@ class Start(NamedTuple):
     mounts: tuple[Mount, ...] = ()
     env: tuple[tuple[str, str], ...] = ()
 
+    @property
+    def unchanging(self) -> bool:
+        """True, so that forks share it."""
+        return True
+
 
 def started(shell: JobContext, at: int, asked: int) -> Start:
     """Record the start of a script that now begins serving.

@@ -198,10 +198,14 @@ class Conversation(Administration, Persistence):
     @staticmethod
     def _called(name: str, action: Any, args: list[str]) -> Reply:
         try:
-            inspect.signature(action).bind(*args)
+            return action(*args)
         except TypeError:
-            raise Failure(f"ERR wrong number of arguments for '{name}' command") from None
-        return action(*args)
+            # Inspecting the signature costs more than most commands, so it is done only after an error.
+            try:
+                inspect.signature(action).bind(*args)
+            except TypeError:
+                raise Failure(f"ERR wrong number of arguments for '{name}' command") from None
+            raise
 
     def _on_keys(self, name: str, args: list[str]) -> Reply:
         self.site.budget.spend(len(self.kept) // 64)

@@ -19,6 +19,11 @@ class Identity(NamedTuple):
     name: str
     uid: str
 
+    @property
+    def unchanging(self) -> bool:
+        """True, so that forks share it."""
+        return True
+
     def __str__(self) -> str:
         return f"[{self.api_version}/{self.kind}, namespace: {self.namespace}, name: {self.name}, uid: {self.uid}]"
 

@@ -92,6 +92,7 @@ class PodWorker:
     """
 
     __slots__ = (
+        "_etc",
         "callers",
         "cause",
         "clock",
@@ -152,6 +153,7 @@ class PodWorker:
         self.orphaned = False
         self.cause: tuple[int, ...] = ()
         self.note = ""
+        self._etc: tuple[object, dict[str, str]] | None = None
         self.sandbox = Sandbox(self)
         self.reporter = Reporter(self)
         self.starter = Starter(self)
@@ -599,7 +601,11 @@ class PodWorker:
 
     def etc(self) -> dict[str, str]:
         """Return the files that the kubelet puts in each container's /etc."""
-        return etc_files(self.pod, self.sandbox.ip, self.sandbox.names)
+        # Every request from or to the Pod reads them, so they are kept until their inputs change.
+        inputs = self.pod, self.sandbox.ip, self.sandbox.names
+        if self._etc is None or self._etc[0] != inputs:
+            self._etc = inputs, etc_files(*inputs)
+        return self._etc[1]
 
     def edited_etc(self) -> dict[str, str]:
         """Return the files as a running container currently sees them, including edits to those of `etc`."""
