@@ -15,7 +15,7 @@ spec:
   replicas: 1
   template:
     metadata: {labels: {app: old}}
-    spec: {containers: [{name: old, image: "nginx:1.29"}]}
+    spec: {containers: [{name: old, image: "nginx:1.29"}, {name: slow-to-stop, image: "stefanprodan/podinfo:6.7.0"}]}
 ---
 apiVersion: apps/v1
 kind: Deployment

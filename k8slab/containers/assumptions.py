@@ -6,6 +6,7 @@ the catalogue. The diagnosis and the chaos experiments ask only this module.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from enum import Enum, auto
 from typing import NamedTuple
@@ -23,6 +24,8 @@ from k8slab.sim.clock import MILLISECOND
 
 LISTED = frozenset(f"docker.io/library/{name}" for name in ("alpine", "busybox", "debian", "ubuntu"))
 """The images whose programs `runtime.packages` lists. For others it has only the base system and a few tools."""
+_STOP_AT_ONCE = re.compile(r"/(?:library|k8slab|nginxinc)/|/(?:traefik/whoami|http-echo|hello-app)$")
+"""The simulated servers for which the default shutdown is known. Others may drain, or run under a start script."""
 _DEFAULT = Program()
 
 
@@ -135,7 +138,9 @@ def _assumed(spec: core.Container, image: Image, program: Program, process: Proc
         yield Fact.MEMORY
     if is_invented or (is_fixed and program.ready_after == _DEFAULT.ready_after):
         yield Fact.START_UP
-    if is_invented or (is_fixed and program.stop_after == _DEFAULT.stop_after and program.stop_code is not None):
+    is_usual = image.built or _STOP_AT_ONCE.search(parse_reference(spec.image or "").repository)
+    is_unrecorded = program.stop_after == _DEFAULT.stop_after and program.stop_code is not None
+    if is_invented or (is_unrecorded and (is_fixed or (program.server is not None and not is_usual))):
         yield Fact.SHUTDOWN
     # `EXPOSE` only documents a port, so a manifest that declares another one may be the right one.
     named = {*(program.ports or ()), *(port.containerPort for port in spec.ports or ())}

@@ -1,5 +1,8 @@
 """Tags of images that manifests and courses name: those that are published can be pulled, slips cannot."""
 
+import pytest
+
+from k8slab import Lab
 from k8slab.containers.images import Image, ImageRegistry
 
 PUBLISHED = """
@@ -73,3 +76,14 @@ def test_published_tags_can_be_pulled_and_slips_cannot():
     registry = ImageRegistry()
     assert not [name for name in PUBLISHED.split() if not isinstance(registry.find(name), Image)]
     assert not [name for name in NEVER.split() if isinstance(registry.find(name), Image)]
+
+
+@pytest.mark.parametrize(
+    ("tag", "starts"), [("10.0-alpine", True), ("9.6.16", True), ("9.6.17", False), ("12.2", False), ("10", False)]
+)
+def test_postgres_needs_a_password_since_february_2020(tag, starts):
+    # The releases are those of docker-library/official-images, pull request 7474.
+    lab = Lab(workers=1)
+    lab.kubectl(f"run db --image=postgres:{tag}", echo=False)
+    lab.run("1m")
+    assert bool(lab.get("pod/db").status.containerStatuses[0].restartCount) != starts

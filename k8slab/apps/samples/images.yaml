@@ -173,6 +173,8 @@ docker.io/stefanprodan/podinfo:
     ports: [9797, 9898, 9999]
     memory: 24Mi
     checks: [podcli]
+    # It serves for three more seconds after SIGTERM, so that its endpoints can be removed first.
+    stop_after: 3100ms
     grpc: true
 
 docker.io/traefik/whoami:

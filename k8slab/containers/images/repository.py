@@ -106,6 +106,7 @@ class Repository:
         releases: the latest releases of older versions, for partial tags (`1.27` is 1.27.5).
         official: true for a Docker official image, whose tags follow rules and are all known.
         logs_since: the first version whose program logs at startup.
+        needs_env_since: for each older series, the first release that refuses to start without its variables.
     """
 
     image: Image
@@ -117,6 +118,7 @@ class Repository:
     releases: tuple[str, ...] = ()
     found: dict[tuple[bool, str], Image | None] = field(default_factory=dict, compare=False, repr=False)
     logs_since: str = ""
+    needs_env_since: tuple[str, ...] = ()
 
     def find(self, tag: str) -> Image | None:
         """Return the image of a known tag, or None."""
@@ -139,6 +141,9 @@ class Repository:
         """Fill in the version placeholders in the logs and pages of an image's program."""
         if self.logs_since and _numbers(image.version) < _numbers(self.logs_since):
             image = replace(image, program=image.program.but(logs=()))
+        *series, release = _numbers(tag.partition("-")[0]) or [0]
+        if any(series == first[:-1] and release < first[-1] for first in map(_numbers, self.needs_env_since)):
+            image = replace(image, program=image.program.but(needs_env=()))
         program = image.program
         texts = (*(line for _, line in program.logs), *program.pages.values())
         if not any(word in text for text in texts for word in (VERSION, MINOR)):

@@ -25,7 +25,7 @@ from k8slab.sim.clock import SECOND
 
 LIKE = "like"
 STAND_IN = "k8slab does not simulate its program: a placeholder server runs instead of it."
-TAGS = ("tags", "versions", "variants", "prefix", "releases", "logs_since")
+TAGS = ("tags", "versions", "variants", "prefix", "releases", "logs_since", "needs_env_since")
 """The fields of a repository in addition to those of its image."""
 
 
@@ -77,7 +77,8 @@ def load_repository(name: str, data: Any) -> Repository:
     tags = tuple(map(str, data.get("tags", ("latest",))))
     releases = tuple(map(str, data.get("releases", ())))
     official, since = "/library/" in name, str(data.get("logs_since", ""))
-    return Repository(image, tags, versions, variants, data.get("prefix", ""), official, releases, logs_since=since)
+    found = Repository(image, tags, versions, variants, data.get("prefix", ""), official, releases, logs_since=since)
+    return replace(found, needs_env_since=tuple(map(str, data.get("needs_env_since", ()))))
 
 
 def merged(base: dict[str, Any], own: dict[str, Any]) -> dict[str, Any]:

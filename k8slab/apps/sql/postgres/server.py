@@ -191,7 +191,10 @@ class Talk(Session):
         env = self.site.env
         password = env.get("POSTGRES_PASSWORD") or self.files.get(env.get("POSTGRES_PASSWORD_FILE", ""), "").strip()
         password = password.partition("\n")[0]  # initdb reads one line, so a Secret may end with a line break
-        trust = env.get("POSTGRES_HOST_AUTH_METHOD") == "trust"
+        # Only the images from before 2020 start without a password, and they then trust every client.
+        has_password = env.get("POSTGRES_PASSWORD") or env.get("POSTGRES_PASSWORD_FILE")
+        is_old = not has_password and env.get("PG_MAJOR") in ("9", "10", "11", "12")
+        trust = (env.get("POSTGRES_HOST_AUTH_METHOD") or ("trust" if is_old else "")) == "trust"
         self.write(self.roles_path, json.dumps({self.owner: None if trust else password}))
         way = env.get("POSTGRES_HOST_AUTH_METHOD") or "scram-sha-256"
         others = "host replication all all md5\n" if "POSTGRESQL_REPLICATION_MODE" in env else ""
