@@ -6,9 +6,10 @@ its actor and the revisions that triggered it.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable
 from typing import TYPE_CHECKING, Any
 
+from k8slab.api.differences import changes
 from k8slab.cluster.history import Change, History
 from k8slab.sim.journal import Entry
 
@@ -204,7 +205,8 @@ def _container_states(pod: Any) -> dict[str, str]:
 def _fields(before: Any, after: Any) -> list[str]:
     """Name the first changed fields. Short values are included, unless they may be confidential."""
     texts = []
-    differences = [one for one in _differences(before, after) if one[0][-1] not in _BOOKKEEPING]
+    named = (([one for one in steps if isinstance(one, str)], *pair) for steps, *pair in changes(before, after, True))
+    differences = [(path, old, new) for path, old, new in named if path and not {*path} & {*_BOOKKEEPING}]
     for path, old, new in sorted(differences, key=lambda one: (one[0][0] == "metadata", one[0][-1].endswith("Time"))):
         name = ".".join(path[-2:])
         is_short = all(isinstance(one, str | int | None) and len(str(one)) <= 40 for one in (old, new))
@@ -220,23 +222,6 @@ def _fields(before: Any, after: Any) -> list[str]:
 
 
 _BOOKKEEPING = ("resourceVersion", "generation", "managedFields")
-
-
-def _differences(old: Any, new: Any, path: tuple[str, ...] = ()) -> Iterator[tuple[tuple[str, ...], Any, Any]]:
-    """Yield the path and both values of each field that differs. Paths leave out the positions in lists."""
-    if old is new or (path and path[-1] == "managedFields"):
-        return
-    if type(old) is type(new) and hasattr(old, "__struct_fields__"):
-        for name in old.__struct_fields__:
-            yield from _differences(getattr(old, name), getattr(new, name), (*path, name))
-    elif isinstance(old or new, Mapping) and isinstance(new or old, Mapping):
-        for name in {**(old or {}), **(new or {})}:
-            yield from _differences((old or {}).get(name), (new or {}).get(name), (*path, name))
-    elif isinstance(old, tuple | list) and isinstance(new, tuple | list) and len(old) == len(new):
-        for one, other in zip(old, new, strict=True):
-            yield from _differences(one, other, path)
-    elif old != new:
-        yield path or ("value",), old, new
 
 
 def _is_detail(condition: Any) -> bool:

@@ -8,6 +8,7 @@ from contextlib import AbstractContextManager, nullcontext
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.api.codec import encode_json, to_dict
+from k8slab.api.differences import changed_fields
 from k8slab.api.scheme import SCHEME, Scheme
 from k8slab.apiserver.compaction import revision_at, time_of
 from k8slab.apiserver.registry.endpoint import storage_prefix
@@ -216,7 +217,7 @@ class History(_Reader):
             if new is None or old is None:
                 rows.append((key, "removed" if new is None else "added", []))
             else:
-                rows.append((key, "changed", list(_differences(to_dict(old), to_dict(new)))))
+                rows.append((key, "changed", _changed_lines(to_dict(old), to_dict(new))))
         return rows
 
     @locked
@@ -251,17 +252,8 @@ def seconds(time: int) -> str:
     return f"{time / SECOND:g}s"
 
 
-def _differences(old: Any, new: Any, path: str = "") -> Iterator[str]:
-    if old == new:
-        return
-    if isinstance(old, dict) and isinstance(new, dict):
-        for key in dict.fromkeys((*old, *new)):
-            yield from _differences(old.get(key), new.get(key), f"{path}.{key}")
-    elif isinstance(old, list) and isinstance(new, list) and len(old) == len(new):
-        for index, (left, right) in enumerate(zip(old, new, strict=True)):
-            yield from _differences(left, right, f"{path}[{index}]")
-    else:
-        yield f"{path}: {_short(old)} -> {_short(new)}"
+def _changed_lines(old: Any, new: Any) -> list[str]:
+    return [f".{path}: {_short(one)} -> {_short(other)}" for path, one, other in changed_fields(old, new)]
 
 
 def _short(value: Any) -> str:

@@ -10,6 +10,7 @@ from weakref import WeakValueDictionary
 
 from k8slab.api.base import KubeStruct
 from k8slab.api.codec import to_dict
+from k8slab.api.differences import changed_fields
 from k8slab.api.documents import DocumentError, load
 from k8slab.apiserver.rbac.authorizer import MASTERS
 from k8slab.cluster.api_trace import STAGES, RequestTrace, Tracer
@@ -238,8 +239,8 @@ def _watchers(trace: RequestTrace, view: ViewInput) -> Iterator[Note]:
 
 def _changes(trace: RequestTrace, title: str, before: Any, after: Any) -> Note:
     fields = []
-    for path, old, new in _differences(_plain(before), _plain(after), ""):
-        if path.endswith(("managedFields", "last-applied-configuration")):
+    for path, old, new in changed_fields(_plain(before), _plain(after), split=True):
+        if ".managedFields" in path or path.endswith("last-applied-configuration") or not (old or new or new == 0):
             continue
         if path.endswith(".token") or (_is_secret(trace) and path not in _PUBLIC):
             fields.append(f"{path}: {_('(hidden)')}")
@@ -256,22 +257,6 @@ def _plain(value: Any) -> dict[str, Any]:
         except DocumentError:
             return {}
     return value if isinstance(value, dict) else to_dict(value) if isinstance(value, KubeStruct) else {}
-
-
-def _differences(old: Any, new: Any, path: str) -> Iterator[tuple[str, Any, Any]]:
-    """Yield the path and both values of each difference. A list's new item counts as one."""
-    if old == new or not (old or new or new == 0):
-        return
-    if isinstance(new, dict) and (isinstance(old, dict) or (old is None and not path.endswith("]"))):
-        for key in {**(old or {}), **new}:
-            yield from _differences((old or {}).get(key), new.get(key), f"{path}.{key}".lstrip("."))
-    elif isinstance(new, (list, tuple)) and not path.endswith("managedFields"):
-        old = old if isinstance(old, (list, tuple)) else ()
-        for index in range(max(len(old), len(new))):
-            before, after = (each[index] if index < len(each) else None for each in (old, new))
-            yield from _differences(before, after, f"{path}[{index}]")
-    else:
-        yield path, old, new
 
 
 def _short(value: Any) -> str:
